@@ -192,7 +192,11 @@ lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules fo
 	@# With --build-tags, each run would analyze all dependencies again.
 	GOFLAGS="$$GOFLAGS -tags=inference" bin/assets/golangci-lint run
 	GOFLAGS="$$GOFLAGS -tags=kind" bin/assets/golangci-lint run ./e2e/...
-	@for module in programs chart image release compatibility; do (cd hack/$$module && ../../bin/assets/golangci-lint run) || exit 1; done
+	@# The linter keeps a cache for each go.mod that it starts beside. From here, the other modules reuse what it knows of dependencies.
+	@for module in programs chart image release compatibility; do \
+	  export GOWORK=$(CURDIR)/bin/lint-$$module.work; rm -f "$$GOWORK"; go work init hack/$$module; \
+	  bin/assets/golangci-lint run ./hack/$$module/...; \
+	done
 
 ##@ Make
 
