@@ -33,6 +33,7 @@ var tests = []phase{
 	{name: "verify", after: []string{"race-build"}, background: true},
 	{name: "lint", after: []string{"verify"}, background: true},
 	{name: "unit-hack", after: []string{"lint"}, background: true, programs: []string{"git"}},
+	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses.
 	{name: "e2e-gangway-gateway", cluster: ".cluster-gateway", network: true, programs: []string{"ip", "npm", "redis-server"}},
@@ -45,8 +46,7 @@ var tests = []phase{
 
 	{name: "e2e", cluster: ".cluster-e2e", programs: []string{"prometheus"}},
 	{name: "docs-test", after: []string{"e2e"}, programs: []string{"npm", "chromium"}},
-	{name: "unit-go", after: []string{"docs-test"}, programs: []string{"npm", "prometheus"}},
-	{name: "unit-race", after: []string{"unit-go", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
+	{name: "unit-race", after: []string{"docs-test", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
 }
 
 // separate are the tests that make test never runs.
