@@ -10,11 +10,13 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/fields"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
+	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
@@ -34,36 +36,44 @@ func mountedSecret(d *appsv1.Deployment) string {
 // MountSecret replaces the kubelet for a Secret volume that is optional: it writes the data of the Secret to
 // dir, and follows its changes until ctx is cancelled. If there is no Secret, dir has no files.
 func (c *Cluster) MountSecret(ctx context.Context, key client.ObjectKey, dir string, log io.Writer) error {
-	cl, err := c.client()
+	cfg, err := c.RESTConfig()
 	if err != nil {
 		return err
 	}
-	tick := time.NewTicker(100 * time.Millisecond)
-	defer tick.Stop()
-	var mounted map[string][]byte
-	for {
-		secret := &corev1.Secret{}
-		switch err := cl.Get(ctx, key, secret); {
-		case ctx.Err() != nil:
-			return nil
-		case err != nil && !apierrors.IsNotFound(err):
-			_, _ = fmt.Fprintln(log, err)
-		case mounted == nil || !maps.EqualFunc(mounted, secret.Data, bytes.Equal):
-			if err := writeVolume(dir, secret.Data); err != nil {
-				return err
-			}
-			mounted = maps.Clone(secret.Data)
-			if mounted == nil {
-				mounted = map[string][]byte{}
-			}
-			_, _ = fmt.Fprintf(log, "mounted version %q of Secret %s with %d keys\n", secret.ResourceVersion, key, len(secret.Data))
-		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	core, err := corev1client.NewForConfig(cfg)
+	if err != nil {
+		return fmt.Errorf("create a client of the cluster: %w", err)
 	}
+	if err := writeVolume(dir, nil); err != nil {
+		return err
+	}
+	mounting, fail := context.WithCancelCause(ctx)
+	defer fail(nil)
+	mount := func(secret *corev1.Secret) {
+		if err := writeVolume(dir, secret.Data); err != nil {
+			fail(err)
+			return
+		}
+		_, _ = fmt.Fprintf(log, "mounted version %q of Secret %s with %d keys\n", secret.ResourceVersion, key, len(secret.Data))
+	}
+	_, informer := toolscache.NewInformerWithOptions(toolscache.InformerOptions{
+		ListerWatcher: toolscache.NewListWatchFromClient(core.RESTClient(), "secrets", key.Namespace, fields.OneTermEqualSelector(metav1.ObjectNameField, key.Name)),
+		ObjectType:    &corev1.Secret{},
+		Handler: toolscache.ResourceEventHandlerFuncs{
+			AddFunc: func(secret any) { mount(secret.(*corev1.Secret)) },
+			UpdateFunc: func(before, after any) {
+				if secret := after.(*corev1.Secret); !maps.EqualFunc(before.(*corev1.Secret).Data, secret.Data, bytes.Equal) {
+					mount(secret)
+				}
+			},
+			DeleteFunc: func(any) { mount(&corev1.Secret{}) },
+		},
+	})
+	informer.RunWithContext(mounting)
+	if ctx.Err() != nil {
+		return nil
+	}
+	return context.Cause(mounting)
 }
 
 // writeVolume replaces all files of a volume at once, like the kubelet's AtomicWriter: the files are in a new
