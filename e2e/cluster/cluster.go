@@ -48,6 +48,8 @@ type Cluster struct {
 	launching sync.Mutex
 	// crds has the crdVersion of each CRD that applyGangway has applied, by a hash of its manifest.
 	crds map[[sha256.Size]byte]crdVersion
+	// scraper is the token of ReadMetrics.
+	scraper cachedToken
 }
 
 // ErrNotRunning is returned by Attach.

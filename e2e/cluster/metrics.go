@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"sync"
 	"time"
 
 	authenticationv1 "k8s.io/api/authentication/v1"
@@ -48,10 +49,30 @@ func (c *Cluster) MetricsToken(ctx context.Context) (string, error) {
 	return token.Status.Token, nil
 }
 
+// cachedToken spares a test that polls metrics the requests for a new token each time.
+type cachedToken struct {
+	mu      sync.Mutex
+	token   string
+	renewAt time.Time
+}
+
+func (c *cachedToken) get(ctx context.Context, create func(context.Context) (string, error)) (string, error) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if time.Now().After(c.renewAt) {
+		token, err := create(ctx)
+		if err != nil {
+			return "", err
+		}
+		c.token, c.renewAt = token, time.Now().Add(time.Minute) // A token is valid for an hour.
+	}
+	return c.token, nil
+}
+
 // ReadMetrics returns the metrics of a manager at a URL such as that of
 // ManagerMetrics. It reads them as Prometheus does, with a MetricsToken.
 func (c *Cluster) ReadMetrics(ctx context.Context, url string) (string, error) {
-	token, err := c.MetricsToken(ctx)
+	token, err := c.scraper.get(ctx, c.MetricsToken)
 	if err != nil {
 		return "", err
 	}
