@@ -156,9 +156,12 @@ func (o *options) plan(ctx context.Context, p *planner, models []*unstructured.U
 	return plan, nil
 }
 
+// embeddedSchemas compiles the CRDs once, which takes longer than most plans.
+var embeddedSchemas = sync.OnceValues(admission.NewSchemas)
+
 // planner returns a planner for the cluster or, with --from-dir, for files.
 func (o *options) planner(namespace string) (*planner, error) {
-	schemas, err := admission.NewSchemas()
+	schemas, err := embeddedSchemas()
 	if err != nil {
 		return nil, err
 	}
