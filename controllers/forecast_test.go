@@ -13,6 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/gather"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/forecast/forecasttest"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -187,6 +190,10 @@ func (env *testEnv) newHistory() *history {
 	h.gatherer = &gather.ModelServings{
 		Cache: h.cache, Live: env.client,
 		Gang: func(context.Context) (state.GangSupport, error) { return volcanoSupport, nil },
+		// The API server has no queue and no configuration of Volcano. Asking it at each poll makes a quarter of all requests.
+		Scheduler: func(_ context.Context, key client.ObjectKey, _ action.Object) error {
+			return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
+		},
 		Route: func(_ context.Context, ms *workloadv1alpha1.ModelServing) (route.Input, error) {
 			return route.ForModelServing(ms), nil
 		},
