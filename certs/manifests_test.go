@@ -21,7 +21,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/yaml"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -187,12 +186,7 @@ func TestManifestsAreAccepted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = envtest.InstallCRDs(server.Config, envtest.CRDInstallOptions{
-		Scheme: gangwaytesting.Scheme(), Paths: []string{filepath.Join(root, "bin", "manifests", "cert-manager")}, ErrorIfPathMissing: true,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	server.InstallCRDFiles(t, filepath.Join(root, "bin", "manifests", "cert-manager"))
 	namespace := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: installed.Namespace}}
 	if err := server.Client.Create(t.Context(), namespace); err != nil {
 		t.Fatal(err)

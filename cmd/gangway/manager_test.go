@@ -27,7 +27,6 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/envtest"
 
 	"github.com/gangway-serving/gangway/certs"
 	"github.com/gangway-serving/gangway/internal/command"
@@ -302,12 +301,7 @@ func TestMissingCRDsAreNamed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	t.Cleanup(func() {
-		_, err := envtest.InstallCRDs(server.Config, envtest.CRDInstallOptions{Paths: []string{filepath.Join(root, "config/crd/bases")}, MaxTime: timeout})
-		if err != nil {
-			t.Error(err)
-		}
-	})
+	t.Cleanup(func() { server.InstallCRDFiles(t, filepath.Join(root, "config/crd/bases")) })
 	name := "vllmservices.aiinfra.example.com"
 	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
 	if err := server.Client.Delete(t.Context(), crd); err != nil {

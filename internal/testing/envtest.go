@@ -252,9 +252,5 @@ func (s *APIServer) InstallModuleCRDs(t testing.TB, module, file string) {
 	if err != nil || json.Unmarshal(out, &found) != nil {
 		t.Fatalf("download %s: %v: %s", module, err, out)
 	}
-	if _, err = envtest.InstallCRDs(s.Config, envtest.CRDInstallOptions{
-		Scheme: s.Environment.Scheme, Paths: []string{filepath.Join(found.Dir, file)}, ErrorIfPathMissing: true, MaxTime: time.Minute,
-	}); err != nil {
-		t.Fatalf("install the CRDs of %s: %v", module, err)
-	}
+	s.InstallCRDFiles(t, filepath.Join(found.Dir, file))
 }
