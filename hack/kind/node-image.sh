@@ -5,7 +5,7 @@
 # kindnetd is not published as a Go module, so its Pod network consists of CNI's plugins and a route to each node.
 set -euo pipefail
 here=$(cd "$(dirname "$0")" && pwd)
-assets=$here/../../bin/assets
+assets=$here/../../bin/newest
 image=gangway.local/kind-node
 packages=systemd,systemd-sysv,dbus,conntrack,iptables,nftables,iproute2,ethtool,mount,util-linux,kmod,procps,jq,curl,ca-certificates,runc
 
@@ -114,7 +114,7 @@ fi
 "$here/../need.sh" gcc gcc libc6-dev
 "$here/../need.sh" jq jq
 "$here/../need.sh" xtables-nft-multi iptables
-go -C "$here/../programs" run . kubeadm kubelet kubectl kube-{apiserver,controller-manager,scheduler,proxy} etcd coredns \
+go -C "$here/../programs" run . -newest kubeadm kubelet kubectl kube-{apiserver,controller-manager,scheduler,proxy} etcd coredns \
   containerd containerd-shim-runc-v2 ctr crictl host-local loopback portmap ptp
 . /etc/os-release
 echo "building a node image of Debian $VERSION_CODENAME, which takes about two minutes: installing packages"

@@ -25,15 +25,7 @@ var compilerFlags = map[string][]string{
 // buildAll builds the programs of each tool module together: a package that several of them use is
 // compiled once, and while one program is linked another one is compiled.
 func (p *provider) buildAll(ctx context.Context, missing []target) error {
-	var modules [][]target
-	for _, t := range missing {
-		i := slices.IndexFunc(modules, func(m []target) bool { return m[0].module == t.module })
-		if i < 0 {
-			modules = append(modules, []target{t})
-		} else {
-			modules[i] = append(modules[i], t)
-		}
-	}
+	modules := groupBy(missing, func(t target) string { return t.module })
 	background, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if len(modules) > 1 {
@@ -219,4 +211,18 @@ func joined(targets []target) string {
 		all = append(all, t.String())
 	}
 	return strings.Join(all, ", ")
+}
+
+// groupBy keeps the order of the targets.
+func groupBy(targets []target, key func(target) string) [][]target {
+	var groups [][]target
+	for _, t := range targets {
+		i := slices.IndexFunc(groups, func(group []target) bool { return key(group[0]) == key(t) })
+		if i < 0 {
+			groups = append(groups, []target{t})
+		} else {
+			groups[i] = append(groups[i], t)
+		}
+	}
+	return groups
 }

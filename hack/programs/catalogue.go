@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"path"
+	"slices"
 	"strings"
 
 	"golang.org/x/mod/modfile"
@@ -39,14 +40,32 @@ func kubernetesStamps(version string) []string {
 	return []string{pkg + "gitVersion=" + version, pkg + "gitMajor=" + number[0], pkg + "gitMinor=" + number[1]}
 }
 
-func kubernetes(name string, versionArgs ...string) program {
+// The tool modules that pin Kubernetes.
+const (
+	usualKubernetes  = "kubernetes"
+	newestKubernetes = "cluster"
+)
+
+func kubernetes(module, name, conda string, versionArgs ...string) program {
 	return program{
-		name: name, module: "cluster", versionOf: "k8s.io/kubernetes",
+		name: name, module: module, versionOf: "k8s.io/kubernetes",
 		pkg:         "k8s.io/kubernetes/cmd/" + name,
 		stamps:      kubernetesStamps,
 		image:       "registry.k8s.io/" + name,
+		conda:       conda,
 		versionArgs: versionArgs,
 	}
+}
+
+// withNewestKubernetes returns the same programs, but those of Kubernetes in its newest version.
+func withNewestKubernetes(programs []program) []program {
+	programs = slices.Clone(programs)
+	for i := range programs {
+		if programs[i].module == usualKubernetes {
+			programs[i].module = newestKubernetes
+		}
+	}
+	return programs
 }
 
 // unpublished returns a program that no image has.
@@ -70,13 +89,10 @@ var catalogue = []program{
 		image: "gcr.io/etcd-development/etcd",
 		conda: "etcd",
 	},
-	kubernetes("kube-apiserver"),
-	kubernetes("kube-controller-manager"),
-	kubernetes("kube-scheduler"),
-	kubernetes("kubectl", "version", "--client"),
-	kubernetes("kube-proxy"),
-	unpublished(kubernetes("kubeadm")),
-	unpublished(kubernetes("kubelet")),
+	kubernetes(usualKubernetes, "kube-apiserver", "kubernetes-server"),
+	kubernetes(usualKubernetes, "kube-controller-manager", "kubernetes-server"),
+	kubernetes(usualKubernetes, "kube-scheduler", "kubernetes-server"),
+	kubernetes(usualKubernetes, "kubectl", "kubernetes-client", "version", "--client"),
 	{
 		name: "kwok", module: "cluster", versionOf: "sigs.k8s.io/kwok",
 		pkg:    "sigs.k8s.io/kwok/cmd/kwok",
@@ -121,6 +137,9 @@ var catalogue = []program{
 		conda:  "golangci-lint",
 	},
 	// The nodes of the kind cluster.
+	kubernetes(newestKubernetes, "kube-proxy", ""),
+	unpublished(kubernetes(newestKubernetes, "kubeadm", "")),
+	unpublished(kubernetes(newestKubernetes, "kubelet", "")),
 	nodeProgram("github.com/containerd/containerd/v2", "cmd/containerd"),
 	nodeProgram("github.com/containerd/containerd/v2", "cmd/containerd-shim-runc-v2"),
 	nodeProgram("github.com/containerd/containerd/v2", "cmd/ctr"),

@@ -14,40 +14,49 @@ import (
 func (p *provider) installPackages(ctx context.Context, missing []target) {
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
 	defer cancel()
-	for _, t := range missing {
-		if t.conda == "" {
+	for _, targets := range groupBy(missing, func(t target) string { return t.conda }) {
+		if targets[0].conda == "" {
 			continue
 		}
-		if err := p.installPackage(ctx, t); err != nil {
-			_ = os.Remove(p.downloaded(t)) // It may not exist.
-			p.printf("not installed from conda-forge: %s: %v\n", t, err)
+		if err := p.installPackage(ctx, targets); err != nil {
+			p.printf("not installed from conda-forge: %s: %v\n", joined(targets), err)
 		} else {
-			p.printf("installed %s from conda-forge\n", t)
+			p.printf("installed %s from conda-forge\n", joined(targets))
 		}
 	}
 }
 
-func (p *provider) installPackage(ctx context.Context, t target) error {
+// installPackage puts programs of one package into the cache.
+func (p *provider) installPackage(ctx context.Context, targets []target) error {
 	dir, err := p.buildDir()
 	if err != nil {
 		return err
 	}
 	prefix := filepath.Join(dir, "environment")
 	cmd := exec.CommandContext(ctx, p.micromamba, "create", "--prefix", prefix, "--yes", "--no-deps",
-		"--override-channels", "--channel=conda-forge", t.conda+"=="+strings.TrimPrefix(t.version, "v"))
+		"--override-channels", "--channel=conda-forge", targets[0].conda+"=="+strings.TrimPrefix(targets[0].version, "v"))
 	var messages strings.Builder
 	cmd.Stderr = &messages
 	if err = cmd.Run(); err != nil {
 		err = fmt.Errorf("%w: %s", err, strings.Join(strings.Fields(messages.String()), " "))
-	} else {
-		err = copyProgram(filepath.Join(prefix, "bin", t.name), p.downloaded(t))
+	}
+	for _, t := range targets {
+		defer os.Remove(p.downloaded(t)) //nolint:errcheck // It is gone if all went well.
+		if err == nil {
+			err = copyProgram(filepath.Join(prefix, "bin", t.name), p.downloaded(t))
+		}
 	}
 	if err := errors.Join(err, os.RemoveAll(dir)); err != nil {
 		return err
 	}
-	// It has to run without its environment. The output is not compared: some packages report no version.
-	if _, err := p.reportedVersion(ctx, t); err != nil {
-		return err
+	for _, t := range targets {
+		// It has to run without its environment. The output is not compared: some packages report no version.
+		if _, err := p.reportedVersion(ctx, t); err != nil {
+			return err
+		}
+		if err := os.Rename(p.downloaded(t), p.cached(t)); err != nil {
+			return err
+		}
 	}
-	return os.Rename(p.downloaded(t), p.cached(t))
+	return nil
 }

@@ -7,6 +7,7 @@
 // taken from its project's image, else from conda-forge if micromamba is
 // installed, else it is built from source. "crds" stands
 // for the CRDs of the projects that Gangway works with, in bin/manifests.
+// With -newest, Kubernetes has its newest version and the links are in bin/newest.
 package main
 
 import (
@@ -38,25 +39,29 @@ const lockPeriod = 200 * time.Millisecond
 
 func main() {
 	download := flag.Bool("download", true, "download published programs; false: build all of them")
+	newest := flag.Bool("newest", false, "provide the newest Kubernetes, and link all programs in bin/newest")
 	clean := flag.Bool("clean", false, "delete the cached programs")
 	flag.Usage = func() {
-		fmt.Fprintf(os.Stderr, "usage: go -C hack/programs run . [-download=false] NAME... | -clean\nnames: %s\n", strings.Join(names(catalogue), ", "))
+		fmt.Fprintf(os.Stderr, "usage: go -C hack/programs run . [-download=false] [-newest] NAME... | -clean\nnames: %s\n", strings.Join(names(catalogue), ", "))
 	}
 	flag.Parse()
-	if err := run(*download, *clean, flag.Args()); err != nil {
+	if err := run(*download, *newest, *clean, flag.Args()); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(download, clean bool, wanted []string) error {
+func run(download, newest, clean bool, wanted []string) error {
 	cache, err := cacheDir()
 	if err != nil {
 		return err
 	}
 	p := &provider{
-		root: filepath.Join("..", ".."), cache: cache, catalogue: catalogue,
+		root: filepath.Join("..", ".."), cache: cache, catalogue: catalogue, links: "assets",
 		out: os.Stdout, terminal: term.IsTerminal(int(os.Stdout.Fd())),
+	}
+	if newest {
+		p.catalogue, p.links = withNewestKubernetes(catalogue), "newest"
 	}
 	if download {
 		p.transport = newTransport(idleTimeout)
@@ -75,6 +80,7 @@ type provider struct {
 	root       string
 	cache      string
 	catalogue  []program
+	links      string // the folder in bin that has a link to each program
 	out        io.Writer
 	terminal   bool
 	transport  http.RoundTripper // nil: no image is downloaded
@@ -93,7 +99,7 @@ func (p *provider) provide(ctx context.Context, wanted []string) error {
 	if err != nil {
 		return err
 	}
-	for _, dir := range []string{"assets", "manifests"} {
+	for _, dir := range []string{p.links, "manifests"} {
 		if err := os.MkdirAll(p.path("bin", dir), 0o755); err != nil {
 			return fmt.Errorf("create a folder of programs: %w", err)
 		}
@@ -118,7 +124,7 @@ func (p *provider) provide(ctx context.Context, wanted []string) error {
 		if err := p.checkOut(t); err != nil {
 			return fmt.Errorf("put %s into bin: %w", t, err)
 		}
-		if err := link(filepath.Join("..", t.file()), p.path("bin", "assets", t.name)); err != nil {
+		if err := link(filepath.Join("..", t.file()), p.path("bin", p.links, t.name)); err != nil {
 			return err
 		}
 	}

@@ -19,7 +19,7 @@ const testImage = "registry.example/tool"
 // published; the program prints "built" and its version.
 func newProvider(t *testing.T) (*provider, *bytes.Buffer) {
 	t.Helper()
-	p := &provider{root: t.TempDir(), cache: t.TempDir(), out: &bytes.Buffer{}, catalogue: []program{{
+	p := &provider{root: t.TempDir(), cache: t.TempDir(), links: "assets", out: &bytes.Buffer{}, catalogue: []program{{
 		name: "tool", module: "tools", versionOf: "example.org/pinned",
 		pkg: "./tool", stamps: stamp("main.version"), image: testImage,
 	}}}
@@ -125,6 +125,20 @@ func TestEveryProgramIsPinned(t *testing.T) {
 	for _, m := range crds {
 		if _, err := pinnedVersion(p.path(m.goMod), m.module); err != nil {
 			t.Error(err)
+		}
+	}
+}
+
+func TestNewestKubernetesIsThatOfGangwaysLibraries(t *testing.T) {
+	p := &provider{root: filepath.Join("..", ".."), catalogue: withNewestKubernetes(catalogue)}
+	targets, err := p.lookUp([]string{"kube-apiserver", "kube-controller-manager", "kube-scheduler", "kubectl", "kubelet"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := strings.Replace(versions(t, "../../go.mod")["k8s.io/api"], "v0.", "v1.", 1)
+	for _, target := range targets {
+		if target.version != want {
+			t.Errorf("got %s, want %s", target, want)
 		}
 	}
 }

@@ -1,6 +1,6 @@
 //go:build tools
 
-// Package tools pins the Kubernetes programs of the local cluster and the simulator of its nodes. They are
+// Package tools pins the newest Kubernetes, etcd and the simulator of nodes. They are
 // in one module, so that a package that several of them use has one version and is compiled once. A test
 // of hack/programs checks that Gangway uses the same versions.
 package tools
