@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

@@ -17,10 +17,10 @@ import (
 	"github.com/openai/openai-go/v3/option"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

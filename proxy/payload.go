@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
 )
 
 const codeUnreadable = "unreadable_body"

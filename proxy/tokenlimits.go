@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/quota"
 )
 

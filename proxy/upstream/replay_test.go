@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )

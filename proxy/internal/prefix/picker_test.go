@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 func idle(n int) (servers []Server) {

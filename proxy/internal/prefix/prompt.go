@@ -5,7 +5,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 const (

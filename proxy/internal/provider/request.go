@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/aiservice"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 const (

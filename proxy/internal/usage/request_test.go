@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/payload"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 func scan(t *testing.T, body string) *payload.Request {

@@ -52,6 +52,12 @@ const (
 	Prompt
 	Input
 	Background
+	Text
+	InputIDs
+	Inputs
+	SamplingParams
+	Parameters
+	Options
 )
 
 var names = [...]string{
@@ -59,7 +65,8 @@ var names = [...]string{
 	MaxCompletionTokens: "max_completion_tokens", MaxOutputTokens: "max_output_tokens", NPredict: "n_predict", N: "n",
 	BestOf: "best_of", User: "user", SafetyIdentifier: "safety_identifier", PromptCacheKey: "prompt_cache_key",
 	Tools: "tools", System: "system", Instructions: "instructions", Messages: "messages", Prompt: "prompt", Input: "input",
-	Background: "background",
+	Background: "background", Text: "text", InputIDs: "input_ids", Inputs: "inputs", SamplingParams: "sampling_params",
+	Parameters: "parameters", Options: "options",
 }
 
 func (m Member) String() string { return names[m] }

@@ -1,0 +1,176 @@
+// Package inference knows the APIs of engines and providers: what a request asks for, and how a failure is reported.
+//
+// An engine is no ordinary HTTP server. Some of its paths occupy a GPU and others do not, some requests may be sent twice,
+// and a response with status 200 can still fail. Whoever needs to know asks this package, and keeps no list of paths.
+package inference
+
+import (
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+)
+
+// Work is what an operation makes the model do.
+type Work int
+
+const (
+	// NoWork is for operations that the API server answers alone, also while its engine hangs. They cost no tokens.
+	NoWork Work = iota
+	// Reads runs the model on the input, and generates no tokens.
+	Reads
+	// Generates runs the model on the input, and generates an answer.
+	Generates
+)
+
+// Operation is what a request asks of a model.
+type Operation struct {
+	// Name is the path without its prefix, such as chat/completions. It is empty for an operation that is not known.
+	Name    string
+	Dialect Dialect
+	Work    Work
+	// Repeatable says that a server may get it again although it may have handled it.
+	Repeatable bool
+
+	// Prompt has the members with the text that a server continues, and keeps in its prefix cache.
+	Prompt []payload.Member
+	// Limits are the places of the greatest number of tokens for an answer. Servers differ in which of them wins.
+	Limits []Place
+	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
+	UsageOnRequest bool
+
+	// AtProviders says that an AIService serves it. Other operations could reach the files and settings of its account.
+	AtProviders bool
+	// Stores says that the server can keep the result, and that previous_response_id can name an earlier one.
+	Stores bool
+	// ResponseID is the stored response that the path names, or empty.
+	ResponseID string
+}
+
+// Place is a member of a request, or with Inner a member of that one.
+type Place struct {
+	Member payload.Member
+	Inner  string
+}
+
+var (
+	conversation = []payload.Member{payload.Messages, payload.Input, payload.Prompt}
+	// llama.cpp reads all three on each of its paths.
+	limits = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
+
+	completion = Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, UsageOnRequest: true, AtProviders: true}
+	// generation is that of SGLang, of TGI, and of vLLM's simple server.
+	generation = Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
+		Limits: []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
+	}
+	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
+
+	// unknown is a POST to another path. It may do anything.
+	unknown = Operation{Dialect: OpenAI, Work: Generates, Limits: append(responseLimits, limits...)}
+)
+
+// operations has the paths of OpenAI, Anthropic, vLLM, SGLang, llama.cpp, TGI and Ollama.
+var operations = []struct {
+	names string
+	Operation
+}{
+	{"chat/completions completions", completion},
+	{"responses", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, AtProviders: true, Stores: true}},
+	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Stores: true}},
+	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, Stores: true}},
+	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, AtProviders: true}},
+	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
+	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},
+
+	{"messages", Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
+	{"messages/count_tokens", Operation{Dialect: Anthropic, Repeatable: true}},
+
+	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
+	{"invocations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, UsageOnRequest: true}},
+	{"completion infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
+	{"generate generate_stream", generation},
+	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true}},
+	{"tokenize detokenize apply-template", Operation{Dialect: OpenAI, Repeatable: true}},
+
+	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []Place{{payload.Options, "num_predict"}}}},
+	{"api/embed api/embeddings", Operation{Dialect: Ollama, Work: Reads, Repeatable: true}},
+}
+
+var byName = func() map[string]*Operation {
+	all := map[string]*Operation{}
+	for _, o := range Operations() {
+		all[o.Name] = &o
+	}
+	return all
+}()
+
+// Operations returns all that are known, except those on a stored response.
+func Operations() (all []Operation) {
+	for _, row := range operations {
+		for row.Name = range strings.FieldsSeq(row.names) {
+			all = append(all, row.Operation)
+		}
+	}
+	return all
+}
+
+// Of returns the operation of a request. path can have escapes.
+//
+// The end of a path names the operation, since servers can have a prefix of their own. Only at the root or after a version
+// such as /v1 is that certain: /v1/threads/ID/messages is no chat. Elsewhere it is therefore neither repeated nor free.
+// The method does not matter for these names: SGLang also generates at PUT.
+func Of(method, path string) Operation {
+	if decoded, err := url.PathUnescape(path); err == nil {
+		path = decoded
+	}
+	path = strings.TrimRight(path, "/")
+	before, last := cutLast(path)
+	prefix, _ := cutLast(before)
+	o := byName[strings.TrimPrefix(path[len(prefix):], "/")]
+	if o == nil {
+		prefix, o = before, byName[last]
+	}
+	switch stored, isStored := storedResponse(method, path); {
+	case isStored && (o == nil || method != http.MethodPost):
+		return stored
+	case o != nil && isRoot(prefix):
+		return *o
+	case o != nil:
+		uncertain := *o
+		uncertain.Repeatable, uncertain.Work = false, max(o.Work, Reads)
+		return uncertain
+	case method == http.MethodPost:
+		return unknown
+	}
+	return Operation{Dialect: OpenAI}
+}
+
+// storedResponse returns the operation on the response that a path names.
+func storedResponse(method, path string) (o Operation, ok bool) {
+	name := "responses/{id}"
+	before, id := cutLast(path)
+	if id == "cancel" || id == "input_items" {
+		name += "/" + id
+		before, id = cutLast(before)
+	} else if method == http.MethodPost {
+		return o, false
+	}
+	return Operation{Name: name, Dialect: OpenAI, Repeatable: true, ResponseID: id}, strings.HasSuffix(before, "/responses")
+}
+
+// cutLast cuts a path at its last slash.
+func cutLast(path string) (before, last string) {
+	i := strings.LastIndexByte(path, '/')
+	return path[:max(i, 0)], path[i+1:]
+}
+
+// isRoot reports whether the paths of an API begin after a prefix.
+func isRoot(prefix string) bool {
+	_, last := cutLast(prefix)
+	return prefix == "" || last == "v1" || last == "v2"
+}
+
+// Known reports whether the path is one of an engine or a provider.
+func (o *Operation) Known() bool { return o.Name != "" }
