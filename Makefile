@@ -17,8 +17,9 @@ export KUBEBUILDER_ASSETS ?= $(ASSETS)
 # Downloads or builds programs in the versions that hack/tools pins.
 PROVIDE := go -C hack/programs run .
 CONTROL_PLANE := etcd kube-apiserver kubectl
-# Volcano first: while it is compiled, the source of the others is downloaded.
-PROGRAMS := vc-scheduler vc-controller-manager vc-webhook-manager $(CONTROL_PLANE) kube-controller-manager kube-scheduler kwok
+KUBERNETES_PROGRAMS := kube-apiserver kube-controller-manager kube-scheduler kubectl
+# Volcano last: its large source is downloaded while the others are compiled.
+PROGRAMS := $(KUBERNETES_PROGRAMS) etcd kwok vc-scheduler vc-controller-manager vc-webhook-manager
 
 # The user's helm, or else the pinned one.
 HELM = $$(command -v helm || echo bin/assets/helm)
@@ -38,7 +39,7 @@ RACETEST := CGO_ENABLED=1 $(GOTEST) $(RACE)
 help: ## Print this list
 	@awk 'BEGIN { FS = ":.*## " } \
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
-	  /^[a-z0-9-]+:.*## / { printf "  make %-17s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
+	  /^[a-z0-9-]+:.*## / { printf "  make %-21s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
 demo: programs build $(if $(filter 1,$(GATEWAY)),need-iproute llama-server) ## Start a cluster, install Gangway and run it; GATEWAY=1 adds HTTP and llama.cpp, MODEL=FILE.gguf a real model
 	@GATEWAY=$(GATEWAY) hack/demo.sh
@@ -59,28 +60,36 @@ check: lint need-redis ## Run lint and short unit tests after a change, in secon
 	$(GOTEST) -short $(call unit_packages,all)
 	cd hack/programs && $(GOTEST) .
 
-test: need-go ## All checks and tests, with a list of results; optional: PHASES="lint e2e", SERIAL=1
-	@go build -o bin/ ./hack/phases
-	@exec bin/phases $(if $(filter 1,$(SERIAL)),-serial) $(PHASES)
+PHASES_RUN = go build -o bin/ ./hack/phases && exec bin/phases $(if $(filter 1,$(SERIAL)),-serial)
+# See Variant in internal/testing.
+check test: export GANGWAY_VARIANTS := skip
 
-unit: unit-go unit-race unit-hack ## Tests that need no cluster
+test: need-go ## The checks and tests before a pull request, with a list of results; optional: PHASES="lint e2e", SERIAL=1
+	@$(PHASES_RUN) $(PHASES)
 
-unit-go: need-prometheus
+test-all: need-go ## Those and all others: variants of scenarios, the website, other versions of Kubernetes, traefik, kind; lists what could not run
+	@$(PHASES_RUN) -all $(PHASES)
+
+unit: unit-go unit-race unit-hack unit-release ## Tests that need no cluster
+
+unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
 	$(GOTEST) -run='^TestSimulation$$' ./plan
 	promtool test rules config/*/rules_test.yaml
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.
-unit-race: need-gcc need-redis
+unit-race: need-gcc need-redis ## Test the packages with concurrency under the race detector
 	$(RACETEST) -short $(call unit_packages,concurrent)
 	cd hack/programs && $(RACETEST) -count=1 .
 
-# Compiles the packages of unit-race, without linking them.
-race-build: need-gcc
+race-build: need-gcc ## Compile the packages of unit-race, without linking them
 	CGO_ENABLED=1 GOGC=400 go list -export -test $(RACE) $(call unit_packages,concurrent) >/dev/null
 
-unit-hack: need-git
-	@status=0; for module in compatibility chart image release; do (cd hack/$$module && $(GOTEST) -count=1 ./...) || status=1; done; exit $$status
+unit-hack: need-git ## Test the compatibility with releases, the chart and the image
+	@status=0; for module in compatibility chart image; do (cd hack/$$module && $(GOTEST) -count=1 ./...) || status=1; done; exit $$status
+
+unit-release: need-git ## Test the archives of a release, and their installation with krew
+	cd hack/release && $(GOTEST) -count=1 ./...
 
 # Go's test cache does not notice changes of the CRDs that TestMain reads.
 envtest: need-assets ## Tests against a real API server
@@ -91,21 +100,31 @@ e2e: need-prometheus programs build ## End-to-end tests on the local cluster
 	$(GOTEST) -count=1 -v ./e2e
 
 OLDEST := -bin-dir=$(CURDIR)/bin/oldest/assets -manifest-dir=$(CURDIR)/bin/oldest/manifests
-.PHONY: e2e-oldest
+MAIN_GATEWAY_TESTS := -run='^Test(AddressServes|ModelsAsBackends|HTTPSListener|RequestsDuring)'
+.PHONY: e2e-oldest e2e-newest
 e2e-oldest: need-root programs build need-iproute ## The main end-to-end tests on Kubernetes 1.30 with the Gateway API 1.1; optional: KUBERNETES=FOLDER of its programs; requires root
 	@$(PROVIDE) cert-manager helm
 	@hack/oldest-cluster.sh
 	$(GOTEST) -count=1 -v ./e2e $(OLDEST) \
 	  -run='^Test(Sample|InvalidSamples|Warnings|WebhookInjects|Queue|Priority|RolloutKeeps|RecoveryPolicy|DrainLoads|VLLMService|Chart)'
-	$(GOTEST) -count=1 -v ./e2e/gateway $(OLDEST) -run='^Test(AddressServes|ModelsAsBackends|HTTPSListener|RequestsDuring)'
+	$(GOTEST) -count=1 -v ./e2e/gateway $(OLDEST) $(MAIN_GATEWAY_TESTS)
+
+NEWEST := $(CURDIR)/bin/newest
+e2e-newest: export GANGWAY_VARIANTS := skip
+e2e-newest: need-root need-prometheus programs build need-iproute ## The API server's tests and the main end-to-end tests on Kubernetes 1.37, which may have to be built; requires root
+	@$(PROVIDE) cert-manager helm
+	@$(PROVIDE) -newest $(PROGRAMS)
+	KUBEBUILDER_ASSETS=$(NEWEST) $(GOTEST) -count=1 $(ENVTEST)
+	$(GOTEST) -count=1 -v ./e2e -bin-dir=$(NEWEST)
+	$(GOTEST) -count=1 -v ./e2e/gateway -bin-dir=$(NEWEST) $(MAIN_GATEWAY_TESTS)
 
 e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP through Gangway's Gateway and through traefik; require root
 
-e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-server
+e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-server ## Only those through Gangway's Gateway
 	@$(PROVIDE) cert-manager
 	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway
 
-e2e-traefik-gateway: need-root programs build traefik need-iproute
+e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those through traefik
 	@# All Gateways share the ports of one traefik.
 	$(GOTEST) -count=1 -parallel=1 -v ./e2e/gateway -implementation=traefik
 
@@ -127,9 +146,9 @@ docs-test: need-chromium docs ## Open every page of the documentation's website 
 
 ENVOY_IMAGE ?= envoyproxy/envoy:v1.39.0
 e2e-envoy: ## Test Gangway's control plane with Envoy's image; needs Docker and a registry
-	@docker version >/dev/null 2>&1 || { echo "error: e2e-envoy did not run: it needs Docker; start Docker and run it again" >&2; exit 1; }
+	@docker version >/dev/null 2>&1 || { echo "error: cannot run here: it needs Docker; start Docker and run it again" >&2; exit 1; }
 	@docker image inspect $(ENVOY_IMAGE) >/dev/null 2>&1 || docker pull --quiet $(ENVOY_IMAGE) || \
-	  { echo "error: e2e-envoy did not run: $(ENVOY_IMAGE) cannot be pulled; set ENVOY_IMAGE to a copy that can" >&2; exit 1; }
+	  { echo "error: cannot run here: $(ENVOY_IMAGE) cannot be pulled; set ENVOY_IMAGE to a copy that can" >&2; exit 1; }
 	ENVOY_IMAGE=$(ENVOY_IMAGE) $(GOTEST) -count=1 -v ./e2e/envoy
 
 RUN ?= .
@@ -314,7 +333,7 @@ gateway-bed: programs build traefik
 # Deprecated: use generators.
 controller-gen: generators
 
-need-assets:
+need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API server
 	@$(PROVIDE) $(if $(filter $(ASSETS),$(KUBEBUILDER_ASSETS)),$(CONTROL_PLANE)) crds
 	@for program in etcd kube-apiserver; do \
 	  [[ -x "$$KUBEBUILDER_ASSETS/$$program" ]] || { echo "error: KUBEBUILDER_ASSETS is $$KUBEBUILDER_ASSETS, which has no $$program; unset it to use the pinned version" >&2; exit 1; }; \
@@ -341,7 +360,8 @@ need-linux: need-go
 need-root:
 	@[[ $$EUID == 0 ]] || { echo "error: this target adds network addresses to the machine; run it as root" >&2; exit 1; }
 
-need-site: $(SITE)/node_modules/.package-lock.json
+need-npm:
+	@hack/need.sh npm nodejs npm
 
 need-chromium:
 	@hack/need.sh chromium chromium
@@ -360,6 +380,6 @@ need-redis:
 need-prometheus:
 	@hack/need.sh prometheus prometheus
 
-.PHONY: vet gateway-bed controller-gen unit-go unit-race race-build unit-hack need-go need-linux need-root need-site need-chromium need-git
+.PHONY: vet gateway-bed controller-gen unit-go unit-race race-build unit-hack unit-release test-all need-go need-linux need-root need-npm need-chromium need-git
 .PHONY: help demo demo-stop install uninstall check test unit envtest e2e e2e-gateway e2e-gangway-gateway e2e-traefik-gateway e2e-envoy conformance e2e-kind bench bench-gateway soak fuzz deflake lint build image release docs docs-serve docs-test pictures generate verify fmt \
   cluster-up cluster-down clean tools programs generators golangci-lint traefik llama-server kind-image kind-up kind-down clean-tools need-assets need-helm need-kubectl need-kind need-gcc need-iproute need-prometheus

@@ -21,7 +21,7 @@ if [[ -z ${KUBERNETES:-} ]] && ! is_complete && command -v micromamba >/dev/null
   micromamba create --yes --quiet --prefix "$prefix" --no-deps --override-channels --channel conda-forge "kubernetes-server=$kubernetes"
 fi
 if ! is_complete; then
-  echo "error: $folder does not have ${programs[*]} of Kubernetes $kubernetes; set KUBERNETES to a folder that has them (https://kubernetes.io/releases/download), or unset it and install micromamba" >&2
+  echo "error: cannot run here: $folder does not have ${programs[*]} of Kubernetes $kubernetes; set KUBERNETES to a folder that has them (https://kubernetes.io/releases/download), or unset it and install micromamba" >&2
   exit 1
 fi
 go mod download "sigs.k8s.io/gateway-api@$gateway_api"

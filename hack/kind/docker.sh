@@ -12,7 +12,7 @@ running() { docker version >/dev/null 2>&1; }
 start() {
   ! running || exit 0
   if [[ $EUID -ne 0 ]]; then
-    echo "error: Docker does not run, or you may not use it; see https://docs.docker.com/engine/install, or run this as root on Debian" >&2
+    echo "error: cannot run here: Docker does not run, or you may not use it; see https://docs.docker.com/engine/install, or run this as root on Debian" >&2
     exit 1
   fi
   "$here/../need.sh" dockerd docker.io
@@ -31,7 +31,7 @@ start() {
   echo "starting Docker, log: ${state#"$PWD/"}/log"
   setsid dockerd "${options[@]}" >"$state/log" 2>&1 </dev/null &
   until running; do
-    kill -0 $! 2>/dev/null || { tail -n 3 "$state/log" >&2; echo "error: dockerd has exited (above)" >&2; exit 1; }
+    kill -0 $! 2>/dev/null || { tail -n 3 "$state/log" >&2; echo "error: cannot run here: dockerd has exited; its log is $state/log" >&2; exit 1; }
     sleep 0.2
   done
 }

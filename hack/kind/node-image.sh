@@ -103,11 +103,11 @@ echo "not downloaded: $error"
 root=$(docker info -f '{{.DockerRootDir}}')
 free=$(df --output=avail -m "$root" | tail -n 1)
 if ((free < 5000)); then
-  echo "error: building the node image requires 5000 MiB of disk space, and $root has $free; free some, for example with: docker system prune" >&2
+  echo "error: cannot run here: building the node image requires 5000 MiB of disk space, and $root has $free; free some, for example with: docker system prune" >&2
   exit 1
 fi
 if [[ $EUID -ne 0 ]]; then
-  echo "error: building the node image requires root" >&2
+  echo "error: cannot run here: building the node image requires root" >&2
   exit 1
 fi
 "$here/../need.sh" mmdebstrap mmdebstrap

@@ -14,7 +14,7 @@ var prerequisites = map[string]struct{ packages, target string }{
 	"gcc":          {"gcc libc6-dev", "need-gcc"},
 	"git":          {"git", "need-git"},
 	"ip":           {"iproute2", "need-iproute"},
-	"npm":          {"nodejs npm", "need-site"},
+	"npm":          {"nodejs npm", "need-npm"},
 	"prometheus":   {"prometheus", "need-prometheus"},
 	"redis-server": {"redis-server", "need-redis"},
 }
@@ -45,7 +45,7 @@ func thisMachine() machine {
 // unsupported returns why a phase cannot run whatever is installed, or "".
 func (m machine) unsupported(p phase) string {
 	switch {
-	case p.cluster != "" && m.system != "linux":
+	case len(p.clusters) > 0 && m.system != "linux":
 		return "requires Linux, and this is " + m.system
 	case p.network && !m.root:
 		return "requires root, to add network addresses"
@@ -56,16 +56,16 @@ func (m machine) unsupported(p phase) string {
 	}
 }
 
-// missing returns an error for each program that hack/need.sh would neither find nor install.
-func (m machine) missing(p phase) (errs []error) {
-	if m.root && m.has("apt-get") {
-		return nil
-	}
+// missing names the programs of a phase that hack/need.sh would neither find nor install, or returns "".
+func (m machine) missing(p phase) string {
+	var programs, packages []string
 	for _, program := range p.programs {
 		if !m.has(program) {
-			errs = append(errs, fmt.Errorf("%s needs %s; install it (Debian: sudo apt-get install %s), or choose other phases with PHASES=",
-				p.name, program, prerequisites[program].packages))
+			programs, packages = append(programs, program), append(packages, prerequisites[program].packages)
 		}
 	}
-	return errs
+	if installs := m.root && m.has("apt-get"); installs || len(programs) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("needs %s (Debian: sudo apt-get install %s)", strings.Join(programs, ", "), strings.Join(packages, " "))
 }

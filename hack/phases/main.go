@@ -1,5 +1,5 @@
-// Command phases implements make test. It runs targets of the Makefile, some of them at the same time, and ends with
-// a list of what ran and what did not.
+// Command phases implements make test and make test-all. It runs targets of the Makefile, some of them at the same
+// time, and ends with a list of what ran and what did not.
 package main
 
 import (
@@ -16,15 +16,16 @@ import (
 
 func main() {
 	serial := flag.Bool("serial", false, "run one phase at a time")
+	all := flag.Bool("all", false, "add the phases of make test-all")
 	flag.Parse()
-	if err := run(flag.Args(), *serial); err != nil {
+	if err := run(flag.Args(), *all, *serial); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(names []string, serial bool) error {
-	phases, err := choose(names, thisMachine())
+func run(names []string, all, serial bool) error {
+	phases, err := choose(names, all, thisMachine())
 	if err != nil {
 		return err
 	}

@@ -13,11 +13,18 @@ import (
 
 const module = "github.com/gangway-serving/gangway/"
 
+// cannotRun begins the line with which a target says what this machine lacks, before it fails.
+const cannotRun = "error: cannot run here: "
+
 // counts are the results of Go tests and subtests.
 type counts struct {
 	passed  int
 	failed  []string
 	skipped []string // with their reasons
+	// variants are the tests that were left to make test-all.
+	variants int
+	// obstacle is what follows cannotRun.
+	obstacle string
 	// firstFailure is the output of the first test that failed.
 	firstFailure []string
 }
@@ -25,7 +32,11 @@ type counts struct {
 func (c counts) empty() bool { return c.passed+len(c.failed)+len(c.skipped) == 0 }
 
 func (c counts) String() string {
-	return fmt.Sprintf("%d passed, %d failed, %d skipped", c.passed, len(c.failed), len(c.skipped))
+	text := fmt.Sprintf("%d passed, %d failed, %d skipped", c.passed, len(c.failed), len(c.skipped))
+	if c.variants > 0 {
+		text += fmt.Sprintf(", %d %s", c.variants, leftToAll)
+	}
+	return text
 }
 
 // output receives what a phase prints, in which the lines of go test are JSON. It logs everything as text, and shows
@@ -62,6 +73,9 @@ func (o *output) read(line []byte) {
 	var event struct{ Action, Package, Test, Output string } // See go doc test2json.
 	if json.Unmarshal(line, &event) != nil || event.Action == "" {
 		event.Output = string(line)
+		if obstacle, found := strings.CutPrefix(event.Output, cannotRun); found {
+			o.counts.obstacle = strings.TrimSpace(obstacle)
+		}
 	}
 	fmt.Fprint(o.log, event.Output)
 	if event.Test == "" {
@@ -77,7 +91,11 @@ func (o *output) read(line []byte) {
 	case "fail":
 		o.fail(test)
 	case "skip":
-		o.counts.skipped = append(o.counts.skipped, test+": "+skipReason(o.running[test]))
+		if reason := skipReason(o.running[test]); strings.HasSuffix(reason, leftToAll) {
+			o.counts.variants++
+		} else {
+			o.counts.skipped = append(o.counts.skipped, test+": "+reason)
+		}
 	case "output":
 		o.running[test] = append(o.running[test], event.Output)
 		return

@@ -18,13 +18,20 @@ type phase struct {
 	background bool
 	// programs must be installed on the machine.
 	programs []string
-	// cluster is the state directory of the local cluster that the phase starts.
-	cluster string
+	// clusters are the state directories of the local clusters that the phase starts.
+	clusters []string
 	// network: it adds addresses and network namespaces to the machine.
 	network bool
+	// onlyAll: it belongs to make test-all, or runs when PHASES names it.
+	onlyAll bool
+	// optional: it is no failure if the machine lacks what the phase needs.
+	optional bool
 	// omitted is the reason why it does not run.
 	omitted string
 }
+
+// leftToAll is the reason for which make test omits a phase, and for which gangwaytesting.Variant skips a test.
+const leftToAll = "left to make test-all"
 
 // tests form two chains, and a third in the background. Tests on a cluster mostly wait, but more than two phases with
 // deadlines would overload two cores.
@@ -36,48 +43,65 @@ var tests = []phase{
 	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses.
-	{name: "e2e-gangway-gateway", cluster: ".cluster-gateway", network: true, programs: []string{"ip", "npm", "redis-server"}},
+	{name: "e2e-gangway-gateway", clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server"}},
 	{
 		// Without FLAGS it writes no report.
 		name: "conformance", targets: []string{"conformance", "FLAGS="}, after: []string{"e2e-gangway-gateway"},
-		cluster: ".cluster-conformance", network: true, programs: []string{"ip"},
+		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
 	{name: "envtest", after: []string{"conformance"}},
 
-	{name: "e2e", cluster: ".cluster-e2e", programs: []string{"prometheus"}},
-	{name: "docs-test", after: []string{"e2e"}, programs: []string{"npm", "chromium"}},
-	{name: "unit-race", after: []string{"docs-test", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
+	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
+	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
+
+	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
+	{name: "docs-test", onlyAll: true, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
+	{
+		name: "e2e-traefik-gateway", onlyAll: true, after: []string{"envtest"},
+		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"},
+	},
+	{
+		name: "conformance-inference", targets: []string{"conformance-inference", "FLAGS="}, onlyAll: true, after: []string{"e2e-traefik-gateway"},
+		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
+	},
+	{
+		name: "e2e-oldest", onlyAll: true, after: []string{"conformance-inference", "docs-test"},
+		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip"},
+	},
+	{
+		name: "e2e-newest", onlyAll: true, after: []string{"e2e-oldest"},
+		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus"},
+	},
+	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}},
+	// It needs the whole machine.
+	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "unit-release"}},
 }
 
-// separate are the tests that make test never runs.
-var separate = []phase{
-	{name: "conformance-inference", omitted: "a target of its own; builds an endpoint picker"},
-	{name: "e2e-traefik-gateway", omitted: "a target of its own; needs traefik"},
-	{name: "e2e-oldest", omitted: "a target of its own; needs Kubernetes 1.30"},
-	{name: "e2e-envoy", omitted: "a target of its own; needs Docker and a registry"},
-	{name: "e2e-kind", omitted: "a target of its own; needs Docker"},
-}
-
-// choose returns all phases, with a reason for each one that does not run. No names select all that the machine
-// supports. The error lists everything that has to be corrected first.
-func choose(names []string, m machine) ([]phase, error) {
+// choose returns all phases, with a reason for each one that does not run. No names select those of make test, or of
+// make test-all, that the machine supports. The error lists everything that has to be corrected first.
+func choose(names []string, all bool, m machine) ([]phase, error) {
 	errs := unknown(names)
 	chosen := slices.Clone(tests)
 	for i := range chosen {
 		p := &chosen[i]
 		named := slices.ContainsFunc(names, p.matches)
-		switch reason := m.unsupported(*p); {
+		p.optional = p.onlyAll && !named
+		switch reason, missing := m.unsupported(*p), m.missing(*p); {
+		case p.optional && !all:
+			p.omitted = leftToAll
 		case len(names) > 0 && !named:
 			p.omitted = "not in PHASES"
 		case reason != "" && named:
 			errs = append(errs, fmt.Errorf("%s %s", p.name, reason))
 		case reason != "":
 			p.omitted = reason
-		default:
-			errs = append(errs, m.missing(*p)...)
+		case missing != "" && p.optional:
+			p.omitted = missing
+		case missing != "":
+			errs = append(errs, fmt.Errorf("%s %s; install that, or choose other phases with PHASES=", p.name, missing))
 		}
 	}
-	return append(withPreparation(chosen), separate...), errors.Join(errs...)
+	return withPreparation(chosen), errors.Join(errs...)
 }
 
 func (p phase) matches(name string) bool {
@@ -113,7 +137,7 @@ func withPreparation(chosen []phase) []phase {
 				packages.targets = append(packages.targets, target)
 			}
 		}
-		if p.cluster != "" {
+		if len(p.clusters) > 0 {
 			p.needs, clusters = []string{"build", "tools"}, true
 		}
 	}

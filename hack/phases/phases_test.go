@@ -2,6 +2,7 @@ package main
 
 import (
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -10,23 +11,30 @@ import (
 func TestChoose(t *testing.T) {
 	all := func(string) bool { return true }
 	onlyApt := func(program string) bool { return program == "apt-get" }
+	noChromium := func(program string) bool { return program != "chromium" }
 	root, user := machine{"linux", true, networkCapabilities, onlyApt}, machine{"linux", false, 0, all}
 	for _, tt := range []struct {
-		name, phases string
+		name, phases string // with "-all" for make test-all
 		machine      machine
 		want         []string
 	}{
-		{"root installs what is missing", "", root, []string{"packages()", "tools()", "conformance()", "e2e-envoy(a target of its own"}},
+		{"root installs what is missing", "", root, []string{"packages()", "tools()", "conformance()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
+		{"all", "-all", root, []string{"e2e()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
+		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
+		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
+		{"a phase of test-all by its name", "docs-test", user, []string{"docs-test()"}},
+		{"named but not installed", "docs-test", machine{"linux", false, 0, noChromium}, []string{"error: docs-test needs chromium"}},
 		{"user", "", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
 		{"container", "", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
 		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
-		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "lint()", "e2e(not in PHASES)"}},
+		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
-		{"missing programs", "", machine{"linux", false, 0, onlyApt}, []string{"error: ", "docs-test needs chromium", "install gcc libc6-dev"}},
+		{"missing programs", "", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
-			phases, err := choose(strings.Fields(tt.phases), tt.machine)
+			names, all := strings.CutPrefix(tt.phases, "-all")
+			phases, err := choose(strings.Fields(names), all, tt.machine)
 			got := ""
 			for _, p := range phases {
 				got += p.name + "(" + p.omitted + ")\n"
@@ -46,7 +54,7 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 		t.Fatal(err)
 	}
 	var earlier []string
-	for _, p := range append(withPreparation(slices.Clone(tests)), separate...) {
+	for _, p := range withPreparation(slices.Clone(tests)) {
 		for _, name := range slices.Concat(p.after, p.needs) {
 			if !slices.Contains(earlier, name) {
 				t.Errorf("%s waits for %s, which is no earlier phase", p.name, name)
@@ -56,6 +64,9 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 			if !strings.Contains(target, "=") && !strings.Contains(string(makefile), "\n"+target+":") {
 				t.Errorf("%s: the Makefile has no target %q", p.name, target)
 			}
+		}
+		if listed := regexp.MustCompile(`\n` + p.name + `:.*## `); p.name != "packages" && !listed.Match(makefile) {
+			t.Errorf("make does not list the target %s; describe it after ##", p.name)
 		}
 		earlier = append(earlier, p.name)
 	}

@@ -38,7 +38,7 @@ func (r *runner) runAll(ctx context.Context, phases []phase) []*result {
 	var results []*result
 	var group sync.WaitGroup
 	for _, p := range phases {
-		if p.omitted != "" {
+		if p.omitted != "" && p.omitted != leftToAll {
 			r.out.Printf("=== %s will not run: %s", p.name, p.omitted)
 		}
 		earlier, own := results, &result{phase: p, done: make(chan struct{})}
@@ -86,11 +86,16 @@ func (r *runner) run(ctx context.Context, p *result) {
 		r.out.Printf("=== %s passed in %s", p.name, p.took)
 		return
 	}
+	if p.optional && p.tests.obstacle != "" && len(p.tests.failed) == 0 {
+		p.omitted, p.err = p.tests.obstacle, nil
+		r.out.Printf("=== %s could not run", p.name)
+		return
+	}
 	r.out.Printf("=== %s FAILED after %s: %v", p.name, p.took, p.err)
-	if p.cluster != "" {
+	for _, cluster := range p.clusters {
 		// Tests that were interrupted or have panicked leave their cluster running.
-		if out, err := exec.Command("bin/cluster", "down", "--state-dir", p.cluster).CombinedOutput(); err != nil {
-			r.out.Printf("stop the cluster in %s: %v: %s", p.cluster, err, out)
+		if out, err := exec.Command("bin/cluster", "down", "--state-dir", cluster).CombinedOutput(); err != nil {
+			r.out.Printf("stop the cluster in %s: %v: %s", cluster, err, out)
 		}
 	}
 }

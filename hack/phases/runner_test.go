@@ -35,13 +35,27 @@ func TestFailureHidesNoOtherResult(t *testing.T) {
 	if passed || strings.Contains(out, "a detail") {
 		t.Errorf("the run has passed (%t), or shows the output of a test that passed: %s", passed, out)
 	}
-	mustContain(t, out, "go FAILED", "first passed", "second not run: go failed", "1 passed, 2 failed, 1 skipped",
+	mustContain(t, out, "go FAILED", "first passed", "second not run: go failed", "1 passed, 2 failed, 1 skipped, 1 left to make test-all",
 		"TestSkips: sample_test.go:10: needs a GPU", "wrong answer", "last words", "run it alone with: make go")
 	logged, err := os.ReadFile("logs/go.log")
 	if err != nil {
 		t.Fatal(err)
 	}
 	mustContain(t, string(logged), "a detail")
+}
+
+func TestOnlyAnOptionalPhasePassesWithoutWhatItNeeds(t *testing.T) {
+	inProject(t)
+	out, passed := runPhases(t.Context(), phase{name: "docker", optional: true}, phase{name: "go", omitted: leftToAll})
+	if !passed {
+		t.Errorf("the run has failed: %s", out)
+	}
+	mustContain(t, out, "docker not run: it needs Docker", "left to make test-all: go")
+	for _, p := range []phase{{name: "docker"}, {name: "misspelt", optional: true}} {
+		if out, passed := runPhases(t.Context(), p); passed {
+			t.Errorf("the run has passed: %s", out)
+		}
+	}
 }
 
 func TestChainsOverlapAndKeepTheirOrder(t *testing.T) {

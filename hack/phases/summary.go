@@ -11,11 +11,16 @@ import (
 func summarize(w io.Writer, results []*result, took time.Duration) bool {
 	fmt.Fprintf(w, "\n=== results after %s\n", took.Round(time.Second))
 	var total counts
+	var left []string
 	passed := true
 	for _, r := range results {
 		passed = passed && r.err == nil
+		if r.omitted == leftToAll {
+			left = append(left, r.name)
+			continue
+		}
 		if r.omitted != "" {
-			fmt.Fprintf(w, "%-20s not run: %s\n", r.name, r.omitted)
+			fmt.Fprintf(w, "%-21s not run: %s\n", r.name, r.omitted)
 			continue
 		}
 		line := fmt.Sprintf("passed in %s", r.took)
@@ -26,7 +31,7 @@ func summarize(w io.Writer, results []*result, took time.Duration) bool {
 		if !r.tests.empty() {
 			line += "; tests: " + r.tests.String()
 		}
-		fmt.Fprintf(w, "%-20s %s\n", r.name, line)
+		fmt.Fprintf(w, "%-21s %s\n", r.name, line)
 		for _, test := range r.tests.failed {
 			fmt.Fprintln(w, "    failed:", test)
 		}
@@ -40,8 +45,12 @@ func summarize(w io.Writer, results []*result, took time.Duration) bool {
 			}
 		}
 		total.passed += r.tests.passed
+		total.variants += r.tests.variants
 		total.failed = append(total.failed, r.tests.failed...)
 		total.skipped = append(total.skipped, r.tests.skipped...)
+	}
+	if len(left) > 0 {
+		fmt.Fprintf(w, "%s: %s\n", leftToAll, strings.Join(left, " "))
 	}
 	// CI systems often keep only the end of the output.
 	for _, r := range results {

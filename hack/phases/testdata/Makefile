@@ -12,4 +12,7 @@ second: first
 receive:
 	cat pipe
 
-.PHONY: go first second receive
+docker:
+	echo "error: cannot run here: it needs Docker" >&2; exit 1
+
+.PHONY: docker go first second receive
