@@ -19,6 +19,7 @@ var release = map[string]string{
 	"charts/gangway/values.schema.json": `{"properties": {"pods": {"type": "integer", "minimum": 1}, "mode": {"enum": ["auto", "own"]}}}`,
 	"gateway/config/config.go":          "package config\ntype Config struct{ Delay int `json:\"settle\"` }",
 	"plan/plan.go":                      "package plan\ntype Step struct{ Ordinal int }\nfunc Compute() {}",
+	"api/v1/types.go":                   "package v1\ntype Model struct{ Name string }",
 	"plan/internal/budget/budget.go":    "package budget\nfunc Spend() {}",
 	"cmd/kubectl-gangway/cli/cli.go":    "package cli\nfunc Encode(_, _, _ any) {}",
 	"cmd/kubectl-gangway/main.go": `package main
@@ -48,6 +49,14 @@ func TestChecksReportOnlyBreaks(t *testing.T) {
 		{"go-api", "Ordinal int", "Ordinal int; pods []string", "comparable"},
 		{"go-api", "type Step struct", "type Step = Move\ntype Move struct", ""},
 		{"go-api", "Spend", "Take", ""},
+		{"go-names", "func Compute() {}", "func Compute() {}\nconst Limit = 1", "plan.Limit: added"},
+		{"go-names", "Ordinal int", "Ordinal, Size int", "plan.Step.Size: added"},
+		{"go-names", "func Compute() {}", "func Compute() {}\nfunc (*Step) Run() {}", "Run: added"},
+		{"go-names", "func Compute() {}", "func Compute() {}\nfunc decide() {}", ""},
+		{"go-names", "plan/internal/budget", "plan/budget", "package plan/budget: added"},
+		{"go-names", "Spend", "Take", ""},
+		{"go-names", "Name string }", "Name, Host string }\nfunc (*Model) Copy() {}", ""},
+		{"go-names", "api/v1", "api/v2", ""},
 		{"commands", "  undo ", "  revert ", "undo --output"},
 		{"commands", "-o, ", "    ", "-o is --output"},
 		{"commands", "wide, yaml", "wide", "--output=yaml"},
@@ -93,16 +102,19 @@ func breaks(t *testing.T, check, record string, s source) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+	if check == "go-names" {
+		return goAdditions(read(t, filepath.Join(record, goAPIFile)), api)
+	}
 	return goChanges(read(t, filepath.Join(record, goAPIFile)), api)
 }
 
-// changed returns a copy of the release in which a text is replaced.
+// changed returns a copy of the release in whose files and their names a text is replaced.
 func changed(t *testing.T, from, to string) source {
 	t.Helper()
 	dir, files, found := t.TempDir(), fstest.MapFS{}, false
 	for name, text := range release {
-		found = found || strings.Contains(text, from)
-		files[name] = &fstest.MapFile{Data: []byte(strings.ReplaceAll(text, from, to))}
+		found = found || strings.Contains(name+text, from)
+		files[strings.ReplaceAll(name, from, to)] = &fstest.MapFile{Data: []byte(strings.ReplaceAll(text, from, to))}
 	}
 	if !found {
 		t.Fatalf("the release does not contain %q", from)

@@ -56,6 +56,18 @@ func encodeGoAPI(api []*types.Package) ([]byte, error) {
 
 // goChanges returns the incompatible changes since a result of encodeGoAPI.
 func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
+	return goDiff(recorded, current, func(_ string, compatible bool) bool { return !compatible })
+}
+
+// goAdditions returns the exported names that are new since a result of encodeGoAPI. Those of the Kubernetes APIs are
+// left out, because new fields and kinds need them.
+func goAdditions(recorded []byte, current []*types.Package) ([]string, error) {
+	return goDiff(recorded, current, func(change string, _ bool) bool {
+		return strings.HasSuffix(change, ": added") && !strings.HasPrefix(strings.TrimPrefix(change, "package "), "api/")
+	})
+}
+
+func goDiff(recorded []byte, current []*types.Package, selects func(change string, compatible bool) bool) ([]string, error) {
 	r, err := gzip.NewReader(bytes.NewReader(recorded))
 	if err != nil {
 		return nil, err
@@ -67,8 +79,8 @@ func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
 	var lines []string
 	report := apidiff.ModuleChanges(&apidiff.Module{Path: module, Packages: released}, &apidiff.Module{Path: module, Packages: current})
 	for _, change := range report.Changes {
-		if !change.Compatible {
-			lines = append(lines, strings.TrimPrefix(strings.ReplaceAll(change.Message, module+"/", ""), "./"))
+		if line := strings.TrimPrefix(strings.ReplaceAll(change.Message, module+"/", ""), "./"); selects(line, change.Compatible) {
+			lines = append(lines, line)
 		}
 	}
 	slices.Sort(lines)

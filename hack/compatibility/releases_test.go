@@ -17,6 +17,26 @@ func TestReleasedGoAPI(t *testing.T) {
 	compare(t, "go-api", goAPIFile, func(file string) ([]string, error) { return goChanges(read(t, file), api) })
 }
 
+// A name that is released must be kept for ever.
+func TestNoNewExportedGoNames(t *testing.T) {
+	commits, err := checkout(t).find("CHANGELOG.md", "^Commit `(\\w+)`")
+	if err != nil || len(commits) == 0 {
+		t.Fatalf("CHANGELOG.md names no commit of a release: %v", err)
+	}
+	api, err := checkout(t).goAPI()
+	if err != nil {
+		t.Fatal(err)
+	}
+	latest := commits[0]
+	added, err := goAdditions(read(t, filepath.Join("testdata", latest, goAPIFile)), api)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(added) > 0 {
+		t.Errorf("exported since %s; unexport these names, or move them below a folder internal:\n%s", latest, strings.Join(added, "\n"))
+	}
+}
+
 func TestReleasedSurfaces(t *testing.T) {
 	for name, list := range surfaces {
 		t.Run(name, func(t *testing.T) {
