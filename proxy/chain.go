@@ -17,6 +17,8 @@ type target struct {
 	route *routing.Route
 	// destination is nil if the route responds itself.
 	destination *routing.Destination
+	// pin is set for the rest of a chain, after a stored response has selected the server.
+	pin pin
 	// table is set while the chain is built.
 	table *routing.Table
 }
@@ -34,17 +36,18 @@ var links = []struct {
 	{wrap: withPolicyCheck, local: true},
 	{name: filter.TokenPolicy, wrap: withAPIKeys, local: true},
 	{name: filter.Wasm, wrap: withPlugins, local: true},
+	{name: filter.StoredResponses, wrap: withStoredResponses},
 	{wrap: withInference},
 	{wrap: withTokenLimits},
 	{wrap: withHold},
 	{name: filter.Timeout, wrap: withTimeout},
-	{wrap: withFallback},
-	{wrap: withSession},
+	{wrap: unlessPinned(withFallback)},
+	{wrap: unlessPinned(withSession)},
 	{wrap: withHashKey},
 	{wrap: withRewrite},
 	{name: filter.EndpointPicker, wrap: withEndpointPicker},
-	{wrap: withPrompt},
-	{name: filter.Mirror, wrap: withMirrors},
+	{wrap: unlessPinned(withPrompt)},
+	{name: filter.Mirror, wrap: unlessPinned(withMirrors)},
 	{name: filter.Retry, wrap: withRetries},
 	{name: filter.Provider, wrap: withProvider},
 }
@@ -62,6 +65,9 @@ func (c *config) handler(t target) handler {
 		h = respondLocally
 	}
 	for _, link := range slices.Backward(links) {
+		if link.name == filter.StoredResponses && t.pin != notPinned {
+			break
+		}
 		if link.local || t.destination != nil {
 			h = link.wrap(t, h)
 		}

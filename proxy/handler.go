@@ -178,8 +178,11 @@ func (e *exchange) setRoute(route *routing.Route, r *http.Request) {
 	if e.route.Forward == nil {
 		return
 	}
-	e.destination = e.config.destination(e.route.Forward, r)
-	e.record.Cluster = e.destination.Cluster
+	e.setDestination(e.config.destination(e.route.Forward, r), r)
+}
+
+func (e *exchange) setDestination(d *routing.Destination, r *http.Request) {
+	e.destination, e.record.Cluster = d, d.Cluster
 	if e.cluster = e.config.clusters[e.destination.Cluster]; e.cluster != nil {
 		e.attempts = e.cluster.Attempts()
 		if r.ProtoAtLeast(1, 1) && r.Header["Expect"] == nil {

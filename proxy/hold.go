@@ -40,8 +40,12 @@ func hasReadyServer(t *routing.Table, c *routing.Cluster) bool {
 // withHold wakes a model that scales to zero, and lets a request wait for it. One that cannot wait goes to the reserves.
 func withHold(t target, next handler) handler {
 	name := t.destination.Cluster
-	if c := t.table.Clusters[name]; c == nil || c.ScaleToZero.Model == "" {
+	c := t.table.Clusters[name]
+	if c == nil || c.ScaleToZero.Model == "" {
 		return next
+	}
+	if t.pin != notPinned && !hasReadyServer(t.table, c) {
+		return next // The server of the response is terminating, and a new one would not have it.
 	}
 	hasReserves := len(t.route.Forward.Reserves()) > 0
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
@@ -50,7 +54,7 @@ func withHold(t target, next handler) handler {
 			e.atEnd(request.End)
 		}
 		var refusal error
-		if wait {
+		if wait && t.pin == notPinned {
 			refusal = e.hold(r, request)
 		}
 		loading := errors.Is(refusal, errHoldFull) || errors.Is(refusal, errHoldTimeout)

@@ -27,6 +27,8 @@ func modelNotFound(name string) error {
 type modelHost struct {
 	routes *routing.Routes
 	models []*routing.Model
+	// name is the model of the request.
+	name string
 	// answer ends the chain of a request that the data plane answers for the whole host.
 	answer handler
 }
@@ -55,9 +57,13 @@ func (e *exchange) routeByModel(r *http.Request) (*http.Response, error) {
 	if err != nil && !unreadable(err) {
 		return e.refuseForHost(r, err)
 	}
+	if claim := e.config.responseKey.Claim(r.Method, e.path, e.scan.request); claim != nil {
+		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
+		name, err = claim.Model(e.host.models), notFound(claim.NotFound())
+	}
 	delete(r.Header, routing.ModelHeader)
 	if name != "" && len(name) <= maxModelName && httpguts.ValidHeaderFieldValue(name) {
-		r.Header[routing.ModelHeader] = []string{name}
+		e.host.name, r.Header[routing.ModelHeader] = name, []string{name}
 	}
 	switch e.setRoute(e.host.routes.Match(r, e.path), r); {
 	case e.route != nil && (e.route.CORS != nil || !routing.IsPreflight(r)):

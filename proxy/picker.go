@@ -13,7 +13,8 @@ import (
 // withEndpointPicker asks an endpoint picker which servers get a request, and forwards the request as the picker returns it.
 func withEndpointPicker(t target, next handler) handler {
 	settings := t.destination.Picker
-	if settings == nil {
+	// A request that continues a response passes the picker, which can refuse or change it.
+	if settings == nil || t.pin == pinnedByPath {
 		return next
 	}
 	return func(e *exchange, r *http.Request) (*http.Response, error) {

@@ -32,6 +32,14 @@ func withProvider(t target, next handler) handler {
 		if client == nil {
 			return nil, errNoServer
 		}
+		if t.pin == pinnedByPath {
+			p, _ := e.payload(r) // These operations need no body.
+			call, err := client.NewCallForResponse(r, t.destination.RequestHeaders, p)
+			if err != nil {
+				return e.providerError(err)
+			}
+			return e.callProvider(client, call, r)
+		}
 		operation := client.Operation(r.Method, r.URL.Path)
 		if operation == "" {
 			return e.withoutProvider(client, r)
@@ -44,13 +52,17 @@ func withProvider(t target, next handler) handler {
 		if err != nil {
 			return e.providerError(err)
 		}
-		response, err := call.Do(r.Context())
-		e.record.Attempts, e.record.Endpoint = e.record.Attempts+call.Attempts, client.Host()
-		if err != nil {
-			return e.providerError(err)
-		}
-		return response, nil
+		return e.callProvider(client, call, r)
 	}
+}
+
+func (e *exchange) callProvider(client *provider.Client, call *provider.Call, r *http.Request) (*http.Response, error) {
+	response, err := call.Do(r.Context())
+	e.record.Attempts, e.record.Endpoint = e.record.Attempts+call.Attempts, client.Host()
+	if err != nil {
+		return e.providerError(err)
+	}
+	return response, nil
 }
 
 // withoutProvider answers a request that does not use the model.

@@ -108,9 +108,9 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 // open puts the Table into force. A listener whose address cannot be opened does not affect the others, and is tried
 // again later.
 func (p *Proxy) open() {
-	failures := map[string]string{}
+	failures, key := map[string]string{}, responseKey(p.table)
 	for address, l := range p.table.Listeners {
-		c := &config{table: p.table, listener: l, clusters: p.clusters, plugins: p.plugins.byPolicy()}
+		c := &config{table: p.table, listener: l, clusters: p.clusters, plugins: p.plugins.byPolicy(), responseKey: key}
 		if s := p.servers[address]; s != nil {
 			s.configure(c)
 			continue

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/stored"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -65,6 +66,8 @@ type config struct {
 	listener *routing.Listener
 	clusters map[string]*upstream.Cluster
 	plugins  map[string]*plugin
+	// responseKey is nil under a control plane that sends none.
+	responseKey *stored.Key
 	// handlers have the handler of each target.
 	handlers sync.Map
 }

@@ -270,7 +270,10 @@ func TestOnlyCertificatesOfListenersAreRead(t *testing.T) {
 	subscription := f.store.Subscribe(types.NamespacedName{Namespace: f.namespace, Name: "llm"})
 	defer subscription.Close()
 	count := func(u store.Update) (listeners, secrets int) {
-		return len(u.Sets[resource.ListenerType].Resources), len(u.Sets[resource.SecretType].Resources)
+		if u.Sets[resource.SecretType].Get("stored-responses/Gateway/"+f.namespace+"/llm") == nil {
+			t.Error("the Gateway has no key for the ids of stored responses")
+		}
+		return len(u.Sets[resource.ListenerType].Resources), len(u.Sets[resource.SecretType].Resources) - 1
 	}
 	if listeners, _ := count(update(t, subscription)); listeners != 0 {
 		t.Errorf("there are %d listeners without a certificate", listeners)
@@ -287,7 +290,7 @@ func TestOnlyCertificatesOfListenersAreRead(t *testing.T) {
 	if err := server.Client.Delete(t.Context(), used); err != nil {
 		t.Fatal(err)
 	}
-	if u := update(t, subscription); len(u.Sets[resource.SecretType].Resources) != 0 {
+	if _, secrets := count(update(t, subscription)); secrets != 0 {
 		t.Error("a deleted certificate is still served")
 	}
 }

@@ -124,6 +124,9 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 		g.effects.applyTo(&s, &of)
 	}
 	s.Filters = g.effects.filters
+	if !envoy {
+		s.Filters = g.withResponseKey(s.Filters)
+	}
 	return &s
 }
 

@@ -58,11 +58,14 @@ func (e *policyEffects) close(t policyTarget, p *policy, problem policyProblem) 
 	return problem
 }
 
+func compareFilters(a, b ir.Filter) int {
+	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy))
+}
+
 // setEffects replaces those of a Gateway. Only the hosts of targets whose effect differs are built again.
 func (x *translation) setEffects(g *gateway, next *policyEffects) {
-	compare := func(a, b ir.Filter) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy)) }
-	slices.SortFunc(next.filters, compare)
-	next.filters = slices.CompactFunc(next.filters, func(a, b ir.Filter) bool { return compare(a, b) == 0 })
+	slices.SortFunc(next.filters, compareFilters)
+	next.filters = slices.CompactFunc(next.filters, func(a, b ir.Filter) bool { return compareFilters(a, b) == 0 })
 	last := g.effects
 	g.effects = *next
 	for _, routes := range []map[policyTarget]routeEffect{last.routes, next.routes} {

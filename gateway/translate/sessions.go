@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/balancing"
 )
 
@@ -61,4 +62,15 @@ func (r *ruleReader) ruleSession(path *field.Path, index int, spec *gatewayv1.Se
 	}
 	r.envoy.sessions = true
 	return &s
+}
+
+// withResponseKey adds the seed for the ids of stored responses to a sorted list. As for sessions, it is a UID. No route
+// refers to this Filter, so a data plane without it serves all routes, and does not get it.
+func (g *gateway) withResponseKey(filters []ir.Filter) []ir.Filter {
+	if g.UID == "" {
+		return filters // Anyone could derive the key.
+	}
+	key := ir.Filter{Name: balancing.ResponsesFilter, Policy: kindGateway + "/" + g.name.String(), Secret: []byte(g.UID)}
+	i, _ := slices.BinarySearchFunc(filters, key, compareFilters)
+	return slices.Insert(slices.Clip(filters), i, key)
 }

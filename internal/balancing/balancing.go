@@ -20,6 +20,9 @@ const (
 	KeyHostname = "Hostname"
 )
 
+// ResponsesFilter is the name of the filter whose secret is the seed for the ids of stored responses.
+const ResponsesFilter = "stored-responses"
+
 // Settings say how the servers of a backend are used. A zero field has the default, or turns its feature off.
 type Settings struct {
 	Type       string        `json:"type,omitzero"`

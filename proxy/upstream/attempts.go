@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
@@ -50,7 +51,9 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 // RoundTrip implements http.RoundTripper. The caller closes the body of the request.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	c, content := a.cluster, body.Of(r)
-	if len(a.tried) >= len(c.servers) {
+	if address := affinity.Pinned(r.Context()); address != "" {
+		a.tried = c.allExcept(address)
+	} else if len(a.tried) >= len(c.servers) {
 		a.tried = nil
 	}
 	reuse, detours := http1.Safe, 0

@@ -41,6 +41,16 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	return l, nil
 }
 
+// allExcept returns the other servers. A request that counts them as tried goes to this one, whatever its health.
+func (c *Cluster) allExcept(address string) (others []*state) {
+	for _, s := range c.servers {
+		if s.Address != address {
+			others = append(others, s.state)
+		}
+	}
+	return others
+}
+
 // withID returns nil if no candidate has the ID.
 func withID(candidates []candidate, id uint64) *server {
 	for i := 0; id != 0 && i < len(candidates); i++ {

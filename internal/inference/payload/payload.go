@@ -52,6 +52,7 @@ const (
 	Prompt
 	Input
 	Background
+	PreviousResponseID
 	Text
 	InputIDs
 	Inputs
@@ -66,7 +67,7 @@ var names = [...]string{
 	BestOf: "best_of", User: "user", SafetyIdentifier: "safety_identifier", PromptCacheKey: "prompt_cache_key",
 	Tools: "tools", System: "system", Instructions: "instructions", Messages: "messages", Prompt: "prompt", Input: "input",
 	Background: "background", Text: "text", InputIDs: "input_ids", Inputs: "inputs", SamplingParams: "sampling_params",
-	Parameters: "parameters", Options: "options",
+	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id",
 }
 
 func (m Member) String() string { return names[m] }

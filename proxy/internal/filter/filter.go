@@ -1,20 +1,23 @@
 // Package filter names the filters of routes that this data plane knows.
 package filter
 
+import "github.com/gangway-serving/gangway/internal/balancing"
+
 // The control plane reads these names, so they never change.
 const (
-	CORS           = "cors"
-	TokenPolicy    = "token-policy"
-	Wasm           = "wasm"
-	Timeout        = "timeout"
-	EndpointPicker = "endpoint-picker"
-	Mirror         = "mirror"
-	Retry          = "retry"
-	Provider       = "provider"
+	CORS            = "cors"
+	TokenPolicy     = "token-policy"
+	Wasm            = "wasm"
+	StoredResponses = balancing.ResponsesFilter
+	Timeout         = "timeout"
+	EndpointPicker  = "endpoint-picker"
+	Mirror          = "mirror"
+	Retry           = "retry"
+	Provider        = "provider"
 )
 
 // Known are all filters, in the order in which a request passes them.
-var Known = []string{CORS, TokenPolicy, Wasm, Timeout, EndpointPicker, Mirror, Retry, Provider}
+var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, EndpointPicker, Mirror, Retry, Provider}
 
 // Features returns the client features of xDS that announce the filters.
 func Features() []string {

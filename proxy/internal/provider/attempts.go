@@ -56,9 +56,9 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	watched := &watchedBody{ctx: ctx, cancel: cancel, timeout: cmp.Or(client.Timeout, math.MaxInt64)}
 	watched.timer = time.AfterFunc(watched.timeout, func() { cancel(ErrTimeout) })
 	defer watched.timer.Stop()
-	r := &http.Request{
-		Method: http.MethodPost, URL: client.base.JoinPath(c.path), Header: c.header, ContentLength: int64(len(c.data)),
-		Body: content.Clone(), GetBody: func() (io.ReadCloser, error) { return content.Clone(), nil },
+	r := &http.Request{Method: c.method, URL: c.url(), Header: c.header, ContentLength: int64(len(c.data))}
+	if len(c.data) > 0 {
+		r.Body, r.GetBody = content.Clone(), func() (io.ReadCloser, error) { return content.Clone(), nil }
 	}
 	response, err := client.connections(time.Now()).RoundTrip(r.WithContext(ctx))
 	if err != nil {

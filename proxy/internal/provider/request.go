@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"errors"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 
@@ -43,7 +44,10 @@ type Call struct {
 	Attempts int
 
 	client *Client
+	method string
 	path   string
+	// query is added to that of the endpoint.
+	query  url.Values
 	header http.Header
 	data   []byte
 	// usage says that a translated stream ends with it.
@@ -61,12 +65,10 @@ var ErrLoop = errors.New("the request has passed three AIServices; the endpoint 
 
 // NewCall translates a request. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
 func (c *Client) NewCall(operation string, h http.Header, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
-	hops := strings.Count(strings.Join(h["Via"], ","), via)
-	if hops >= maxHops {
-		return nil, ErrLoop
+	call, err := c.newCall(http.MethodPost, operation, h, changes)
+	if err != nil {
+		return nil, err
 	}
-	call := &Call{client: c, path: operation, header: c.header(h, changes)}
-	call.header["Via"] = slices.Repeat([]string{via}, hops+1)
 	if operation != "responses" {
 		// With this, net/http repeats a request if a kept-alive connection was closed. The header is not sent.
 		call.header["X-Idempotency-Key"] = nil
@@ -74,7 +76,6 @@ func (c *Client) NewCall(operation string, h http.Header, changes routing.Header
 	// The transport can still read the data when the memory of the request is reused.
 	p = new(*p)
 	p.Concat = slices.Concat[[]byte]
-	var err error
 	switch {
 	case c.Format == aiservice.Anthropic:
 		call.path = "messages"
@@ -89,6 +90,16 @@ func (c *Client) NewCall(operation string, h http.Header, changes routing.Header
 		call.data = p.With(payload.Edit{Member: payload.Model, Value: []byte(c.Model)}).Data
 	}
 	return call, err
+}
+
+func (c *Client) newCall(method, path string, h http.Header, changes routing.HeaderChanges) (*Call, error) {
+	hops := strings.Count(strings.Join(h["Via"], ","), via)
+	if hops >= maxHops {
+		return nil, ErrLoop
+	}
+	call := &Call{client: c, method: method, path: path, header: c.header(h, changes)}
+	call.header["Via"] = slices.Repeat([]string{via}, hops+1)
+	return call, nil
 }
 
 func (c *Client) edits(p *payload.Request) []payload.Edit {

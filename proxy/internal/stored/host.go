@@ -1,0 +1,53 @@
+package stored
+
+import (
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Claim is what a sealed id says about its model, on a host with many. It selects a route, whose API client is needed to
+// check the id.
+type Claim struct {
+	id       string
+	previous bool
+	at       location
+}
+
+// Claim returns nil unless a request names a response by a sealed id, and names no model in its body. The Key and the body
+// can be nil.
+func (k *Key) Claim(method, path string, p *payload.Request) *Claim {
+	if k == nil {
+		return nil
+	}
+	o := inference.Of(method, path)
+	id := o.ResponseID
+	if o.Stores && p != nil && p.Model == "" {
+		id = previousID(p)
+	}
+	if !Concerns(method, o) || !isSealed(id) {
+		return nil
+	}
+	_, at := k.peek(id)
+	return &Claim{id: id, previous: o.Stores, at: at}
+}
+
+// Model returns the name under which the response was created, or "" for the default of the host.
+func (c *Claim) Model(models []*routing.Model) string {
+	for _, m := range models {
+		if m.Name == "" || m.Route.Forward == nil {
+			continue
+		}
+		for _, d := range m.Route.Forward.Destinations() {
+			if backendHash(m.Name, d.Cluster) == c.at.backend {
+				return m.Name
+			}
+		}
+	}
+	return c.at.model
+}
+
+// NotFound returns the error for a Claim that leads to no route.
+func (c *Claim) NotFound() *NotFoundError {
+	return &NotFoundError{Previous: c.previous, id: c.id, reason: reasonNoModel}
+}
