@@ -9,7 +9,7 @@ require (
 	github.com/fluxcd/source-controller/api v1.9.6
 	github.com/google/go-cmp v0.7.0
 	go.yaml.in/yaml/v3 v3.0.4
-	helm.sh/helm/v4 v4.3.2
+	helm.sh/helm/v4 v4.2.0
 	k8s.io/apimachinery v0.37.2
 	k8s.io/client-go v0.37.2
 	sigs.k8s.io/kustomize/api v0.21.1
@@ -139,19 +139,6 @@ require (
 	sigs.k8s.io/structured-merge-diff/v6 v6.4.2 // indirect
 )
 
-// Helm's own versions, so that Gangway's apply: the Kubernetes libraries that import these would be compiled twice.
+// A dependency's own version, so that Gangway's applies: the Kubernetes libraries that import it would be compiled twice.
 // A replacement would not do, because with -trimpath the required version is part of what is compiled.
-exclude (
-	github.com/fxamacker/cbor/v2 v2.9.2
-	github.com/go-logr/logr v1.4.4
-	go.opentelemetry.io/proto/otlp v1.11.0
-	go.yaml.in/yaml/v3 v3.0.5
-	golang.org/x/crypto v0.58.0
-	golang.org/x/net v0.62.0
-	golang.org/x/sync v0.24.0
-	golang.org/x/sys v0.49.0
-	golang.org/x/term v0.47.0
-	golang.org/x/text v0.43.0
-	google.golang.org/protobuf v1.36.12
-	sigs.k8s.io/kustomize/kyaml v0.21.2
-)
+exclude github.com/fxamacker/cbor/v2 v2.9.2
