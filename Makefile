@@ -21,6 +21,8 @@ KUBERNETES_PROGRAMS := kube-apiserver kube-controller-manager kube-scheduler kub
 # Volcano last: its large source is downloaded while the others are compiled.
 PROGRAMS := $(KUBERNETES_PROGRAMS) etcd kwok vc-scheduler vc-controller-manager vc-webhook-manager
 
+CLUSTER_COMMANDS := ./e2e/cluster/cmd/cluster ./e2e/gateway/cmd/gateway-node
+
 # The user's helm, or else the pinned one.
 HELM = $$(command -v helm || echo bin/assets/helm)
 
@@ -41,8 +43,10 @@ help: ## Print this list
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
 	  /^[a-z0-9-]+:.*## / { printf "  make %-21s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: programs build $(if $(filter 1,$(GATEWAY)),need-iproute llama-server) ## Start a cluster, install Gangway and run it; GATEWAY=1 adds HTTP and llama.cpp, MODEL=FILE.gguf a real model
-	@GATEWAY=$(GATEWAY) hack/demo.sh
+demo: need-linux ## Start a cluster, install Gangway, let a model answer (as root) and show the features; optional: MODEL=FILE.gguf
+	@$(MAKE) --jobs=2 need-demo-build need-demo-downloads
+	@$(MAKE) programs
+	@hack/demo.sh
 
 demo-stop: cluster-down ## Stop the cluster of the demo
 
@@ -175,7 +179,7 @@ bench-proxy: ## Compare the CPU time and memory of the data plane with nginx, HA
 	@hack/need.sh haproxy haproxy
 	go test -vet=off -run='^$$' -bench=Cost -benchtime=1x ./cmd/gangway-proxy
 
-bench-gateway: programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
+bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
 	go test -run='^$$' -bench=RouteIsServed -benchtime=50x -timeout=60m ./e2e/gateway
 	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
@@ -220,7 +224,7 @@ lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules fo
 ##@ Make
 
 build: ## Build Gangway's programs and those that run the local cluster
-	GOGC=400 go build -o bin/ ./cmd/... ./e2e/cluster/cmd/cluster ./e2e/gateway/cmd/gateway-node
+	GOGC=400 go build -o bin/ ./cmd/... $(CLUSTER_COMMANDS)
 
 image: ## Build the container image; PUSH=REGISTRY/gangway:TAG pushes it, PLATFORMS=linux/amd64,linux/arm64
 	@go -C hack/image run . $(if $(PLATFORMS),-platforms=$(PLATFORMS)) $(if $(PUSH),-push=$(PUSH))
@@ -253,7 +257,7 @@ release: ## Build the archives of kubectl gangway for all platforms in dist/rele
 	@go -C hack/release run . -version=$(VERSION)
 
 pictures: programs build ## Draw the pictures of the documentation from new runs on the local cluster
-	@hack/demo.sh | tee bin/demo.txt
+	@GATEWAY=0 hack/demo.sh | tee bin/demo.txt
 	@$(MAKE) cluster-down
 	@go run ./e2e/pictures -demo=bin/demo.txt
 	@go run ./e2e/pictures
@@ -339,6 +343,19 @@ need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API s
 	  [[ -x "$$KUBEBUILDER_ASSETS/$$program" ]] || { echo "error: KUBEBUILDER_ASSETS is $$KUBEBUILDER_ASSETS, which has no $$program; unset it to use the pinned version" >&2; exit 1; }; \
 	done
 
+# The demo's programs are compiled while the others are downloaded. Only root can run the model servers.
+.PHONY: need-demo-build need-demo-downloads
+need-demo-build:
+	@echo "building Gangway, which takes about five minutes the first time"
+	@GOGC=400 go build -o bin/ ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy $(CLUSTER_COMMANDS)
+
+need-demo-downloads:
+	@$(PROVIDE) $(KUBERNETES_PROGRAMS) crds
+	@if [[ $$EUID == 0 && "$(GATEWAY)" != 0 ]]; then $(MAKE) --keep-going need-iproute need-curl llama-server || true; fi
+
+need-curl:
+	@hack/need.sh curl curl
+
 need-helm:
 	@command -v helm >/dev/null || $(PROVIDE) helm
 
@@ -359,6 +376,7 @@ need-linux: need-go
 
 need-root:
 	@[[ $$EUID == 0 ]] || { echo "error: this target adds network addresses to the machine; run it as root" >&2; exit 1; }
+	@hack/demo/stop-node.sh
 
 need-npm:
 	@hack/need.sh npm nodejs npm
@@ -382,4 +400,4 @@ need-prometheus:
 
 .PHONY: vet gateway-bed controller-gen unit-go unit-race race-build unit-hack unit-release test-all need-go need-linux need-root need-npm need-chromium need-git
 .PHONY: help demo demo-stop install uninstall check test unit envtest e2e e2e-gateway e2e-gangway-gateway e2e-traefik-gateway e2e-envoy conformance e2e-kind bench bench-gateway soak fuzz deflake lint build image release docs docs-serve docs-test pictures generate verify fmt \
-  cluster-up cluster-down clean tools programs generators golangci-lint traefik llama-server kind-image kind-up kind-down clean-tools need-assets need-helm need-kubectl need-kind need-gcc need-iproute need-prometheus
+  cluster-up cluster-down clean tools programs generators golangci-lint traefik llama-server kind-image kind-up kind-down clean-tools need-assets need-helm need-kubectl need-kind need-gcc need-iproute need-curl need-prometheus

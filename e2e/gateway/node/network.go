@@ -115,8 +115,12 @@ func ip(ctx context.Context, input string, args ...string) ([]byte, error) {
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
-	if err != nil {
-		return nil, fmt.Errorf("ip %s: %w: %s", strings.Join(args, " "), err, bytes.TrimSpace(stderr.Bytes()))
+	if err == nil {
+		return out, nil
 	}
-	return out, nil
+	message := strings.Join(strings.Fields(stderr.String()), " ")
+	if strings.Contains(message, "Operation not permitted") {
+		message += "; give this container the capabilities CAP_NET_ADMIN and CAP_SYS_ADMIN"
+	}
+	return nil, fmt.Errorf("ip %s: %w: %s", strings.Join(args, " "), err, message)
 }

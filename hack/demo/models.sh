@@ -1,7 +1,7 @@
-# A step of `make demo GATEWAY=1`, sourced by hack/demo-gateway.sh: two models share a host on the Gateway at $address.
+# A step of hack/demo.sh: two models share a host on the Gateway at $address.
 # shellcheck shell=bash
 
-api="curl -sS --fail-with-body -m 300 -w '\n' --resolve models.example.local:80:$address http://models.example.local/v1"
+api="curl -sS --fail-with-body -m 300 -w '\n' -H 'Host: models.example.local' http://$address/v1"
 
 # Prints the value of the member $1 in the last answer.
 answered() { sed -nE "2,\$s/.*\"$1\":\"?([^\",}]*).*/\1/p" .cluster/answer.txt; }
