@@ -32,18 +32,18 @@ func (c *config) destination(f *routing.Forward, r *http.Request) *routing.Desti
 	return f.Destination()
 }
 
-// withSession sends a request to the server of its session, and starts a session if another server answers.
+// withSession sends a request to the server of its session, and starts a session if that one is gone or avoided.
 func withSession(t target, next handler) handler {
 	sessions := sessionsOf(t.route.Forward, t.table.Clusters[t.destination.Cluster])
 	if sessions == nil {
 		return next
 	}
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
-		attempts := e.attempts
+		attempts, cluster := e.attempts, e.cluster
 		attempts.SessionServer = sessions.Server(r, time.Now())
 		response, err := next(e, r)
 		_, address := attempts.Made()
-		if server := affinity.Hash(address); err == nil && server != 0 && server != attempts.SessionServer {
+		if server := affinity.Hash(address); err == nil && server != 0 && server != attempts.SessionServer && !cluster.Continues(attempts.SessionServer) {
 			sessions.Start(response.Header, server, e.origin.scheme == "https", time.Now())
 		}
 		return response, err

@@ -2,14 +2,15 @@ package proxy
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wasm"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 	"github.com/gangway-serving/gangway/proxy/upstream"
@@ -75,11 +76,12 @@ func (e *exchange) fail(err error) *http.Response {
 	}
 	f, known := errors.AsType[*failure](err)
 	_, expired := errors.AsType[*timeoutError](err)
+	_, noToken := errors.AsType[*engine.TimeoutError](err)
 	switch {
 	case known:
 	case errors.Is(err, errDisconnected), errors.Is(err, errDrained), errors.Is(err, wasm.ErrClosed):
 		return nil
-	case expired:
+	case expired, noToken:
 		f = errTimeout
 	case errors.Is(err, picker.ErrFailed):
 		f = errPicker
@@ -95,32 +97,41 @@ func (e *exchange) fail(err error) *http.Response {
 
 // errorResponse returns a failure in the form that the client understands.
 func (e *exchange) errorResponse(f *failure) *http.Response {
-	h := http.Header{requestIDHeader: {e.record.RequestID}}
+	h := http.Header{}
 	if f.limit != "" && f.status == http.StatusServiceUnavailable {
 		h.Set("Retry-After", "1")
 	}
-	switch {
-	case e.grpc:
-		return e.reply(f.status, h, f.message)
-	case e.host != nil, e.json && e.cluster != nil && e.cluster.Model():
-		h.Set("Content-Type", "application/json")
-		return e.reply(f.status, h, f.openAI()+"\n")
+	if e.grpc || e.wantsDialect() {
+		return e.apiError(f, h)
 	}
 	h.Set("Content-Type", "text/plain; charset=utf-8")
 	h.Set("X-Content-Type-Options", "nosniff")
 	return e.reply(f.status, h, f.message+"\n")
 }
 
-// openAI returns the failure as an error of OpenAI's API.
-func (f *failure) openAI() string {
-	kind := "invalid_request_error"
-	if f.status >= http.StatusInternalServerError {
-		kind = "server_error"
-	} else if f.status == http.StatusTooManyRequests {
-		kind = "rate_limit_error"
+// wantsDialect reports whether the client is one of a model.
+func (e *exchange) wantsDialect() bool {
+	operation := e.operation(e.record.Method)
+	return e.host != nil || e.json && (e.toModel() || e.cluster == nil && operation.Known())
+}
+
+// apiError returns a failure as an error of gRPC, or else in the dialect of the client.
+func (e *exchange) apiError(f *failure, h http.Header) *http.Response {
+	if e.grpc {
+		return e.reply(f.status, h, f.message)
 	}
-	text, _ := json.Marshal(map[string]map[string]string{"error": {"message": f.message, "type": kind, "code": f.code}}) // They are strings.
-	return string(text)
+	h.Set("Content-Type", "application/json")
+	text := e.dialect().Error(inference.Failure{Status: f.status, Code: f.code, Message: f.message}, e.record.RequestID)
+	return e.reply(f.status, h, string(text)+"\n")
+}
+
+// dialect returns that of the client. On paths that the APIs share, such as /v1/models, only a header shows it.
+func (e *exchange) dialect() inference.Dialect {
+	operation := e.operation(e.record.Method)
+	if e.anthropic && !operation.Known() {
+		return inference.Anthropic
+	}
+	return operation.Dialect
 }
 
 // usesJSON reports whether a request has or accepts JSON.
@@ -138,6 +149,7 @@ func usesJSON(r *http.Request) bool {
 // reply returns a response that does not come from a backend. Metrics and the access log have its status for HTTP.
 func (e *exchange) reply(status int, h http.Header, text string) *http.Response {
 	e.replied, e.record.Status = true, status
+	e.addRequestID(h)
 	if e.grpc {
 		setGRPCStatus(h, status, text)
 		status, text = http.StatusOK, ""

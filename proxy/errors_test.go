@@ -1,12 +1,14 @@
 package proxy
 
 import (
+	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 )
 
 func TestTheLogSaysWhatEndedARequest(t *testing.T) {
@@ -65,6 +67,43 @@ func TestErrorsForClientsOfModels(t *testing.T) {
 		r, got := do(t, newBed(t, s).client(t), "POST http://llm.example.com/v1/completions", tc.header)
 		if strings.TrimSpace(got) != tc.want || (r.Header.Get("Content-Type") == "application/json") != (tc.want == openAI) {
 			t.Errorf("%+v: %s with the headers %v", tc, got, r.Header)
+		}
+	}
+}
+
+func TestErrorsHaveTheDialectOfTheClient(t *testing.T) {
+	const anthropic = `{"error":{"code":"missing_api_key","message":"MESSAGE","type":"authentication_error"},"request_id":"r1","type":"error"}`
+	b := newBed(t, addTokenPolicy(modelWith("", nil), tokenpolicy.Config{}, "alice"))
+	for _, tc := range []struct{ request, header, want string }{
+		{"POST http://a/v1/messages", "Accept: */*", anthropic},
+		{"GET http://a/v1/models", "Anthropic-Version: 2023-06-01", anthropic},
+		{"POST http://a/api/chat", "Accept: */*", `{"error":"MESSAGE"}`},
+		{"POST http://a/generate", "Accept: */*", `{"error":{"code":"missing_api_key","message":"MESSAGE","type":"invalid_request_error"}}`},
+	} {
+		message, _ := json.Marshal(errNoKey.message)
+		if _, got := do(t, b.client(t), tc.request, tc.header, "X-Request-Id: r1"); got != strings.Replace(tc.want, `"MESSAGE"`, string(message), 1)+"\n" {
+			t.Errorf("%s: got %s", tc.request, got)
+		}
+	}
+	if _, got := do(t, b.client(t), "POST http://a/v1/messages", asAlice, "Content-Type: application/json"); !strings.Contains(got, `"type":"overloaded_error"`) {
+		t.Errorf("without a server: %s", got)
+	}
+}
+
+func TestEveryResponseHasTheRequestID(t *testing.T) {
+	own := func(w http.ResponseWriter, _ *http.Request) { w.Header().Set(requestIDHeader, "theirs") }
+	for name, s := range map[string]*ir.Snapshot{
+		"a server":   snapshot(backend(t, http.NotFoundHandler())),
+		"a provider": onlyProvider(t, countingServer),
+		"no server":  snapshot(),
+		"a redirect": withRoutes([]*ir.Route{{Name: "all", Match: all, Redirect: &ir.Redirect{Status: 302, Host: "b"}}}),
+		"theirs":     snapshot(backend(t, http.HandlerFunc(own))),
+	} {
+		b := newProviderBed(t, s)
+		r := b.startChat(t, providerQuestion, "Anthropic-Version", "2023-06-01")
+		id := b.logged(t, r.StatusCode, map[string]string{"no server": "no server"}[name]).RequestID
+		if got := r.Header.Get(requestIDHeader); got != id && got != name || (got == id) == (name == "theirs") || r.Header.Get("Request-Id") != id {
+			t.Errorf("%s: the log has %s, and the response %v", name, id, r.Header)
 		}
 	}
 }

@@ -26,18 +26,15 @@ func withReserve(reserve target, next handler) handler {
 	if f == nil {
 		return next
 	}
-	fallBack := withRewrite(reserve, withProvider(reserve, nil))
+	fallBack := withUsageOption(reserve, withRewrite(reserve, withProvider(reserve, nil)))
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
 		client, content := e.server.providers.Get(f), body.Of(r)
-		if client == nil || !client.Fallback || content == nil || e.toGRPC() ||
-			client.Operation(r.Method, reserve.route.Forward.Path.Apply(e.path)) == "" {
+		if client == nil || !client.Fallback || content == nil || e.toGRPC() || !client.Serves(r.Method, &e.call(r).Operation) {
 			return next(e, r)
 		}
-		// The later links change the request, and can close its body.
 		content.Keep()
-		first := r.Clone(r.Context())
-		first.Body = content.Clone()
-		defer first.Body.Close()
+		first, done := repeatable(r)
+		defer done()
 		response, err := next(e, first)
 		if !backendFailed(response, err) || r.Context().Err() != nil || !content.Repeatable() {
 			return response, err

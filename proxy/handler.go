@@ -24,8 +24,8 @@ type exchange struct {
 	// ctx has the cause if the request was ended.
 	ctx    context.Context
 	origin origin
-	// grpc and json say which errors the client understands.
-	grpc, json bool
+	// grpc, json and anthropic say which errors the client understands.
+	grpc, json, anthropic bool
 
 	target
 	// host is nil unless the model of the request selects its route.
@@ -39,7 +39,7 @@ type exchange struct {
 
 	// accounts has one for each TokenPolicy, and inference is nil unless tokens are counted.
 	accounts  []account
-	inference *inference
+	inference *modelRequest
 
 	// charged is its account in the headerBudget.
 	charged  atomic.Int64
@@ -85,6 +85,7 @@ func (s *server) begin(w http.ResponseWriter, r *http.Request) *exchange {
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
 	e := &exchange{server: s, config: s.config.Load(), conn: connOf(r), ctx: r.Context(), grpc: isGRPC(r), json: usesJSON(r)}
+	e.anthropic = r.Header["Anthropic-Version"] != nil
 	e.conn.received(r)
 	e.out = responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: s.options.BodyTimeout}
 	e.record.start(r)

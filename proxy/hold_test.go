@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/demand"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 )
 
@@ -40,6 +42,43 @@ func TestHeldRequestsAreAnswered(t *testing.T) {
 			t.Errorf("a held request got %s", got)
 		}
 	}
+}
+
+func TestHeldRequestsOutlastTheirListener(t *testing.T) {
+	awake := sleepingModel(time.Hour, backend(t, http.HandlerFunc(echo)))
+	for name, end := range map[string]func(*bed){
+		"the data plane stops": func(b *bed) {
+			go b.Close()
+			gangwaytesting.Eventually(t, "it stops", func(context.Context) error {
+				b.Proxy.mu.Lock()
+				defer b.Proxy.mu.Unlock()
+				return gangwaytesting.Equal(true, b.stopping)
+			})
+			b.apply(t, awake)
+		},
+		"the listener is removed": func(b *bed) {
+			moved := *awake
+			moved.Listeners = []ir.Listener{{Port: 81, Chains: awake.Listeners[0].Chains}}
+			b.apply(t, &moved)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBed(t, sleepingModel(time.Hour))
+			held := b.begin(t, "80", chatText("{}"))
+			awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+			end(b)
+			expectStatus(t, held, http.StatusOK)
+		})
+	}
+}
+
+func TestHeldRequestsAreRefusedBeforeTheDrainEnds(t *testing.T) {
+	t.Parallel()
+	b := newBed(t, sleepingModel(time.Hour), func(o *Options) { o.DrainTimeout = shortTimeout })
+	held := b.begin(t, "80", chatText("{}"))
+	awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+	b.Close()
+	expectStatus(t, held, http.StatusServiceUnavailable)
 }
 
 func TestStrangerWakesNothing(t *testing.T) {

@@ -6,18 +6,24 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 )
 
-// inference follows a request to a model, for its metrics and its accounts.
-type inference struct {
+// modelRequest follows a request to a model, for its metrics and its accounts.
+type modelRequest struct {
 	exchange     *exchange
+	call         engine.Call
 	series       *modelSeries
 	estimate     usage.Estimate
 	reservations []reservation
-	// hideUsage says that the data plane has asked for the usage, and the client has not.
+	// unasked is the request as it was before the data plane asked for the usage, or nil if it has not. hideUsage says that
+	// the backend which answers was asked.
+	unasked   *payload.Request
 	hideUsage bool
 	// sent is when it went on to its backend.
 	sent, firstToken time.Time
@@ -25,13 +31,33 @@ type inference struct {
 	abandoned, settled, complete bool
 }
 
-// withInference counts the tokens of the POST requests to a model, and of those whose bodies a TokenPolicy needs.
+// operation returns what a request asks of the backend of its route.
+func (e *exchange) operation(method string) inference.Operation {
+	if e.destination == nil {
+		return inference.Of(method, e.path)
+	}
+	return inference.Of(method, e.route.Forward.Path.Apply(e.path))
+}
+
+// call returns the Call of a request, also if nobody follows it.
+func (e *exchange) call(r *http.Request) *engine.Call {
+	if e.inference != nil {
+		return &e.inference.call
+	}
+	return &engine.Call{Operation: e.operation(r.Method)}
+}
+
+// withInference follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
 func withInference(t target, next handler) handler {
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
-		if r.Method != http.MethodPost || e.toGRPC() || !e.toModel() && !slices.ContainsFunc(e.accounts, account.readsBodies) {
+		if e.toGRPC() || !e.toModel() && !slices.ContainsFunc(e.accounts, account.readsBodies) {
 			return next(e, r)
 		}
-		i := &inference{exchange: e, series: e.server.metrics.models.open(e.record.Cluster, e.record.Route)}
+		operation := e.operation(r.Method)
+		if r.Method != http.MethodPost && (r.Body == nil || operation.Work == inference.NoWork) {
+			return next(e, r)
+		}
+		i := &modelRequest{exchange: e, call: engine.Call{Operation: operation}, series: e.server.metrics.models.open(e.record.Cluster, e.record.Route)}
 		e.inference = i
 		e.atEnd(i.end)
 		// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
@@ -42,12 +68,14 @@ func withInference(t target, next handler) handler {
 			}
 		}
 		i.sent = time.Now()
-		response, err := next(e, r)
-		if models := e.server.metrics.models; e.record.Cluster != t.destination.Cluster { // A fallback has answered.
-			models.close(i.series)
-			i.series = models.open(e.record.Cluster, e.record.Route)
+		response, err := next(e, r.WithContext(engine.With(r.Context(), &i.call)))
+		if i.unasked = nil; e.record.Cluster != t.destination.Cluster { // A fallback has answered.
+			e.server.metrics.models.close(i.series)
+			i.series = e.server.metrics.models.open(e.record.Cluster, e.record.Route)
 		}
 		switch {
+		case operation.Work == inference.NoWork:
+			i.settle(usage.Tokens{})
 		case err == nil && response.StatusCode/100 == 2:
 			if exact {
 				usage.Decompress(response)
@@ -72,7 +100,7 @@ func (a account) readsBodies() bool {
 }
 
 // prepare estimates a request, and makes its server report the usage. Only a limit that is enforced refuses a body.
-func (i *inference) prepare(r *http.Request) error {
+func (i *modelRequest) prepare(r *http.Request) error {
 	e := i.exchange
 	enforced := slices.ContainsFunc(e.accounts, func(a account) bool { return a.readsBodies() && a.OnLimit != tokenpolicy.Warn })
 	r.Header.Set("Accept-Encoding", "identity")
@@ -86,7 +114,7 @@ func (i *inference) prepare(r *http.Request) error {
 	return body.Of(r).Err()
 }
 
-func (i *inference) read(r *http.Request) error {
+func (i *modelRequest) read(r *http.Request) error {
 	e := i.exchange
 	p, err := e.payload(r)
 	if unreadable(err) {
@@ -102,13 +130,13 @@ func (i *inference) read(r *http.Request) error {
 			message: fmt.Sprintf("the body of the request must have %q only once, and in lower case", p.Ambiguous),
 		}
 	}
-	path := e.route.Forward.Path.Apply(e.path)
 	if len(e.accounts) > 0 {
-		i.estimate = usage.OfRequest(path, p)
+		i.estimate = usage.OfRequest(&i.call.Operation, p)
 	}
-	if asking := usage.AskForUsage(path, p); asking != nil {
-		err = e.setPayload(r, asking)
-		i.hideUsage = err == nil
+	if asking := usage.AskForUsage(&i.call.Operation, p); asking != nil {
+		if err = e.setPayload(r, asking); err == nil {
+			i.unasked = p
+		}
 	}
 	return err
 }
@@ -127,7 +155,7 @@ func (e *exchange) waiting() (done func()) {
 }
 
 // Generated implements usage.Observer.
-func (i *inference) Generated(output int64) {
+func (i *modelRequest) Generated(output int64) {
 	if i.firstToken.IsZero() {
 		i.firstToken = time.Now()
 		i.series.firstToken.Observe(i.firstToken.Sub(i.exchange.record.Time).Seconds())
@@ -141,18 +169,22 @@ func (i *inference) Generated(output int64) {
 }
 
 // Ended implements usage.Observer.
-func (i *inference) Ended(r usage.Result) {
+func (i *modelRequest) Ended(r usage.Result) {
+	r.Complete = r.Complete && i.call.Failure == nil
 	i.complete = r.Complete
 	i.series.observeTokens(r, i.firstToken)
-	tokens := r.Tokens
-	if len(i.exchange.accounts) > 0 {
-		tokens = i.estimate.Complete(r, time.Since(i.sent))
+	switch failure := i.call.Failure; {
+	case len(i.exchange.accounts) == 0:
+		i.settle(r.Tokens)
+	case failure != nil && (!failure.ByClient() || r.Events == 0):
+		i.settle(usage.Tokens{Output: r.Output}) // A failure costs only what the client got before it.
+	default:
+		i.settle(i.estimate.Complete(r, time.Since(i.sent)))
 	}
-	i.settle(tokens)
 }
 
 // settle charges a request once. It comes before the end of the response, so that the next request of the client sees it.
-func (i *inference) settle(t usage.Tokens) {
+func (i *modelRequest) settle(t usage.Tokens) {
 	if i.settled {
 		return
 	}
@@ -169,13 +201,16 @@ func (i *inference) settle(t usage.Tokens) {
 	}
 }
 
-func (i *inference) end() {
+func (i *modelRequest) end() {
 	i.settle(usage.Tokens{})
 	e := i.exchange
-	err := e.err
-	if i.complete {
+	status, err := e.record.Status, e.err
+	if failure := i.call.Failure; failure != nil && !e.replied {
+		// The message is not logged, since it can quote the prompt.
+		status, e.err = failure.Status, fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
+	} else if i.complete {
 		err = nil // Clients leave as soon as they have the last event.
 	}
-	e.server.metrics.models.observeDuration(i.series, errorType(e.record.Status, err), e.record.age())
+	e.server.metrics.models.observeDuration(i.series, errorType(status, err), e.record.age())
 	e.server.metrics.models.close(i.series)
 }

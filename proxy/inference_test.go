@@ -15,6 +15,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/prometheus/common/expfmt"
 
+	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 )
 
@@ -61,6 +62,30 @@ func TestAClientThatLeavesPays(t *testing.T) {
 	_ = c.Close()
 	if r := b.logged(t, statusDisconnected, errDisconnected.Error()); r.InputTokens != 4 {
 		t.Errorf("before the response: %+v", r)
+	}
+}
+
+func TestOperationsCostWhatTheyMakeTheModelDo(t *testing.T) {
+	const counts = `{"prompt_tokens":10,"completion_tokens":5}`
+	for request, tc := range map[string]struct {
+		answer string
+		tokens int64
+	}{
+		"POST /tokenize":                 {`{"tokens":[1,2]}`, 0},
+		"POST /apply-template":           {`{"prompt":"a"}`, 0},
+		"POST /v1/messages/count_tokens": {`{"input_tokens":10}`, 0},
+		"POST /invocations":              {`{"usage":` + counts + `}`, 15},
+		"PUT /generate":                  {`[{"meta_info":` + counts + `},{"meta_info":` + counts + `}]`, 30},
+		"PUT /files/a":                   {`{"usage":` + counts + `}`, 0},
+	} {
+		s := modelWith("", []ir.Endpoint{backend(t, answerWith(http.StatusOK, tc.answer))})
+		b := newObserved(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6, RequestsPerMinute: 5}))
+		h := expectStatus(t, b.begin(t, "80", strings.Replace(chatText(`{"text":"a"}`), "POST /v1/chat/completions", request, 1)), http.StatusOK).Header
+		r := b.logged(t, http.StatusOK, "")
+		if reserved := h.Get("X-Ratelimit-Remaining-Tokens") != "1000000"; r.InputTokens+r.OutputTokens != tc.tokens || reserved != (tc.tokens > 0) ||
+			h.Get("X-Ratelimit-Remaining-Requests") != "4" {
+			t.Errorf("%s: the log has %+v, and the response %v", request, r, h)
+		}
 	}
 }
 

@@ -31,6 +31,17 @@ func (l *record) start(r *http.Request) {
 	}
 }
 
+// addRequestID gives a response the ID of its request, unless it has one of its server.
+func (e *exchange) addRequestID(h http.Header) {
+	if h[requestIDHeader] == nil {
+		h[requestIDHeader] = []string{e.record.RequestID}
+	}
+	// Anthropic's clients look here.
+	if e.anthropic && h["Request-Id"] == nil {
+		h["Request-Id"] = []string{e.record.RequestID}
+	}
+}
+
 // age returns the seconds since the start.
 func (l *record) age() float64 { return float64(time.Since(l.Time).Microseconds()) / 1e6 }
 

@@ -59,7 +59,7 @@ func (e *exchange) awaitPickedServer(ctx context.Context) {
 
 // useLatestServers gives a request that has waited the servers that its cluster has now, and reports whether there are any.
 func (e *exchange) useLatestServers() bool {
-	latest, name := e.server.config.Load(), e.destination.Cluster
+	latest, name := e.server.latest.Load(), e.destination.Cluster
 	cluster := latest.clusters[name]
 	if cluster == nil || e.attempts == nil {
 		return false

@@ -2,38 +2,36 @@ package proxy
 
 import (
 	"net/http"
-	"path"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// withPrompt reads the prompt for prefix-aware picking. It neither changes nor refuses a request that it cannot read.
+// withPrompt reads what the attempts need of a body: its prompt for prefix-aware picking, and whether it asks for a stream
+// for the limit on the first token. It neither changes nor refuses a request that it cannot read.
 func withPrompt(t target, next handler) handler {
-	if t.destination.Picker != nil {
-		return next
-	}
+	c := t.table.Clusters[t.destination.Cluster]
+	limited := c != nil && c.Balancing.Timeouts.FirstToken > 0
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
 		content := body.Of(r)
-		if content == nil || !e.cluster.UsesPrompts() || e.grpc || !generates(r.URL.Path) || r.Header["Content-Encoding"] != nil {
+		picks := t.destination.Picker == nil && t.pin == notPinned && e.cluster.UsesPrompts()
+		if content == nil || !picks && !limited || e.grpc || r.Header["Content-Encoding"] != nil {
 			return next(e, r)
 		}
-		if content.TryLoad() {
-			if p, err := e.payload(r); err == nil {
-				e.attempts.Prompt = prefix.Of(p)
+		call := e.call(r)
+		if call.Prompt == nil {
+			return next(e, r)
+		}
+		if !content.TryLoad() {
+			if err := content.Err(); err != nil {
+				return nil, err
 			}
-		} else if err := content.Err(); err != nil {
-			return nil, err
+		} else if p, err := e.payload(r); err == nil {
+			if call.Streams = limited && p.Bool(payload.Stream); picks {
+				e.attempts.Prompt = prefix.Of(&call.Operation, p)
+			}
 		}
 		return next(e, r)
 	}
-}
-
-// generates reports whether a path of a model server continues a prompt.
-func generates(urlPath string) bool {
-	switch path.Base(urlPath) {
-	case "completions", "completion", "responses", "messages", "chat", "generate":
-		return true
-	}
-	return false
 }

@@ -32,23 +32,23 @@ func withProvider(t target, next handler) handler {
 		if client == nil {
 			return nil, errNoServer
 		}
+		of := e.call(r)
 		if t.pin == pinnedByPath {
 			p, _ := e.payload(r) // These operations need no body.
-			call, err := client.NewCallForResponse(r, t.destination.RequestHeaders, p)
+			call, err := client.NewCallForResponse(of, r, t.destination.RequestHeaders, p)
 			if err != nil {
 				return e.providerError(err)
 			}
 			return e.callProvider(client, call, r)
 		}
-		operation := client.Operation(r.Method, r.URL.Path)
-		if operation == "" {
+		if !client.Serves(r.Method, &of.Operation) {
 			return e.withoutProvider(client, r)
 		}
 		p, err := e.payload(r)
 		if err != nil {
 			return nil, err
 		}
-		call, err := client.NewCall(operation, r.Header, t.destination.RequestHeaders, p)
+		call, err := client.NewCall(of, r.Header, t.destination.RequestHeaders, p)
 		if err != nil {
 			return e.providerError(err)
 		}
@@ -99,5 +99,5 @@ func (e *exchange) providerError(err error) (*http.Response, error) {
 // replyJSON is reply for plain values.
 func (e *exchange) replyJSON(status int, v any) *http.Response {
 	text, _ := json.Marshal(v)
-	return e.reply(status, http.Header{"Content-Type": {"application/json"}, requestIDHeader: {e.record.RequestID}}, string(text)+"\n")
+	return e.reply(status, http.Header{"Content-Type": {"application/json"}}, string(text)+"\n")
 }

@@ -7,11 +7,13 @@ import (
 	"net"
 	"net/netip"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -27,6 +29,7 @@ type Proxy struct {
 	plugins   *plugins
 
 	tokenPolicies *tokenPolicies
+	stances       usage.Stances
 
 	mu       sync.Mutex
 	table    *routing.Table
@@ -35,7 +38,10 @@ type Proxy struct {
 	// failures are the reasons why Listeners are not open, by name.
 	failures map[string]string
 	draining sync.WaitGroup
-	closed   bool
+	// stopping says that all servers drain, and closed that they have ended.
+	stopping, closed bool
+	// latest has the backends in force, also for the servers of listeners that were removed.
+	latest atomic.Pointer[config]
 }
 
 // socket is an open address.
@@ -95,11 +101,13 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	p.pickers.Configure(table)
 	p.providers.Configure(table)
 	p.table, p.clusters = table, upstream.Clusters(table, p.clusters, p.upstream)
+	p.latest.Store(&config{table: table, clusters: p.clusters})
 	p.open()
 	p.limits.sleepers.Configure(sleepingBackends(table))
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {
-			p.drain(address, s)
+			delete(p.servers, address)
+			p.drain(s)
 		}
 	}
 	return nil
@@ -113,6 +121,9 @@ func (p *Proxy) open() {
 		c := &config{table: p.table, listener: l, clusters: p.clusters, plugins: p.plugins.byPolicy(), responseKey: key}
 		if s := p.servers[address]; s != nil {
 			s.configure(c)
+			continue
+		}
+		if p.stopping {
 			continue
 		}
 		s, err := p.listen(l)
@@ -163,22 +174,29 @@ func (p *Proxy) Failures() map[string]string {
 }
 
 // drain closes an address at once, and its connections when their requests are complete.
-func (p *Proxy) drain(address string, s socket) {
-	delete(p.servers, address)
-	s.close()
-	p.draining.Go(func() { s.drain(p.options.DrainTimeout) })
+func (p *Proxy) drain(s socket) {
+	if !p.stopping {
+		s.close()
+		p.draining.Go(func() { s.drain(p.options.DrainTimeout) })
+	}
 }
 
-// Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout.
+// Close closes all listeners and waits until the open requests are complete, at most for the DrainTimeout. Meanwhile Apply
+// still changes the backends, so that requests which wait for a model get its servers.
 func (p *Proxy) Close() {
 	p.mu.Lock()
-	p.closed = true
-	p.limits.sleepers.Stop()
-	for address, s := range p.servers {
-		p.drain(address, s)
+	for _, s := range p.servers {
+		p.drain(s)
 	}
+	p.stopping = true
 	p.mu.Unlock()
+	// Those that wait until the end get an answer before their connection is closed.
+	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.sleepers.Stop)
 	p.draining.Wait()
+	refusal.Stop()
+	p.mu.Lock()
+	p.closed = true
+	p.mu.Unlock()
 	upstream.Clusters(&routing.Table{}, p.clusters, nil) // It ends the health checks.
 	p.tokenPolicies.store.Close()
 	p.plugins.configure(&routing.Table{}, p.options.Log)

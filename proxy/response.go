@@ -72,8 +72,8 @@ func (e *exchange) copyBody(r *http.Response) (err error) {
 		err = e.copyParts(r, 0)
 	} else {
 		small := make([]byte, smallBuffer)
-		// The first event can take long.
-		for err = e.out.write(nil, true); err == nil; {
+		// The first event can take long. One that has come goes out together with the headers.
+		for err = e.out.write(nil, e.inference == nil || !e.inference.call.Begun); err == nil; {
 			var n int
 			if n, err = e.copyPart(r, small); n == len(small) && err == nil {
 				err = e.copyParts(r, smallBuffer)

@@ -47,6 +47,9 @@ func withAttemptTimeout(timeout time.Duration, next handler) handler {
 		// The context ends with that of the request: the body of the response needs it.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(timeout, func() { cancel(expired) })
+		if i := e.inference; i != nil {
+			i.call.HeaderTimer, i.call.HeaderTimeout = timer, timeout
+		}
 		response, err := next(e, r.WithContext(ctx))
 		if timer.Stop() {
 			return response, err

@@ -45,6 +45,7 @@ func withRewrite(t target, next handler) handler {
 			_ = response.Body.Close()
 			return nil, errors.New("the server switched to a protocol that was not requested")
 		}
+		e.addRequestID(response.Header)
 		t.destination.ResponseHeaders.Apply(response.Header)
 		if response.Header["Content-Type"] == nil {
 			response.Header["Content-Type"] = nil // Else net/http guesses one.

@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -35,7 +36,9 @@ var errDrained = errors.New("the listener was closed, and the drain timeout has 
 
 // server serves the connections of one address.
 type server struct {
-	config   atomic.Pointer[config]
+	config atomic.Pointer[config]
+	// latest is that of the Proxy.
+	latest   *atomic.Pointer[config]
 	listener net.Listener
 	// handshaken are connections for HTTP whose handshake is complete.
 	handshaken *queue
@@ -58,6 +61,7 @@ type server struct {
 	cancel  context.CancelFunc
 
 	tokenPolicies *tokenPolicies
+	stances       *usage.Stances
 }
 
 // config is what a server does.
@@ -77,7 +81,7 @@ func newServer(l net.Listener, p *Proxy) *server {
 	s := &server{
 		listener: l, handshaken: newQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
 		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
-		tokenPolicies: p.tokenPolicies,
+		tokenPolicies: p.tokenPolicies, stances: &p.stances, latest: &p.latest,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	s.context, s.cancel = ctx, func() { cancel(errDrained) }

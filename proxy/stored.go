@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	operations "github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
@@ -60,7 +59,7 @@ func withStoredResponses(t target, next handler) handler {
 		if !toModel && e.host == nil || key == nil || e.toGRPC() {
 			return next(e, r)
 		}
-		o := operations.Of(r.Method, t.route.Forward.Path.Apply(e.path))
+		o := e.operation(r.Method)
 		if !stored.Concerns(r.Method, o) {
 			return next(e, r)
 		}

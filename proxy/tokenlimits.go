@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
@@ -74,8 +75,8 @@ func (e *exchange) quotaRequest(a account) quota.Request {
 		Rates: [...]int64{quota.RequestsPerMinute: a.RequestsPerMinute, quota.TokensPerMinute: a.TokensPerMinute, quota.TokensPerHour: a.TokensPerHour},
 		Burst: a.Burst,
 	}}
-	if e.inference != nil {
-		r.Tokens = e.inference.estimate.AtMost(int64(a.ReservedOutputTokens))
+	if i := e.inference; i != nil && i.call.Work != inference.NoWork {
+		r.Tokens = i.estimate.AtMost(int64(a.ReservedOutputTokens))
 	}
 	switch p := e.scan.request; {
 	case a.Scope == tokenpolicy.ScopeModel:

@@ -2,6 +2,7 @@ package proxy
 
 import (
 	"context"
+	"errors"
 	"io"
 	"net/http"
 	"strconv"
@@ -18,7 +19,12 @@ import (
 
 func awaitMetric(t *testing.T, what string, c prometheus.Collector, want float64) {
 	t.Helper()
-	gangwaytesting.Eventually(t, what, func(context.Context) error { return gangwaytesting.Equal(want, testutil.ToFloat64(c)) })
+	gangwaytesting.Eventually(t, what, func(context.Context) error {
+		if testutil.CollectAndCount(c) == 0 {
+			return errors.New("there is no series yet")
+		}
+		return gangwaytesting.Equal(want, testutil.ToFloat64(c))
+	})
 }
 
 func TestTokenLimitOfEachClient(t *testing.T) {

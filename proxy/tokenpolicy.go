@@ -133,13 +133,8 @@ func (s *tokenPolicies) policy(f *routing.Filter) *tokenPolicy {
 	return parseTokenPolicy(f) // It is new, or its request began with the last configuration.
 }
 
-// refuse returns the refusal of a policy. It has the shape of OpenAI's errors for all clients but those of gRPC.
+// refuse returns the refusal of a policy. Its clients are those of a model, whatever they accept.
 func (e *exchange) refuse(f *failure, h http.Header) *http.Response {
 	e.err = f
-	h.Set(requestIDHeader, e.record.RequestID)
-	if e.grpc {
-		return e.reply(f.status, h, f.message)
-	}
-	h.Set("Content-Type", "application/json")
-	return e.reply(f.status, h, f.openAI()+"\n")
+	return e.apiError(f, h)
 }

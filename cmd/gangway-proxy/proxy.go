@@ -53,9 +53,15 @@ func runProxy(ctx context.Context, o options) error {
 	logger.Info("Started", "version", command.BuildVersion().Module, "node", o.node, "controlPlane", o.controlPlane,
 		"maxConnections", options.MaxConnections, "bodyBufferBudget", quantity(options.BodyBufferBudget))
 
-	client.Run(ctx)
-	logger.Info("Stops when the open requests are complete", "timeout", o.drainTimeout.String())
-	p.Close()
+	// The connection outlasts the drain: held requests need the servers of their model, and open ones keep it awake.
+	connected, disconnect := context.WithCancel(context.WithoutCancel(ctx))
+	go func() {
+		defer disconnect()
+		<-ctx.Done()
+		logger.Info("Stops when the open requests are complete", "timeout", o.drainTimeout.String())
+		p.Close()
+	}()
+	client.Run(connected)
 	logger.Info("Stopped")
 	return nil
 }

@@ -87,6 +87,9 @@ func balancingSettings(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Sett
 	if c := spec.Connection; c != nil {
 		s.ConnectTimeout, s.IdleTimeout = durationOr(c.ConnectTimeout, 0), durationOr(c.IdleTimeout, 0)
 	}
+	if t := spec.Timeouts; t != nil {
+		s.Timeouts = balancing.Timeouts{FirstToken: durationOr(t.FirstToken, 0), BetweenTokens: durationOr(t.BetweenTokens, 0)}
+	}
 	return s
 }
 
@@ -107,6 +110,8 @@ func beyondEnvoy(s *balancing.Settings) string {
 		return "spec.loadBalancing.slowStart with the type Random"
 	case s.Session.Lifetime > 0 && !s.Session.Permanent:
 		return "spec.sessionPersistence.absoluteTimeout without a Permanent cookie"
+	case s.Timeouts != balancing.Timeouts{}:
+		return "spec.timeouts"
 	default:
 		return ""
 	}

@@ -34,6 +34,7 @@ type Settings struct {
 	MaxInflight int         `json:"maxInflight,omitzero"`
 	HealthCheck HealthCheck `json:"healthCheck,omitzero"`
 	Outliers    Outliers    `json:"outliers,omitzero"`
+	Timeouts    Timeouts    `json:"timeouts,omitzero"`
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`
@@ -58,6 +59,12 @@ type HealthCheck struct {
 	Timeout            time.Duration `json:"timeout"`
 	HealthyThreshold   int           `json:"healthyThreshold"`
 	UnhealthyThreshold int           `json:"unhealthyThreshold"`
+}
+
+// Timeouts limit how long a stream waits for its server.
+type Timeouts struct {
+	FirstToken    time.Duration `json:"firstToken,omitzero"`
+	BetweenTokens time.Duration `json:"betweenTokens,omitzero"`
 }
 
 // Outliers says when a server that fails requests is ejected.

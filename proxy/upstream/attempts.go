@@ -2,21 +2,19 @@ package upstream
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"fmt"
-	"io"
 	"net/http"
-	"strings"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 )
 
-// maxDetours limits the further servers that get a request after a 503, which all servers of an overloaded model may give.
+// maxDetours limits the further servers that get a request that one has refused, as all servers of an overloaded model may.
 const maxDetours = 2
 
 // Attempts returns a transport for one request that is sent several times: to another server each time, until all had it.
@@ -56,140 +54,92 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	} else if len(a.tried) >= len(c.servers) {
 		a.tried = nil
 	}
-	reuse, detours := http1.Safe, 0
-	if c.harmlessTwice(r) && (content == nil || content.Keep()) {
-		reuse = http1.Any
-		if c.settings.Model {
-			detours = maxDetours
-		}
-	}
+	repeat := c.repetition(r, content)
 	var failure error
-	for {
+	for detours := 0; ; {
 		l, err := c.pick(a)
 		if err != nil {
 			return nil, cmp.Or(failure, err)
 		}
 		a.tried = append(a.tried, l.state)
-		response, err := a.send(r, content, l.server, reuse)
-		if reuse == http1.Any && errors.Is(err, http1.ErrStale) && content.Repeatable() {
-			// Only once: the request may be what ended the server.
-			reuse = http1.None
-			c.metrics.resends.Inc()
-			response, err = a.send(r, content, l.server, reuse)
-		}
-		if err == nil {
-			watch(response, l, content)
-			// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.
-			if response.StatusCode != http.StatusServiceUnavailable || detours == 0 || !content.Repeatable() || !c.hasAlternative(a) {
-				return response, nil
+		response, err := a.try(r, content, l, repeat.harmless)
+		switch _, unsent := errors.AsType[*connectError](err); {
+		case r.Context().Err() != nil, !unsent && !repeat.elsewhere(l, response, err), !content.Repeatable():
+			return response, err
+		case unsent:
+			failure = errors.Join(ErrNoServer, err)
+		case detours == maxDetours, !c.hasAlternative(a):
+			return response, err
+		default:
+			if detours++; err == nil {
+				_ = response.Body.Close() // Nobody reads it.
 			}
-			detours--
-			_ = response.Body.Close() // Nobody reads it.
-			continue
 		}
+	}
+}
+
+// try sends a request to the server of a lease, and judges the server. The lease ends with the response or the error.
+func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+	c, call := a.cluster, engine.Of(r.Context())
+	var attempt *engine.Attempt
+	if call != nil {
+		l.awaitsEngine = c.Model() && call.Work != inference.NoWork
+		attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
+	}
+	reuse := http1.Safe
+	if harmless {
+		reuse = http1.Any
+	}
+	response, err := a.send(r, content, l.server, reuse)
+	if harmless && errors.Is(err, http1.ErrStale) && content.Repeatable() {
+		// Only once: the request may be what ended the server.
+		c.metrics.resends.Inc()
+		response, err = a.send(r, content, l.server, http1.None)
+	}
+	if attempt != nil {
+		response, err = attempt.Follow(response, err, c.Model())
+	}
+	if err != nil {
 		l.judge(r.Context(), content, err)
 		l.release()
-		err = fmt.Errorf("%s: %w", l.Address, err)
-		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil || !content.Repeatable() {
-			return nil, err
-		}
-		failure = errors.Join(ErrNoServer, err)
+		return nil, fmt.Errorf("%s: %w", l.Address, err)
 	}
+	if c.Model() {
+		response = l.noteRefusal(response)
+	}
+	watch(response, l, content)
+	return response, nil
 }
 
-// harmlessTwice reports whether a server may get a request again that it may have handled.
-func (c *Cluster) harmlessTwice(r *http.Request) bool {
+// repetition says when a request may be sent again.
+type repetition struct {
+	// harmless requests may be repeated although a server may have handled them.
+	harmless bool
+	// model says that its servers are engines, and known that it is one of their operations.
+	model, known bool
+}
+
+func (c *Cluster) repetition(r *http.Request, content *body.Body) repetition {
+	var repeat repetition
 	switch r.Method {
 	case http.MethodGet, http.MethodHead, http.MethodOptions, http.MethodTrace, http.MethodPut, http.MethodDelete:
-		return true
+		repeat.harmless = true
 	}
-	return r.Method == http.MethodPost && c.settings.Model && statelessInference(r.URL.Path)
+	if repeat.model = c.Model(); repeat.model {
+		operation := inference.Of(r.Method, r.URL.EscapedPath())
+		repeat.harmless, repeat.known = repeat.harmless || operation.Repeatable, operation.Known()
+	}
+	if (repeat.harmless || repeat.known) && content != nil && !content.Keep() {
+		return repetition{}
+	}
+	return repeat
 }
 
-// statelessInference reports whether a path of a model server only computes. /v1/responses does not: it stores its result.
-func statelessInference(path string) bool {
-	if _, rest, ok := strings.Cut(path, "/v1/"); ok {
-		path = rest
+// elsewhere reports whether another server should get a request after this result.
+func (r repetition) elsewhere(l *lease, response *http.Response, err error) bool {
+	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken || l.full {
+		return r.known || r.harmless // The client has nothing of this answer.
 	}
-	switch strings.Trim(path, "/") {
-	case "chat/completions", "completions", "completion", "infill", "generate", "generate_stream", "messages",
-		"embeddings", "embedding", "embed", "pooling", "classify", "score", "rerank", "reranking", "v2/rerank", "moderations",
-		"tokenize", "detokenize", "apply-template", "messages/count_tokens",
-		"audio/transcriptions", "audio/translations", "audio/speech", "api/chat", "api/generate", "api/embed":
-		return true
-	}
-	return false
-}
-
-// judge counts an error against the server, unless the client caused it.
-func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
-	unsent, _ := errors.AsType[*connectError](err)
-	switch {
-	case request.Err() != nil:
-	case errors.Is(context.Cause(ctx), context.DeadlineExceeded):
-		l.failed(failing)
-	case ctx.Err() != nil:
-	case unsent != nil:
-		l.cluster.metrics.connectionFailures.Inc()
-		l.failed(unsent.fault())
-	case tcp.IsLost(err):
-		l.failed(silent)
-	default:
-		l.failed(failing)
-	}
-}
-
-// watch judges the server by a response, and releases it when the response is closed.
-func watch(r *http.Response, l *lease, request *body.Body) {
-	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
-	if b.judged = serverError(r); b.judged {
-		l.failed(failing)
-	} else {
-		l.answered()
-	}
-	r.Body = b
-	if w, ok := b.ReadCloser.(io.Writer); ok && r.StatusCode == http.StatusSwitchingProtocols {
-		b.judged = true
-		l.succeeded()
-		r.Body = &struct {
-			*responseBody
-			io.Writer
-		}{b, w}
-	}
-}
-
-// serverError reports whether a response says that the server does not work. 501 is about what the request asks for.
-func serverError(r *http.Response) bool {
-	const grpcInternal, grpcUnavailable = "13", "14"
-	if code := r.Header["Grpc-Status"]; len(code) > 0 && (code[0] == grpcInternal || code[0] == grpcUnavailable) {
-		return true
-	}
-	return r.StatusCode >= http.StatusInternalServerError && r.StatusCode != http.StatusNotImplemented
-}
-
-// responseBody counts a request as open until it is closed.
-type responseBody struct {
-	io.ReadCloser
-	lease   *lease
-	ctx     context.Context
-	request *body.Body
-	judged  bool
-}
-
-func (b *responseBody) Read(p []byte) (int, error) {
-	n, err := b.ReadCloser.Read(p)
-	if err != nil && !b.judged {
-		b.judged = true
-		if errors.Is(err, io.EOF) {
-			b.lease.succeeded()
-		} else if b.ctx.Err() == nil { // A response that is too long for a time-out is no failure of the server.
-			b.lease.judge(b.ctx, b.request, err)
-		}
-	}
-	return n, err
-}
-
-func (b *responseBody) Close() error {
-	b.lease.release()
-	return b.ReadCloser.Close()
+	// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.
+	return r.model && r.harmless && err == nil && response.StatusCode == http.StatusServiceUnavailable
 }

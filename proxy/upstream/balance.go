@@ -34,9 +34,9 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	}
 	s.state.active++
 	c.active++
-	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy}
+	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {
-		l.probe, s.state.nextProbe = true, now.Add(c.outliers.Interval)
+		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))
 	}
 	return l, nil
 }
@@ -80,7 +80,7 @@ func (c *Cluster) hasAlternative(request *Attempts) bool {
 	})
 }
 
-// firstOf returns the first healthy server with one of the addresses, else the first that is not silent, or nil.
+// firstOf returns the first healthy server with one of the addresses, else the first that is not lost, or nil.
 func (c *Cluster) firstOf(addresses []string, tried []*state, now time.Time) (fallback *server) {
 	for _, address := range addresses {
 		i := slices.IndexFunc(c.servers, func(s server) bool { return s.Address == address })
@@ -90,7 +90,7 @@ func (c *Cluster) firstOf(addresses []string, tried []*state, now time.Time) (fa
 		switch f := c.servers[i].state.avoidedFor(now); {
 		case f == healthy:
 			return &c.servers[i]
-		case f != silent && fallback == nil:
+		case f != lost && fallback == nil:
 			fallback = &c.servers[i]
 		}
 	}

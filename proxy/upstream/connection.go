@@ -75,7 +75,8 @@ func (c *Cluster) ClientSession(client string) (*Connection, error) {
 // Refused reports that the server does not accept datagrams.
 func (c *Connection) Refused() {
 	c.lease.cluster.metrics.connectionFailures.Inc()
-	c.lease.failed(unavailable)
+	// Each datagram is an attempt of its own.
+	(&lease{server: c.lease.server, cluster: c.lease.cluster}).failed(unavailable)
 }
 
 // Serves reports whether a server of the Cluster has this address.

@@ -2,6 +2,7 @@ package upstream
 
 import (
 	"math/rand/v2"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/balancing"
@@ -22,14 +23,19 @@ const (
 	healthy fault = iota
 	// failing servers accept requests and fail them. That can be the fault of the requests.
 	failing
+	// silent servers accept requests, and their engines do not work on them.
+	silent
 	// unavailable servers accept no connections.
 	unavailable
-	// silent servers answer no packets, so that each attempt costs seconds.
-	silent
+	// lost servers answer no packets, or have an engine that has died. They do not return soon.
+	lost
 )
 
-// firstEjection doubles with each further ejection.
-var firstEjection = [...]time.Duration{unavailable: time.Second, silent: 15 * time.Second}
+// firstEjection is for the faults that no policy tunes.
+var firstEjection = [...]time.Duration{unavailable: time.Second, lost: 15 * time.Second}
+
+// doubtful reports whether requests can be to blame. Then they must not eject all servers.
+func (f fault) doubtful() bool { return f == failing || f == silent }
 
 // state is what is known of a server. The mutex of its Cluster guards it.
 type state struct {
@@ -49,6 +55,10 @@ type state struct {
 	// ejections is their number since the last complete response.
 	ejections int
 
+	// heard is the time from created to the last output of its engine. It needs no mutex.
+	created time.Time
+	heard   atomic.Int64
+
 	// since is the beginning of its slow start.
 	since time.Time
 	// unhealthy says that it fails its health check, which stopCheck ends.
@@ -58,7 +68,7 @@ type state struct {
 
 func newState(pool *http1.Pool, since time.Time) *state {
 	// Data planes do not all begin with the same server.
-	return &state{pool: pool, since: since, turn: -rand.Int64()}
+	return &state{pool: pool, since: since, created: time.Now(), turn: -rand.Int64()}
 }
 
 // avoidedFor returns why the server should get no request now.
@@ -86,15 +96,21 @@ type lease struct {
 	cluster *Cluster
 	// whileEjected says that it began after the ejection, and probe that it was due.
 	whileEjected, probe bool
-	released            bool
+	// judged says that it has its verdict, and full that the server had no room for it.
+	judged, full, released bool
+	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
+	awaitsEngine bool
+	heard        time.Duration
 }
 
-// answered readmits the server. An older request does not show that it has recovered.
+// answered readmits the server. An older request does not show that it has recovered, and headers not that an engine works.
 func (l *lease) answered() {
-	if l.whileEjected {
+	if l.whileEjected && !l.judged {
 		l.cluster.mu.Lock()
 		defer l.cluster.mu.Unlock()
-		l.state.ejectedFor = healthy
+		if l.state.ejectedFor != silent {
+			l.state.ejectedFor = healthy
+		}
 	}
 }
 
@@ -105,42 +121,68 @@ func (l *lease) succeeded() {
 	if s := l.state; s.ejectedFor == healthy {
 		s.streak, s.ejections = 0, 0
 	}
+	l.judged = true
 }
 
-// failed counts a failure, and ejects the server if it is one too many.
+// failed counts a failure, and ejects the server if it is one too many. Only the first verdict of a lease counts.
 func (l *lease) failed(f fault) {
+	if l.judged {
+		return
+	}
 	c, s, now := l.cluster, l.state, time.Now()
-	if f == silent {
+	if f == lost {
 		s.pool.CloseIdle()
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if f == failing {
+	if f.doubtful() {
 		s.streak, s.lastFailure = s.streak+1, now
 	}
 	switch {
 	case f <= s.ejectedFor && !l.probe:
-	case f == failing && (s.streak < c.outliers.Failures || !c.canSpare(l.server)):
+	case f == failing && s.streak < c.outliers.Failures, f.doubtful() && !c.canSpare(l.server):
 		s.ejectedFor = healthy
 	default:
-		first, longest := firstEjection[f], maxEjection
-		if f == failing {
-			first, longest = c.outliers.BaseEjection, c.outliers.MaxEjection()
-		}
+		first, longest := c.ejectionTimes(f)
 		s.ejectedFor, s.nextProbe = f, now.Add(min(first<<min(s.ejections, 5), longest))
 		s.ejections++
 		c.metrics.ejections.Inc()
 	}
+	l.judged, l.probe = true, false
+}
+
+// ejectionTimes returns the length of the first ejection, which doubles with each further one, and of the longest.
+func (s *shared) ejectionTimes(f fault) (first, longest time.Duration) {
+	switch f {
+	case failing:
+		return s.outliers.BaseEjection, s.outliers.MaxEjection()
+	case silent:
+		return silentEjections * s.outliers.BaseEjection, s.outliers.MaxEjection()
+	default:
+		return firstEjection[f], maxEjection
+	}
+}
+
+// probeInterval is how long a server gets no second probe while the first has no result.
+func (s *shared) probeInterval(f fault) time.Duration {
+	if f == silent {
+		return max(s.outliers.Interval, s.outliers.MaxEjection()) // The first one ends the ejection if the engine works.
+	}
+	return s.outliers.Interval
 }
 
 // release ends the lease. It can be called again.
 func (l *lease) release() {
 	l.cluster.mu.Lock()
 	defer l.cluster.mu.Unlock()
-	if !l.released {
-		l.released = true
-		l.state.active--
-		l.cluster.active--
+	if l.released {
+		return
+	}
+	l.released = true
+	l.state.active--
+	l.cluster.active--
+	if l.probe && l.state.ejectedFor == silent { // It has not reached the engine, so the next request is the probe.
+		l.state.nextProbe = time.Now()
 	}
 }
 
@@ -164,7 +206,7 @@ func (s *shared) setServers(servers []server, outliers balancing.Outliers) {
 	defer s.mu.Unlock()
 	s.latest, s.outliers = servers, outliers
 	for i := range servers {
-		if server := &servers[i]; server.state.ejectedFor == failing && !s.canSpare(server) {
+		if server := &servers[i]; server.state.ejectedFor.doubtful() && !s.canSpare(server) {
 			server.state.ejectedFor = healthy
 		}
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -89,7 +90,7 @@ func replay(t testing.TB, calls []call, servers int, balancer string, chat bool)
 			if err != nil {
 				t.Fatal(err)
 			}
-			request.Prompt = prefix.Of(p)
+			request.Prompt = prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), p)
 		}
 		l, err := plane.pick(request)
 		if err != nil {

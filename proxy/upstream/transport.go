@@ -33,7 +33,7 @@ func (e *connectError) Unwrap() error { return e.error }
 
 func (e *connectError) fault() fault {
 	if os.IsTimeout(e.error) || tcp.IsLost(e.error) {
-		return silent
+		return lost
 	}
 	return unavailable
 }

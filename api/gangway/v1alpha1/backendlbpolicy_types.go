@@ -79,6 +79,25 @@ type BackendLBPolicySpec struct {
 	// Connection has the time limits of connections to the servers.
 	// +optional
 	Connection *BackendConnection `json:"connection,omitempty"`
+
+	// Timeouts limit how long a stream of a model waits for its server. Since: Gangway 0.3.0.
+	// +optional
+	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
+}
+
+// TokenTimeouts limit how long a stream of a model waits for its server. They count against the server, and are off by
+// default. Answers that are not streamed have no such limits.
+type TokenTimeouts struct {
+	// FirstToken is the time after which a request without a token goes to another server, or else gets status 504. It
+	// includes the wait in the queue of the engine.
+	// +optional
+	// +kubebuilder:example="60s"
+	FirstToken PositiveDuration `json:"firstToken,omitempty"`
+
+	// BetweenTokens is the time without a further token after which a stream ends with an error event.
+	// +optional
+	// +kubebuilder:example="30s"
+	BetweenTokens PositiveDuration `json:"betweenTokens,omitempty"`
 }
 
 // PositiveDuration is a time such as 500ms, 10s or 1h30m.

@@ -72,6 +72,9 @@ var names = [...]string{
 
 func (m Member) String() string { return names[m] }
 
+// generic reports whether other APIs can have a member of this name in any case. It only refines an estimate.
+func (m Member) generic() bool { return Text <= m && m <= Options }
+
 // Span is the range of a value in Request.Data. It is zero for a member that is absent.
 type Span struct{ Start, End int }
 
@@ -123,7 +126,9 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 			if Member(m) == Model {
 				return ErrAmbiguousModel
 			}
-			r.Ambiguous = name
+			if !Member(m).generic() {
+				r.Ambiguous = name
+			}
 		}
 		if exact {
 			r.spans[m], r.elements[m] = value, elements

@@ -15,6 +15,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
+// Operation is the one that this package translates.
+const Operation = "chat/completions"
+
 // Stream returns the events of a message as chunks of a chat completion, each as soon as it arrives. If the source ends
 // before the message, the error is io.ErrUnexpectedEOF.
 func Stream(source io.Reader, withUsage bool, now time.Time) io.Reader {

@@ -98,7 +98,7 @@ func (all *Models) Configure(backends map[string]Backend) {
 	all.backends, all.models = backends, models
 }
 
-// Stop refuses the requests that wait: no further configuration arrives.
+// Stop refuses the requests that wait: the data plane is about to end.
 func (all *Models) Stop() {
 	all.mu.Lock()
 	defer all.mu.Unlock()

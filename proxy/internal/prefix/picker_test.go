@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
@@ -25,7 +26,7 @@ func promptOf(t *testing.T, members string) *Prompt {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Of(r)
+	return Of(new(inference.Of("POST", "/v1/chat/completions")), r)
 }
 
 func chat(system string, turns ...string) string {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/cespare/xxhash/v2"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
@@ -33,7 +34,7 @@ type mark struct {
 }
 
 // Of returns the Prompt of a request, or nil if it has none that is worth a cache.
-func Of(r *payload.Request) *Prompt {
+func Of(o *inference.Operation, r *payload.Request) *Prompt {
 	var h hasher
 	h.digest.Reset()
 	// Each LoRA adapter has its own cache.
@@ -51,7 +52,7 @@ func Of(r *payload.Request) *Prompt {
 	if h.size <= shortPreamble {
 		preamble = len(h.marks)
 	}
-	for _, m := range [...]payload.Member{payload.Messages, payload.Input, payload.Prompt} {
+	for _, m := range o.Prompt {
 		// The bracket is where the next turn has a comma.
 		text, start := bytes.TrimRight(r.Raw(m), "] \t\r\n"), 0
 		for _, end := range r.Elements(m) {

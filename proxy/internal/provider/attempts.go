@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 )
@@ -55,17 +56,20 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	ctx, cancel := context.WithCancelCause(ctx)
 	watched := &watchedBody{ctx: ctx, cancel: cancel, timeout: cmp.Or(client.Timeout, math.MaxInt64)}
 	watched.timer = time.AfterFunc(watched.timeout, func() { cancel(ErrTimeout) })
-	defer watched.timer.Stop()
 	r := &http.Request{Method: c.method, URL: c.url(), Header: c.header, ContentLength: int64(len(c.data))}
 	if len(c.data) > 0 {
 		r.Body, r.GetBody = content.Clone(), func() (io.ReadCloser, error) { return content.Clone(), nil }
 	}
-	response, err := client.connections(time.Now()).RoundTrip(r.WithContext(ctx))
-	if err != nil {
-		cancel(err)
-		return nil, context.Cause(ctx)
+	attempt, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
+	response, err := client.connections(time.Now()).RoundTrip(r)
+	if watched.timer.Stop(); err == nil {
+		watched.body, response.Body = response.Body, watched
 	}
-	code, watched.body, response.Body = strconv.Itoa(response.StatusCode), response.Body, watched
+	if response, err = attempt.Follow(response, err, true); err != nil {
+		cancel(err)
+		return nil, err
+	}
+	code = strconv.Itoa(response.StatusCode)
 	return response, nil
 }
 

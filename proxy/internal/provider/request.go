@@ -9,33 +9,26 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/aiservice"
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// operations only use the model. With others, clients would get at the files and settings of the provider's account.
-var operations = []string{
-	"chat/completions", "completions", "embeddings", "responses", "rerank", "moderations",
-	"audio/speech", "audio/transcriptions", "audio/translations", "images/generations", "images/edits",
+// Serves reports whether the provider has an operation.
+func (c *Client) Serves(method string, o *inference.Operation) bool {
+	return method == http.MethodPost && o.AtProviders && (c.Format != aiservice.Anthropic || o.Name == anthropic.Operation)
 }
 
-// Operations returns what the paths of requests can end with.
-func (c *Client) Operations() []string {
-	if c.Format == aiservice.Anthropic {
-		return operations[:1]
-	}
-	return operations
-}
-
-// Operation returns that of a request, or "" if it has none of the Operations.
-func (c *Client) Operation(method, path string) string {
-	for _, operation := range c.Operations() {
-		if method == http.MethodPost && strings.HasSuffix(strings.TrimSuffix(path, "/"), "/"+operation) {
-			return operation
+// Operations returns the names of those that it Serves.
+func (c *Client) Operations() (names []string) {
+	for _, o := range inference.Operations() {
+		if c.Serves(http.MethodPost, &o) {
+			names = append(names, o.Name)
 		}
 	}
-	return ""
+	return names
 }
 
 // Call is a request as the provider gets it.
@@ -44,6 +37,7 @@ type Call struct {
 	Attempts int
 
 	client *Client
+	call   *engine.Call
 	method string
 	path   string
 	// query is added to that of the endpoint.
@@ -64,12 +58,12 @@ const (
 var ErrLoop = errors.New("the request has passed three AIServices; the endpoint of one probably leads back to its Gateway")
 
 // NewCall translates a request. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
-func (c *Client) NewCall(operation string, h http.Header, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
-	call, err := c.newCall(http.MethodPost, operation, h, changes)
+func (c *Client) NewCall(of *engine.Call, h http.Header, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
+	call, err := c.newCall(of, http.MethodPost, h, changes)
 	if err != nil {
 		return nil, err
 	}
-	if operation != "responses" {
+	if !of.Stores {
 		// With this, net/http repeats a request if a kept-alive connection was closed. The header is not sent.
 		call.header["X-Idempotency-Key"] = nil
 	}
@@ -92,12 +86,12 @@ func (c *Client) NewCall(operation string, h http.Header, changes routing.Header
 	return call, err
 }
 
-func (c *Client) newCall(method, path string, h http.Header, changes routing.HeaderChanges) (*Call, error) {
+func (c *Client) newCall(of *engine.Call, method string, h http.Header, changes routing.HeaderChanges) (*Call, error) {
 	hops := strings.Count(strings.Join(h["Via"], ","), via)
 	if hops >= maxHops {
 		return nil, ErrLoop
 	}
-	call := &Call{client: c, method: method, path: path, header: c.header(h, changes)}
+	call := &Call{client: c, call: of, method: method, path: strings.Replace(of.Name, "{id}", of.ResponseID, 1), header: c.header(h, changes)}
 	call.header["Via"] = slices.Repeat([]string{via}, hops+1)
 	return call, nil
 }

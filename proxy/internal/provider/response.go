@@ -6,12 +6,12 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/aiservice"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 // maxError is the size at which the body of an error is cut.
@@ -28,7 +28,7 @@ func (c *Call) translate(r *http.Response) (*http.Response, error) {
 	switch {
 	case succeeded && c.client.Format != aiservice.Anthropic:
 		return out, nil
-	case succeeded && strings.HasPrefix(r.Header.Get("Content-Type"), "text/event-stream"):
+	case succeeded && sse.Is(r.Header):
 		out.ContentLength, out.Body = -1, struct {
 			io.Reader
 			io.Closer

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -16,9 +16,8 @@ var responseParameters = []string{"stream", "starting_after", "include", "includ
 
 // NewCallForResponse returns the call for a request whose path names a stored response. The caller has checked that it
 // belongs to the client: all clients share the provider's account. Its body can be nil. The error is ErrLoop.
-func (c *Client) NewCallForResponse(r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
-	o := inference.Of(r.Method, r.URL.EscapedPath())
-	call, err := c.newCall(r.Method, strings.Replace(o.Name, "{id}", o.ResponseID, 1), r.Header, changes)
+func (c *Client) NewCallForResponse(of *engine.Call, r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
+	call, err := c.newCall(of, r.Method, r.Header, changes)
 	if err != nil {
 		return nil, err
 	}

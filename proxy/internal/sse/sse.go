@@ -26,9 +26,12 @@ func (e Event) Name() string {
 }
 
 // Data returns the data lines, joined with newlines, or nil. It can be a part of the Event.
-func (e Event) Data() []byte {
+func (e Event) Data() []byte { return e.Field("data") }
+
+// Field is Data for the lines of any field.
+func (e Event) Field(name string) []byte {
 	var data []byte
-	for value := range e.values("data") {
+	for value := range e.values(name) {
 		if data == nil {
 			data = value[:len(value):len(value)]
 		} else {

@@ -6,12 +6,14 @@ import (
 	"io"
 	"net/http"
 	"strings"
+
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 // Decompress turns a response with gzip or deflate into a plain one, so that a Meter can read it.
 func Decompress(r *http.Response) {
 	d := &decompressor{ReadCloser: r.Body}
-	switch encoding(r) {
+	switch strings.ToLower(r.Header.Get("Content-Encoding")) {
 	case "gzip", "x-gzip":
 		d.open = func(r io.Reader) (io.ReadCloser, error) { return gzip.NewReader(r) }
 	case "deflate":
@@ -21,12 +23,7 @@ func Decompress(r *http.Response) {
 	}
 	r.Body = d
 	r.Header.Del("Content-Encoding")
-	dropLength(r)
-}
-
-// encoding returns "" for a plain response.
-func encoding(r *http.Response) string {
-	return strings.TrimPrefix(strings.ToLower(r.Header.Get("Content-Encoding")), "identity")
+	sse.DropLength(r)
 }
 
 // decompressor opens its source at the first read, because that waits for the first bytes.

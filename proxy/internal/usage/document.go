@@ -9,10 +9,12 @@ import (
 // maxMember is the size of the largest member that can have counts.
 const maxMember = 4 << 10
 
-// document finds the members of the top level of JSON objects that pass in parts. A usage at a deeper level can be the
-// text of a client, such as the arguments of a tool.
+// document finds the members of the top level of JSON objects that pass in parts, also in the list that answers a batch. A
+// usage at a deeper level can be the text of a client, such as the arguments of a tool.
 type document struct {
+	// depth does not count that list.
 	depth             int
+	batch             bool
 	inString, escaped bool
 	// start has the first bytes of a member that began in an earlier part.
 	start []byte
@@ -34,9 +36,14 @@ func (d *document) scan(p []byte, r *report) {
 		case c == '"':
 			d.inString = !d.inString
 		case d.inString:
+		case c == '[' && d.depth == 0:
+			d.batch = true
 		case c == '{', c == '[':
 			if d.depth++; d.depth == 1 {
 				from = i + 1
+			}
+			if d.depth == 1 && d.batch {
+				r.turnTo(r.index + 1)
 			}
 		default:
 			if d.depth == 1 {

@@ -26,8 +26,8 @@ type events struct {
 	done bool
 }
 
-// read reports whether an event has nothing but the usage.
-func (s *events) read(e sse.Event, r *report) (onlyUsage bool) {
+// read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
+func (s *events) read(e sse.Event, r *report) (final bool) {
 	if size, unseen := s.text(e); size > 0 {
 		s.count, s.size, s.total = s.count+1, s.size+int64(size), s.total+1
 		if !hasCounts(unseen) {
@@ -40,8 +40,12 @@ func (s *events) read(e sse.Event, r *report) (onlyUsage bool) {
 		s.done = true
 		return false
 	}
+	event := gjson.ParseBytes(data)
+	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
+		r.turnTo(index.Int()) // The answers of a batch. Events with a type number the blocks of one answer.
+	}
 	usage, choices, before := false, false, r.Output
-	gjson.ParseBytes(data).ForEach(func(name, value gjson.Result) bool {
+	event.ForEach(func(name, value gjson.Result) bool {
 		usage = usage || name.Str == "usage" && value.IsObject()
 		choices = choices || name.Str == "choices" && value.Get("0").Exists() || name.Str == "error"
 		r.member(name.Str, value)

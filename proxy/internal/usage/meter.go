@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"net/http"
-	"strings"
 	"sync"
 
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
@@ -52,19 +51,13 @@ type meter struct {
 	backlog bool
 }
 
-// Meter replaces the body of a response with one that counts its tokens. hideUsage removes the event with the usage.
+// Meter replaces the body of a response with one that counts its tokens. hideUsage removes the usage that ends a stream.
 func Meter(r *http.Response, hideUsage bool, o Observer) {
-	m := &meter{source: r.Body, observer: o, length: r.ContentLength}
-	m.stream = strings.HasPrefix(strings.ToLower(r.Header.Get("Content-Type")), "text/event-stream") && encoding(r) == ""
+	m := &meter{source: r.Body, observer: o, length: r.ContentLength, stream: sse.Is(r.Header)}
 	if m.hideUsage = hideUsage && m.stream; m.hideUsage {
-		dropLength(r)
+		sse.DropLength(r)
 	}
 	r.Body = m
-}
-
-func dropLength(r *http.Response) {
-	r.ContentLength = -1
-	r.Header.Del("Content-Length")
 }
 
 func (m *meter) Read(p []byte) (int, error) {
@@ -116,29 +109,22 @@ func (m *meter) split(p []byte, last bool) {
 		m.event(e)
 		return nil
 	})
-	if err != nil || last || m.hideUsage && onlyComments(m.splitter.Rest()) {
+	if err != nil || last || m.hideUsage && sse.OnlyComments(m.splitter.Rest()) {
 		// An event that is too large passes in parts. The last one can lack its blank line, as can a comment that keeps the
 		// connection open.
 		m.event(m.splitter.Rest())
 		m.splitter = sse.Splitter{}
 	}
 	if m.events.total > 0 && !m.ended {
-		m.observer.Generated(m.report.Output + m.events.unreported())
+		m.observer.Generated(m.report.total().Output + m.events.unreported())
 	}
-}
-
-// onlyComments reports whether a text consists of complete lines that begin with a colon.
-func onlyComments(text []byte) bool {
-	for line := range bytes.Lines(text) {
-		if line[0] != ':' || line[len(line)-1] != '\n' || bytes.IndexByte(bytes.TrimRight(line, "\r\n"), '\r') >= 0 {
-			return false
-		}
-	}
-	return len(text) > 0
 }
 
 func (m *meter) event(e sse.Event) {
-	if onlyUsage := m.events.read(e, &m.report); onlyUsage || !m.hideUsage || len(e) == 0 {
+	if final := m.events.read(e, &m.report); final && m.hideUsage {
+		e = withoutUsage(e)
+	}
+	if !m.hideUsage || len(e) == 0 {
 		return
 	}
 	if m.out == nil {
@@ -152,7 +138,7 @@ func (m *meter) end(complete bool) {
 		return
 	}
 	m.ended = true
-	r := Result{Tokens: m.report.Tokens, Stream: m.stream, Complete: complete, Size: m.size, Events: m.events.total}
+	r := Result{Tokens: m.report.total(), Stream: m.stream, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
 	if !complete || !m.report.hasOutput {
 		r.Output += m.events.unreported()

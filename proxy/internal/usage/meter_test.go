@@ -57,6 +57,8 @@ var responses = map[string]struct {
 	"rerank":     {`{"usage" : {"total_tokens":4},"results":[]}`, Tokens{Input: 4}},
 	"echo":       {`{` + counts + `,"metadata":{"a":1,"usage":{"prompt_tokens":0,"completion_tokens":0}}}`, Tokens{10, 5, 3}},
 	"nonsense":   {`{"usage":{"prompt_tokens":-5,"completion_tokens":1e300}}`, Tokens{Output: maxCount}},
+	"reasoning":  {`{"usage":{"prompt_tokens":10,"completion_tokens":5,"total_tokens":115}}`, Tokens{10, 105, 0}},
+	"batch":      {`[{"text":"]","meta_info":{"prompt_tokens":3,"completion_tokens":4}}, {"ids":[1],"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]`, Tokens{10, 5, 0}},
 	"Ollama":     {`{"response":"a"}` + "\n" + `{"done":true,"prompt_eval_count":10,"eval_count":5}` + "\n", Tokens{10, 5, 0}},
 
 	"stream":             {data(role, token, final, "[DONE]"), Tokens{10, 5, 3}},
@@ -64,6 +66,9 @@ var responses = map[string]struct {
 	"usage with a token": {data(token, `{"choices":[{"text":"a"}],`+counts+`}`), Tokens{10, 5, 3}},
 	"no usage":           {data(role, token, `{"choices": [{"delta": {"content": null, "reasoning_content": "b"}}]}`, token), Tokens{Output: 3}},
 	"llama.cpp":          {data(token, `{"choices":[{"delta":{}}],"timings":{"cache_n":3,"prompt_n":7,"predicted_n":5}}`), Tokens{10, 5, 3}},
+	"streamed batch": {data(`{"text":"a","meta_info":{"prompt_tokens":3,"completion_tokens":1},"index":0}`,
+		`{"text":"a","meta_info":{"prompt_tokens":7,"completion_tokens":1},"index":1}`,
+		`{"text":"abcd","meta_info":{"prompt_tokens":3,"completion_tokens":4},"index":0}`), Tokens{10, 5, 0}},
 	"responses": {data(`{"response":{"usage":null}}`, `{"delta":"a"}`,
 		`{"response":{"output":[{"text":"a"}],"usage":{"input_tokens":10,"output_tokens":5,"input_tokens_details":{"cached_tokens":3}}}}`), Tokens{10, 5, 3}},
 	"messages": {data(`{"message":{"usage":{"input_tokens":5,"cache_read_input_tokens":3,"cache_creation_input_tokens":2,"output_tokens":1}}}`,
@@ -85,6 +90,19 @@ func TestOnlyTheUsageIsHidden(t *testing.T) {
 	for size, before := range map[int]string{1: kept, 50: kept, 512: kept, 32 << 10: data(strings.Repeat("x", sse.MaxEvent+1e5))} {
 		if out, got := pass(t, before+data(final, "[DONE]"), true, true, size); out != before+data("[DONE]") || got.Total() != 15 {
 			t.Errorf("in parts of %d: %v; the client got %.500q", size, got, out)
+		}
+	}
+}
+
+func TestWhatComesWithTheUsageIsKept(t *testing.T) {
+	const timings = `"timings":{"predicted_n":5}`
+	for sent, want := range map[string]string{
+		`{"id":"a","created":1,"choices":[],` + counts + `,"prompt_token_ids":null}`: "",
+		`{"choices":[],"id":"a",` + counts + "," + timings + "}":                     data(`{"choices":[{"index":0,"delta":{},"finish_reason":null}],"id":"a",` + timings + "}"),
+		`{"object":"text_completion",` + timings + "," + counts + "}":                data(`{"choices":[{"index":0,"text":"","finish_reason":null}],"object":"text_completion",` + timings + "}"),
+	} {
+		if out, got := pass(t, data(sent), true, true, 50); out != want || got.Total() != 15 {
+			t.Errorf("%s: %v; the client got %q", sent, got, out)
 		}
 	}
 }

@@ -3,12 +3,11 @@ package usage
 import (
 	"bytes"
 	"cmp"
-	"encoding/json"
-	"strings"
 	"time"
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
@@ -25,8 +24,6 @@ const (
 	maxGuess = 4096
 	// maxBackground limits what an answer in the background costs. Servers accept limits that no model reaches.
 	maxBackground = 128 << 10
-	// maxOptions is the size of the largest stream_options that are kept.
-	maxOptions = 4 << 10
 )
 
 // Estimate is what a request says about its tokens.
@@ -41,26 +38,21 @@ type Estimate struct {
 // OfSize returns the Estimate for a body that cannot be read. Its server may understand it.
 func OfSize(size int64) Estimate { return Estimate{text: max(0, size), choices: 1} }
 
-// OfRequest returns the Estimate for a request to a path.
-func OfRequest(path string, p *payload.Request) Estimate {
+// OfRequest returns the Estimate for a request.
+func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	if p.Form {
 		return Estimate{media: 1, choices: 1}
 	}
-	var e Estimate
-	e.text, e.media = splitMedia(p.Data)
-	switch lastSegment(path) {
-	case "embeddings", "embedding", "embed", "rerank", "reranking", "score", "pooling", "classify", "moderations",
-		"tokenize", "detokenize", "count_tokens", "speech":
+	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
+	if e.text, e.media = splitMedia(p.Data); o.Work != inference.Generates {
 		return e
-	case "responses":
-		e.background = p.Bool(payload.Background)
 	}
 	n, _ := p.Int(payload.N)
 	bestOf, _ := p.Int(payload.BestOf)
-	e.choices = min(max(1, n, bestOf)*prompts(p.Raw(payload.Prompt)), maxCount)
-	// Servers differ in which of them wins.
-	for _, m := range [...]payload.Member{payload.MaxTokens, payload.MaxCompletionTokens, payload.MaxOutputTokens, payload.NPredict} {
-		limit, ok := p.Int(m)
+	batch := max(prompts(p.Raw(payload.Prompt)), prompts(p.Raw(payload.Text)), prompts(p.Raw(payload.InputIDs)))
+	e.choices = min(max(1, n, bestOf)*batch, maxCount)
+	for _, place := range o.Limits {
+		limit, ok := limitAt(place, p)
 		if ok && limit <= 0 { // For llama.cpp, -1 is no limit.
 			e.output = 0
 			break
@@ -70,9 +62,12 @@ func OfRequest(path string, p *payload.Request) Estimate {
 	return e
 }
 
-func lastSegment(path string) string {
-	path = strings.TrimRight(path, "/")
-	return path[strings.LastIndexByte(path, '/')+1:]
+func limitAt(place inference.Place, p *payload.Request) (limit int64, ok bool) {
+	if place.Inner == "" {
+		return p.Int(place.Member)
+	}
+	value := gjson.GetBytes(p.Raw(place.Member), place.Inner)
+	return int64(max(0, min(value.Num, maxCount))), value.Type == gjson.Number
 }
 
 // prompts returns the size of a batch. A list of numbers is the tokens of one prompt.
@@ -148,22 +143,4 @@ func (e Estimate) Complete(r Result, worked time.Duration) Tokens {
 		t.Output = min(t.Output, maxGuess)
 	}
 	return t
-}
-
-// AskForUsage returns a request whose stream will end with the usage, or nil if the request needs no change.
-func AskForUsage(path string, p *payload.Request) *payload.Request {
-	// The other APIs always report it, and refuse the option.
-	if p.Form || lastSegment(path) != "completions" || !p.Bool(payload.Stream) {
-		return nil
-	}
-	value := []byte(`{"include_usage":true}`)
-	var options map[string]json.RawMessage
-	if raw := p.Raw(payload.StreamOptions); len(raw) > 0 && len(raw) <= maxOptions && json.Unmarshal(raw, &options) == nil && options != nil {
-		if string(options["include_usage"]) == "true" {
-			return nil
-		}
-		options["include_usage"] = json.RawMessage("true")
-		value, _ = json.Marshal(options) // They were just parsed.
-	}
-	return p.With(payload.Edit{Member: payload.StreamOptions, Value: value})
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
@@ -16,6 +17,8 @@ func scan(t *testing.T, body string) *payload.Request {
 	}
 	return p
 }
+
+func post(path string) *inference.Operation { return new(inference.Of("POST", path)) }
 
 func TestReservationBesidesTheBody(t *testing.T) {
 	image := strings.Repeat(`iVBOR\/w0+`, 10_000)
@@ -31,9 +34,14 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"chat/completions", `{"max_tokens":1,"content":"` + image + `"}`, 1},
 		{"completions", `{"max_tokens":5,"prompt":["a","b"]}`, 10},
 		{"completions", `{"max_tokens":5,"prompt":[1,2,3]}`, 5},
+		{"generate", `{"text":["a","b"],"sampling_params":{"max_new_tokens":5}}`, 10},
+		{"generate", `{"input_ids":[[1],[2],[3]]}`, 3000},
+		{"api/chat", `{"options":{"num_predict":5}}`, 5},
+		{"responses", `{"max_tokens":5}`, 1000},
+		{"invocations", `{"max_tokens":5}`, 5},
 		{"embeddings/", `{"input":"a"}`, 0},
 	} {
-		if got := int(OfRequest("/v1/"+tc.path, scan(t, tc.body)).AtMost(1000)) - len(tc.body) - templateTokens; got != tc.want {
+		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).AtMost(1000)) - len(tc.body) - templateTokens; got != tc.want {
 			t.Errorf("%.80s: got %d, want %d", tc.body, got, tc.want)
 		}
 	}
@@ -62,7 +70,7 @@ func TestMissingCountsAreEstimated(t *testing.T) {
 func TestAllAnswersOfAStreamCount(t *testing.T) {
 	answer := strings.Repeat(data(token), 5) + data(final)
 	_, seen := pass(t, answer+answer, true, true, 100)
-	if got := OfRequest("/v1/chat/completions", scan(t, `{"n":2}`)).Complete(seen, 0); got.Output != 10 {
+	if got := OfRequest(post("/v1/chat/completions"), scan(t, `{"n":2}`)).Complete(seen, 0); got.Output != 10 {
 		t.Errorf("got %v", got)
 	}
 }
@@ -79,7 +87,7 @@ func TestAskForUsage(t *testing.T) {
 		{"/v1/responses", `{"stream":true}`, ""},
 	} {
 		got := ""
-		if p := AskForUsage(tc.path, scan(t, tc.body)); p != nil {
+		if p := AskForUsage(post(tc.path), scan(t, tc.body)); p != nil {
 			got = string(p.Data)
 		}
 		if got != tc.want {
@@ -105,7 +113,7 @@ func TestAnswersInTheBackgroundCount(t *testing.T) {
 		{"responses", `{"background":false}`, queued, 20},
 		{"completions", limited, queued, 20},
 	} {
-		if got := OfRequest("/v1/"+tc.path, scan(t, tc.body)).Complete(tc.seen, 0); got.Output != tc.want {
+		if got := OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Complete(tc.seen, 0); got.Output != tc.want {
 			t.Errorf("%s %s, %+v: got %d, want %d", tc.path, tc.body, tc.seen, got.Output, tc.want)
 		}
 	}

@@ -19,10 +19,40 @@ const maxCount = 1 << 30
 
 // report collects what a server says about a request. Later numbers replace earlier ones.
 type report struct {
+	// Tokens are those of the answer with the index. A batch has several, each with its own counts.
 	Tokens
+	index int64
+	// others has the other answers, as far as they can come again, and rest the sum of all of them.
+	others map[int64]Tokens
+	rest   Tokens
+
 	hasInput, hasOutput bool
 	// official says that there was a usage, which has priority over other members.
 	official bool
+}
+
+// maxAnswers is the number of answers in one stream whose counts are told apart.
+const maxAnswers = 1024
+
+// turnTo makes the next members count for another answer.
+func (r *report) turnTo(index int64) {
+	if index == r.index {
+		return
+	}
+	if r.others == nil {
+		r.others = map[int64]Tokens{}
+	}
+	next := r.others[index]
+	if delete(r.others, index); len(r.others) < maxAnswers {
+		r.others[r.index] = r.Tokens
+	}
+	r.rest, r.Tokens, r.index = r.total().plus(next, -1), next, index
+}
+
+func (r *report) total() Tokens { return r.rest.plus(r.Tokens, 1) }
+
+func (t Tokens) plus(other Tokens, factor int64) Tokens {
+	return Tokens{t.Input + factor*other.Input, t.Output + factor*other.Output, t.Cached + factor*other.Cached}
 }
 
 // member reads a member of the top level of a response or an event.
@@ -84,6 +114,9 @@ func (r *report) usage(u gjson.Result) {
 	}
 	if prompt != absent {
 		r.Input, r.hasInput, r.official = prompt, true, true
+	}
+	if prompt != absent && total > prompt {
+		output = max(output, total-prompt) // Some providers leave reasoning out of the completion.
 	}
 	if output != absent {
 		r.Output, r.hasOutput, r.official = output, true, true

@@ -401,6 +401,34 @@ spec:
                 - message: 'sectionName is only for the ports of a Service: remove
                     it'
                   rule: self.all(t, t.kind == 'Service' || !has(t.sectionName))
+              timeouts:
+                description: 'Timeouts limit how long a stream of a model waits for
+                  its server. Since: Gangway 0.3.0.'
+                properties:
+                  betweenTokens:
+                    description: 'BetweenTokens is the time without a further token
+                      after which a stream ends with an error event. Limits: up to
+                      28 characters. Example: 30s'
+                    example: 30s
+                    maxLength: 28
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a positive duration such as 500ms, 10s or 1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        > duration('0s')
+                  firstToken:
+                    description: 'FirstToken is the time after which a request without
+                      a token goes to another server, or else gets status 504. It
+                      includes the wait in the queue of the engine. Limits: up to
+                      28 characters. Example: 60s'
+                    example: 60s
+                    maxLength: 28
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a positive duration such as 500ms, 10s or 1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        > duration('0s')
+                type: object
             required:
             - targetRefs
             type: object

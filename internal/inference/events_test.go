@@ -1,0 +1,68 @@
+package inference
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestFailuresInEvents(t *testing.T) {
+	for source, tc := range map[string]struct {
+		name, data string
+		status     int
+		full       bool
+	}{
+		"vLLM":                   {"", `{"error":{"message":"a","type":"InternalServerError","param":null,"code":500}}`, 500, false},
+		"vLLM, a bad request":    {"", `{"error": {"message": "a", "type": "BadRequestError", "code": 400}}`, 400, false},
+		"vLLM, a dead engine":    {"", `{"error":{"message":"EngineCore encountered an issue. See above.","type":"BadRequestError","code":400}}`, 500, false},
+		"SGLang":                 {"", `{"error":{"object":"error","message":"The request queue is full.","type":"SERVICE_UNAVAILABLE","code":503}}`, 503, true},
+		"without an envelope":    {"", `{"object":"error","message":"a","code":"422"}`, 422, false},
+		"llama.cpp":              {"error", `{"code":503,"message":"Loading model","type":"unavailable_error"}`, 503, false},
+		"TGI":                    {"", `{"error":"Model is overloaded","error_type":"overloaded"}`, 503, true},
+		"TGI, a bad request":     {"", `{"error":"a","error_type":"validation"}`, 400, false},
+		"OpenAI":                 {"", `{"error":{"message":"a","type":"server_error","code":null}}`, 500, false},
+		"OpenAI, a bad request":  {"", `{"error":{"message":"a","type":"invalid_request_error","code":"string_above_max_length"}}`, 400, false},
+		"Responses":              {"error", `{"type":"error","code":"rate_limit_exceeded","message":"a"}`, 429, true},
+		"a failed response":      {"response.failed", `{"type":"response.failed","response":{"error":{"code":"server_error","message":"a"}}}`, 500, false},
+		"a refused response":     {"", `{"type":"response.failed","response":{"error":{"code":"invalid_prompt"}}}`, 400, false},
+		"Anthropic":              {"error", `{"type":"error","error":{"type":"overloaded_error","message":"Overloaded"}}`, 503, true},
+		"a reason to finish":     {"", `{"choices":[{"delta":{},"finish_reason":"error"}]}`, 500, false},
+		"a code that is no code": {"", `{"error":{"message":"a","code":200}}`, 500, false},
+		"plain text":             {"error", `it broke`, 500, false},
+	} {
+		kind, f := ReadEvent(tc.name, []byte(tc.data))
+		if kind != Failed || f.Status != tc.status || f.Full() != tc.full || !MayFail([]byte(tc.name+tc.data)) {
+			t.Errorf("%s: got kind %d and %+v", source, kind, f)
+		}
+	}
+}
+
+func TestKindsOfEvents(t *testing.T) {
+	for data, want := range map[string]EventKind{
+		``:                KeepAlive,
+		`{"type":"ping"}`: KeepAlive,
+		`{"choices":[{"delta":{"role":"assistant","content":"","refusal":null}}]}`: Opening,
+		`{"type":"response.created","response":{"error":null}}`:                    Opening,
+		`{"type":"message_start"}`:                                                 Opening,
+		`{"choices":[{"delta":{"role":"assistant","content":"a"}}]}`:               Output,
+		`{"choices":[{"delta":{"role":"assistant"},"finish_reason":"stop"}]}`:      Output,
+		`{"choices":[{"delta":{"content":"{\"error\":{\"code\":500}}"}}]}`:         Output,
+		`{"type":"response.mcp_call.failed","item":{"error":"a tool's"}}`:          Output,
+		`{"token":"a","error":null}`:                                               Output,
+		`{"token":"a","error":{}}`:                                                 Output,
+		`[DONE]`:                                                                   Output,
+	} {
+		if got, f := ReadEvent("", []byte(data)); got != want || f != nil {
+			t.Errorf("%s: got kind %d and %+v, want %d", data, got, f, want)
+		}
+	}
+}
+
+func TestDialectsReadTheirOwnErrors(t *testing.T) {
+	const text = "a \"b\"\n\nc"
+	for _, d := range []Dialect{OpenAI, Anthropic, Ollama} {
+		_, data, _ := strings.Cut(string(d.ErrorEvent(Failure{504, "timeout", text})), "data: ")
+		if _, f := ReadEvent("", []byte(data)); f == nil || f.Message != text || f.ByClient() || strings.Count(data, "\n") != 2 {
+			t.Errorf("%s: got %+v of %q", d, f, data)
+		}
+	}
+}

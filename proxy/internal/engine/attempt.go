@@ -1,0 +1,235 @@
+package engine
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
+)
+
+// ErrNoEvent says that a stream has ended before it began.
+var ErrNoEvent = errors.New("the stream has ended before its first event")
+
+// Observer is told what a response shows of its server.
+type Observer interface {
+	// Worked is called for bytes that the engine has made, unlike those that its API server can send alone.
+	Worked()
+	// Failed is called for the first event with an error.
+	Failed(*inference.Failure)
+	// Stalled is called if a timeout ends a stream that has begun.
+	Stalled()
+}
+
+// Attempt is one attempt of a Call. After Follow it is the body of its response.
+type Attempt struct {
+	call *Call
+	ctx  context.Context
+	// observer can be nil.
+	observer Observer
+	clock    clock
+	// first and between are the limits for tokens, or nil.
+	first, between *TimeoutError
+
+	source io.ReadCloser
+	// events says that the response is a stream that can be read.
+	events   bool
+	splitter sse.Splitter
+	// seen is the number of bytes that were looked at while the headers were held, and have not been read since.
+	seen int
+	// begun says that the client is entitled to this stream. failure is the body for an error that came before that.
+	begun   bool
+	failure []byte
+	// output says that the first token has come.
+	output bool
+}
+
+// Begin starts an attempt. The caller sends the request that it returns, and passes the result to Follow.
+func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Attempt, *http.Request) {
+	c.Failure, c.Begun = nil, false
+	a := &Attempt{call: c, ctx: r.Context(), observer: o}
+	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork {
+		return a, r
+	}
+	// The context ends with that of the request.
+	a.ctx, a.clock.cancel = context.WithCancelCause(a.ctx)
+	if timeouts.FirstToken > 0 {
+		a.first = &TimeoutError{"firstToken", timeouts.FirstToken}
+	}
+	if timeouts.BetweenTokens > 0 {
+		a.between = &TimeoutError{"betweenTokens", timeouts.BetweenTokens}
+	}
+	// Without a stream, a long answer looks like a server that hangs.
+	if c.Streams {
+		a.clock.set(a.first)
+		a.clock.start()
+	}
+	return a, r.WithContext(a.ctx)
+}
+
+// Follow returns the result that takes the place of r and err. With hold, it waits a moment for a stream to begin.
+func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
+	if a.clock.stop(); err != nil {
+		return nil, cmp.Or(context.Cause(a.ctx), err)
+	}
+	if r.StatusCode/100 != 2 || a.call.Work == inference.NoWork {
+		return r, nil
+	}
+	a.source, a.events = r.Body, sse.Is(r.Header)
+	switch {
+	case !a.events:
+		a.clock.set(nil)
+	case a.clock.limit == nil:
+		a.clock.set(a.first)
+	}
+	if a.events && a.clock.cancel != nil {
+		sse.DropLength(r) // A timeout adds an event.
+	}
+	if a.events && hold && a.call.Known() {
+		return a.hold(readAhead(r))
+	}
+	r.Body, a.begun = a, true
+	return r, nil
+}
+
+// hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
+// are held can another server or a fallback take over.
+func (a *Attempt) hold(body *ahead) (*http.Response, error) {
+	if c := a.call; c.HeaderTimer != nil && c.HeaderTimer.Stop() {
+		defer c.HeaderTimer.Reset(c.HeaderTimeout)
+	}
+	var timeUp <-chan time.Time
+	if a.first == nil {
+		timer := time.NewTimer(holdTime)
+		defer timer.Stop()
+		timeUp = timer.C
+	}
+	for !a.begun && a.failure == nil && body.err == nil {
+		a.clock.start()
+		data, ok := body.more(timeUp)
+		a.clock.stop()
+		a.look(data, body.err != nil)
+		a.begun = a.begun || !ok || len(body.held) > maxHeld
+	}
+	r := body.response
+	// An answer can be empty: then nothing but its opening comes before the end.
+	if empty := a.call.Begun && errors.Is(body.err, io.EOF); a.failure == nil && (a.begun || empty) {
+		a.source, a.seen, a.begun, r.Body = body, len(body.held), true, a
+		return r, nil
+	}
+	_ = body.Close() // Nobody reads the rest.
+	if a.call.Begun = false; a.failure == nil {
+		return nil, cmp.Or(context.Cause(a.ctx), fmt.Errorf("%w: %w", ErrNoEvent, body.err))
+	}
+	r.StatusCode, r.Trailer = a.call.Failure.Status, nil
+	sse.DropLength(r)
+	r.Header.Set("Content-Type", "application/json")
+	r.ContentLength, r.Body = int64(len(a.failure)), io.NopCloser(bytes.NewReader(a.failure))
+	return r, nil
+}
+
+func (a *Attempt) Read(p []byte) (int, error) {
+	a.clock.start()
+	n, err := a.source.Read(p)
+	a.clock.stop()
+	seen := min(n, a.seen)
+	a.seen -= seen
+	a.look(p[seen:n], err != nil)
+	if err == nil || errors.Is(err, io.EOF) {
+		return n, err
+	}
+	timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx))
+	if !expired {
+		return n, err
+	}
+	a.stall(timeout)
+	return n, nil
+}
+
+// stall ends the stream with an error event, which tells the client more than a closed connection.
+func (a *Attempt) stall(timeout *TimeoutError) {
+	var event []byte
+	if a.call.Failure == nil {
+		a.call.Failure = &inference.Failure{Status: http.StatusGatewayTimeout, Code: timeout.field + "_timeout", Message: timeout.Error()}
+		if len(a.splitter.Rest()) > 0 {
+			event = []byte("\n\n") // It ends the event of which the client has a part.
+		}
+		event = append(event, a.call.Dialect.ErrorEvent(*a.call.Failure)...)
+	}
+	if a.observer != nil {
+		a.observer.Stalled()
+	}
+	_ = a.source.Close() // Its context has ended.
+	a.source, a.seen = io.NopCloser(bytes.NewReader(event)), len(event)
+	a.clock.set(nil)
+}
+
+// Close implements io.Closer.
+func (a *Attempt) Close() error { return a.source.Close() }
+
+// look reads the next bytes of the response. last says that no others follow.
+func (a *Attempt) look(p []byte, last bool) {
+	worked := len(p) > 0 && !a.events
+	each := func(e sse.Event) error {
+		worked = a.event(e) == inference.Output || worked
+		return nil
+	}
+	if a.events {
+		tooLarge := a.splitter.Split(p, each) != nil
+		// The last event can lack its blank line, as can a comment that keeps the connection open.
+		if rest := a.splitter.Rest(); tooLarge || last && gjson.ValidBytes(sse.Event(rest).Data()) || sse.OnlyComments(rest) {
+			_ = each(rest)
+			a.splitter = sse.Splitter{}
+		}
+	}
+	if !worked {
+		return
+	}
+	if a.events {
+		a.clock.set(a.between)
+	}
+	if a.observer != nil {
+		a.observer.Worked()
+	}
+}
+
+// maxPing is more than the size of an event that keeps a connection open.
+const maxPing = 100
+
+func (a *Attempt) event(e sse.Event) inference.EventKind {
+	c := a.call
+	switch {
+	case c.Failure != nil:
+		return inference.Failed
+	case a.output && len(e) > maxPing && e[0] != ':' && !inference.MayFail(e):
+		return inference.Output // This is nearly every event.
+	}
+	name, data := e.Name(), e.Data()
+	if old := e.Field("error"); old != nil { // Before late 2025, llama.cpp had a field of its own.
+		name, data = "error", old
+	}
+	kind, failure := inference.ReadEvent(name, data)
+	if c.Failure = failure; failure != nil && a.observer != nil {
+		a.observer.Failed(failure)
+	}
+	switch {
+	case failure != nil && !a.begun && !failure.ByClient():
+		if a.failure = bytes.Clone(data); !gjson.GetBytes(data, "error").Exists() {
+			a.failure = c.Dialect.Error(*failure, "")
+		}
+	case !a.begun:
+		c.Begun = c.Begun || kind != inference.KeepAlive
+		a.begun = kind != inference.Opening || a.first == nil
+	}
+	a.output = a.output || kind == inference.Output
+	return kind
+}

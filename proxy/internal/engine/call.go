@@ -1,0 +1,41 @@
+// Package engine follows the response of one attempt to call a model, where the status is not the whole truth.
+//
+// An engine sends the status 200 of a stream before it has looked at the prompt, and reports a failure as an event. So a
+// stream has begun only with its first event. Until then its headers are held for a moment, and a failure becomes a
+// response with the status that it stands for. Retries, fallback, the health of servers and the clients' own retries then
+// treat it as any other. A later failure passes unchanged, and is noted in the Call.
+package engine
+
+import (
+	"context"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+)
+
+// Call is a request to a model, as the links of the data plane share it with its attempts.
+type Call struct {
+	inference.Operation
+	// Streams says that the request asks for a stream. It is known only where a limit on the first token needs it.
+	Streams bool
+
+	// Failure is the one that the last attempt has reported in an event, or nil.
+	Failure *inference.Failure
+	// Begun says that an event of the last attempt can be read without waiting.
+	Begun bool
+
+	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.
+	HeaderTimer   *time.Timer
+	HeaderTimeout time.Duration
+}
+
+type callKey struct{}
+
+// With returns a context that carries the Call.
+func With(ctx context.Context, c *Call) context.Context { return context.WithValue(ctx, callKey{}, c) }
+
+// Of returns the Call of a request, or nil if the data plane does not take it for one to a model.
+func Of(ctx context.Context) *Call {
+	c, _ := ctx.Value(callKey{}).(*Call)
+	return c
+}

@@ -1,0 +1,118 @@
+package upstream
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+)
+
+// judge counts an error against the server, unless the client caused it.
+func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
+	unsent, _ := errors.AsType[*connectError](err)
+	switch {
+	case request.Err() != nil:
+	case errors.Is(context.Cause(ctx), context.DeadlineExceeded):
+		l.Stalled()
+	case ctx.Err() != nil:
+		l.givenUp()
+	case unsent != nil:
+		l.cluster.metrics.connectionFailures.Inc()
+		l.failed(unsent.fault())
+	case tcp.IsLost(err):
+		l.failed(lost)
+	default:
+		l.failed(failing)
+	}
+}
+
+// Stalled implements engine.Observer. It is also for the other timeouts.
+func (l *lease) Stalled() {
+	l.givenUp()
+	l.failed(failing)
+}
+
+// Failed implements engine.Observer.
+func (l *lease) Failed(f *inference.Failure) {
+	switch {
+	case f.EngineEnded():
+		l.failed(lost)
+	case f.Full():
+		l.full, l.judged = true, true
+	case f.ByClient():
+		l.judged = true
+	default:
+		l.failed(failing)
+	}
+}
+
+// noteRefusal tells a full engine from a broken one. It returns the response that takes the place of r.
+func (l *lease) noteRefusal(r *http.Response) *http.Response {
+	f := inference.Failure{Status: r.StatusCode}
+	if !l.judged && r.StatusCode == http.StatusServiceUnavailable {
+		f.Message, r = engine.Refusal(r)
+	}
+	if !l.judged && f.Full() {
+		l.Failed(&f)
+	}
+	return r
+}
+
+// watch judges the server by a response, and releases it when the response is closed.
+func watch(r *http.Response, l *lease, request *body.Body) {
+	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
+	if serverError(r) {
+		l.failed(failing)
+	} else {
+		l.answered()
+	}
+	r.Body = b
+	if w, ok := b.ReadCloser.(io.Writer); ok && r.StatusCode == http.StatusSwitchingProtocols {
+		l.succeeded()
+		r.Body = &struct {
+			*responseBody
+			io.Writer
+		}{b, w}
+	}
+}
+
+// serverError reports whether a response says that the server does not work. 501 is about what the request asks for.
+func serverError(r *http.Response) bool {
+	const grpcInternal, grpcUnavailable = "13", "14"
+	if code := r.Header["Grpc-Status"]; len(code) > 0 && (code[0] == grpcInternal || code[0] == grpcUnavailable) {
+		return true
+	}
+	return r.StatusCode >= http.StatusInternalServerError && r.StatusCode != http.StatusNotImplemented
+}
+
+// responseBody counts a request as open until it is closed.
+type responseBody struct {
+	io.ReadCloser
+	lease   *lease
+	ctx     context.Context
+	request *body.Body
+}
+
+func (b *responseBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	switch {
+	case err == nil, b.lease.judged:
+	case errors.Is(err, io.EOF):
+		b.lease.succeeded()
+	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.
+		b.lease.givenUp()
+	default:
+		b.lease.judge(b.ctx, b.request, err)
+	}
+	return n, err
+}
+
+func (b *responseBody) Close() error {
+	b.lease.release()
+	return b.ReadCloser.Close()
+}
