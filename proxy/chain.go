@@ -37,6 +37,7 @@ var links = []struct {
 	{name: filter.TokenPolicy, wrap: withAPIKeys, local: true},
 	{name: filter.Wasm, wrap: withPlugins, local: true},
 	{name: filter.StoredResponses, wrap: withStoredResponses},
+	{wrap: withGate, local: true},
 	{wrap: withInference},
 	{wrap: withTokenLimits},
 	{wrap: withHold},

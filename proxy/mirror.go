@@ -21,10 +21,14 @@ func withMirrors(t target, next handler) handler {
 	if len(mirrors) == 0 {
 		return next
 	}
+	rules := t.rules()
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
 		send := func() {
 			for i := range mirrors {
-				e.mirror(&mirrors[i], r)
+				// The backend itself can be another kind of server, for which the path is open.
+				if !t.isEngine(mirrors[i].Cluster) || rules.Refusal(r.Method, r.URL.EscapedPath()) == "" {
+					e.mirror(&mirrors[i], r)
+				}
 			}
 		}
 		switch content := body.Of(r); {

@@ -18,6 +18,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/models"
+	"github.com/gangway-serving/gangway/internal/reach"
 )
 
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=gatewayclasses;gateways;listenersets;referencegrants;backendtlspolicies,verbs=list;watch
@@ -60,7 +61,7 @@ func newObjects(s *Source) objects {
 		gatewayClasses:  newKind(s, &gatewayv1.GatewayClass{}, "gatewayclasses.gateway.networking.k8s.io", specChanged),
 		gateways:        newKind(s, &gatewayv1.Gateway{}, "gateways.gateway.networking.k8s.io", specChanged),
 		listenerSets:    newKind(s, &gatewayv1.ListenerSet{}, "listenersets.gateway.networking.k8s.io", specChanged),
-		httpRoutes:      newKind(s, &gatewayv1.HTTPRoute{}, "httproutes.gateway.networking.k8s.io", specChanged),
+		httpRoutes:      newKind(s, &gatewayv1.HTTPRoute{}, "httproutes.gateway.networking.k8s.io", httpRouteChanged),
 		grpcRoutes:      newKind(s, &gatewayv1.GRPCRoute{}, "grpcroutes.gateway.networking.k8s.io", specChanged),
 		tlsRoutes:       newKind(s, &gatewayv1.TLSRoute{}, "tlsroutes.gateway.networking.k8s.io", specChanged),
 		tcpRoutes:       newKind(s, &gatewayv1.TCPRoute{}, "tcproutes.gateway.networking.k8s.io", specChanged),
@@ -92,6 +93,12 @@ func newObjects(s *Source) objects {
 // specChanged compares custom resources: the API server counts the changes of their spec.
 func specChanged[T client.Object](before, now T) bool {
 	return before.GetGeneration() != now.GetGeneration()
+}
+
+func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
+	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
+	return specChanged(before, now) || differs(reach.AnnotationOperatorPaths) || differs(reach.AnnotationTransferParams) ||
+		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {

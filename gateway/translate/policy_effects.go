@@ -121,6 +121,7 @@ func (l *listener) withPolicies(r *rankedRoute) *ir.Route {
 	if all.equal(routeEffect{}) {
 		return r.Route
 	}
+	all.filters = append(all.filters, r.Filters...)
 	key := routeOnListener{r.Route, own}
 	result := r.source.served[key]
 	if result == nil || !all.equal(routeEffect{result.Filters, result.Closed}) {

@@ -44,20 +44,24 @@ type rankedRoute struct {
 	// source and rule say which policies apply.
 	source *routeObject
 	rule   int
+	// hostDefault marks the paths of a gatewayRef without models, and unlisted the 404 for the paths that one does not list.
+	hostDefault, unlisted bool
 }
 
 // sortRoutes sorts by the precedence of the specification. Regular expressions, for which it has none, come between
 // exact paths and prefixes: after the prefix / they would never apply.
 func sortRoutes(routes []rankedRoute) {
 	kinds := []ir.MatchKind{ir.Exact, ir.Regex, ir.Prefix}
+	hasModels := slices.ContainsFunc(routes, func(r rankedRoute) bool { return modelOf(r.Route) != "" })
 	slices.SortFunc(routes, func(a, b rankedRoute) int {
 		return cmp.Or(
 			cmp.Compare(b.service, a.service),
 			cmp.Compare(slices.Index(kinds, a.Match.Path.Kind), slices.Index(kinds, b.Match.Path.Kind)),
-			cmp.Compare(len(b.Match.Path.Value), len(a.Match.Path.Value)),
+			cmp.Compare(b.pathRank(hasModels), a.pathRank(hasModels)),
 			cmp.Compare(min(1, len(b.Match.Method)), min(1, len(a.Match.Method))),
 			cmp.Compare(len(b.Match.Headers), len(a.Match.Headers)),
 			cmp.Compare(len(b.Match.Query), len(a.Match.Query)),
+			cmp.Compare(b.listedLength(), a.listedLength()),
 			a.created.Compare(b.created),
 			cmp.Compare(a.object, b.object),
 			cmp.Compare(a.index, b.index),
@@ -84,6 +88,7 @@ func (b *builder) rules(route *routeObject) ruleSet {
 			invalid = append(invalid, fmt.Sprint(i))
 		}
 	}
+	r.addReach()
 
 	set := ruleSet{routes: r.routes, envoy: r.envoy, ignored: r.ignored.conditions(route.GetGeneration()), resolvedRefs: metav1.Condition{
 		Type:               string(gatewayv1.RouteConditionResolvedRefs),

@@ -51,7 +51,10 @@ func describeFailed(m *ir.Match, name string) string {
 // act describes what the chosen route does.
 func (e *explanation) act(route *routing.Route, source *ir.Route) {
 	r := e.request
-	switch {
+	switch rules, _ := rulesOf(source); {
+	case rules.Unlisted && source.Closed == "":
+		e.Route.Conditions[0] = "a path that no match has"
+		e.respond(http.StatusNotFound, "%s", rules.Refusal(r.Method, r.path))
 	case route.Redirect != nil:
 		e.respond(route.Redirect.Status, "redirect to %s", route.Redirect.Location(r.Request, r.URL.Scheme, r.path))
 	case route.Response != nil:
@@ -62,6 +65,7 @@ func (e *explanation) act(route *routing.Route, source *ir.Route) {
 		e.respond(route.Response.Status, "%s", cmp.Or(reason, http.StatusText(route.Response.Status)))
 	default:
 		e.forward(route.Forward, source)
+		e.closePath(source, route.Forward.Path.Apply(r.path))
 	}
 }
 
@@ -71,7 +75,7 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	served, total := e.addBackends(source.Backends)
 	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool { return b.Note == noteReserve && len(b.Problems) == 0 })
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
-	if len(source.Filters) > 0 {
+	if _, hasPolicies := rulesOf(source); hasPolicies {
 		e.Result += " if the policies admit it"
 	}
 	switch {
@@ -116,6 +120,9 @@ func describeFilters(r *ir.Route) []string {
 	add := func(format string, args ...any) { list = append(list, fmt.Sprintf(format, args...)) }
 	if r.CORS != nil {
 		add("CORS for %s; the data plane answers preflight requests", enumerate(r.CORS.AllowOrigins))
+	}
+	if rules, _ := rulesOf(r); rules.RemoveTransferParams {
+		add("removes transfer parameters, such as kv_transfer_params")
 	}
 	if r.RequestTimeout > 0 {
 		add("timeout of %s", r.RequestTimeout)

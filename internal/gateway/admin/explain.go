@@ -189,7 +189,8 @@ func (e *explanation) match(routes *routing.Routes) {
 			e.act(route, source)
 			e.addPolicies(object, source)
 		}
-		if e.compared[object] = true; route == chosen || m == nil {
+		rules, _ := rulesOf(source)
+		if e.compared[object] = true; route == chosen || m == nil || rules.Unlisted {
 			continue
 		}
 		switch name := fmt.Sprintf("%s %s rules[%d].matches[%d]", m.Kind, m.Name, m.Rule, m.Match); failed[i] {

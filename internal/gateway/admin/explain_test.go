@@ -43,6 +43,20 @@ func TestExplainModels(t *testing.T) {
 	)
 }
 
+func TestExplainClosedPaths(t *testing.T) {
+	s := newServer(t, Options{}, "testdata/paths.yaml")
+	explainAll(t, s, "testdata/explain-paths.txt",
+		"qwen/metrics", "qwen/v1/load_lora_adapter&method=POST", "qwen/invocations&method=POST", "own/qwen/slots", "own/slots")
+	const ignored = `metadata.annotations[gangway.dev/operator-paths] is "true", which has no effect; use Open or Closed`
+	if routes := fmt.Sprint(get[adminapi.Route](t, s, "/v1/routes").Items); !strings.Contains(routes, ignored) {
+		t.Errorf("no route reports its annotation: %s", routes)
+	}
+	(*s.gateways.Load())()[0].envoy = true
+	if e := get[adminapi.Explanation](t, s, "/v1/explain?url=own/qwen/slots").Items[0]; e.Status != 0 || !strings.Contains(e.Result, "Envoy does not close") {
+		t.Errorf("with Envoy: %d %s", e.Status, e.Result)
+	}
+}
+
 // explainAll compares the explanations of requests with a golden file. It leaves out what is for other hosts and ports.
 func explainAll(t *testing.T, s *Server, golden string, requests ...string) {
 	t.Helper()

@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/adminapi"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -33,6 +34,7 @@ type gateway struct {
 	objects    *translate.Resources
 	snapshot   *ir.Snapshot
 	table      func() (*routing.Table, error)
+	envoy      bool
 
 	listeners []adminapi.Listener
 	routes    []*route
@@ -65,6 +67,7 @@ func newGateways(objects *translate.Resources, result *translate.Result, publish
 		g := &gateway{
 			key: key, name: key.String(), namespaces: sets.New(key.Namespace), objects: objects, snapshot: result.Snapshots[key],
 			table: sync.OnceValues(func() (*routing.Table, error) { return compile(published[key]) }),
+			envoy: meta.IsStatusConditionTrue(status.Conditions, names.ConditionEnvoy),
 		}
 		if resources := published[key]; resources != nil {
 			g.version = resources.Version

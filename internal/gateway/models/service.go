@@ -19,9 +19,9 @@ func IsModelService(service *corev1.Service) bool {
 	return kind != "" || service.Annotations[AnnotationModelServer] == "true"
 }
 
-// Owner returns the ModelServing or VLLMService that a Service belongs to, or nothing.
-func Owner(service *corev1.Service) (kind, name string) {
-	if owner := metav1.GetControllerOfNoCopy(service); owner != nil {
+// Owner returns the ModelServing or VLLMService that a Service or HTTPRoute belongs to, or nothing.
+func Owner(object metav1.Object) (kind, name string) {
+	if owner := metav1.GetControllerOfNoCopy(object); owner != nil {
 		switch schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupKind() {
 		case schema.GroupKind{Group: workloadv1alpha1.GroupName, Kind: workloadv1alpha1.ModelServingKind},
 			schema.GroupKind{Group: aiinfrav1alpha1.GroupName, Kind: aiinfrav1alpha1.VLLMServiceKind}:

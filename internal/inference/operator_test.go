@@ -1,0 +1,38 @@
+package inference
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestOperatorPath(t *testing.T) {
+	for request, want := range map[string]string{
+		"GET /metrics": "/metrics", "HEAD /metrics/": "/metrics", "GET /metricsx": "/metrics", "GET /metrics/..%2Fv1": "/metrics",
+		"GET /slots": "/slots", "POST /slots/0": "/slots", "POST /slots%2F0": "/slots", "POST /slots/..%2Fsleep": "/sleep",
+		"POST /sleep": "/sleep", "OPTIONS /sleep": "/sleep", "POST /sleep%0A": "/sleep", "POST /sleep%00x": "/sleep",
+		"POST /SLEEP": "/sleep", "POST //sleep//": "/sleep", "POST /%73leep": "/sleep", "POST /v1/./../sleep": "/sleep",
+		"POST /v1%2Fload_lora_adapter": "/v1/load_lora_adapter", "POST /v1//unload_lora_adapter": "/v1/unload_lora_adapter",
+		"GET /flush_cache": "/flush_cache", "POST /update_weights_from_disk": "/update_weight", "DELETE /adapters/sql": "/adapters",
+		"POST /props": "/props", "DELETE /models": "/models", " /props": "/props", "GET /models/sse": "/models/sse",
+
+		"GET /props": "", "GET /models": "", "GET /v1/models": "", "GET /v1/models/metrics": "", "POST /v1/chat/completions": "",
+		"GET /health": "", "POST /tokenize": "", "POST /invocations": "", "POST /v1/responses/resp_1/cancel": "", "GET /": "",
+		"GET /sleepy": "", "GET /slotsx": "", "POST /resume/parse": "", "GET /my/metrics": "", "GET /%2573leep": "", "GET /%": "",
+	} {
+		method, path, _ := strings.Cut(request, " ")
+		if got := OperatorPath(method, path); got != want {
+			t.Errorf("%s: got %q, want %q", request, got, want)
+		}
+	}
+}
+
+func TestEachOperatorPathIsFoundAndIsNoOperation(t *testing.T) {
+	for path := range operatorPaths {
+		if got := OperatorPath("POST", path); got != path {
+			t.Errorf("%s is found as %q", path, got)
+		}
+		if got := Of("POST", path); got.Known() {
+			t.Errorf("%s is the operation %v", path, got)
+		}
+	}
+}

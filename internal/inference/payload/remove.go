@@ -1,0 +1,81 @@
+package payload
+
+import (
+	"bytes"
+	"encoding/json"
+)
+
+// maxNesting is how many objects deep Without looks. Each level is scanned again.
+const maxNesting = 3
+
+// Without returns a copy of JSON without every member whose name is unwanted, or r itself if it has none. It also looks into the
+// objects whose names are nested. Spaces take the place of a member, so all others stay where they are; none of the unwanted
+// names may be that of a Member.
+func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
+	search := removal{data: r.Data, unwanted: unwanted, nested: nested}
+	search.object(bytes.IndexByte(r.Data, '{'), 1)
+	if len(search.spans) == 0 {
+		return r
+	}
+	edited := *r
+	edited.Data = r.Concat(r.Data)
+	for _, s := range search.spans {
+		for i := s.Start; i < s.End; i++ {
+			edited.Data[i] = ' '
+		}
+	}
+	return &edited
+}
+
+// removal finds what must go from JSON that Scan has accepted.
+type removal struct {
+	data             []byte
+	unwanted, nested func(name string) bool
+	spans            []Span
+}
+
+// object adds the unwanted members of the object at a position, each with one comma.
+func (m *removal) object(at, level int) {
+	s := scanner{data: m.data, at: at + 1}
+	for first, kept := true, false; ; first = false {
+		previous := s.at
+		if s.peek() == '}' {
+			return
+		}
+		s.take(',')
+		s.peek()
+		key := s.at
+		s.text()
+		name := nameOf(m.data[key:s.at])
+		s.peek()
+		s.take(':')
+		isObject, value := s.peek() == '{', s.at
+		_ = s.value(2) // It is valid. At this depth, the scanner records nothing.
+		if m.unwanted(name) {
+			m.add(previous, s.at)
+			continue
+		}
+		if !first && !kept {
+			m.add(previous, key) // It is the first member now, and loses its comma.
+		}
+		if kept = true; isObject && level < maxNesting && m.nested(name) {
+			m.object(value, level+1)
+		}
+	}
+}
+
+func (m *removal) add(start, end int) {
+	if last := len(m.spans) - 1; last >= 0 && m.spans[last].End == start {
+		m.spans[last].End = end
+	} else {
+		m.spans = append(m.spans, Span{start, end})
+	}
+}
+
+// nameOf returns the text of a quoted key.
+func nameOf(key []byte) (name string) {
+	if bytes.IndexByte(key, '\\') < 0 || json.Unmarshal(key, &name) != nil {
+		return string(key[1 : len(key)-1])
+	}
+	return name
+}

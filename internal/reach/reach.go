@@ -1,0 +1,61 @@
+// Package reach says what the clients of a route may reach on model servers. The manager and users set it with the matches and
+// annotations of an HTTPRoute, the control plane turns these into Rules, and the data plane and explain apply them.
+package reach
+
+import (
+	"encoding/json"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+)
+
+// The annotations of an HTTPRoute, and the values that differ from their defaults.
+const (
+	AnnotationOperatorPaths  = "gangway.dev/operator-paths"
+	Open                     = "Open"
+	AnnotationTransferParams = "gangway.dev/transfer-params"
+	Remove                   = "Remove"
+)
+
+// AllPaths as an entry of gatewayRef.paths, and as Rules.Open, opens every operator path.
+const AllPaths = "/"
+
+// Filter is the name of the optional reference by which a route carries its Rules, in the place of a policy's name. No filter
+// belongs to it, so data planes that do not know it serve the route as before.
+const Filter = "reach"
+
+// Rules apply to one match of a route. The zero value closes the operator paths. Data planes save them, so the names in JSON
+// never change.
+type Rules struct {
+	// Open is the operator path that the match names, or AllPaths.
+	Open string `json:"open,omitzero"`
+	// Unlisted marks the route that answers for the paths which a gatewayRef does not list.
+	Unlisted bool `json:"unlisted,omitzero"`
+	// RemoveTransferParams removes from requests what makes an engine connect to another one.
+	RemoveTransferParams bool `json:"removeTransferParams,omitzero"`
+}
+
+// Encode returns what follows Filter and a slash in the ID of the reference.
+func (r Rules) Encode() string {
+	text, _ := json.Marshal(r) // It has only plain values.
+	return string(text)
+}
+
+// Decode returns the Rules in the ID of a reference. ok is false for the references of policies.
+func Decode(id string) (r Rules, ok bool) {
+	text, ok := strings.CutPrefix(id, Filter+"/")
+	return r, ok && json.Unmarshal([]byte(text), &r) == nil
+}
+
+// Refusal returns why a request must not reach a model server, with the way out, or "". The path is the one that the server
+// would get.
+func (r Rules) Refusal(method, escapedPath string) string {
+	if r.Unlisted {
+		return "the model does not serve this path; to open it, add it to gatewayRef.paths"
+	}
+	name := inference.OperatorPath(method, escapedPath)
+	if name == "" || name == r.Open || r.Open == AllPaths {
+		return ""
+	}
+	return "this path is for the operator of the model, and closed; to open it, name it in gatewayRef.paths, or in a match of your own HTTPRoute"
+}
