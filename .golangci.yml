@@ -111,6 +111,7 @@ linters:
             - github.com/gangway-serving/gangway/internal/scheduler
             - github.com/gangway-serving/gangway/internal/coordination
             - github.com/gangway-serving/gangway/internal/plugins
+            - github.com/gangway-serving/gangway/internal/reach
             - github.com/gangway-serving/gangway/internal/vllmshutdown
             - github.com/gangway-serving/gangway/internal/vllmspec
             - github.com/gangway-serving/gangway/plan
@@ -133,6 +134,7 @@ linters:
             - github.com/gangway-serving/gangway/internal/memory
             - github.com/gangway-serving/gangway/internal/nearest
             - github.com/gangway-serving/gangway/internal/plugins
+            - github.com/gangway-serving/gangway/internal/reach
             - github.com/gangway-serving/gangway/internal/scheduler$
             - github.com/gangway-serving/gangway/internal/vllmshutdown
             - github.com/gangway-serving/gangway/internal/vllmspec

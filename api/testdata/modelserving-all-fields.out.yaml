@@ -3,6 +3,8 @@ spec:
     host: '*.models.example.com'
     name: llm-gateway
     namespace: gateways
+    paths:
+    - /v1
     port: 8001
     role: prefill
     scaleToZero:
@@ -10,6 +12,7 @@ spec:
       idleSeconds: 600
       maxHeldRequests: 100
     sectionName: https
+    transferParams: Remove
   plugins:
   - config:
       device: npu

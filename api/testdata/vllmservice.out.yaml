@@ -7,6 +7,9 @@ spec:
     host: llm.example.local
     name: llm-gateway
     namespace: ai-demo
+    paths:
+    - /v1
+    - /health
     sectionName: http
   image: vllm/vllm-openai:latest
   modelName: qwen2.5-1.5b-instruct

@@ -53,6 +53,7 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 			in.ScaleToZero = ref.ScaleToZero
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
+		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == workloadv1alpha1.TransferParamsRemove
 		if t := ref.Timeouts; t != nil {
 			in.Timeouts = newTimeouts(t.Request, t.BackendRequest)
 		}
@@ -111,6 +112,7 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 			in.ScaleToZero = (*workloadv1alpha1.ScaleToZero)(ref.ScaleToZero)
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
+		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove
 		if t := ref.Timeouts; t != nil {
 			in.Timeouts = newTimeouts(t.Request, t.BackendRequest)
 		}

@@ -81,6 +81,10 @@ type Input struct {
 	Models []string
 	// AllowedNamespaces may share the host, if the object is the first on it.
 	AllowedNamespaces []string
+	// paths are the prefixes that are forwarded; none for all but the operator paths.
+	paths []string
+	// removeTransferParams is gatewayRef.transferParams.
+	removeTransferParams bool
 	// Timeouts is nil when those of the Gateway apply.
 	Timeouts *gatewayv1.HTTPRouteTimeouts
 	// ScaleToZero is nil when the model never sleeps, or has no replicas to wake.

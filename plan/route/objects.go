@@ -79,6 +79,7 @@ func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 		Spec: httpRouteSpec(in),
 	}
 	in.Owner.SetMetadata(r, in.Labels, in.UserLabels)
+	setReach(r, in)
 	return r
 }
 
@@ -103,5 +104,6 @@ func httpRouteUpdate(in Input, current *gatewayv1.HTTPRoute) (updated *gatewayv1
 	updated = current.DeepCopy()
 	updated.Spec = httpRouteSpec(in)
 	in.Owner.SetMetadata(updated, in.Labels, in.UserLabels)
+	setReach(updated, in)
 	return updated, !equality.Semantic.DeepEqual(current, updated), !equality.Semantic.DeepEqual(current.Spec, updated.Spec)
 }

@@ -3,9 +3,11 @@ package route
 import (
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/reach"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -17,7 +19,7 @@ const (
 )
 
 func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
-	for matches := range slices.Chunk(httpRouteMatches(in.Models), matchesPerRule) {
+	for matches := range slices.Chunk(httpRouteMatches(in.Models, in.paths), matchesPerRule) {
 		rules = append(rules, gatewayv1.HTTPRouteRule{
 			Matches:  matches,
 			Timeouts: in.Timeouts.DeepCopy(),
@@ -37,16 +39,33 @@ func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
 	return rules
 }
 
-// httpRouteMatches returns a match for each model, or one for all requests.
-func httpRouteMatches(models []string) []gatewayv1.HTTPRouteMatch {
-	matches := make([]gatewayv1.HTTPRouteMatch, max(1, len(models)))
-	for i := range matches {
-		matches[i].Path = &gatewayv1.HTTPPathMatch{Type: ptr.To(gatewayv1.PathMatchPathPrefix), Value: ptr.To("/")}
+// httpRouteMatches returns a match for each path of each model. Without models or paths, it matches all of them.
+func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatch) {
+	if len(paths) == 0 || slices.Contains(paths, reach.AllPaths) {
+		paths = []string{"/"}
 	}
-	for i, name := range models {
-		matches[i].Headers = []gatewayv1.HTTPHeaderMatch{{Type: ptr.To(gatewayv1.HeaderMatchExact), Name: modelHeader, Value: name}}
+	for i := range max(1, len(models)) {
+		for _, path := range paths {
+			match := gatewayv1.HTTPRouteMatch{Path: &gatewayv1.HTTPPathMatch{Type: ptr.To(gatewayv1.PathMatchPathPrefix), Value: ptr.To(path)}}
+			if len(models) > 0 {
+				match.Headers = []gatewayv1.HTTPHeaderMatch{{Type: ptr.To(gatewayv1.HeaderMatchExact), Name: modelHeader, Value: models[i]}}
+			}
+			matches = append(matches, match)
+		}
 	}
 	return matches
+}
+
+// setReach records in annotations what matches cannot say: the match "/" is also that of a gatewayRef without paths.
+func setReach(r *gatewayv1.HTTPRoute, in Input) {
+	delete(r.Annotations, reach.AnnotationOperatorPaths)
+	delete(r.Annotations, reach.AnnotationTransferParams)
+	if slices.Contains(in.paths, reach.AllPaths) {
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationOperatorPaths, reach.Open)
+	}
+	if in.removeTransferParams {
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationTransferParams, reach.Remove)
+	}
 }
 
 // newTimeouts returns nil if both are empty.

@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -67,7 +69,13 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 	if ref == nil {
 		return nil, nil
 	}
-	return validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, route.ForModelServing(ms), s)
+	in := route.ForModelServing(ms)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, s)
+	exposed := exposure{paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == workloadv1alpha1.TransferParamsRemove}
+	if role, _ := findRole(ms, in.Backend.Selector[names.LabelRole]); role != nil {
+		exposed.servers = role.EntryTemplate.Spec.Containers
+	}
+	return errs, append(warnings, exposed.warnings(s)...)
 }
 
 func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {
@@ -75,8 +83,13 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 	if ref == nil {
 		return nil, nil
 	}
-	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, route.ForVLLMService(v), s)
-	return errs, append(warnings, servedModelWarnings(&v.Spec)...)
+	in := route.ForVLLMService(v)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, s)
+	exposed := exposure{
+		paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove,
+		servers: []corev1.Container{{Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
+	}
+	return errs, slices.Concat(warnings, servedModelWarnings(&v.Spec), exposed.warnings(s))
 }
 
 // validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields

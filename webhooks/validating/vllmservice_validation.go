@@ -87,6 +87,7 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 	if ref := s.GatewayRef; ref != nil {
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, spec.Child("gatewayRef"))...)
 		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), spec.Child("gatewayRef"))...)
+		errs = append(errs, validatePaths(ref.Paths, ref.Models, spec.Child("gatewayRef", "paths"))...)
 	}
 	return append(errs, podTemplateErrors(templates, inVLLMService(&v.Spec), errs)...)
 }

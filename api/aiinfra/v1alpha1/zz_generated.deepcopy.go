@@ -57,6 +57,15 @@ func (in *GatewayReference) DeepCopyInto(out *GatewayReference) {
 			copy(*out, *in)
 		}
 	}
+	if in.Paths != nil {
+		in, out := &in.Paths, &out.Paths
+		*out = new([]string)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]string, len(*in))
+			copy(*out, *in)
+		}
+	}
 	if in.Timeouts != nil {
 		in, out := &in.Timeouts, &out.Timeouts
 		*out = new(GatewayTimeouts)

@@ -51,6 +51,24 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=63
 	AllowedNamespaces *[]string `json:"allowedNamespaces,omitempty"`
 
+	// Paths are the prefixes that are forwarded. All other paths are closed. Gangway's own Gateway opens a path of the
+	// engine's operator, such as /metrics or /v1/load_lora_adapter, only if it is listed itself, or if "/" is.
+	// An HTTPRoute has room for 128 paths, divided by the number of models.
+	// Since: Gangway 0.3.0.
+	// Default: all paths; on Gangway's own Gateway, all but those of the operator.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:example={"/v1"}
+	Paths *[]string `json:"paths,omitempty"`
+
+	// TransferParams says what happens to the members of a request that make an engine connect to another one, such as
+	// kv_transfer_params and bootstrap_host. Remove them unless the client is a router. It needs Gangway's own Gateway.
+	// Since: Gangway 0.3.0.
+	// Default: Forward.
+	// +optional
+	// +kubebuilder:example=Remove
+	TransferParams TransferParamsPolicy `json:"transferParams,omitempty"`
+
 	// Timeouts become those of the HTTPRoute.
 	// Since: Gangway 0.2.0.
 	// Default: those of the Gateway. Gangway's has none; Envoy Gateway ends a response after 15 seconds.
@@ -84,3 +102,14 @@ type GatewayReference struct {
 	// +optional
 	ScaleToZero *ScaleToZero `json:"scaleToZero,omitempty"`
 }
+
+// TransferParamsPolicy says what happens to the members of a request by which engines talk to each other.
+// +kubebuilder:validation:Enum=Forward;Remove
+type TransferParamsPolicy string
+
+const (
+	// TransferParamsForward lets the engine get them.
+	TransferParamsForward TransferParamsPolicy = "Forward"
+	// TransferParamsRemove removes them, and refuses a body that is neither JSON nor a form.
+	TransferParamsRemove TransferParamsPolicy = "Remove"
+)

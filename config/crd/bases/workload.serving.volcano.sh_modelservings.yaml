@@ -136,6 +136,20 @@ spec:
                     example: gateways
                     maxLength: 63
                     type: string
+                  paths:
+                    description: 'Paths are the prefixes that are forwarded. All other
+                      paths are closed. Gangway''s own Gateway opens a path of the
+                      engine''s operator, such as /metrics or /v1/load_lora_adapter,
+                      only if it is listed itself, or if "/" is. An HTTPRoute has
+                      room for 128 paths, divided by the number of models. Since:
+                      Gangway 0.3.0. Default: all paths; on Gangway''s own Gateway,
+                      all but those of the operator. Example: ["/v1"]'
+                    example:
+                    - /v1
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   port:
                     description: 'Port is the container port that receives the traffic.
                       Default: the first container port in the role''s entry template,
@@ -205,6 +219,17 @@ spec:
                         maxLength: 32
                         type: string
                     type: object
+                  transferParams:
+                    description: 'TransferParams says what happens to the members
+                      of a request that make an engine connect to another one, such
+                      as kv_transfer_params and bootstrap_host. Remove them unless
+                      the client is a router. It needs Gangway''s own Gateway. Since:
+                      Gangway 0.3.0. Default: Forward. Example: Remove'
+                    enum:
+                    - Forward
+                    - Remove
+                    example: Remove
+                    type: string
                 type: object
               plugins:
                 description: 'Plugins change the Pods, in this order. A change of

@@ -16,7 +16,7 @@ spec:
   replicas: 1
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
-  gatewayRef: {name: llm, sectionName: http, host: chat.example.local}
+  gatewayRef: {name: llm, sectionName: http, host: chat.example.local, paths: [/v1, /health]}
   template:
     roles:
     - name: server

@@ -10,6 +10,7 @@ spec:
     name: llm
     sectionName: http
     host: models.example.local
+    paths: [/v1, /health]
     models: [gemma]
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
@@ -35,6 +36,7 @@ spec:
     name: llm
     sectionName: http
     host: models.example.local
+    paths: [/v1, /health]
     models: [qwen]
     scaleToZero: {idleSeconds: 300}
     drainSeconds: 10

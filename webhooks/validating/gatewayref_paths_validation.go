@@ -1,0 +1,114 @@
+package validating
+
+import (
+	"net/url"
+	gopath "path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+)
+
+// The limits of an HTTPRoute. Gateway API 1.1 has 16 rules of 8 matches, and later versions limit their sum to the same number.
+const (
+	maxMatches    = 128
+	maxPathLength = 1024
+)
+
+var (
+	ruleRefPath = newRule(Rule{
+		ID: "gateway-path", Effect: Rejects, Field: "spec.gatewayRef.paths",
+		Requirement: "each entry must be a path prefix that an HTTPRoute can match, and be listed once",
+		Example:     "paths: [/v1/*]",
+		Fix:         "use the path that the message suggests",
+	})
+	ruleRefPathCount = newRule(Rule{
+		ID: "gateway-path-count", Effect: Rejects, Field: "spec.gatewayRef.paths",
+		Requirement: "an HTTPRoute has from 1 to 128 matches, and needs one for each path of each model",
+		Example:     "3 paths with 64 models",
+		Fix:         "list fewer and shorter prefixes, such as /v1",
+	})
+)
+
+// plainPath has the characters of the Gateway API, but not *. Only what needs an escape has one: data planes compare
+// a path after they have removed the others.
+var plainPath = regexp.MustCompile(`^([-A-Za-z0-9/._~!$&'()+,;=:@]|%20|%[89A-F][0-9A-F])+$`)
+
+func validatePaths(paths, models *[]string, path *field.Path) (errs field.ErrorList) {
+	if paths == nil {
+		return nil
+	}
+	if len(*paths) == 0 {
+		return field.ErrorList{ruleRefPathCount.invalid(path, *paths, "list a prefix such as \"/v1\", or remove the field")}
+	}
+	count, each := len(*paths), 1
+	if models != nil {
+		each = max(1, len(*models))
+	}
+	if count*each > maxMatches {
+		errs = append(errs, ruleRefPathCount.invalid(path, count, "this makes %d: list at most %d prefixes, such as \"/v1\" for all paths below it",
+			count*each, maxMatches/each))
+	}
+	for i := range limited(min(count, maxMatches), &errs) {
+		entry := (*paths)[i]
+		same := func(other string) bool {
+			return strings.TrimSuffix(other, "/") == strings.TrimSuffix(entry, "/") && other != ""
+		}
+		if fix := pathFix(entry); fix != "" {
+			errs = append(errs, ruleRefPath.invalid(path.Index(i), entry, "%s", fix))
+		} else if slices.ContainsFunc((*paths)[:i], same) {
+			errs = append(errs, ruleRefPath.duplicate(path.Index(i), entry, "remove it"))
+		}
+	}
+	return errs
+}
+
+// pathFix returns what is wrong with an entry and how to correct it, or "".
+func pathFix(entry string) string {
+	var reason string
+	switch {
+	case len(entry) > maxPathLength:
+		return "remove " + characters(len(entry)-maxPathLength) + ": the maximum is " + strconv.Itoa(maxPathLength)
+	case strings.Contains(entry, "://"):
+		reason = "it cannot have a scheme or a host"
+	case strings.ContainsAny(entry, "*{"):
+		reason = "it cannot have wildcards, and covers all paths below it anyway"
+	case strings.ContainsAny(entry, "?#"):
+		reason = "it cannot have a query or a fragment"
+	case !strings.HasPrefix(entry, "/"):
+		reason = "it must begin with \"/\""
+	case hasEmptyOrDotSegment(entry):
+		reason = "it cannot have \"//\", \".\" or \"..\""
+	case !plainPath.MatchString(entry):
+		reason = "it can have only letters, digits, /-._~!$&'()+,;=:@ and, for spaces and what is not ASCII, escapes in upper case"
+	default:
+		return ""
+	}
+	if guess := guessPath(entry); guess != "" {
+		return reason + ": use " + strconv.Quote(clip(guess))
+	}
+	return reason + ": use a prefix such as \"/v1\""
+}
+
+func hasEmptyOrDotSegment(entry string) bool {
+	return strings.Contains(entry, "//") || strings.Contains(entry+"/", "/./") || strings.Contains(entry+"/", "/../")
+}
+
+// guessPath returns the valid entry that was probably meant, or "". It is never "/", which would open the operator paths.
+func guessPath(entry string) string {
+	entry = strings.TrimSpace(entry)
+	if _, rest, isURL := strings.Cut(entry, "://"); isURL {
+		_, entry, _ = strings.Cut(rest, "/")
+	}
+	if end := strings.IndexAny(entry, "*{?#"); end >= 0 {
+		entry = strings.TrimSuffix(entry[:end], ".") // As in the regular expression /v1/.*
+	}
+	decoded, err := url.PathUnescape(entry)
+	guess := (&url.URL{Path: gopath.Clean("/" + decoded)}).EscapedPath()
+	if err != nil || guess == "/" || !plainPath.MatchString(guess) {
+		return ""
+	}
+	return guess
+}

@@ -1,0 +1,146 @@
+package validating
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/internal/reach"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+var (
+	warnKeyBypassed = newRule(Rule{
+		ID: "engine-key-bypassed", Effect: Warns, Field: "spec.gatewayRef.paths",
+		Requirement: "vLLM's API key does not guard /invocations and other paths that run the model",
+		Example:     "--api-key or VLLM_API_KEY without paths",
+		Fix:         "set paths: [/v1]",
+	})
+	warnOperatorPaths = newRule(Rule{
+		ID: "operator-paths", Effect: Warns, Field: "spec.gatewayRef.paths",
+		Requirement: "the engine has paths that control it, and only Gangway's own data plane closes those that it knows",
+		Example:     "VLLM_SERVER_DEV_MODE=1 or VLLM_ALLOW_RUNTIME_LORA_UPDATING=true without paths",
+		Fix:         "list the paths that clients need, such as [/v1/chat/completions, /v1/models]",
+	})
+	warnDefaultOutranks = newRule(Rule{
+		ID: "default-with-paths", Effect: Warns, Field: "spec.gatewayRef.paths",
+		Requirement: "on a Gateway of another implementation the longest path wins, so that the default of a host can take the requests for its other models",
+		Example:     "paths without models, on a host that has objects with models",
+		Fix:         "set models, or give the other objects on the host the same paths",
+	})
+	warnTransferParams = newRule(Rule{
+		ID: "gateway-transfer-params", Effect: Warns, Field: "spec.gatewayRef.transferParams",
+		Requirement: "the data plane of the Gateway does not change bodies, so that the engine gets the transfer parameters of clients",
+		Example:     "transferParams: Remove with a Gateway of Istio",
+		Fix:         "use Gangway's own Gateway and data plane, or remove them in yours",
+	})
+)
+
+// exposure is what decides the warnings about the paths of a model.
+type exposure struct {
+	paths                            *[]string
+	hasModels, removesTransferParams bool
+	// servers are the containers of the Pods that get requests.
+	servers []corev1.Container
+}
+
+func (e exposure) warnings(s ClusterState) (warnings []Warning) {
+	path := field.NewPath("spec", "gatewayRef")
+	otherController := s.ControllerName != "" && s.ControllerName != names.GatewayController
+	foreign := otherController || runsEnvoy(s.Gateway)
+	if e.removesTransferParams && foreign {
+		warnings = append(warnings, warnTransferParams.warn(path.Child("transferParams"), "%s", warnTransferParams.Fix))
+	}
+	path = path.Child("paths")
+	add := func(cause, effect string) {
+		warnings = append(warnings, warnOperatorPaths.warn(path, "%s %s: %s", cause, effect, warnOperatorPaths.Fix))
+	}
+	if e.turnsOn(runtimeAdapters) && (e.paths == nil || foreign && e.coversAdapterPaths()) {
+		add(runtimeAdapters, "lets clients load and unload adapters below /v1")
+	}
+	if e.paths != nil {
+		if otherController && e.outranksModels(s.Claims) {
+			warnings = append(warnings, warnDefaultOutranks.warn(path, "%s", warnDefaultOutranks.Fix))
+		}
+		return warnings
+	}
+	if e.turnsOn(developmentMode) {
+		add(developmentMode, "lets clients stop the engine and call its workers")
+	}
+	if e.hasFlag(pathPrefixFlag) {
+		add("--root-path or --api-prefix", "moves them below a prefix, where it does not know them")
+	}
+	if e.hasVLLMKey() {
+		warnings = append(warnings, warnKeyBypassed.warn(path, "%s", warnKeyBypassed.Fix))
+	}
+	return warnings
+}
+
+func (e exposure) outranksModels(others []route.Claim) bool {
+	isNarrowDefault := !e.hasModels && !slices.Contains(*e.paths, reach.AllPaths)
+	return isNarrowDefault && slices.ContainsFunc(others, func(c route.Claim) bool { return len(c.Models) > 0 })
+}
+
+// coversAdapterPaths reports whether a prefix opens them although the user has not asked for it.
+func (e exposure) coversAdapterPaths() bool {
+	asked := slices.Contains(*e.paths, reach.AllPaths) || slices.Contains(*e.paths, "/v1/load_lora_adapter")
+	return !asked && (slices.Contains(*e.paths, "/v1") || slices.Contains(*e.paths, "/v1/"))
+}
+
+// Variables of vLLM.
+const (
+	vllmKey         = "VLLM_API_KEY"
+	developmentMode = "VLLM_SERVER_DEV_MODE"
+	runtimeAdapters = "VLLM_ALLOW_RUNTIME_LORA_UPDATING"
+)
+
+// A command can be a script for a shell, so flags and variables are searched in its text.
+var (
+	keyFlag        = regexp.MustCompile(`(^|\s)--api[-_]key($|[\s=])`)
+	pathPrefixFlag = regexp.MustCompile(`(^|\s)--(root[-_]path|api-prefix)($|[\s=])`)
+	otherEngine    = regexp.MustCompile(`sglang|llama[-._]?cpp|llama-server`)
+	assignment     = regexp.MustCompile(`\b(VLLM_\w+)=["']?([^\s"';]*)`)
+)
+
+func commandOf(c *corev1.Container) string {
+	return strings.Join(slices.Concat(c.Command, c.Args), " ")
+}
+
+func (e exposure) hasFlag(flag *regexp.Regexp) bool {
+	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool { return flag.MatchString(commandOf(&c)) })
+}
+
+// hasVLLMKey leaves out SGLang and llama.cpp. They have the same flag, and it guards all that runs their model.
+func (e exposure) hasVLLMKey() bool {
+	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool {
+		command := commandOf(&c)
+		_, hasVariable := variable(&c, vllmKey)
+		return hasVariable || keyFlag.MatchString(command) && !otherEngine.MatchString(c.Image+" "+command)
+	})
+}
+
+func (e exposure) turnsOn(name string) bool {
+	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool {
+		value, set := variable(&c, name)
+		return set && value != "0" && !strings.EqualFold(value, "false")
+	})
+}
+
+// variable returns the last value that a container gives a variable. set is also true for a value from a Secret or ConfigMap.
+func variable(c *corev1.Container, name string) (value string, set bool) {
+	for _, v := range c.Env {
+		if v.Name == name {
+			value, set = strings.TrimSpace(v.Value), v.Value != "" || v.ValueFrom != nil
+		}
+	}
+	for _, match := range assignment.FindAllStringSubmatch(commandOf(c), -1) {
+		if match[1] == name {
+			value, set = match[2], match[2] != ""
+		}
+	}
+	return value, set
+}
