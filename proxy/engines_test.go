@@ -137,6 +137,7 @@ func TestFailuresUnderStatus200(t *testing.T) {
 				}
 			}
 			b.expectMetric(t, "gen_ai_server_request_duration_seconds", fmt.Sprintf(`_count{error_type=%q,model="llm",route="all"} %d`, tc.kind, tc.failures))
+			b.expectMetric(t, "gangway_proxy_requests_total", fmt.Sprintf(`{code=%q,route="all"} %d`, tc.kind, tc.failures))
 			if _, got := b.expectChat(t, http.StatusOK, streamedChat); (got == answered) != (tc.kind == "5xx") {
 				t.Errorf("the next request got %q", got)
 			}

@@ -204,13 +204,29 @@ func (i *modelRequest) settle(t usage.Tokens) {
 func (i *modelRequest) end() {
 	i.settle(usage.Tokens{})
 	e := i.exchange
-	status, err := e.record.Status, e.err
-	if failure := i.call.Failure; failure != nil && !e.replied {
+	err := e.err
+	if failure := e.streamFailure(); failure != nil {
 		// The message is not logged, since it can quote the prompt.
-		status, e.err = failure.Status, fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
+		e.err = fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
 	} else if i.complete {
 		err = nil // Clients leave as soon as they have the last event.
 	}
-	e.server.metrics.models.observeDuration(i.series, errorType(status, err), e.record.age())
+	e.server.metrics.models.observeDuration(i.series, errorType(e.countedStatus(), err), e.record.age())
 	e.server.metrics.models.close(i.series)
+}
+
+// streamFailure returns the error event of the response, or nil.
+func (e *exchange) streamFailure() *inference.Failure {
+	if e.inference == nil || e.replied {
+		return nil
+	}
+	return e.inference.call.Failure
+}
+
+// countedStatus returns the status for metrics, in which a stream that has failed is no success.
+func (e *exchange) countedStatus() int {
+	if failure := e.streamFailure(); failure != nil {
+		return failure.Status
+	}
+	return e.record.Status
 }

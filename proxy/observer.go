@@ -66,7 +66,7 @@ func (e *exchange) observe() {
 	}
 	e.server.write(l, e.err)
 	m.duration.Observe(l.Duration)
-	m.requests.add(l.Route, l.Status, time.Now())
+	m.requests.add(l.Route, e.countedStatus(), time.Now())
 }
 
 // log starts the record of a connection.
