@@ -148,7 +148,9 @@ type Explanation struct {
 	Route    *Match   `json:"route,omitempty"`
 	Policies []Policy `json:"policies,omitempty"`
 	Filters  []string `json:"filters,omitempty"`
-	Backends []Share  `json:"backends,omitempty"`
+	// Operation says what the request asks of a model. It is empty for other backends.
+	Operation string  `json:"operation,omitempty"`
+	Backends  []Share `json:"backends,omitempty"`
 	// Status is that of the data plane's own response. 0: there is none.
 	Status int    `json:"status,omitempty"`
 	Result string `json:"result"`

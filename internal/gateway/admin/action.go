@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/adminapi"
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -73,7 +74,12 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	e.Filters = describeFilters(source)
 	r := e.request
 	served, total := e.addBackends(source.Backends)
-	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool { return b.Note == noteReserve && len(b.Problems) == 0 })
+	operation := inference.Of(r.Method, f.Path.Apply(r.path))
+	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
+		e.Operation = describeOperation(&operation)
+	}
+	fallsBack := operation.AtProviders && r.Method == http.MethodPost
+	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool { return fallsBack && b.Note == noteReserve && len(b.Problems) == 0 })
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
 	if _, hasPolicies := rulesOf(source); hasPolicies {
 		e.Result += " if the policies admit it"
@@ -87,6 +93,22 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	default:
 		e.Result += fmt.Sprintf(", but %.3g%% of such requests fail", 100*float64(total-served)/float64(total))
 	}
+}
+
+func (g *gateway) isModel(b ir.WeightedBackend) bool {
+	return slices.ContainsFunc(g.snapshot.Backends, func(other ir.Backend) bool { return other.Name == b.Backend && other.Model })
+}
+
+func describeOperation(o *inference.Operation) string {
+	text := "no known operation"
+	if o.Known() {
+		text = fmt.Sprintf("%s (%s)", o.Name, o.Dialect)
+	}
+	text += [...]string{inference.NoWork: ", costs no tokens", inference.Reads: ", costs its input", inference.Generates: ", costs its input and output"}[o.Work]
+	if o.Repeatable {
+		text += ", can be repeated"
+	}
+	return text
 }
 
 const noteReserve = "fallback"

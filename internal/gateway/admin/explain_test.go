@@ -40,6 +40,7 @@ func TestExplainModels(t *testing.T) {
 		"llm/v1/completions&method=POST",
 		"llm/v1/completions&model=down",
 		"llm/v1/models",
+		"llm/tokenize&model=down",
 	)
 }
 
@@ -68,6 +69,9 @@ func explainAll(t *testing.T, s *Server, golden string, requests ...string) {
 			line(" ", e.Gateway, cmp.Or(e.Listener, &adminapi.Listener{Name: "-"}).Name, e.Status, e.Result)
 			if e.Route != nil {
 				line("  route", *e.Route, "filters", e.Filters)
+			}
+			if e.Operation != "" {
+				line("  operation", e.Operation)
 			}
 			for _, p := range e.Policies {
 				line("  policy", p.Kind, p.Name, p.Problems)

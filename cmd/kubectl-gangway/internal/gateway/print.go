@@ -112,6 +112,9 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 	for _, f := range e.Filters {
 		line("Filter:", f)
 	}
+	if e.Operation != "" {
+		line("Request:", e.Operation)
+	}
 	for _, b := range e.Backends {
 		text := cmp.Or(b.Name, "<invalid>")
 		if len(e.Backends) > 1 && b.Weight > 0 {
