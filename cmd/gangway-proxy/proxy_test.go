@@ -10,8 +10,12 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/demand"
 )
 
 func TestTheLastConfigurationIsServedAfterARestart(t *testing.T) {
@@ -79,6 +83,32 @@ func TestOpenRequestsAreCompletedBeforeTheProcessExits(t *testing.T) {
 	close(next)
 	if body, err := io.ReadAll(response.Body); err != nil || string(body) != "first second" {
 		t.Errorf("the response is %q: %v", body, err)
+	}
+	p.wait(t)
+}
+
+func TestAStoppingProcessLearnsTheServersForItsHeldRequests(t *testing.T) {
+	backend := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "token") }))
+	t.Cleanup(backend.Close)
+	c, listener, asleep := newControlPlane(t), gangwaytesting.FreeAddress(t), true
+	c.change = func(s *ir.Snapshot) {
+		if s.Backends[0].ScaleToZero = (demand.Settings{Model: "llm", Idle: time.Hour, Hold: time.Hour, MaxHeld: 1}); asleep {
+			s.Endpoints[0].Addresses = nil
+		}
+	}
+	c.publish(t, listener, backend.Listener.Addr())
+	p := start(t, c.address)
+	gangwaytesting.Eventually(t, "the data plane is ready", returns("http://"+p.admin+"/readyz", http.StatusOK, "ok"))
+	answer := make(chan error, 1)
+	go func() { answer <- returns("http://"+listener, http.StatusOK, "token")(t.Context()) }()
+	gangwaytesting.Eventually(t, "the request waits", returns("http://"+p.admin+"/metrics", http.StatusOK, "gangway_proxy_active_requests 1"))
+
+	p.terminate(t)
+	gangwaytesting.Eventually(t, "the process stops", returns("http://"+p.admin+"/readyz", http.StatusServiceUnavailable, "stops"))
+	asleep = false
+	c.publish(t, listener, backend.Listener.Addr())
+	if err := <-answer; err != nil {
+		t.Error(err)
 	}
 	p.wait(t)
 }

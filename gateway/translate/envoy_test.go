@@ -30,6 +30,7 @@ func checkOnlyWithEnvoy(t *testing.T, r *Resources, want string) {
 func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 	for spec, want := range map[string]string{
 		"loadBalancing: {type: PrefixAware}":                     "does not support spec.loadBalancing.type",
+		"timeouts: {firstToken: 1s}":                             "does not support spec.timeouts",
 		"loadBalancing: {type: Random, slowStart: {window: 1m}}": "does not support spec.loadBalancing.slowStart",
 		"sessionPersistence: {absoluteTimeout: 1h}":              "does not support spec.sessionPersistence.absoluteTimeout",
 		"sessionPersistence: {}":                                 envoySessions,

@@ -13,4 +13,5 @@ spec:
   circuitBreaker: {maxInflightRequests: 256}
   healthCheck: {path: /health, interval: 5s}
   outlierDetection: {consecutive5xx: 5, baseEjectionTime: 10s}
+  timeouts: {firstToken: 2m, betweenTokens: 30s}
   connection: {connectTimeout: 2s}

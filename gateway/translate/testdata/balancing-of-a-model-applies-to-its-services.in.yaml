@@ -43,6 +43,7 @@ spec:
   circuitBreaker: {maxInflightRequests: 8}
   healthCheck: {path: /health, interval: 1s, timeout: 2s, healthyThreshold: 4, unhealthyThreshold: 5}
   outlierDetection: {consecutive5xx: 6, interval: 7s, baseEjectionTime: 8s, maxEjectionPercent: 0}
+  timeouts: {firstToken: 10s, betweenTokens: 11s}
   connection: {connectTimeout: 3s, idleTimeout: 9s}
 ---
 apiVersion: gangway.dev/v1alpha1

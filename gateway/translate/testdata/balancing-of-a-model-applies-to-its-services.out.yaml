@@ -43,6 +43,9 @@ gateways:
             interval: 7000000000
             maxPercent: 0
           slowStart: 60000000000
+          timeouts:
+            betweenTokens: 11000000000
+            firstToken: 10000000000
           type: RoundRobin
         model: true
         name: Service/demo/llm-entry/81
