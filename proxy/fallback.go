@@ -33,9 +33,7 @@ func withReserve(reserve target, next handler) handler {
 			return next(e, r)
 		}
 		content.Keep()
-		first, done := repeatable(r)
-		defer done()
-		response, err := next(e, first)
+		response, err := e.tryWith(next, r)
 		if !backendFailed(response, err) || r.Context().Err() != nil || !content.Repeatable() {
 			return response, err
 		}

@@ -29,7 +29,7 @@ type Proxy struct {
 	plugins   *plugins
 
 	tokenPolicies *tokenPolicies
-	stances       usage.Stances
+	usageOption   usage.Backends
 
 	mu       sync.Mutex
 	table    *routing.Table

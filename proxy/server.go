@@ -61,7 +61,7 @@ type server struct {
 	cancel  context.CancelFunc
 
 	tokenPolicies *tokenPolicies
-	stances       *usage.Stances
+	usageOption   *usage.Backends
 }
 
 // config is what a server does.
@@ -81,7 +81,7 @@ func newServer(l net.Listener, p *Proxy) *server {
 	s := &server{
 		listener: l, handshaken: newQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
 		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
-		tokenPolicies: p.tokenPolicies, stances: &p.stances, latest: &p.latest,
+		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	s.context, s.cancel = ctx, func() { cancel(errDrained) }

@@ -3,10 +3,7 @@ package usage
 import (
 	"encoding/json"
 	"fmt"
-	"maps"
 	"strings"
-	"sync"
-	"time"
 
 	"github.com/tidwall/gjson"
 
@@ -36,11 +33,6 @@ func AskForUsage(o *inference.Operation, p *payload.Request) *payload.Request {
 	return p.With(payload.Edit{Member: payload.StreamOptions, Value: value})
 }
 
-// NamesOption reports whether the text of an error is about what AskForUsage adds.
-func NamesOption(text string) bool {
-	return strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage")
-}
-
 // envelope has the members that say nothing which earlier chunks did not.
 var envelope = map[string]bool{
 	"id": true, "object": true, "created": true, "model": true, "system_fingerprint": true, "service_tier": true, "obfuscation": true,
@@ -64,49 +56,4 @@ func withoutUsage(e sse.Event) sse.Event {
 		return nil
 	}
 	return append(rest, "}\n\n"...)
-}
-
-// Stance is what a backend does with the option that AskForUsage adds.
-type Stance int
-
-// Unknown is that of a backend which has not been asked lately.
-const (
-	Unknown Stance = iota
-	Accepts
-	Refuses
-)
-
-// stanceTime is how long a Stance is believed. A rollout can bring another engine.
-const stanceTime = 10 * time.Minute
-
-// Stances remembers those of backends by name. Its zero value is ready for use.
-type Stances struct {
-	mu    sync.RWMutex
-	known map[string]learned
-}
-
-type learned struct {
-	Stance
-	at time.Time
-}
-
-// Of returns the Stance of a backend.
-func (s *Stances) Of(backend string) Stance {
-	s.mu.RLock()
-	defer s.mu.RUnlock()
-	if l := s.known[backend]; time.Since(l.at) < stanceTime {
-		return l.Stance
-	}
-	return Unknown
-}
-
-// Set notes the Stance of a backend, and forgets those that are too old.
-func (s *Stances) Set(backend string, stance Stance) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.known == nil {
-		s.known = map[string]learned{}
-	}
-	maps.DeleteFunc(s.known, func(_ string, l learned) bool { return time.Since(l.at) >= stanceTime })
-	s.known[backend] = learned{stance, time.Now()}
 }
