@@ -1,6 +1,6 @@
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
-metadata: {namespace: demo, name: gateway}
+metadata: {namespace: demo, name: gateway, uid: seed}
 spec:
   gatewayClassName: gangway
   listeners:

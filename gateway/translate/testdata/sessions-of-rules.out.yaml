@@ -30,6 +30,9 @@ gateways:
         - address: 10.0.0.1
           port: 8000
         backend: Service/demo/a/80/H2C
+      filters:
+      - name: stored-responses
+        policy: Gateway/demo/gateway
       gateway:
         Name: gateway
         Namespace: demo

@@ -69,7 +69,10 @@ func (t *ids) knownPrefix(text string) string {
 
 // translate replaces the ids in an answer while the client reads it.
 func (t *ids) translate(r *http.Response) {
-	if usage.Decompress(r); !isPlain(r.Header) || r.ContentLength == 0 {
+	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
+		return
+	}
+	if usage.Decompress(r); !isPlain(r.Header) {
 		return
 	}
 	a := &answer{ReadCloser: r.Body, scanner: scanner{ids: t, top: document}}
