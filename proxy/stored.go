@@ -63,6 +63,7 @@ func withStoredResponses(t target, next handler) handler {
 		if !stored.Concerns(r.Method, o) {
 			return next(e, r)
 		}
+		e.json = true // OpenAI's SDKs do not say so when they delete a response.
 		r.Header.Set("Accept-Encoding", "identity")
 		request := &storedRequest{e: e, r: r, next: next, pin: pinnedByBody}
 		if o.ResponseID != "" {

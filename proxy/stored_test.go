@@ -244,6 +244,7 @@ func TestPinnedRequestGoesToNoOtherServer(t *testing.T) {
 	s.Endpoints[0].Addresses = servers[1:]
 	b.apply(t, s)
 	c.wantRefused(id, http.StatusNotFound, "the server that stored it is gone")
+	c.wantRefused(id, http.StatusNotFound, `response_not_found"`)
 	if n := requestsOf(others[1], others[2], mirror, reserve); n != 0 {
 		t.Errorf("the other servers got %d requests", n)
 	}

@@ -75,7 +75,8 @@ func TestPolicyWhoseCRDAndSecretArriveLater(t *testing.T) {
 	gangwaytesting.Eventually(t, "the key is withdrawn without settling", func(context.Context) error {
 		select {
 		case r := <-replica.results:
-			return gangwaytesting.Equal("{}", string(r.Snapshots[name].Filters[0].Secret))
+			filters := r.Snapshots[name].Filters // The first is the key for stored responses.
+			return gangwaytesting.Equal("{}", string(filters[len(filters)-1].Secret))
 		default:
 			return errors.New("there is no new translation")
 		}
