@@ -392,3 +392,26 @@ func TestEventWithAnIDWaitsForNoLaterOne(t *testing.T) {
 		t.Errorf("got %s: %v", stream.Current().RawJSON(), stream.Err())
 	}
 }
+
+// The API server of a broken engine still answers for what it has stored.
+func TestPollsDoNotKeepABrokenServerInUse(t *testing.T) {
+	stores, servers := newStores(t, 2)
+	broken, s := stores[0], storing(snapshot(servers[0]))
+	id := newBed(t, s).responses(t, "chat").create("one", "").ID
+	s.Endpoints[0].Addresses = servers
+	s.Backends[0].Balancing = &balancing.Settings{Type: balancing.RoundRobin, Outliers: balancing.Outliers{Failures: 3, BaseEjection: time.Hour, MaxPercent: 50}}
+	c, failures := newBed(t, s).responses(t, "chat"), 0
+	for range 20 {
+		broken.fails.Store(500)
+		if _, err := c.New(t.Context(), c.params("two", "")); err != nil {
+			failures++
+		}
+		broken.fails.Store(0)
+		if _, err := c.get(id); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if failures != 3 {
+		t.Errorf("%d requests failed, want the 3 that eject the server", failures)
+	}
+}

@@ -38,6 +38,8 @@ type Attempts struct {
 	tried   []*state
 	count   int
 	last    string
+	// polls says that it only asks for a stored response, which shows nothing of the health of an engine.
+	polls bool
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -50,7 +52,7 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	c, content := a.cluster, body.Of(r)
 	if address := affinity.Pinned(r.Context()); address != "" {
-		a.tried = c.allExcept(address)
+		a.pin(address, engine.Of(r.Context()))
 	} else if len(a.tried) >= len(c.servers) {
 		a.tried = nil
 	}

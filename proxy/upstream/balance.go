@@ -35,20 +35,10 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	s.state.active++
 	c.active++
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
-	if l.whileEjected && s.state.avoidedFor(now) == healthy {
+	if l.judged = request.polls; !l.judged && l.whileEjected && s.state.avoidedFor(now) == healthy {
 		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))
 	}
 	return l, nil
-}
-
-// allExcept returns the other servers. A request that counts them as tried goes to this one, whatever its health.
-func (c *Cluster) allExcept(address string) (others []*state) {
-	for _, s := range c.servers {
-		if s.Address != address {
-			others = append(others, s.state)
-		}
-	}
-	return others
 }
 
 // withID returns nil if no candidate has the ID.
