@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -25,7 +26,6 @@ func TestHubModelWithVolumesAndAnnotations(t *testing.T) {
 	v.Spec.InitContainers = []corev1.Container{{Name: "prepare", Image: "example.com/prepare"}}
 	v.Spec.Volumes = []corev1.Volume{
 		{Name: "token", VolumeSource: corev1.VolumeSource{Secret: &corev1.SecretVolumeSource{SecretName: "token"}}},
-		{Name: "adapter", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: "example.com/adapter:1"}}},
 	}
 	r.create(v)
 	d := deploymentOf(v)
@@ -46,4 +46,26 @@ func TestHubModelWithVolumesAndAnnotations(t *testing.T) {
 		t.Errorf("got %+v without a claim", c)
 	}
 	r.expectNoWrites(v)
+}
+
+// The newest Kubernetes adds defaults to an image volume, and 1.34 drops it. With both, the Deployment comes to rest.
+func TestImageVolume(t *testing.T) {
+	t.Parallel()
+	r := newRouteEnv(t)
+	r.createBoundPVC()
+	v := vllmService("qwen")
+	v.Spec.Volumes = []corev1.Volume{
+		{Name: "adapter", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: "example.com/adapter:1"}}},
+	}
+	r.create(v)
+	r.waitForCondition(v, "DeploymentReady", metav1.ConditionFalse, "DeploymentProgressing")
+	r.pass(v)
+	d := deploymentOf(v)
+	r.waitForObject(d)
+	if d.Generation != 1 {
+		t.Errorf("the Deployment has generation %d", d.Generation)
+	}
+	if kept := slices.ContainsFunc(d.Spec.Template.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil }); kept {
+		r.expectNoWrites(v)
+	}
 }

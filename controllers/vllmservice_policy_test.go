@@ -20,6 +20,7 @@ import (
 // team.
 func (r *routeEnv) addPriorityClassPolicy(class string) {
 	r.Helper()
+	gangwaytesting.NeedsNewestKubernetes(r, r.client, &admissionregistrationv1.MutatingAdmissionPolicy{})
 	match := &admissionregistrationv1.MatchResources{
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: r.team}},
 		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{

@@ -332,7 +332,15 @@ func TestInvalidServiceNameIsReported(t *testing.T) {
 	r.createBoundPVC()
 	v := vllmService("qwen.v2")
 	r.create(v)
-	r.waitForCondition(v, "Ready", metav1.ConditionFalse, "CreateFailed", "metadata.name", "must not contain dots")
+	// Each version of Kubernetes has its own words for the rule.
+	refusal := r.client.Create(background, &corev1.Service{
+		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: v.Name},
+		Spec:       corev1.ServiceSpec{ClusterIP: corev1.ClusterIPNone},
+	})
+	if refusal == nil {
+		t.Fatal("the API server accepts the name")
+	}
+	r.waitForCondition(v, "Ready", metav1.ConditionFalse, "CreateFailed", "metadata.name", refusal.Error())
 	if v.Status.Phase != aiinfrav1alpha1.PhaseFailed || v.Status.ServiceName != "" {
 		t.Errorf("the status is %+v", v.Status)
 	}
