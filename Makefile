@@ -120,7 +120,7 @@ e2e-newest: need-root need-prometheus programs build need-iproute ## The API ser
 	@$(PROVIDE) -newest $(PROGRAMS)
 	KUBEBUILDER_ASSETS=$(NEWEST) $(GOTEST) -count=1 $(ENVTEST)
 	$(GOTEST) -count=1 -v ./e2e -bin-dir=$(NEWEST)
-	$(GOTEST) -count=1 -v ./e2e/gateway -bin-dir=$(NEWEST) $(MAIN_GATEWAY_TESTS)
+	GANGWAY_VARIANTS= $(GOTEST) -count=1 -v ./e2e/gateway -bin-dir=$(NEWEST) $(MAIN_GATEWAY_TESTS)
 
 e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP through Gangway's Gateway and through traefik; require root
 

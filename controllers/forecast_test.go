@@ -30,13 +30,14 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// TestForecastsComeTrue compares the forecasts of 200 random changes with what the controllers do. With -short, there are
-// ten.
+// TestForecastsComeTrue compares the forecasts of 200 random changes with what the controllers do. With -short and in
+// make test, there are ten.
 func TestForecastsComeTrue(t *testing.T) {
 	t.Parallel()
 	const changes = 5
 	modelServings := 40
-	if testing.Short() {
+	few := testing.Short() || !gangwaytesting.AllVariants()
+	if few {
 		modelServings = 2
 	}
 	env := newTestEnv(t)
@@ -56,7 +57,7 @@ func TestForecastsComeTrue(t *testing.T) {
 			})
 		}
 	})
-	if n := recreated.Load(); !testing.Short() && !t.Failed() && n < 100 {
+	if n := recreated.Load(); !few && !t.Failed() && n < 100 {
 		t.Errorf("only %d Pods were recreated; the changes are too small", n)
 	}
 }

@@ -20,6 +20,9 @@ func TestManagerRestartsAtRandomWrites(t *testing.T) {
 	t.Parallel()
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprintf("seed %d", seed), func(t *testing.T) {
+			if seed > 0 {
+				gangwaytesting.Variant(t)
+			}
 			t.Parallel()
 			random := rand.New(rand.NewPCG(seed, 1))
 			env := newTestEnv(t)

@@ -130,6 +130,7 @@ func setLabelByPolicy(t *testing.T, namespace, resource, key, value string) (rem
 // Without the webhook configuration, because it was deleted or is not applied yet, the Pods that Gangway creates
 // still belong to their gang.
 func TestPodsAreInTheirGangWithoutTheWebhook(t *testing.T) {
+	gangwaytesting.Variant(t)
 	ms := singleRole(t, 1, 1)
 	create(t, ms)
 	waitReady(t, ms)

@@ -49,6 +49,7 @@ func TestRollingRestartFailsNoAdmissionRequest(t *testing.T) {
 // The leader is killed 20 times during rollouts. Each time, another replica continues. The rollouts keep
 // maxUnavailable, and create each Pod once.
 func TestRolloutsContinueWhenTheLeaderIsKilled(t *testing.T) {
+	gangwaytesting.Variant(t)
 	const (
 		kills = 20
 		lease = 3 * time.Second

@@ -53,7 +53,10 @@ func TestCertificates(t *testing.T) {
 		{"CainjectorWritesCABundle", injectByCertManager},
 		{"ChangeToSelfManaged", func(t *testing.T) { changeMode(t, cluster.GangwayOptions{}, certs.SecretName) }},
 		{"SelfManaged", func(t *testing.T) { repairCertificates(t, certs.SecretName) }},
-		{"ChangeToCertManager", func(t *testing.T) { changeMode(t, certManager, certManagerSecret) }},
+		{"ChangeToCertManager", func(t *testing.T) {
+			gangwaytesting.Variant(t)
+			changeMode(t, certManager, certManagerSecret)
+		}},
 	}
 	for _, step := range steps {
 		if !t.Run(step.name, step.run) {
@@ -241,6 +244,7 @@ func (l log) wait(t *testing.T, parts ...string) {
 }
 
 func TestInvalidCertificateIsReplaced(t *testing.T) {
+	gangwaytesting.Variant(t)
 	secret := &corev1.Secret{}
 	key := client.ObjectKey{Namespace: gangwayNamespace, Name: "gangway-webhook-tls"}
 	if err := k8s.Get(t.Context(), key, secret); err != nil {

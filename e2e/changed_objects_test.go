@@ -31,6 +31,7 @@ func patch[T client.Object](t *testing.T, o T, change func(T)) {
 }
 
 func TestRemovedLabelsAreRestored(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	create(t, ms)
@@ -59,6 +60,7 @@ func TestRemovedLabelsAreRestored(t *testing.T) {
 }
 
 func TestObjectsFollowTheVLLMService(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	v := &aiinfrav1alpha1.VLLMService{}
 	readManifest(t, "config/samples/vllmservice.yaml", v)
@@ -106,6 +108,7 @@ func TestObjectsFollowTheVLLMService(t *testing.T) {
 }
 
 func TestUnusedRevisionIsDeleted(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	ms.Spec.RevisionHistoryLimit = ptr.To[int32](0)

@@ -45,6 +45,7 @@ func TestNameConflictEndsWhenTheOtherObjectIsDeleted(t *testing.T) {
 }
 
 func TestExistingPodIsANameConflict(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	other := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "single-0-server-0-0"}}
@@ -58,6 +59,7 @@ func TestExistingPodIsANameConflict(t *testing.T) {
 // If a quota is exceeded, the status contains the error of the API server. When the quota is raised, the missing
 // Pods are created.
 func TestRaisedQuotaIsUsed(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 3, 1)
 	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "few"}}
@@ -120,6 +122,7 @@ func TestQuotaForOneGangCreatesACompleteGang(t *testing.T) {
 
 // If updates arrive faster than Gangway can apply them, the result is that of the last one.
 func TestQuickUpdatesEndWithTheLastOne(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 3, 1)
 	create(t, ms)

@@ -17,6 +17,7 @@ import (
 )
 
 func TestPodOnADeletedNodeIsForceDeleted(t *testing.T) {
+	gangwaytesting.Variant(t)
 	var template corev1.Node
 	if err := k8s.Get(t.Context(), client.ObjectKey{Name: cluster.NodeName(0)}, &template); err != nil {
 		t.Fatal(err)

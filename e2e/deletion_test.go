@@ -74,6 +74,7 @@ func TestOrphansAreAdopted(t *testing.T) {
 }
 
 func TestOrphanedDeploymentIsAdopted(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	v := &aiinfrav1alpha1.VLLMService{}
 	readManifest(t, "config/samples/vllmservice.yaml", v)
@@ -104,6 +105,7 @@ func TestOrphanedDeploymentIsAdopted(t *testing.T) {
 
 // The second ModelServing is created while the garbage collector still deletes the Pods of the first.
 func TestModelServingIsDeletedAndRecreated(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 1)
 	setDelays(ms, 0, 2*time.Second)
@@ -166,6 +168,7 @@ func TestPodDisruptionBudgetLimitsEvictions(t *testing.T) {
 
 // A model that does not become Ready must not prevent the maintenance of its node.
 func TestPodDisruptionBudgetAllowsToEvictUnreadyPods(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 1)
 	setDelays(ms, time.Hour, 0)
@@ -183,6 +186,7 @@ func TestPodDisruptionBudgetAllowsToEvictUnreadyPods(t *testing.T) {
 // kubectl drain evicts the Pods as the PodDisruptionBudget of docs/evictions.md allows it. Gangway recreates one group
 // after the other on other nodes.
 func TestDrainedNode(t *testing.T) {
+	gangwaytesting.Variant(t)
 	node := workerNodes(t)[0]
 	ms := singleRole(t, 2, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup

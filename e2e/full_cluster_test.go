@@ -74,6 +74,7 @@ func TestRoleIsScaledBeyondTheCapacity(t *testing.T) {
 }
 
 func TestQuotaIsSpentOnTheRequiredPodsOfAllGangs(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 1)
 	ms.Spec.Template.Roles[0].Replicas = ptr.To[int32](4)

@@ -92,6 +92,7 @@ func TestGangThatDoesNotFitStaysPending(t *testing.T) {
 }
 
 func TestGangPolicyUpdateKeepsPods(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := sample(t)
 	create(t, ms)
@@ -149,6 +150,7 @@ func TestScalingARoleKeepsOtherPodsAndDeletionRemovesAll(t *testing.T) {
 }
 
 func TestScaleToZeroAndBack(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 4, 3)
 	create(t, ms)

@@ -20,6 +20,8 @@ import (
 	auditv1 "k8s.io/apiserver/pkg/apis/audit/v1"
 	"k8s.io/component-helpers/auth/rbac/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // permission is a verb that a role of Gangway's ServiceAccount grants on a resource.
@@ -66,15 +68,17 @@ func checkPermissions(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	unused := granted.Difference(used)
 	var errs []error
-	if unused := granted.Difference(used); len(unused) > 0 {
+	// Only variants use some of the permissions.
+	if len(unused) > 0 && gangwaytesting.AllVariants() {
 		errs = append(errs, fmt.Errorf("no test used these permissions; remove them, or add a test that uses them:\n%s", list(unused)))
 	}
 	if len(forbidden) > 0 {
 		errs = append(errs, fmt.Errorf("these requests were forbidden; add the permission to the +kubebuilder:rbac markers, or do not send the request:\n%s", list(forbidden)))
 	}
 	if len(errs) == 0 {
-		fmt.Printf("all %d permissions of Gangway were used, and no request was forbidden\n", len(granted))
+		fmt.Printf("%d of the %d permissions of Gangway were used, and no request was forbidden\n", len(granted)-len(unused), len(granted))
 	}
 	return errors.Join(errs...)
 }

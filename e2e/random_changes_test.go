@@ -14,12 +14,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // After random changes in random order exactly the expected objects exist, and no Pod was ever without
 // its PodGroup.
 func TestRandomChanges(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	seed := uint64(time.Now().UnixNano())
 	for n := range uint64(2) {

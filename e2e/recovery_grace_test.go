@@ -32,6 +32,7 @@ func crash(t *testing.T, p corev1.Pod) {
 }
 
 func TestDeletedPodIsRecreatedAlone(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	for _, tt := range []struct {
 		name   string
@@ -60,6 +61,7 @@ func TestDeletedPodIsRecreatedAlone(t *testing.T) {
 // Deadlines are stored in Pods and in the status, so a new manager acts at the same time as the old one
 // would have, and continues to count recoveries. It writes nothing for a ModelServing without groups.
 func TestGracePeriodAndBackOffSurviveAManagerRestart(t *testing.T) {
+	gangwaytesting.Variant(t)
 	const grace = 25 * time.Second // longer than the Lease of a killed manager
 	zero, waiting, failing := singleRole(t, 0, 0), singleRole(t, 1, 1), singleRole(t, 1, 1)
 	waiting.Spec.Template.RestartGracePeriodSeconds = ptr.To(int64(grace.Seconds()))
@@ -107,6 +109,7 @@ func TestGracePeriodAndBackOffSurviveAManagerRestart(t *testing.T) {
 
 // A grace period belongs to the Pod that failed, not to the next Pod of the same name.
 func TestGracePeriodDoesNotApplyToTheReplacement(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	ms.Spec.Template.RestartGracePeriodSeconds = ptr.To[int64](8)
@@ -125,6 +128,7 @@ func TestGracePeriodDoesNotApplyToTheReplacement(t *testing.T) {
 
 // A Pod that takes a while to become Ready has not failed.
 func TestSlowStartCausesNoRecovery(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup

@@ -71,6 +71,7 @@ func TestRestartWithinTheGracePeriodCausesNoRecovery(t *testing.T) {
 }
 
 func TestDeletedObjectsAreRecreated(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := sample(t)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverRole
@@ -111,6 +112,7 @@ func TestDeletedObjectsAreRecreated(t *testing.T) {
 }
 
 func TestFailingInitContainerCausesNoRecovery(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	addFailingInitContainer(ms)
@@ -122,6 +124,7 @@ func TestFailingInitContainerCausesNoRecovery(t *testing.T) {
 
 // A crash loop counts as a failure if the Pod was Ready before.
 func TestCrashLoopAfterReadyRecreatesTheGroup(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup

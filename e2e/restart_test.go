@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // restartManager stops the manager, without time to finish, and starts a new one.
@@ -39,6 +40,7 @@ func TestManagerRestartWritesNothing(t *testing.T) {
 }
 
 func TestRolloutCompletesWhenTheManagerIsKilled(t *testing.T) {
+	gangwaytesting.Variant(t)
 	seed := uint64(time.Now().UnixNano())
 	t.Logf("seed %d", seed)
 	random := rand.New(rand.NewPCG(seed, 1))

@@ -18,6 +18,7 @@ import (
 
 // One update changes everything that a rollout depends on.
 func TestOneUpdateChangesTemplatePartitionAndReplicas(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms, verify := createMonitored(t, 4, func(*workloadv1alpha1.ModelServing) {})
 	before := uids(mustPods(t, ms, map[string]string{names.LabelGroup: names.Group(ms.Name, 0)}))
@@ -39,6 +40,7 @@ func TestOneUpdateChangesTemplatePartitionAndReplicas(t *testing.T) {
 
 // A rollout that is reverted before it completes keeps maxUnavailable, too.
 func TestImageChangesDuringARollout(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms, verify := createMonitored(t, 3, func(*workloadv1alpha1.ModelServing) {})
 	for i := range 3 {
@@ -54,6 +56,7 @@ func TestImageChangesDuringARollout(t *testing.T) {
 
 // During a rollout with maxSurge the number of groups is reduced and increased again.
 func TestScalingDuringARolloutWithSurge(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms, verify := createMonitored(t, 5, func(ms *workloadv1alpha1.ModelServing) {
 		rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(0))
@@ -73,6 +76,7 @@ func TestScalingDuringARolloutWithSurge(t *testing.T) {
 // While one replica of a role is updated, its group is not available. The status reports that, and no
 // Event reports a failure.
 func TestRoleRollingUpdateMakesItsGroupUnavailable(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.RoleRollingUpdate}

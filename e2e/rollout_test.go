@@ -27,6 +27,9 @@ func TestRolloutKeepsMaxUnavailable(t *testing.T) {
 		{"surge", intstr.FromInt32(0), intstr.FromInt32(1), 4},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
+			if tt.maxUnavailable.Type == intstr.String {
+				gangwaytesting.Variant(t)
+			}
 			ms := singleRole(t, 4, 1)
 			*rollingUpdate(ms) = workloadv1alpha1.RollingUpdateConfiguration{MaxUnavailable: &tt.maxUnavailable, MaxSurge: &tt.maxSurge}
 			create(t, ms)
@@ -59,6 +62,7 @@ func breakGroups(t *testing.T, ms *workloadv1alpha1.ModelServing, n int32) {
 }
 
 func TestRolloutUpdatesBrokenGroupsFirst(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 4, 0)
 	rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(2))
@@ -74,6 +78,7 @@ func TestRolloutUpdatesBrokenGroupsFirst(t *testing.T) {
 }
 
 func TestPartitionKeepsGroupsAtTheirRevision(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 4, 0)
 	rollingUpdate(ms).Partition = ptr.To(intstr.FromInt32(2))
@@ -141,6 +146,7 @@ func TestRoleRollingUpdateKeepsOtherRoles(t *testing.T) {
 }
 
 func TestPausedRolloutReplacesNoPods(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 0)
 	create(t, ms)

@@ -15,11 +15,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // An autoscaler that scales from zero reads the scale subresource and writes it, which the webhook validates.
 func TestScaleSubresourceScalesFromZero(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 0, 1)
 	create(t, ms)
@@ -57,6 +59,7 @@ func TestScaleSubresourceScalesFromZero(t *testing.T) {
 
 // Admission accepts all of these, and their rollouts complete.
 func TestRolloutLimitsThatRoundToZero(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	for _, tt := range []struct {
 		name     string
@@ -114,6 +117,7 @@ func TestRolloutLimitsThatRoundToZero(t *testing.T) {
 }
 
 func TestImageAndRoleReplicasInOneUpdate(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 0)
 	create(t, ms)
@@ -130,6 +134,7 @@ func TestImageAndRoleReplicasInOneUpdate(t *testing.T) {
 
 // The size of a gang follows the revision of its group, below the partition and above it.
 func TestWorkerReplicasChangeWithAPartition(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup
@@ -171,6 +176,7 @@ func TestWorkerReplicasChangeWithAPartition(t *testing.T) {
 
 // A name of the maximum length works. One character more is rejected, with the number of characters to remove.
 func TestLongestNameIsAccepted(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 1)
 	ms.Name = strings.Repeat("m", 63-len("-0-server-0-1"))
@@ -183,6 +189,7 @@ func TestLongestNameIsAccepted(t *testing.T) {
 }
 
 func TestTemplateCannotSetReservedLabels(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 0)
 	ms.Spec.Template.Roles[0].EntryTemplate.Metadata.Labels = map[string]string{names.LabelGroup: "another-0"}
@@ -238,6 +245,7 @@ func TestApplyingTheSameManifestChangesNothing(t *testing.T) {
 
 // More groups are unavailable than maxUnavailable allows, because it was reduced since.
 func TestBrokenGroupsAboveMaxUnavailableAreUpdatedFirst(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 4, 0)
 	rollingUpdate(ms).MaxUnavailable = ptr.To(intstr.FromInt32(3))

@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -34,6 +35,7 @@ func TestSchedulerNameChangesAndIsRestored(t *testing.T) {
 
 // A group below the partition is recreated with its old scheduler.
 func TestGroupBelowThePartitionKeepsItsScheduler(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 2, 0)
 	ms.Spec.SchedulerName = corev1.DefaultSchedulerName

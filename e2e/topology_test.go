@@ -18,6 +18,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -101,6 +102,7 @@ func TestGroupPolicyPlacesEachGroupInOneHyperNode(t *testing.T) {
 }
 
 func TestGroupThatFitsInNoHyperNodeStaysPending(t *testing.T) {
+	gangwaytesting.Variant(t)
 	createHyperNodes(t)
 	for name, policy := range groupPolicies {
 		t.Run(name, func(t *testing.T) {
@@ -170,6 +172,7 @@ func TestRolePolicyPlacesEachRoleReplicaInOneHyperNode(t *testing.T) {
 
 // Volcano ignores a soft policy of the gang for Pods in a subgroup, unless the subgroup also has it.
 func TestSoftGroupPolicyPlacesEachRoleReplicaInOneHyperNode(t *testing.T) {
+	gangwaytesting.Variant(t)
 	createHyperNodes(t)
 	for range 3 { // Without a policy, the Pods are in one rack in a third of all cases.
 		ms := singleRole(t, 1, 1)
@@ -189,6 +192,7 @@ func TestSoftGroupPolicyPlacesEachRoleReplicaInOneHyperNode(t *testing.T) {
 // With RoleRecreate, the group is recreated after the progress deadline, because it cannot serve: one role does not fit
 // in the rack of the other any more.
 func TestRecreatedGroupMovesToAnotherHyperNode(t *testing.T) {
+	gangwaytesting.Variant(t)
 	createHyperNodes(t)
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverServingGroup, workloadv1alpha1.RecoverRole} {
 		t.Run(string(policy), func(t *testing.T) {

@@ -20,6 +20,7 @@ import (
 // On a cluster without the CRDs of Volcano the webhook returns a warning, the status reports it, and the
 // Pods are created. When Volcano is installed, the manager creates the PodGroups without a restart.
 func TestVolcanoIsInstalledLater(t *testing.T) {
+	gangwaytesting.Variant(t)
 	crd := &unstructured.Unstructured{}
 	crd.SetAPIVersion("apiextensions.k8s.io/v1")
 	crd.SetKind("CustomResourceDefinition")

@@ -35,6 +35,9 @@ func TestReleasesOfTheGatewayAPI(t *testing.T) {
 		{"@v1.4.0", "experimental", "v1beta1", "v1", "v1alpha3", "v1alpha2"},
 		{"", "standard", "v1", "v1", "v1", "v1"},
 	} {
+		if between := release.version != "@v1.1.0" && release.version != ""; between && !gangwaytesting.AllVariants() {
+			continue
+		}
 		s.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api"+release.version, "config/crd/"+release.channel)
 		text := strings.NewReplacer("$ROUTES", s.Namespace(t, nil), "$BACKENDS", s.Namespace(t, nil),
 			"$GRANT", release.grant, "$POLICY", release.policy, "$TLS", release.tls, "$TCP", release.tcp).Replace(string(template))

@@ -46,20 +46,24 @@ func TestNoRequestFailsWhileTheGatewayChanges(t *testing.T) {
 	asleepSince := sleeping.waitAsleep(t)
 
 	tests := []struct {
-		name   string
-		change func(t *testing.T)
+		name    string
+		variant bool
+		change  func(t *testing.T)
 	}{
-		{"while another route is changed 100 times", func(t *testing.T) { changeRoutes(t, g, 100) }},
-		{"while the leader of the control plane is killed", killLeader},
-		{"while the control plane is replaced", func(t *testing.T) {
+		{"while another route is changed 100 times", false, func(t *testing.T) { changeRoutes(t, g, 100) }},
+		{"while the leader of the control plane is killed", false, killLeader},
+		{"while the control plane is replaced", true, func(t *testing.T) {
 			restart(t, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}})
 		}},
-		{"while the data planes are replaced", func(t *testing.T) {
+		{"while the data planes are replaced", false, func(t *testing.T) {
 			restart(t, &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: g.Name + "-" + gangway}})
 		}},
 	}
 	for i, tc := range tests {
 		t.Run(tc.name, func(t *testing.T) {
+			if tc.variant {
+				gangwaytesting.Variant(t)
+			}
 			stop := modelserver.StartLoad(t.Context(), httpClient(g, nil), address, "llm")
 			tc.change(t)
 			// What changed must work, too.

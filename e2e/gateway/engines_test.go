@@ -13,6 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // engine is a model server that cuts its streams at SIGTERM. Its templates have no preStop hook.
@@ -30,6 +31,7 @@ func eachEngine(t *testing.T, test func(*testing.T, engine)) {
 		test(t, llamaCpp(t))
 	})
 	t.Run("with workers", func(t *testing.T) {
+		gangwaytesting.Variant(t) // TestKeepServingWhileWorkersWaitForTheirEntry has workers.
 		t.Parallel()
 		test(t, withWorker(time.Second))
 	})

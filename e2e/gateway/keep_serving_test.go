@@ -41,6 +41,7 @@ func TestKeepServingInARolloutWithUnreadyReplicas(t *testing.T) {
 }
 
 func TestKeepServingInARolloutToABrokenImageAndItsUndo(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := newModel(t, llamaCpp(t))
 	m.deploy(t)
@@ -60,6 +61,7 @@ func TestKeepServingInARolloutToABrokenImageAndItsUndo(t *testing.T) {
 }
 
 func TestKeepServingInAScaleDown(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := newModel(t, llamaCpp(t))
 	m.deploy(t)

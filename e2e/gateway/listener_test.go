@@ -17,6 +17,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // The listener must allow routes of other Namespaces. The service is created before its Gateway, because
@@ -56,6 +57,7 @@ func TestGatewayInAnotherNamespace(t *testing.T) {
 }
 
 func TestHostDoesNotMatchTheListener(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)

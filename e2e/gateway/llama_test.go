@@ -9,6 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // llama.cpp announces that it keeps a connection, and closes it after a stream. The next request must not fail for that.
@@ -27,7 +28,11 @@ func TestLlamaCppSampleAnswersRequestsWithoutAPause(t *testing.T) {
 		t.Fatalf("llama.cpp has not loaded a model; the log of the Pod:\n%s", log)
 	}
 
-	const clients, requests = 8, 800
+	const clients = 8
+	requests := 160
+	if gangwaytesting.AllVariants() {
+		requests = 800
+	}
 	c := newChatClient(t, m.gateway, m.Status.Address, m.Name)
 	failed := make(chan error, requests)
 	var wg sync.WaitGroup

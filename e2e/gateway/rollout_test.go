@@ -26,6 +26,7 @@ import (
 //
 // The second case checks that the test detects failed requests.
 func TestRequestsDuringARollingUpdate(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	tests := map[string]struct {
 		maxUnavailable int

@@ -118,6 +118,7 @@ func TestAddressServesTheModel(t *testing.T) {
 }
 
 func TestGatewayRefRemovedAndAdded(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)
@@ -138,6 +139,7 @@ func TestGatewayRefRemovedAndAdded(t *testing.T) {
 }
 
 func TestGatewayRefChangedToAnotherGateway(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)
@@ -159,6 +161,7 @@ func TestGatewayRefChangedToAnotherGateway(t *testing.T) {
 }
 
 func TestListenerRemovedAndRestored(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)
@@ -185,6 +188,7 @@ func TestListenerRemovedAndRestored(t *testing.T) {
 }
 
 func TestGatewayDeletedAndRecreated(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)
@@ -238,6 +242,7 @@ func TestTwoHostsServeTheirOwnModels(t *testing.T) {
 
 // The older of two services with the same host has the route. When it is deleted, the other one gets it.
 func TestTwoServicesWithTheSameHost(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ns := namespace(t, nil)
 	host := hostOf(ns, "llm")
@@ -256,6 +261,7 @@ func TestTwoServicesWithTheSameHost(t *testing.T) {
 }
 
 func TestRouteRestoredAfterEditAndDeletion(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	eachKind(t, func(t *testing.T, build func(*testing.T, string, string, *ref) *service) {
 		ns := namespace(t, nil)

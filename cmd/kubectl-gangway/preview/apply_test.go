@@ -17,6 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 const firstManifest = `
@@ -83,6 +84,9 @@ func TestChangesAreThoseOfKubectlApply(t *testing.T) {
 		"server-side after client-side": {[]string{"apply"}, []string{"apply", "--server-side"}},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if !slices.Equal(test.create, test.apply) {
+				gangwaytesting.Variant(t)
+			}
 			t.Parallel()
 			namespace := c.namespace(t)
 			c.kubectl(t, namespace, append(test.create, "-f", writeFile(t, firstManifest))...)

@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -210,6 +211,9 @@ func TestGoldensWithCluster(t *testing.T) {
 	for _, input := range inputs {
 		dir := filepath.Dir(input)
 		t.Run(filepath.Base(dir), func(t *testing.T) {
+			if !slices.Contains([]string{"new-image", "gateway", "role-adapter", "rejected", "vllm"}, filepath.Base(dir)) {
+				gangwaytesting.Variant(t) // The test without a cluster has them all.
+			}
 			namespace := c.namespace(t)
 			// One at a time: they include a GatewayClass, which has no namespace.
 			c.kubectl(t, namespace, "apply", "--validate=false", "--openapi-patch=false", "-f", "testdata/prerequisites.yaml")
