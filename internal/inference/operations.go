@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"net/url"
 	"strings"
+	"unicode"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
@@ -122,19 +123,17 @@ func Operations() (all []Operation) {
 // such as /v1 is that certain: /v1/threads/ID/messages is no chat. Elsewhere it is therefore neither repeated nor free.
 // The method does not matter for these names: SGLang also generates at PUT.
 func Of(method, path string) Operation {
-	if decoded, err := url.PathUnescape(path); err == nil {
-		path = decoded
-	}
-	path = strings.TrimRight(path, "/")
+	path = strings.TrimRight(decodePath(path), "/")
 	before, last := cutLast(path)
 	prefix, _ := cutLast(before)
 	o := byName[strings.TrimPrefix(path[len(prefix):], "/")]
 	if o == nil {
 		prefix, o = before, byName[last]
 	}
-	switch stored, isStored := storedResponse(method, path); {
-	case isStored && (o == nil || method != http.MethodPost):
-		return stored
+	if stored, at, ok := storedResponse(method, path); ok && (o == nil || method != http.MethodPost) {
+		prefix, o = at, new(stored)
+	}
+	switch {
 	case o != nil && isRoot(prefix):
 		return *o
 	case o != nil:
@@ -147,17 +146,31 @@ func Of(method, path string) Operation {
 	return Operation{Dialect: OpenAI}
 }
 
-// storedResponse returns the operation on the response that a path names.
-func storedResponse(method, path string) (o Operation, ok bool) {
+// decodePath returns a path as the engines read it: without escapes, also those of slashes.
+func decodePath(escaped string) string {
+	decoded, err := url.PathUnescape(escaped)
+	if err != nil {
+		decoded = escaped
+	}
+	// The routes of vLLM and SGLang are regular expressions of Python, whose $ also matches before a final line feed.
+	if end := strings.IndexFunc(decoded, unicode.IsControl); end >= 0 {
+		decoded = decoded[:end]
+	}
+	return decoded
+}
+
+// storedResponse returns the operation on the response that a path names, and the prefix of that path.
+func storedResponse(method, path string) (o Operation, prefix string, ok bool) {
 	name := "responses/{id}"
 	before, id := cutLast(path)
 	if id == "cancel" || id == "input_items" {
 		name += "/" + id
 		before, id = cutLast(before)
 	} else if method == http.MethodPost {
-		return o, false
+		return o, "", false
 	}
-	return Operation{Name: name, Dialect: OpenAI, Repeatable: true, ResponseID: id}, strings.HasSuffix(before, "/responses")
+	prefix, ok = strings.CutSuffix(before, "/responses")
+	return Operation{Name: name, Dialect: OpenAI, Repeatable: true, ResponseID: id}, prefix, ok
 }
 
 // cutLast cuts a path at its last slash.

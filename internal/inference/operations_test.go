@@ -13,6 +13,8 @@ func TestOperationOfARequest(t *testing.T) {
 		"POST /qwen/v1/chat%2Fcompletions":           "chat/completions OpenAI generates repeatable",
 		"POST /openai/deployments/a/completions":     "completions OpenAI generates",
 		"PUT /generate":                              "generate OpenAI generates repeatable",
+		"PUT /generate%0A":                           "generate OpenAI generates repeatable",
+		"POST /generate/responses/a/cancel":          "responses/{id}/cancel OpenAI reads a",
 		"POST /invocations":                          "invocations OpenAI generates repeatable",
 		"POST /api/generate":                         "api/generate Ollama generates repeatable",
 		"POST /v1/messages":                          "messages Anthropic generates repeatable",

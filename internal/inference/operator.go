@@ -3,11 +3,9 @@ package inference
 import (
 	"cmp"
 	"net/http"
-	"net/url"
 	"path"
 	"slices"
 	"strings"
-	"unicode"
 )
 
 // Operator paths control an engine, or show its settings or the data of other clients.
@@ -59,7 +57,7 @@ func setOf(paths ...string) map[string]bool {
 // OperatorPath returns the name of the operator path that a server can find in a request, or "". The path has the escapes with
 // which the server gets it. An empty method stands for all methods.
 func OperatorPath(method, escapedPath string) string {
-	decoded := decodePath(escapedPath)
+	decoded := strings.ToLower(decodePath(escapedPath)) // Some servers ignore the case.
 	// The engines keep doubled slashes and dot segments, but a proxy in their Pod can remove them.
 	return cmp.Or(operatorPath(method, path.Clean(decoded)), operatorPath(method, decoded))
 }
@@ -74,17 +72,4 @@ func operatorPath(method, decoded string) string {
 		}
 	}
 	return ""
-}
-
-// decodePath returns a path as the most lenient server reads it: without escapes, also those of slashes, and in lower case.
-func decodePath(escaped string) string {
-	decoded, err := url.PathUnescape(escaped)
-	if err != nil {
-		decoded = escaped
-	}
-	// The routes of vLLM and SGLang are regular expressions of Python, whose $ also matches before a final line feed.
-	if end := strings.IndexFunc(decoded, unicode.IsControl); end >= 0 {
-		decoded = decoded[:end]
-	}
-	return strings.ToLower(decoded)
 }
