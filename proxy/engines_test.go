@@ -145,6 +145,24 @@ func TestFailuresUnderStatus200(t *testing.T) {
 	}
 }
 
+func TestAnswersOfTheAPIServerDoNotExcuseItsEngine(t *testing.T) {
+	b := newEngines(t, func(w http.ResponseWriter, r *http.Request) {
+		switch r.URL.Path {
+		case "/v1/chat/completions":
+			streaming(eventOf(engineError))(w, r)
+		case "/v1/completions":
+			answerWith(http.StatusBadRequest, clientError)(w, r)
+		}
+	})
+	for range 3 {
+		for _, request := range []string{"GET http://a/health", "POST http://a/tokenize", "POST http://a/v1/completions"} {
+			do(t, b.client(t), request)
+		}
+		b.expectChat(t, http.StatusInternalServerError, streamedChat)
+	}
+	b.expectEjected(t, 1)
+}
+
 func TestAStreamThatHasNotBegunIsRetriedOrFallsBack(t *testing.T) {
 	for name, sick := range map[string]http.HandlerFunc{"an error": streaming(eventOf(engineError), doneEvent), "no event": streaming()} {
 		t.Run(name, func(t *testing.T) {
@@ -255,6 +273,10 @@ func TestTimeoutsForTokens(t *testing.T) {
 	t.Run("no stream", func(t *testing.T) {
 		b := newEngines(t, countingServer, withTimeouts(balancing.Timeouts{FirstToken: time.Nanosecond, BetweenTokens: time.Nanosecond}))
 		b.expectChat(t, http.StatusOK, "{}")
+	})
+	t.Run("in the background", func(t *testing.T) {
+		b := newEngines(t, freezing(eventOf(`{"type":"response.created"}`)), withTimeouts(balancing.Timeouts{FirstToken: time.Nanosecond}))
+		expectStatus(t, b.begin(t, "80", strings.Replace(chatText(`{"stream":true,"background":true}`), "chat/completions", "responses", 1)), http.StatusOK)
 	})
 	t.Run("between tokens", func(t *testing.T) {
 		b := newEngines(t, freezing(tokenEvent), withTimeouts(balancing.Timeouts{BetweenTokens: time.Millisecond}))

@@ -3,16 +3,17 @@ package proxy
 import (
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
-// withPrompt reads what the attempts need of a body: its prompt for prefix-aware picking, and whether it asks for a stream
-// for the limit on the first token. It neither changes nor refuses a request that it cannot read.
+// withPrompt reads what the attempts need of a body: its prompt for prefix-aware picking, and how it asks to be answered
+// for the timeouts. It neither changes nor refuses a request that it cannot read.
 func withPrompt(t target, next handler) handler {
 	c := t.table.Clusters[t.destination.Cluster]
-	limited := c != nil && c.Balancing.Timeouts.FirstToken > 0
+	limited := c != nil && c.Balancing.Timeouts != balancing.Timeouts{}
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
 		content := body.Of(r)
 		picks := t.destination.Picker == nil && t.pin == notPinned && e.cluster.UsesPrompts()
@@ -28,7 +29,10 @@ func withPrompt(t target, next handler) handler {
 				return nil, err
 			}
 		} else if p, err := e.payload(r); err == nil {
-			if call.Streams = limited && p.Bool(payload.Stream); picks {
+			if limited {
+				call.Streams, call.Background = p.Bool(payload.Stream), call.Stores && p.Bool(payload.Background)
+			}
+			if picks {
 				e.attempts.Prompt = prefix.Of(&call.Operation, p)
 			}
 		}

@@ -38,8 +38,6 @@ type Attempts struct {
 	tried   []*state
 	count   int
 	last    string
-	// polls says that it only asks for a stored response, which shows nothing of the health of an engine.
-	polls bool
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -52,7 +50,7 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	c, content := a.cluster, body.Of(r)
 	if address := affinity.Pinned(r.Context()); address != "" {
-		a.pin(address, engine.Of(r.Context()))
+		a.pin(address)
 	} else if len(a.tried) >= len(c.servers) {
 		a.tried = nil
 	}
@@ -76,6 +74,17 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 			if detours++; err == nil {
 				_ = response.Body.Close() // Nobody reads it.
 			}
+		}
+	}
+}
+
+// pin leaves a request only the server at an address, whatever its health: all others count as tried. As with a session,
+// the balancer is not asked.
+func (a *Attempts) pin(address string) {
+	a.tried, a.SessionServer = nil, affinity.Hash(address)
+	for _, s := range a.cluster.servers {
+		if s.Address != address {
+			a.tried = append(a.tried, s.state)
 		}
 	}
 }

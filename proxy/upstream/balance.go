@@ -35,7 +35,7 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	s.state.active++
 	c.active++
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
-	if l.judged = request.polls; !l.judged && l.whileEjected && s.state.avoidedFor(now) == healthy {
+	if l.whileEjected && s.state.avoidedFor(now) == healthy {
 		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))
 	}
 	return l, nil

@@ -52,6 +52,8 @@ type state struct {
 	// server is left.
 	ejectedFor fault
 	nextProbe  time.Time
+	// inEngine says that the failures were those of requests which run the model. Only such a request shows its recovery.
+	inEngine bool
 	// ejections is their number since the last complete response.
 	ejections int
 
@@ -108,7 +110,7 @@ func (l *lease) answered() {
 	if l.whileEjected && !l.judged {
 		l.cluster.mu.Lock()
 		defer l.cluster.mu.Unlock()
-		if l.state.ejectedFor != silent {
+		if l.state.ejectedFor != silent && l.showsRecovery() {
 			l.state.ejectedFor = healthy
 		}
 	}
@@ -118,11 +120,14 @@ func (l *lease) answered() {
 func (l *lease) succeeded() {
 	l.cluster.mu.Lock()
 	defer l.cluster.mu.Unlock()
-	if s := l.state; s.ejectedFor == healthy {
-		s.streak, s.ejections = 0, 0
+	if s := l.state; s.ejectedFor == healthy && l.showsRecovery() {
+		s.streak, s.ejections, s.inEngine = 0, 0, false
 	}
 	l.judged = true
 }
+
+// showsRecovery is false for what an API server answers alone, such as /health, while its engine fails.
+func (l *lease) showsRecovery() bool { return l.awaitsEngine || !l.state.inEngine }
 
 // failed counts a failure, and ejects the server if it is one too many. Only the first verdict of a lease counts.
 func (l *lease) failed(f fault) {
@@ -135,6 +140,7 @@ func (l *lease) failed(f fault) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	s.inEngine = f != unavailable && (s.inEngine || l.awaitsEngine)
 	if f.doubtful() {
 		s.streak, s.lastFailure = s.streak+1, now
 	}
@@ -181,7 +187,7 @@ func (l *lease) release() {
 	l.released = true
 	l.state.active--
 	l.cluster.active--
-	if l.probe && l.state.ejectedFor == silent { // It has not reached the engine, so the next request is the probe.
+	if l.probe && l.state.inEngine { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()
 	}
 }

@@ -66,6 +66,9 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 // watch judges the server by a response, and releases it when the response is closed.
 func watch(r *http.Response, l *lease, request *body.Body) {
 	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
+	if refused := r.StatusCode/100 == 4; refused {
+		l.awaitsEngine = false
+	}
 	if serverError(r) {
 		l.failed(failing)
 	} else {

@@ -13,7 +13,7 @@ const (
 	silentEjections = 5
 )
 
-// Worked implements stream.Observer.
+// Worked implements engine.Observer.
 func (l *lease) Worked() {
 	l.heard = time.Since(l.state.created)
 	before := time.Duration(l.state.heard.Swap(int64(l.heard)))

@@ -93,6 +93,7 @@ func TestASilentServerIsTriedAgain(t *testing.T) {
 		expect(first-1, false)
 		// The API server answers this one alone.
 		list := expect(1, true)
+		list.awaitsEngine = false
 		list.answered()
 		list.succeeded()
 		list.release()

@@ -55,7 +55,8 @@ type Attempt struct {
 func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Attempt, *http.Request) {
 	c.Failure, c.Begun = nil, false
 	a := &Attempt{call: c, ctx: r.Context(), observer: o}
-	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork {
+	// A timeout would not end work in the background, and take from its client the ID with which to cancel it.
+	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork || c.Background {
 		return a, r
 	}
 	// The context ends with that of the request.

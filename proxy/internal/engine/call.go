@@ -16,8 +16,9 @@ import (
 // Call is a request to a model, as the links of the data plane share it with its attempts.
 type Call struct {
 	inference.Operation
-	// Streams says that the request asks for a stream. It is known only where a limit on the first token needs it.
-	Streams bool
+	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
+	// known only where a timeout needs them.
+	Streams, Background bool
 
 	// Failure is the one that the last attempt has reported in an event, or nil.
 	Failure *inference.Failure
