@@ -242,7 +242,10 @@ func TestRouteStatus(t *testing.T) {
 }
 
 func TestNumberOfWrites(t *testing.T) {
-	const count = 1000
+	count := 200
+	if gangwaytesting.AllVariants() {
+		count = 1000
+	}
 	b := newBed(t)
 	g := b.gateway()
 	b.dataPlane()(b.publish(), "")
@@ -276,7 +279,7 @@ func TestNumberOfWrites(t *testing.T) {
 	}
 	// On a busy machine, the API server needs too long to translate the routes while they are created.
 	all := b.read()
-	for i := 20; i < count; i += 20 {
+	for i := count / 50; i < count; i += count / 50 {
 		some := *all
 		some.HTTPRoutes = all.HTTPRoutes[:i]
 		b.translate(&some)
