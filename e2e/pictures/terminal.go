@@ -56,7 +56,8 @@ func selectLines(output string) ([]string, error) {
 		command, isCommand := strings.CutPrefix(line, "$ ")
 		switch {
 		case strings.HasPrefix(line, "== "):
-			title, show = line, false
+			title, _, _ = strings.Cut(line, " (") // The time depends on the machine.
+			show = false
 			continue
 		case strings.HasPrefix(line, "# "):
 			show = false

@@ -15,7 +15,7 @@ import (
 
 func TestSelectLinesKeepsTitlesOfShownCommands(t *testing.T) {
 	var output strings.Builder
-	want := []string{"== Models (3s)"}
+	want := []string{"== Models"}
 	output.WriteString("== Start (0s)\n$ bin/cluster up\nstarted\n\n== Models (3s)\n# A comment.\n")
 	for _, command := range shown {
 		output.WriteString("$ " + command + "\nits output\n\n# a comment\n$ another command\nother output\n")
