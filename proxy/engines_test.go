@@ -163,6 +163,34 @@ func TestAnswersOfTheAPIServerDoNotExcuseItsEngine(t *testing.T) {
 	b.expectEjected(t, 1)
 }
 
+func TestARequestLeavesADeadEngine(t *testing.T) {
+	for name, dead := range map[string]http.HandlerFunc{
+		"an event": streaming(eventOf(deadEngine), doneEvent),
+		"a status": func(w http.ResponseWriter, _ *http.Request) {
+			http.Error(w, deadEngine, http.StatusInternalServerError)
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newEngines(t, dead)
+			if _, got := b.expectChat(t, http.StatusOK, streamedChat); got != answered || b.logged(t, http.StatusOK, "").Attempts != 2 {
+				t.Errorf("the client got %q", got)
+			}
+			b.expectEjected(t, 1)
+
+			// A request that ends engines must not get to all of them.
+			var reached atomic.Int32
+			server := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { reached.Add(1); dead(w, r) })
+			all := newObserved(t, modelWith("", []ir.Endpoint{backend(t, server), backend(t, server), backend(t, server)}))
+			if _, got := all.expectChat(t, http.StatusInternalServerError, streamedChat); !strings.Contains(got, "EngineCore") {
+				t.Errorf("the client got %q", got)
+			}
+			if n := reached.Load(); n != 2 {
+				t.Errorf("%d servers got the request, want 2", n)
+			}
+		})
+	}
+}
+
 func TestAStreamThatHasNotBegunIsRetriedOrFallsBack(t *testing.T) {
 	for name, sick := range map[string]http.HandlerFunc{"an error": streaming(eventOf(engineError), doneEvent), "no event": streaming()} {
 		t.Run(name, func(t *testing.T) {

@@ -115,7 +115,7 @@ func (f *Failure) ByClient() bool {
 
 // EngineEnded reports whether the engine has died behind its API server. vLLM 0.10 sends that with the code 400.
 func (f *Failure) EngineEnded() bool {
-	return strings.HasPrefix(f.Message, "EngineCore encountered an issue")
+	return strings.Contains(f.Message, "EngineCore encountered an issue")
 }
 
 // Full reports whether the server works, and has no room for the request. A server that loads its model also responds

@@ -68,6 +68,8 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 			return response, err
 		case unsent:
 			failure = errors.Join(ErrNoServer, err)
+		case l.foundDeadEngine(response) && detours > 0: // The request may be what ends the engines.
+			return response, err
 		case detours == maxDetours, !c.hasAlternative(a):
 			return response, err
 		default:
@@ -148,7 +150,7 @@ func (c *Cluster) repetition(r *http.Request, content *body.Body) repetition {
 
 // elsewhere reports whether another server should get a request after this result.
 func (r repetition) elsewhere(l *lease, response *http.Response, err error) bool {
-	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken || l.full {
+	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken || l.full || l.foundDeadEngine(response) {
 		return r.known || r.harmless // The client has nothing of this answer.
 	}
 	// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.

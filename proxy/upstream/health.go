@@ -100,6 +100,8 @@ type lease struct {
 	whileEjected, probe bool
 	// judged says that it has its verdict, and full that the server had no room for it.
 	judged, full, released bool
+	// engineEnded says that only the API server is left of the engine.
+	engineEnded bool
 	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
 	awaitsEngine bool
 	heard        time.Duration

@@ -41,6 +41,7 @@ func (l *lease) Stalled() {
 func (l *lease) Failed(f *inference.Failure) {
 	switch {
 	case f.EngineEnded():
+		l.engineEnded = true
 		l.failed(lost)
 	case f.Full():
 		l.full, l.judged = true, true
@@ -51,16 +52,21 @@ func (l *lease) Failed(f *inference.Failure) {
 	}
 }
 
-// noteRefusal tells a full engine from a broken one. It returns the response that takes the place of r.
+// noteRefusal tells a full or dead engine from one that fails a request. It returns the response that takes the place of r.
 func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	f := inference.Failure{Status: r.StatusCode}
-	if !l.judged && r.StatusCode == http.StatusServiceUnavailable {
+	if !l.judged && (r.StatusCode == http.StatusServiceUnavailable || r.StatusCode == http.StatusInternalServerError) {
 		f.Message, r = engine.Refusal(r)
 	}
-	if !l.judged && f.Full() {
+	if !l.judged && (f.Full() || f.EngineEnded()) {
 		l.Failed(&f)
 	}
 	return r
+}
+
+// foundDeadEngine reports whether the engine has died before it began to answer. r can be nil.
+func (l *lease) foundDeadEngine(r *http.Response) bool {
+	return r != nil && r.StatusCode == http.StatusInternalServerError && l.engineEnded
 }
 
 // watch judges the server by a response, and releases it when the response is closed.
