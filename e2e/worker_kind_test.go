@@ -23,6 +23,9 @@ import (
 func TestEntryAddressResolvesInTheWorker(t *testing.T) {
 	ms := singleRole(t, 1, 1)
 	setDelays(ms, 15*time.Second, 0)
+	// A server that loads would not answer the questions of the test.
+	worker := &ms.Spec.Template.Roles[0].WorkerTemplate.Spec.Containers[0]
+	worker.Env = worker.Env[:1]
 	create(t, ms)
 	check := func() []corev1.Pod {
 		t.Helper()

@@ -47,6 +47,9 @@ func Request(ctx context.Context, c *http.Client, method, url, body string) (Res
 	if err != nil {
 		return Response{}, err
 	}
+	if body != "" {
+		req.Header.Set("Content-Type", "application/json")
+	}
 	resp, err := c.Do(req)
 	if err != nil {
 		return Response{}, err

@@ -11,8 +11,9 @@ import (
 	"net/url"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
-	"sync/atomic"
+	"sync"
 	"time"
 
 	"github.com/gangway-serving/gangway/plan/names"
@@ -26,6 +27,15 @@ const (
 	EnvExitCode      = "MODELSERVER_EXIT_CODE"
 	EnvStateDir      = "MODELSERVER_STATE_DIR"
 )
+
+// envVersion is the version of vLLM whose manners the Container has, as in the tag of an image. Default: the latest.
+const envVersion = "MODELSERVER_VERSION"
+
+// before018 matches the versions that have no shutdownFlag, and whose streams hang after SIGTERM.
+var before018 = regexp.MustCompile(`^v?0\.(1[0-7]|[0-9])\.`)
+
+// watchdogDelay is how long vLLM's API server can outlive its engine.
+var watchdogDelay = 5 * time.Second
 
 // stateFile in EnvStateDir has the variables of the last POST /crash.
 const stateFile = "environment.json"
@@ -42,7 +52,10 @@ type Container struct {
 	shutdownTimeout       time.Duration
 	masterPort            int
 	worker                bool
-	missingWorkers        atomic.Int64
+	// workers is the number of those that an entry Pod waits for.
+	workers        int
+	hangsAtSIGTERM bool
+	engine         *engine
 	// exited receives the first reason to end the process.
 	exited chan exit
 }
@@ -67,12 +80,16 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 	if err != nil {
 		return nil, err
 	}
-	c := &Container{Port: port, options: o, exited: make(chan exit, 1)}
+	c := &Container{Port: port, options: o, engine: newEngine(), exited: make(chan exit, 1)}
 	c.getenv = func(name string) string {
 		if state.Has(name) {
 			return state.Get(name)
 		}
 		return getenv(name)
+	}
+	c.hangsAtSIGTERM = before018.MatchString(getenv(envVersion))
+	if err := checkFlags(args, !c.hangsAtSIGTERM); err != nil && !idle {
+		return nil, err
 	}
 	c.options.ServedBy = getenv("HOSTNAME")
 	for name, d := range map[string]*time.Duration{
@@ -89,7 +106,7 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 			return nil, fmt.Errorf("%s is %w", EnvExitCode, err)
 		}
 	}
-	seconds, err := numberFlag(args, "--shutdown-timeout", 0)
+	seconds, err := numberFlag(args, shutdownFlag, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +119,7 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 	size, _ := strconv.Atoi(getenv(names.EnvGroupSize))
 	c.worker = index > 0
 	if !c.worker && !idle && size > 1 {
-		c.missingWorkers.Store(int64(size - 1))
+		c.workers = size - 1
 	}
 	return c, nil
 }
@@ -133,47 +150,93 @@ func readState(dir string) (url.Values, error) {
 	return state, nil
 }
 
-// Serve serves requests until ctx is done, which stands for SIGTERM. It returns the exit code of the process.
+// Serve serves requests at the address of l until ctx is done, which stands for SIGTERM. It returns the exit code of the
+// process. While the model loads, l is closed: vLLM refuses connections until then.
 func (c *Container) Serve(ctx context.Context, l net.Listener) (exitCode int, err error) {
 	defer l.Close() //nolint:errcheck // The server may have closed it.
 	if c.exitCode != 0 {
 		return c.exitCode, nil
 	}
+	var tasks sync.WaitGroup
+	defer tasks.Wait()
 	running, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	defer cancel()
 	if c.worker {
 		go c.joinEntry(running)
 	}
-	if c.missingWorkers.Load() > 0 {
+	joined := make(chan struct{}, c.workers)
+	if c.workers > 0 {
 		host, _, _ := net.SplitHostPort(l.Addr().String())
-		stop, err := c.acceptWorkers(host)
+		stop, err := c.acceptWorkers(host, joined)
 		if err != nil {
 			return 1, err
 		}
 		defer stop()
 	}
-	server := &http.Server{Handler: c.handler(time.Now().Add(c.startDelay)), ReadHeaderTimeout: 10 * time.Second}
+	server := &http.Server{Handler: c.handler(), ReadHeaderTimeout: 10 * time.Second}
 	defer server.Close() //nolint:errcheck // The process exits.
-	go func() {
-		if err := server.Serve(l); !errors.Is(err, http.ErrServerClosed) {
+	tasks.Go(func() {
+		if err := c.loadAndServe(running, server, l, joined); !errors.Is(err, http.ErrServerClosed) {
 			c.exit(1, fmt.Errorf("serve: %w", err))
 		}
-	}()
+	})
 	defer context.AfterFunc(ctx, func() { c.shutDown(running, server) })()
+	defer context.AfterFunc(c.engine.dead, func() { c.watchdog(running) })()
 	result := <-c.exited
 	return result.code, result.err
 }
 
+func (c *Container) loadAndServe(ctx context.Context, server *http.Server, l net.Listener, joined <-chan struct{}) error {
+	if c.startDelay == 0 && c.workers == 0 {
+		return server.Serve(l)
+	}
+	_ = l.Close() // It fails only if Serve has closed it.
+	sleep(ctx, c.startDelay)
+	for range c.workers {
+		select {
+		case <-ctx.Done():
+		case <-joined:
+		}
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	l, err := net.Listen("tcp", l.Addr().String())
+	if err != nil {
+		return err
+	}
+	return server.Serve(l)
+}
+
 // shutDown handles SIGTERM.
 func (c *Container) shutDown(ctx context.Context, server *http.Server) {
-	select {
-	case <-ctx.Done():
-	case <-time.After(c.stopDelay):
+	sleep(ctx, c.stopDelay)
+	if c.hangsAtSIGTERM {
+		// These versions stop the engine first, and then wait for the requests that it will never complete.
+		c.engine.freeze()
+	} else {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, c.shutdownTimeout)
+		defer cancel()
 	}
-	ctx, cancel := context.WithTimeout(ctx, c.shutdownTimeout)
-	defer cancel()
 	_ = server.Shutdown(ctx) // Serve cuts the requests that are still open.
 	c.exit(0, nil)
+}
+
+// watchdog handles the death of the engine. vLLM's exit code does not show it.
+func (c *Container) watchdog(ctx context.Context) {
+	if c.getenv("VLLM_KEEP_ALIVE_ON_ENGINE_DEATH") != "1" {
+		sleep(ctx, watchdogDelay)
+		c.exit(0, errEngineDead)
+	}
+}
+
+// sleep ends early when ctx is done.
+func sleep(ctx context.Context, d time.Duration) {
+	select {
+	case <-ctx.Done():
+	case <-time.After(d):
+	}
 }
 
 // Kill ends Serve as SIGKILL ends a process.
@@ -186,21 +249,9 @@ func (c *Container) exit(code int, err error) {
 	}
 }
 
-// handler returns the handler of all paths. Those of vLLM return 503 until the model is loaded.
-func (c *Container) handler(loaded time.Time) http.Handler {
-	vllm := New(c.options)
+func (c *Container) handler() http.Handler {
 	mux := http.NewServeMux()
-	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
-		if wait := time.Until(loaded); wait > 0 {
-			writeError(w, http.StatusServiceUnavailable, "", "the model is loaded in %s", wait.Round(time.Millisecond))
-			return
-		}
-		if n := c.missingWorkers.Load(); n > 0 {
-			writeError(w, http.StatusServiceUnavailable, "", "%d workers have not connected yet", n)
-			return
-		}
-		vllm.ServeHTTP(w, r)
-	})
+	mux.Handle("/", newHandler(c.options, c.engine))
 	mux.HandleFunc("POST /crash", c.handleCrash)
 	mux.HandleFunc("GET /resolve", handleResolve)
 	mux.HandleFunc("GET /env", c.handleEnv)

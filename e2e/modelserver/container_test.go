@@ -3,10 +3,12 @@ package modelserver
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net"
 	"net/http"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -36,6 +38,28 @@ func run(t *testing.T, env map[string]string, args ...string) (url string, stop 
 	return "http://" + l.Addr().String(), stop, result
 }
 
+func health(ctx context.Context, url string) (Response, error) {
+	return Request(ctx, http.DefaultClient, http.MethodGet, url+"/health", "")
+}
+
+func waitHealthy(t *testing.T, url string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the server is healthy", func(ctx context.Context) error {
+		r, err := health(ctx, url)
+		return errors.Join(err, gangwaytesting.Equal(http.StatusOK, r.Code))
+	})
+}
+
+func waitRefused(t *testing.T, url string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the server refuses connections", func(ctx context.Context) error {
+		if r, err := health(ctx, url); !errors.Is(err, syscall.ECONNREFUSED) {
+			return errors.Join(err, fmt.Errorf("status %d", r.Code))
+		}
+		return nil
+	})
+}
+
 func TestContainerWithoutModel(t *testing.T) {
 	url, stop, exited := run(t, nil, "sleep", "infinity")
 	if resp, _ := do(t, http.MethodGet, url+"/health", ""); resp.StatusCode != http.StatusOK {
@@ -50,19 +74,18 @@ func TestContainerWithoutModel(t *testing.T) {
 func TestCrashSetsTheEnvironmentOfTheNextContainer(t *testing.T) {
 	env := map[string]string{EnvStateDir: t.TempDir()}
 	url, _, exited := run(t, env)
-	if resp, body := do(t, http.MethodPost, url+"/crash?code=3&"+EnvStartDelay+"=1h", ""); resp.StatusCode != http.StatusOK {
+	if resp, body := do(t, http.MethodPost, url+"/crash?code=3&"+EnvStartDelay+"=1ms", ""); resp.StatusCode != http.StatusOK {
 		t.Fatalf("/crash: %s %s", resp.Status, body)
 	}
 	if got := <-exited; got != (exit{code: 3}) {
 		t.Errorf("exit %+v, want code 3", got)
 	}
 
-	// The next container loads the model for an hour. It can crash before that, and then exits at each start.
+	// The next container loads the model, and after its crash all exit at their start.
 	url, _, exited = run(t, env)
-	for _, path := range []string{"/health", "/v1/models"} {
-		if resp, _ := do(t, http.MethodGet, url+path, ""); resp.StatusCode != http.StatusServiceUnavailable {
-			t.Errorf("%s: %s, want 503", path, resp.Status)
-		}
+	waitHealthy(t, url)
+	if _, body := do(t, http.MethodGet, url+"/env?name="+EnvStartDelay, ""); body != "1ms" {
+		t.Errorf("%s is %s, want 1ms", EnvStartDelay, body)
 	}
 	do(t, http.MethodPost, url+"/crash?"+EnvExitCode+"=4", "")
 	if got := <-exited; got != (exit{code: 1}) {
@@ -132,16 +155,9 @@ func TestEntryNeedsItsWorker(t *testing.T) {
 	host, port, _ := net.SplitHostPort(gangwaytesting.FreeAddress(t))
 	args := []string{"--model=m", "--shutdown-timeout=3600", "--master-port=" + port}
 	url, _, exited := run(t, map[string]string{names.EnvGroupSize: "2", EnvTokenInterval: "1h"}, args...)
-	if resp, _ := do(t, http.MethodGet, url+"/health", ""); resp.StatusCode != http.StatusServiceUnavailable {
-		t.Errorf("/health without the worker: %s, want 503", resp.Status)
-	}
+	waitRefused(t, url)
 	_, stopWorker, _ := run(t, map[string]string{names.EnvGroupSize: "2", names.EnvWorkerIndex: "1", names.EnvEntryAddress: host}, args...)
-	gangwaytesting.Eventually(t, "the entry is healthy", func(context.Context) error {
-		if resp, body := do(t, http.MethodGet, url+"/health", ""); resp.StatusCode != http.StatusOK {
-			return errors.New(body)
-		}
-		return nil
-	})
+	waitHealthy(t, url)
 	complete := openStream(t, url)
 	stopWorker()
 	if complete() {
@@ -199,19 +215,17 @@ func TestInvalidEnvironment(t *testing.T) {
 	}
 }
 
-// A start delay ends.
-func TestModelIsLoadedAfterTheDelay(t *testing.T) {
-	begin := time.Now()
-	url, _, _ := run(t, map[string]string{EnvStartDelay: "200ms"})
-	for {
-		resp, _ := do(t, http.MethodGet, url+"/health", "")
-		if resp.StatusCode == http.StatusOK {
-			break
-		}
-		if time.Since(begin) > 10*time.Second {
-			t.Fatal(resp.Status)
-		}
+func TestConnectionsAreRefusedWhileTheModelLoads(t *testing.T) {
+	url, stop, exited := run(t, map[string]string{EnvStartDelay: "1h"})
+	waitRefused(t, url)
+	stop()
+	if got := <-exited; got != (exit{}) {
+		t.Errorf("exit %+v, want code 0", got)
 	}
+
+	begin := time.Now()
+	url, _, _ = run(t, map[string]string{EnvStartDelay: "200ms"})
+	waitHealthy(t, url)
 	if elapsed := time.Since(begin); elapsed < 200*time.Millisecond {
 		t.Errorf("loaded after %s", elapsed)
 	}

@@ -31,15 +31,20 @@ type Options struct {
 
 type server struct {
 	Options
+	engine      *engine
 	started     int64
 	completions atomic.Int64
 }
 
 // New returns the handler of all paths.
-func New(o Options) http.Handler {
-	s := &server{Options: o, started: time.Now().Unix()}
+func New(o Options) http.Handler { return newHandler(o, newEngine()) }
+
+func newHandler(o Options, e *engine) http.Handler {
+	s := &server{Options: o, engine: e, started: time.Now().Unix()}
 	mux := http.NewServeMux()
-	mux.HandleFunc("GET /health", func(http.ResponseWriter, *http.Request) {})
+	mux.HandleFunc("POST /engine/kill", func(http.ResponseWriter, *http.Request) { e.kill() })
+	mux.HandleFunc("POST /engine/freeze", func(http.ResponseWriter, *http.Request) { e.freeze() })
+	mux.HandleFunc("GET /health", s.health)
 	mux.HandleFunc("GET /v1/models", s.models)
 	mux.HandleFunc("POST /v1/chat/completions", s.chat)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -48,6 +53,13 @@ func New(o Options) http.Handler {
 		}
 		mux.ServeHTTP(w, r)
 	})
+}
+
+// health does not notice a frozen engine.
+func (s *server) health(w http.ResponseWriter, _ *http.Request) {
+	if s.engine.dead.Err() != nil {
+		w.WriteHeader(http.StatusInternalServerError)
+	}
 }
 
 func (s *server) models(w http.ResponseWriter, _ *http.Request) {
@@ -59,6 +71,10 @@ func (s *server) models(w http.ResponseWriter, _ *http.Request) {
 }
 
 func (s *server) chat(w http.ResponseWriter, r *http.Request) {
+	if s.engine.dead.Err() != nil {
+		writeError(w, http.StatusInternalServerError, "", "%v", errEngineDead)
+		return
+	}
 	var req chatRequest
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxBody)).Decode(&req); err != nil {
 		if tooLarge := (&http.MaxBytesError{}); errors.As(err, &tooLarge) {
@@ -105,7 +121,8 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	for range words {
-		if !s.pause(r) {
+		if err := s.engine.work(r.Context(), s.TokenInterval); err != nil {
+			writeError(w, http.StatusInternalServerError, "", "%v", err)
 			return
 		}
 	}
@@ -127,64 +144,49 @@ func parseMessages(req chatRequest) (words []string, prompt int, err error) {
 	return words, prompt, nil
 }
 
-// stream sends server-sent events: the role, each token, the finish reason, the usage if requested, and
-// [DONE].
+// stream sends server-sent events: the role, each token, the finish reason, the usage if requested, and [DONE].
 func (s *server) stream(w http.ResponseWriter, r *http.Request, c Completion, words []string, reason string, usage *Usage) {
 	w.Header().Set("Content-Type", "text/event-stream; charset=utf-8")
 	w.Header().Set("Cache-Control", "no-cache")
-	flush := http.NewResponseController(w)
-	// A write fails when the client has disconnected, and cannot be reported.
-	send := func(c Completion) bool {
-		b, err := json.Marshal(c)
-		if err != nil {
-			return false
-		}
-		if _, err := fmt.Fprintf(w, "data: %s\n\n", b); err != nil {
-			return false
-		}
-		return flush.Flush() == nil
+	// Writes fail when the client has disconnected. The engine then stops, too.
+	flush := http.NewResponseController(w).Flush
+	send := func(event any) {
+		b, _ := json.Marshal(event) // All events can be encoded.
+		_, _ = fmt.Fprintf(w, "data: %s\n\n", b)
+		_ = flush()
 	}
 	c.Object = "chat.completion.chunk"
-	chunk := func(delta Message, reason *string) bool {
+	chunk := func(delta Message, reason *string) {
 		c.Choices = []Choice{{Delta: &delta, FinishReason: reason}}
-		return send(c)
+		send(c)
 	}
-	if !chunk(Message{Role: "assistant"}, nil) {
-		return
-	}
-	for i, word := range words {
-		if i > 0 {
-			word = " " + word
+	generate := func() error {
+		if err := s.engine.work(r.Context(), 0); err != nil {
+			return err
 		}
-		if !s.pause(r) || !chunk(Message{Content: word}, nil) {
-			return
+		chunk(Message{Role: "assistant"}, nil)
+		for i, word := range words {
+			if err := s.engine.work(r.Context(), s.TokenInterval); err != nil {
+				return err
+			}
+			if i > 0 {
+				word = " " + word
+			}
+			chunk(Message{Content: word}, nil)
 		}
+		chunk(Message{}, &reason)
+		return nil
 	}
-	if !chunk(Message{}, &reason) {
-		return
-	}
-	if usage != nil {
+
+	_ = flush() // vLLM has sent its status before the engine gets the request.
+	if err := generate(); err != nil {
+		// vLLM 0.10.2 gives the code 400 to every failure in a stream.
+		send(newError(http.StatusBadRequest, "", err.Error()))
+	} else if usage != nil {
 		c.Choices, c.Usage = []Choice{}, usage
-		if !send(c) {
-			return
-		}
+		send(c)
 	}
 	_, _ = fmt.Fprint(w, "data: [DONE]\n\n")
-}
-
-// pause waits for one token. It returns false if the client has disconnected.
-func (s *server) pause(r *http.Request) bool {
-	if s.TokenInterval <= 0 {
-		return r.Context().Err() == nil
-	}
-	timer := time.NewTimer(s.TokenInterval)
-	defer timer.Stop()
-	select {
-	case <-r.Context().Done():
-		return false
-	case <-timer.C:
-		return true
-	}
 }
 
 func writeJSON(w http.ResponseWriter, code int, v any) {
@@ -194,9 +196,13 @@ func writeJSON(w http.ResponseWriter, code int, v any) {
 }
 
 func writeError(w http.ResponseWriter, code int, param, format string, args ...any) {
-	f := ErrorResponse{Error: ErrorDetail{Message: fmt.Sprintf(format, args...), Type: strings.ReplaceAll(http.StatusText(code), " ", "") + "Error", Code: code}}
+	writeJSON(w, code, newError(code, param, fmt.Sprintf(format, args...)))
+}
+
+func newError(code int, param, message string) ErrorResponse {
+	f := ErrorResponse{Error: ErrorDetail{Message: message, Type: strings.ReplaceAll(http.StatusText(code), " ", "") + "Error", Code: code}}
 	if param != "" {
 		f.Error.Param = &param
 	}
-	writeJSON(w, code, f)
+	return f
 }

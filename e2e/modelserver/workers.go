@@ -17,8 +17,9 @@ const defaultMasterPort = 29501
 
 var errWorkerGone = errors.New("a worker is gone")
 
-// acceptWorkers counts the workers that connect, and fails the container when one disconnects. stop frees the port.
-func (c *Container) acceptWorkers(host string) (stop func(), err error) {
+// acceptWorkers reports each worker that connects to joined, and fails the container when one disconnects.
+// stop frees the port.
+func (c *Container) acceptWorkers(host string, joined chan<- struct{}) (stop func(), err error) {
 	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(c.masterPort)))
 	if err != nil {
 		return nil, fmt.Errorf("listen for workers: %w", err)
@@ -30,7 +31,10 @@ func (c *Container) acceptWorkers(host string) (stop func(), err error) {
 			if err != nil {
 				return // The listener is closed.
 			}
-			c.missingWorkers.Add(-1)
+			select {
+			case joined <- struct{}{}:
+			default: // The entry needs no more.
+			}
 			go func() {
 				hold(ctx, conn)
 				c.exit(1, errWorkerGone)
@@ -43,17 +47,13 @@ func (c *Container) acceptWorkers(host string) (stop func(), err error) {
 // joinEntry keeps a worker connected to its entry Pod, which may start later, until ctx is done.
 func (c *Container) joinEntry(ctx context.Context) {
 	dialer := net.Dialer{Timeout: 5 * time.Second}
-	for {
+	for ctx.Err() == nil {
 		if host := c.getenv(names.EnvEntryAddress); host != "" {
 			if conn, err := dialer.DialContext(ctx, "tcp", net.JoinHostPort(host, strconv.Itoa(c.masterPort))); err == nil {
 				hold(ctx, conn)
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(200 * time.Millisecond):
-		}
+		sleep(ctx, 200*time.Millisecond)
 	}
 }
 

@@ -1,7 +1,7 @@
 // Package vllmshutdown reads from a VLLMService what vLLM does at SIGTERM, for the planner and for admission.
 //
 // vLLM 0.18 and later aborts open requests unless it has --shutdown-timeout. Earlier versions do not start with
-// that flag.
+// that flag, and their open requests hang until SIGKILL.
 package vllmshutdown
 
 import (

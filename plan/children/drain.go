@@ -34,7 +34,7 @@ func Drains(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 
 func hasPreStop(c *corev1.Container) bool { return c.Lifecycle != nil && c.Lifecycle.PreStop != nil }
 
-// addDrainHook delays SIGTERM, at which engines cut their open streams. Gangway deletes the other Pods of a group after
+// addDrainHook delays SIGTERM, after which engines do not complete their streams. Gangway deletes the other Pods of a group after
 // those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all get the hook.
 func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	seconds := DrainSeconds(ms)

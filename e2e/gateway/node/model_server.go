@@ -19,6 +19,9 @@ import (
 // TokenIntervalAnnotation of a Pod is the time that its model server takes for each token, for example 50ms. Default: 0.
 const TokenIntervalAnnotation = "test.gangway.dev/token-interval"
 
+// invalidArguments is the exit code of vLLM for them.
+const invalidArguments = 2
+
 // namesModel reports whether a Pod's first container has the arguments of vLLM.
 func namesModel(pod *corev1.Pod) bool {
 	_, _, err := modelserver.FromArgs(commandOf(pod, "vllm", "serve"))
@@ -39,6 +42,9 @@ func (c *container) startModelServer(args []string) (*process, error) {
 	if v := c.pod.Annotations[TokenIntervalAnnotation]; v != "" {
 		env[modelserver.EnvTokenInterval] = v
 	}
+	if repository, tag := splitImage(c.pod); repository == "vllm/vllm-openai" {
+		env["MODELSERVER_VERSION"] = tag
+	}
 	server, err := modelserver.NewContainer(args, func(name string) string {
 		if name == names.EnvEntryAddress {
 			return c.entryIP()
@@ -46,13 +52,14 @@ func (c *container) startModelServer(args []string) (*process, error) {
 		return env[name]
 	})
 	if err != nil {
-		return nil, err
+		_, _ = fmt.Fprintln(c.output, err)
+		return newProcess(func(syscall.Signal) {}, func() int { return invalidArguments }), nil
 	}
 	l, err := net.Listen("tcp", net.JoinHostPort(c.pod.Status.PodIP, strconv.Itoa(server.Port)))
 	if err != nil {
 		return nil, fmt.Errorf("listen on the Pod's address: %w", err)
 	}
-	_, _ = fmt.Fprintln(c.output, "A stand-in for the model server listens on", l.Addr())
+	_, _ = fmt.Fprintln(c.output, "A stand-in for the model server starts on", l.Addr())
 	ctx, terminate := context.WithCancel(context.Background())
 	signal := func(s syscall.Signal) {
 		if s == syscall.SIGKILL {
