@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"sync"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -18,6 +17,8 @@ const (
 	// minGracePeriod is what the kubelet leaves between SIGTERM and SIGKILL when preStop has used up the grace period.
 	minGracePeriod = 2 * time.Second
 	restartDelay   = time.Second
+	// backOff replaces restartDelay when a container fails again without having been ready.
+	backOff = 10 * time.Second
 )
 
 // container runs the first container of a Pod as the kubelet does.
@@ -67,12 +68,17 @@ func (c *container) run() {
 	defer close(c.ended)
 	c.logError(c.pod, c.claim(c.pod))
 	for c.deleted.Err() == nil {
-		if p, err := c.image(c); err != nil {
+		delay := restartDelay
+		if p, err := c.start(); err != nil {
 			c.logError(c.pod, err)
 		} else {
-			c.supervise(p)
+			wasReady := c.supervise(p)
+			if crashLoop := !wasReady && c.status.RestartCount > 0 && c.deleted.Err() == nil; crashLoop {
+				delay = backOff
+				c.reportBackOff()
+			}
 		}
-		sleep(c.deleted, restartDelay)
+		sleep(c.deleted, delay)
 	}
 	c.logError(c.pod, errors.Join(c.removeSandbox(), c.output.file.Close()))
 	if c.killed.Err() == nil {
@@ -80,43 +86,78 @@ func (c *container) run() {
 	}
 }
 
-// supervise reports the state of a process until it exits.
-func (c *container) supervise(p *process) {
-	c.running.Store(p)
-	defer context.AfterFunc(c.deleted, func() { c.stop(p) })()
-
-	started := metav1.Now()
-	if c.status.State.Terminated != nil {
-		c.status.RestartCount++
-		c.status.LastTerminationState = c.status.State
+func (c *container) start() (*process, error) {
+	// Only this goroutine uses the Pod before the first start.
+	if c.running.Load() == nil {
+		pod, err := withLiteralVariables(c.killed, c.k8s, c.pod)
+		if err != nil {
+			return nil, err
+		}
+		c.pod = pod
 	}
-	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: started}}
-	c.report(running, false)
-	// The limit does not apply to the start, which would only make tests wait.
-	limit := sync.OnceFunc(func() { go p.limitCPU(c.pod.Spec.Containers[0].Resources.Limits.Cpu().AsApproximateFloat64()) })
-	c.watchReadiness(p, func(ready bool) {
-		limit()
-		c.report(running, ready)
-	})
+	return c.image(c)
+}
 
-	end := &corev1.ContainerStateTerminated{ExitCode: int32(p.exitCode), Reason: "Completed", StartedAt: started, FinishedAt: metav1.Now()}
+// supervise reports the state of a process until it exits.
+func (c *container) supervise(p *process) (wasReady bool) {
+	restarted := c.running.Swap(p) != nil
+	defer context.AfterFunc(c.deleted, func() { c.stop(c.expired, p) })()
+
+	if c.status.State.Terminated != nil {
+		restarted, c.status.LastTerminationState = true, c.status.State
+	}
+	if restarted {
+		c.status.RestartCount++
+	}
+	spec, started := c.pod.Spec.Containers[0], metav1.Now()
+	running := corev1.ContainerState{Running: &corev1.ContainerStateRunning{StartedAt: started}}
+	if spec.StartupProbe != nil {
+		c.report(running, false, false)
+	}
+	if c.awaitStartup(p) {
+		c.report(running, true, false)
+		go c.watchLiveness(p, started.Time)
+		c.watchReadiness(p, started.Time, func(ready bool) {
+			// The limit does not apply to the start, which would only make tests wait.
+			if !wasReady {
+				go p.limitCPU(spec.Resources.Limits.Cpu().AsApproximateFloat64())
+			}
+			wasReady = true
+			c.report(running, true, ready)
+		})
+	}
+	<-p.exited.Done()
+	c.output.endRun()
+
+	end := &corev1.ContainerStateTerminated{
+		ExitCode: int32(p.exitCode), Reason: "Completed", Message: c.terminationMessage(p.exitCode), StartedAt: started, FinishedAt: metav1.Now(),
+	}
 	if p.exitCode != 0 {
 		end.Reason = "Error"
 	}
-	c.report(corev1.ContainerState{Terminated: end}, false)
+	c.report(corev1.ContainerState{Terminated: end}, false, false)
 	if c.deleted.Err() == nil {
 		c.logError(c.pod, fmt.Errorf("the program has exited with code %d and is started again; its log is %s", p.exitCode, c.output.file.Name()))
 	}
+	return wasReady
+}
+
+func (c *container) reportBackOff() {
+	c.status.LastTerminationState = c.status.State
+	c.report(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{
+		Reason:  "CrashLoopBackOff",
+		Message: fmt.Sprintf("back-off %s restarting failed container=%s pod=%s_%s(%s)", backOff, c.status.Name, c.pod.Name, c.pod.Namespace, c.pod.UID),
+	}}, false, false)
 }
 
 // stop waits for the preStop sleep, sends SIGTERM, and sends SIGKILL when the grace period is over.
-func (c *container) stop(p *process) {
+func (c *container) stop(expired context.Context, p *process) {
 	if hooks := ptr.Deref(c.pod.Spec.Containers[0].Lifecycle, corev1.Lifecycle{}); hooks.PreStop != nil && hooks.PreStop.Sleep != nil {
-		sleep(c.expired, seconds(hooks.PreStop.Sleep.Seconds))
+		sleep(expired, seconds(hooks.PreStop.Sleep.Seconds))
 	}
 	p.signal(syscall.SIGTERM)
 	sleep(c.killed, minGracePeriod)
-	<-c.expired.Done()
+	<-expired.Done()
 	p.signal(syscall.SIGKILL)
 }
 

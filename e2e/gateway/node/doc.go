@@ -4,8 +4,9 @@
 //   - Services forward TCP connections and UDP datagrams to their endpoints. Those of type LoadBalancer get an address.
 //   - The containers of Gangway's own Gateway, and those of the Gateway API's conformance suite, run as processes, each
 //     with the network address, the volumes, the environment and the user of its Pod.
-//   - llama-server runs in each Pod with llama.cpp's image. Package modelserver stands in for vLLM and its workers.
-//   - For these containers, it acts as the kubelet: readiness probes, restarts, preStop, SIGTERM, SIGKILL and logs.
+//   - llama-server runs in each Pod with llama.cpp's image, and vLLM in each Pod with the image of its version 0.10.2.
+//     Package modelserver stands in for other images of vLLM, and for workers.
+//   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL and logs.
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
 // It requires root. Stop removes the routes and the network namespaces. A machine can run one Node at a time.

@@ -2,12 +2,13 @@ package node
 
 import (
 	"context"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"syscall"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/e2e/internal/vllm"
 )
 
 // The images of the conformance suites of the Gateway API and the Inference Extension. Their programs have the same names.
@@ -34,6 +35,8 @@ func imageOf(pod *corev1.Pod) image {
 		return dnsServer
 	case repository == llamaCpp:
 		return llamaServer
+	case vllm.IsImage(pod.Spec.Containers[0].Image):
+		return realVLLM
 	case namesModel(pod):
 		return modelServer
 	}
@@ -69,43 +72,13 @@ func splitImage(pod *corev1.Pod) (repository, tag string) {
 	return repository, tag
 }
 
-// environmentOf returns the variables of a Pod's first container.
-func environmentOf(pod *corev1.Pod) map[string]string {
-	env := map[string]string{"KUBERNETES_SERVICE_HOST": "kubernetes.default.svc", "KUBERNETES_SERVICE_PORT": "443", "HOSTNAME": pod.Name}
-	for _, e := range pod.Spec.Containers[0].Env {
-		env[e.Name] = e.Value
-		if e.ValueFrom != nil && e.ValueFrom.FieldRef != nil {
-			env[e.Name] = map[string]string{
-				"metadata.name": pod.Name, "metadata.namespace": pod.Namespace, "status.podIP": pod.Status.PodIP, "spec.nodeName": pod.Spec.NodeName,
-			}[e.ValueFrom.FieldRef.FieldPath]
-		}
-	}
-	return env
-}
-
-// commandOf returns the program and the arguments of a Pod's first container, with the values of variables.
-func commandOf(pod *corev1.Pod, entrypoint ...string) []string {
-	c := pod.Spec.Containers[0]
-	if len(c.Command) == 0 {
-		c.Command = entrypoint
-	}
-	var references []string
-	for name, value := range environmentOf(pod) {
-		references = append(references, "$("+name+")", value)
-	}
-	expand := strings.NewReplacer(references...)
-	command := slices.Concat(c.Command, c.Args)
-	for i, arg := range command {
-		command[i] = expand.Replace(arg)
-	}
-	return command
-}
-
 // process is one run of a container: a child process, or a server in this one.
 type process struct {
 	// pid is 0 for a server in this process.
 	pid    int
 	signal func(syscall.Signal)
+	// run runs a command in the container. It is nil if the container has no other programs.
+	run    func(context.Context, []string) error
 	exited context.Context
 	// exitCode is valid when exited is done.
 	exitCode   int

@@ -25,6 +25,8 @@ type containerLog struct {
 	mu      sync.Mutex
 	size    int64
 	seconds []second
+	// These are the positions of the output of the last process that has ended.
+	previousBegin, previousEnd int64
 }
 
 // second is the position in the log where the output of a second begins.
@@ -43,7 +45,7 @@ func openContainerLog(stateDir string, pod *corev1.Pod) (*containerLog, error) {
 	if err != nil {
 		return nil, errors.Join(err, f.Close())
 	}
-	return &containerLog{file: f, size: info.Size()}, nil
+	return &containerLog{file: f, size: info.Size(), previousEnd: info.Size()}, nil
 }
 
 // logName returns the name of the log of a Pod's first container.
@@ -69,6 +71,21 @@ func (b batched) Write(p []byte) (int, error) {
 	return b.Writer.Write(p)
 }
 
+// endRun marks the end of the output of a process.
+func (l *containerLog) endRun() {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.previousBegin, l.previousEnd = l.previousEnd, l.size
+}
+
+// previous returns the output of the last process that has ended.
+func (l *containerLog) previous() ([]byte, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	content, err := os.ReadFile(l.file.Name())
+	return content[min(l.previousBegin, int64(len(content))):min(l.previousEnd, int64(len(content)))], err
+}
+
 // since returns the position of the output from a time on.
 func (l *containerLog) since(t time.Time) int64 {
 	l.mu.Lock()
@@ -92,12 +109,21 @@ func (l *containerLog) read(f *os.File, options url.Values) ([]byte, error) {
 		return nil, err
 	}
 	content, err := io.ReadAll(f)
+	if options.Get("previous") == "true" {
+		content, err = l.previous()
+	}
 	if n, err := strconv.Atoi(options.Get("tailLines")); err == nil && n >= 0 {
-		lines := slices.Collect(bytes.Lines(content))
-		content = bytes.Join(lines[max(0, len(lines)-n):], nil)
+		content = lastLines(content, n)
 	}
 	return content, err
 }
+
+func lastLines(text []byte, n int) []byte {
+	return bytes.Join(last(slices.Collect(bytes.Lines(text)), n), nil)
+}
+
+// last returns at most n items from the end.
+func last[T any](items []T, n int) []T { return items[max(0, len(items)-n):] }
 
 // serve answers a request for the log. With the option follow, it continues until the container has ended.
 func (l *containerLog) serve(w http.ResponseWriter, r *http.Request, ended <-chan struct{}) error {

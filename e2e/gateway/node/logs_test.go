@@ -21,6 +21,7 @@ func TestLogOptions(t *testing.T) {
 	if _, err := io.WriteString(l, "one\n"); err != nil {
 		t.Fatal(err)
 	}
+	l.endRun()
 	// The next lines are written later.
 	l.seconds[0].time = first.Add(-time.Hour)
 	if _, err := io.WriteString(l, "two\n"); err != nil {
@@ -35,6 +36,7 @@ func TestLogOptions(t *testing.T) {
 		since(-time.Second):       "two\n",
 		since(time.Hour):          "",
 		"sinceSeconds=600":        "two\n",
+		"previous=true":           "one\n",
 		"tailLines=0":             "",
 		"tailLines=3":             "one\ntwo\n",
 		"tailLines=1&follow=true": "two\n",

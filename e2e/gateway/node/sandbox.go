@@ -23,32 +23,49 @@ import (
 // the volumes.
 func staticProgram(name string) image {
 	return func(c *container) (*process, error) {
-		user, err := c.prepare(c.root(), name)
+		user, err := c.prepareRoot()
 		if err != nil {
 			return nil, err
 		}
-		command := []string{"chroot", fmt.Sprintf("--userspec=%d:%d", user, user), "--groups=", c.root()}
-		return c.exec(nil, append(command, commandOf(c.pod, "/"+name)...))
+		if err := c.addProgram(name); err != nil {
+			return nil, err
+		}
+		return c.exec(nil, slices.Concat([]string{"chroot"}, c.chrootArguments(user), commandOf(c.pod, "/"+name)))
 	}
 }
 
-// exec starts a command with the network address, the host name and the environment of the Pod. imageEnv are defaults.
+func (c *container) chrootArguments(user int) []string {
+	return []string{fmt.Sprintf("--userspec=%d:%d", user, user), "--groups=", c.root()}
+}
+
+// environment returns the variables of the container. imageEnv are defaults.
+func (c *container) environment(imageEnv []string) []string {
+	env := append([]string{"PATH=/usr/sbin:/usr/bin:/sbin:/bin", cluster.MarkerVariable + "=" + c.options.StateDir}, imageEnv...)
+	for name, value := range environmentOf(c.pod) {
+		env = append(env, name+"="+value)
+	}
+	return env
+}
+
+// exec starts a command with the network address, the host name and the environment of the Pod.
 func (c *container) exec(imageEnv, command []string) (*process, error) {
+	return c.execWith(syscall.SysProcAttr{}, imageEnv, command)
+}
+
+func (c *container) execWith(attributes syscall.SysProcAttr, imageEnv, command []string) (*process, error) {
 	if err := c.addNetwork(); err != nil {
 		return nil, err
 	}
 	// The leader of an election is known by its host name.
 	args := slices.Concat([]string{
 		"netns", "exec", c.namespace, "unshare", "--uts", "sh", "-c", `printf %s "$0" >/proc/sys/kernel/hostname && exec "$@"`, c.pod.Name,
-		"env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", cluster.MarkerVariable + "=" + c.options.StateDir,
-	}, imageEnv)
-	for name, value := range environmentOf(c.pod) {
-		args = append(args, name+"="+value)
-	}
-	cmd := exec.Command("ip", append(args, command...)...)
+		"env", "-i",
+	}, c.environment(imageEnv), command)
+	cmd := exec.Command("ip", args...)
 	cmd.Stdout, cmd.Stderr = batched{c.output}, batched{c.output}
 	// In a separate session, the program does not receive Ctrl-C from the terminal.
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true}
+	attributes.Setsid = true
+	cmd.SysProcAttr = &attributes
 	if err := cmd.Start(); err != nil {
 		return nil, err
 	}
@@ -96,23 +113,34 @@ func (c *container) root() string {
 	return filepath.Join(c.options.StateDir, "pods", string(c.pod.UID))
 }
 
-// prepare makes the root directory and returns the user of the container.
-func (c *container) prepare(root, program string) (user int, err error) {
+// path returns the place of a file of the container on this machine.
+func (c *container) path(name string) string { return filepath.Join(c.root(), path.Join("/", name)) }
+
+// prepareRoot makes the root directory with the volumes, and returns the user of the container.
+func (c *container) prepareRoot() (user int, err error) {
 	if s := c.pod.Spec.SecurityContext; s != nil {
 		user = int(ptr.Deref(s.RunAsUser, 0))
 	}
-	if err := os.MkdirAll(filepath.Join(root, "etc"), 0o755); err != nil { //nolint:gosec // The container runs as another user.
+	if s := c.pod.Spec.Containers[0].SecurityContext; s != nil && s.RunAsUser != nil {
+		user = int(*s.RunAsUser)
+	}
+	if err := os.MkdirAll(c.path("etc"), 0o755); err != nil { //nolint:gosec // The container runs as another user.
 		return 0, err
 	}
+	return user, writeVolumes(c.killed, c.k8s, c.pod, c.root(), user)
+}
+
+// addProgram adds a program of Options.Programs to the root directory, and the names of the cluster.
+func (c *container) addProgram(program string) error {
 	for from, to := range map[string]string{
 		filepath.Join(c.options.Programs, program):   program,
 		filepath.Join(c.options.StateDir, hostsFile): "etc/hosts",
 	} {
-		if err := os.Link(from, filepath.Join(root, to)); err != nil && !errors.Is(err, fs.ErrExist) {
-			return 0, fmt.Errorf("add %s to the container: %w; build it with `make build`", path.Base(to), err)
+		if err := os.Link(from, c.path(to)); err != nil && !errors.Is(err, fs.ErrExist) {
+			return fmt.Errorf("add %s to the container: %w; build it with `make build`", path.Base(to), err)
 		}
 	}
-	return user, writeVolumes(c.killed, c.k8s, c.pod, root, user)
+	return nil
 }
 
 // removeSandbox removes what outlasts the restarts of the container.

@@ -55,8 +55,8 @@ func (p *pods) release(pod *corev1.Pod) {
 }
 
 // report writes the state of the container to the status of the Pod.
-func (c *container) report(state corev1.ContainerState, ready bool) {
-	c.status.State, c.status.Ready, c.status.Started = state, ready, ptr.To(state.Running != nil)
+func (c *container) report(state corev1.ContainerState, started, ready bool) {
+	c.status.State, c.status.Started, c.status.Ready = state, &started, ready
 	api := c.k8s.CoreV1().Pods(c.pod.Namespace)
 	for {
 		pod, err := api.Get(c.killed, c.pod.Name, metav1.GetOptions{})
