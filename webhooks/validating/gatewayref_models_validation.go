@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
@@ -113,6 +114,10 @@ func bodyRoutingWarnings(in route.Input, s ClusterState, path *field.Path) []War
 
 // servedModelWarnings rejects nothing, because vLLM can load adapters while it runs.
 func servedModelWarnings(s *aiinfrav1alpha1.VLLMServiceSpec) (warnings []Warning) {
+	// vLLM looks for an adapter of any name in this directory.
+	if slices.ContainsFunc(s.Env, func(e corev1.EnvVar) bool { return e.Name == "VLLM_LORA_RESOLVER_CACHE_DIR" }) {
+		return nil
+	}
 	// An adapter is NAME=PATH, or a JSON object.
 	words := strings.FieldsFunc(strings.Join(s.ExtraArgs, " "), func(r rune) bool { return strings.ContainsRune(` ="`, r) })
 	for i, name := range ptr.Deref(s.GatewayRef.Models, nil) {
