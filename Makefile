@@ -43,7 +43,9 @@ help: ## Print this list
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
 	  /^[a-z0-9-]+:.*## / { printf "  make %-21s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: need-linux ## Start a cluster, install Gangway, let a model answer (as root) and show the features; optional: MODEL=FILE.gguf
+demo: need-linux ## Start a cluster, install Gangway, let a model answer (as root) and show the features; optional: MODEL=FILE.gguf, or ENGINE=vllm for an answer of vLLM
+	@[[ "$(ENGINE)" =~ ^(llama\.cpp|vllm)?$$ ]] || { echo "error: ENGINE is $(ENGINE); use vllm or llama.cpp" >&2; exit 1; }
+	@[[ "$(ENGINE)" != vllm || -z "$(MODEL)" ]] || { echo "error: MODEL is a file for llama.cpp; leave out MODEL or ENGINE=vllm" >&2; exit 1; }
 	@$(MAKE) --jobs=2 need-demo-build need-demo-downloads
 	@$(MAKE) programs
 	@hack/demo.sh
@@ -126,7 +128,11 @@ e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP
 
 e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-server ## Only those through Gangway's Gateway
 	@$(PROVIDE) cert-manager
-	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway
+	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip=^TestVLLM
+
+.PHONY: e2e-vllm lint-python vllm
+e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
+	$(GOTEST) -count=1 -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those through traefik
 	@# All Gateways share the ports of one traefik.
@@ -220,6 +226,9 @@ lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules fo
 	  export GOWORK=$(CURDIR)/bin/lint-$$module.work; rm -f "$$GOWORK"; go work init hack/$$module; \
 	  bin/assets/golangci-lint run ./hack/$$module/...; \
 	done
+
+lint-python: vllm ## Run ruff and mypy on the Python that runs vLLM on the CPU
+	cd e2e/vllm && ./run.sh ruff check && ./run.sh ruff format --diff && ./run.sh python3 -m mypy
 
 ##@ Make
 
@@ -323,6 +332,9 @@ traefik: ## Another implementation of Gateways, for comparison
 llama-server: ## llama.cpp's server, from PATH or with micromamba
 	@hack/llama-server.sh
 
+vllm: ## vLLM for the CPU and tiny models, with micromamba
+	@e2e/vllm/install.sh
+
 clean-tools: ## Delete all tools, also from the user's cache directory
 	@$(PROVIDE) -clean
 	rm -rf bin
@@ -351,7 +363,8 @@ need-demo-build:
 
 need-demo-downloads:
 	@$(PROVIDE) $(KUBERNETES_PROGRAMS) crds
-	@if [[ $$EUID == 0 && "$(GATEWAY)" != 0 ]]; then $(MAKE) --keep-going need-iproute need-curl llama-server || true; fi
+	@if [[ "$(ENGINE)" == vllm ]]; then $(MAKE) need-root need-iproute need-curl vllm; \
+	elif [[ $$EUID == 0 && "$(GATEWAY)" != 0 ]]; then $(MAKE) --keep-going need-iproute need-curl llama-server || true; fi
 
 need-curl:
 	@hack/need.sh curl curl

@@ -3,12 +3,13 @@
 # prints each command and its output. A second run uses the cluster of the first one if it still runs.
 #   GATEWAY=1   fail if no model can answer on this machine; 0: do not try
 #   MODEL=FILE  serve a GGUF file; implies GATEWAY=1
+#   ENGINE=vllm let the real vLLM answer instead of llama.cpp, and leave out the tour; implies GATEWAY=1
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source hack/demo/lib.sh
 
 export no_proxy='*' # All addresses are on this machine.
-if [[ -n ${MODEL:-} ]]; then GATEWAY=1; fi
+if [[ -n ${MODEL:-} || ${ENGINE:-} == vllm ]]; then GATEWAY=1; fi
 if [[ ${GATEWAY:-} == 1 ]]; then bin/gateway-node --check --model "${MODEL:-}"; fi
 
 title "Start a local Kubernetes cluster"
@@ -27,18 +28,23 @@ elif [[ ${GATEWAY:-} == 1 ]]; then
   fail "$obstacle"
 fi
 
-if [[ $serving == true ]]; then
-  source hack/demo/answer.sh
-  source hack/demo/models.sh
-  source hack/demo/keys.sh
-fi
-source hack/demo/gang.sh
-source hack/demo/vllmservice.sh
+tour() {
+  if [[ $serving == true ]]; then
+    say "A tour of the features follows."
+    source hack/demo/models.sh
+    source hack/demo/keys.sh
+  fi
+  source hack/demo/gang.sh
+  source hack/demo/vllmservice.sh
 
-title "Invalid manifests are rejected with all their errors"
-rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/modelserving.yaml
-rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/vllmservice.yaml
-rejected replicsa kubectl apply -f config/samples/invalid/unknown-field.yaml
+  title "Invalid manifests are rejected with all their errors"
+  rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/modelserving.yaml
+  rejected spec.gatewayRef.host kubectl apply -f config/samples/invalid/vllmservice.yaml
+  rejected replicsa kubectl apply -f config/samples/invalid/unknown-field.yaml
+}
+
+if [[ $serving == true ]]; then source hack/demo/answer.sh; fi
+if [[ ${ENGINE:-} != vllm ]]; then tour; fi
 
 title "Done"
 if [[ $serving == false ]]; then say "Left out: a model that answers requests; $obstacle."; fi

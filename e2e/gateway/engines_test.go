@@ -1,6 +1,7 @@
 package gateway
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -40,12 +41,20 @@ func eachEngine(t *testing.T, test func(*testing.T, engine)) {
 func requiresLlamaCpp(t *testing.T) {
 	t.Helper()
 	if _, err := os.Stat(filepath.Join(root, "bin/llama-server")); err != nil {
-		const problem = "llama.cpp is missing; `make llama-server` installs it or says how to:"
-		if os.Getenv("CI") != "" {
-			t.Fatal(problem, err)
-		}
-		t.Skip(problem, err)
+		skipUnlessCI(t, fmt.Errorf("llama.cpp is missing; `make llama-server` installs it or says how to: %w", err))
 	}
+}
+
+// skipUnlessCI ends a test whose engine is missing. Continuous integration must have all engines.
+func skipUnlessCI(t *testing.T, missing error) {
+	t.Helper()
+	if missing == nil {
+		return
+	}
+	if os.Getenv("CI") != "" {
+		t.Fatal(missing)
+	}
+	t.Skip(missing)
 }
 
 func llamaCpp(t *testing.T) engine {

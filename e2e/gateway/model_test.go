@@ -47,6 +47,12 @@ func newModel(t *testing.T, e engine) *model {
 	}}
 }
 
+func (m *model) service() *service {
+	return &service{Object: m.ModelServing, status: func() (int64, []metav1.Condition, string) {
+		return m.Status.ObservedGeneration, m.Status.Conditions, m.Status.Address
+	}}
+}
+
 func (m *model) role() *workloadv1alpha1.Role { return &m.Spec.Template.Roles[0] }
 
 func (m *model) server() *corev1.Container { return &m.role().EntryTemplate.Spec.Containers[0] }
@@ -84,11 +90,8 @@ func (m *model) waitServed(t *testing.T) {
 // waitSettled waits until the model has just the Pods of its spec, and all are Ready.
 func (m *model) waitSettled(t *testing.T) {
 	t.Helper()
-	s := &service{Object: m.ModelServing, status: func() (int64, []metav1.Condition, string) {
-		return m.Status.ObservedGeneration, m.Status.Conditions, m.Status.Address
-	}}
 	gangwaytesting.Eventually(t, "the model settles", func(ctx context.Context) error {
-		if err := s.condition(ctx, workloadv1alpha1.ConditionReady, metav1.ConditionTrue, ""); err != nil {
+		if err := m.service().condition(ctx, workloadv1alpha1.ConditionReady, metav1.ConditionTrue, ""); err != nil {
 			return err
 		}
 		pods := m.pods(t)
@@ -138,18 +141,22 @@ func (m *model) startStreams(t *testing.T) *streams {
 	return s
 }
 
-// keepsServing checks that no request fails during an event that deletes a number of Ready servers, and that
-// streams were open on them at that moment.
+// keepsServing checks that no request fails during an event that deletes a number of Ready servers.
 func (m *model) keepsServing(t *testing.T, wantDeleted int, event func()) {
 	t.Helper()
-	deletions := m.watchDeletions(t)
+	deletions := watchDeletions(t, client.InNamespace(m.Namespace), client.MatchingLabels{names.LabelEntry: names.EntryValue})
 	s := m.startStreams(t)
 	event()
 	m.waitSettled(t)
 	s.waitOpenOn(t, m.servers(t)...)
 	s.wantAllComplete(t)
+	s.wantDrained(t, deletions(), wantDeleted)
+}
 
-	deleted, drained := deletions(), 0
+// wantDrained checks the number of deleted servers, and that streams were open on them at that moment.
+func (s *streams) wantDrained(t *testing.T, deleted []deletion, wantDeleted int) {
+	t.Helper()
+	drained := 0
 	for _, d := range deleted {
 		drained += len(s.where(func(r stream) bool { return r.server == d.server && r.openInSecond(d.time) }))
 	}
@@ -178,10 +185,10 @@ func retiredAt(p *corev1.Pod) time.Time {
 	return p.DeletionTimestamp.Add(-time.Duration(*p.DeletionGracePeriodSeconds) * time.Second)
 }
 
-// watchDeletions records when Ready entry Pods begin to terminate, until stop is called.
-func (m *model) watchDeletions(t *testing.T) (stop func() []deletion) {
+// watchDeletions records when Ready Pods begin to terminate, until stop is called.
+func watchDeletions(t *testing.T, selectors ...client.ListOption) (stop func() []deletion) {
 	t.Helper()
-	w, err := k8s.Watch(t.Context(), &corev1.PodList{}, client.InNamespace(m.Namespace), client.MatchingLabels{names.LabelEntry: names.EntryValue})
+	w, err := k8s.Watch(t.Context(), &corev1.PodList{}, selectors...)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -94,15 +94,15 @@ func modelServing(_ *testing.T, namespace, name string, r *ref) *service {
 	return s
 }
 
-// vllmService returns a VLLMService, and creates its volume.
-func vllmService(t *testing.T, namespace, name string, r *ref) *service {
+// createClaim creates a PersistentVolumeClaim for a directory of this machine.
+func createClaim(t *testing.T, namespace, name, dir string) {
 	t.Helper()
 	volume := &corev1.PersistentVolume{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace + "-" + name},
 		Spec: corev1.PersistentVolumeSpec{
 			AccessModes:            []corev1.PersistentVolumeAccessMode{corev1.ReadOnlyMany},
 			Capacity:               corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")},
-			PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: "/data/models"}},
+			PersistentVolumeSource: corev1.PersistentVolumeSource{HostPath: &corev1.HostPathVolumeSource{Path: dir}},
 		},
 	}
 	claim := &corev1.PersistentVolumeClaim{
@@ -120,13 +120,19 @@ func vllmService(t *testing.T, namespace, name string, r *ref) *service {
 			t.Errorf("delete PersistentVolume %q: %v", volume.Name, err)
 		}
 	})
+}
+
+// vllmService returns a VLLMService, and creates its volume.
+func vllmService(t *testing.T, namespace, name string, r *ref) *service {
+	t.Helper()
+	createClaim(t, namespace, name, "/data/models")
 	v := &aiinfrav1alpha1.VLLMService{
 		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name},
 		Spec: aiinfrav1alpha1.VLLMServiceSpec{
 			Image:     "registry.example.com/vllm-openai:v1",
 			ModelPath: "/data/models/" + name,
 			ModelName: name,
-			Storage:   aiinfrav1alpha1.Storage{PVCName: claim.Name, MountPath: "/data/models"},
+			Storage:   aiinfrav1alpha1.Storage{PVCName: name, MountPath: "/data/models"},
 			Resources: corev1.ResourceRequirements{Limits: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("1")}},
 		},
 	}

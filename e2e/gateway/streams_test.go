@@ -28,19 +28,28 @@ const maxStreams = 1000
 type chatClient struct {
 	api   openai.Client
 	model string
+	// patience is how long it waits for each chunk.
+	patience time.Duration
 }
 
 func newChatClient(t *testing.T, g *gatewayv1.Gateway, address, model string) *chatClient {
-	c := httpClient(g, nil)
+	return chatClientOf(t, httpClient(g, nil), address, model)
+}
+
+func chatClientOf(t *testing.T, c *http.Client, address, model string) *chatClient {
 	c.Transport.(*http.Transport).DisableKeepAlives = false
 	t.Cleanup(c.CloseIdleConnections)
-	return &chatClient{model: model, api: openai.NewClient(
+	return &chatClient{model: model, patience: c.Timeout, api: openai.NewClient(
 		option.WithBaseURL(address+"/v1"), option.WithAPIKey("none"), option.WithHTTPClient(c), option.WithMaxRetries(0),
 	)}
 }
 
 // stream returns an error unless it receives all tokens of an answer. It calls received for each chunk.
 func (c *chatClient) stream(ctx context.Context, prompt string, tokens int, received func(server string)) error {
+	ctx, giveUp := context.WithCancel(ctx)
+	defer giveUp()
+	silence := time.AfterFunc(c.patience, giveUp)
+	defer silence.Stop()
 	var response *http.Response
 	answer := c.api.Chat.Completions.NewStreaming(ctx, openai.ChatCompletionNewParams{
 		Model:     c.model,
@@ -50,6 +59,7 @@ func (c *chatClient) stream(ctx context.Context, prompt string, tokens int, rece
 	defer answer.Close() //nolint:errcheck // Read only.
 	got, reason := 0, ""
 	for answer.Next() {
+		silence.Reset(c.patience)
 		received(cmp.Or(response.Header.Get(modelserver.ServedByHeader), answer.Current().Model))
 		for _, choice := range answer.Current().Choices {
 			if choice.Delta.Content != "" {

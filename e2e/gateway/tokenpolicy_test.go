@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
 	"strconv"
 	"strings"
@@ -18,14 +17,10 @@ import (
 	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // guarded is llama.cpp behind two data planes with a shared store, and the sample of a TokenPolicy.
@@ -190,23 +185,12 @@ func statusOfCall(err error) int {
 func (g *guarded) awaitDataPlanes(t *testing.T, what string, check func(ctx context.Context, addresses []string) error) {
 	t.Helper()
 	gangwaytesting.Eventually(t, what, func(ctx context.Context) error {
-		var pods corev1.PodList
-		if err := k8s.List(ctx, &pods, client.InNamespace(g.Namespace), client.HasLabels{names.LabelGatewayClass}); err != nil {
+		addresses, err := dataPlanes(ctx, g.Namespace)
+		if err != nil {
 			return err
-		}
-		var addresses []string
-		for _, p := range pods.Items {
-			if !isReady(p) {
-				return fmt.Errorf("%s is not Ready", p.Name)
-			}
-			addresses = append(addresses, p.Status.PodIP)
 		}
 		return check(ctx, addresses)
 	})
-}
-
-func clientFor(address string) *http.Client {
-	return modelserver.NewHTTPClient(nil, func(port string) string { return net.JoinHostPort(address, port) })
 }
 
 // awaitResponse waits until each data plane passes a check of its response to a request without tokens.
@@ -252,19 +236,8 @@ func (g *guarded) awaitMessage(t *testing.T, want string) {
 // awaitSum waits for the sum of the series of all data planes that begin with a text.
 func (g *guarded) awaitSum(t *testing.T, series string, want int64) {
 	t.Helper()
-	g.awaitDataPlanes(t, series, func(ctx context.Context, addresses []string) error {
-		var sum int64
-		for _, address := range addresses {
-			r, err := modelserver.Request(ctx, clientFor(address), http.MethodGet, urlOf("http", address, ir.AdminPort)+"/metrics", "")
-			if err != nil {
-				return err
-			}
-			for line := range strings.Lines(string(r.Body)) {
-				if strings.HasPrefix(line, series) {
-					sum += gjson.Parse(line[strings.LastIndexByte(line, ' '):]).Int()
-				}
-			}
-		}
-		return gangwaytesting.Equal(want, sum)
+	gangwaytesting.Eventually(t, series, func(ctx context.Context) error {
+		sum, err := sumOfDataPlanes(ctx, g.Namespace, series)
+		return errors.Join(err, gangwaytesting.Equal(want, sum))
 	})
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 )
@@ -24,6 +25,8 @@ type phase struct {
 	network bool
 	// onlyAll: it belongs to make test-all, or runs when PHASES names it.
 	onlyAll bool
+	// needsVLLM: only continuous integration must be able to install it.
+	needsVLLM bool
 	// optional: it is no failure if the machine lacks what the phase needs.
 	optional bool
 	// omitted is the reason why it does not run.
@@ -39,7 +42,8 @@ var tests = []phase{
 	{name: "race-build", background: true, programs: []string{"gcc"}},
 	{name: "verify", after: []string{"race-build"}, background: true},
 	{name: "lint", after: []string{"verify"}, background: true},
-	{name: "unit-hack", after: []string{"lint"}, background: true, programs: []string{"git"}},
+	{name: "lint-python", after: []string{"lint"}, background: true, needsVLLM: true},
+	{name: "unit-hack", after: []string{"lint-python"}, background: true, programs: []string{"git"}},
 	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses.
@@ -49,7 +53,8 @@ var tests = []phase{
 		name: "conformance", targets: []string{"conformance", "FLAGS="}, after: []string{"e2e-gangway-gateway"},
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
-	{name: "envtest", after: []string{"conformance"}},
+	{name: "e2e-vllm", after: []string{"conformance"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}, needsVLLM: true},
+	{name: "envtest", after: []string{"e2e-vllm"}},
 
 	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
@@ -85,9 +90,9 @@ func choose(names []string, all bool, m machine) ([]phase, error) {
 	for i := range chosen {
 		p := &chosen[i]
 		named := slices.ContainsFunc(names, p.matches)
-		p.optional = p.onlyAll && !named
+		p.optional = !named && (p.onlyAll || p.needsVLLM && os.Getenv("CI") == "")
 		switch reason, missing := m.unsupported(*p), m.missing(*p); {
-		case p.optional && !all:
+		case p.onlyAll && !named && !all:
 			p.omitted = leftToAll
 		case len(names) > 0 && !named:
 			p.omitted = "not in PHASES"

@@ -47,6 +47,21 @@ func TestChoose(t *testing.T) {
 	}
 }
 
+func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
+	for ci, wantOptional := range map[string]bool{"": true, "true": false} {
+		t.Setenv("CI", ci)
+		phases, err := choose(nil, false, machine{"linux", true, networkCapabilities, func(string) bool { return true }})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, name := range []string{"lint-python", "e2e-vllm"} {
+			if p := phases[slices.IndexFunc(phases, func(p phase) bool { return p.name == name })]; p.omitted != "" || p.optional != wantOptional {
+				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
+			}
+		}
+	}
+}
+
 // The runner ignores a dependency on a later phase or on an unknown one.
 func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 	makefile, err := os.ReadFile("../../Makefile")

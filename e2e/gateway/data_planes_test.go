@@ -1,0 +1,56 @@
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"net/http"
+	"strings"
+
+	"github.com/tidwall/gjson"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/e2e/modelserver"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// dataPlanes returns the addresses of those in a namespace, or an error unless all are Ready.
+func dataPlanes(ctx context.Context, namespace string) (addresses []string, _ error) {
+	var pods corev1.PodList
+	if err := k8s.List(ctx, &pods, client.InNamespace(namespace), client.HasLabels{names.LabelGatewayClass}); err != nil {
+		return nil, err
+	}
+	for _, p := range pods.Items {
+		if !isReady(p) {
+			return nil, fmt.Errorf("%s is not Ready", p.Name)
+		}
+		addresses = append(addresses, p.Status.PodIP)
+	}
+	return addresses, nil
+}
+
+func clientFor(address string) *http.Client {
+	return modelserver.NewHTTPClient(nil, func(port string) string { return net.JoinHostPort(address, port) })
+}
+
+// sumOfDataPlanes returns the sum of the series that begin with a text.
+func sumOfDataPlanes(ctx context.Context, namespace, series string) (sum int64, _ error) {
+	addresses, err := dataPlanes(ctx, namespace)
+	if err != nil {
+		return 0, err
+	}
+	for _, address := range addresses {
+		r, err := modelserver.Request(ctx, clientFor(address), http.MethodGet, urlOf("http", address, ir.AdminPort)+"/metrics", "")
+		if err != nil {
+			return 0, err
+		}
+		for line := range strings.Lines(string(r.Body)) {
+			if strings.HasPrefix(line, series) {
+				sum += gjson.Parse(line[strings.LastIndexByte(line, ' '):]).Int()
+			}
+		}
+	}
+	return sum, nil
+}
