@@ -20,7 +20,7 @@ import (
 // team.
 func (r *routeEnv) addPriorityClassPolicy(class string) {
 	r.Helper()
-	gangwaytesting.NeedsNewestKubernetes(r, r.client, &admissionregistrationv1.MutatingAdmissionPolicy{})
+	gangwaytesting.NeedsKubernetes(r, shared.Config, "1.37")
 	match := &admissionregistrationv1.MatchResources{
 		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: r.team}},
 		ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{

@@ -74,7 +74,7 @@ func TestAdmissionPolicyChangesServiceLabels(t *testing.T) {
 // is written in the namespace, and waits until the policy takes effect.
 func setLabelByPolicy(t *testing.T, namespace, resource, key, value string) (remove func()) {
 	t.Helper()
-	gangwaytesting.NeedsNewestKubernetes(t, k8s, &admissionregistrationv1.MutatingAdmissionPolicy{})
+	gangwaytesting.NeedsKubernetes(t, restConfig, "1.37")
 	policy := &admissionregistrationv1.MutatingAdmissionPolicy{
 		ObjectMeta: metav1.ObjectMeta{Name: namespace},
 		Spec: admissionregistrationv1.MutatingAdmissionPolicySpec{

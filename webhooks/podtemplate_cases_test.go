@@ -1,6 +1,7 @@
 package webhooks_test
 
 import (
+	"regexp"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -17,6 +18,9 @@ type podTemplateCase struct {
 	// fields are the invalid fields that the error names, relative to the template.
 	fields []string
 }
+
+// newFields matches the fields of Pods that Kubernetes 1.34 drops.
+var newFields = regexp.MustCompile(`podCertificate:|fileKeyRef:|restartPolicyRules:|image: {`)
 
 // template returns the Pod template of the case.
 func (c podTemplateCase) template(t testing.TB) workloadv1alpha1.PodTemplateSpec {

@@ -7,6 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // TestPodTemplateIsValidated creates a ModelServing with each Pod template and compares the invalid fields.
@@ -16,6 +18,9 @@ func TestPodTemplateIsValidated(t *testing.T) {
 	ns := cluster.Namespace(t, nil)
 	for _, tc := range append(acceptedPodTemplates(), rejectedPodTemplates()...) {
 		t.Run(tc.name, func(t *testing.T) {
+			if newFields.MatchString(tc.container + tc.spec) {
+				gangwaytesting.NeedsKubernetes(t, cluster.Config, "1.37")
+			}
 			ms := in(ns, valid("sample"))
 			ms.Spec.Template.Roles = ms.Spec.Template.Roles[:1]
 			ms.Spec.Template.Roles[0].EntryTemplate = tc.template(t)

@@ -4,8 +4,9 @@ import (
 	"os"
 	"testing"
 
-	"k8s.io/apimachinery/pkg/api/meta"
-	"sigs.k8s.io/controller-runtime/pkg/client"
+	"k8s.io/apimachinery/pkg/util/version"
+	"k8s.io/client-go/discovery"
+	"k8s.io/client-go/rest"
 )
 
 // AllVariants is false in make test and make check, which leave variants and repetitions of scenarios to make
@@ -20,11 +21,15 @@ func Variant(t testing.TB) {
 	}
 }
 
-// NeedsNewestKubernetes skips a test if the API server is too old for the kind of an object.
-func NeedsNewestKubernetes(t testing.TB, c client.Client, obj client.Object) {
+// NeedsKubernetes skips a test if the API server is older than a version such as "1.37".
+func NeedsKubernetes(t testing.TB, config *rest.Config, minimum string) {
 	t.Helper()
-	if _, err := c.IsObjectNamespaced(obj); meta.IsNoMatchError(err) {
+	server, err := discovery.NewDiscoveryClientForConfigOrDie(config).ServerVersion()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if version.MustParseGeneric(server.GitVersion).LessThan(version.MustParseGeneric(minimum)) {
 		Variant(t)
-		t.Skipf("this Kubernetes has no %T; make e2e-newest runs the test", obj)
+		t.Skipf("it needs Kubernetes %s, and this is %s; make e2e-newest runs it", minimum, server.GitVersion)
 	}
 }
