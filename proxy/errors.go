@@ -112,7 +112,8 @@ func (e *exchange) errorResponse(f *failure) *http.Response {
 // wantsDialect reports whether the client is one of a model.
 func (e *exchange) wantsDialect() bool {
 	operation := e.operation(e.record.Method)
-	return e.host != nil || e.json && (e.toModel() || e.cluster == nil && operation.Known())
+	ofModel := e.toModel() || e.cluster == nil && operation.Known() || e.route != nil && e.rules().Unlisted
+	return e.host != nil || e.json && ofModel
 }
 
 // apiError returns a failure as an error of gRPC, or else in the dialect of the client.

@@ -2,6 +2,7 @@ package proxy
 
 import (
 	"fmt"
+	"io"
 	"net/http"
 	"net/url"
 	"path"
@@ -35,6 +36,7 @@ func TestWhatAClientReaches(t *testing.T) {
 		"without paths": {newHost(t).model("a", ""), map[string]string{
 			"GET /metrics": closedPath, "POST /slots/0?action=erase {}": closedPath, "PUT /flush_cache": closedPath,
 			"GET http://llm/metrics": closedPath, "POST /v1/load_lora_adapter {}": closedPath, "POST /props {}": closedPath,
+			"GET /%u006detrics":            "^400", // llama.cpp would decode it.
 			"POST /v1/chat/completions {}": "a got", "GET /own/path": "a got", "GET /props": "a got",
 		}},
 		"with paths": {newHost(t).model("a", "paths: [/v1, /tokenize/]"), map[string]string{
@@ -78,6 +80,13 @@ func TestWhatAClientReaches(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) { newBed(t, tc.host.snapshot()).expectAnswers(t, tc.want) })
 	}
+}
+
+func TestClosedPathIsAnErrorOfTheClientsAPI(t *testing.T) {
+	const openAI, anthropic = `^404 {"error":{.*"path_closed"`, `^404 {.*"not_found_error"`
+	newBed(t, newHost(t).model("a", "paths: [/v1/completions]").snapshot()).expectAnswers(t, map[string]string{
+		"POST /v1/embeddings {}": openAI, "GET /metrics": openAI, "POST /v1/messages {}": anthropic,
+	}, "Accept: application/json")
 }
 
 func TestClosedPathsComeAfterKeys(t *testing.T) {
@@ -154,12 +163,15 @@ func TestTransferParams(t *testing.T) {
 // final line feed, and redirect from slashes at the end. llama.cpp takes the rest of /slots/ for a parameter.
 var engineRoutes = regexp.MustCompile(`(?s)^(/metrics.*|/slots/.*|(/slots|/sleep|/flush_cache|/lora-adapters|/v1/(un)?load_lora_adapter)/*\n?)$`)
 
+// engineEscapes include llama.cpp's %u0041.
+var engineEscapes = regexp.MustCompile(`%(u00)?[[:xdigit:]]{2}`)
+
 // reachesOperator decodes the target of a request as the engines do, and as a proxy in front of them that normalizes it.
 func reachesOperator(target string) bool {
 	target, _, _ = strings.Cut(target, "#")
 	target, _, _ = strings.Cut(target, "?")
-	decoded := regexp.MustCompile(`%(u00)?[[:xdigit:]]{2}`).ReplaceAllStringFunc(target, func(escape string) string {
-		text, _ := url.PathUnescape("%" + escape[len(escape)-2:]) // llama.cpp also knows %u0041.
+	decoded := engineEscapes.ReplaceAllStringFunc(target, func(escape string) string {
+		text, _ := url.PathUnescape("%" + escape[len(escape)-2:])
 		return text
 	})
 	return engineRoutes.MatchString(decoded) || engineRoutes.MatchString(strings.ToLower(path.Clean(decoded)))
@@ -168,7 +180,7 @@ func reachesOperator(target string) bool {
 // FuzzClosedPaths judges what a server gets, without and with a rewrite. Paths that are plainly a user's own must stay open.
 func FuzzClosedPaths(f *testing.F) {
 	for _, target := range []string{
-		"/metrics", "/metricsx", "/METRICS", "/%6detrics", "/%u006detrics", "/%256detrics", "//metrics", "/metrics/", "/metrics#x", "/metrics?x",
+		"/metrics", "/metricsx", "/METRICS", "/%6detrics", "/%25u006detrics", "/%256detrics", "//metrics", "/metrics/", "/metrics#x", "/metrics?x",
 		"/./sleep", "/x/%2e%2e/sleep", "/x%2f..%2fsleep", "/sleep%0a", "/sleep//", "/slots%2f0", "/slots/..%2f", "/v1%2Fload_lora_adapter",
 		"/load_lora_adapter", "/x/../../unload_lora_adapter", "/\\/../sleep", "/own", "/own/sleep",
 	} {
@@ -182,14 +194,24 @@ func FuzzClosedPaths(f *testing.F) {
 				w.WriteHeader(http.StatusTeapot)
 			}
 		}))
-	own := regexp.MustCompile(`^/own(/\w+)*$`)
+	c, own := b.client(f), regexp.MustCompile(`^/own(/\w+)*$`)
 	f.Fuzz(func(t *testing.T, method, target string) {
-		if !httpguts.ValidHeaderFieldName(method) || method == http.MethodConnect || strings.ContainsAny(target, " \n") || len(method+target) > 1000 {
-			return // It is no request line with a path.
+		_, err := url.ParseRequestURI(target)
+		isRequestLine := err == nil && target[0] == '/' && !strings.Contains(target, " ") && httpguts.ValidHeaderFieldName(method)
+		if !isRequestLine || method == http.MethodConnect || len(method+target) > 1000 {
+			return // net/http refuses it.
 		}
 		for _, prefix := range []string{"", "/root", "/api"} {
-			if got := b.answer(t, method+" "+prefix+target); strings.HasPrefix(got, "418") || own.MatchString(target) && got != "200 " {
-				t.Errorf("%s %s%s: %s", method, prefix, target, got)
+			// The client sends an opaque URL as it is.
+			r := &http.Request{Method: method, URL: &url.URL{Scheme: "http", Host: "llm", Opaque: "//llm" + prefix + target}}
+			response, err := c.Do(r.WithContext(t.Context()))
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, _ = io.Copy(io.Discard, response.Body)
+			response.Body.Close()
+			if got := response.StatusCode; got == http.StatusTeapot || own.MatchString(target) && got != http.StatusOK {
+				t.Errorf("%s %s%s: status %d", method, prefix, target, got)
 			}
 		}
 	})
