@@ -48,13 +48,14 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if err != nil {
 		return err
 	}
+	observed := snapshot.Route // Admission must not warn about an assumed controller.
 	p.assumeController(&snapshot.Route)
 	if old != nil && old.UID == manifestUID {
 		if err := p.addDeployment(ctx, old, &snapshot); err != nil {
 			return err
 		}
 	}
-	if result.unchecked && o.check(admission.VLLMService(v, old, snapshot.Route)) {
+	if result.unchecked && o.check(admission.VLLMService(v, old, observed)) {
 		return nil
 	}
 	if result.unchecked && snapshot.PVC == nil { // Files rarely contain the claim.

@@ -124,13 +124,14 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	if err != nil {
 		return err
 	}
+	observed := snapshot.Route // Admission must not warn about an assumed controller.
 	p.assumeController(&snapshot.Route)
 	if old != nil && old.UID == manifestUID {
 		if err := p.addPods(ctx, old, &snapshot); err != nil {
 			return err
 		}
 	}
-	if result.unchecked && o.check(admission.ModelServing(ms, old, snapshot.Route, snapshot.Gang.PodGroups)) {
+	if result.unchecked && o.check(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups)) {
 		return nil
 	}
 	if result.unchecked && (old == nil || !reflect.DeepEqual(ms.Spec, old.Spec)) {

@@ -173,3 +173,16 @@ func TestMoveFromKthena(t *testing.T) {
 		t.Errorf("for the model that stays as it is:\n%v", got)
 	}
 }
+
+func TestUnknownGatewayIsNotTakenForAnotherImplementation(t *testing.T) {
+	withoutCluster(t)
+	manifest, err := os.ReadFile("testdata/gateway/input.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	manifest = bytes.ReplaceAll(manifest, []byte("sectionName: http"), []byte("sectionName: http, transferParams: Remove, scaleToZero: {}"))
+	got := plan(t.Context(), bytes.NewReader(manifest), "-f", "-", "--from-dir", t.TempDir())
+	if got.code != 2 || strings.Contains(got.stdout, "data plane") {
+		t.Error(got)
+	}
+}
