@@ -57,7 +57,7 @@ func TestWarningsNameTheFieldsThatAreDropped(t *testing.T) {
 	apply("-f", writeManifest(t, ms))
 	waitReady(t, ms)
 	stored := mustPods(t, ms, nil)[0].Spec
-	check("entryTemplate.spec.volumes[0].image", stored.Volumes[0].Image == nil)
+	check("entryTemplate.spec.volumes[0].image", len(stored.Volumes) == 0 || stored.Volumes[0].Image == nil)
 	check("entryTemplate.spec.resources", stored.Resources == nil)
 	check("entryTemplate.spec.hostUsers", stored.HostUsers == nil)
 	check("securityContext.procMount", ptr.Deref(stored.Containers[0].SecurityContext.ProcMount, "") != corev1.UnmaskedProcMount)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -41,6 +42,9 @@ func missingIn(stored, sent any, path string) (paths []string) {
 		}
 	case []any:
 		items, _ := stored.([]any)
+		if strings.HasSuffix(path, ".volumes") || strings.HasSuffix(path, ".volumeMounts") {
+			return missingVolumes(items, sent, path)
+		}
 		if len(items) < len(sent) {
 			return []string{path}
 		}
@@ -50,6 +54,27 @@ func missingIn(stored, sent any, path string) (paths []string) {
 	default:
 		if stored == nil {
 			return []string{path}
+		}
+	}
+	return paths
+}
+
+// missingVolumes matches volumes, or their mounts, by name. Without its feature gate, Kubernetes 1.34 removes an image
+// volume and its mounts from their lists.
+func missingVolumes(stored, sent []any, path string) (paths []string) {
+	member := func(item any, name string) any {
+		fields, _ := item.(map[string]any)
+		return fields[name]
+	}
+	for i, item := range sent {
+		at := fmt.Sprintf("%s[%d]", path, i)
+		switch {
+		case len(stored) > 0 && member(stored[0], "name") == member(item, "name"):
+			paths, stored = append(paths, missingIn(stored[0], item, at)...), stored[1:]
+		case member(item, "image") != nil:
+			paths = append(paths, at+".image")
+		default:
+			paths = append(paths, at)
 		}
 	}
 	return paths

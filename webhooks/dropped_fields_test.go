@@ -1,10 +1,12 @@
 package webhooks_test
 
 import (
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // The feature gate ContainerStopSignals is off by default. make e2e-oldest has fields that the server does not know.
@@ -25,4 +27,26 @@ func TestDroppedFieldGetsAWarning(t *testing.T) {
 		t.Fatal(err)
 	}
 	expectWarnings(t, cluster, ms, want)
+}
+
+// Kubernetes 1.34 drops an image volume with its mounts, and the newest one keeps them.
+func TestDroppedVolumeIsNamedAlone(t *testing.T) {
+	cluster := sharedCluster(t)
+	ns := cluster.Namespace(t, nil)
+	ms := oneRole(ns)
+	spec := &ms.Spec.Template.Roles[0].EntryTemplate.Spec
+	parse(t, `volumes: [{name: a, emptyDir: {}}, {name: model, image: {reference: "weights:1"}}, {name: b, emptyDir: {}}]`, spec)
+	parse(t, `volumeMounts: [{name: model, mountPath: /model}, {name: b, mountPath: /b}]`, &spec.Containers[0])
+
+	pod := plainPod(ns, "probe")
+	pod.Spec = *spec.DeepCopy()
+	if err := cluster.Client.Create(t.Context(), pod, client.DryRunAll); err != nil {
+		t.Fatal(err)
+	}
+	var want []string
+	if !slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil }) {
+		const template = "spec.template.roles[0].entryTemplate.spec."
+		want = []string{template + "containers[0].volumeMounts[0]: the API server drops", template + "volumes[1].image: the API server drops"}
+	}
+	expectWarnings(t, cluster, ms, want...)
 }
