@@ -26,6 +26,7 @@ import (
 
 // The namespace controller deletes Pods before their owner. Gangway does not treat that as a failure.
 func TestNamespaceDeletionCausesNoRecovery(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "e2e-"}}
 	create(t, ns)

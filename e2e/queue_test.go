@@ -207,6 +207,7 @@ func TestTopologyWithoutItsPluginIsReported(t *testing.T) {
 
 // The worker of the second replica does not fit. The warning is true, and its advice helps.
 func TestEntryPodWithoutRequestsGetsAWarning(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ms := singleRole(t, 1, 1)
 	role := &ms.Spec.Template.Roles[0]

@@ -15,6 +15,7 @@ import (
 // While a role changes to Volcano, minMember of its PodGroup must not count the Pods that still have the other
 // scheduler.
 func TestSchedulerNameChangesAndIsRestored(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	for _, strategy := range []workloadv1alpha1.RolloutStrategyType{
 		workloadv1alpha1.ServingGroupRollingUpdate, workloadv1alpha1.RoleRollingUpdate,
