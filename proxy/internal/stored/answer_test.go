@@ -50,11 +50,18 @@ func TestOnlyIDsChange(t *testing.T) {
 		"a cut error":        {500, asJSON, `{"message":"<1>\u00`},
 		"events": {200, asEvents, "event: response.created\r\ndata: {\"response\":{\"id\":\"<2>\",\r\ndata: \"previous_response_id\":\"<1>\"}}\r\n\r\n" +
 			`data: {"id":"resp_1","delta":"resp_2","item":{"id":"resp_2"},"response_id":"<2>"}` + "\n\ndata: [DONE]\n\n"},
-		"error events": {200, asEvents, `data: {"type":"error","message":"<1> is gone"}` + "\n\n" + `data: {"error":{"message":"<1>"}}` + "\n\n" +
+		"error events": {200, asEvents, `data: {"type":"error","message":"<1> is gone"}` + "\n\n" + `data: {"error":"<1>"}` + "\n\n" +
 			`data: {"response":{"id":"<2>","error":{"message":"<2>"}}}`},
 		"broken events": {200, asEvents, ": it's \"a {comment\n\ndata: {\"delta\":\"cut\n\ndata: }}\n\n" + `data: {"response":{"id":"<2>"}}` + "\n\n"},
 	} {
 		text, want := fromServer.Replace(c.text), forClient.Replace(c.text)
+		var events []io.Reader
+		for event := range strings.SplitAfterSeq(text, "\n\n") {
+			events = append(events, strings.NewReader(event))
+		}
+		if got, err := io.ReadAll(translated(c.status, c.contentType, io.MultiReader(events...))); err != nil || string(got) != want {
+			t.Errorf("%s, one event at a time: %v\n got %.500s\nwant %.500s", name, err, got, want)
+		}
 		for _, size := range []int{1, 2, 3, 7, 50, 1 << 20} {
 			for _, source := range []io.Reader{strings.NewReader(text), iotest.DataErrReader(strings.NewReader(text))} {
 				got, err := io.ReadAll(inParts{translated(c.status, c.contentType, inParts{source, size}), size + 1})

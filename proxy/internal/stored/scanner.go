@@ -1,5 +1,10 @@
 package stored
 
+import (
+	"bytes"
+	"slices"
+)
+
 // role is what a JSON value is for the scanner.
 type role uint8
 
@@ -25,6 +30,9 @@ func (r role) member(name []byte) role {
 	}
 	return other
 }
+
+// eventNames are the ends of the names that have a role in an event. A search is faster if its first letter is rare.
+var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
 
 const (
 	// maxHeld is the size of the parts in which a long message is translated.
@@ -58,6 +66,9 @@ type scanner struct {
 
 // scan returns what the client gets for the next part. If that is the part itself, it returns nil and false.
 func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
+	if s.canSkip(p) {
+		return nil, false
+	}
 	// The bytes before done are in out or in held.
 	done := 0
 	changed = s.holds != other
@@ -92,6 +103,12 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 		s.holds = message // The rest of an id that is too long is no id.
 	}
 	return out, true
+}
+
+// canSkip reports whether a part consists of whole events without an id or an error, as it does for nearly every token.
+func (s *scanner) canSkip(p []byte) bool {
+	whole := s.top == event && s.depth == 0 && bytes.HasSuffix(p, []byte("\n\n"))
+	return whole && !slices.ContainsFunc(eventNames, func(name []byte) bool { return bytes.Contains(p, name) })
 }
 
 // between reads a byte that is outside of strings.
