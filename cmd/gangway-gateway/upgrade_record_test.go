@@ -1,23 +1,28 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"flag"
 	"fmt"
+	"net/http"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"testing"
 
+	"github.com/gomodule/redigo/redis"
 	appsv1 "k8s.io/api/apps/v1"
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
 )
 
 var (
@@ -25,17 +30,55 @@ var (
 	released = flag.String("programs", "", "the `directory` with the programs of that release")
 )
 
-// TestRecordGateway runs the control plane and a data plane of a release. It records their objects, except the Secrets,
-// whose certificates expire, and the saved configuration.
+// TestRecordGateway runs the control plane and a data plane of a release. It records their objects, except the Secrets
+// with certificates, which expire. It also records the saved configuration, and what requests leave behind.
 func TestRecordGateway(t *testing.T) {
 	if *record == "" {
 		t.Skip("there is no --record")
 	}
+	api := startUpgradeAPIServer(t)
+	objects := createRecordedObjects(t, api)
+	startServers(t)
+	wakeModel(t, api)
+
+	xds, store, saved := gangwaytesting.FreeAddress(t), redistest.Start(t), filepath.Join(t.TempDir(), "saved")
+	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
+		xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
+	startProgram(t, filepath.Join(*released, "gangway-gateway"),
+		"--namespace=default", "--kubeconfig="+write(t, api.Environment.KubeConfig), "--config="+write(t, configuration))
+	startDataPlane(t, filepath.Join(*released, "gangway-proxy"), store,
+		"--control-plane="+xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+saved)
+
+	gangwaytesting.Eventually(t, "the model is idle", func(ctx context.Context) error { return isIdle(ctx, api, metav1.ConditionTrue) })
+	// The manager would delete it.
+	noError(t, api.Client.Delete(t.Context(), modelPod(), client.GracePeriodSeconds(0)))
+	traffic, err := yaml.Marshal(recordedTraffic{Sessions: startSessions(t), Counters: exhaustLimit(t, store)})
+	noError(t, err)
+	noError(t, os.WriteFile(filepath.Join(*record, "traffic.yaml"), traffic, 0o644))
+
+	gangwaytesting.Eventually(t, "the Gateway is programmed and its configuration is saved", func(ctx context.Context) error {
+		_, err := programmed(ctx, api)
+		err = errors.Join(err, leaseIsHealthy(ctx, api), isIdle(ctx, api, metav1.ConditionTrue))
+		for _, o := range objects {
+			err = errors.Join(err, api.Client.Get(ctx, client.ObjectKeyFromObject(o), o))
+			if u, ok := o.(*unstructured.Unstructured); ok && isPolicy(u) {
+				err = errors.Join(err, isAccepted(u))
+			}
+		}
+		content, readErr := os.ReadFile(saved)
+		if bytes.Contains(content, []byte(modelAddress)) {
+			err = errors.Join(err, errors.New("the sleeping model still has its server"))
+		}
+		return errors.Join(err, readErr, os.WriteFile(filepath.Join(*record, "data-plane.pb"), content, 0o644))
+	})
+	gangwaytesting.RecordObjects(t, filepath.Join(*record, "gateway.yaml"), objects)
+}
+
+// createRecordedObjects creates the input. It returns these objects and the ones that the control plane will create.
+func createRecordedObjects(t *testing.T, api *gangwaytesting.APIServer) []client.Object {
+	t.Helper()
 	input, err := os.ReadFile("testdata/recorded.yaml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	createListenerSecret(t, server)
+	noError(t, err)
 	owned := metav1.ObjectMeta{Namespace: recordedDataPlanes.Namespace, Name: recordedDataPlanes.Name}
 	objects := []client.Object{
 		&appsv1.Deployment{ObjectMeta: owned}, &corev1.Service{ObjectMeta: owned}, &corev1.ServiceAccount{ObjectMeta: owned},
@@ -44,46 +87,47 @@ func TestRecordGateway(t *testing.T) {
 	}
 	for _, o := range gangwaytesting.RecordedObjects(t, input) {
 		objects = append(objects, o)
-		if o.GetKind() == "EndpointSlice" {
-			server.Store(t, o) // The API rejects loopback addresses.
-		} else if err := server.Client.Create(t.Context(), o); err != nil {
-			t.Fatal(err)
+		if o.GetUID() != "" {
+			api.Store(t, o) // The API rejects loopback addresses, and drops a status.
+		} else {
+			noError(t, api.Client.Create(t.Context(), o))
 		}
 	}
-
-	xds, dir, secret := gangwaytesting.FreeAddress(t), t.TempDir(), &corev1.Secret{}
-	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
-		xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
-	startReleased(t, "gangway-gateway", "--namespace=default", "--kubeconfig="+write(t, server.Environment.KubeConfig), "--config="+write(t, configuration))
-	gangwaytesting.Eventually(t, "the data plane has its certificate", func(ctx context.Context) error {
-		err := server.Client.Get(ctx, recordedDataPlanes, secret)
-		for name, content := range secret.Data {
-			err = errors.Join(err, os.WriteFile(filepath.Join(dir, name), content, 0o600))
-		}
-		return err
-	})
-	saved := filepath.Join(dir, "saved")
-	startReleased(t, "gangway-proxy", "--control-plane="+xds, "--node=default/llm/"+recordedLease.Name, "--tls-dir="+dir, "--state-file="+saved,
-		"--address=127.0.0.1", "--admin-bind-address="+gangwaytesting.FreeAddress(t))
-
-	gangwaytesting.Eventually(t, "the Gateway is programmed and its configuration is saved", func(ctx context.Context) error {
-		_, err := programmed(ctx, server)
-		err = errors.Join(err, leaseIsHealthy(ctx, server))
-		for _, o := range objects {
-			err = errors.Join(err, server.Client.Get(ctx, client.ObjectKeyFromObject(o), o))
-		}
-		content, readErr := os.ReadFile(saved)
-		return errors.Join(err, readErr, os.WriteFile(filepath.Join(*record, "data-plane.pb"), content, 0o644))
-	})
-	gangwaytesting.RecordObjects(t, filepath.Join(*record, "gateway.yaml"), objects)
+	return objects
 }
 
-func startReleased(t *testing.T, program string, args ...string) {
+// startSessions starts one session of each kind on each server.
+func startSessions(t *testing.T) []recordedSession {
 	t.Helper()
-	cmd := exec.CommandContext(t.Context(), filepath.Join(*released, program), args...)
-	cmd.Stderr = t.Output()
-	if err := cmd.Start(); err != nil {
-		t.Fatal(err)
+	var sessions []recordedSession
+	for _, path := range []string{"/header", "/cookie"} {
+		for _, address := range serviceAddresses {
+			gangwaytesting.Eventually(t, "a session starts on "+address, func(ctx context.Context) error {
+				r, err := send(ctx, policiesURL+path, "", nil)
+				if err = errors.Join(err, gangwaytesting.Equal(address, r.server)); err == nil {
+					sessions = append(sessions, recordedSession{Path: path, Header: r.session, Server: address})
+				}
+				return err
+			})
+		}
 	}
-	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
+	return sessions
+}
+
+// exhaustLimit uses up the tokens of the client alice, and returns the counters in the store.
+func exhaustLimit(t *testing.T, store *redistest.Server) map[string][]byte {
+	t.Helper()
+	noError(t, chat(t.Context(), "key-of-alice", http.StatusOK))
+	gangwaytesting.Eventually(t, "the usage is counted", func(ctx context.Context) error { return hasDebt(ctx, "key-of-alice") })
+	conn := connectStore(t, store)
+	keys, err := redis.Strings(conn.Do("KEYS", "*"))
+	noError(t, err)
+	counters := map[string][]byte{}
+	for _, key := range keys {
+		if value, err := redis.Bytes(conn.Do("GET", key)); !errors.Is(err, redis.ErrNil) { // It can have expired.
+			noError(t, err)
+			counters[key] = value
+		}
+	}
+	return counters
 }

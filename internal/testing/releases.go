@@ -15,6 +15,12 @@ import (
 // ForEachRelease runs a subtest with the content of each file of this name that hack/record-release.sh has written.
 func ForEachRelease(t *testing.T, name string, test func(t *testing.T, recorded []byte)) {
 	t.Helper()
+	ForEachRecord(t, name, func(t *testing.T, read func(string) []byte) { test(t, read(name)) })
+}
+
+// ForEachRecord runs a subtest for each release whose record has a file of this name. read returns a file of that record.
+func ForEachRecord(t *testing.T, name string, test func(t *testing.T, read func(name string) []byte)) {
+	t.Helper()
 	root, err := Root()
 	if err != nil {
 		t.Fatal(err)
@@ -24,11 +30,16 @@ func ForEachRelease(t *testing.T, name string, test func(t *testing.T, recorded 
 		t.Fatalf("no release has %s: %v", name, err)
 	}
 	for _, file := range files {
-		recorded, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		t.Run(filepath.Base(filepath.Dir(file)), func(t *testing.T) { test(t, recorded) })
+		dir := filepath.Dir(file)
+		t.Run(filepath.Base(dir), func(t *testing.T) {
+			test(t, func(name string) []byte {
+				content, err := os.ReadFile(filepath.Join(dir, name))
+				if err != nil {
+					t.Errorf("read the record: %v", err)
+				}
+				return content
+			})
+		})
 	}
 }
 

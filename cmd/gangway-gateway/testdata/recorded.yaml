@@ -1,4 +1,5 @@
-# The input of TestRecordGateway. The tests of cmd/gangway-proxy send requests for these routes.
+# The input of TestRecordGateway. The tests of cmd/gangway-proxy also send requests for these routes.
+# Objects with a uid are written to etcd as they are.
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: GatewayClass
@@ -8,7 +9,7 @@ spec: {controllerName: gangway.dev/gateway-controller}
 apiVersion: v1
 kind: ConfigMap
 metadata: {namespace: default, name: parameters}
-data: {serviceType: ClusterIP, replicas: "3"}
+data: {serviceType: ClusterIP, replicas: "3", rateLimitStore: "redis://valkey.default.svc:6379"}
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: Gateway
@@ -30,7 +31,7 @@ spec:
 ---
 apiVersion: discovery.k8s.io/v1
 kind: EndpointSlice
-metadata: {namespace: default, name: chat, labels: {kubernetes.io/service-name: chat}}
+metadata: {namespace: default, name: chat, uid: chat, labels: {kubernetes.io/service-name: chat}}
 addressType: IPv4
 ports: [{name: http, port: 28000, protocol: TCP}]
 endpoints: [{addresses: [127.100.100.100]}]
@@ -66,6 +67,105 @@ kind: Pod
 metadata:
   namespace: default
   name: data-plane
-  labels: {gateway.networking.k8s.io/gateway-name: llm, gateway.networking.k8s.io/gateway-class-name: gangway}
+  uid: data-plane
+  labels: {gateway.networking.k8s.io/gateway-name: llm, gateway.networking.k8s.io/gateway-class-name: gangway, app.kubernetes.io/managed-by: gangway}
 spec:
   containers: [{name: proxy, image: "gangway:released"}]
+status: {phase: Running}
+---
+apiVersion: v1
+kind: Service
+metadata: {namespace: default, name: servers}
+spec:
+  ports: [{name: http, port: 80}]
+---
+apiVersion: discovery.k8s.io/v1
+kind: EndpointSlice
+metadata: {namespace: default, name: servers, uid: servers, labels: {kubernetes.io/service-name: servers}}
+addressType: IPv4
+ports: [{name: http, port: 28001, protocol: TCP}]
+endpoints: [{addresses: [127.0.99.1]}, {addresses: [127.0.99.2]}, {addresses: [127.0.99.3]}]
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {namespace: default, name: policies}
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [policies.example.com]
+  rules:
+  - matches: [{path: {value: /header}}]
+    backendRefs: [{name: servers, port: 80}]
+  - matches: [{path: {value: /cookie}}]
+    sessionPersistence: {type: Cookie}
+    backendRefs: [{name: servers, port: 80}]
+  - name: limited
+    backendRefs: [{name: servers, port: 80}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {namespace: default, name: sessions}
+spec:
+  targetRefs: [{group: "", kind: Service, name: servers}]
+  loadBalancing: {type: RoundRobin}
+  circuitBreaker: {maxInflightRequests: 100}
+  sessionPersistence: {type: Header}
+---
+apiVersion: v1
+kind: Secret
+metadata: {namespace: default, name: api-keys}
+stringData: {alice: key-of-alice, bob: key-of-bob}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {namespace: default, name: clients}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: policies, sectionName: limited}]
+  apiKeys: {secret: api-keys}
+  tokensPerHour: 1
+---
+# The module has one callback: proxy_on_request_headers adds the header "plugin: ran".
+apiVersion: gangway.dev/v1alpha1
+kind: WasmPlugin
+metadata: {namespace: default, name: header}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: policies}]
+  wasm: {inline: AGFzbQEAAAABGQRgBX9/f39/AX9gAABgAX8Bf2ADf39/AX8CIgEDZW52GnByb3h5X2FkZF9oZWFkZXJfbWFwX3ZhbHVlAAADBAMBAgMFAwEAAQdIBAZtZW1vcnkCABdwcm94eV9hYmlfdmVyc2lvbl8wXzJfMQABBm1hbGxvYwACGHByb3h5X29uX3JlcXVlc3RfaGVhZGVycwADChsDAgALBABBIAsRAEEAQQBBBkEGQQMQABpBAAsLDwEAQQALCXBsdWdpbnJhbg==}
+---
+apiVersion: v1
+kind: Secret
+metadata: {namespace: default, name: provider, labels: {gangway.dev/ai-service: provider.invalid}}
+stringData: {apiKey: key-of-the-provider}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: AIService
+metadata: {namespace: default, name: provider}
+spec: {provider: anthropic, model: model-of-the-provider, endpoint: "https://provider.invalid", auth: {secret: provider}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {namespace: default, name: provider}
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [provider.example.com]
+  rules: [{backendRefs: [{group: gangway.dev, kind: AIService, name: provider}]}]
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: sleeping, uid: sleeping}
+spec:
+  gatewayRef: {name: llm, sectionName: http, host: sleeping.example.com, scaleToZero: {idleSeconds: 1}}
+  template:
+    roles:
+    - name: server
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: sleeping
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: sleeping, uid: sleeping, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [sleeping.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: sleeping}]}]

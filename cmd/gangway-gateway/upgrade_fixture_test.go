@@ -1,0 +1,228 @@
+package main
+
+// This file has the surroundings of testdata/recorded.yaml, both for a release that is recorded and for today's programs.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/gomodule/redigo/redis"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// A session token is bound to the address of its server, so these addresses are the same in all runs.
+const (
+	dataPlaneAddress = "127.0.99.100"
+	modelAddress     = "127.0.99.4"
+	policiesURL      = "http://policies.example.com"
+)
+
+var serviceAddresses = []string{"127.0.99.1", "127.0.99.2", "127.0.99.3"}
+
+// usedTokens is the usage of each answer. At one token an hour, the debt outlasts the record.
+const usedTokens = 1_000_000
+
+// recordedTraffic is what requests to a release have left with clients and in the store of rate limits.
+type recordedTraffic struct {
+	Sessions []recordedSession `json:"sessions"`
+	Counters map[string][]byte `json:"counters"`
+}
+
+type recordedSession struct {
+	Path string `json:"path"`
+	// Header has the token, as a client sends it.
+	Header http.Header `json:"header"`
+	Server string      `json:"server"`
+}
+
+// startUpgradeAPIServer starts one for a single test, because a control plane handles all Gateways.
+func startUpgradeAPIServer(t *testing.T) *gangwaytesting.APIServer {
+	t.Helper()
+	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Without: []gangwaytesting.Optional{gangwaytesting.GatewayAPI}})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, api.Stop()) })
+	// Only this channel has the sessions of rules.
+	api.InstallModuleCRDs(t, "sigs.k8s.io/gateway-api", "config/crd/experimental")
+	createListenerSecret(t, api)
+	return api
+}
+
+// startServers waits for their addresses, which a test of another checkout may have.
+func startServers(t *testing.T) {
+	t.Helper()
+	for _, address := range append(slices.Clone(serviceAddresses), modelAddress) {
+		s := &httptest.Server{Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			w.Header().Set("Served-By", address)
+			w.Header().Set("Plugin", r.Header.Get("Plugin"))
+			w.Header().Set("Content-Type", "application/json")
+			fmt.Fprintf(w, `{"usage": {"prompt_tokens": 0, "completion_tokens": %d}}`, usedTokens)
+		})}}
+		gangwaytesting.Eventually(t, "listen on "+address, func(context.Context) (err error) {
+			s.Listener, err = net.Listen("tcp", address+":28001")
+			return err
+		})
+		s.Start()
+		t.Cleanup(s.Close)
+	}
+}
+
+func startProgram(t *testing.T, program string, args ...string) {
+	t.Helper()
+	cmd := exec.CommandContext(t.Context(), program, args...)
+	cmd.Stderr = t.Output()
+	noError(t, cmd.Start())
+	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
+}
+
+// startDataPlane returns when it has a configuration.
+func startDataPlane(t *testing.T, program string, store *redistest.Server, args ...string) {
+	t.Helper()
+	admin := gangwaytesting.FreeAddress(t)
+	startProgram(t, program, append(args,
+		"--node=default/llm/"+recordedLease.Name, "--address="+dataPlaneAddress, "--admin-bind-address="+admin, "--rate-limit-store="+store.URL)...)
+	gangwaytesting.Eventually(t, "the data plane is ready", func(ctx context.Context) error {
+		_, err := gangwaytesting.Get(ctx, "http://"+admin+"/readyz")
+		return err
+	})
+}
+
+// dataPlaneCertificate returns a directory with the certificate that the control plane issues.
+func dataPlaneCertificate(t *testing.T, api *gangwaytesting.APIServer) string {
+	t.Helper()
+	dir, secret := t.TempDir(), &corev1.Secret{}
+	gangwaytesting.Eventually(t, "the data plane has its certificate", func(ctx context.Context) error {
+		return api.Client.Get(ctx, recordedDataPlanes, secret)
+	})
+	for name, content := range secret.Data {
+		noError(t, os.WriteFile(filepath.Join(dir, name), content, 0o600))
+	}
+	return dir
+}
+
+func connectStore(t *testing.T, store *redistest.Server) redis.Conn {
+	t.Helper()
+	conn, err := redis.DialURLContext(t.Context(), store.URL)
+	noError(t, err)
+	t.Cleanup(func() { _ = conn.Close() })
+	return conn
+}
+
+func modelPod() *corev1.Pod {
+	return &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "sleeping-0-server-0-0", UID: "server", Labels: map[string]string{
+			names.LabelModelServing: "sleeping", names.LabelRole: "server", names.LabelEntry: names.EntryValue, names.LabelServing: names.EntryValue,
+		}},
+		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "llm:1"}}},
+		Status: corev1.PodStatus{
+			Phase: corev1.PodRunning, PodIP: modelAddress, PodIPs: []corev1.PodIP{{IP: modelAddress}},
+			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}},
+		},
+	}
+}
+
+// wakeModel does the work of the manager and of a kubelet.
+func wakeModel(t *testing.T, api *gangwaytesting.APIServer) {
+	t.Helper()
+	api.Store(t, modelPod())
+}
+
+// isIdle compares the condition by which the manager lets the model sleep.
+func isIdle(ctx context.Context, api *gangwaytesting.APIServer, want metav1.ConditionStatus) error {
+	route := &gatewayv1.HTTPRoute{}
+	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "sleeping"}, route); err != nil {
+		return err
+	}
+	if parents := route.Status.Parents; len(parents) != 1 || !meta.IsStatusConditionPresentAndEqual(parents[0].Conditions, names.ConditionIdle, want) {
+		return fmt.Errorf("%s is not %s: %v", names.ConditionIdle, want, parents)
+	}
+	return nil
+}
+
+// isPolicy is also true for an AIService, which has the status of a policy.
+func isPolicy(o *unstructured.Unstructured) bool {
+	return o.GroupVersionKind().Group == gangwayv1alpha1.GroupVersion.Group
+}
+
+type response struct {
+	status       int
+	header       http.Header
+	body, server string
+	// session has the headers that continue the session which the response starts.
+	session http.Header
+}
+
+var viaDataPlane = &http.Client{Transport: &http.Transport{
+	DisableKeepAlives: true,
+	DialContext: func(ctx context.Context, network, _ string) (net.Conn, error) {
+		return (&net.Dialer{}).DialContext(ctx, network, dataPlaneAddress+":28080")
+	},
+}}
+
+// send makes a GET request or, with a body, a POST request.
+func send(ctx context.Context, url, body string, header http.Header) (response, error) {
+	method := http.MethodGet
+	if body != "" {
+		method = http.MethodPost
+	}
+	request, err := http.NewRequestWithContext(ctx, method, url, strings.NewReader(body))
+	if err != nil {
+		return response{}, err
+	}
+	request.Header = header
+	answer, err := viaDataPlane.Do(request)
+	if err != nil {
+		return response{}, err
+	}
+	defer answer.Body.Close()
+	text, err := io.ReadAll(answer.Body)
+	r := response{status: answer.StatusCode, header: answer.Header, body: string(text), server: answer.Header.Get("Served-By"), session: http.Header{}}
+	for _, cookie := range answer.Cookies() {
+		r.session.Add("Cookie", cookie.Name+"="+cookie.Value)
+	}
+	if token := answer.Header.Get("X-Gangway-Session"); token != "" {
+		r.session.Set("X-Gangway-Session", token)
+	}
+	return r, err
+}
+
+func sendChat(ctx context.Context, key string) (response, error) {
+	return send(ctx, policiesURL+"/v1/chat/completions", `{"model": "m", "messages": [{"role": "user", "content": "Hello"}]}`,
+		http.Header{"Authorization": {"Bearer " + key}, "Content-Type": {"application/json"}})
+}
+
+func chat(ctx context.Context, key string, wantStatus int) error {
+	r, err := sendChat(ctx, key)
+	return errors.Join(err, gangwaytesting.Equal(wantStatus, r.status))
+}
+
+// hasDebt checks that a client is refused for longer than the reservation of a request would cause.
+func hasDebt(ctx context.Context, key string) error {
+	const day = 24 * 3600
+	r, err := sendChat(ctx, key)
+	if seconds, _ := strconv.Atoi(r.header.Get("Retry-After")); err == nil && (r.status != http.StatusTooManyRequests || seconds < 300*day) {
+		err = fmt.Errorf("the response is %d with Retry-After %d: %s", r.status, seconds, r.body)
+	}
+	return err
+}
