@@ -102,10 +102,14 @@ func describeRecovery(r *workloadv1alpha1.RecoveryStatus) string {
 	if r.RoleID != "" {
 		what = "role replica " + r.RoleID
 	}
-	if r.Count == 1 {
-		return what + " is being recreated after a failure"
+	exit := ""
+	if r.LastExit != "" {
+		exit = ": " + r.LastExit
 	}
-	return fmt.Sprintf("%s is being recreated after %d failures in a row", what, r.Count)
+	if r.Count == 1 {
+		return what + " is being recreated after a failure" + exit
+	}
+	return fmt.Sprintf("%s is being recreated after %d failures in a row%s", what, r.Count, exit)
 }
 
 // addRoleEvents attaches one Event for all creations of a role to the first of them, and likewise for the

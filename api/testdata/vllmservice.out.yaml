@@ -3,6 +3,9 @@ spec:
     dtype: auto
     maxModelLen: 4096
     maxNumSeqs: 8
+    omit:
+    - maxModelLen
+    - maxNumSeqs
   gatewayRef:
     host: llm.example.local
     name: llm-gateway

@@ -179,3 +179,16 @@ func TestReconcileService(t *testing.T) {
 		})
 	}
 }
+
+func TestExitLogsAreKeptUnlessTheSpecDecides(t *testing.T) {
+	ms := gangwaytesting.MakeModelServing("ms").Role(gangwaytesting.MakeRole("a").Obj()).Obj()
+	spec := &ms.Spec.Template.Roles[0].EntryTemplate.Spec
+	spec.InitContainers = []corev1.Container{{Name: "fetch"}}
+	spec.Containers = []corev1.Container{{Name: "open"}, {Name: "private", TerminationMessagePolicy: corev1.TerminationMessageReadFile}}
+	pod := children.Pod(ms, revision.TemplateOf(ms), "hash", children.PodID{Role: "a"})
+	for _, c := range append(pod.Spec.InitContainers, pod.Spec.Containers...) {
+		if kept := c.TerminationMessagePolicy == corev1.TerminationMessageFallbackToLogsOnError; kept != (c.Name != "private") {
+			t.Errorf("container %q has the policy %q", c.Name, c.TerminationMessagePolicy)
+		}
+	}
+}

@@ -2,6 +2,7 @@
 package children
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -40,13 +41,7 @@ func (id PodID) Name(modelServing string) string {
 // validating webhook rejects such a ModelServing.
 func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash string, id PodID) *corev1.Pod {
 	role, _ := t.Role(id.Role)
-	template := &role.EntryTemplate
-	if id.Index > 0 {
-		template = role.WorkerTemplate
-	}
-	if template == nil {
-		template = &workloadv1alpha1.PodTemplateSpec{}
-	}
+	template := templateOf(&role, id)
 	group, roleID := names.Group(ms.Name, id.Group), names.RoleReplica(id.Role, id.Replica)
 
 	labels, annotations := map[string]string{}, map[string]string(nil)
@@ -93,7 +88,15 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 		}
 	}
 	addDrainHook(ms, pod, id)
+	keepExitLogs(ms, pod, id)
 	return pod
+}
+
+func templateOf(role *workloadv1alpha1.Role, id PodID) *workloadv1alpha1.PodTemplateSpec {
+	if id.Index == 0 {
+		return &role.EntryTemplate
+	}
+	return cmp.Or(role.WorkerTemplate, &workloadv1alpha1.PodTemplateSpec{})
 }
 
 // withEnv returns Gangway's variables followed by those of the template, whose values can then refer to

@@ -299,7 +299,10 @@ func (x *explanation) recoveries(g *plan.GroupState) []string {
 			message += fmt.Sprintf(", the %s in a row", nth(r.Count))
 		}
 		if e := x.recoveryEvent(r.Group, r.RoleID, time.Time{}); e != nil {
-			message += ": " + e.Message
+			message += ": " + strings.TrimSuffix(e.Message, ": "+r.LastExit)
+		}
+		if !strings.Contains(g.Problem.Message, r.LastExit) {
+			message += ": " + r.LastExit
 		}
 		out = append(out, message)
 	}

@@ -30,8 +30,10 @@ func (d *decision) escalate() {
 	case d.DeferEscalation:
 		d.out.EscalationDue = true
 	default:
-		d.recoverGroup(workloadv1alpha1.EventRecoveryEscalated, fmt.Sprintf(
-			"recreating ServingGroup %s: role replica %s is not Ready %s after it was recreated", d.Group, late, d.Deadline))
+		d.recoverGroup(workloadv1alpha1.EventRecoveryEscalated, &failure{
+			what: fmt.Sprintf("role replica %s is not Ready %s after it was recreated", late, d.Deadline),
+			exit: d.records[late].LastExit,
+		})
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -21,11 +22,29 @@ const resetAfter = 10 * time.Minute
 type failure struct {
 	// what describes the failure and names the Pod, for Events.
 	what string
+	// exit is the exit code and the last error line of its container; "" if the container left no message.
+	exit string
 	// due is the end of the grace period.
 	due time.Time
 	// podDeleted: another client deleted the Pod. Once the Pod no longer exists, only a record shows the
 	// failure.
 	podDeleted bool
+}
+
+// String describes the failure for the Event of its recovery, after which the Pod no longer shows the exit.
+func (f *failure) String() string {
+	if f.exit == "" {
+		return f.what
+	}
+	return f.what + ": " + f.exit
+}
+
+// exitOf returns the exit for a failure of a container.
+func exitOf(c *corev1.ContainerStatus) string {
+	if t := exitlog.Last(c); t != nil && t.ExitCode != 0 && t.Message != "" {
+		return exitlog.Describe(t)
+	}
+	return ""
 }
 
 // earlier returns the failure that is due first; either may be nil. It keeps the deletion of a Pod, which still counts if
@@ -81,7 +100,11 @@ func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) 
 	if !p.IsFinished() {
 		return nil
 	}
-	return &failure{what: strings.TrimSpace(fmt.Sprintf("Pod %q is in phase %s %s", p.Name, p.Status.Phase, p.Status.Reason)), due: now}
+	f := &failure{what: strings.TrimSpace(fmt.Sprintf("Pod %q is in phase %s %s", p.Name, p.Status.Phase, p.Status.Reason)), due: now}
+	for _, c := range slices.Concat(p.Status.ContainerStatuses, p.Status.InitContainerStatuses) {
+		f.exit = cmp.Or(f.exit, exitOf(&c))
+	}
+	return f
 }
 
 // checkRestarted detects containers that restarted after all Pods of the unit had been Ready. The grace
@@ -98,6 +121,7 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 			}
 			return &failure{
 				what: fmt.Sprintf("container %q of Pod %q restarted", c.Name, p.Name),
+				exit: exitOf(c),
 				due:  p.ReadySince().Add(grace),
 			}
 		}

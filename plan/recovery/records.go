@@ -46,7 +46,7 @@ func (rs records) notBefore(unit string) time.Time {
 }
 
 // recordRecovery records a recovery of a unit.
-func (rs records) recordRecovery(group, unit, revision string, now time.Time) *workloadv1alpha1.RecoveryStatus {
+func (rs records) recordRecovery(group, unit, revision, exit string, now time.Time) *workloadv1alpha1.RecoveryStatus {
 	r, ok := rs[unit]
 	if !ok {
 		r = &workloadv1alpha1.RecoveryStatus{Group: group, RoleID: unit}
@@ -55,6 +55,7 @@ func (rs records) recordRecovery(group, unit, revision string, now time.Time) *w
 	r.Count++
 	r.LastRecoveryTime = toSeconds(now)
 	r.Revision = revision
+	r.LastExit = exit
 	r.Lost = false
 	return r
 }

@@ -226,18 +226,18 @@ func (d *decision) replacePods() {
 		if len(finished) == 0 || r.Removing {
 			continue
 		}
-		what := checkFinished(finished[0], unitHistory{}, 0, d.Now).what
+		f := checkFinished(finished[0], unitHistory{}, 0, d.Now)
 		if at := d.records.notBefore(r.ID); d.Now.Before(at) {
 			d.requeueAt(at)
-			d.out.Waits = append(d.out.Waits, action.Wait{Reason: action.WaitBackOff, RoleID: r.ID, Until: at, Cause: what})
+			d.out.Waits = append(d.out.Waits, action.Wait{Reason: action.WaitBackOff, RoleID: r.ID, Until: at, Cause: f.what})
 			if d.out.Pending == "" {
-				d.out.Pending = what + "; its replacement waits for the back-off"
+				d.out.Pending = f.what + "; its replacement waits for the back-off"
 			}
 			continue
 		}
-		d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), d.Now)
+		d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
 		d.out.Pods = append(d.out.Pods, finished...)
-		d.addEvent(r.ID, workloadv1alpha1.EventRoleRecreating, "replacing a Pod of role replica %s/%s: %s", d.Group, r.ID, what)
+		d.addEvent(r.ID, workloadv1alpha1.EventRoleRecreating, "replacing a Pod of role replica %s/%s: %s", d.Group, r.ID, f)
 	}
 }
 
@@ -254,7 +254,7 @@ func (d *decision) recreateGroup() {
 	if first == nil || !d.ready("", first) {
 		return
 	}
-	d.recoverGroup(workloadv1alpha1.EventGroupRecreating, "recreating ServingGroup "+d.Group+": "+first.what)
+	d.recoverGroup(workloadv1alpha1.EventGroupRecreating, first)
 }
 
 // recreateRoleReplicas implements the policy RoleRecreate: it recreates the role replicas that failed.
@@ -271,13 +271,13 @@ func (d *decision) recreateRoleReplicas() {
 		if f == nil || !d.ready(r.ID, f) {
 			continue
 		}
-		rec := d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), d.Now)
+		rec := d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
 		if rec.ProgressingSince == nil {
 			rec.ProgressingSince = ptr.To(rec.LastRecoveryTime)
 		}
 		d.requeueAt(rec.ProgressingSince.Add(d.Deadline))
 		d.out.Replicas = append(d.out.Replicas, r.ID)
-		d.addEvent(r.ID, workloadv1alpha1.EventRoleRecreating, "recreating role replica %s/%s: %s", d.Group, r.ID, f.what)
+		d.addEvent(r.ID, workloadv1alpha1.EventRoleRecreating, "recreating role replica %s/%s: %s", d.Group, r.ID, f)
 	}
 }
 
@@ -319,15 +319,15 @@ func (d *decision) ready(unit string, f *failure) bool {
 }
 
 // recoverGroup recreates the whole group and deletes the records of its role replicas.
-func (d *decision) recoverGroup(reason, message string) {
+func (d *decision) recoverGroup(reason string, f *failure) {
 	for unit := range d.records {
 		if unit != "" {
 			delete(d.records, unit)
 		}
 	}
-	d.records.recordRecovery(d.Group, "", d.Revision, d.Now)
+	d.records.recordRecovery(d.Group, "", d.Revision, f.exit, d.Now)
 	d.out.Group = true
 	d.out.Blocked, d.out.Waits = nil, nil
 	d.out.Pending = ""
-	d.addEvent("", reason, "%s", message)
+	d.addEvent("", reason, "recreating ServingGroup %s: %s", d.Group, f)
 }

@@ -3,6 +3,7 @@ package status
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -58,7 +59,8 @@ func set(st *workloadv1alpha1.ModelServingStatus, generation int64, now time.Tim
 func TruncateMessage(message string) string {
 	const limit = 32768
 	if len(message) > limit {
-		return message[:limit-len("...")] + "..."
+		// The API server would replace half a character, and the next pass would write the status again.
+		return strings.ToValidUTF8(message[:limit-len("...")], "") + "..."
 	}
 	return message
 }
@@ -160,6 +162,9 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 	switch {
 	case !r.allAvailable() && found != nil:
 		return condition(t, false, found.reason, found.message)
+	case r.updating && !r.Paused && found != nil:
+		// With a surge, the old groups stay available while a new one fails.
+		return condition(t, false, update.Reason, update.Message+"; "+found.message)
 	case r.updating && !r.Paused:
 		return condition(t, false, update.Reason, update.Message)
 	case !r.allAvailable():

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -130,21 +131,19 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 	}
 	for i := range list {
 		c := &list[i]
-		last := c.LastTerminationState.Terminated
-		if now := c.State.Terminated; now != nil {
-			last = now
-		}
+		last := exitlog.Last(c)
 		waiting := c.State.Waiting != nil && c.State.Waiting.Reason == crashLoopBackOff
+		// vLLM exits with 0 when its engine has died, so a message counts too.
+		hasCrashed := last != nil && (last.ExitCode != 0 || exitlog.Cause(last.Message) != "")
 		// A crash from before the Pod was last Ready is not why it is not Ready now.
-		again := c.RestartCount > 0 && !c.Ready && last != nil && last.ExitCode != 0 &&
-			!last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
+		again := c.RestartCount > 0 && !c.Ready && hasCrashed && !last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
 		failing := c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
 		if !waiting && (!again && !failing || p.IsPlannedRestart(c)) {
 			continue
 		}
 		var details []string
 		if last != nil {
-			details = append(details, exitMessage(last))
+			details = append(details, exitlog.Describe(last))
 		}
 		if waiting {
 			details = append(details, joinReason(c.State.Waiting.Reason, c.State.Waiting.Message))
@@ -167,16 +166,11 @@ func podFailed(p *state.Pod) *problem {
 	for i := range p.Status.ContainerStatuses {
 		c := &p.Status.ContainerStatuses[i]
 		if t := c.State.Terminated; t != nil && t.ExitCode != 0 {
-			message += fmt.Sprintf("; container %q: %s", c.Name, exitMessage(t))
+			message += fmt.Sprintf("; container %q: %s", c.Name, exitlog.Describe(t))
 			break
 		}
 	}
 	return &problem{reason: workloadv1alpha1.ReasonPodFailed, message: message}
-}
-
-// exitMessage joins what the kubelet reports about a container that ended.
-func exitMessage(t *corev1.ContainerStateTerminated) string {
-	return fmt.Sprintf("exit code %d: %s", t.ExitCode, joinReason(t.Reason, t.Message))
 }
 
 // stuckAfter is the time after the end of its grace period at which a terminating object is reported as

@@ -1,19 +1,11 @@
 package vllm
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/vllmspec"
-)
-
-// Defaults of engineArgs, equal to those of the CRD.
-const (
-	defaultDtype             = "auto"
-	defaultMaxModelLen int32 = 4096
-	defaultMaxNumSeqs  int32 = 8
 )
 
 // arguments returns the arguments of vLLM's OpenAI-compatible server, which is the entrypoint of its images.
@@ -24,9 +16,11 @@ func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaults
 		"--model", v.Spec.ModelPath,
 		"--served-model-name", v.Spec.ModelName,
 		"--port", itoa(port(v)),
-		"--dtype", cmp.Or(e.Dtype, defaultDtype),
-		"--max-model-len", itoa(cmp.Or(e.MaxModelLen, defaultMaxModelLen)),
-		"--max-num-seqs", itoa(cmp.Or(e.MaxNumSeqs, defaultMaxNumSeqs)),
+	}
+	for _, arg := range vllmspec.DefaultedArgs(&e) {
+		if !arg.Omitted {
+			args = append(args, arg.Flag, arg.Value)
+		}
 	}
 	if version >= defaultsStart && vllmspec.TakesPositionalModel(&v.Spec) {
 		args = args[1:]

@@ -26,8 +26,10 @@ const (
 	defaultsDrain
 	// defaultsStart adds shared memory and writable directories, and avoids the deprecated --model.
 	defaultsStart
+	// defaultsExitLog puts the end of the log of a failed container into the status of its Pod.
+	defaultsExitLog
 
-	latestDefaults = defaultsStart
+	latestDefaults = defaultsExitLog
 )
 
 // annotationDefaults repeats the version on the Deployment, because a status can be lost.

@@ -68,7 +68,9 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 
 // Clusters store these templates and their hashes. A change of either restarts models at an upgrade.
 func TestReleasedDefaultsNeverChange(t *testing.T) {
-	want := [latestDefaults + 1]string{defaultsInitial: "48fbcc09b437aefc", defaultsDrain: "b2cb7a2d93840386", defaultsStart: "c5008faed389f5a3"}
+	want := [latestDefaults + 1]string{
+		defaultsInitial: "48fbcc09b437aefc", defaultsDrain: "b2cb7a2d93840386", defaultsStart: "c5008faed389f5a3", defaultsExitLog: "94dc4562a4360672",
+	}
 	for version, hash := range want {
 		if got := templateHash(upgradedSnapshot().VLLMService, defaultsVersion(version)); got != hash {
 			t.Errorf("version %d has the hash %s, want %s", version, got, hash)

@@ -97,6 +97,12 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 	s := v.Spec.DeepCopy()
 	end := newTermination(s, version)
 	addVolumes(s, version)
+	if version >= defaultsExitLog {
+		for i := range s.InitContainers {
+			c := &s.InitContainers[i]
+			c.TerminationMessagePolicy = cmp.Or(c.TerminationMessagePolicy, corev1.TerminationMessageFallbackToLogsOnError)
+		}
+	}
 	return corev1.PodSpec{
 		InitContainers:     s.InitContainers,
 		Containers:         []corev1.Container{container(v, s, end, version)},
@@ -124,6 +130,10 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 }
 
 func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpec, end termination, version defaultsVersion) corev1.Container {
+	messagePolicy := corev1.TerminationMessageReadFile
+	if version >= defaultsExitLog {
+		messagePolicy = corev1.TerminationMessageFallbackToLogsOnError
+	}
 	return corev1.Container{
 		Name:            containerName,
 		Image:           s.Image,
@@ -142,7 +152,7 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		Lifecycle:                end.lifecycle(),
 		SecurityContext:          s.SecurityContext,
 		TerminationMessagePath:   corev1.TerminationMessagePathDefault,
-		TerminationMessagePolicy: corev1.TerminationMessageReadFile,
+		TerminationMessagePolicy: messagePolicy,
 	}
 }
 

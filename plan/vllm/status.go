@@ -45,6 +45,12 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	}
 
 	storage, available := checkStorage(s.PVC, v), checkAvailable(s, deployment)
+	if available.status == metav1.ConditionTrue && deployment.status != metav1.ConditionTrue {
+		// With a surge, the old Pods stay available while the new ones fail.
+		if _, details, transient := status.DiagnosePods(s.Pods); details != "" && !transient {
+			deployment.message += "; " + details
+		}
+	}
 	c := conditions{observed: v.Status.Conditions, generation: v.Generation, now: metav1.NewTime(now)}
 	if sleep := sleepCondition(s); sleep != nil {
 		c.set(sleep.Type, result{status: sleep.Status, reason: sleep.Reason, message: sleep.Message})

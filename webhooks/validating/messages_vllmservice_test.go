@@ -88,6 +88,18 @@ func vllmServiceMessages() []messageCase {
 			v.Spec.EngineArgs.TensorParallelSize = ptr.To[int32](2)
 			v.Spec.ExtraArgs = []string{"--max_model_len=8192", "-tp", "4", "--port", "9000", "--model", "/other", "--dtype", "auto", "--enforce-eager"}
 		}),
+		createdVLLM("values of fields that are omitted", func(v *aiinfrav1alpha1.VLLMService) {
+			v.Spec.EngineArgs = aiinfrav1alpha1.EngineArgs{
+				Dtype: "half", MaxModelLen: 8192, MaxNumSeqs: 8, Omit: []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen", "maxNumSeqs"},
+			}
+		}),
+		createdVLLM("a configuration file", func(v *aiinfrav1alpha1.VLLMService) {
+			v.Spec.ExtraArgs = []string{"--enforce-eager", "--config", "/etc/vllm/config.yaml"}
+		}),
+		createdVLLM("a configuration file in one argument", func(v *aiinfrav1alpha1.VLLMService) {
+			v.Spec.Image, v.Spec.ExtraArgs = "vllm/vllm-openai:v0.10.2", []string{"--config=/etc/vllm/config.yaml"}
+			v.Spec.EngineArgs.Omit = []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen"}
+		}),
 		createdVLLM("the label of the selector, and invalid monitoring", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.Labels = map[string]string{names.LabelVLLMService: "x"}
 			v.Spec.Monitoring = &aiinfrav1alpha1.Monitoring{Path: "metrics", Interval: "30 seconds", Labels: map[string]string{"a b": ""}}

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	"fmt"
 	"regexp"
 	"strconv"
 	"strings"
@@ -29,6 +30,12 @@ var (
 		Requirement: "a flag must not contradict the field that sets it",
 		Example:     "extraArgs: [--max-model-len=8192] with engineArgs.maxModelLen: 4096",
 		Fix:         "remove the flag, and set the field in the message",
+	})
+	ruleOmitted = newRule(Rule{
+		ID: "engine-omitted", Effect: Rejects, Field: "spec.engineArgs",
+		Requirement: "has no effect, because engineArgs.omit lists it",
+		Example:     "engineArgs: {maxModelLen: 8192, omit: [maxModelLen]}",
+		Fix:         "remove the field, or remove its name from omit",
 	})
 )
 
@@ -60,6 +67,12 @@ func validateEngine(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.
 			errs = append(errs, ruleEngineNumber.invalid(path.Child(n.field), *n.value, "use a positive number, or remove it"))
 		}
 	}
+	for _, arg := range vllmspec.DefaultedArgs(e) {
+		// The API server fills in the default, so only another value can be the user's.
+		if arg.Omitted && arg.Value != arg.Default {
+			errs = append(errs, ruleOmitted.invalid(path.Child(string(arg.Field)), arg.Value, "%s", ruleOmitted.Fix))
+		}
+	}
 	return append(errs, validateExtraArgs(s, spec.Child("extraArgs"))...)
 }
 
@@ -79,22 +92,31 @@ type flagField struct {
 	field       string
 	// value of the field. If it is empty, extraArgs can contain the flag.
 	value string
+	// omitAs is its name in engineArgs.omit, if the value is a default.
+	omitAs aiinfrav1alpha1.EngineArg
 }
 
 func flagFields(s *aiinfrav1alpha1.VLLMServiceSpec) []flagField {
 	e := &s.EngineArgs
-	return []flagField{
-		{"--model", "", "modelPath", s.ModelPath},
-		{"--served-model-name", "", "modelName", s.ModelName},
-		{"--port", "", "port", number(int64(s.Port))},
-		{"--dtype", "", "engineArgs.dtype", e.Dtype},
-		{"--max-model-len", "", "engineArgs.maxModelLen", number(int64(e.MaxModelLen))},
-		{"--gpu-memory-utilization", "", "engineArgs.gpuMemoryUtilization", e.GPUMemoryUtilization},
-		{"--max-num-seqs", "", "engineArgs.maxNumSeqs", number(int64(e.MaxNumSeqs))},
-		{"--tensor-parallel-size", "-tp", "engineArgs.tensorParallelSize", numberOf(e.TensorParallelSize)},
-		{"--pipeline-parallel-size", "-pp", "engineArgs.pipelineParallelSize", numberOf(e.PipelineParallelSize)},
-		{"--quantization", "-q", "engineArgs.quantization", e.Quantization},
+	fields := []flagField{
+		{flag: "--model", field: "modelPath", value: s.ModelPath},
+		{flag: "--served-model-name", field: "modelName", value: s.ModelName},
+		{flag: "--port", field: "port", value: number(int64(s.Port))},
+		{flag: "--gpu-memory-utilization", field: "engineArgs.gpuMemoryUtilization", value: e.GPUMemoryUtilization},
+		{flag: "--tensor-parallel-size", short: "-tp", field: "engineArgs.tensorParallelSize", value: numberOf(e.TensorParallelSize)},
+		{flag: "--pipeline-parallel-size", short: "-pp", field: "engineArgs.pipelineParallelSize", value: numberOf(e.PipelineParallelSize)},
+		{flag: "--quantization", short: "-q", field: "engineArgs.quantization", value: e.Quantization},
 	}
+	for _, arg := range vllmspec.DefaultedArgs(e) {
+		f := flagField{flag: arg.Flag, field: "engineArgs." + string(arg.Field), value: arg.Value}
+		if arg.Value == arg.Default {
+			f.omitAs = arg.Field
+		}
+		if !arg.Omitted {
+			fields = append(fields, f)
+		}
+	}
+	return fields
 }
 
 func number(n int64) string {
@@ -122,7 +144,11 @@ func validateExtraArgs(s *aiinfrav1alpha1.VLLMServiceSpec, path *field.Path) fie
 			if f.value == "" || (flag.Name != f.flag && flag.Name != f.short) || sameArg(flag.Value, f.value) {
 				continue
 			}
-			errs = append(errs, ruleExtraArgs.invalid(path.Index(flag.Index), strings.Join(flag.Args, " "), "remove it, or change spec.%s from %q", f.field, clip(f.value)))
+			fix := fmt.Sprintf("remove it, or change spec.%s from %q", f.field, clip(f.value))
+			if f.omitAs != "" {
+				fix += fmt.Sprintf(", or add %s to spec.engineArgs.omit", f.omitAs)
+			}
+			errs = append(errs, ruleExtraArgs.invalid(path.Index(flag.Index), strings.Join(flag.Args, " "), "%s", fix))
 		}
 	}
 	return errs

@@ -94,7 +94,8 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 
 func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService) []Warning {
 	spec, s := field.NewPath("spec"), &v.Spec
-	return slices.Concat(modelPathWarnings(s, spec.Child("modelPath")), shutdownWarnings(s, spec), gpuWarnings(s, spec))
+	return slices.Concat(
+		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), gpuWarnings(s, spec))
 }
 
 func validateServiceName(name string) field.ErrorList {

@@ -257,7 +257,7 @@ type EngineArgs struct {
 	// +kubebuilder:default=auto
 	Dtype string `json:"dtype,omitempty"`
 
-	// MaxModelLen is the context length in tokens (--max-model-len).
+	// MaxModelLen is the context length in tokens (--max-model-len). vLLM does not start if the model has less; see omit.
 	// +optional
 	// +kubebuilder:default=4096
 	// +kubebuilder:validation:Minimum=1
@@ -289,7 +289,27 @@ type EngineArgs struct {
 	// +optional
 	// +kubebuilder:example=fp8
 	Quantization string `json:"quantization,omitempty"`
+
+	// Omit lists those of dtype, maxModelLen and maxNumSeqs whose defaults Gangway does not pass. vLLM then takes the
+	// value from extraArgs, from the file of --config, or from the model. The object still shows the default.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=set
+	// +kubebuilder:validation:MaxItems=3
+	// +kubebuilder:example={maxModelLen,maxNumSeqs}
+	Omit []EngineArg `json:"omit,omitempty"`
 }
+
+// EngineArg is the name of a field of EngineArgs that has a default.
+// +kubebuilder:validation:Enum=dtype;maxModelLen;maxNumSeqs
+type EngineArg string
+
+// The values of EngineArg.
+const (
+	EngineArgDtype       EngineArg = "dtype"
+	EngineArgMaxModelLen EngineArg = "maxModelLen"
+	EngineArgMaxNumSeqs  EngineArg = "maxNumSeqs"
+)
 
 // Monitoring configures a ServiceMonitor. It requires the Prometheus operator.
 type Monitoring struct {

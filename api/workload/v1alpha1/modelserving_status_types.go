@@ -166,6 +166,11 @@ type RecoveryStatus struct {
 	// Lost is true while the unit waits for its next recovery because another client deleted one of its Pods.
 	// +optional
 	Lost bool `json:"lost,omitempty"`
+
+	// LastExit is the exit code and the last error line of the container that caused the last recovery, if it left one.
+	// Since: Gangway 0.3.0.
+	// +optional
+	LastExit string `json:"lastExit,omitempty"`
 }
 
 // RemovalStatus records a deletion by Gangway. It is written before the first Pod is deleted, and

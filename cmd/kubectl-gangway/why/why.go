@@ -71,6 +71,9 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 	if err != nil {
 		return Answer{}, err
 	}
+	if err := completeExits(ctx, o, &m); err != nil {
+		return Answer{}, err
+	}
 	a := Answer{Missing: m.Missing}
 	if len(args) == 1 {
 		if m.ModelServing != nil {

@@ -1091,7 +1091,8 @@ spec:
                   maxModelLen:
                     default: 4096
                     description: 'MaxModelLen is the context length in tokens (--max-model-len).
-                      Default: 4096. Limits: 1 or more.'
+                      vLLM does not start if the model has less; see omit. Default:
+                      4096. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -1102,6 +1103,26 @@ spec:
                     format: int32
                     minimum: 1
                     type: integer
+                  omit:
+                    description: 'Omit lists those of dtype, maxModelLen and maxNumSeqs
+                      whose defaults Gangway does not pass. vLLM then takes the value
+                      from extraArgs, from the file of --config, or from the model.
+                      The object still shows the default. Since: Gangway 0.3.0. Limits:
+                      up to 3 items. Example: ["maxModelLen","maxNumSeqs"]'
+                    example:
+                    - maxModelLen
+                    - maxNumSeqs
+                    items:
+                      description: EngineArg is the name of a field of EngineArgs
+                        that has a default.
+                      enum:
+                      - dtype
+                      - maxModelLen
+                      - maxNumSeqs
+                      type: string
+                    maxItems: 3
+                    type: array
+                    x-kubernetes-list-type: set
                   pipelineParallelSize:
                     description: 'PipelineParallelSize is the number of pipeline stages
                       (--pipeline-parallel-size). Limits: 1 or more.'

@@ -8704,6 +8704,11 @@ spec:
                     group:
                       description: Group is the name of the ServingGroup.
                       type: string
+                    lastExit:
+                      description: 'LastExit is the exit code and the last error line
+                        of the container that caused the last recovery, if it left
+                        one. Since: Gangway 0.3.0.'
+                      type: string
                     lastRecoveryTime:
                       description: 'LastRecoveryTime is when the unit was last recreated.
                         The back-off of the next recovery starts here: 10 s, doubled

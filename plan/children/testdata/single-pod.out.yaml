@@ -30,5 +30,6 @@ spec:
     image: registry.example/router:1
     name: c
     resources: {}
+    terminationMessagePolicy: FallbackToLogsOnError
   schedulerName: default-scheduler
 status: {}

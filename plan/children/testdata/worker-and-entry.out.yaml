@@ -73,6 +73,7 @@ spec:
     ports:
     - containerPort: 8000
     resources: {}
+    terminationMessagePolicy: FallbackToLogsOnError
   - env:
     - name: ENTRY_ADDRESS
       value: sample-0-prefill-10-0.ai-demo
@@ -83,6 +84,7 @@ spec:
     image: registry.example/proxy:1
     name: proxy
     resources: {}
+    terminationMessagePolicy: FallbackToLogsOnError
   initContainers:
   - env:
     - name: ENTRY_ADDRESS
@@ -94,6 +96,7 @@ spec:
     image: registry.example/fetch:1
     name: fetch
     resources: {}
+    terminationMessagePolicy: FallbackToLogsOnError
   schedulerName: volcano
 status: {}
 ---
@@ -132,5 +135,6 @@ spec:
     image: registry.example/llm:1
     name: server
     resources: {}
+    terminationMessagePolicy: FallbackToLogsOnError
   schedulerName: volcano
 status: {}

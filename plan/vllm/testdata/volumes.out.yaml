@@ -4,7 +4,7 @@ kind: Deployment
 metadata:
   annotations:
     gangway.dev/pod-annotations: team
-    gangway.dev/pod-defaults: "2"
+    gangway.dev/pod-defaults: "3"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen
@@ -87,7 +87,7 @@ spec:
           successThreshold: 1
           timeoutSeconds: 5
         terminationMessagePath: /dev/termination-log
-        terminationMessagePolicy: File
+        terminationMessagePolicy: FallbackToLogsOnError
         volumeMounts:
         - mountPath: /dev/shm/
           name: shm
@@ -99,6 +99,7 @@ spec:
       - image: registry.example/prepare:1
         name: prepare
         resources: {}
+        terminationMessagePolicy: FallbackToLogsOnError
       resourceClaims:
       - name: gpu
         resourceClaimTemplateName: gpu

@@ -1,0 +1,55 @@
+package validating
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/vllmspec"
+)
+
+var (
+	warnConfigOverridden = newRule(Rule{
+		ID: "config-overridden", Effect: Warns, Field: "spec.extraArgs[]",
+		Requirement: "the flags that Gangway passes by default override the file of --config",
+		Example:     "extraArgs: [--config, /etc/vllm/config.yaml] without engineArgs.omit",
+		Fix:         "add their fields to spec.engineArgs.omit, and set spec.shutdownTimeoutSeconds",
+	})
+	warnConfigJoined = newRule(Rule{
+		ID: "config-joined", Effect: Warns, Field: "spec.extraArgs[]",
+		Requirement: "vLLM may ignore --config=FILE without an error",
+		Example:     "extraArgs: [--config=/etc/vllm/config.yaml]",
+		Fix:         "write --config and the file as two elements",
+	})
+)
+
+// configWarnings reports what keeps a configuration file of vLLM from taking effect. Gangway cannot read the file.
+func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) []Warning {
+	config, found := vllmspec.LastFlag(s, func(name string) bool { return name == "--config" })
+	if !found {
+		return nil
+	}
+	path := extraArgs.Index(config.Index)
+	var warnings []Warning
+	if config.Args[0] != config.Name {
+		warnings = append(warnings, warnConfigJoined.warn(path, "%s", warnConfigJoined.Fix))
+	}
+	var fields, flags []string
+	for _, arg := range vllmspec.DefaultedArgs(&s.EngineArgs) {
+		if !arg.Omitted && arg.Value == arg.Default {
+			fields, flags = append(fields, string(arg.Field)), append(flags, arg.Flag+" "+arg.Value)
+		}
+	}
+	if len(fields) > 0 {
+		warnings = append(warnings, warnConfigOverridden.warn(path,
+			"add %s to spec.engineArgs.omit, or vLLM gets %s", strings.Join(fields, ", "), strings.Join(flags, " ")))
+	}
+	_, inExtraArgs := vllmshutdown.InExtraArgs(s)
+	if !inExtraArgs && s.ShutdownTimeoutSeconds == nil && vllmshutdown.ImageSupport(s.Image) == vllmshutdown.Supported {
+		warnings = append(warnings, warnConfigOverridden.warn(path,
+			"if the file has a shutdown timeout, set spec.shutdownTimeoutSeconds to it, so that the grace period covers it"))
+	}
+	return warnings
+}
