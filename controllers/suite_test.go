@@ -60,15 +60,20 @@ func newTestEnvOn(t testing.TB, server *gangwaytesting.APIServer) *testEnv {
 	t.Helper()
 	ns := server.Namespace(t, nil)
 	env := &testEnv{managerEnv: newManagerEnv(t, server, ns), ns: ns}
-	env.kubelet = gangwaytesting.StartKubelet(t, server, env.ns, env.clock.time)
-	t.Cleanup(func() {
-		if t.Failed() {
-			t.Log(env.describe())
+	env.startKubelet()
+	return env
+}
+
+func (env *testEnv) startKubelet() {
+	env.Helper()
+	env.kubelet = gangwaytesting.StartKubelet(env, env.server, env.ns, env.clock.time)
+	env.Cleanup(func() {
+		if env.Failed() {
+			env.Log(env.describe())
 		}
 		// Each later manager would read the Node.
 		env.must(client.IgnoreNotFound(env.client.Delete(background, &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})))
 	})
-	return env
 }
 
 // testClock is the real clock plus an offset. It counts the passes, which read it once each.

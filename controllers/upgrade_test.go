@@ -1,6 +1,7 @@
 package controllers_test
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 	"slices"
@@ -8,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -30,51 +32,16 @@ func TestUpgradeChangesNoObject(t *testing.T) {
 
 func testUpgrade(t *testing.T, recorded []byte) {
 	t.Parallel()
-	objects := gangwaytesting.RecordedObjects(t, recorded)
-	ns := objects[0].GetNamespace()
-	env := &testEnv{managerEnv: newManagerEnv(t, shared, ns), ns: ns}
-	if err := env.client.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: env.ns}}); err != nil {
-		t.Fatal(err)
+	env, objects := newRecordedEnv(t, recorded)
+	env.store(objects)
+	gang := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "gang"}}
+	env.get(gang)
+	env.startAndSettle()
+	var migration []string
+	if gang.Spec.Selector[names.LabelServing] == "" {
+		migration = migrationFrom010(env)
 	}
-	kinds := map[schema.GroupVersionKind]int{}
-	for _, o := range objects {
-		shared.Store(t, o)
-		kinds[o.GroupVersionKind()]++
-	}
-	for kind, n := range kinds {
-		gangwaytesting.Eventually(env, "the API server reads the objects from etcd", func(context.Context) error {
-			list := &unstructured.UnstructuredList{}
-			list.SetGroupVersionKind(kind)
-			// Informers read from the same cache.
-			fromCache := &client.ListOptions{Namespace: env.ns, Raw: &metav1.ListOptions{ResourceVersion: "0"}}
-			if err := env.client.List(t.Context(), list, fromCache); err != nil {
-				return err
-			}
-			if len(list.Items) != n {
-				return fmt.Errorf("%d objects of kind %s, want %d", len(list.Items), kind.Kind, n)
-			}
-			return nil
-		})
-	}
-
-	env.start()
-	for _, list := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
-		env.must(env.client.List(t.Context(), list, client.InNamespace(env.ns)))
-		owners, err := meta.ExtractList(list)
-		env.must(err)
-		for _, owner := range owners {
-			env.expectNoWrites(owner.(client.Object))
-		}
-	}
-	// Entry Pods get the label for requests, and then the Service selects it.
-	put := "PUT /api/v1/namespaces/" + env.ns
-	labeling := []string{put + "/pods/gang-0-prefill-0-0", put + "/pods/gang-0-prefill-1-0", put + "/services/gang"}
-	if writes := env.net.writes(); slices.Index(writes, labeling[2]) < max(slices.Index(writes, labeling[0]), slices.Index(writes, labeling[1])) {
-		t.Errorf("the Service is not updated after the Pods: %v", writes)
-	}
-	// The two replicas of a role with a workerTemplate and no workers get their entry Services.
-	added := slices.Repeat([]string{"POST /api/v1/namespaces/" + env.ns + "/services"}, 2)
-	if diff := cmp.Diff(slices.Concat(added, labeling), env.childWrites()); diff != "" {
+	if diff := cmp.Diff(migration, env.childWrites(), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("writes after an upgrade (-want +got):\n%s", diff)
 	}
 
@@ -95,8 +62,68 @@ func testUpgrade(t *testing.T, recorded []byte) {
 		})
 	}
 	want := []string{"POST /api/v1/namespaces/" + env.ns + "/pods", "POST /api/v1/namespaces/" + env.ns + "/services"}
-	if diff := cmp.Diff(slices.Concat(want, added, labeling), env.childWrites()); diff != "" {
+	if diff := cmp.Diff(slices.Concat(want, migration), env.childWrites()); diff != "" {
 		t.Errorf("writes after the deletion of a Pod and a Service (-want +got):\n%s", diff)
+	}
+}
+
+// migrationFrom010 returns the writes that the objects of Gangway 0.1.0 and earlier need, and checks their order.
+func migrationFrom010(env *testEnv) []string {
+	env.Helper()
+	// Entry Pods get the label for requests, and then the Service selects it.
+	put := "PUT /api/v1/namespaces/" + env.ns
+	labeling := []string{put + "/pods/gang-0-prefill-0-0", put + "/pods/gang-0-prefill-1-0", put + "/services/gang"}
+	if writes := env.net.writes(); slices.Index(writes, labeling[2]) < max(slices.Index(writes, labeling[0]), slices.Index(writes, labeling[1])) {
+		env.Errorf("the Service is not updated after the Pods: %v", writes)
+	}
+	// The two replicas of a role with a workerTemplate and no workers get their entry Services.
+	return slices.Concat(slices.Repeat([]string{"POST /api/v1/namespaces/" + env.ns + "/services"}, 2), labeling)
+}
+
+// newRecordedEnv returns an environment without a manager, and the objects of a record moved to its namespace.
+func newRecordedEnv(t *testing.T, recorded []byte) (*testEnv, []*unstructured.Unstructured) {
+	t.Helper()
+	from, ns := gangwaytesting.RecordedObjects(t, recorded)[0].GetNamespace(), shared.Namespace(t, nil)
+	env := &testEnv{managerEnv: newManagerEnv(t, shared, ns), ns: ns}
+	return env, gangwaytesting.RecordedObjects(t, bytes.ReplaceAll(recorded, []byte(from), []byte(ns)))
+}
+
+// store writes objects to etcd.
+func (env *testEnv) store(objects []*unstructured.Unstructured) {
+	env.Helper()
+	kinds := map[schema.GroupVersionKind]int{}
+	for _, o := range objects {
+		shared.Store(env, o)
+		kinds[o.GroupVersionKind()]++
+	}
+	for kind, n := range kinds {
+		gangwaytesting.Eventually(env, "the API server reads the objects from etcd", func(ctx context.Context) error {
+			list := &unstructured.UnstructuredList{}
+			list.SetGroupVersionKind(kind)
+			// Informers read from the same cache.
+			fromCache := &client.ListOptions{Namespace: env.ns, Raw: &metav1.ListOptions{ResourceVersion: "0"}}
+			if err := env.client.List(ctx, list, fromCache); err != nil {
+				return err
+			}
+			if len(list.Items) != n {
+				return fmt.Errorf("%d objects of kind %s, want %d", len(list.Items), kind.Kind, n)
+			}
+			return nil
+		})
+	}
+}
+
+// startAndSettle starts the manager, and waits until it writes nothing more for any model.
+func (env *testEnv) startAndSettle() {
+	env.Helper()
+	env.start()
+	for _, list := range []client.ObjectList{&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}} {
+		env.must(env.client.List(env.Context(), list, client.InNamespace(env.ns)))
+		owners, err := meta.ExtractList(list)
+		env.must(err)
+		for _, owner := range owners {
+			env.expectNoWrites(owner.(client.Object))
+		}
 	}
 }
 

@@ -4,6 +4,7 @@ package e2e
 
 import (
 	"context"
+	"path"
 	"testing"
 	"time"
 
@@ -95,17 +96,22 @@ func acceptRoute(t *testing.T, v *aiinfrav1alpha1.VLLMService, route *gatewayv1.
 	gangwaytesting.Eventually(t, "the route waits for its Gateway", func(ctx context.Context) error {
 		return vllmCondition(ctx, v, aiinfrav1alpha1.ConditionRouteReady, metav1.ConditionFalse, "WaitingForGatewayController")
 	})
+	setRouteConditions(route, string(gatewayv1.RouteConditionAccepted), string(gatewayv1.RouteConditionResolvedRefs))
+	if err := k8s.Status().Update(t.Context(), route); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// setRouteConditions gives a route the status of a Gateway controller, in which these conditions are True.
+func setRouteConditions(route *gatewayv1.HTTPRoute, kinds ...string) {
 	var conditions []metav1.Condition
-	for _, kind := range []gatewayv1.RouteConditionType{gatewayv1.RouteConditionAccepted, gatewayv1.RouteConditionResolvedRefs} {
+	for _, kind := range kinds {
 		conditions = append(conditions, metav1.Condition{
-			Type: string(kind), Status: metav1.ConditionTrue, Reason: string(kind),
+			Type: kind, Status: metav1.ConditionTrue, Reason: path.Base(kind),
 			ObservedGeneration: route.Generation, LastTransitionTime: metav1.Now(),
 		})
 	}
 	route.Status.Parents = []gatewayv1.RouteParentStatus{{
 		ParentRef: route.Spec.ParentRefs[0], ControllerName: "example.com/gateway-controller", Conditions: conditions,
 	}}
-	if err := k8s.Status().Update(t.Context(), route); err != nil {
-		t.Fatal(err)
-	}
 }

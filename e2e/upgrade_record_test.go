@@ -4,8 +4,10 @@ package e2e
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
+	"path/filepath"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -24,7 +26,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-var record = flag.String("record", "", "write the objects of an upgrade test to a `file`, see hack/record-release.sh")
+var record = flag.String("record", "", "write the objects of the upgrade tests to a `directory`, see hack/record-release.sh")
 
 // TestRecordObjects creates ModelServings in different states and a VLLMService. It writes them and their objects
 // to a file, with which TestUpgradeChangesNoObject of package controllers tests later versions.
@@ -90,25 +92,25 @@ func TestRecordObjects(t *testing.T) {
 		return nil
 	})
 
-	kinds := []client.ObjectList{
+	adapter := &gangwayv1alpha1.RoleScalingAdapter{
+		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "decode"},
+		Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: gang.Name, Role: "decode"},
+	}
+	create(t, adapter)
+	gangwaytesting.Eventually(t, "the adapter is Ready", func(ctx context.Context) error {
+		err := k8s.Get(ctx, client.ObjectKeyFromObject(adapter), adapter)
+		return errors.Join(err, gangwaytesting.Equal(true, meta.IsStatusConditionTrue(adapter.Status.Conditions, workloadv1alpha1.ConditionReady)))
+	})
+	waitUnchanged(t, gang)
+	recordNamespace(t, ns, "models.yaml")
+}
+
+func recordNamespace(t *testing.T, ns, file string) {
+	t.Helper()
+	gangwaytesting.RecordObjects(t, filepath.Join(*record, file), listObjects(t, ns,
 		&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}, &appsv1.ControllerRevisionList{},
 		&schedulingv1beta1.PodGroupList{}, &corev1.ServiceList{}, &appsv1.DeploymentList{}, &appsv1.ReplicaSetList{},
 		&corev1.PodList{}, &gatewayv1.GatewayList{}, &gatewayv1.HTTPRouteList{}, &corev1.PersistentVolumeClaimList{},
-	}
-	// The first release has no RoleScalingAdapters.
-	if adapters := (&gangwayv1alpha1.RoleScalingAdapterList{}); !meta.IsNoMatchError(k8s.List(t.Context(), adapters)) {
-		kinds = append(kinds, adapters)
-		create(t, &gangwayv1alpha1.RoleScalingAdapter{
-			ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "decode"},
-			Spec:       gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: gang.Name, Role: "decode"},
-		})
-		gangwaytesting.Eventually(t, "the adapter is Ready", func(ctx context.Context) error {
-			if err := k8s.List(ctx, adapters, client.InNamespace(ns)); err != nil {
-				return err
-			}
-			return gangwaytesting.Equal(true, meta.IsStatusConditionTrue(adapters.Items[0].Status.Conditions, workloadv1alpha1.ConditionReady))
-		})
-	}
-	waitUnchanged(t, gang)
-	gangwaytesting.RecordObjects(t, *record, listObjects(t, ns, kinds...))
+		&gangwayv1alpha1.RoleScalingAdapterList{},
+	))
 }

@@ -196,7 +196,7 @@ func holdPods(t *testing.T, ms *workloadv1alpha1.ModelServing) (release func()) 
 	set := func(finalizers string) {
 		change := client.RawPatch(types.MergePatchType, []byte(`{"metadata": {"finalizers": `+finalizers+`}}`))
 		for i := range list {
-			if err := k8s.Patch(context.Background(), &list[i], change); err != nil {
+			if err := k8s.Patch(context.Background(), &list[i], change); client.IgnoreNotFound(err) != nil {
 				t.Errorf("set the finalizers of Pod %q: %v", list[i].Name, err)
 			}
 		}

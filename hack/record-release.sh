@@ -17,10 +17,7 @@ out=$source/.record
 
 # This also builds the programs of the release.
 go -C hack/compatibility run ./record "$source" "$out"
-go test ./e2e -count=1 -run='^TestRecordObjects$' -manager="$source/bin/gangway" -config-dir="$source/config/default" \
-  -record="$out/models.yaml"
-if [[ -e $source/bin/gangway-gateway ]]; then
-  go test ./cmd/gangway-gateway -count=1 -run='^TestRecordGateway$' -programs="$source/bin" -record="$out"
-fi
+go test ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
+go test ./cmd/gangway-gateway -count=1 -run='^TestRecordGateway$' -programs="$source/bin" -record="$out"
 mv "$out" "$record"
 echo "recorded in $record"
