@@ -130,7 +130,7 @@ func TestInputIsNotChanged(t *testing.T) {
 	if _, err := forecast.Run(in); err != nil {
 		t.Fatal(err)
 	}
-	if diff := cmp.Diff(before, in); diff != "" {
+	if diff := cmp.Diff(before, in, cmp.AllowUnexported(route.Input{})); diff != "" {
 		t.Errorf("(-before +after):\n%s", diff)
 	}
 }

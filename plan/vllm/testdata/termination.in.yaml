@@ -13,6 +13,8 @@ spec:
     sectionName: http
     host: llm.example.com
     drainSeconds: 15
+    paths: [/v1]
+    transferParams: Remove
     models: [qwen]
     allowedNamespaces: [team-b]
     timeouts: {request: 10m, backendRequest: 5m}

@@ -134,6 +134,8 @@ status:
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
+  annotations:
+    gangway.dev/transfer-params: Remove
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen
@@ -169,7 +171,7 @@ spec:
         value: qwen
       path:
         type: PathPrefix
-        value: /
+        value: /v1
     timeouts:
       backendRequest: 5m
       request: 10m
