@@ -110,6 +110,7 @@ linters:
             - github.com/gangway-serving/gangway/api/
             - github.com/gangway-serving/gangway/internal/scheduler
             - github.com/gangway-serving/gangway/internal/coordination
+            - github.com/gangway-serving/gangway/internal/exitlog
             - github.com/gangway-serving/gangway/internal/plugins
             - github.com/gangway-serving/gangway/internal/reach
             - github.com/gangway-serving/gangway/internal/vllmshutdown

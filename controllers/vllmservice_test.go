@@ -42,7 +42,7 @@ func TestVLLMServiceBecomesReady(t *testing.T) {
 		Replicas: 1, ReadyReplicas: 1, LabelSelector: "gangway.dev/vllmservice=qwen",
 		DeploymentName: "qwen", ServiceName: "qwen", HTTPRouteName: "qwen",
 		GatewayRefName: "llm", GatewayRefNamespace: r.infra, Address: "http://qwen.example.com",
-		Conditions: v.Status.Conditions, PodDefaults: aiinfrav1alpha1.PodDefaultsStatus{Version: 2},
+		Conditions: v.Status.Conditions, PodDefaults: aiinfrav1alpha1.PodDefaultsStatus{Version: 3},
 	}
 	if diff := cmp.Diff(want, v.Status); diff != "" {
 		t.Errorf("status (-want +got):\n%s", diff)
