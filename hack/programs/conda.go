@@ -19,6 +19,9 @@ func (p *provider) installPackages(ctx context.Context, missing []target) {
 			continue
 		}
 		if err := p.installPackage(ctx, targets); err != nil {
+			for _, t := range targets {
+				_ = os.Remove(p.downloaded(t)) // It may not exist.
+			}
 			p.printf("not installed from conda-forge: %s: %v\n", joined(targets), err)
 		} else {
 			p.printf("installed %s from conda-forge\n", joined(targets))
@@ -41,7 +44,6 @@ func (p *provider) installPackage(ctx context.Context, targets []target) error {
 		err = fmt.Errorf("%w: %s", err, strings.Join(strings.Fields(messages.String()), " "))
 	}
 	for _, t := range targets {
-		defer os.Remove(p.downloaded(t)) //nolint:errcheck // It is gone if all went well.
 		if err == nil {
 			err = copyProgram(filepath.Join(prefix, "bin", t.name), p.downloaded(t))
 		}
