@@ -210,6 +210,8 @@ linters:
             - github.com/gangway-serving/gangway/internal/demand
             - github.com/gangway-serving/gangway/internal/tokenpolicy
             - github.com/gangway-serving/gangway/internal/wasm/settings
+            - github.com/gangway-serving/gangway/internal/inference$
+            - github.com/gangway-serving/gangway/internal/reach
             - github.com/gangway-serving/gangway/plan/names
             - github.com/gangway-serving/gangway/plan/revision
             - github.com/gangway-serving/gangway/plan/route

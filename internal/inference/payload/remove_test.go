@@ -47,7 +47,8 @@ func FuzzWithout(f *testing.F) {
 	decode := func(data []byte) (object map[string]any, err error) {
 		decoder := json.NewDecoder(bytes.NewReader(bytes.TrimPrefix(data, []byte(byteOrderMark))))
 		decoder.UseNumber()
-		return object, decoder.Decode(&object)
+		err = decoder.Decode(&object)
+		return object, err
 	}
 	f.Fuzz(func(t *testing.T, data []byte) {
 		r, err := Scan(data, "")
