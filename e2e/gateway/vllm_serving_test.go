@@ -117,6 +117,7 @@ func (f *fleet) survivesAFrozenEngine(t *testing.T) {
 
 // With timeouts, requests that have no token yet go to another server.
 func (f *fleet) survivesAFrozenEngineWithTimeouts(t *testing.T) {
+	gangwaytesting.Variant(t)
 	kind, err := k8s.GroupVersionKindFor(f.Object)
 	if err != nil {
 		t.Fatal(err)
