@@ -32,6 +32,7 @@ func TestVLLMServesTheAdapterOfTheGuide(t *testing.T) {
 	v.Spec.Replicas = new(int32(1))
 	f := fleetOf(t, v)
 	createClaim(t, v.Namespace, "adapters", volume)
+	createClaim(t, v.Namespace, "models", t.TempDir())
 	f.deploy(t)
 	first := f.pods(t)[0]
 	if r := f.send(t, nil, http.MethodPost, chatPath, chatBody("sql", "hello")); r.Code != http.StatusNotFound || !strings.Contains(string(r.Body), "does not exist") {
