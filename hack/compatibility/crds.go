@@ -36,11 +36,11 @@ type definition struct {
 // Changes compares two versions of a CustomResourceDefinition in YAML. It returns one line for each change with
 // which the API server can reject an object or a request that it accepted before, or lose a field.
 func Changes(previous, current []byte) ([]string, error) {
-	before, rulesBefore, err := requests(previous)
+	before, schemasBefore, err := requests(previous)
 	if err != nil {
 		return nil, fmt.Errorf("read the previous CustomResourceDefinition: %w", err)
 	}
-	after, rulesAfter, err := requests(current)
+	after, schemasAfter, err := requests(current)
 	if err != nil {
 		return nil, fmt.Errorf("read the current CustomResourceDefinition: %w", err)
 	}
@@ -53,8 +53,8 @@ func Changes(previous, current []byte) ([]string, error) {
 	for _, change := range checker.CheckBackwardCompatibility(checker.NewConfig(checker.GetAllChecks()), found, sources) {
 		lines = append(lines, change.GetPath()+": "+change.GetUncolorizedText(text))
 	}
-	for _, rule := range rulesAfter {
-		if !slices.Contains(rulesBefore, rule) {
+	for version, schema := range schemasAfter {
+		for _, rule := range addedRules(version, schemasBefore[version], schema) {
 			lines = append(lines, "added the validation rule "+rule)
 		}
 	}
@@ -62,13 +62,13 @@ func Changes(previous, current []byte) ([]string, error) {
 }
 
 // requests describes the requests for the objects of a CustomResourceDefinition as an OpenAPI document. It also
-// returns the validation rules, which OpenAPI does not have.
-func requests(crd []byte) (document *load.SpecInfo, rules []string, err error) {
+// returns the schema of each version, for the validation rules, which OpenAPI does not have.
+func requests(crd []byte) (document *load.SpecInfo, schemas map[string]any, err error) {
 	var d definition
 	if err := yaml.Unmarshal(crd, &d); err != nil {
 		return nil, nil, err
 	}
-	paths := map[string]any{}
+	paths, schemas := map[string]any{}, map[string]any{}
 	for _, v := range d.Spec.Versions {
 		if !v.Served {
 			continue
@@ -84,7 +84,7 @@ func requests(crd []byte) (document *load.SpecInfo, rules []string, err error) {
 		for name := range v.Subresources {
 			paths[path.Join(resource, name)] = post(map[string]any{"type": "object"})
 		}
-		rules = append(rules, validationRules(v.Name, v.Schema.OpenAPIV3Schema)...)
+		schemas[v.Name] = v.Schema.OpenAPIV3Schema
 	}
 	b, err := json.Marshal(map[string]any{
 		"openapi": "3.0.0", "info": map[string]any{"title": d.Spec.Names.Kind, "version": "1"}, "paths": paths,
@@ -96,29 +96,42 @@ func requests(crd []byte) (document *load.SpecInfo, rules []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return &load.SpecInfo{Spec: t}, rules, nil
+	return &load.SpecInfo{Spec: t}, schemas, nil
 }
 
-// validationRules returns the path and the expression of each validation rule in a schema.
-func validationRules(at string, schema any) []string {
+// addedRules returns the path and the expression of each validation rule that a schema has gained. The rules of a new
+// field do not count, since no earlier object has it, unless the field lies within one that took any value.
+func addedRules(at string, before, after any) []string {
+	old, existed := before.(map[string]any)
+	current, _ := after.(map[string]any)
+	if !existed {
+		return nil
+	}
 	var rules []string
-	switch s := schema.(type) {
-	case map[string]any:
-		if list, ok := s["x-kubernetes-validations"].([]any); ok {
-			for _, r := range list {
-				if r, ok := r.(map[string]any); ok {
-					rules = append(rules, fmt.Sprintf("%s: %v", at, r["rule"]))
-				}
-			}
-		}
-		for key, value := range s {
-			rules = append(rules, validationRules(at+"."+key, value)...)
-		}
-	case []any:
-		for i, value := range s {
-			rules = append(rules, validationRules(fmt.Sprintf("%s[%d]", at, i), value)...)
+	for _, rule := range rulesOf(current) {
+		if !slices.Contains(rulesOf(old), rule) {
+			rules = append(rules, at+": "+rule)
 		}
 	}
+	for key, value := range current {
+		earlier := old[key]
+		if earlier == nil && old[anyValue] == true {
+			earlier = map[string]any{anyValue: true}
+		}
+		rules = append(rules, addedRules(at+"."+key, earlier, value)...)
+	}
 	slices.Sort(rules)
+	return rules
+}
+
+const anyValue = "x-kubernetes-preserve-unknown-fields"
+
+func rulesOf(schema map[string]any) (rules []string) {
+	list, _ := schema["x-kubernetes-validations"].([]any)
+	for _, r := range list {
+		if r, ok := r.(map[string]any); ok {
+			rules = append(rules, fmt.Sprint(r["rule"]))
+		}
+	}
 	return rules
 }

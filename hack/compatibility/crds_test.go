@@ -30,6 +30,7 @@ spec:
                 x-kubernetes-int-or-string: true
                 anyOf: [{type: integer}, {type: string}]
               replicas: {type: integer, maximum: 50}
+              config: {x-kubernetes-preserve-unknown-fields: true}
 `
 
 func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
@@ -42,6 +43,7 @@ func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
 		{"lower maximum", "maximum: 50", "maximum: 10", "spec/replicas"},
 		{"new pattern", "maxLength: 100", "maxLength: 100, pattern: '^a'", "spec/image"},
 		{"new validation rule", "validations: []", "validations: [{rule: self.port > 1}]", "self.port > 1"},
+		{"new rule within any value", "fields: true", "fields: true, properties: {a: {x-kubernetes-validations: [{rule: self > 1}]}}", "self > 1"},
 		{"changed kind", "kind: Model", "kind: Server", "Model"},
 		{"changed scope", "Namespaced", "Cluster", "Namespaced"},
 		{"removed version", "name: v1", "name: v2", "v1"},
@@ -49,6 +51,7 @@ func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
 		{"removed subresource", "scale: {}", "", "scale"},
 
 		{"new field", "properties:\n              image", "properties:\n              name: {type: string}\n              image", ""},
+		{"new field with a rule", "image: {", "name: {type: string, x-kubernetes-validations: [{rule: self != 'a'}]}\n              image: {", ""},
 		{"new enum value", "[Always, Never]", "[Always, Never, Once]", ""},
 		{"higher maximum", "maximum: 50", "maximum: 60", ""},
 		{"field that is not required any more", "required: [image]", "required: []", ""},
