@@ -29,7 +29,7 @@ func TestVLLMStartsWithAShortContextWhenTheDefaultIsOmitted(t *testing.T) {
 	create(t, f.gateway, f.copy())
 	f.waitExplained(t, "vllm/llm", contextError)
 
-	f.edit(t, func() { spec.EngineArgs.Omit = []aiinfrav1alpha1.EngineArg{aiinfrav1alpha1.EngineArgMaxModelLen} })
+	f.edit(t, func() { spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{aiinfrav1alpha1.EngineArgMaxModelLen} })
 	f.waitServed(t)
 	if r := f.send(t, nil, http.MethodGet, "/v1/models", ""); gjson.GetBytes(r.Body, "data.0.max_model_len").Int() != 2048 {
 		t.Errorf("the models are %s, want the context of 2048", r.Body)

@@ -21,7 +21,7 @@ type DefaultedArg struct {
 // DefaultedArgs returns them in the order of the arguments of a Pod.
 func DefaultedArgs(e *v1alpha1.EngineArgs) []DefaultedArg {
 	arg := func(field v1alpha1.EngineArg, flag, value, defaultValue string) DefaultedArg {
-		return DefaultedArg{field, flag, cmp.Or(value, defaultValue), defaultValue, slices.Contains(e.Omit, field)}
+		return DefaultedArg{field, flag, cmp.Or(value, defaultValue), defaultValue, e.Omit != nil && slices.Contains(*e.Omit, field)}
 	}
 	number := func(n int32) string {
 		if n == 0 {

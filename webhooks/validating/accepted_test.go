@@ -109,11 +109,11 @@ func TestValidVLLMService(t *testing.T) {
 			v.Spec.ExtraArgs = []string{"--dtype=auto", "--max-model-len", "4096"}
 		}},
 		{"flags whose fields are omitted", func(v *aiinfrav1alpha1.VLLMService) {
-			v.Spec.EngineArgs.Omit = []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen", "maxNumSeqs"}
+			v.Spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen", "maxNumSeqs"}
 			v.Spec.ExtraArgs = []string{"--dtype=half", "--max-model-len", "32k", "--max_num_seqs=64"}
 		}},
 		{"--config with fields that are omitted or chosen", func(v *aiinfrav1alpha1.VLLMService) {
-			v.Spec.EngineArgs.Omit, v.Spec.EngineArgs.MaxNumSeqs = []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen"}, 64
+			v.Spec.EngineArgs.Omit, v.Spec.EngineArgs.MaxNumSeqs = &[]aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen"}, 64
 			v.Spec.ExtraArgs, v.Spec.ShutdownTimeoutSeconds = []string{"--config", "/etc/vllm/config.yaml"}, new(int32(60))
 		}},
 		{"flag whose field is not set", func(v *aiinfrav1alpha1.VLLMService) { v.Spec.ExtraArgs = []string{"--quantization", "awq"} }},

@@ -90,7 +90,7 @@ func vllmServiceMessages() []messageCase {
 		}),
 		createdVLLM("values of fields that are omitted", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.EngineArgs = aiinfrav1alpha1.EngineArgs{
-				Dtype: "half", MaxModelLen: 8192, MaxNumSeqs: 8, Omit: []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen", "maxNumSeqs"},
+				Dtype: "half", MaxModelLen: 8192, MaxNumSeqs: 8, Omit: &[]aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen", "maxNumSeqs"},
 			}
 		}),
 		createdVLLM("a configuration file", func(v *aiinfrav1alpha1.VLLMService) {
@@ -98,7 +98,7 @@ func vllmServiceMessages() []messageCase {
 		}),
 		createdVLLM("a configuration file in one argument", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.Image, v.Spec.ExtraArgs = "vllm/vllm-openai:v0.10.2", []string{"--config=/etc/vllm/config.yaml"}
-			v.Spec.EngineArgs.Omit = []aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen"}
+			v.Spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{"dtype", "maxModelLen"}
 		}),
 		createdVLLM("the label of the selector, and invalid monitoring", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.Labels = map[string]string{names.LabelVLLMService: "x"}

@@ -297,7 +297,7 @@ type EngineArgs struct {
 	// +listType=set
 	// +kubebuilder:validation:MaxItems=3
 	// +kubebuilder:example={maxModelLen,maxNumSeqs}
-	Omit []EngineArg `json:"omit,omitempty"`
+	Omit *[]EngineArg `json:"omit,omitempty"` // A pointer keeps the type comparable.
 }
 
 // EngineArg is the name of a field of EngineArgs that has a default.

@@ -26,8 +26,12 @@ func (in *EngineArgs) DeepCopyInto(out *EngineArgs) {
 	}
 	if in.Omit != nil {
 		in, out := &in.Omit, &out.Omit
-		*out = make([]EngineArg, len(*in))
-		copy(*out, *in)
+		*out = new([]EngineArg)
+		if **in != nil {
+			in, out := *in, *out
+			*out = make([]EngineArg, len(*in))
+			copy(*out, *in)
+		}
 	}
 }
 
