@@ -15,6 +15,7 @@ linters:
     - errorlint
     - forbidigo
     - gocritic
+    - gocyclo
     - govet
     - ineffassign
     - misspell
@@ -318,6 +319,8 @@ linters:
           msg: plan/ must be deterministic
         - pattern: ^fmt\.Print
           msg: plan/ must not print
+        - pattern: \.(Is)?RoleRollingUpdate$
+          msg: the type of the rollout is tested only in target.StrategyOf
     gocritic:
       enabled-tags: [diagnostic, performance]
       disabled-checks:
@@ -327,6 +330,8 @@ linters:
         - filepathJoin
         # Reports client.IgnoreNotFound(err) as a missing check.
         - uncheckedInlineErr
+    gocyclo:
+      min-complexity: 15
     govet:
       enable: [nilness, unusedwrite]
     revive:
@@ -365,7 +370,13 @@ linters:
       - path-except: ^plan/
         linters: [forbidigo]
       - path: _test\.go
-        linters: [forbidigo, unparam]
+        linters: [forbidigo, gocyclo, unparam]
+      # The limit on complexity and the single test of the rollout type hold in the stages of the planner and their wiring.
+      - path-except: ^plan/([^/]+\.go|internal/)
+        linters: [gocyclo]
+      - path-except: ^plan/([^/]+\.go|internal/)
+        text: the type of the rollout
+        linters: [forbidigo]
 
 issues:
   max-issues-per-linter: 0

@@ -1,229 +1,91 @@
 package plan
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	appsv1 "k8s.io/api/apps/v1"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
-
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/coordination"
-	"github.com/gangway-serving/gangway/internal/scheduler"
 	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/revision"
-	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/propose"
+	"github.com/gangway-serving/gangway/plan/internal/report"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/internal/write"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// routeSequence is the name of the sequence that writes the route's objects.
-const routeSequence = "route"
+// manyCreates is the number of creates that take seconds. Their plan writes its status first, so that users
+// do not see an old one, or none, in the meantime.
+const manyCreates = 100
 
 // Compute returns the writes that bring a ModelServing closer to its spec. It does not change its
 // arguments.
 //
 // A ModelServing that is being deleted is left to the garbage collector. One whose spec is invalid, and
 // passed admission nevertheless, is left unchanged, and its status reports the reason.
-func Compute(s state.Snapshot, now time.Time) Plan { return compute(s, now, nil).plan }
+func Compute(s state.Snapshot, now time.Time) Plan {
+	p, _ := compute(s, now, nil, nil)
+	return p
+}
 
-func compute(s state.Snapshot, now time.Time, memo *Memo) *computation {
+// reasons are the results of the stages behind a Plan.
+type reasons struct {
+	outcome *arbiter.Outcome
+	writes  write.Writes
+	status  status.Input
+}
+
+// compute returns no reasons if it ends before the stages. memo and last are nil without a Memo.
+func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Selection) (Plan, *reasons) {
 	ms := s.ModelServing
 	if ms.DeletionTimestamp != nil {
-		return &computation{plan: Plan{Status: *ms.Status.DeepCopy()}}
+		return Plan{Status: *ms.Status.DeepCopy()}, nil
 	}
 	if adoptions := adopt(s); len(adoptions) > 0 {
 		// Other decisions would take these objects for missing.
-		return &computation{plan: Plan{Sequences: []action.Sequence{{Name: adoptSequence, Stages: adoptions}}, Status: *ms.Status.DeepCopy()}}
+		return Plan{Sequences: []action.Sequence{{Name: adoptSequence, Stages: adoptions}}, Status: *ms.Status.DeepCopy()}, nil
 	}
-	c := newComputation(s, now)
-	c.memo = memo
-	if err := c.read(); err != nil {
-		st, events := status.InvalidSpec(ms, err.Error(), now)
-		return &computation{plan: Plan{Status: st, Events: events}}
-	}
-	for _, step := range steps {
-		step(c)
-	}
-	return c
-}
-
-// steps are the decisions, in order: each one depends only on those before it.
-var steps = []func(*computation){
-	(*computation).findRunning,
-	(*computation).assessGroups,
-	(*computation).findFallback,
-	(*computation).scaleGroups,
-	(*computation).readGroupRecords,
-	(*computation).limitUnprovenGroups,
-	(*computation).scaleRoles,
-	(*computation).prioritizeReplicas,
-	(*computation).coordinateRoles,
-	(*computation).limitUnprovenReplicas,
-	(*computation).findDeletedPods,
-	(*computation).recoverGroups,
-	(*computation).openBudget,
-	(*computation).rolloutGroups,
-	(*computation).rolloutRoles,
-	(*computation).escalate,
-	(*computation).reserveCapacity,
-	(*computation).spendQuota,
-	(*computation).selectServingPods,
-	(*computation).selectCountedPods,
-	(*computation).keepEvictions,
-	(*computation).recordDecisions,
-	(*computation).recordUpdates,
-	(*computation).planWrites,
-	(*computation).updateCurrentRevision,
-	(*computation).updateRevisions,
-	(*computation).truncateHistory,
-	(*computation).reportStatus,
-}
-
-// computation is the state of one call of Compute. Each step sets fields that later steps read.
-type computation struct {
-	snapshot state.Snapshot
-	ms       *workloadv1alpha1.ModelServing
-	now      time.Time
-	memo     *Memo
-
-	scheduler scheduler.Scheduler
-	// refusal, unless nil, is why a deleted Pod would not come back. Rollouts and escalations then wait.
-	refusal *scheduler.Refusal
-
-	byRole, paused bool
-	replicas       int
-	deadline       time.Duration
-	limits         rollout.Limits
-	roleLimits     map[string]rollout.Limits
-	// coordination is nil without a valid roleCoordination.
-	coordination       *coordination.Policy
-	coordinationErrors field.ErrorList
-	// sleep is the condition Asleep, or nil.
-	sleep *metav1.Condition
-
-	view      *state.View
-	revisions *state.Revisions
-	update    *state.Revision
-	// current is the hash of the revision that outdated groups have.
-	current        string
-	collisionCount *int32
-	updateObject   *appsv1.ControllerRevision
-	// stored are the ControllerRevisions as observed, without what they inherit in this plan.
-	stored []*appsv1.ControllerRevision
-	// rescaled are the roles whose replicas have just changed without a change of the template.
-	rescaled map[string]int32
-	// used is the result of usedRevisions.
-	used map[string]bool
-
-	groups      []*group
-	surge       int
-	removals    removals
-	trial       trial
-	disruptions disruptions
-	reservation reservation
-	selection   selection
-	// oldRecoveries is the observed status.recoveries, by group.
-	oldRecoveries map[string][]workloadv1alpha1.RecoveryStatus
-	gangs         gangs
-	route         route.Output
-	plan          Plan
-}
-
-func newComputation(s state.Snapshot, now time.Time) *computation {
-	ms, gangScheduler := s.ModelServing, volcano.Of(s.Gang)
-	return &computation{
-		snapshot: s, ms: ms, now: now,
-		scheduler: gangScheduler, refusal: gangScheduler.Refusal(),
-		byRole: rollout.IsRoleRollingUpdate(&ms.Spec), paused: rollout.IsPaused(&ms.Spec),
-		replicas: int(ptr.Deref(ms.Spec.Replicas, 1)),
-		deadline: time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,
-	}
-}
-
-// read validates the spec and resolves the revisions and the limits.
-func (c *computation) read() error {
-	if size := names.TotalPods(&c.ms.Spec, int32(c.replicas)); size > names.MaxPods {
-		return fmt.Errorf("spec.replicas: all ServingGroups together would have %d Pods, and a cluster has at most %d; lower replicas, or the replicas or workerReplicas of a role", size, names.MaxPods)
-	}
-	for i := range c.ms.Spec.Template.Roles {
-		r := &c.ms.Spec.Template.Roles[i]
-		if r.WorkerReplicas > 0 && r.WorkerTemplate == nil {
-			return fmt.Errorf("spec.template.roles[%s].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0", r.Name)
-		}
-	}
-	c.stored, c.snapshot.Revisions = c.snapshot.Revisions, revision.Inherit(c.ms, c.snapshot.Revisions)
-	c.plan.Status.PluginsRecorded = slices.Equal(c.stored, c.snapshot.Revisions)
-	update, create, collisionCount, err := revision.Resolve(c.ms, c.snapshot.Revisions)
+	strategy := target.StrategyOf(&ms.Spec)
+	observed, err := facts.Read(s, now, strategy, memo)
 	if err != nil {
-		return err
+		st, events := status.InvalidSpec(ms, err.Error(), now)
+		return Plan{Status: st, Events: events}, nil
 	}
-	c.updateObject, c.collisionCount = update, collisionCount
-	switch {
-	case create:
-		// With Pods of this revision, the object was deleted by another client. The Pods do not depend on it.
-		c.plan.Before = []action.Action{{Verb: action.Create, Object: update, Reason: reasonRevision, Optional: c.hasPods(update)}}
-	case !slices.Contains(c.stored, update):
-		c.plan.Before = []action.Action{{Verb: action.Update, Object: update, Reason: reasonRevision}}
-	}
-	if c.revisions, err = state.NewRevisions(c.ms.Name, c.snapshot.Revisions, update); err != nil {
-		return err
-	}
-	c.update = c.revisions.Update
-	c.decideSleep()
-	if c.limits, err = rollout.GroupLimits(&c.ms.Spec, c.replicas); err != nil {
-		return err
-	}
-	c.roleLimits = map[string]rollout.Limits{}
-	for i := range c.ms.Spec.Template.Roles {
-		r := &c.ms.Spec.Template.Roles[i]
-		if c.roleLimits[r.Name], err = rollout.RoleLimits(r, int(ptr.Deref(r.Replicas, 1))); err != nil {
-			return err
-		}
-	}
-	c.findRescaledRoles()
-	c.view = c.memo.view(c.snapshot, c.revisions)
-	c.recognizePods()
-	c.findCurrentRevision()
-	c.oldRecoveries = map[string][]workloadv1alpha1.RecoveryStatus{}
-	for _, r := range c.ms.Status.Recoveries {
-		c.oldRecoveries[r.Group] = append(c.oldRecoveries[r.Group], r)
-	}
-	c.removals = newRemovals(c.ms.Status.Removals)
-	c.gangs = gangs{computation: c}
-	return nil
+	targets := target.Decide(observed, strategy)
+	running := findRunning(targets) // An in-place update that starts below would hide them.
+	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
+	writes, records, history := write.Sequences(outcome, last), write.Record(outcome), write.Revisions(outcome)
+
+	in := report.Input(outcome, &writes, history.Current)
+	in.Base = records.Status
+	reported := status.Report(in)
+	report.AddRoleEvents(writes.Sequences)
+	observed.Clock.RequeueAt(reported.RequeueAt)
+	return Plan{
+		Before: history.Before, Sequences: writes.Sequences, After: history.After,
+		StatusFirst: records.Changed || writes.Creates >= manyCreates, Status: reported.Status,
+		Events:  slices.Concat(outcome.Events, records.Events, report.RecoveryEvents(outcome), reported.Events),
+		Running: running, WaitsFor: outcome.ExhaustedBudgets(), RequeueAfter: observed.Clock.RequeueAfter,
+	}, &reasons{outcome, writes, in}
 }
 
-// hasPods reports whether there are Pods of a revision.
-func (c *computation) hasPods(r *appsv1.ControllerRevision) bool {
-	return slices.ContainsFunc(c.snapshot.Pods, func(p *corev1.Pod) bool {
-		return p.Labels[names.LabelRevision] == r.Labels[names.LabelRevision]
-	})
-}
-
-// requeueAt requests another reconciliation at t; zero for none.
-func (c *computation) requeueAt(t time.Time) {
-	if t.IsZero() {
-		return
+// StatusAfter returns the status and the Events after the plan was carried out for s with these faults.
+// Without faults they are those of the plan.
+func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time) (workloadv1alpha1.ModelServingStatus, []action.Event) {
+	if len(faults) == 0 || s.ModelServing.DeletionTimestamp != nil {
+		return p.Status, p.Events
 	}
-	after := max(t.Sub(c.now), time.Millisecond)
-	if c.plan.RequeueAfter == 0 || after < c.plan.RequeueAfter {
-		c.plan.RequeueAfter = after
+	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
+	if volcano.Of(s.Gang).Refusal() != nil {
+		// The status says already why the scheduler's webhook refuses new gangs.
+		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {
+			return f.Kind != action.NameConflict && action.KindOf(f.Action.Object) == "PodGroup"
+		})
 	}
-}
-
-// isBefore reports whether t has not come yet, and then requests another reconciliation at t.
-func (c *computation) isBefore(t time.Time) bool {
-	if !c.now.Before(t) {
-		return false
-	}
-	c.requeueAt(t)
-	return true
+	st, events := status.WithFaults(s.ModelServing, planned, faults, route.Decide(s.Route).WithFaults(faults), now)
+	return st, append(slices.Clone(p.Events), events...)
 }

@@ -1,6 +1,42 @@
-// Package plan decides what to write for a ModelServing. Compute turns an observed snapshot and the
-// current time into a Plan. It reads no clock, no cluster and no environment; equal inputs give equal
-// Plans, including the order of the writes.
+// Package plan decides what to write for a ModelServing. Compute turns an observed snapshot and the current time into a
+// Plan. It reads no clock, no cluster and no environment; equal inputs give equal Plans, including the order of the writes.
+//
+// # The algorithm
+//
+// A plan takes one step, and remembers nothing: the next one may run in another manager, on a stale cache, after any of
+// its writes. So each plan derives everything again, in stages. Each is a package in internal that reads those before it:
+//
+//	facts    what exists, its revision and its health
+//	target   which units should exist, and the revision of each. A unit is a ServingGroup or a role replica; the
+//	         rollout type only decides which of the two is "due" when it is outdated
+//	propose  what to delete, replace or withhold, and why
+//	arbiter  accepts a proposal, or names its wait: queue, coordination, budget of its pool, budget of groups, proof
+//	write    the order of drains, deletions and creations, and the records from which another manager can go on
+//	report   the status and the Events
+//
+// propose and arbiter take turns, so that a rollout counts only what scaling and recovery have left. Two things flow back:
+// any stage may ask the clock for the next plan, and a role replica whose in-place update the arbiter starts is from then
+// on read as starting. The logs of the two cases below are testdata/rollouts/worked-*.golden.
+//
+// # A wrong image
+//
+// Four groups serve on v1, with maxUnavailable 2. The spec changes to v2, which never starts.
+//
+//  1. target finds all four due, and v2 unproven with the fallback v1. propose asks to replace 3, 2, 1 and 0. The arbiter
+//     accepts 3 and 2; then only two serve, so 1 and 0 wait for the budget.
+//  2. Groups 3 and 2 are empty. The trial has room for two, so target gives them v2, and write creates their Pods.
+//  3. A Pod of group 0 fails. Its recovery asks no budget. The trial is full, so target gives the new Pod v1.
+//  4. The spec changes to v3. Groups 3 and 2 do not serve, so they are replaced first, and at no cost to the budget.
+//
+// # A rollout of roles
+//
+// Two groups each have two replicas of role a and one of role b. Both templates change, with RoleRollingUpdate.
+//
+//  1. target finds all six replicas due. In each group the arbiter accepts a-1, and a-0 waits for the budget of its role.
+//  2. The budget of b allows b-0 in both groups, but neither serves without it. That of group 1 takes the one group that
+//     maxUnavailable allows, and that of group 0 waits for the budget of groups.
+//  3. Role a gets the requests, so write deletes a-1 first, and b-0 of group 1 only when that has drained.
+//  4. When a-1 is whole again, a-0 follows. When group 1 serves again, b-0 of group 0 does.
 package plan
 
 import (

@@ -10,6 +10,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -32,32 +34,33 @@ const (
 	maxRunningEvents = 100
 )
 
-// findRunning sets Plan.Running for the roles that have more whole replicas than the status says.
-func (c *computation) findRunning() {
-	for i := range c.ms.Spec.Template.Roles {
-		role := &c.ms.Spec.Template.Roles[i]
-		if c.replicas*int(ptr.Deref(role.Replicas, 1)) > maxRunningEvents {
+// findRunning returns Plan.Running for the roles that have more whole replicas than the status says.
+func findRunning(m *target.Model) (running []Running) {
+	for i := range m.Spec.Template.Roles {
+		role := &m.Spec.Template.Roles[i]
+		if m.Pool.Wanted*int(ptr.Deref(role.Replicas, 1)) > maxRunningEvents {
 			continue
 		}
 		added := 0
-		for _, g := range c.view.Groups {
+		for _, g := range m.View.Groups {
 			added += g.WholeReplicas(role.Name, nil)
 		}
-		for _, reported := range c.ms.Status.Roles {
+		for _, reported := range m.Status.Roles {
 			if reported.Name == role.Name {
 				added -= int(reported.ReadyReplicas)
 			}
 		}
 		if added > 0 {
-			c.plan.Running = append(c.plan.Running, c.latestRunning(role.Name, added)...)
+			running = append(running, latestRunning(m.View, role.Name, added)...)
 		}
 	}
+	return running
 }
 
 // latestRunning returns the n replicas of a role that became whole last, and those within runningWindow of them.
-func (c *computation) latestRunning(role string, n int) []Running {
+func latestRunning(v *state.View, role string, n int) []Running {
 	var all []Running
-	for _, g := range c.view.Groups {
+	for _, g := range v.Groups {
 		for _, r := range g.OfRole(role) {
 			if !r.Available {
 				continue
@@ -65,7 +68,7 @@ func (c *computation) latestRunning(role string, n int) []Running {
 			last := slices.MaxFunc(r.Pods, func(a, b *state.Pod) int { return a.ReadySince().Compare(b.ReadySince()) })
 			all = append(all, Running{Entry: r.Pods[0].UID, Since: last.ReadySince().UTC(), Event: action.Event{
 				Type: corev1.EventTypeNormal, Reason: workloadv1alpha1.EventRoleRunning, Field: names.UnitField(g.Name, r.ID),
-				Message: describeUnit(g.Name, r.ID) + " is Ready",
+				Message: facts.DescribeUnit(g.Name, r.ID) + " is Ready",
 			}})
 		}
 	}

@@ -62,8 +62,8 @@ func expectKeys(t *testing.T, table string, want, got []string) {
 }
 
 func TestAllReasonsOfThePlannersHaveWords(t *testing.T) {
-	writes := constants(t, "../action", "Reason")
-	for _, dir := range []string{"..", "../route", "../vllm"} {
+	writes := append(constants(t, "../action", "Reason"), constants(t, "../internal/arbiter", "Reason")...)
+	for _, dir := range []string{"../internal/write", "../route", "../vllm"} {
 		writes = append(writes, constants(t, dir, "reason")...)
 	}
 	expectKeys(t, "writeReasons", writes, slices.Collect(maps.Keys(writeReasons)))

@@ -1,5 +1,5 @@
 // Package budget answers whether a unit may be disrupted now and, if not, what that waits for. A unit is a ServingGroup
-// or a role replica. Rollouts, escalations and evictions all ask it.
+// or a role replica. The arbiter asks it for rollouts, escalations and evictions.
 //
 // A budget counts what is left, not what is missing: missing and terminating units may be in no list. It has no memory.
 // Each disruption is written to the status of the ModelServing before it starts, with optimistic locking, so the next

@@ -1,0 +1,59 @@
+package arbiter
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/plan/internal/budget"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Evict rules on the eviction of a Pod, which must leave minGroups serving, and minRoles whole in its group. spends reports
+// whether it takes a whole role replica. refusal is what it waits for; "" if it is allowed.
+func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (spends bool, refusal string) {
+	g, victim := m.FindReplica(pod)
+	if victim == nil || victim.HasPods() && victim.ActivePods == 0 {
+		return false, ""
+	}
+	doomed := m.DoomedReplicas()
+	before := func(r *state.Replica) bool { return doomed[r] }
+	after := func(r *state.Replica) bool { return doomed[r] || r == victim || m.RecreatesGroups() }
+	lost := slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return !r.IsWhole(before) || !after(r) })
+	if len(lost) > 0 && !m.View.IsServing(g, after) {
+		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) (string, bool) { return g.Name, m.View.IsServing(g, before) })
+		if !b.Take(g.Name) {
+			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.Left()-1, minGroups)
+		}
+	}
+	roles := map[string]*budget.Budget{}
+	for _, r := range lost {
+		if roles[r.Role] == nil {
+			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) (string, bool) { return r.ID, r.IsWhole(before) })
+		}
+		if !roles[r.Role].Take(r.ID) {
+			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, and roleMinAvailable is %d",
+				r.Role, g.Name, g.WholeReplicas(r.Role, after), minRoles[r.Role])
+		}
+	}
+	return len(lost) > 0, ""
+}
+
+func budgetOf[T any](minimum int, all []T, describe func(T) (name string, works bool)) *budget.Budget {
+	units := make([]budget.Unit, len(all))
+	for i, u := range all {
+		name, works := describe(u)
+		units[i] = budget.Unit{Name: name, InUse: works, Counts: works}
+	}
+	return budget.New(minimum, units)
+}
+
+func refuse(b *budget.Budget, unit, format string, args ...any) string {
+	const most = 3
+	reason := fmt.Sprintf(format, args...)
+	if others := b.WaitsFor(unit); len(others) > 0 {
+		reason += "; waiting for " + strings.Join(others[:min(most, len(others))], ", ")
+	}
+	return reason
+}

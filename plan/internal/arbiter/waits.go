@@ -1,0 +1,174 @@
+package arbiter
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/recovery"
+)
+
+// Drain is what open requests delay in a group.
+type Drain struct {
+	// Deletions are the Pods for whose requests deletions wait.
+	Deletions []string
+	// Images maps a role replica to the Pod for whose requests its in-place update waits.
+	Images map[string]string
+}
+
+func (g *Group) hold(u *target.Unit, wait action.Wait) {
+	if g.waits == nil {
+		g.waits = map[*target.Unit]action.Wait{}
+	}
+	g.waits[u] = wait
+}
+
+// postpone notes the gate at which a proposal waits.
+func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
+	u := p.unit()
+	switch {
+	case p.Reason == ReasonRecovery && reason == action.WaitRollout:
+		reason = action.WaitEscalation
+	case u.Pool == nil:
+		// A replica of a removed role is not shown, so its group waits for it.
+		if u = &g.Unit; reason == action.WaitGroupBudget {
+			reason = action.WaitRollout
+		}
+	}
+	g.hold(u, action.Wait{Reason: reason})
+}
+
+func (g *Group) withhold(p *Proposal) {
+	wait := action.Wait{Reason: action.WaitCapacity, For: p.For}
+	if p.Reason == ReasonQuota {
+		wait.Reason = action.WaitQuota
+	}
+	g.hold(p.unit(), wait)
+}
+
+// WaitOf returns what holds back the replacement of a unit or its missing Pods; "" for nothing.
+func (g *Group) WaitOf(u *target.Unit) action.WaitReason { return g.waits[u].Reason }
+
+// Awaited returns the names of the units, roles or queue that a unit waits for.
+func (o *Outcome) Awaited(g *Group, u *target.Unit) []string {
+	switch g.WaitOf(u) {
+	case action.WaitQueue:
+		return []string{o.Refusal.Queue}
+	case action.WaitDependency:
+		return u.Pool.Progress.Missing
+	case action.WaitCallers:
+		return u.Pool.Progress.Callers
+	case action.WaitSkew:
+		return []string{u.Pool.Progress.Slowest}
+	case action.WaitRollout, action.WaitEscalation:
+		return o.budgets[u.Pool].WaitsFor(u.Key)
+	case action.WaitGroupBudget:
+		return o.budgets[o.Pool].WaitsFor(g.Key)
+	default:
+		return g.waits[u].For
+	}
+}
+
+// ExhaustedBudgets names, for people, what keeps the plan from replacing more.
+func (o *Outcome) ExhaustedBudgets() []string {
+	budgets := map[string]bool{}
+	for _, g := range o.Order {
+		for u, wait := range g.waits {
+			switch wait.Reason {
+			case action.WaitQueue:
+				budgets["queue "+o.Refusal.Queue+" to be open"] = true
+			case action.WaitUnproven:
+				budgets["a proven revision"] = true
+			case action.WaitSkew:
+				budgets["maxSkew"] = true
+			case action.WaitDependency, action.WaitCallers:
+				budgets["dependencies"] = true
+			case action.WaitRollout, action.WaitGroupBudget, action.WaitEscalation:
+				if wait.Reason == action.WaitRollout && u.Pool != o.Pool {
+					budgets["maxUnavailable of "+u.Pool.Role] = true
+				} else {
+					budgets["maxUnavailable"] = true
+				}
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(budgets))
+}
+
+// Waits returns all that a group and its role replicas wait for.
+func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
+	if len(drain.Deletions) > 0 {
+		waits = append(waits, action.Wait{Reason: action.WaitDrain, For: slices.Compact(slices.Sorted(slices.Values(drain.Deletions)))})
+	}
+	if waits = append(waits, o.terminationWaits(g)...); !g.IsKept() {
+		return waits
+	}
+	switch {
+	case g.Target() == nil:
+		waits = append(waits, action.Wait{Reason: action.WaitRevision, For: []string{o.Revisions.NameOf(g.Hash)}})
+	case g.Outdated && o.Paused:
+		waits = append(waits, action.Wait{Reason: action.WaitPaused})
+	case g.Outdated && g.Protected:
+		waits = append(waits, action.Wait{Reason: action.WaitPartition})
+	case g.Surge && g.Available && !g.Outdated:
+		waits = append(waits, action.Wait{Reason: action.WaitSurge})
+	}
+	if reason := g.WaitOf(&g.Unit); reason != "" {
+		waits = append(waits, action.Wait{Reason: reason, For: o.Awaited(g, &g.Unit)})
+	}
+	return slices.Concat(waits, o.replicaWaits(g), g.Recovery.Waits, g.updateWaits(drain))
+}
+
+// terminationWaits are for the objects that must no longer exist before a group can be completed or deleted.
+func (o *Outcome) terminationWaits(g *Group) []action.Wait {
+	terminating, stuck := action.Wait{Reason: action.WaitTerminating}, action.Wait{Reason: action.WaitForceDelete}
+	for _, p := range g.AllPods() {
+		if p.IsTerminating() {
+			terminating.For = append(terminating.For, p.Name)
+		}
+		if at, ok := recovery.Stuck(p.Pod, o.View.Nodes); ok && o.Clock.Now.Before(at) {
+			if stuck.For = append(stuck.For, p.Name); stuck.Until.IsZero() || at.Before(stuck.Until) {
+				stuck.Until = at
+			}
+		}
+	}
+	if pg := g.PodGroup; pg != nil && pg.DeletionTimestamp != nil {
+		terminating.For = append(terminating.For, pg.Name)
+	}
+	return slices.DeleteFunc([]action.Wait{terminating, stuck}, func(w action.Wait) bool { return len(w.For) == 0 })
+}
+
+func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
+	quota := false
+	for r := range g.WantedReplicas() {
+		switch reason := g.WaitOf(&r.Unit); {
+		case g.Gone(r.Replica):
+		case reason == action.WaitQuota:
+			quota = o.QuotaExceeded
+		case reason != "":
+			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
+		case r.Surge && r.Available:
+			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
+		case r.Protected && r.ActivePods > 0 && !o.Paused && r.Target() != o.Update:
+			waits = append(waits, action.Wait{Reason: action.WaitPartition, RoleID: r.ID})
+		}
+	}
+	if quota {
+		waits = append(waits, action.Wait{Reason: action.WaitQuota})
+	}
+	return waits
+}
+
+func (g *Group) updateWaits(drain Drain) (waits []action.Wait) {
+	for _, r := range g.Replicas {
+		switch pod := drain.Images[r.ID]; {
+		case r.Update == nil || g.Gone(r):
+		case pod != "":
+			waits = append(waits, action.Wait{Reason: action.WaitImages, RoleID: r.ID, For: []string{pod}})
+		default:
+			waits = append(waits, action.Wait{Reason: action.WaitRestart, RoleID: r.ID})
+		}
+	}
+	return waits
+}

@@ -1,0 +1,124 @@
+// Package facts reads a snapshot: what exists, which revision it has, and how healthy it is. It decides nothing.
+package facts
+
+import (
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Model is what was observed of a ModelServing.
+type Model struct {
+	*workloadv1alpha1.ModelServing
+	View  *state.View
+	Clock *Clock
+
+	Revisions *state.Revisions
+	// Update is the revision of the spec, and Current the one before it.
+	Update, Current *state.Revision
+	History         History
+
+	Scheduler scheduler.Scheduler
+	// Refusal, unless nil, is why a deleted Pod would not come back.
+	Refusal *scheduler.Refusal
+	// QuotaExceeded: a quota rejected a Pod in the previous reconciliation.
+	QuotaExceeded bool
+
+	Paused bool
+	// Deadline is progressDeadlineSeconds.
+	Deadline time.Duration
+
+	recoveries map[string][]workloadv1alpha1.RecoveryStatus
+	memo       *Memo
+}
+
+// Read returns an error if the spec is invalid. memo may be nil.
+func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Model, error) {
+	ms := s.ModelServing
+	if err := validate(&ms.Spec); err != nil {
+		return nil, err
+	}
+	history, err := readHistory(ms, s.Revisions)
+	if err != nil {
+		return nil, err
+	}
+	revisions, err := state.NewRevisions(ms.Name, history.Objects, history.Update)
+	if err != nil {
+		return nil, err
+	}
+	s.Revisions = history.Objects
+	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), volcano.Of(s.Gang)
+	m := &Model{
+		ModelServing: ms, View: memo.view(s, revisions), Clock: &Clock{Now: now},
+		Revisions: revisions, Update: revisions.Update, History: history,
+		Scheduler: gangs, Refusal: gangs.Refusal(),
+		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,
+		Paused:        rollout.IsPaused(&ms.Spec),
+		Deadline:      time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,
+		recoveries:    map[string][]workloadv1alpha1.RecoveryStatus{}, memo: memo,
+	}
+	for _, r := range ms.Status.Recoveries {
+		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
+	}
+	m.Current = m.currentRevision()
+	m.recognizePods(strategy)
+	return m, nil
+}
+
+func validate(spec *workloadv1alpha1.ModelServingSpec) error {
+	if size := names.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); size > names.MaxPods {
+		return fmt.Errorf("spec.replicas: all ServingGroups together would have %d Pods, and a cluster has at most %d; lower replicas, or the replicas or workerReplicas of a role", size, names.MaxPods)
+	}
+	_, malformed := rollout.GroupLimits(spec, 0)
+	for i := range spec.Template.Roles {
+		r := &spec.Template.Roles[i]
+		if r.WorkerReplicas > 0 && r.WorkerTemplate == nil {
+			return fmt.Errorf("spec.template.roles[%s].workerTemplate: required when workerReplicas is above 0; add it or set workerReplicas to 0", r.Name)
+		}
+		if malformed == nil {
+			_, malformed = rollout.RoleLimits(r, 0)
+		}
+	}
+	return malformed
+}
+
+// UpdateDeadline returns when the role replicas of an in-place update must be whole.
+func (m *Model) UpdateDeadline(u *workloadv1alpha1.InPlaceUpdateStatus) time.Time {
+	seconds := int32(1800)
+	if s := m.Spec.RolloutStrategy; s != nil && ptr.Deref(s.ProgressDeadlineSeconds, 0) > 0 {
+		seconds = *s.ProgressDeadlineSeconds
+	}
+	return u.Time.Add(time.Duration(seconds) * time.Second)
+}
+
+// Clock is the time of a plan. It notes the earliest time at which an answer changes, so that no deadline is missed.
+type Clock struct {
+	Now time.Time
+	// RequeueAfter is when to plan again; 0 for never.
+	RequeueAfter time.Duration
+}
+
+// RequeueAt requests another plan at t; zero for none.
+func (c *Clock) RequeueAt(t time.Time) {
+	if after := max(t.Sub(c.Now), time.Millisecond); !t.IsZero() && (c.RequeueAfter == 0 || after < c.RequeueAfter) {
+		c.RequeueAfter = after
+	}
+}
+
+// IsBefore reports whether t has not come yet, and then requests another plan at t.
+func (c *Clock) IsBefore(t time.Time) bool {
+	if !c.Now.Before(t) {
+		return false
+	}
+	c.RequeueAt(t)
+	return true
+}

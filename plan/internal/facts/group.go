@@ -1,0 +1,147 @@
+package facts
+
+import (
+	"iter"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Observed are the objects of a ServingGroup.
+type Observed = state.Group
+
+// Group is what is known of a ServingGroup, which need not have any objects.
+type Group struct {
+	*Observed
+	// Hash is that of the revision of its active Pods or, without any, of the Pods that it had; "" for none.
+	Hash string
+	// Recoveries are its entries of status.recoveries.
+	Recoveries []workloadv1alpha1.RecoveryStatus
+	// Serving: it can answer requests. Remembered: the Memo has it.
+	Serving, Remembered bool
+}
+
+// ReadGroup returns the facts about a group.
+func (m *Model) ReadGroup(observed *Observed) Group {
+	g := Group{Observed: observed, Recoveries: m.recoveries[observed.Name], Serving: m.View.IsServing(observed, nil), Remembered: m.memo.has(observed)}
+	switch {
+	case g.ActivePods == 0:
+		g.Hash = m.lastHash(&g)
+	case g.Mixed:
+		g.Hash = m.newestHash(observed)
+	default:
+		g.Hash = g.Revision
+	}
+	return g
+}
+
+func (m *Model) newestHash(g *Observed) string {
+	newest := m.Revisions.Get(g.Revision)
+	for _, r := range g.Replicas {
+		if r.ActivePods > 0 {
+			newest = Newer(newest, m.Revisions.Get(r.Revision))
+		}
+	}
+	if newest == nil {
+		return g.Revision
+	}
+	return newest.Hash
+}
+
+// lastHash looks for the revision of a group in its recoveries, its terminating Pods and its gang.
+func (m *Model) lastHash(g *Group) string {
+	hashes := []string{""}
+	for _, r := range g.Recoveries {
+		if r.RoleID == "" || hashes[0] == "" {
+			hashes[0] = m.Revisions.HashOf(r.Revision)
+		}
+	}
+	for _, r := range g.Replicas {
+		hashes = append(hashes, r.Revision)
+	}
+	for _, hash := range append(hashes, g.GangHash()) {
+		if m.Revisions.Get(hash) != nil {
+			return hash
+		}
+	}
+	return ""
+}
+
+// GangHash returns the hash of the revision that the PodGroup names; "" for none.
+func (g *Group) GangHash() string {
+	if g.PodGroup == nil {
+		return ""
+	}
+	return g.PodGroup.Labels[names.LabelRevision]
+}
+
+// AllPods returns the Pods of the group with their role replicas.
+func (g *Group) AllPods() iter.Seq2[*state.Replica, *state.Pod] {
+	return func(yield func(*state.Replica, *state.Pod) bool) {
+		for _, r := range g.Replicas {
+			for _, p := range r.Pods {
+				if !yield(r, p) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Count returns how many items meet a condition.
+func Count[T any](items []T, is func(T) bool) (n int) {
+	for _, item := range items {
+		if is(item) {
+			n++
+		}
+	}
+	return n
+}
+
+// CountWhole returns the number of whole replicas of all roles.
+func (g *Group) CountWhole(gone state.Gone) int {
+	return Count(g.Replicas, func(r *state.Replica) bool { return r.IsWhole(gone) })
+}
+
+// HasPod reports whether some Pod of the group meets a condition.
+func (g *Group) HasPod(is func(*state.Pod) bool) bool {
+	return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return slices.ContainsFunc(r.Pods, is) })
+}
+
+// HasServed reports whether a Pod of the group has ever been Ready.
+func (g *Group) HasServed() bool { return g.HasPod((*state.Pod).HasBeenReady) }
+
+// IsUpdating reports whether the group has an unfinished in-place update.
+func (g *Group) IsUpdating() bool {
+	return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return r.Update != nil })
+}
+
+// IsUntroubled reports whether no Pod of the group has failed or restarted, or is being deleted or updated.
+func (g *Group) IsUntroubled() bool {
+	hasFailed := func(p *state.Pod) bool {
+		return p.IsFinished() || HasRestarted(p.Status.ContainerStatuses) || HasRestarted(p.Status.InitContainerStatuses)
+	}
+	return g.TerminatingPods == 0 && !g.IsUpdating() && (g.Remembered || !g.HasPod(hasFailed))
+}
+
+// HasRestarted reports whether one of the containers has restarted.
+func HasRestarted(containers []corev1.ContainerStatus) bool {
+	for i := range containers {
+		if containers[i].RestartCount > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// DescribeUnit names a role replica or, with roleID "", a group in a message.
+func DescribeUnit(group, roleID string) string {
+	if roleID == "" {
+		return "ServingGroup " + group
+	}
+	return "role replica " + group + "/" + roleID
+}

@@ -1,0 +1,105 @@
+package facts
+
+import (
+	"maps"
+	"math"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// History holds the ControllerRevisions.
+type History struct {
+	// Stored are the observed ones. Objects are the same, with what they inherit from the spec.
+	Stored, Objects []*appsv1.ControllerRevision
+	// Update is the update revision as it should be. IsNew: it does not exist yet.
+	Update         *appsv1.ControllerRevision
+	IsNew          bool
+	CollisionCount *int32
+	// Rescaled are the roles whose replicas have just changed without a change of the template.
+	Rescaled map[string]int32
+}
+
+func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerRevision) (h History, err error) {
+	h.Stored, h.Objects = stored, revision.Inherit(ms, stored)
+	if h.Update, h.IsNew, h.CollisionCount, err = revision.Resolve(ms, h.Objects); err != nil {
+		return h, err
+	}
+	if old := h.previousUpdate(); old != nil && old != h.Update && old.Revision == h.Update.Revision {
+		was := revision.RecordedReplicas(old)
+		h.Rescaled = revision.RecordedReplicas(h.Update)
+		maps.DeleteFunc(h.Rescaled, func(role string, n int32) bool { had, known := was[role]; return !known || had == n })
+	}
+	return h, nil
+}
+
+// IsStored reports whether no revision has anything left to inherit.
+func (h *History) IsStored() bool { return slices.Equal(h.Stored, h.Objects) }
+
+// previousUpdate returns the update revision as the previous reconciliation left it; nil if it is new.
+func (h *History) previousUpdate() *appsv1.ControllerRevision {
+	if i := slices.IndexFunc(h.Objects, func(o *appsv1.ControllerRevision) bool { return o.Name == h.Update.Name }); i >= 0 {
+		return h.Objects[i]
+	}
+	return nil
+}
+
+// PreviousReplicas returns how many replicas of a role the spec had in the previous reconciliation; math.MaxInt when that
+// is unknown.
+func (h *History) PreviousReplicas(role string) int {
+	if old := h.previousUpdate(); old != nil {
+		if n, known := revision.RecordedReplicas(old)[role]; known {
+			return int(n)
+		}
+	}
+	return math.MaxInt
+}
+
+// RevisionNamed returns nil if that ControllerRevision does not exist or is invalid.
+func (m *Model) RevisionNamed(name string) *state.Revision {
+	return m.Revisions.Get(m.Revisions.HashOf(name))
+}
+
+// currentRevision returns the one in the status or, if that does not exist, the oldest.
+func (m *Model) currentRevision() *state.Revision {
+	if named := m.RevisionNamed(m.Status.CurrentRevision); named != nil {
+		return named
+	}
+	oldest := m.Update
+	for _, o := range m.History.Objects {
+		oldest = Older(oldest, m.RevisionNamed(o.Name))
+	}
+	return oldest
+}
+
+// HasNoReplicas reports whether a group of a revision has no Pods.
+func (m *Model) HasNoReplicas(rev *state.Revision) bool {
+	return !slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
+		return revision.RoleReplicas(m.ModelServing, rev.Template, r.Name) > 0
+	})
+}
+
+// IsUpdated reports whether a role replica has the template that its role has in the update revision.
+func (m *Model) IsUpdated(r *state.Replica) bool {
+	return m.Update.Matches(r.Role, r.Revision, r.RoleHash)
+}
+
+// Newer returns the later of two revisions, which may be nil.
+func Newer(a, b *state.Revision) *state.Revision {
+	if a == nil || b != nil && b.Number > a.Number {
+		return b
+	}
+	return a
+}
+
+// Older is the opposite of Newer.
+func Older(a, b *state.Revision) *state.Revision {
+	if a == nil || b != nil && b.Number < a.Number {
+		return b
+	}
+	return a
+}

@@ -1,0 +1,156 @@
+package facts
+
+import (
+	"cmp"
+	"maps"
+	"reflect"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Memo remembers the groups at rest, whose objects then need not be read again. It knows objects by their addresses.
+type Memo struct {
+	basis     basis
+	byOrdinal map[int]*restingGroup
+	byObject  map[any]*restingGroup
+}
+
+// basis is what the writes for a group at rest depend on, besides its objects and the selection.
+type basis struct {
+	ms        *workloadv1alpha1.ModelServing
+	revisions sets.Set[*appsv1.ControllerRevision]
+	gang      state.GangSupport
+}
+
+func (b *basis) holdsFor(s *state.Snapshot) bool {
+	ms := s.ModelServing
+	return b.ms != nil && b.ms.UID == ms.UID && maps.Equal(b.ms.Labels, ms.Labels) && maps.Equal(b.ms.Annotations, ms.Annotations) &&
+		len(b.revisions) == len(s.Revisions) && b.revisions.HasAll(s.Revisions...) &&
+		reflect.DeepEqual(&b.ms.Spec, &ms.Spec) && reflect.DeepEqual(b.gang, s.Gang)
+}
+
+// restingGroup is a group that was healthy and needed no write.
+type restingGroup struct {
+	*state.Group
+	objects []any
+	// found is how many of the objects the last snapshot had.
+	found int
+}
+
+// Prepare forgets everything, unless the spec, the revisions and the scheduler of s are the same as before.
+func (m *Memo) Prepare(s state.Snapshot) {
+	if !m.basis.holdsFor(&s) {
+		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), s.Gang}, map[int]*restingGroup{}, map[any]*restingGroup{}}
+	}
+}
+
+// Unread returns s without the objects of the groups at rest.
+func (m *Memo) Unread(s state.Snapshot) state.Snapshot {
+	if !m.basis.holdsFor(&s) {
+		return s
+	}
+	return m.unread(s)
+}
+
+// unread also sets restingGroup.found.
+func (m *Memo) unread(s state.Snapshot) state.Snapshot {
+	for _, g := range m.byOrdinal {
+		g.found = 0
+	}
+	s.Pods, s.Services, s.PodGroups = unknown(m, s.Pods), unknown(m, s.Services), unknown(m, s.PodGroups)
+	return s
+}
+
+func unknown[T any](m *Memo, objects []*T) (others []*T) {
+	for _, o := range objects {
+		if g := m.byObject[o]; g != nil {
+			g.found++
+		} else {
+			others = append(others, o)
+		}
+	}
+	return others
+}
+
+// view returns the same as state.NewView.
+func (m *Memo) view(s state.Snapshot, revisions *state.Revisions) *state.View {
+	if m == nil || len(m.byOrdinal) == 0 {
+		return state.NewView(s, revisions)
+	}
+	m.ForgetRecorded(s.ModelServing)
+	v, known := state.NewView(m.unread(s), revisions), len(m.byOrdinal)
+	for ordinal, g := range m.byOrdinal {
+		if g.found < len(g.objects) || v.Group(ordinal) != nil {
+			m.forget(ordinal)
+		}
+	}
+	if len(m.byOrdinal) < known {
+		v = state.NewView(m.unread(s), revisions) // With the unchanged objects of the changed groups.
+	}
+	v.Snapshot, v.Groups = s, slices.Grow(v.Groups, len(m.byOrdinal))
+	for _, g := range m.byOrdinal {
+		v.Groups = append(v.Groups, g.Group)
+	}
+	slices.SortFunc(v.Groups, func(a, b *state.Group) int { return cmp.Compare(a.Ordinal, b.Ordinal) })
+	return v
+}
+
+// ForgetRecorded forgets the groups whose view depends on the status.
+func (m *Memo) ForgetRecorded(ms *workloadv1alpha1.ModelServing) {
+	forget := func(group string) {
+		if ordinal, ok := names.GroupOrdinal(ms.Name, group); ok {
+			m.forget(ordinal)
+		}
+	}
+	for i := range ms.Status.Removals {
+		forget(ms.Status.Removals[i].Group)
+	}
+	for i := range ms.Status.InPlaceUpdates {
+		forget(ms.Status.InPlaceUpdates[i].Group)
+	}
+}
+
+func (m *Memo) forget(ordinal int) {
+	if g := m.byOrdinal[ordinal]; g != nil {
+		for _, o := range g.objects {
+			delete(m.byObject, o)
+		}
+		delete(m.byOrdinal, ordinal)
+	}
+}
+
+func (m *Memo) has(g *state.Group) bool { return m != nil && m.byOrdinal[g.Ordinal] != nil }
+
+// Note remembers a group that rests, and forgets any other.
+func (m *Memo) Note(g *Group, rests bool) {
+	if !rests {
+		m.forget(g.Ordinal)
+	} else if !g.Remembered {
+		m.add(g.Observed)
+	}
+}
+
+func (m *Memo) add(observed *state.Group) {
+	g := &restingGroup{Group: observed}
+	addObject(m, g, g.PodGroup)
+	for _, r := range g.Replicas {
+		addObject(m, g, r.Service)
+		addObject(m, g, r.DiscoveryService)
+		for _, p := range r.Pods {
+			addObject(m, g, p.Pod)
+		}
+	}
+	m.byOrdinal[g.Ordinal] = g
+}
+
+func addObject[T any](m *Memo, g *restingGroup, o *T) {
+	if o != nil {
+		g.objects, m.byObject[o] = append(g.objects, o), g
+	}
+}

@@ -1,0 +1,96 @@
+package oldplanner
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/plugins"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/content"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// recognizePods finds the revision of Pods whose labels name none, by their content. Kthena leaves such Pods after a
+// RoleRollingUpdate. They get the labels of that revision. Those that fit none are outdated.
+func (c *computation) recognizePods() {
+	for _, g := range c.view.Groups {
+		if !g.HasUnknownPods {
+			continue
+		}
+		origins := map[*state.Replica]*state.Revision{}
+		for _, r := range g.Replicas {
+			if slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return !p.IsTerminating() && c.revisions.Get(p.Revision()) == nil }) {
+				origins[r] = c.closestRevision(r)
+			}
+		}
+		// The replicas of a group that is replaced as a whole are recognized as a whole.
+		if c.byRole || !slices.Contains(slices.Collect(maps.Values(origins)), nil) && c.hasRolesOf(g, origins) {
+			c.view.SetOrigins(g, origins)
+		}
+	}
+}
+
+// hasRolesOf reports whether a group has all roles that it needs in some revisions. If not, it would stop counting as one
+// that serves.
+func (c *computation) hasRolesOf(g *state.Group, origins map[*state.Replica]*state.Revision) bool {
+	for _, rev := range origins {
+		if slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {
+			return len(g.OfRole(r.Name)) == 0 && c.view.NeedsRole(g, rev, r.Name)
+		}) {
+			return false
+		}
+	}
+	return true
+}
+
+// closestRevision returns the newest of the revisions that explain most of the Pods of a role replica; nil if none fits.
+func (c *computation) closestRevision(r *state.Replica) *state.Revision {
+	best, most := c.update, fit(r, c.update)
+	for _, o := range c.snapshot.Revisions {
+		if rev := c.revisions.Get(c.revisions.HashOf(o.Name)); rev != nil && rev != c.update {
+			if n := fit(r, rev); n > most || n == most && rev.Number > best.Number {
+				best, most = rev, n
+			}
+		}
+	}
+	if most == 0 {
+		return nil
+	}
+	return best
+}
+
+// fit returns how many values a revision sets in the Pods of a role replica; 0 if one of them differs.
+func fit(r *state.Replica, rev *state.Revision) (values int) {
+	for _, p := range r.Pods {
+		if size := 1 + rev.Workers(r.Role); p.Index >= size || cmp.Or(p.GroupSize(), len(r.Pods)) != size {
+			return 0
+		}
+		n := content.Match(essentialPod(r, p, rev), p.Pod)
+		if n == 0 {
+			return 0
+		}
+		values += n
+	}
+	return values
+}
+
+// essentialPod returns the Pod of a revision without what Kthena sets in another way, or only in some versions.
+func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.Pod {
+	t := rev.Template
+	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })
+	pod := children.Pod(&workloadv1alpha1.ModelServing{}, t, "", children.PodID{Role: r.Role, Index: p.Index})
+	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
+	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
+	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""
+	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
+		for i := range containers {
+			containers[i].Env = slices.DeleteFunc(containers[i].Env, func(v corev1.EnvVar) bool { return slices.Contains(names.ReservedEnv(), v.Name) })
+		}
+	}
+	return pod
+}

@@ -1,0 +1,105 @@
+package propose
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/recovery"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// decideRecovery applies the recovery policy to a group, without an escalation; nil if there is nothing to record.
+func decideRecovery(o *outcome, g *arbiter.Group, lost map[*arbiter.Group][]*target.Replica) *recovery.Output {
+	switch {
+	case !g.Wanted, len(g.Recoveries) == 0 && len(lost[g]) == 0 && g.IsUntroubled():
+		return nil
+	case g.Removing, g.Target() == nil:
+		return &recovery.Output{Records: g.Recoveries}
+	}
+	in := recoveryInput(o, g, lost[g])
+	in.DeferEscalation = true
+	return ptr.To(recovery.Decide(in))
+}
+
+func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recovery.Input {
+	in := recovery.Input{
+		Policy: o.Spec.RecoveryPolicy, Grace: time.Duration(ptr.Deref(o.Spec.Template.RestartGracePeriodSeconds, 0)) * time.Second,
+		Deadline: o.Deadline, Now: o.Clock.Now, AllReadySince: status.AllAvailableSince(&o.Status),
+		Group: g.Name, Available: g.Available, Serving: g.Serving, Revision: o.Revisions.NameOf(g.Hash), Records: g.Recoveries,
+	}
+	for r := range g.WantedReplicas() {
+		replica := recovery.Replica{
+			ID: r.ID, Pods: r.Pods, Revision: o.Revisions.NameOf(r.Revision), Removing: r.Removing,
+			Available: r.Available, Unscheduled: !facts.IsScheduled(r.Replica), PodDeleted: slices.Contains(lost, r),
+		}
+		if r.Target() != nil {
+			replica.Size = 1 + r.Target().Workers(r.Role)
+		}
+		// A group that serves is not given up for a late in-place update, because the rollout has moved on to others.
+		if spared := g.Serving && o.RecreatesGroups(); r.Update != nil && !spared && !o.Clock.Now.Before(o.UpdateDeadline(r.Update)) {
+			replica.MissedDeadline = o.UpdateDeadline(r.Update)
+		}
+		in.Replicas = append(in.Replicas, replica)
+	}
+	return in
+}
+
+// findDeletedPods returns the role replicas with Pods that another client deleted and that were never observed terminating.
+func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
+	lost := map[*arbiter.Group][]*target.Replica{}
+	for _, had := range o.Status.Roles {
+		has := 0
+		for _, g := range o.View.Groups {
+			has += facts.Count(g.OfRole(had.Name), func(r *state.Replica) bool { return r.Complete && !r.Removing })
+		}
+		if has < int(had.Replicas) {
+			for _, c := range likeliestDeleted(o, had, has) {
+				lost[c.g] = append(lost[c.g], c.r)
+			}
+		}
+	}
+	return lost
+}
+
+func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
+	var claims []claim
+	var units []recovery.Incomplete
+	previous := o.History.PreviousReplicas(had.Name)
+	for g, r := range o.KeptReplicas() {
+		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing {
+			claims, units = append(claims, c), append(units, recovery.Incomplete{
+				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: r.Ordinal >= previous || c.mayBeWithheld(o),
+				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally), WasReady: c.hasServed(),
+			})
+		}
+	}
+	for _, i := range recovery.FindDeleted(int(had.Replicas), has, units) {
+		if len(units) <= int(had.Replicas)-has || !claims[i].mayBeWithheld(o) {
+			deleted = append(deleted, claims[i])
+		}
+	}
+	return deleted
+}
+
+// mayBeWithheld reports whether a role replica may have no Pods only because others needed the capacity or the quota.
+func (c claim) mayBeWithheld(o *outcome) bool {
+	wasScarce := len(o.Status.Groups)+len(o.Status.Recoveries) > 0 || o.QuotaExceeded
+	return wasScarce && !c.r.HasPods() && (c.r.Priority == target.Optional || o.Trial.IsAtRisk(c.g.Group))
+}
+
+// lastRecovery returns when a role replica was last recreated; zero for no record.
+func lastRecovery(g *arbiter.Group, r *target.Replica) time.Time {
+	for _, record := range g.Recovery.Records {
+		if record.RoleID == r.ID {
+			return record.LastRecoveryTime.Time
+		}
+	}
+	return time.Time{}
+}

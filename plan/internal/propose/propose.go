@@ -1,0 +1,221 @@
+// Package propose has every reason for which Gangway deletes a Pod of a ModelServing, all in this file. A deletion carries
+// its reason into the log and, if it is that of a unit, into status.removals:
+//
+//	reason            proposer    when
+//	ScaleDown         scaleDown   the spec, or a surge that has ended, no longer wants its group or role replica
+//	Recovery          failures    a Pod of its unit has failed
+//	                  escalation  a recovered replica of its group has missed the progress deadline
+//	ReplacePod        failures    it has ended, and recoveryPolicy is None
+//	Rollout           rollout     its unit is outdated
+//	                  scaleDown   its role was removed
+//	                  oldGangs    its group starts anew with another revision
+//	MakeRoom          room        it waits for nodes that another group needs more
+//	Quota             quota       it holds quota, and its gang or replica cannot be completed
+//	Unwanted          strays      no unit has a Pod of its name
+//	StuckTerminating  stuck       it terminates on a node that is gone
+//
+// A proposer only asks. The arbiter accepts a proposal at once, or, if that can wait, when its gates are open. A deletion that
+// was interrupted is finished with its recorded reason, or with FinishRemoval if it has none.
+package propose
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/recovery"
+)
+
+// The proposers, in the order in which they are heard. Each sees what the ones before it have left.
+var (
+	// Forced follow from the spec and from failures, whatever the budgets are.
+	Forced = []arbiter.Proposer{scaleDown, failures}
+	// Chosen are the choices of Gangway.
+	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, quota, strays, stuck}
+)
+
+type (
+	proposal = arbiter.Proposal
+	outcome  = arbiter.Outcome
+)
+
+// scaleDown deletes the units that are not wanted. A working replica of a removed role is left to the rollout, if it is due.
+func scaleDown(o *outcome) (all []proposal) {
+	for _, g := range o.Groups {
+		if !g.Wanted {
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonScaleDown, Group: g})
+		}
+		for _, r := range g.Surplus {
+			switch {
+			case !r.HasPods(), r.Due && r.Available:
+			case r.Pool == nil:
+				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRollout, Group: g, Replica: r})
+			default:
+				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonScaleDown, Group: g, Replica: r})
+			}
+		}
+	}
+	return all
+}
+
+// failures deletes what the recovery policy recreates.
+func failures(o *outcome) (all []proposal) {
+	lost := findDeletedPods(o)
+	for _, g := range o.Groups {
+		out := decideRecovery(o, g, lost)
+		if out == nil {
+			continue
+		}
+		all = append(all, recoverGroup(g, out))
+		for r := range g.WantedReplicas() {
+			if r.HasPods() && slices.Contains(out.Replicas, r.ID) {
+				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r})
+			}
+			for _, p := range r.Pods {
+				if slices.Contains(out.Pods, p) {
+					all = append(all, proposal{Verb: arbiter.DeletePod, Reason: arbiter.ReasonReplacePod, Group: g, Replica: r, Pod: p.Pod})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// recoverGroup records the recoveries of a group, and deletes it if the policy says so.
+func recoverGroup(g *arbiter.Group, out *recovery.Output) proposal {
+	p := proposal{Verb: arbiter.Keep, Reason: arbiter.ReasonRecovery, Group: g, Recovery: out}
+	if out.Group && (g.HasPods() || g.PodGroup != nil) {
+		p.Verb = arbiter.Delete
+	}
+	return p
+}
+
+// rollout replaces the units that are due, first those whose loss costs least.
+func rollout(o *outcome) (all []proposal) {
+	for _, g := range o.Order {
+		step := func(verb arbiter.Verb, r *target.Replica) {
+			all = append(all, proposal{Verb: verb, Reason: arbiter.ReasonRollout, Group: g, Replica: r, CanWait: true})
+		}
+		if g.Due {
+			step(arbiter.Replace, nil)
+		}
+		for _, role := range g.Roles {
+			for _, whole := range [...]bool{false, true} {
+				for _, r := range slices.Backward(role.Replicas) {
+					if r.Due && r.IsWhole(g.Gone) == whole {
+						step(arbiter.Replace, r)
+					}
+				}
+			}
+		}
+		for _, r := range g.Surplus {
+			if r.Due && !g.Gone(r.Replica) {
+				step(arbiter.Delete, r)
+			}
+		}
+	}
+	return all
+}
+
+// oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.
+func oldGangs(o *outcome) (all []proposal) {
+	for _, g := range o.Groups {
+		if g.IsKept() && g.OldGang && g.GangHash() != "" {
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRollout, Group: g})
+		}
+	}
+	return all
+}
+
+// escalation deletes the groups whose recovery has missed its deadline.
+func escalation(o *outcome) (all []proposal) {
+	for _, g := range o.Order {
+		if g.Recovery.EscalationDue && !g.IsDeleted() {
+			out := recovery.Decide(recoveryInput(o, g, nil))
+			p := recoverGroup(g, &out)
+			p.CanWait = true
+			all = append(all, p)
+		}
+	}
+	return all
+}
+
+// room keeps the nodes that a rollout or a failure frees for the groups that had them. The scheduler would give them to
+// any Pod that waits, so the replicas that yield lose such Pods, and get none.
+func room(o *outcome) (all []proposal) {
+	res := findReservation(o)
+	if len(res.groups) == 0 {
+		return nil
+	}
+	for g, r := range o.KeptReplicas() {
+		switch waiting := slices.IndexFunc(r.Pods, res.wouldTake); {
+		case !res.appliesTo(o, g, r) || g.Gone(r.Replica):
+		case r.ActivePods == 0:
+			all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, For: res.groups})
+		case waiting >= 0:
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, Pod: r.Pods[waiting].Pod})
+		}
+	}
+	return all
+}
+
+// quota lets missing Pods wait for those with a better claim. After a quota has rejected a Pod, it also deletes one
+// incomplete gang or optional replica that has never been Ready.
+func quota(o *outcome) (all []proposal) {
+	releases := o.QuotaExceeded
+	for _, c := range slices.Backward(outrankedClaims(o)) {
+		all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonQuota, Group: c.g, Replica: c.r})
+		if releases && c.holdsQuotaInVain(o) {
+			p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonQuota, Group: c.g}
+			if c.r.Priority == target.Optional {
+				p.Replica = c.r
+			}
+			all, releases = append(all, p), false
+		}
+	}
+	return all
+}
+
+// strays deletes the workers that a role replica has too many of, and Pods whose names no unit uses.
+func strays(o *outcome) (all []proposal) {
+	for g, r := range o.KeptReplicas() {
+		if r.Target() == nil || r.Due || g.Due || r.Removing || g.Gone(r.Replica) {
+			continue
+		}
+		workers := r.Target().Workers(r.Role)
+		for _, p := range r.Pods {
+			if p.Index > workers && !p.IsTerminating() {
+				all = append(all, proposal{Verb: arbiter.DeletePod, Reason: arbiter.ReasonUnwanted, Group: g, Replica: r, Pod: p.Pod})
+			}
+		}
+	}
+	for _, pod := range o.View.UnexpectedPods {
+		if pod.DeletionTimestamp == nil {
+			all = append(all, proposal{Verb: arbiter.DeletePod, Reason: arbiter.ReasonUnwanted, Pod: pod})
+		} else {
+			all = append(all, forceDelete(o, nil, pod)...)
+		}
+	}
+	return all
+}
+
+// stuck frees the names of Pods that hang in Terminating.
+func stuck(o *outcome) (all []proposal) {
+	for _, g := range o.Groups {
+		if g.TerminatingPods > 0 {
+			for _, p := range g.AllPods() {
+				all = append(all, forceDelete(o, g, p.Pod)...)
+			}
+		}
+	}
+	return all
+}
+
+func forceDelete(o *outcome, g *arbiter.Group, pod *corev1.Pod) []proposal {
+	if at, hangs := recovery.Stuck(pod, o.View.Nodes); !hangs || o.Clock.IsBefore(at) {
+		return nil
+	}
+	return []proposal{{Verb: arbiter.DeletePod, Reason: arbiter.ReasonStuck, Group: g, Pod: pod}}
+}

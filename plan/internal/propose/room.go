@@ -1,0 +1,90 @@
+package propose
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// reservation is the claim of groups to nodes that they had.
+type reservation struct {
+	// groups are their names, and since is the start of the oldest claim.
+	groups []string
+	since  time.Time
+	// freeing: their old Pods still have nodes. forProven: one of them recovers on a proven revision during a trial.
+	freeing, forProven bool
+}
+
+func findReservation(o *outcome) reservation {
+	res := reservation{since: o.Clock.Now}
+	for _, g := range o.Groups {
+		at, claims := claimsNodes(o, g)
+		if !claims {
+			continue
+		}
+		if res.groups = append(res.groups, g.Name); at.Before(res.since) {
+			res.since = at
+		}
+		res.freeing = res.freeing || g.LosesReplicas() || g.TerminatingPods > 0
+		res.forProven = res.forProven || o.Trial.CoversGroups() && g.Outdated && g.Replacement == nil
+	}
+	return res
+}
+
+// appliesTo reports whether a role replica yields: it is optional, or unproven while a proven one waits. A replica that has
+// failed since the claim frees the nodes that it needs.
+func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
+	return r.Priority == target.Optional && !lastRecovery(g, r).After(res.since) || res.forProven && o.Trial.IsAtRisk(g.Group)
+}
+
+// wouldTake reports whether a Pod competes for the nodes. Once they are free, one that the scheduler has not refused may be
+// about to get others.
+func (res *reservation) wouldTake(p *state.Pod) bool {
+	return facts.IsUnschedulable(p) || res.freeing && !facts.HasNode(p) && !p.IsTerminating()
+}
+
+// claimsNodes reports whether, and since when, a group waits for nodes that it had. The claim ends at the progress
+// deadline, so that a revision that never fits does not leave them idle. After a failure it ends as soon as the same Pods
+// do not fit again, because the nodes are then lost.
+func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
+	if !g.Wanted || o.StaysAvailable(g) {
+		return since, false
+	}
+	lacks, noRoom := lacksNodes(o, g)
+	if r := g.Replacement; r != nil && lacks && len(r.ScheduledReplicas) > 0 && o.Clock.IsBefore(r.Time.Add(o.Deadline)) {
+		return r.Time.Time, true
+	}
+	if !lacks || noRoom {
+		return since, false
+	}
+	since = lastFailure(g)
+	return since, o.Clock.IsBefore(since.Add(o.Deadline))
+}
+
+// lacksNodes reports whether a replica that is not optional has no nodes or loses them, and whether one finds no room.
+func lacksNodes(o *outcome, g *arbiter.Group) (lacks, noRoom bool) {
+	for r := range g.WantedReplicas() {
+		if r.Priority != target.Optional && (!facts.IsScheduled(r.Replica) || g.Gone(r.Replica)) {
+			lacks, noRoom = true, noRoom || g.TerminatingPods == 0 && o.WaitsForNodes(r.Replica)
+		}
+	}
+	return lacks, noRoom
+}
+
+func lastFailure(g *arbiter.Group) time.Time {
+	times := []time.Time{{}}
+	for _, r := range g.Recovery.Records {
+		times = append(times, r.LastRecoveryTime.Time)
+	}
+	for _, p := range g.AllPods() {
+		// With the recovery policy None, a deleted Pod has no record.
+		if p.IsDeletedExternally() {
+			times = append(times, p.DeletionTimestamp.Time)
+		}
+	}
+	return slices.MaxFunc(times, time.Time.Compare)
+}

@@ -1,0 +1,74 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+)
+
+// obstacle is a reason of the condition. The lowest rank is reported, because it is the cause of the others.
+type obstacle struct {
+	rank         int
+	reason, text string
+}
+
+var (
+	coordinationWaits = map[action.WaitReason]obstacle{
+		action.WaitDependency: {1, workloadv1alpha1.ReasonDependencyNotReady, "waits for a Ready replica with the new template of"},
+		action.WaitSkew:       {2, workloadv1alpha1.ReasonMaxSkewLimitReached, "has reached maxSkew, and waits for more Ready replicas with the new template of"},
+		action.WaitCallers:    {3, workloadv1alpha1.ReasonOldVersionDependencyPresent, "keeps its last old replica for the old replicas of"},
+	}
+	notReady   = obstacle{4, workloadv1alpha1.ReasonTargetReplicaNotReady, "has replicas with the new template that are not Ready"}
+	noObstacle = obstacle{rank: 5}
+)
+
+// coordinationCondition returns CoordinatedRoleRolloutBlocked; nil without a roleCoordination.
+func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
+	out := metav1.Condition{
+		Type: workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, Status: metav1.ConditionFalse,
+		Reason: workloadv1alpha1.ReasonUpToDate, Message: "no role waits for another one",
+	}
+	if len(o.CoordinationErrors) > 0 {
+		out.Reason, out.Message = workloadv1alpha1.ReasonInvalidSpec, "roles are updated independently: "+o.CoordinationErrors[0].Error()
+		return &out
+	}
+	if o.Coordination == nil {
+		return nil
+	}
+	first := noObstacle
+	for _, g := range o.Groups {
+		for _, role := range g.Roles {
+			p := o.Progress(&role.Pool)
+			if p == nil {
+				continue
+			}
+			if next := obstacleOf(o, g, role); next.rank < first.rank {
+				first, out.Status, out.Reason = next, metav1.ConditionTrue, next.reason
+				out.Message = fmt.Sprintf("ServingGroup %q: role %s %s", g.Name, role.Role, next.text)
+			} else if first == noObstacle && p.Old > 0 {
+				out.Reason = workloadv1alpha1.ReasonRollingUpdate
+			}
+		}
+	}
+	return &out
+}
+
+func obstacleOf(o *arbiter.Outcome, g *arbiter.Group, role *target.Role) obstacle {
+	first := noObstacle
+	if p := o.Progress(&role.Pool); p.Changed && p.Starting > 0 {
+		first = notReady
+	}
+	for _, r := range role.Replicas {
+		if next, waits := coordinationWaits[g.WaitOf(&r.Unit)]; waits && next.rank < first.rank {
+			first = next
+			first.text += " " + strings.Join(o.Awaited(g, &r.Unit), ", ")
+		}
+	}
+	return first
+}

@@ -1,0 +1,90 @@
+// Package report describes the rulings and the writes of a plan for its status and its Events. It changes no decision.
+package report
+
+import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/write"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// Input returns what package status needs, besides the records.
+func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.Input {
+	in := status.Input{
+		ModelServing: o.ModelServing, Now: o.Clock.Now,
+		Update: o.Update, CurrentRevision: current.Name, CollisionCount: o.History.CollisionCount,
+		Replicas: o.Pool.Wanted, Asleep: o.Sleep, Paused: o.Paused,
+		ProgressDeadline: o.Deadline, CountByLabel: w.Selection.CountsByLabel(),
+		GangInstalled: o.View.Gang.PodGroups, Scheduler: o.Scheduler,
+		Route: w.Route.Condition, Address: w.Route.Address, Coordination: coordinationCondition(o),
+		HostClaimed: route.HostClaimed(o.View.Route, o.Generation, o.Clock.Now),
+		Groups:      make([]status.Group, len(o.Groups)),
+	}
+	for i, g := range o.Groups {
+		in.Groups[i] = describeGroup(o, g)
+		in.Groups[i].Creates = w.Groups[i].Creates
+	}
+	return in
+}
+
+func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
+	out := status.Group{
+		Group: g.Observed, Kept: g.IsKept(), Recreating: g.Wanted && !g.IsKept(), Recovering: g.Reason(nil) == arbiter.ReasonRecovery,
+		RevisionName: o.Revisions.NameOf(g.Hash), Outdated: g.Outdated, Updated: g.ActivePods > 0 && !g.Outdated,
+		AwaitsUpdate: awaitsRollout(o, g) || g.IsUpdating() || len(g.Record.SurgeReplicas) > 0,
+		Available:    o.StaysAvailable(g), Serving: o.Serves(g), Settled: g.Serving && o.IsSettled(g),
+		ToDelete: g.Gone, PendingRecovery: g.Recovery.Pending,
+	}
+	if g.Target() == nil {
+		out.PendingRecovery = fmt.Sprintf("its ControllerRevision %s does not exist or is invalid, so that no Pods can be created in the group; allow the rollout to replace the group (partition, paused)", out.RevisionName)
+	}
+	if i := slices.IndexFunc(g.Recovery.Records, func(r workloadv1alpha1.RecoveryStatus) bool { return r.Count > 0 }); i >= 0 {
+		out.ActiveRecovery = describeRecovery(&g.Recovery.Records[i])
+	}
+	for _, role := range g.Roles {
+		out.DesiredReplicas += len(role.Replicas)
+	}
+	return out
+}
+
+// awaitsRollout reports whether the rollout has steps left in a group, or would have if nothing stopped it.
+func awaitsRollout(o *arbiter.Outcome, g *arbiter.Group) bool {
+	unprotected := g.Outdated && !g.Protected
+	if o.Paused {
+		return unprotected
+	}
+	for r := range g.WantedReplicas() {
+		if r.Due {
+			return true
+		}
+	}
+	for _, r := range g.Surplus {
+		if r.Due && g.Gone(r.Replica) {
+			return true
+		}
+	}
+	wait := g.WaitOf(&g.Unit)
+	return g.Due || wait == action.WaitRollout || wait == action.WaitQueue && unprotected
+}
+
+// describeRecovery describes the recoveries of a ServingGroup or role replica.
+func describeRecovery(r *workloadv1alpha1.RecoveryStatus) string {
+	what := "it"
+	if r.RoleID != "" {
+		what = "role replica " + r.RoleID
+	}
+	exit := ""
+	if r.LastExit != "" {
+		exit = ": " + r.LastExit
+	}
+	if r.Count == 1 {
+		return what + " is being recreated after a failure" + exit
+	}
+	return fmt.Sprintf("%s is being recreated after %d failures in a row%s", what, r.Count, exit)
+}

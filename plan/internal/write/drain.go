@@ -1,0 +1,148 @@
+package write
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Pods are deleted, or get new images, in the order in which a request passes them, so that open requests can finish: the
+// entry Pods that get requests, then the entry Pods of the roles behind them, and each worker after its entry. A Pod waits
+// until those before it no longer exist or their grace period is over. The status has all of them from the start.
+
+// deleteUnits deletes the Pods whose turn it is, and notes what the others wait for.
+func (w *writer) deleteUnits() {
+	if !w.g.LosesReplicas() && w.g.TerminatingPods == 0 {
+		return
+	}
+	front := w.drainingFront()
+	for _, r := range w.g.Replicas {
+		failed := w.hasFailed(r)
+		for _, p := range r.Pods {
+			reason := w.reason(r, p)
+			if reason == "" || p.DeletionTimestamp != nil {
+				continue
+			}
+			a := action.Action{Verb: action.Delete, Object: p.Pod, Reason: reason, IfUnchanged: w.g.IsPrecondition(p)}
+			// Where no request is left, Gangway's hook would only delay the replacement.
+			if p.Annotations[names.AnnotationDrainHook] != "" && (failed || w.isIdleAtItsTurn(r, p)) {
+				a.GracePeriodSeconds = 1
+			}
+			if a.IfUnchanged {
+				w.preconditions = append(w.preconditions, a)
+			} else if awaited := w.deletionWaitsFor(r, p, front, failed); awaited != "" {
+				w.Deletions = append(w.Deletions, awaited)
+			} else {
+				w.deletes = append(w.deletes, a)
+			}
+		}
+	}
+}
+
+func (w *writer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
+	return !p.HasBeenReady() || p.Index > 0 || !w.o.View.IsFront(r) && !w.g.IsKept()
+}
+
+// deletionWaitsFor returns the Pod for which the deletion of a Pod waits; "" for none.
+func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
+	switch {
+	case w.o.MakesRoom && w.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
+		return p.Name
+	case !failed && front != "" && !w.o.View.IsFront(r):
+		return front
+	case p.Index > 0 && w.isDraining(r):
+		return r.Entry().Name
+	case w.selection.serving[p], !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(p):
+		// Without a hook, the Pod must finish its requests before it is deleted.
+		return p.Name
+	}
+	return ""
+}
+
+// changeImages updates the Pods whose turn it is, and notes what the others wait for.
+func (w *writer) changeImages() {
+	if !w.g.IsUpdating() {
+		return
+	}
+	front := w.drainingFront()
+	w.Images = map[string]string{}
+	for r, p := range w.g.AllPods() {
+		switch {
+		case !p.AwaitsImages || w.g.Gone(r):
+		case front != "" && !w.o.View.IsFront(r):
+			w.Images[r.ID] = front
+		case p.Index > 0 && w.isDraining(r), hasLabel(p, names.LabelServing), w.mayHaveRequests(p):
+			w.Images[r.ID] = r.Pods[0].Name
+		default:
+			pod := p.WithImagesOf(w.o.Revisions.Get(p.Revision()), r.Role, w.o.Clock.Now)
+			w.labels = append(w.labels, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonInPlace, Optional: true})
+		}
+	}
+}
+
+// drainingFront returns the first entry Pod of the group that gets no more requests, and may still finish some; "" for none.
+func (w *writer) drainingFront() (first string) {
+	for _, r := range w.g.Replicas {
+		if w.o.View.IsFront(r) && (w.isDraining(r) || w.hasLeftService(r)) && first == "" {
+			first = r.Entry().Name
+		}
+	}
+	return first
+}
+
+// hasLeftService reports whether an entry Pod that stays has just lost its label, because the group no longer serves.
+func (w *writer) hasLeftService(r *state.Replica) bool {
+	p := r.Entry()
+	return p != nil && !p.IsTerminating() && !w.selection.serving[p] && !w.hasFailed(r) && w.mayHaveRequests(p)
+}
+
+// isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.
+func (w *writer) isDraining(r *state.Replica) bool {
+	switch p := r.Entry(); {
+	case p == nil || !p.HasBeenReady() || w.hasFailed(r):
+		return false
+	case p.DeletionTimestamp != nil:
+		return w.o.Clock.IsBefore(p.DeletionTimestamp.Time)
+	case w.reason(r, p) != "":
+		return true
+	case p.AwaitsImages:
+		return w.mayHaveRequests(p) || w.o.Clock.IsBefore(w.o.UpdateDeadline(r.Update))
+	case p.Updating:
+		until, runs := p.RunsOldImage()
+		return runs && w.o.Clock.IsBefore(until)
+	default:
+		return false
+	}
+}
+
+// hasFailed reports whether a role replica cannot finish any request. A failed probe alone does not show that.
+func (w *writer) hasFailed(r *state.Replica) bool {
+	if own := w.o.Revisions.Get(r.Revision); own != nil && len(r.Pods) <= own.Workers(r.Role) {
+		return true
+	}
+	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
+		switch {
+		case p.IsFinished():
+			return true
+		case p.DeletionTimestamp != nil:
+			return p.Index > 0 && !children.Drains(w.o.ModelServing, p.Pod)
+		default:
+			return !p.Ready && (!facts.HasNode(p) || facts.HasRestarted(p.Status.ContainerStatuses) && w.reason(r, p) == arbiter.ReasonRecovery)
+		}
+	})
+}
+
+// mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago.
+func (w *writer) mayHaveRequests(p *state.Pod) bool {
+	last, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil])
+	if hasLabel(p, names.LabelServing) {
+		last, err = w.o.Clock.Now, nil
+	}
+	return err == nil && w.o.Clock.IsBefore(last.Add(time.Duration(children.DrainSeconds(w.o.ModelServing))*time.Second))
+}

@@ -1,0 +1,151 @@
+package write
+
+import (
+	"cmp"
+	"slices"
+	"sync"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// History has the writes of ControllerRevisions that precede and follow the sequences, and the new current revision.
+type History struct {
+	Before, After []action.Action
+	Current       *state.Revision
+}
+
+// Revisions returns the new History.
+func Revisions(o *arbiter.Outcome) History {
+	h := History{Current: currentRevision(o)}
+	used := sync.OnceValue(func() map[string]bool { return usedRevisions(o, h.Current) })
+	// The update revision shows that a role was scaled only until it is written, and a new one ends the inheritance.
+	if len(o.History.Rescaled) > 0 || !o.History.IsStored() {
+		h.Before = slices.Concat(updateOlder(o, used, false), storeUpdate(o))
+	} else {
+		h.Before = slices.Concat(storeUpdate(o), updateOlder(o, used, true))
+	}
+	h.After = truncate(o, used)
+	return h
+}
+
+// currentRevision is the update revision once every group has that, and the oldest revision in use once no group has the
+// current one. It does not change while Pods terminate or the model sleeps: a protected group that is created again may need it.
+func currentRevision(o *arbiter.Outcome) *state.Revision {
+	done, unused, wanted, oldest := true, true, 0, o.Update
+	for _, g := range o.Groups {
+		if g.TerminatingPods > 0 {
+			return o.Current
+		}
+		if g.Wanted {
+			wanted++
+			done = done && !g.IsDeleted() && g.Available && !g.Outdated
+			unused = unused && g.ActivePods > 0 && g.Hash != o.Current.Hash
+		}
+		oldest = facts.Older(oldest, o.Revisions.Get(g.Hash))
+	}
+	switch {
+	case wanted < o.Pool.Wanted, o.IsAsleep():
+	case done:
+		return o.Update
+	case unused:
+		return oldest
+	}
+	return o.Current
+}
+
+func storeUpdate(o *arbiter.Outcome) []action.Action {
+	update := o.History.Update
+	switch {
+	case o.History.IsNew:
+		// With Pods of this revision, the object was deleted by another client. The Pods do not depend on it.
+		hasPods := slices.ContainsFunc(o.View.Pods, func(p *corev1.Pod) bool { return p.Labels[names.LabelRevision] == o.Update.Hash })
+		return []action.Action{{Verb: action.Create, Object: update, Reason: reasonRevision, Optional: hasPods}}
+	case !slices.Contains(o.History.Stored, update):
+		return []action.Action{{Verb: action.Update, Object: update, Reason: reasonRevision}}
+	}
+	return nil
+}
+
+// updateOlder restores the labels of the other revisions in use. It also records in them the replicas of roles that were
+// scaled, so that their groups scale while they wait for the rollout, and of those that were removed from the spec, because
+// the revision that has this number may be deleted.
+func updateOlder(o *arbiter.Outcome, used func() map[string]bool, optional bool) (updates []action.Action) {
+	for _, r := range slices.SortedFunc(slices.Values(o.History.Objects), byName) {
+		inherits := !slices.Contains(o.History.Stored, r)
+		if r.Name == o.Update.Name || !inherits && (r.DeletionTimestamp != nil || !used()[r.Name]) {
+			continue
+		}
+		updated := revision.RestoreLabels(o.Name, r)
+		if rev := o.RevisionNamed(r.Name); rev != nil {
+			updated = revision.RecordReplicas(revision.RecordReplicas(updated, removedRoles(rev, o.Update)), o.History.Rescaled)
+		}
+		if updated != r || inherits {
+			updates = append(updates, action.Action{Verb: action.Update, Object: updated, Reason: reasonDrift, Optional: optional})
+		}
+	}
+	return updates
+}
+
+func byName(a, b *appsv1.ControllerRevision) int { return cmp.Compare(a.Name, b.Name) }
+
+// removedRoles returns the replicas of the roles that a revision has and the update revision does not.
+func removedRoles(rev, update *state.Revision) map[string]int32 {
+	removed := map[string]int32{}
+	for i := range rev.Template.Roles {
+		if r := &rev.Template.Roles[i]; r.Replicas != nil && update.Workers(r.Name) < 0 {
+			removed[r.Name] = *r.Replicas
+		}
+	}
+	return removed
+}
+
+// truncate deletes the oldest ControllerRevisions beyond revisionHistoryLimit. Revisions in use do not count.
+func truncate(o *arbiter.Outcome, used func() map[string]bool) (deletes []action.Action) {
+	limit := int(ptr.Deref(o.Spec.RevisionHistoryLimit, 10))
+	if len(o.History.Objects) <= limit {
+		return nil
+	}
+	unused := slices.DeleteFunc(slices.Clone(o.History.Objects), func(r *appsv1.ControllerRevision) bool { return used()[r.Name] || r.DeletionTimestamp != nil })
+	slices.SortFunc(unused, func(a, b *appsv1.ControllerRevision) int {
+		return cmp.Or(cmp.Compare(a.Revision, b.Revision), byName(a, b))
+	})
+	for _, r := range unused[:max(0, len(unused)-limit)] {
+		deletes = append(deletes, action.Action{Verb: action.Delete, Object: r, Reason: reasonRevisionHistory})
+	}
+	return deletes
+}
+
+// usedRevisions returns the names of the update, current and fallback revision, and of those that objects and recoveries
+// have or get.
+func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool {
+	used := map[string]bool{o.Update.Name: true, current.Name: true}
+	use := func(rev *state.Revision) {
+		if rev != nil {
+			used[rev.Name] = true
+		}
+	}
+	use(o.Trial.Fallback)
+	for _, g := range o.Groups {
+		use(g.Target())
+		used[o.Revisions.NameOf(g.GangHash())] = true
+		for _, r := range g.Recovery.Records {
+			used[r.Revision] = true
+		}
+		for r := range g.WantedReplicas() {
+			use(r.Target())
+		}
+		for _, p := range g.AllPods() {
+			used[o.Revisions.NameOf(p.Revision())] = true
+		}
+	}
+	return used
+}

@@ -1,0 +1,132 @@
+package write
+
+import (
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Records are the part of the status that another manager needs in order to finish this plan after a restart.
+type Records struct {
+	Status workloadv1alpha1.ModelServingStatus
+	// Changed: they must be written before the sequences run.
+	Changed bool
+	// Events report in-place updates.
+	Events []action.Event
+}
+
+// Record returns the records of the rulings.
+func Record(o *arbiter.Outcome) Records {
+	var r Records
+	old, st := &o.Status, &r.Status
+	earlier, current := indexRemovals(old.Removals), removals{}
+	for _, g := range o.Groups {
+		st.Recoveries = append(st.Recoveries, g.Recovery.Records...)
+		if len(earlier) > 0 {
+			current.keepUnfinished(g, earlier)
+		}
+		if g.LosesReplicas() || len(o.PodDeletions(g)) > 0 {
+			current.addDeletions(o, g)
+		}
+	}
+	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
+	st.PluginsRecorded = o.History.IsStored()
+	if o.Trial.Fallback != nil {
+		st.FallbackRevision = o.Trial.Fallback.Name
+	}
+	r.keepEvictions(o)
+	r.recordUpdates(o)
+	same := equality.Semantic.DeepEqual
+	r.Changed = !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
+		!same(old.InPlaceUpdates, st.InPlaceUpdates) || old.SurgeReplicas != st.SurgeReplicas
+	return r
+}
+
+func groupRecords(o *arbiter.Outcome) (records []workloadv1alpha1.GroupStatus) {
+	rolling := slices.ContainsFunc(o.Groups, func(g *arbiter.Group) bool { return g.Outdated })
+	for _, g := range o.Groups {
+		record := g.Record
+		record.Name, record.Replacement = g.Name, g.Replacement
+		if g.Replacement != nil && (o.StaysAvailable(g) || !rolling && o.IsSettled(g)) {
+			record.Replacement = nil
+		}
+		if g.Wanted && (record.Replacement != nil || len(record.MinRoleReplicas)+len(record.SurgeReplicas) > 0) {
+			records = append(records, record)
+		}
+	}
+	return records
+}
+
+// keepEvictions keeps the records of evictions until their Pods no longer exist, or they expire. Those of drains
+// are about the replacements, so they only expire.
+func (r *Records) keepEvictions(o *arbiter.Outcome) {
+	for _, d := range o.Status.Drains {
+		if o.Clock.IsBefore(d.Time.Add(facts.EvictionTimeout)) {
+			r.Status.Drains = append(r.Status.Drains, *d.DeepCopy())
+		}
+	}
+	for _, e := range o.Status.Evictions {
+		if slices.ContainsFunc(o.View.Pods, func(p *corev1.Pod) bool { return p.UID == e.UID }) && o.Clock.IsBefore(e.Time.Add(facts.EvictionTimeout)) {
+			r.Status.Evictions = append(r.Status.Evictions, e)
+		}
+	}
+}
+
+func (r *Records) recordUpdates(o *arbiter.Outcome) {
+	for i := range o.Status.InPlaceUpdates {
+		old := &o.Status.InPlaceUpdates[i]
+		ordinal, _ := names.GroupOrdinal(o.Name, old.Group)
+		if g := o.Group(ordinal); g != nil {
+			r.continueUpdate(o, g, old)
+		}
+	}
+	for _, g := range o.Order {
+		if u := g.NewUpdate; u != nil {
+			r.Status.InPlaceUpdates = append(r.Status.InPlaceUpdates, *u)
+			r.reportUpdate(o, u, corev1.EventTypeNormal, workloadv1alpha1.EventInPlaceUpdateStarted, "has started")
+		}
+	}
+}
+
+func (r *Records) continueUpdate(o *arbiter.Outcome, g *arbiter.Group, old *workloadv1alpha1.InPlaceUpdateStatus) {
+	u, whole, deadline := *old, 0, o.UpdateDeadline(old)
+	u.RoleIDs = nil
+	for _, replica := range g.Replicas {
+		if replica.Update == old {
+			u.RoleIDs = append(u.RoleIDs, replica.ID)
+		} else if replica.Available && slices.Contains(old.RoleIDs, replica.ID) {
+			whole++
+		}
+	}
+	if whole > 0 && whole == len(old.RoleIDs) {
+		r.reportUpdate(o, old, corev1.EventTypeNormal, workloadv1alpha1.EventInPlaceUpdateCompleted, "is complete")
+	}
+	if len(u.RoleIDs) == 0 {
+		return
+	}
+	if u.TimedOut = !o.Clock.IsBefore(deadline); u.TimedOut && !old.TimedOut {
+		r.reportUpdate(o, &u, corev1.EventTypeWarning, workloadv1alpha1.EventInPlaceUpdateTimeout,
+			fmt.Sprintf("is not complete after %s: %s is not Ready; recoveryPolicy applies", deadline.Sub(old.Time.Time), u.RoleIDs[0]))
+	}
+	r.Status.InPlaceUpdates = append(r.Status.InPlaceUpdates, u)
+}
+
+func (r *Records) reportUpdate(o *arbiter.Outcome, u *workloadv1alpha1.InPlaceUpdateStatus, eventType, reason, outcome string) {
+	units := o.Strategy.UnitsOf(u.RoleIDs)
+	what := facts.DescribeUnit(u.Group, units[0])
+	if len(units) > 1 {
+		what += fmt.Sprintf(" and %d more", len(units)-1)
+	}
+	r.Events = append(r.Events, action.Event{
+		Type: eventType, Reason: reason, Field: names.UnitField(u.Group, units[0]),
+		Message: fmt.Sprintf("the in-place update of %s to revision %s %s", what, u.Revision, outcome),
+	})
+}

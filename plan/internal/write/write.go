@@ -1,0 +1,214 @@
+// Package write turns the rulings of the arbiter into writes, and puts them in order. It decides when a Pod is deleted
+// (drain.go), but never whether.
+package write
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Values of action.Action.Reason besides those of proposals.
+const (
+	reasonCreate          = "Create"
+	reasonDrift           = "Drift"
+	reasonFinishRemoval   = "FinishRemoval"
+	reasonRevision        = "Revision"
+	reasonRevisionHistory = "RevisionHistory"
+)
+
+// Writes are the sequences of a plan, and what the status reports about them.
+type Writes struct {
+	Sequences []action.Sequence
+	// Groups correspond to those of the Outcome.
+	Groups []Group
+	// Creates is their sum.
+	Creates   int
+	Selection Selection
+	Route     route.Output
+}
+
+// Group describes the writes for a ServingGroup.
+type Group struct {
+	arbiter.Drain
+	// Creates is the number of Pods and Services that it gets.
+	Creates int
+	// Rests: it needs no write as long as its objects and the Selection stay the same.
+	Rests bool
+}
+
+// Sequences returns the writes for the groups and the route. last is the Selection of the plan for which the Memo was filled;
+// nil without a Memo.
+func Sequences(o *arbiter.Outcome, last *Selection) Writes {
+	earlier := indexRemovals(o.Status.Removals)
+	all := Writes{Groups: make([]Group, len(o.Groups)), Selection: selectPods(o, earlier)}
+	add := func(name string, stages [][]action.Action) {
+		if len(stages) > 0 {
+			all.Sequences = append(all.Sequences, action.Sequence{Name: name, Stages: stages})
+		}
+	}
+	for i, g := range o.Groups {
+		quiet := last != nil && isLeftAlone(o, g)
+		if all.Groups[i].Rests = quiet && g.Remembered && all.Selection.equalFor(g, last); all.Groups[i].Rests {
+			continue
+		}
+		w := writer{o: o, g: g, selection: &all.Selection, earlier: earlier, Group: &all.Groups[i]}
+		stages := w.stages()
+		add(g.Name, stages)
+		w.Rests, all.Creates = quiet && len(stages) == 0, all.Creates+w.Creates
+	}
+
+	strays := writer{o: o}
+	strays.deleteSingly(func(arbiter.Proposal) bool { return true })
+	for _, pg := range o.View.UnexpectedPodGroups {
+		strays.delete(pg, arbiter.ReasonUnwanted)
+	}
+	add("unexpected", action.Stages(strays.deletes))
+
+	all.Route = route.Decide(all.Selection.routeInput(o.View.Route))
+	add("route", all.Route.Stages)
+	if all.Route.RequeueAfter > 0 {
+		o.Clock.RequeueAt(o.Clock.Now.Add(all.Route.RequeueAfter))
+	}
+	return all
+}
+
+// isLeftAlone reports whether a group is healthy, has the update revision, and no stage has decided anything about it.
+func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
+	for r := range g.WantedReplicas() {
+		if !r.Available || r.Target() != o.Update || r.Surge {
+			return false
+		}
+	}
+	isUpToDate := g.Available && g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods && g.Record.MinRoleReplicas == nil
+	return isUpToDate && !g.LosesReplicas() && len(g.Surplus)+len(o.PodDeletions(g)) == 0 && g.IsUntroubled()
+}
+
+// writer collects the writes for one group.
+type writer struct {
+	o         *arbiter.Outcome
+	g         *arbiter.Group
+	selection *Selection
+	earlier   removals
+	*Group
+
+	preconditions, labels, deletes, gang, services, last []action.Action
+	pods                                                 [target.Optional + 1][]action.Action
+}
+
+// stages puts labels and deletions first, then the PodGroup, the headless Services and the Pods by priority. The PodGroup
+// of a group that is deleted follows its Pods.
+func (w *writer) stages() [][]action.Action {
+	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonStuck })
+	w.deleteUnits()
+	switch {
+	case w.g.IsKept():
+		w.completeGroup()
+	case len(w.Deletions) == 0:
+		w.deleteRest()
+	}
+	w.changeImages()
+	w.updateLabels()
+	return action.Stages(w.preconditions, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
+}
+
+func (w *writer) delete(o action.Object, reason string) {
+	if o.GetDeletionTimestamp() == nil {
+		w.deletes = append(w.deletes, action.Action{Verb: action.Delete, Object: o, Reason: reason})
+	}
+}
+
+// deleteSingly carries out some of the deletions of single Pods.
+func (w *writer) deleteSingly(is func(arbiter.Proposal) bool) {
+	for _, p := range w.o.PodDeletions(w.g) {
+		switch {
+		case !is(p):
+		case p.Reason == arbiter.ReasonStuck:
+			w.deletes = append(w.deletes, action.Action{Verb: action.ForceDelete, Object: p.Pod, Reason: p.Reason})
+		default:
+			w.delete(p.Pod, p.Reason)
+		}
+	}
+}
+
+func (w *writer) isDeleting(o action.Object) bool {
+	return slices.ContainsFunc(w.deletes, func(a action.Action) bool { return a.Object == o })
+}
+
+// deleteRest deletes what a group has besides Pods. One that is recreated keeps its Services.
+func (w *writer) deleteRest() {
+	g := w.g
+	for _, r := range g.Replicas {
+		if !g.Wanted {
+			w.deleteServices(r, g.Reason(nil))
+		}
+	}
+	if pg := g.PodGroup; pg != nil && pg.DeletionTimestamp == nil && (g.IsDeleted() || g.PodGroupRemoving) {
+		reason := cmp.Or(g.Reason(nil), w.earlier[removalKey{group: g.Name}].Reason, reasonFinishRemoval)
+		w.last = append(w.last, action.Action{Verb: action.Delete, Object: pg, Reason: reason})
+	}
+}
+
+// completeGroup deletes the surplus objects of a group and creates the missing ones.
+func (w *writer) completeGroup() {
+	for _, r := range w.g.Surplus {
+		if !r.HasPods() || w.g.Gone(r.Replica) && len(w.Deletions) == 0 {
+			w.deleteServices(r.Replica, arbiter.ReasonUnwanted)
+		}
+	}
+	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonReplacePod && !w.isDeleting(p.Pod) })
+	if w.g.Target() == nil {
+		return
+	}
+	w.reconcileGang()
+	for r := range w.g.WantedReplicas() {
+		if r.Target() != nil {
+			w.reconcileServices(r)
+			w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonUnwanted && p.Replica == r })
+			w.createPods(r)
+		}
+	}
+	w.Creates += len(w.services)
+}
+
+func (w *writer) reconcileGang() {
+	switch desired, pg := w.o.Gang(w.g.Group), w.g.PodGroup; {
+	case desired == nil && pg != nil:
+		w.delete(pg, arbiter.ReasonUnwanted)
+	case desired == nil, w.o.WaitsForGang(w.g.Group):
+	case pg == nil:
+		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: desired.New(w.g.Ordinal), Reason: reasonCreate})
+	default:
+		if updated, changed := desired.Update(pg); changed {
+			w.gang = append(w.gang, action.Action{Verb: action.Update, Object: updated, Reason: reasonDrift})
+		}
+	}
+}
+
+func (w *writer) createPods(r *target.Replica) {
+	if !w.o.GetsPods(w.g, r) {
+		return
+	}
+	for n := range r.MissingPods() {
+		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
+		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
+		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
+		w.Creates++
+	}
+}
+
+// reason returns why this plan or an earlier one deletes a Pod with its unit; "" if none does.
+func (w *writer) reason(r *state.Replica, p *state.Pod) string {
+	if !p.Removing {
+		return w.g.Reason(r)
+	}
+	keys := keysOf(r, p)
+	// Gangway 0.1 recorded no reasons.
+	return cmp.Or(w.earlier[keys[0]].Reason, w.earlier[keys[1]].Reason, w.earlier[keys[2]].Reason, reasonFinishRemoval)
+}
