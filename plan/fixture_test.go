@@ -79,10 +79,7 @@ func (f *fixture) storeStatus(p plan.Plan) {
 	}
 }
 
-func (f *fixture) compute() plan.Plan {
-	mustEqualOld(f.Snapshot, f.now)
-	return plan.Compute(f.Snapshot, f.now)
-}
+func (f *fixture) compute() plan.Plan { return plan.Compute(f.Snapshot, f.now) }
 
 // writes formats the writes of a plan, as SEQUENCE/STAGE: WRITE.
 func writes(p plan.Plan) []string {

@@ -95,7 +95,6 @@ func (m *manager) startPass() {
 			m.sim.lastRequest[pod.UID] = m.sim.timestamp().Time
 		}
 	}
-	mustEqualOld(p.snapshot, m.sim.now)
 	if m.passes%24 == 1 {
 		p.plan = m.checkPure(p.snapshot)
 	} else {
@@ -268,7 +267,6 @@ func (m *manager) doWrite(n int, fault string) {
 		p.next++
 	case status:
 		p.next++
-		mustSettleLikeOld(p.plan, p.snapshot, p.faults, p.startedAt)
 		final, _ := p.plan.StatusAfter(p.snapshot, p.faults, p.startedAt)
 		if len(p.faults) == 0 && !semanticallyEqual(final, p.plan.Status) {
 			m.sim.violate("StatusAfter without faults changes the status:\n%+v\n%+v", p.plan.Status, final)

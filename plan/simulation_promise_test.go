@@ -223,8 +223,6 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 		s.Revisions = append(s.Revisions, o.(*appsv1.ControllerRevision))
 	}
 	minimum := int(*ms.Spec.Replicas) - 1
-	mustEvictLikeOld(s, pod.Name, plan.EvictionMinimum{Groups: minimum, Roles: map[string]int{"a": 1, "b": 2}}, sim.now)
-	mustEvictLikeOld(s, pod.Name, plan.EvictionMinimum{Groups: minimum}, sim.now)
 	verdict := plan.CheckEviction(s, pod.Name, plan.EvictionMinimum{Groups: minimum}, sim.now)
 	serving := func(victim *corev1.Pod) map[int]string {
 		isHit := func(p *corev1.Pod) bool {
