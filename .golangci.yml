@@ -289,6 +289,12 @@ linters:
         gateway-infra:
           files: ["**/gateway/infra/*.go", "!$test"]
           deny: *writers
+        # Released signatures in plan/gang and plan/state have Volcano's types.
+        gang-scheduler:
+          files: ["$all", "!$test", "!**/internal/scheduler/volcano/*.go", "!**/plan/gang/*.go", "!**/plan/state/*.go", "!**/internal/testing/**"]
+          deny:
+            - pkg: volcano.sh/
+              desc: ask internal/scheduler
         # The planner and the validation are tested with values.
         no-fake-cluster:
           files: ["$all"]

@@ -16,9 +16,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 )
 
 // CacheOptions limits the informers to what Gangway reads: objects with Gangway's labels, without
@@ -37,8 +37,8 @@ func CacheOptions() cache.Options {
 		},
 		NewInformer: func(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 			// ByObject cannot contain a type whose CRD may not be installed.
-			switch obj.(type) {
-			case *schedulingv1beta1.PodGroup, *gatewayv1.HTTPRoute, *unstructured.Unstructured:
+			_, isRoute := obj.(*gatewayv1.HTTPRoute)
+			if _, isUntyped := obj.(*unstructured.Unstructured); isRoute || isUntyped || volcano.API.IsGang(obj) {
 				lw = withSelector(lw, gather.Selector(obj))
 			}
 			return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)

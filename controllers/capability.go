@@ -18,10 +18,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -51,7 +51,7 @@ var capabilityVersions = map[Capability]string{
 func capabilityObjects(of Capability) []client.Object {
 	switch of {
 	case PodGroups:
-		return []client.Object{&schedulingv1beta1.PodGroup{}}
+		return []client.Object{volcano.API.NewGang()}
 	case Gateways:
 		return []client.Object{&gatewayv1.Gateway{}, &gatewayv1.GatewayClass{}}
 	case HTTPRoutes:

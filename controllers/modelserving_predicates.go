@@ -9,8 +9,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -65,17 +65,11 @@ func sameContainer(a, b corev1.ContainerStatus) bool {
 		equality.Semantic.DeepEqual(a.LastTerminationState, b.LastTerminationState)
 }
 
-// podGroupPredicate drops updates of fields that no planner reads. While a gang does not fit, Volcano
-// updates the time and the transition ID of its condition in every scheduling session.
-func podGroupPredicate() predicate.Predicate { return onUpdate(podGroupChanged) }
-
-func podGroupChanged(before, after *schedulingv1beta1.PodGroup) bool {
-	return metaChanged(before, after) ||
-		!equality.Semantic.DeepEqual(before.Spec, after.Spec) ||
-		before.Status.Phase != after.Status.Phase ||
-		!slices.EqualFunc(before.Status.Conditions, after.Status.Conditions, func(a, b schedulingv1beta1.PodGroupCondition) bool {
-			return a.Type == b.Type && a.Status == b.Status && a.Reason == b.Reason && a.Message == b.Message
-		})
+// podGroupPredicate drops updates of fields that no planner reads.
+func podGroupPredicate() predicate.Predicate {
+	return onUpdate(func(before, after client.Object) bool {
+		return metaChanged(before, after) || volcano.API.Changed(before, after)
+	})
 }
 
 // nodePredicate passes deletions of Nodes and changes that show whether a Node is lost. A new Node

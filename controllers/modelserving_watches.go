@@ -16,7 +16,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
@@ -86,7 +85,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		if err := gather.IndexPodGroups(ctx, indexer); err != nil {
 			return err
 		}
-		return c.Watch(source.Kind[client.Object](mgr.GetCache(), &schedulingv1beta1.PodGroup{}, enqueueOwner(r.pace), podGroupPredicate()))
+		return c.Watch(source.Kind[client.Object](mgr.GetCache(), volcano.API.NewGang(), enqueueOwner(r.pace), podGroupPredicate()))
 	})
 	return nil
 }

@@ -17,11 +17,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -144,7 +144,7 @@ const (
 var cacheSelectors = map[string]labels.Selector{
 	kindPod:                gather.Selector(&corev1.Pod{}),
 	kindService:            gather.Selector(&corev1.Service{}),
-	kindPodGroup:           gather.Selector(&schedulingv1beta1.PodGroup{}),
+	kindPodGroup:           gather.Selector(volcano.API.NewGang()),
 	kindControllerRevision: gather.Selector(&appsv1.ControllerRevision{}),
 }
 

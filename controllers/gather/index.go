@@ -9,9 +9,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -39,7 +39,7 @@ func Index(ctx context.Context, indexer client.FieldIndexer) error {
 // IndexPodGroups registers the index of PodGroups. Call it when the cluster serves them. The first list
 // waits until the cache is synced.
 func IndexPodGroups(ctx context.Context, indexer client.FieldIndexer) error {
-	if err := indexer.IndexField(ctx, &schedulingv1beta1.PodGroup{}, IndexOwner, ownerUID); err != nil {
+	if err := indexer.IndexField(ctx, volcano.API.NewGang(), IndexOwner, ownerUID); err != nil {
 		return fmt.Errorf("index PodGroups by owner: %w", err)
 	}
 	return nil

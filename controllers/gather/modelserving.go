@@ -11,10 +11,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -66,9 +66,11 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 		return s, err
 	}
 	if s.Gang.PodGroups {
-		if s.PodGroups, err = owned(ctx, g, ms, &schedulingv1beta1.PodGroup{}, &schedulingv1beta1.PodGroupList{}); err != nil {
+		gangs, err := owned(ctx, g, ms, volcano.API.NewGang(), volcano.API.NewGangList())
+		if err != nil {
 			return s, err
 		}
+		volcano.SetGangs(&s, gangs)
 	}
 
 	// After the lists, which show whether the cache has the last write of the Service.
@@ -110,7 +112,7 @@ func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapsh
 func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error {
 	lists := []client.ObjectList{&appsv1.ControllerRevisionList{}, &corev1.PodList{}, &corev1.ServiceList{}}
 	if s.Gang.PodGroups {
-		lists = append(lists, &schedulingv1beta1.PodGroupList{})
+		lists = append(lists, volcano.API.NewGangList())
 	}
 	for _, list := range lists {
 		if err := g.list(ctx, s.ModelServing, orphansOf(s.ModelServing.Name), list); err != nil {

@@ -7,11 +7,11 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 )
 
 // NewScheme returns a scheme with all types that Gangway reads or writes.
@@ -23,7 +23,7 @@ func NewScheme() (*runtime.Scheme, error) {
 		workloadv1alpha1.AddToScheme,
 		aiinfrav1alpha1.AddToScheme,
 		gangwayv1alpha1.AddToScheme,
-		schedulingv1beta1.AddToScheme,
+		volcano.API.AddToScheme,
 		gatewayv1.Install,
 	)
 	if err := types.AddToScheme(scheme); err != nil {

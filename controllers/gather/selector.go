@@ -8,8 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/selection"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -22,8 +22,11 @@ var (
 // Selector returns which objects of a kind the cache holds: those with Gangway's labels. For a kind that other clients
 // create, such as Gateways, it selects all.
 func Selector(obj runtime.Object) labels.Selector {
+	if volcano.API.IsGang(obj) {
+		return hasModelServingLabel
+	}
 	switch o := obj.(type) {
-	case *corev1.Pod, *appsv1.ControllerRevision, *schedulingv1beta1.PodGroup:
+	case *corev1.Pod, *appsv1.ControllerRevision:
 		return hasModelServingLabel
 	case *corev1.Service, *appsv1.Deployment, *gatewayv1.HTTPRoute:
 		return managed

@@ -1,11 +1,14 @@
-// Package scheduler is what the planner, the status and admission ask of a gang scheduler. A package below it answers
-// for one scheduler.
+// Package scheduler is what the controllers, the planner, the status and admission ask of a gang scheduler. A package
+// below it answers for one scheduler.
 package scheduler
 
 import (
 	"context"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -13,9 +16,45 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
+// API is the kind of object that a scheduler has for a gang. It is known without a cluster.
+type API interface {
+	// SchedulerName is that of the Pods which the scheduler places.
+	SchedulerName() string
+	// GangKind, AddToScheme, NewGang and NewGangList are what a client needs to list and watch gangs.
+	GangKind() schema.GroupVersionKind
+	AddToScheme(*runtime.Scheme) error
+	NewGang() action.Object
+	NewGangList() List
+	// IsGang reports whether an object is of that kind. The methods below take only such objects.
+	IsGang(runtime.Object) bool
+	// Changed reports whether an update of the spec or the status of a gang can change a plan.
+	Changed(before, after action.Object) bool
+	// State reads a gang.
+	State(gang action.Object) State
+	// MinReplicas returns how many replicas of a role, of size Pods each, a gang requires.
+	MinReplicas(gang action.Object, role string, size int) int
+}
+
+// List is a list of objects.
+type List interface {
+	metav1.ListInterface
+	runtime.Object
+}
+
+// State is what a gang asks for, and how far it has come.
+type State struct {
+	// MinPods is the number of Pods that start together.
+	MinPods int
+	Queue   string
+	// Phase is the scheduler's own word. Running: that means that the gang is scheduled.
+	Phase   string
+	Running bool
+}
+
 // Scheduler is a gang scheduler as it was observed for one model: its version, its configuration and the model's queue.
 // The methods are pure. What could not be observed blocks nothing.
 type Scheduler interface {
+	API
 	// Gang returns the gang of the ServingGroups whose Pods are created from t; nil if they have none.
 	Gang(ms *workloadv1alpha1.ModelServing, t revision.Template) Gang
 	// Refusal returns why no new Pod of the model would be scheduled, however much room there is; nil for no reason.

@@ -13,9 +13,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -34,7 +34,7 @@ type cluster struct {
 	revisions    objects[*appsv1.ControllerRevision]
 	pods         objects[*corev1.Pod]
 	services     objects[*corev1.Service]
-	podGroups    objects[*schedulingv1beta1.PodGroup]
+	podGroups    objects[action.Object]
 	route        route.Input
 
 	lastUID int
@@ -47,7 +47,7 @@ func newCluster(in Input) *cluster {
 	s := in.Snapshot
 	c := &cluster{
 		observed: s, now: in.Now, modelServing: s.ModelServing, route: s.Route,
-		revisions: newObjects(s.Revisions), pods: newObjects(s.Pods), services: newObjects(s.Services), podGroups: newObjects(s.PodGroups),
+		revisions: newObjects(s.Revisions), pods: newObjects(s.Pods), services: newObjects(s.Services), podGroups: newObjects(volcano.Gangs(&s)),
 		temporary: map[string]bool{},
 	}
 	c.kubelet = newKubelet(c)
@@ -57,11 +57,13 @@ func newCluster(in Input) *cluster {
 // snapshot returns what the controllers observe now.
 func (c *cluster) snapshot() state.Snapshot {
 	c.route.Tenure = route.ForModelServing(c.modelServing).Tenure // It follows the status.
-	return state.Snapshot{
+	s := state.Snapshot{
 		ModelServing: c.modelServing,
-		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list, PodGroups: c.podGroups.list,
+		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list,
 		Nodes: c.observed.Nodes, Gang: c.observed.Gang, Route: c.route, Orphans: c.observed.Orphans,
 	}
+	volcano.SetGangs(&s, c.podGroups.list)
+	return s
 }
 
 // objects holds the objects of a kind.
@@ -149,6 +151,9 @@ func (c *cluster) write(a action.Action) *action.Fault {
 			c.kubelet.initial[pod.Name] = pod
 		}
 	}
+	if volcano.API.IsGang(a.Object) {
+		return write(c, &c.podGroups, a, a.Object)
+	}
 	switch o := a.Object.(type) {
 	case *corev1.Pod:
 		if was, ok := c.pods.get(o.Name); ok && a.Reason == action.ReasonInPlace && !sameImages(was, o) {
@@ -169,8 +174,6 @@ func (c *cluster) write(a action.Action) *action.Fault {
 			}
 		}
 		return write(c, &c.services, a, o)
-	case *schedulingv1beta1.PodGroup:
-		return write(c, &c.podGroups, a, o)
 	case *appsv1.ControllerRevision:
 		return write(c, &c.revisions, a, o)
 	case *gatewayv1.HTTPRoute:

@@ -63,7 +63,7 @@ func (c *cluster) advancePods() bool {
 	if len(c.kubelet.starting) == 0 {
 		return changed
 	}
-	members := map[string]int32{}
+	members := map[string]int{}
 	for _, p := range c.pods.list {
 		if p.DeletionTimestamp == nil {
 			members[p.Annotations[names.AnnotationGroupName]]++
@@ -77,7 +77,7 @@ func (c *cluster) advancePods() bool {
 			continue
 		}
 		group := pod.Annotations[names.AnnotationGroupName]
-		if pg, ok := c.podGroups.get(group); ok && (members[group] < pg.Spec.MinMember || refused && pod.Spec.NodeName == "") {
+		if pg, ok := c.podGroups.get(group); ok && (members[group] < volcano.API.State(pg).MinPods || refused && pod.Spec.NodeName == "") {
 			continue
 		}
 		delete(c.kubelet.starting, name)

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -185,11 +184,8 @@ func renameObject(o action.Object, groups map[string]string) action.Object {
 		service := *o
 		service.Spec.Selector = values(o.Spec.Selector)
 		out = &service
-	case *schedulingv1beta1.PodGroup:
-		podGroup := *o
-		out = &podGroup
 	default:
-		return o
+		out = o.DeepCopyObject().(action.Object)
 	}
 	out.SetName(renamed(o.GetName(), groups))
 	out.SetLabels(values(o.GetLabels()))

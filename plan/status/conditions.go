@@ -203,7 +203,7 @@ func (r *report) gangScheduling() metav1.Condition {
 		if p := r.gangPending(g); p != nil {
 			return condition(t, false, p.reason, p.message)
 		}
-		if scheduled, required := gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (g.PodGroup == nil || scheduled < required) {
+		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (g.PodGroup == nil || scheduled < required) {
 			waiting = g.Name
 		}
 	}

@@ -1,7 +1,6 @@
 package status
 
 import (
-	"cmp"
 	"fmt"
 	"time"
 
@@ -13,18 +12,18 @@ import (
 )
 
 // gangScheduled returns how many Pods of a group have a node, and how many its gang requires.
-func gangScheduled(g *Group) (scheduled, required int) {
+func (r *report) gangScheduled(g *Group) (scheduled, required int) {
 	if g.PodGroup == nil {
 		return 0, 0
 	}
-	for _, r := range g.Replicas {
-		for _, p := range r.Pods {
+	for _, replica := range g.Replicas {
+		for _, p := range replica.Pods {
 			if !p.IsTerminating() && p.Spec.NodeName != "" {
 				scheduled++
 			}
 		}
 	}
-	return scheduled, int(g.PodGroup.Spec.MinMember)
+	return scheduled, r.scheduler().State(g.PodGroup).MinPods
 }
 
 // evaluationTime is longer than Volcano needs to evaluate a gang after a Pod was added.
@@ -55,7 +54,7 @@ func (r *report) awaitsEvaluation(g *Group) bool {
 // gangPending reports a gang that is not scheduled, with Volcano's message about the gang or one of its
 // Pods.
 func (r *report) gangPending(g *Group) *problem {
-	scheduled, required := gangScheduled(g)
+	scheduled, required := r.gangScheduled(g)
 	switch {
 	case scheduled >= required:
 		return nil
@@ -66,7 +65,7 @@ func (r *report) gangPending(g *Group) *problem {
 	case g.ActivePods < required:
 		return nil
 	}
-	message, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(g))
+	message, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(r.scheduler(), g))
 	if message == "" {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
@@ -81,7 +80,7 @@ func (r *report) gangPending(g *Group) *problem {
 	}
 	if p := r.notProcessed(g); message == "" && p != nil {
 		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running, and that queue %q exists and is open",
-			p.Spec.SchedulerName, cmp.Or(g.PodGroup.Spec.Queue, "default"))
+			p.Spec.SchedulerName, r.scheduler().State(g.PodGroup).Queue)
 	}
 	if message == "" || r.awaitsEvaluation(g) {
 		return nil
@@ -132,10 +131,10 @@ func (r *report) unschedulable(g *Group) *problem {
 	if found == nil || g.PodGroup == nil {
 		return found
 	}
-	if g.ActivePods < int(g.PodGroup.Spec.MinMember) || r.awaitsEvaluation(g) {
+	if g.ActivePods < r.scheduler().State(g.PodGroup).MinPods || r.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(g))
+	_, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(r.scheduler(), g))
 	found.message = withObstacles(found.message, obstacles)
 	return found
 }

@@ -9,7 +9,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/scheduler"
 	volcanoscheduler "github.com/gangway-serving/gangway/internal/scheduler/volcano"
-	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -23,7 +22,7 @@ func (r *report) queueRefuses(g *Group) *problem {
 	if refusal == nil {
 		return nil
 	}
-	if scheduled, _ := gangScheduled(g); scheduled >= g.ActivePods && isComplete(g) {
+	if scheduled, _ := r.gangScheduled(g); scheduled >= g.ActivePods && isComplete(g) {
 		return nil
 	}
 	return &problem{reason: refusal.Reason, message: refusal.Message}
@@ -47,9 +46,9 @@ func (r *report) schedulingSupported() {
 
 // waitingPods returns the Pods without which a gang does not reach its minimum or, if it has, those of the first role
 // replica that waits for nodes.
-func waitingPods(g *Group) []*corev1.Pod {
+func waitingPods(api scheduler.API, g *Group) []*corev1.Pod {
 	var required, first []*corev1.Pod
-	counted := map[string]int32{}
+	counted := map[string]int{}
 	for _, r := range g.Replicas {
 		if r.Complete && len(withoutNode(r)) == 0 {
 			counted[r.Role]++
@@ -58,7 +57,7 @@ func waitingPods(g *Group) []*corev1.Pod {
 	for _, r := range g.Replicas {
 		switch pods := withoutNode(r); {
 		case len(pods) == 0:
-		case counted[r.Role] < gang.MinReplicas(g.PodGroup, r.Role, len(r.Pods)):
+		case counted[r.Role] < api.MinReplicas(g.PodGroup, r.Role, len(r.Pods)):
 			counted[r.Role]++
 			required = append(required, pods...)
 		case first == nil:

@@ -10,7 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -84,7 +83,7 @@ func New(source Source) (*Observer, error) {
 
 // gangSupport returns the features of the installed Volcano.
 func gangSupport(source Source) (state.GangSupport, error) {
-	podGroup := schedulingv1beta1.SchemeGroupVersion.WithKind("PodGroup")
+	podGroup := volcano.API.GangKind()
 	has, err := source.HasKind(podGroup)
 	if err != nil || !has {
 		return state.GangSupport{}, err

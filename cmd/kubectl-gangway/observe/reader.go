@@ -17,7 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
+
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 )
 
 // reader reads what the manager's cache contains: it has the selectors and the indexes of the cache. Users may have
@@ -71,11 +72,11 @@ func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 // isOptional reports whether the planner can do without an object. Not all users may read these kinds.
 func isOptional(obj runtime.Object) bool {
 	switch obj.(type) {
-	case *corev1.Node, *metav1.PartialObjectMetadata, *schedulingv1beta1.PodGroup,
+	case *corev1.Node, *metav1.PartialObjectMetadata,
 		*gatewayv1.Gateway, *gatewayv1.GatewayClass, *gatewayv1.HTTPRoute, *unstructured.Unstructured:
 		return true
 	}
-	return false
+	return volcano.API.IsGang(obj)
 }
 
 func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {

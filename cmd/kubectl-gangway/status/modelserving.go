@@ -9,10 +9,10 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
@@ -81,14 +81,7 @@ func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 	for _, sequence := range sequences {
 		for _, stage := range sequence.Stages {
 			for _, a := range stage {
-				switch a.Object.(type) {
-				case *corev1.Pod:
-					verbs["Pod/"+a.Object.GetName()] = a.Verb
-				case *schedulingv1beta1.PodGroup:
-					verbs["PodGroup/"+a.Object.GetName()] = a.Verb
-				case *corev1.Service:
-					verbs["Service/"+a.Object.GetName()] = a.Verb
-				}
+				verbs[action.KindOf(a.Object)+"/"+a.Object.GetName()] = a.Verb
 			}
 		}
 	}
@@ -127,8 +120,8 @@ func (t tree) group(g *plan.GroupState) Part {
 	}
 	podGroup := Part{Kind: "PodGroup", Name: g.Name}
 	if pg := g.PodGroup; pg != nil {
-		phase := State(cmp.Or(pg.Status.Phase, schedulingv1beta1.PodGroupPending))
-		podGroup = object("PodGroup", pg, phase, phase == State(schedulingv1beta1.PodGroupRunning))
+		gang := volcano.API.State(pg)
+		podGroup = object("PodGroup", pg, State(gang.Phase), gang.Running)
 	}
 	t.add(&out.Parts, podGroup)
 	for _, role := range t.roles(g) {

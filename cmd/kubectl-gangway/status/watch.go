@@ -14,11 +14,11 @@ import (
 	"k8s.io/apimachinery/pkg/watch"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -165,7 +165,7 @@ func (r *runner) targets(args []string) ([]target, error) {
 	return []target{
 		{&workloadv1alpha1.ModelServingList{}, named},
 		{&corev1.PodList{}, labeled},
-		{&schedulingv1beta1.PodGroupList{}, labeled},
+		{volcano.API.NewGangList(), labeled},
 		{&gatewayv1.HTTPRouteList{}, named},
 	}, nil
 }

@@ -19,6 +19,7 @@ import (
 
 // Scheduler implements scheduler.Scheduler.
 type Scheduler struct {
+	PodGroupAPI
 	Support state.GangSupport
 	Queue   Queue
 	// Config is nil if it is not known.

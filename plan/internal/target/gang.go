@@ -7,7 +7,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -44,9 +43,9 @@ func (m *Model) WaitsForGang(g *Group) bool {
 
 // buildGang uses the scheduler and the role replicas of the group, which for an outdated group differ from the spec.
 func (m *Model) buildGang(g *Group) scheduler.Gang {
-	ms, t, members := *m.ModelServing, g.smallestTemplate(), g.gangMembers()
+	ms, t, members := *m.ModelServing, g.smallestTemplate(), g.gangMembers(m.Scheduler.SchedulerName())
 	if len(members) > 0 {
-		t.SchedulerName = names.SchedulerVolcano
+		t.SchedulerName = m.Scheduler.SchedulerName()
 	}
 	ms.Spec.SchedulerName = t.SchedulerName
 	if g.Due || members != nil {
@@ -86,14 +85,14 @@ func (g *Group) smallestTemplate() revision.Template {
 }
 
 // gangMembers returns how many replicas of each role the gang scheduler places; nil if all replicas have one scheduler.
-func (g *Group) gangMembers() map[string]int {
+func (g *Group) gangMembers(gangScheduler string) map[string]int {
 	members, differ := map[string]int{}, false
 	for r := range g.WantedReplicas() {
 		if r.target == nil {
 			continue
 		}
 		differ = differ || r.target.Template.SchedulerName != g.target.Template.SchedulerName
-		if !r.Surge && r.target.Template.SchedulerName == names.SchedulerVolcano {
+		if !r.Surge && r.target.Template.SchedulerName == gangScheduler {
 			members[r.Role]++
 		}
 	}

@@ -5,7 +5,6 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // Priority is the claim of a role replica to nodes and quota.
@@ -48,7 +47,7 @@ func (m *Model) prioritize(g *Group) {
 		if was, known := recorded[role.Role]; known {
 			g.limitMinimum(role, int(was))
 		} else if runs {
-			g.limitMinimum(role, int(gang.MinReplicas(g.PodGroup, role.Role, 1+g.target.Workers(role.Role))))
+			g.limitMinimum(role, m.Scheduler.MinReplicas(g.PodGroup, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
 	if !g.Available || len(g.Record.SurgeReplicas) > 0 {
@@ -58,7 +57,7 @@ func (m *Model) prioritize(g *Group) {
 
 // hasRunWithoutGang reports whether a group is past its first creation, which is all that a minimum orders without a gang.
 func (m *Model) hasRunWithoutGang(g *Group) bool {
-	hasGang := m.View.Gang.PodGroups && g.target.Template.SchedulerName == names.SchedulerVolcano
+	hasGang := m.View.Gang.PodGroups && g.target.Template.SchedulerName == m.Scheduler.SchedulerName()
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 
