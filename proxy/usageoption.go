@@ -14,14 +14,16 @@ func withUsageOption(t target, next handler) handler {
 		if i == nil || i.unasked == nil {
 			return next(e, r)
 		}
-		return e.server.usageOption.Send(backend, &i.call, func(withOption bool) (*http.Response, error) {
+		return e.server.usageOption.Send(backend, &i.call, func(withOption bool) (response *http.Response, server string, err error) {
 			if i.hideUsage = withOption; withOption {
-				return e.tryWith(next, r)
+				response, err = e.tryWith(next, r)
+			} else if err = e.setPayload(r, i.unasked); err == nil {
+				response, err = next(e, r)
 			}
-			if err := e.setPayload(r, i.unasked); err != nil {
-				return nil, err
+			if e.attempts != nil {
+				_, server = e.attempts.Made()
 			}
-			return next(e, r)
+			return response, server, err
 		})
 	}
 }

@@ -39,7 +39,8 @@ func TestAServerThatRefusesTheUsageOption(t *testing.T) {
 		} {
 			b := newProviderBed(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}))
 			requests.Store(0)
-			for _, want := range []int32{2, 3} {
+			// An event can quote the client, so it is not believed for other requests.
+			for _, want := range []int32{2, map[bool]int32{false: 3, true: 4}[name == "in an event"]} {
 				if _, got := b.expectChat(t, http.StatusOK, streamedChat); got != answered || requests.Load() != want {
 					t.Errorf("%s, %s: got %q after %d requests", name, kind, got, requests.Load())
 				}
@@ -62,6 +63,25 @@ func TestABadRequestDoesNotTurnCountingOff(t *testing.T) {
 		b.expectChat(t, http.StatusOK, streamedChat)
 		if r := b.logged(t, http.StatusOK, ""); r.InputTokens != 10 || requests.Load() != want {
 			t.Errorf("after %d requests the log has %+v", requests.Load(), r)
+		}
+	}
+}
+
+func TestAStrictServerAfterARollout(t *testing.T) {
+	var requests atomic.Int32
+	model := func(h http.HandlerFunc) *ir.Snapshot {
+		return addTokenPolicy(modelWith("", []ir.Endpoint{backend(t, h)}), tokenpolicy.Config{TokensPerHour: 1e6})
+	}
+	lenient, strict := model(countingServer), model(refusingIf("stream_options", answerWith(400, "invalid request"), &requests))
+	b := newObserved(t, lenient)
+	for i, s := range []*ir.Snapshot{lenient, strict, lenient} {
+		b.apply(t, s)
+		if _, got := b.expectChat(t, http.StatusOK, streamedChat); got != answered {
+			t.Errorf("step %d: got %q", i, got)
+		}
+		// One server that refuses does not end exact counting on those that accept.
+		if r := b.logged(t, http.StatusOK, ""); (r.InputTokens == 10) != (s == lenient) {
+			t.Errorf("step %d: the log has %+v", i, r)
 		}
 	}
 }

@@ -11,51 +11,48 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
-// stance is what a backend does with the option that AskForUsage adds.
-type stance int
-
-const (
-	unknown stance = iota
-	accepts
-	refuses
-)
-
-// stanceTime is how long a stance is believed. A rollout can bring another engine.
-const stanceTime = 10 * time.Minute
+// memoryTime is how long it is believed what a backend did with the option. A rollout can bring another engine.
+const memoryTime = 10 * time.Minute
 
 // Backends keeps the option that AskForUsage adds from doing harm. Its zero value is ready for use.
 type Backends struct {
-	mu    sync.RWMutex
-	known map[string]learned
+	mu sync.RWMutex
+	// known has the time of each fact.
+	known map[fact]time.Time
 }
 
-type learned struct {
-	stance
-	at time.Time
+// fact says that a backend, or one of its servers, has accepted or refused the option.
+type fact struct {
+	backend, server string
+	accepted        bool
 }
+
+// Sender sends a request with or without the option, and returns the server that has answered, if it knows.
+type Sender func(withOption bool) (r *http.Response, server string, err error)
 
 // Send sends a request with the option. A backend that refuses it gets the request again as the client sent it, and later
 // ones at once. The last call of send gave the result.
-func (b *Backends) Send(backend string, call *engine.Call, send func(withOption bool) (*http.Response, error)) (*http.Response, error) {
-	known := b.stanceOf(backend)
-	if known == refuses {
-		return send(false)
+func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.Response, error) {
+	refused, accepted := fact{backend: backend}, fact{backend: backend, accepted: true}
+	known := b.knows(refused, memoryTime)
+	r, server, err := send(!known)
+	if known || err != nil {
+		return r, err
 	}
-	r, err := send(true)
-	if err != nil {
-		return nil, err
-	}
-	r, suspected := suspectsOption(r, call, known)
+	byServer := fact{backend, server, true}
+	r, suspected := suspectsOption(r, call, b.knows(byServer, memoryTime))
 	if !suspected {
-		if known == unknown && streams(r, call) {
-			b.learn(backend, accepts)
+		if streams(r, call) && !b.knows(byServer, memoryTime/10) {
+			b.learn(accepted, byServer)
 		}
 		return r, nil
 	}
 	_ = r.Body.Close() // Nobody reads it.
-	// Only a stream proves it. With a request that fails anyway, or is no stream, a client could turn counting off.
-	if r, err = send(false); err == nil && streams(r, call) {
-		b.learn(backend, refuses)
+	// A client must not turn counting off for all. An error event can quote its request, and it can send one that fails anyway
+	// or is no stream.
+	proves := call.Failure == nil && !b.knows(accepted, memoryTime)
+	if r, _, err = send(false); proves && err == nil && streams(r, call) {
+		b.learn(refused)
 	}
 	return r, err
 }
@@ -65,7 +62,7 @@ func streams(r *http.Response, call *engine.Call) bool {
 }
 
 // suspectsOption reports whether the option can be to blame for a response. The one that it returns takes the place of r.
-func suspectsOption(r *http.Response, call *engine.Call, known stance) (_ *http.Response, suspected bool) {
+func suspectsOption(r *http.Response, call *engine.Call, acceptedBefore bool) (_ *http.Response, suspected bool) {
 	var text string
 	if r.StatusCode >= http.StatusBadRequest {
 		text, r = engine.Refusal(r)
@@ -75,25 +72,26 @@ func suspectsOption(r *http.Response, call *engine.Call, known stance) (_ *http.
 	named := strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage")
 	// Not every server says which member it refuses.
 	invalid := r.StatusCode == http.StatusBadRequest || r.StatusCode == http.StatusUnprocessableEntity
-	return r, named || invalid && known != accepts
+	return r, named || invalid && !acceptedBefore
 }
 
-func (b *Backends) stanceOf(backend string) stance {
+func (b *Backends) knows(f fact, within time.Duration) bool {
 	b.mu.RLock()
 	defer b.mu.RUnlock()
-	if l := b.known[backend]; time.Since(l.at) < stanceTime {
-		return l.stance
-	}
-	return unknown
+	at, ok := b.known[f]
+	return ok && time.Since(at) < within
 }
 
-// learn also forgets what is too old, and so the backends that are gone.
-func (b *Backends) learn(backend string, s stance) {
+// learn also forgets what is too old, and so the backends and servers that are gone.
+func (b *Backends) learn(facts ...fact) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.known == nil {
-		b.known = map[string]learned{}
+		b.known = map[fact]time.Time{}
 	}
-	maps.DeleteFunc(b.known, func(_ string, l learned) bool { return time.Since(l.at) >= stanceTime })
-	b.known[backend] = learned{s, time.Now()}
+	now := time.Now()
+	maps.DeleteFunc(b.known, func(_ fact, at time.Time) bool { return now.Sub(at) >= memoryTime })
+	for _, f := range facts {
+		b.known[f] = now
+	}
 }
