@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"compress/gzip"
 	"context"
 	"errors"
 	"fmt"
@@ -152,12 +153,16 @@ func TestAnswersOfTheAPIServerDoNotExcuseItsEngine(t *testing.T) {
 			streaming(eventOf(engineError))(w, r)
 		case "/v1/completions":
 			answerWith(http.StatusBadRequest, clientError)(w, r)
+		default:
+			answerWith(http.StatusOK, `{"status":"queued"}`)(w, r)
 		}
 	})
 	for range 3 {
 		for _, request := range []string{"GET http://a/health", "POST http://a/tokenize", "POST http://a/v1/completions"} {
 			do(t, b.client(t), request)
 		}
+		background := expectStatus(t, b.begin(t, "80", strings.Replace(chatText(`{"background":true}`), "chat/completions", "responses", 1)), http.StatusOK)
+		_, _ = io.ReadAll(background.Body)
 		b.expectChat(t, http.StatusInternalServerError, streamedChat)
 	}
 	b.expectEjected(t, 1)
@@ -188,6 +193,19 @@ func TestARequestLeavesADeadEngine(t *testing.T) {
 				t.Errorf("%d servers got the request, want 2", n)
 			}
 		})
+	}
+}
+
+func TestACompressedStreamFailsAsAnyOther(t *testing.T) {
+	b := newEngines(t, func(w http.ResponseWriter, _ *http.Request) {
+		w.Header().Set("Content-Type", "text/event-stream")
+		w.Header().Set("Content-Encoding", "gzip")
+		z := gzip.NewWriter(w)
+		_, _ = io.WriteString(z, eventOf(engineError))
+		_ = z.Close()
+	})
+	if h, got := b.expectChat(t, http.StatusInternalServerError, streamedChat); got != engineError || h["Content-Encoding"] != nil {
+		t.Errorf("got %v %q", h, got)
 	}
 }
 

@@ -78,7 +78,7 @@ func withInference(t target, next handler) handler {
 			i.settle(usage.Tokens{})
 		case err == nil && response.StatusCode/100 == 2:
 			if exact {
-				usage.Decompress(response)
+				engine.Decompress(response)
 			}
 			usage.Meter(response, i.hideUsage, i)
 		case err != nil && e.ctx.Err() != nil && !i.abandoned:

@@ -10,14 +10,15 @@ import (
 )
 
 // withPrompt reads what the attempts need of a body: its prompt for prefix-aware picking, and how it asks to be answered
-// for the timeouts. It neither changes nor refuses a request that it cannot read.
+// for timeouts and health. It neither changes nor refuses a request that it cannot read.
 func withPrompt(t target, next handler) handler {
 	c := t.table.Clusters[t.destination.Cluster]
 	limited := c != nil && c.Balancing.Timeouts != balancing.Timeouts{}
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
 		content := body.Of(r)
 		picks := t.destination.Picker == nil && t.pin == notPinned && e.cluster.UsesPrompts()
-		if content == nil || !picks && !limited || e.grpc || r.Header["Content-Encoding"] != nil {
+		followed := e.inference != nil && (limited || e.inference.call.Stores && e.toModel())
+		if content == nil || !picks && !followed || e.grpc || r.Header["Content-Encoding"] != nil {
 			return next(e, r)
 		}
 		call := e.call(r)
@@ -29,7 +30,7 @@ func withPrompt(t target, next handler) handler {
 				return nil, err
 			}
 		} else if p, err := e.payload(r); err == nil {
-			if limited {
+			if followed {
 				call.Streams, call.Background = p.Bool(payload.Stream), call.Stores && p.Bool(payload.Background)
 			}
 			if picks {

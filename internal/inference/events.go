@@ -44,6 +44,15 @@ func ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	return Output, nil
 }
 
+// ReadError returns the Failure of a response with the status of an error. Its body can have any format.
+func ReadError(status int, body string) *Failure {
+	if _, f := ReadEvent("error", []byte(body)); f.Message != "" {
+		f.Status = status
+		return f
+	}
+	return &Failure{Status: status, Message: body}
+}
+
 // MayFail reports whether the text of an event can be that of a failure. It is much faster than ReadEvent.
 func MayFail(event []byte) bool {
 	// A search is faster if its first letter is rare.
@@ -114,8 +123,9 @@ func (f *Failure) ByClient() bool {
 }
 
 // EngineEnded reports whether the engine has died behind its API server. vLLM 0.10 sends that with the code 400.
+// Only the start of the message counts: other errors quote the request.
 func (f *Failure) EngineEnded() bool {
-	return strings.Contains(f.Message, "EngineCore encountered an issue")
+	return strings.HasPrefix(f.Message, "EngineCore encountered an issue")
 }
 
 // Full reports whether the server works, and has no room for the request. A server that loads its model also responds

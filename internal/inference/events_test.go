@@ -14,6 +14,7 @@ func TestFailuresInEvents(t *testing.T) {
 		"vLLM":                   {"", `{"error":{"message":"a","type":"InternalServerError","param":null,"code":500}}`, 500, false},
 		"vLLM, a bad request":    {"", `{"error": {"message": "a", "type": "BadRequestError", "code": 400}}`, 400, false},
 		"vLLM, a dead engine":    {"", `{"error":{"message":"EngineCore encountered an issue. See above.","type":"BadRequestError","code":400}}`, 500, false},
+		"vLLM quotes a request":  {"", `{"error":{"message":"It specified 'EngineCore encountered an issue'","code":400}}`, 400, false},
 		"SGLang":                 {"", `{"error":{"object":"error","message":"The request queue is full.","type":"SERVICE_UNAVAILABLE","code":503}}`, 503, true},
 		"without an envelope":    {"", `{"object":"error","message":"a","code":"422"}`, 422, false},
 		"llama.cpp":              {"error", `{"code":503,"message":"Loading model","type":"unavailable_error"}`, 503, false},

@@ -96,7 +96,7 @@ var operations = []struct {
 	{"tokenize detokenize apply-template", Operation{Dialect: OpenAI, Repeatable: true}},
 
 	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []Place{{payload.Options, "num_predict"}}}},
-	{"api/embed api/embeddings", Operation{Dialect: Ollama, Work: Reads, Repeatable: true}},
+	{"api/embed", Operation{Dialect: Ollama, Work: Reads, Repeatable: true}},
 }
 
 var byName = func() map[string]*Operation {

@@ -17,6 +17,7 @@ func TestOperationOfARequest(t *testing.T) {
 		"POST /generate/responses/a/cancel":          "responses/{id}/cancel OpenAI reads a",
 		"POST /invocations":                          "invocations OpenAI generates repeatable",
 		"POST /api/generate":                         "api/generate Ollama generates repeatable",
+		"POST /api/embeddings":                       "embeddings OpenAI reads",
 		"POST /v1/messages":                          "messages Anthropic generates repeatable",
 		"POST /v1/threads/a/messages":                "messages Anthropic generates",
 		"POST /v1/messages/count_tokens":             "messages/count_tokens Anthropic free repeatable",

@@ -96,7 +96,7 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 	c, call := a.cluster, engine.Of(r.Context())
 	var attempt *engine.Attempt
 	if call != nil {
-		l.awaitsEngine = c.Model() && call.Work != inference.NoWork
+		l.awaitsEngine = c.Model() && call.AwaitsEngine()
 		attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 	}
 	reuse := http1.Safe

@@ -54,12 +54,17 @@ func (l *lease) Failed(f *inference.Failure) {
 
 // noteRefusal tells a full or dead engine from one that fails a request. It returns the response that takes the place of r.
 func (l *lease) noteRefusal(r *http.Response) *http.Response {
-	f := inference.Failure{Status: r.StatusCode}
-	if !l.judged && (r.StatusCode == http.StatusServiceUnavailable || r.StatusCode == http.StatusInternalServerError) {
-		f.Message, r = engine.Refusal(r)
+	var text string
+	switch {
+	case l.judged:
+		return r
+	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError:
+		text, r = engine.Refusal(r)
+	case r.StatusCode != http.StatusTooManyRequests:
+		return r
 	}
-	if !l.judged && (f.Full() || f.EngineEnded()) {
-		l.Failed(&f)
+	if f := inference.ReadError(r.StatusCode, text); f.Full() || f.EngineEnded() {
+		l.Failed(f)
 	}
 	return r
 }

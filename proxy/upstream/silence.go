@@ -15,6 +15,9 @@ const (
 
 // Worked implements engine.Observer.
 func (l *lease) Worked() {
+	if !l.awaitsEngine {
+		return
+	}
 	l.heard = time.Since(l.state.created)
 	before := time.Duration(l.state.heard.Swap(int64(l.heard)))
 	if mayBeSilent := l.heard-before >= minPatience/2; mayBeSilent {

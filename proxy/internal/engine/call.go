@@ -17,7 +17,7 @@ import (
 type Call struct {
 	inference.Operation
 	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
-	// known only where a timeout needs them.
+	// known only where they make a difference.
 	Streams, Background bool
 
 	// Failure is the one that the last attempt has reported in an event, or nil.
@@ -29,6 +29,9 @@ type Call struct {
 	HeaderTimer   *time.Timer
 	HeaderTimeout time.Duration
 }
+
+// AwaitsEngine is false if the API server answers alone, as it does for a job that it only queues.
+func (c *Call) AwaitsEngine() bool { return c.Work != inference.NoWork && (!c.Background || c.Streams) }
 
 type callKey struct{}
 

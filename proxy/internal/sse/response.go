@@ -6,11 +6,17 @@ import (
 	"strings"
 )
 
+// Announced reports whether the headers are those of a stream of events.
+func Announced(h http.Header) bool {
+	const kind = "text/event-stream"
+	given := h.Get("Content-Type")
+	return len(given) >= len(kind) && strings.EqualFold(given[:len(kind)], kind)
+}
+
 // Is reports whether the headers are those of a stream of events that is not compressed.
 func Is(h http.Header) bool {
-	const kind = "text/event-stream"
-	given, encoding := h.Get("Content-Type"), h.Get("Content-Encoding")
-	return len(given) >= len(kind) && strings.EqualFold(given[:len(kind)], kind) && (encoding == "" || strings.EqualFold(encoding, "identity"))
+	encoding := h.Get("Content-Encoding")
+	return Announced(h) && (encoding == "" || strings.EqualFold(encoding, "identity"))
 }
 
 // DropLength prepares a response for a body of another size.

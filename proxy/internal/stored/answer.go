@@ -5,7 +5,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 )
 
 // ids translates those of a server for one client.
@@ -72,7 +72,7 @@ func (t *ids) translate(r *http.Response) {
 	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
 		return
 	}
-	if usage.Decompress(r); !isPlain(r.Header) {
+	if engine.Decompress(r); !isPlain(r.Header) {
 		return
 	}
 	a := &answer{ReadCloser: r.Body, scanner: scanner{ids: t, top: document}}

@@ -1,4 +1,4 @@
-package usage
+package engine
 
 import (
 	"compress/gzip"
@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
-// Decompress turns a response with gzip or deflate into a plain one, so that a Meter can read it.
+// Decompress turns a response with gzip or deflate into a plain one, so that it can be read.
 func Decompress(r *http.Response) {
 	d := &decompressor{ReadCloser: r.Body}
 	switch strings.ToLower(r.Header.Get("Content-Encoding")) {
