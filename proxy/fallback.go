@@ -6,7 +6,6 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 )
@@ -22,7 +21,7 @@ func withFallback(t target, next handler) handler {
 
 func withReserve(reserve target, next handler) handler {
 	name := reserve.destination.Cluster
-	f := reserve.backendFilter(name, filter.Provider)
+	f := reserve.providerFilter(name)
 	if f == nil {
 		return next
 	}

@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/reach"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/gate"
 )
 
@@ -43,7 +42,7 @@ func (t target) rules() reach.Rules {
 // isEngine is false for a provider, which gets nothing but the operations of its API.
 func (t target) isEngine(cluster string) bool {
 	c := t.table.Clusters[cluster]
-	return c != nil && c.Model && t.backendFilter(cluster, filter.Provider) == nil
+	return c != nil && c.Model && t.providerFilter(cluster) == nil
 }
 
 // outgoing is a request as its server will get it.

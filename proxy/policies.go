@@ -50,10 +50,10 @@ func (t target) filters(name string) []*routing.Filter {
 	return filters
 }
 
-// backendFilter returns what a cluster configures in a filter, or nil.
-func (t target) backendFilter(cluster, name string) *routing.Filter {
+// providerFilter returns the settings of a cluster that is an AIService, or nil.
+func (t target) providerFilter(cluster string) *routing.Filter {
 	if c := t.table.Clusters[cluster]; c != nil {
-		if f := t.table.Filters[c.Filter]; f != nil && f.Name == name {
+		if f := t.table.Filters[c.Filter]; f != nil && f.Name == filter.Provider {
 			return f
 		}
 	}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 )
 
@@ -23,7 +22,7 @@ var (
 // withProvider sends the requests for an AIService, in the place of next. As the last link, it keeps the credential from
 // mirrors.
 func withProvider(t target, next handler) handler {
-	f := t.backendFilter(t.destination.Cluster, filter.Provider)
+	f := t.providerFilter(t.destination.Cluster)
 	if f == nil {
 		return next
 	}

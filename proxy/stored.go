@@ -133,7 +133,7 @@ func (s *storedRequest) Backends() iter.Seq2[string, []string] {
 
 // providerURL returns "" for a cluster with servers of its own.
 func (s *storedRequest) providerURL(cluster string) string {
-	if f := (target{table: s.e.config.table}).backendFilter(cluster, filter.Provider); f != nil {
+	if f := (target{table: s.e.config.table}).providerFilter(cluster); f != nil {
 		if client := s.e.server.providers.Get(f); client != nil {
 			return client.URL
 		}

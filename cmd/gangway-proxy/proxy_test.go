@@ -12,10 +12,9 @@ import (
 	"testing"
 	"time"
 
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/demand"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 func TestTheLastConfigurationIsServedAfterARestart(t *testing.T) {

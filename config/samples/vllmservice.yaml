@@ -7,7 +7,8 @@ spec:
   modelName: qwen2.5-1.5b-instruct
   port: 8000
   gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: llm.example.local, paths: [/v1, /health]}
-  engineArgs: {omit: [maxModelLen, maxNumSeqs]} # vLLM chooses them for the model
+  # vLLM chooses these for the model.
+  engineArgs: {omit: [maxModelLen, maxNumSeqs]}
   resources:
     requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
     limits: {cpu: "4", memory: 16Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
