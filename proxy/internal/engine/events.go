@@ -11,24 +11,12 @@ import (
 
 // look reads the next bytes of the response. last says that no others follow.
 func (a *Attempt) look(p []byte, last bool) {
-	worked := len(p) > 0 && !a.events
-	each := func(e sse.Event) error {
-		worked = a.event(e) == inference.Output || worked
-		return nil
-	}
-	if a.events {
-		tooLarge := a.splitter.Split(p, each) != nil
-		// The last event can lack its blank line, as can a comment that keeps the connection open.
-		if rest := a.splitter.Rest(); tooLarge || last && gjson.ValidBytes(sse.Event(rest).Data()) || sse.OnlyComments(rest) {
-			_ = each(rest)
-			a.splitter = sse.Splitter{}
-		}
-	}
-	if !worked {
-		return
-	}
-	if a.events {
+	switch {
+	case !a.events && len(p) > 0:
+	case a.events && (a.onlyTokens(p) || a.split(p, last)):
 		a.clock.set(a.between)
+	default:
+		return
 	}
 	if a.observer != nil {
 		a.observer.Worked()
@@ -38,13 +26,31 @@ func (a *Attempt) look(p []byte, last bool) {
 // maxPing is more than the size of an event that keeps a connection open.
 const maxPing = 100
 
+// onlyTokens reports whether a text is whole events that need no closer look. Nearly every read of a stream is.
+func (a *Attempt) onlyTokens(p []byte) bool {
+	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
+	return a.output && a.call.Failure == nil && whole && len(p) > maxPing && p[0] != ':' && !inference.MayFail(p)
+}
+
+// split reads the events that p completes, and reports whether one of them is output.
+func (a *Attempt) split(p []byte, last bool) (output bool) {
+	each := func(e sse.Event) error {
+		output = a.onlyTokens(e) || a.event(e) == inference.Output || output
+		return nil
+	}
+	tooLarge := a.splitter.Split(p, each) != nil
+	// The last event can lack its blank line, as can a comment that keeps the connection open.
+	if rest := a.splitter.Rest(); tooLarge || last && gjson.ValidBytes(sse.Event(rest).Data()) || sse.OnlyComments(rest) {
+		_ = each(rest)
+		a.splitter = sse.Splitter{}
+	}
+	return output
+}
+
 func (a *Attempt) event(e sse.Event) inference.EventKind {
 	c := a.call
-	switch {
-	case c.Failure != nil:
+	if c.Failure != nil {
 		return inference.Failed
-	case a.output && len(e) > maxPing && e[0] != ':' && !inference.MayFail(e):
-		return inference.Output // This is nearly every event.
 	}
 	name, data := e.Name(), e.Data()
 	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
