@@ -17,28 +17,37 @@ import (
 )
 
 // API has Volcano's PodGroups as its gangs.
-var API scheduler.API = podGroupAPI{}
+var API scheduler.API = PodGroupAPI{}
 
-// podGroupAPI implements scheduler.API.
-type podGroupAPI struct{}
+// PodGroupAPI implements scheduler.API.
+type PodGroupAPI struct{}
 
-func (podGroupAPI) SchedulerName() string               { return names.SchedulerVolcano }
-func (podGroupAPI) AddToScheme(s *runtime.Scheme) error { return schedulingv1beta1.AddToScheme(s) }
-func (podGroupAPI) NewGang() action.Object              { return &schedulingv1beta1.PodGroup{} }
-func (podGroupAPI) NewGangList() scheduler.List         { return &schedulingv1beta1.PodGroupList{} }
+// SchedulerName implements scheduler.API.
+func (PodGroupAPI) SchedulerName() string { return names.SchedulerVolcano }
 
-func (podGroupAPI) GangKind() schema.GroupVersionKind {
+// AddToScheme implements scheduler.API.
+func (PodGroupAPI) AddToScheme(s *runtime.Scheme) error { return schedulingv1beta1.AddToScheme(s) }
+
+// NewGang implements scheduler.API.
+func (PodGroupAPI) NewGang() action.Object { return &schedulingv1beta1.PodGroup{} }
+
+// NewGangList implements scheduler.API.
+func (PodGroupAPI) NewGangList() scheduler.List { return &schedulingv1beta1.PodGroupList{} }
+
+// GangKind implements scheduler.API.
+func (PodGroupAPI) GangKind() schema.GroupVersionKind {
 	return schedulingv1beta1.SchemeGroupVersion.WithKind("PodGroup")
 }
 
-func (podGroupAPI) IsGang(o runtime.Object) bool {
+// IsGang implements scheduler.API.
+func (PodGroupAPI) IsGang(o runtime.Object) bool {
 	_, is := o.(*schedulingv1beta1.PodGroup)
 	return is
 }
 
 // Changed ignores the time and the transition ID of a condition. While a gang does not fit, Volcano updates them in every
 // scheduling session.
-func (podGroupAPI) Changed(before, after action.Object) bool {
+func (PodGroupAPI) Changed(before, after action.Object) bool {
 	a, b := before.(*schedulingv1beta1.PodGroup), after.(*schedulingv1beta1.PodGroup)
 	return !equality.Semantic.DeepEqual(a.Spec, b.Spec) || a.Status.Phase != b.Status.Phase ||
 		!slices.EqualFunc(a.Status.Conditions, b.Status.Conditions, func(a, b schedulingv1beta1.PodGroupCondition) bool {
@@ -46,7 +55,8 @@ func (podGroupAPI) Changed(before, after action.Object) bool {
 		})
 }
 
-func (podGroupAPI) State(o action.Object) scheduler.State {
+// State implements scheduler.API.
+func (PodGroupAPI) State(o action.Object) scheduler.State {
 	pg := o.(*schedulingv1beta1.PodGroup)
 	return scheduler.State{
 		MinPods: int(pg.Spec.MinMember), Queue: cmp.Or(pg.Spec.Queue, schedulingv1beta1.DefaultQueue),
@@ -54,7 +64,8 @@ func (podGroupAPI) State(o action.Object) scheduler.State {
 	}
 }
 
-func (podGroupAPI) MinReplicas(o action.Object, role string, size int) int {
+// MinReplicas implements scheduler.API.
+func (PodGroupAPI) MinReplicas(o action.Object, role string, size int) int {
 	return int(gang.MinReplicas(o.(*schedulingv1beta1.PodGroup), role, size))
 }
 

@@ -19,7 +19,7 @@ import (
 
 // Scheduler implements scheduler.Scheduler.
 type Scheduler struct {
-	podGroupAPI
+	PodGroupAPI
 	Support state.GangSupport
 	Queue   Queue
 	// Config is nil if it is not known.
