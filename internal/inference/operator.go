@@ -16,7 +16,8 @@ var (
 		"/sleep", "/wake_up", "/is_sleeping", "/pause", "/resume", "/is_paused", "/abort_requests", "/inference/v1/abort_requests",
 		"/reset_prefix_cache", "/reset_mm_cache", "/reset_encoder_cache", "/scale_elastic_ep", "/is_scaling_elastic_ep",
 		"/v1/load_lora_adapter", "/v1/unload_lora_adapter", "/start_weight_update", "/start_draft_weight_update",
-		"/finish_weight_update", "/weight_info", "/weight_checker", "/get_world_size",
+		"/finish_weight_update", "/weight_info", "/weight_checker", "/get_world_size", "/shutdown_weight_transfer_engine",
+		"/release_kv_cache_memory",
 		// SGLang
 		"/get_server_info", "/get_load", "/v1/loads", "/set_internal_state", "/configure_logging", "/set_trace_level", "/freeze_gc",
 		"/start_expert_distribution_record", "/stop_expert_distribution_record", "/dump_expert_distribution_record",
@@ -24,7 +25,8 @@ var (
 		"/resume_memory_occupation", "/flush_cache", "/clear_hicache_storage_backend", "/unload_lora_adapter",
 		"/add_external_corpus", "/remove_external_corpus", "/list_external_corpora", "/get_weights_by_name", "/weights_checker",
 		"/destroy_weights_update_group", "/send_weights_to_remote_instance", "/remote_instance_transfer_engine_info",
-		"/get_remote_instance_transfer_engine_info",
+		"/get_remote_instance_transfer_engine_info", "/begin_weight_update", "/end_weight_update", "/pd_role_switch",
+		"/recover_elastic_ep", "/get_hicache_l3_cache_layout",
 		// SGLang's router
 		"/engine_metrics", "/get_loads", "/add_worker", "/remove_worker", "/list_workers",
 		// llama.cpp
@@ -37,7 +39,8 @@ var (
 		"/metrics",
 		"/update_weight", "/init_weight", "/load_lora_adapter",
 		"/adapters/", "/checkpoint/", "/fault_tolerance/", // vLLM
-		"/hicache/", "/dumper/", "/workers/", // SGLang
+		"/hicache/", "/dumper/", // SGLang
+		"/workers/", "/wasm/", "/ha/", "/v1/tokenizers/", // SGLang's router
 		"/slots/", // llama.cpp
 	}
 

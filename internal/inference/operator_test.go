@@ -14,10 +14,16 @@ func TestOperatorPath(t *testing.T) {
 		"POST /v1%2Fload_lora_adapter": "/v1/load_lora_adapter", "POST /v1//unload_lora_adapter": "/v1/unload_lora_adapter",
 		"GET /flush_cache": "/flush_cache", "POST /update_weights_from_disk": "/update_weight", "DELETE /adapters/sql": "/adapters",
 		"POST /props": "/props", "DELETE /models": "/models", " /props": "/props", "GET /models/sse": "/models/sse",
+		"POST /release_kv_cache_memory": "/release_kv_cache_memory", "POST /shutdown_weight_transfer_engine": "/shutdown_weight_transfer_engine",
+		"POST /begin_weight_update": "/begin_weight_update", "POST /end_weight_update": "/end_weight_update",
+		"POST /pd_role_switch": "/pd_role_switch", "POST /recover_elastic_ep": "/recover_elastic_ep",
+		"GET /get_hicache_l3_cache_layout": "/get_hicache_l3_cache_layout",
+		"POST /wasm":                       "/wasm", "POST /ha/shutdown": "/ha", "DELETE /v1/tokenizers/a": "/v1/tokenizers",
 
 		"GET /props": "", "GET /models": "", "GET /v1/models": "", "GET /v1/models/metrics": "", "POST /v1/chat/completions": "",
 		"GET /health": "", "POST /tokenize": "", "POST /invocations": "", "POST /v1/responses/resp_1/cancel": "", "GET /": "",
 		"GET /sleepy": "", "GET /slotsx": "", "POST /resume/parse": "", "GET /my/metrics": "", "GET /%2573leep": "", "GET /%": "",
+		"POST /v1/tokenize": "", "GET /hash": "",
 	} {
 		method, path, _ := strings.Cut(request, " ")
 		if got := OperatorPath(method, path); got != want {
