@@ -62,6 +62,9 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 	if e.turnsOn(runtimeAdapters) && (e.paths == nil || foreign && e.coversAdapterPaths()) {
 		add(runtimeAdapters, "lets clients load and unload adapters below /v1")
 	}
+	if setting := e.openPrefix(); setting != "" {
+		add(setting, "serves them below a prefix, where it does not know them")
+	}
 	if e.paths != nil {
 		if otherController && e.outranksModels(s.Claims) {
 			warnings = append(warnings, warnDefaultOutranks.warn(path, "%s", warnDefaultOutranks.Fix))
@@ -70,9 +73,6 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 	}
 	if e.turnsOn(developmentMode) {
 		add(developmentMode, "lets clients stop the engine and call its workers")
-	}
-	if e.hasFlag(pathPrefixFlag) {
-		add("--root-path or --api-prefix", "moves them below a prefix, where it does not know them")
 	}
 	if e.hasVLLMKey() {
 		warnings = append(warnings, warnKeyBypassed.warn(path, "%s", warnKeyBypassed.Fix))
@@ -91,27 +91,44 @@ func (e exposure) coversAdapterPaths() bool {
 	return !asked && (slices.Contains(*e.paths, "/v1") || slices.Contains(*e.paths, "/v1/"))
 }
 
-// Variables of vLLM.
+// Variables of vLLM and llama.cpp.
 const (
 	vllmKey         = "VLLM_API_KEY"
 	developmentMode = "VLLM_SERVER_DEV_MODE"
 	runtimeAdapters = "VLLM_ALLOW_RUNTIME_LORA_UPDATING"
+	llamaPrefix     = "LLAMA_ARG_API_PREFIX"
 )
 
 // A command can be a script for a shell, so flags and variables are searched in its text.
 var (
 	keyFlag        = regexp.MustCompile(`(^|\s)--api[-_]key($|[\s=])`)
-	pathPrefixFlag = regexp.MustCompile(`(^|\s)--(root[-_]path|api-prefix)($|[\s=])`)
+	pathPrefixFlag = regexp.MustCompile(`(?:^|\s)(--(?:root[-_]path|fastapi-root-path|api[-_]prefix))[\s=]+["']?([^\s"';]*)`)
 	otherEngine    = regexp.MustCompile(`sglang|llama[-._]?cpp|llama-server`)
-	assignment     = regexp.MustCompile(`\b(VLLM_\w+)=["']?([^\s"';]*)`)
+	assignment     = regexp.MustCompile(`\b((?:VLLM|LLAMA)_\w+)=["']?([^\s"';]*)`)
 )
 
 func commandOf(c *corev1.Container) string {
 	return strings.Join(slices.Concat(c.Command, c.Args), " ")
 }
 
-func (e exposure) hasFlag(flag *regexp.Regexp) bool {
-	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool { return flag.MatchString(commandOf(&c)) })
+// openPrefix returns the flag or variable that gives an engine a prefix below which all paths are forwarded, or "".
+func (e exposure) openPrefix() string {
+	for i := range e.servers {
+		if m := pathPrefixFlag.FindStringSubmatch(commandOf(&e.servers[i])); m != nil && e.forwardsAllBelow(m[2]) {
+			return m[1]
+		}
+		if prefix, set := variable(&e.servers[i], llamaPrefix); set && e.forwardsAllBelow(prefix) {
+			return llamaPrefix
+		}
+	}
+	return ""
+}
+
+// forwardsAllBelow does not count the entry "/", with which the user asks for the operator paths.
+func (e exposure) forwardsAllBelow(prefix string) bool {
+	return e.paths == nil || slices.ContainsFunc(*e.paths, func(listed string) bool {
+		return listed != reach.AllPaths && strings.HasPrefix(prefix+"/", strings.TrimSuffix(listed, "/")+"/")
+	})
 }
 
 // hasVLLMKey leaves out SGLang and llama.cpp. They have the same flag, and it guards all that runs their model.

@@ -71,6 +71,30 @@ func pathMessages() []messageCase {
 	}
 }
 
+func TestOperatorPathsBelowAPrefixAreWarnedOf(t *testing.T) {
+	for name, c := range map[string]struct {
+		model *workloadv1alpha1.ModelServing
+		want  int
+	}{
+		"vLLM":                   {engine(nil, "vllm serve --root_path=/llm"), 1},
+		"SGLang":                 {engine(nil, "sglang serve --fastapi-root-path /llm"), 1},
+		"llama.cpp":              {engine(nil, "llama-server --api-prefix /llm"), 1},
+		"a variable":             {engine(nil, "llama-server", "LLAMA_ARG_API_PREFIX=/llm"), 1},
+		"a variable in a script": {engine(nil, "LLAMA_ARG_API_PREFIX=/llm llama-server"), 1},
+		"a variable of a Secret": {engine(nil, "llama-server", "LLAMA_ARG_API_PREFIX"), 1},
+		"the prefix is listed":   {engine(&[]string{"/health", "/llm/"}, `vllm serve --root-path "/llm"`), 1},
+		"its parent is listed":   {engine(&[]string{"/v1"}, "llama-server", "LLAMA_ARG_API_PREFIX=/v1/llm"), 1},
+		"other paths are listed": {engine(&[]string{"/llm/v1", "/ll"}, "vllm serve --root-path /llm"), 0},
+		"all paths are open":     {engine(&[]string{"/"}, "vllm serve --root-path /llm"), 0},
+		"an empty prefix":        {engine(nil, "llama-server", "LLAMA_ARG_API_PREFIX="), 0},
+	} {
+		errs, warnings := createdIn(name, c.model, controlledBy(names.GatewayController)).validate()
+		if len(errs) > 0 || len(warnings) != c.want || strings.Count(fmt.Sprint(warnings), "below a prefix") != c.want {
+			t.Errorf("%s: got %v and %v, want %d warnings", name, errs, warnings, c.want)
+		}
+	}
+}
+
 func TestPathsAreAccepted(t *testing.T) {
 	own := controlledBy(names.GatewayController)
 	for _, c := range []messageCase{
