@@ -217,6 +217,8 @@ deflake: need-gcc need-redis need-assets ## Find flaky tests: ten runs in random
 	for run in $$(seq 10); do $(GOTEST) -count=1 -shuffle=on -failfast ./controllers -watch-lag=300ms || exit 1; done
 
 lint: export GOGC := 200
+# The linter caches findings with absolute paths. Another clone that read them would miss nolint comments and rules by path.
+lint fmt: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules for imports
 	@# With --build-tags, each run would analyze all dependencies again.
 	GOFLAGS="$$GOFLAGS -tags=inference" bin/assets/golangci-lint run
