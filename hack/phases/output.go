@@ -25,8 +25,8 @@ type counts struct {
 	variants int
 	// obstacle is what follows cannotRun.
 	obstacle string
-	// firstFailure is the output of the first test that failed.
-	firstFailure []string
+	// firstFailure is the output of the first test that failed, and lastLines the end of what was printed outside of tests.
+	firstFailure, lastLines []string
 }
 
 func (c counts) empty() bool { return c.passed+len(c.failed)+len(c.skipped) == 0 }
@@ -81,6 +81,7 @@ func (o *output) read(line []byte) {
 	if event.Test == "" {
 		if event.Output != "PASS\n" && !strings.HasSuffix(event.Output, "[no test files]\n") {
 			o.showAll(event.Output)
+			o.counts.lastLines = tail(append(o.counts.lastLines, event.Output))
 		}
 		return
 	}
@@ -105,6 +106,9 @@ func (o *output) read(line []byte) {
 	delete(o.running, test)
 }
 
+// tail returns as many of the last lines as the summary shows of a failure.
+func tail(lines []string) []string { return lines[max(0, len(lines)-15):] }
+
 func skipReason(lines []string) string {
 	for _, line := range slices.Backward(lines) {
 		if line = strings.TrimSpace(line); !strings.HasPrefix(line, "--- ") && !strings.HasPrefix(line, "=== ") {
@@ -116,7 +120,7 @@ func skipReason(lines []string) string {
 
 func (o *output) fail(test string) {
 	if len(o.counts.failed) == 0 {
-		o.counts.firstFailure = o.running[test]
+		o.counts.firstFailure = tail(o.running[test])
 	}
 	o.counts.failed = append(o.counts.failed, test)
 	o.showAll(o.running[test]...)

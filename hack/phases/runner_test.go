@@ -44,6 +44,13 @@ func TestFailureHidesNoOtherResult(t *testing.T) {
 	mustContain(t, string(logged), "a detail")
 }
 
+func TestTheSummaryEndsWithAFailureOutsideOfTests(t *testing.T) {
+	inProject(t)
+	out, _ := runPhases(t.Context(), phase{name: "docker"}, phase{name: "first", after: []string{"docker"}})
+	_, end, _ := strings.Cut(out, "=== last lines of docker")
+	mustContain(t, end, "it needs Docker")
+}
+
 func TestOnlyAnOptionalPhasePassesWithoutWhatItNeeds(t *testing.T) {
 	inProject(t)
 	out, passed := runPhases(t.Context(), phase{name: "docker", optional: true}, phase{name: "go", omitted: leftToAll})

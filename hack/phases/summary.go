@@ -54,8 +54,11 @@ func summarize(w io.Writer, results []*result, took time.Duration) bool {
 	}
 	// CI systems often keep only the end of the output.
 	for _, r := range results {
-		if lines := r.tests.firstFailure; len(lines) > 0 {
-			fmt.Fprintf(w, "=== first failure of %s\n%s", r.name, strings.Join(lines[max(0, len(lines)-15):], ""))
+		switch {
+		case len(r.tests.failed) > 0:
+			fmt.Fprintf(w, "=== first failure of %s\n%s", r.name, strings.Join(r.tests.firstFailure, ""))
+		case r.err != nil && r.omitted == "":
+			fmt.Fprintf(w, "=== last lines of %s\n%s", r.name, strings.Join(r.tests.lastLines, ""))
 		}
 	}
 	fmt.Fprintln(w, total)
