@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -137,7 +138,7 @@ func (p *plugin) requestBody(e *exchange, r *http.Request, s *wasm.Stream) error
 
 func (p *plugin) response(e *exchange, r *http.Response, s *wasm.Stream) (*http.Response, error) {
 	withBody, status := p.OnResponse, r.StatusCode
-	if strings.HasPrefix(strings.ToLower(r.Header.Get("Content-Type")), "text/event-stream") {
+	if sse.Announced(r.Header) {
 		withBody = p.OnStreamChunk
 	}
 	err := s.Response(r, p.OnResponse, withBody && e.record.Method != http.MethodHead)

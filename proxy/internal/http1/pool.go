@@ -14,6 +14,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 // DefaultIdleTimeout is shorter than that of usual servers: uvicorn, which vLLM uses, and Node.js close a connection
@@ -99,7 +101,7 @@ func (p *Pool) take(reuse Reuse) *Conn {
 // plan notes what a response says about the next use of its connection.
 func (p *Pool) plan(c *Conn, r *http.Response) {
 	c.list, c.idleTimeout = &p.afterOther, p.idleTimeout
-	if strings.HasPrefix(r.Header.Get("Content-Type"), "text/event-stream") {
+	if sse.Announced(r.Header) {
 		c.list = &p.afterStream
 	}
 	for parameter := range strings.SplitSeq(r.Header.Get("Keep-Alive"), ",") {

@@ -7,13 +7,14 @@ import (
 	"io"
 	"net/http"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
 	corev3 "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
 	extprocv3 "github.com/envoyproxy/go-control-plane/envoy/service/ext_proc/v3"
 	"google.golang.org/protobuf/types/known/structpb"
+
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 const (
@@ -48,7 +49,7 @@ func (c *Call) Report(ctx context.Context, r *http.Response) {
 	if err != nil || empty || !c.detach() {
 		return
 	}
-	copied := &copiedBody{ReadCloser: r.Body, lines: strings.Contains(r.Header.Get("Content-Type"), "text/event-stream")}
+	copied := &copiedBody{ReadCloser: r.Body, lines: sse.Announced(r.Header)}
 	copied.changed.L = &copied.mu
 	r.Body = copied
 	context.AfterFunc(ctx, copied.abandon)

@@ -14,9 +14,12 @@ func Announced(h http.Header) bool {
 }
 
 // Is reports whether the headers are those of a stream of events that is not compressed.
-func Is(h http.Header) bool {
+func Is(h http.Header) bool { return Announced(h) && !Compressed(h) }
+
+// Compressed reports whether a body with these headers must be decoded before it can be read.
+func Compressed(h http.Header) bool {
 	encoding := h.Get("Content-Encoding")
-	return Announced(h) && (encoding == "" || strings.EqualFold(encoding, "identity"))
+	return encoding != "" && !strings.EqualFold(encoding, "identity")
 }
 
 // DropLength prepares a response for a body of another size.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 // ids translates those of a server for one client.
@@ -72,7 +73,7 @@ func (t *ids) translate(r *http.Response) {
 	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
 		return
 	}
-	if engine.Decompress(r); !isPlain(r.Header) {
+	if engine.Decompress(r); sse.Compressed(r.Header) {
 		return
 	}
 	a := &answer{ReadCloser: r.Body, scanner: scanner{ids: t, top: document}}
@@ -80,18 +81,13 @@ func (t *ids) translate(r *http.Response) {
 	case r.StatusCode >= http.StatusBadRequest:
 		// An error can have any format, and can quote the request.
 		a.scanner.top, a.scanner.holds = message, message
-	case strings.HasPrefix(strings.ToLower(r.Header.Get("Content-Type")), "text/event-stream"):
+	case sse.Announced(r.Header):
 		a.scanner.top = event
 	}
 	r.Body, r.ContentLength = a, -1
 	for _, name := range [...]string{"Content-Length", "Content-Digest", "Content-Md5"} {
 		delete(r.Header, name)
 	}
-}
-
-func isPlain(h http.Header) bool {
-	encoding := h.Get("Content-Encoding")
-	return encoding == "" || strings.EqualFold(encoding, "identity")
 }
 
 // answer is the body of a response with translated ids.
