@@ -196,6 +196,33 @@ func TestARequestLeavesADeadEngine(t *testing.T) {
 	}
 }
 
+func TestADeadEngineThatBlamesTheRequest(t *testing.T) {
+	b := newEngines(t, answerWith(http.StatusBadRequest, deadEngine))
+	for range 3 {
+		b.expectEjected(t, 0) // A request can provoke this answer.
+		if _, got := b.expectChat(t, http.StatusOK, streamedChat); got != answered || b.logged(t, http.StatusOK, "").Attempts != 2 {
+			t.Errorf("the client got %q", got)
+		}
+	}
+	b.expectEjected(t, 1)
+}
+
+func TestAStreamThatIsLeftBeforeItBeginsCostsNoOutput(t *testing.T) {
+	t.Parallel()
+	b := newEngines(t, freezing(), withTimeouts(balancing.Timeouts{FirstToken: time.Hour}), func(s *ir.Snapshot) {
+		addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6})
+	})
+	ctx, cancel := context.WithTimeout(t.Context(), time.Second)
+	defer cancel()
+	request, _ := http.NewRequestWithContext(ctx, http.MethodPost, "http://llm/v1/chat/completions", strings.NewReader(streamedChat))
+	if _, err := b.client(t).Do(request); err == nil {
+		t.Fatal("the stream has begun")
+	}
+	if r := <-b.records; r.OutputTokens != 0 {
+		t.Errorf("the log has %+v", r)
+	}
+}
+
 func TestACompressedStreamFailsAsAnyOther(t *testing.T) {
 	b := newEngines(t, func(w http.ResponseWriter, _ *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")

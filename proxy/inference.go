@@ -82,7 +82,8 @@ func withInference(t target, next handler) handler {
 			}
 			usage.Meter(response, i.hideUsage, i)
 		case err != nil && e.ctx.Err() != nil && !i.abandoned:
-			i.Ended(usage.Result{}) // The server has worked until the client left, or until the timeout.
+			// The server has worked until the client left, or until the timeout. A stream would have shown its output.
+			i.Ended(usage.Result{Stream: i.call.Streams})
 		default:
 			i.settle(usage.Tokens{})
 		}
@@ -131,7 +132,7 @@ func (i *modelRequest) read(r *http.Request) error {
 		}
 	}
 	if len(e.accounts) > 0 {
-		i.estimate = usage.OfRequest(&i.call.Operation, p)
+		i.estimate, i.call.Streams = usage.OfRequest(&i.call.Operation, p), p.Bool(payload.Stream)
 	}
 	if asking := usage.AskForUsage(&i.call.Operation, p); asking != nil {
 		if err = e.setPayload(r, asking); err == nil {

@@ -280,6 +280,9 @@ func TestResponseOfAFallbackStaysWithItsProvider(t *testing.T) {
 	if uri := second.lastURI.Load().(string); !strings.HasSuffix(uri, "?v=1&include%5B%5D=a") {
 		t.Errorf("the provider got %s", uri)
 	}
+	if count, err := c.InputTokens.Count(t.Context(), sdk.InputTokenCountParams{PreviousResponseID: openai.String(id)}); err != nil || count.InputTokens != 3 {
+		t.Errorf("count the tokens after %s: %v: %v", id, count, err)
+	}
 }
 
 func TestStoredResponseHasPrecedenceOverASession(t *testing.T) {

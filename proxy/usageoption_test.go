@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 )
 
@@ -49,6 +50,16 @@ func TestAServerThatRefusesTheUsageOption(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+func TestTheServerThatRefusesTheUsageOptionGetsTheRequestAgain(t *testing.T) {
+	var requests atomic.Int32
+	b := newEngines(t, refusingIf("stream_options", answerWith(400, "unknown member stream_options"), &requests), func(s *ir.Snapshot) {
+		addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}).Backends[0].Balancing.Type = balancing.RoundRobin
+	})
+	if b.expectChat(t, http.StatusOK, streamedChat); requests.Load() != 2 {
+		t.Errorf("it got %d requests, want 2", requests.Load())
 	}
 }
 

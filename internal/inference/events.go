@@ -35,13 +35,28 @@ func ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	case kind == "response.failed":
 		return Failed, failure(event, event.Get("response.error"))
 	case name == "error", kind == "error", event.Get("object").Str == "error", event.Get("choices.0.finish_reason").Str == "error":
-		return Failed, failure(event, event)
+		f := failure(event, event)
+		if !gjson.ValidBytes(data) {
+			f.Message = string(data)
+		}
+		return Failed, f
+	case event.Get("meta_info.finish_reason.status_code").Int() >= http.StatusBadRequest:
+		return Failed, failure(event, event.Get("meta_info.finish_reason")) // SGLang has aborted the request.
 	case len(data) == 0, kind == "ping", kind == "keepalive":
 		return KeepAlive, nil
 	case openings[kind], onlyRole(event):
 		return Opening, nil
 	}
 	return Output, nil
+}
+
+// ReadEvent is the function of that name, for an event of the operation.
+func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
+	kind, f := ReadEvent(name, data)
+	if f != nil && o.bareRefusals && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
+		f.Status = http.StatusBadRequest
+	}
+	return kind, f
 }
 
 // ReadError returns the Failure of a response with the status of an error. Its body can have any format.
@@ -56,7 +71,7 @@ func ReadError(status int, body string) *Failure {
 // MayFail reports whether the text of an event can be that of a failure. It is much faster than ReadEvent.
 func MayFail(event []byte) bool {
 	// A search is faster if its first letter is rare.
-	return bytes.Contains(event, []byte("rror")) || bytes.Contains(event, []byte("failed"))
+	return bytes.Contains(event, []byte("rror")) || bytes.Contains(event, []byte("failed")) || bytes.Contains(event, []byte("bort"))
 }
 
 var openings = map[string]bool{
@@ -80,8 +95,8 @@ func failure(event, details gjson.Result) *Failure {
 		Message: cmp.Or(details.Str, details.Get("message").Str),
 		Code:    cmp.Or(details.Get("code").Str, details.Get("type").Str, event.Get("error_type").Str),
 	}
-	f.Status = cmp.Or(errorStatus(details.Get("code")), errorStatus(details.Get("status")), errorStatus(event.Get("code")),
-		statusOfName(f.Code), statusOfName(details.Get("type").Str), http.StatusInternalServerError)
+	f.Status = cmp.Or(errorStatus(details.Get("code")), errorStatus(details.Get("status")), errorStatus(details.Get("status_code")),
+		errorStatus(event.Get("code")), statusOfName(f.Code), statusOfName(details.Get("type").Str), http.StatusInternalServerError)
 	if f.EngineEnded() {
 		f.Status = http.StatusInternalServerError
 	}

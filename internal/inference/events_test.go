@@ -16,6 +16,7 @@ func TestFailuresInEvents(t *testing.T) {
 		"vLLM, a dead engine":    {"", `{"error":{"message":"EngineCore encountered an issue. See above.","type":"BadRequestError","code":400}}`, 500, false},
 		"vLLM quotes a request":  {"", `{"error":{"message":"It specified 'EngineCore encountered an issue'","code":400}}`, 400, false},
 		"SGLang":                 {"", `{"error":{"object":"error","message":"The request queue is full.","type":"SERVICE_UNAVAILABLE","code":503}}`, 503, true},
+		"SGLang's /generate":     {"", `{"text":"","meta_info":{"finish_reason":{"type":"abort","status_code":503,"message":"The request queue is full."}}}`, 503, true},
 		"without an envelope":    {"", `{"object":"error","message":"a","code":"422"}`, 422, false},
 		"llama.cpp":              {"error", `{"code":503,"message":"Loading model","type":"unavailable_error"}`, 503, false},
 		"TGI":                    {"", `{"error":"Model is overloaded","error_type":"overloaded"}`, 503, true},
@@ -37,6 +38,29 @@ func TestFailuresInEvents(t *testing.T) {
 	}
 }
 
+func TestAnErrorInPlainTextKeepsItsMessage(t *testing.T) {
+	if _, f := ReadEvent("error", []byte("CUDA out of memory")); f.Message != "CUDA out of memory" {
+		t.Errorf("got %+v", f)
+	}
+}
+
+func TestABareErrorIsARefusalOnlyAtGenerate(t *testing.T) {
+	for _, tc := range []struct {
+		path, data string
+		status     int
+	}{
+		{"/generate", `{"error":{"message":"too long"}}`, 400},
+		{"/generate", `{"error":{"message":"a","code":500}}`, 500},
+		{"/generate", `{"error":"a"}`, 500},
+		{"/v1/completions", `{"error":{"message":"a"}}`, 500},
+	} {
+		o := Of("POST", tc.path)
+		if _, f := o.ReadEvent("", []byte(tc.data)); f.Status != tc.status {
+			t.Errorf("%s %s: got %+v", tc.path, tc.data, f)
+		}
+	}
+}
+
 func TestKindsOfEvents(t *testing.T) {
 	for data, want := range map[string]EventKind{
 		``:                KeepAlive,
@@ -50,7 +74,8 @@ func TestKindsOfEvents(t *testing.T) {
 		`{"type":"response.mcp_call.failed","item":{"error":"a tool's"}}`:          Output,
 		`{"token":"a","error":null}`:                                               Output,
 		`{"token":"a","error":{}}`:                                                 Output,
-		`[DONE]`:                                                                   Output,
+		`{"meta_info":{"finish_reason":{"type":"abort","status_code":null}}}`:      Output,
+		`[DONE]`: Output,
 	} {
 		if got, f := ReadEvent("", []byte(data)); got != want || f != nil {
 			t.Errorf("%s: got kind %d and %+v, want %d", data, got, f, want)

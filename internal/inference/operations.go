@@ -40,6 +40,8 @@ type Operation struct {
 	Limits []Place
 	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
 	UsageOnRequest bool
+	// bareRefusals says that an error event with nothing but a message is about a bad request, as in older versions of SGLang.
+	bareRefusals bool
 
 	// AtProviders says that an AIService serves it. Other operations could reach the files and settings of its account.
 	AtProviders bool
@@ -64,7 +66,8 @@ var (
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
 	generation = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
-		Limits: []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
+		Limits:       []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
+		bareRefusals: true,
 	}
 	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
 
@@ -79,8 +82,8 @@ var operations = []struct {
 }{
 	{"chat/completions completions", completion},
 	{"responses", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, AtProviders: true, Stores: true}},
-	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Stores: true}},
-	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, Stores: true}},
+	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, AtProviders: true, Stores: true}},
+	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, AtProviders: true, Stores: true}},
 	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, AtProviders: true}},
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
 	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},

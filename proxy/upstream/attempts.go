@@ -38,6 +38,8 @@ type Attempts struct {
 	tried   []*state
 	count   int
 	last    string
+	// again is the ID of a server that gets the request before all others, or 0.
+	again uint64
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -49,6 +51,9 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 // RoundTrip implements http.RoundTripper. The caller closes the body of the request.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	c, content := a.cluster, body.Of(r)
+	if call := engine.Of(r.Context()); call != nil && call.Corrected && len(a.tried) > 0 {
+		call.Corrected, a.tried, a.again = false, a.tried[:len(a.tried)-1], affinity.Hash(a.last)
+	}
 	if address := affinity.Pinned(r.Context()); address != "" {
 		a.pin(address)
 	} else if len(a.tried) >= len(c.servers) {
@@ -61,7 +66,7 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 		if err != nil {
 			return nil, cmp.Or(failure, err)
 		}
-		a.tried = append(a.tried, l.state)
+		a.tried, a.again = append(a.tried, l.state), 0
 		response, err := a.try(r, content, l, repeat.harmless)
 		switch _, unsent := errors.AsType[*connectError](err); {
 		case r.Context().Err() != nil, !unsent && !repeat.elsewhere(l, response, err), !content.Repeatable():

@@ -1,6 +1,7 @@
 package upstream
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"time"
@@ -21,7 +22,7 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	if len(candidates) == 0 {
 		return nil, ErrNoServer
 	}
-	s := withID(candidates, request.SessionServer)
+	s := withID(candidates, cmp.Or(request.again, request.SessionServer))
 	if s == nil {
 		s = c.firstOf(request.Preferred, request.tried, now)
 	}

@@ -58,12 +58,16 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	switch {
 	case l.judged:
 		return r
-	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError:
+	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError, r.StatusCode == http.StatusBadRequest:
 		text, r = engine.Refusal(r)
 	case r.StatusCode != http.StatusTooManyRequests:
 		return r
 	}
-	if f := inference.ReadError(r.StatusCode, text); f.Full() || f.EngineEnded() {
+	switch f := inference.ReadError(r.StatusCode, text); {
+	case f.EngineEnded() && f.ByClient():
+		// vLLM 0.10 answers embeddings so. A chat template in a request can raise the same text, so this is only one failure.
+		r.StatusCode, l.engineEnded = http.StatusInternalServerError, true
+	case f.Full(), f.EngineEnded():
 		l.Failed(f)
 	}
 	return r

@@ -47,8 +47,10 @@ type Attempt struct {
 	// begun says that the client is entitled to this stream. failure is the body for an error that came before that.
 	begun   bool
 	failure []byte
-	// output says that the first token has come.
-	output bool
+	// awaited says that the stream is a failure if it ends now, because it has had no event.
+	awaited bool
+	// started says that its first bytes have come, and output that its first token has.
+	started, output bool
 }
 
 // Begin starts an attempt. The caller sends the request that it returns, and passes the result to Follow.
@@ -93,10 +95,11 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 	case a.clock.limit == nil:
 		a.clock.set(a.first)
 	}
-	if a.events && a.clock.cancel != nil {
-		sse.DropLength(r) // A timeout adds an event.
+	a.awaited = a.events && hold && a.call.Known()
+	if a.awaited || a.events && a.clock.cancel != nil {
+		sse.DropLength(r) // A failure can add an event.
 	}
-	if a.events && hold && a.call.Known() {
+	if a.awaited {
 		return a.hold(readAhead(r))
 	}
 	r.Body, a.begun = a, true
@@ -146,32 +149,42 @@ func (a *Attempt) Read(p []byte) (int, error) {
 	seen := min(n, a.seen)
 	a.seen -= seen
 	a.look(p[seen:n], err != nil)
-	if err == nil || errors.Is(err, io.EOF) {
-		return n, err
+	switch {
+	case err == nil:
+	case !errors.Is(err, io.EOF):
+		if timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx)); expired {
+			a.stall(timeout)
+			return n, nil
+		}
+	case a.awaited:
+		a.end(inference.Failure{Status: http.StatusBadGateway, Code: "no_event", Message: ErrNoEvent.Error()})
+		if a.observer != nil {
+			a.observer.Failed(a.call.Failure)
+		}
+		return n, nil
 	}
-	timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx))
-	if !expired {
-		return n, err
-	}
-	a.stall(timeout)
-	return n, nil
+	return n, err
 }
 
-// stall ends the stream with an error event, which tells the client more than a closed connection.
 func (a *Attempt) stall(timeout *TimeoutError) {
-	var event []byte
-	if a.call.Failure == nil {
-		a.call.Failure = &inference.Failure{Status: http.StatusGatewayTimeout, Code: timeout.field + "_timeout", Message: timeout.Error()}
-		if len(a.splitter.Rest()) > 0 {
-			event = []byte("\n\n") // It ends the event of which the client has a part.
-		}
-		event = append(event, a.call.Dialect.ErrorEvent(*a.call.Failure)...)
-	}
 	if a.observer != nil {
 		a.observer.Stalled()
 	}
-	_ = a.source.Close() // Its context has ended.
-	a.source, a.seen = io.NopCloser(bytes.NewReader(event)), len(event)
+	a.end(inference.Failure{Status: http.StatusGatewayTimeout, Code: timeout.field + "_timeout", Message: timeout.Error()})
+}
+
+// end ends the stream with an error event, which tells the client more than a closed connection.
+func (a *Attempt) end(f inference.Failure) {
+	var event []byte
+	if a.call.Failure == nil {
+		a.call.Failure = &f
+		if len(a.splitter.Rest()) > 0 {
+			event = []byte("\n\n") // It ends the event of which the client has a part.
+		}
+		event = append(event, a.call.Dialect.ErrorEvent(f)...)
+	}
+	_ = a.source.Close() // Nothing more comes of it.
+	a.source, a.seen, a.awaited = io.NopCloser(bytes.NewReader(event)), len(event), false
 	a.clock.set(nil)
 }
 

@@ -70,6 +70,7 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 	timeout := func(field string, limit time.Duration) string {
 		return string(inference.OpenAI.ErrorEvent(inference.Failure{Status: 504, Code: field + "_timeout", Message: (&TimeoutError{field, limit}).Error()}))
 	}
+	noEvent := string(inference.OpenAI.ErrorEvent(inference.Failure{Status: 502, Code: "no_event", Message: ErrNoEvent.Error()}))
 	for name, tc := range map[string]struct {
 		script   []any
 		timeouts balancing.Timeouts
@@ -91,6 +92,9 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"a comment":            {script: []any{s, comment, s, failed}, headers: s, notes: "500"},
 		"a bare comment":       {script: []any{s, ":\n", time.Minute, token}, headers: s, notes: "worked"},
 		"no event":             {script: []any{s}, headers: s, err: ErrNoEvent.Error()},
+		"no event, late":       {script: []any{time.Minute}, headers: holdTime, body: noEvent, notes: "502"},
+		"only a comment":       {script: []any{comment}, body: comment + noEvent, notes: "502"},
+		"lines of JSON":        {script: []any{s, `{"text":"a"}` + "\n", s, `{"text":"b"}` + "\n"}, headers: s, notes: "worked"},
 		"half an event":        {script: []any{token[:20], io.ErrUnexpectedEOF}, err: ErrNoEvent.Error()},
 		"a huge first event":   {script: []any{"data: " + strings.Repeat("x", 2*maxHeld), time.Minute, "\n\n"}, notes: "worked"},
 
@@ -167,8 +171,13 @@ func FuzzStream(f *testing.F) {
 			return
 		}
 		body, _ := io.ReadAll(r.Body)
-		if passed := r.StatusCode == http.StatusOK; passed && string(body) != text || !passed && call.Failure.ByClient() {
+		if passed := r.StatusCode == http.StatusOK; passed && !whole(string(body), text, call) || !passed && call.Failure.ByClient() {
 			t.Errorf("got status %d and %q of %q", r.StatusCode, body, text)
 		}
 	})
+}
+
+// whole reports whether a client has got the text, and after it nothing but the error for a stream without events.
+func whole(got, text string, call *Call) bool {
+	return got == text || strings.HasPrefix(got, text) && call.Failure != nil && call.Failure.Code == "no_event"
 }

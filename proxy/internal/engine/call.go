@@ -25,6 +25,8 @@ type Call struct {
 	// Begun says that an event of the last attempt can be read without waiting.
 	Begun bool
 
+	// Corrected says that the next attempt is for the server of the last one, which has refused only the form of the request.
+	Corrected bool
 	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.
 	HeaderTimer   *time.Timer
 	HeaderTimeout time.Duration

@@ -11,6 +11,13 @@ import (
 
 // look reads the next bytes of the response. last says that no others follow.
 func (a *Attempt) look(p []byte, last bool) {
+	if a.events && !a.started && len(p) > 0 {
+		// Servers that people write themselves also send plain text or lines of JSON with this type.
+		if a.started = true; !sse.CanBegin(p) {
+			a.events, a.awaited, a.begun = false, false, true
+			a.clock.set(nil)
+		}
+	}
 	switch {
 	case !a.events && len(p) > 0:
 	case a.events && (a.onlyTokens(p) || a.split(p, last)):
@@ -56,7 +63,7 @@ func (a *Attempt) event(e sse.Event) inference.EventKind {
 	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
 		name, data = "error", old
 	}
-	kind, failure := inference.ReadEvent(name, data)
+	kind, failure := c.ReadEvent(name, data)
 	if c.Failure = failure; failure != nil && a.observer != nil {
 		a.observer.Failed(failure)
 	}
@@ -69,6 +76,7 @@ func (a *Attempt) event(e sse.Event) inference.EventKind {
 		c.Begun = c.Begun || kind != inference.KeepAlive
 		a.begun = kind != inference.Opening || a.first == nil
 	}
+	a.awaited = a.awaited && kind == inference.KeepAlive
 	a.output = a.output || kind == inference.Output
 	return kind
 }

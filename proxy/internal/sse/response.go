@@ -28,6 +28,17 @@ func DropLength(r *http.Response) {
 	r.Header.Del("Content-Length")
 }
 
+// CanBegin reports whether a stream of events can have these first bytes. The field error is llama.cpp's.
+func CanBegin(text []byte) bool {
+	text = bytes.TrimLeft(text, "\ufeff\r\n")
+	for _, field := range [...]string{"data:", "event:", ":", "id:", "retry:", "error:"} {
+		if n := min(len(text), len(field)); string(text[:n]) == field[:n] {
+			return true
+		}
+	}
+	return false
+}
+
 // OnlyComments reports whether a text consists of complete lines that begin with a colon.
 func OnlyComments(text []byte) bool {
 	for line := range bytes.Lines(text) {

@@ -51,6 +51,7 @@ func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.R
 	// A client must not turn counting off for all. An error event can quote its request, and it can send one that fails anyway
 	// or is no stream.
 	proves := call.Failure == nil && !b.knows(accepted, memoryTime)
+	call.Corrected = true
 	if r, _, err = send(false); proves && err == nil && streams(r, call) {
 		b.learn(refused)
 	}

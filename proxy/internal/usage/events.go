@@ -2,6 +2,7 @@ package usage
 
 import (
 	"bytes"
+	"strings"
 
 	"github.com/tidwall/gjson"
 
@@ -71,6 +72,9 @@ func (s *events) text(e sse.Event) (size int, unseen []byte) {
 			return size, e[s.offset:]
 		}
 	}
+	if repeatsText(e) {
+		return 0, e
+	}
 	for range textKeys {
 		for rest, found := []byte(e), true; found; {
 			_, rest, found = bytes.Cut(rest, textKeys[s.key])
@@ -82,6 +86,15 @@ func (s *events) text(e sse.Event) (size int, unseen []byte) {
 		s.key = (s.key + 1) % len(textKeys)
 	}
 	return 0, e
+}
+
+// repeatsText reports whether an event is one of the Responses API that sums up earlier ones.
+func repeatsText(e sse.Event) bool {
+	if !bytes.Contains(e, []byte(`"response.`)) {
+		return false
+	}
+	kind := gjson.GetBytes(e.Data(), "type").Str
+	return strings.HasPrefix(kind, "response.") && !strings.HasSuffix(kind, ".delta")
 }
 
 // stringSize returns the size of the JSON string with which p begins, or 0.

@@ -71,6 +71,8 @@ var responses = map[string]struct {
 		`{"text":"abcd","meta_info":{"prompt_tokens":3,"completion_tokens":4},"index":0}`), Tokens{10, 5, 0}},
 	"responses": {data(`{"response":{"usage":null}}`, `{"delta":"a"}`,
 		`{"response":{"output":[{"text":"a"}],"usage":{"input_tokens":10,"output_tokens":5,"input_tokens_details":{"cached_tokens":3}}}}`), Tokens{10, 5, 3}},
+	"a response that fails": {data(`{"type":"response.output_text.delta","delta":"a"}`, `{"delta":"b","type":"response.output_text.delta"}`,
+		`{"type":"response.output_text.done","text":"ab"}`, `{"type":"response.failed","response":{"output":[{"text":"ab"}]}}`), Tokens{Output: 2}},
 	"messages": {data(`{"message":{"usage":{"input_tokens":5,"cache_read_input_tokens":3,"cache_creation_input_tokens":2,"output_tokens":1}}}`,
 		`{"delta":{"text":"a"}}`, `{"usage":{"output_tokens":5}}`), Tokens{10, 5, 3}},
 }
