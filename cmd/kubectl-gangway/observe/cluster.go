@@ -1,12 +1,16 @@
 package observe
 
 import (
+	"errors"
 	"fmt"
+	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/discovery"
 	"k8s.io/client-go/openapi3"
+	"k8s.io/client-go/util/retry"
 	"k8s.io/kube-openapi/pkg/validation/spec"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 )
@@ -32,18 +36,41 @@ func (c apiServer) HasKind(kind schema.GroupVersionKind) (bool, error) {
 	return true, nil
 }
 
+// publication is how long a schema is awaited: an API server serves a kind for some seconds before it publishes that.
+var publication = wait.Backoff{Duration: 250 * time.Millisecond, Steps: 120}
+
+var errNotPublished = errors.New("the API server has not published it; try again")
+
 func (c apiServer) HasSpecField(kind schema.GroupVersionKind, field string) (bool, error) {
-	document, err := openapi3.NewRoot(c.discovery.OpenAPIV3()).GVSpec(kind.GroupVersion())
+	var s *spec.Schema
+	err := retry.OnError(publication, func(err error) bool { return errors.Is(err, errNotPublished) }, func() (err error) {
+		s, err = c.schemaOf(kind)
+		if cached, ok := c.discovery.(discovery.CachedDiscoveryInterface); ok && err != nil {
+			cached.Invalidate()
+		}
+		return err
+	})
 	if err != nil {
 		return false, fmt.Errorf("read the schema of %s: %w", kind.GroupVersion(), err)
+	}
+	return hasProperty(s, "spec", field), nil
+}
+
+func (c apiServer) schemaOf(kind schema.GroupVersionKind) (*spec.Schema, error) {
+	document, err := openapi3.NewRoot(c.discovery.OpenAPIV3()).GVSpec(kind.GroupVersion())
+	if _, missing := errors.AsType[*openapi3.GroupVersionNotFoundError](err); missing {
+		return nil, errNotPublished
+	}
+	if err != nil {
+		return nil, err
 	}
 	for _, s := range document.Components.Schemas {
 		var kinds []schema.GroupVersionKind
 		if err := s.Extensions.GetObject("x-kubernetes-group-version-kind", &kinds); err == nil && len(kinds) == 1 && kinds[0] == kind {
-			return hasProperty(s, "spec", field), nil
+			return s, nil
 		}
 	}
-	return false, nil
+	return nil, errNotPublished
 }
 
 func hasProperty(s *spec.Schema, path ...string) bool {
