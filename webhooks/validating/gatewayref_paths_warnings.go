@@ -114,7 +114,7 @@ func commandOf(c *corev1.Container) string {
 // openPrefix returns the flag or variable that gives an engine a prefix below which all paths are forwarded, or "".
 func (e exposure) openPrefix() string {
 	for i := range e.servers {
-		if m := pathPrefixFlag.FindStringSubmatch(commandOf(&e.servers[i])); m != nil && e.forwardsAllBelow(m[2]) {
+		if m := pathPrefixFlag.FindStringSubmatch(commandOf(&e.servers[i])); len(m) > 0 && e.forwardsAllBelow(m[2]) {
 			return m[1]
 		}
 		if prefix, set := variable(&e.servers[i], llamaPrefix); set && e.forwardsAllBelow(prefix) {
