@@ -98,7 +98,7 @@ unit-release: need-git ## Test the archives of a release, and their installation
 	cd hack/release && $(GOTEST) -count=1 ./...
 
 # Go's test cache does not notice changes of the CRDs that TestMain reads.
-envtest: need-assets ## Tests against a real API server
+envtest: need-assets need-redis ## Tests against a real API server
 	$(GOTEST) -count=1 $(ENVTEST)
 
 e2e: need-prometheus programs build ## End-to-end tests on the local cluster
@@ -117,7 +117,7 @@ e2e-oldest: need-root programs build need-iproute ## The main end-to-end tests o
 
 NEWEST := $(CURDIR)/bin/newest
 e2e-newest: export GANGWAY_VARIANTS := skip
-e2e-newest: need-root need-prometheus programs build need-iproute ## The API server's tests and the main end-to-end tests on Kubernetes 1.37, which may have to be built; requires root
+e2e-newest: need-root need-prometheus need-redis programs build need-iproute ## The API server's tests and the main end-to-end tests on Kubernetes 1.37, which may have to be built; requires root
 	@$(PROVIDE) cert-manager helm
 	@$(PROVIDE) -newest $(PROGRAMS)
 	KUBEBUILDER_ASSETS=$(NEWEST) $(GOTEST) -count=1 $(ENVTEST)

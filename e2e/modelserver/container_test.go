@@ -23,7 +23,7 @@ func run(t *testing.T, env map[string]string, args ...string) (url string, stop 
 	if err != nil {
 		t.Fatal(err)
 	}
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	l, err := net.Listen("tcp", gangwaytesting.FreeAddress(t)) // The port is closed while the model loads.
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -54,7 +54,7 @@ var tests = []phase{
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
 	{name: "e2e-vllm", after: []string{"conformance"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}, needsVLLM: true},
-	{name: "envtest", after: []string{"e2e-vllm"}},
+	{name: "envtest", after: []string{"e2e-vllm"}, programs: []string{"redis-server"}},
 
 	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
@@ -75,7 +75,7 @@ var tests = []phase{
 	},
 	{
 		name: "e2e-newest", onlyAll: true, after: []string{"e2e-oldest"},
-		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus"},
+		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus", "redis-server"},
 	},
 	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}},
 	// It needs the whole machine.
@@ -96,7 +96,7 @@ func choose(names []string, all bool, m machine) ([]phase, error) {
 			p.omitted = leftToAll
 		case len(names) > 0 && !named:
 			p.omitted = "not in PHASES"
-		case reason != "" && named:
+		case reason != "" && (named || p.needsVLLM && !p.optional):
 			errs = append(errs, fmt.Errorf("%s %s", p.name, reason))
 		case reason != "":
 			p.omitted = reason

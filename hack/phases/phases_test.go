@@ -33,6 +33,7 @@ func TestChoose(t *testing.T) {
 		{"missing programs", "", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
+			t.Setenv("CI", "")
 			names, all := strings.CutPrefix(tt.phases, "-all")
 			phases, err := choose(strings.Fields(names), all, tt.machine)
 			got := ""
@@ -58,6 +59,9 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 			if p := phases[slices.IndexFunc(phases, func(p phase) bool { return p.name == name })]; p.omitted != "" || p.optional != wantOptional {
 				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
 			}
+		}
+		if _, err := choose(nil, false, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
+			t.Errorf("with CI=%s, a user who cannot run vLLM gets the error %v", ci, err)
 		}
 	}
 }

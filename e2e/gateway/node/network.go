@@ -37,7 +37,8 @@ type hostRoute struct {
 func openNetwork(ctx context.Context, cidrs ...string) (*network, error) {
 	lock, err := net.Listen("unix", lockName)
 	if err != nil {
-		return nil, fmt.Errorf("another command uses the Pod addresses on this machine; stop it (make demo-stop) or wait for it: %w", err)
+		return nil, fmt.Errorf("another command uses the Pod addresses on this machine; wait for it, run make demo-stop in its clone, "+
+			"or find its process with `ss -xlp | grep %s`: %w", lockName, err)
 	}
 	n := &network{lock: lock}
 	for _, cidr := range cidrs {
