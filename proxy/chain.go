@@ -89,6 +89,9 @@ func respondLocally(e *exchange, r *http.Request) (*http.Response, error) {
 	h, route := http.Header{}, e.route
 	if route.Redirect == nil {
 		route.ResponseHeaders.Apply(h)
+		if broken := route.Response.Status == errBrokenRule.status && route.Response.Body == ""; broken && e.wantsDialect() {
+			return e.apiError(errBrokenRule, h), nil
+		}
 		return e.reply(route.Response.Status, h, route.Response.Body), nil
 	}
 	h.Set("Location", route.Redirect.Location(r, e.origin.scheme, e.path))

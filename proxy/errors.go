@@ -31,6 +31,7 @@ var (
 	errBadMethod   = &failure{status: http.StatusBadRequest, code: "invalid_method", message: "the method of the request is not a token, such as GET or POST"}
 	errNoPath      = &failure{status: http.StatusBadRequest, code: "invalid_path", message: "the target of the request is not a path"}
 	errNoRoute     = &failure{status: http.StatusNotFound, code: "route_not_found", message: "no route matches the request"}
+	errBrokenRule  = &failure{status: http.StatusInternalServerError, code: "no_backend", message: "the route has no valid backend"}
 	errBadBody     = &failure{status: http.StatusBadRequest, code: "invalid_body", message: "the body of the request is not valid HTTP"}
 	errTimeout     = &failure{status: http.StatusGatewayTimeout, code: "timeout", message: "the backend did not respond in time"}
 	errPicker      = &failure{status: http.StatusServiceUnavailable, code: "picker_unavailable", message: "the endpoint picker of the backend did not answer"}

@@ -88,6 +88,10 @@ func TestErrorsHaveTheDialectOfTheClient(t *testing.T) {
 	if _, got := do(t, b.client(t), "POST http://a/v1/messages", asAlice, "Content-Type: application/json"); !strings.Contains(got, `"type":"overloaded_error"`) {
 		t.Errorf("without a server: %s", got)
 	}
+	b.apply(t, withRoutes([]*ir.Route{{Name: "all", Match: all}}))
+	if _, got := do(t, b.client(t), "POST http://a/v1/messages", "Content-Type: application/json"); !strings.Contains(got, `"type":"api_error"`) {
+		t.Errorf("without a backend: %s", got)
+	}
 }
 
 func TestEveryResponseHasTheRequestID(t *testing.T) {

@@ -14,6 +14,8 @@ import (
 var (
 	errHoldFull    = &failure{http.StatusServiceUnavailable, "model_loading", "the model is waking up, and too many requests wait for it; try again", limitHold}
 	errHoldTimeout = &failure{http.StatusServiceUnavailable, "model_loading", "the model is waking up, and is not ready yet; try again", limitHold}
+	// errHoldStopped goes to no reserve, whose answer would be cut.
+	errHoldStopped = new(*errHoldTimeout)
 )
 
 // Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
@@ -83,6 +85,8 @@ func (e *exchange) hold(r *http.Request, request *hold.Request) error {
 		return errHoldFull
 	case errors.Is(err, hold.ErrTimeout):
 		return errHoldTimeout
+	case errors.Is(err, hold.ErrStopped):
+		return errHoldStopped
 	default:
 		return err
 	}

@@ -74,11 +74,15 @@ func TestHeldRequestsOutlastTheirListener(t *testing.T) {
 
 func TestHeldRequestsAreRefusedBeforeTheDrainEnds(t *testing.T) {
 	t.Parallel()
-	b := newBed(t, sleepingModel(time.Hour), func(o *Options) { o.DrainTimeout = shortTimeout })
-	held := b.begin(t, "80", chatText("{}"))
-	awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
-	b.Close()
-	expectStatus(t, held, http.StatusServiceUnavailable)
+	// The answer of a fallback would be cut.
+	for _, s := range []*ir.Snapshot{sleepingModel(time.Hour), addProvider(t, sleepingModel(time.Hour), countingServer)} {
+		b := newProviderBed(t, s)
+		b.options.DrainTimeout = shortTimeout
+		held := b.begin(t, "80", chatText("{}"))
+		awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+		b.Close()
+		expectStatus(t, held, http.StatusServiceUnavailable)
+	}
 }
 
 func TestStrangerWakesNothing(t *testing.T) {

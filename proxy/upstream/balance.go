@@ -71,7 +71,7 @@ func (c *Cluster) hasAlternative(request *Attempts) bool {
 	})
 }
 
-// firstOf returns the first healthy server with one of the addresses, else the first that is not lost, or nil.
+// firstOf returns the first healthy server with one of the addresses, else the first that is neither lost nor silent, or nil.
 func (c *Cluster) firstOf(addresses []string, tried []*state, now time.Time) (fallback *server) {
 	for _, address := range addresses {
 		i := slices.IndexFunc(c.servers, func(s server) bool { return s.Address == address })
@@ -81,7 +81,7 @@ func (c *Cluster) firstOf(addresses []string, tried []*state, now time.Time) (fa
 		switch f := c.servers[i].state.avoidedFor(now); {
 		case f == healthy:
 			return &c.servers[i]
-		case f != lost && fallback == nil:
+		case f != lost && f != silent && fallback == nil:
 			fallback = &c.servers[i]
 		}
 	}

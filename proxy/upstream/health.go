@@ -200,12 +200,19 @@ func (s *shared) canSpare(candidate *server) bool {
 	for _, other := range s.latest {
 		if other.Draining == candidate.Draining {
 			all++
-			if other.state != candidate.state && other.state.ejectedFor == healthy && !other.state.unhealthy {
+			if other.state != candidate.state && s.available(other.state) {
 				remaining++
 			}
 		}
 	}
 	return 100*remaining >= (100-s.outliers.MaxPercent)*all
+}
+
+// available reports whether a server can take the place of another. A doubt that no request has come to settle expires:
+// sessions can leave a server without any.
+func (s *shared) available(server *state) bool {
+	expired := server.ejectedFor.doubtful() && time.Since(server.nextProbe) > s.outliers.MaxEjection()
+	return (server.ejectedFor == healthy || expired) && !server.unhealthy
 }
 
 // setServers replaces the servers, and readmits those that cannot be spared any more.

@@ -107,6 +107,25 @@ func TestASilentServerIsTriedAgain(t *testing.T) {
 	})
 }
 
+func TestAnEjectionWithoutATrialExpires(t *testing.T) {
+	withModel(t, 2, func(c *Cluster) {
+		giveUp(ask(c, "0"), time.Second)
+		time.Sleep(time.Hour)
+		if giveUp(ask(c, "1"), time.Second); ask(c, "1").Address != "0" {
+			t.Error("the retry goes to the silent server")
+		}
+	})
+}
+
+func TestAPickerDoesNotLeadToASilentServer(t *testing.T) {
+	withModel(t, 2, func(c *Cluster) {
+		giveUp(ask(c, "0"), time.Second)
+		if l, _ := c.pick(&Attempts{Preferred: []string{"0"}}); l.Address != "1" {
+			t.Error("the retry goes to the silent server")
+		}
+	})
+}
+
 func TestAnImpatientClientEjectsAtMostHalf(t *testing.T) {
 	for servers := 1; servers <= 5; servers++ {
 		withModel(t, servers, func(c *Cluster) {

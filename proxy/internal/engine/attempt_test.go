@@ -95,6 +95,8 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"no event, late":       {script: []any{time.Minute}, headers: holdTime, body: noEvent, notes: "502"},
 		"only a comment":       {script: []any{comment}, body: comment + noEvent, notes: "502"},
 		"lines of JSON":        {script: []any{s, `{"text":"a"}` + "\n", s, `{"text":"b"}` + "\n"}, headers: s, notes: "worked"},
+		"a bare error":         {script: []any{broken + "\n"}, status: 500, body: broken + "\n", notes: "500"},
+		"space, then an error": {script: []any{" \n", s, failed}, headers: s, status: 500, body: broken, notes: "500"},
 		"half an event":        {script: []any{token[:20], io.ErrUnexpectedEOF}, err: ErrNoEvent.Error()},
 		"a huge first event":   {script: []any{"data: " + strings.Repeat("x", 2*maxHeld), time.Minute, "\n\n"}, notes: "worked"},
 

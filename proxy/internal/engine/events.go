@@ -11,12 +11,8 @@ import (
 
 // look reads the next bytes of the response. last says that no others follow.
 func (a *Attempt) look(p []byte, last bool) {
-	if a.events && !a.started && len(p) > 0 {
-		// Servers that people write themselves also send plain text or lines of JSON with this type.
-		if a.started = true; !sse.CanBegin(p) {
-			a.events, a.awaited, a.begun = false, false, true
-			a.clock.set(nil)
-		}
+	if a.events && !a.started && a.start(p) {
+		return
 	}
 	switch {
 	case !a.events && len(p) > 0:
@@ -28,6 +24,19 @@ func (a *Attempt) look(p []byte, last bool) {
 	if a.observer != nil {
 		a.observer.Worked()
 	}
+}
+
+// start reads the first bytes of a stream, and reports whether they are a bare error. Servers that people write themselves
+// also send that, plain text or lines of JSON as a stream of events.
+func (a *Attempt) start(p []byte) (failed bool) {
+	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
+	if a.started = len(p) > 0; sse.CanBegin(p) {
+		return false
+	}
+	failed = gjson.ValidBytes(p) && a.note("", p) == inference.Failed
+	a.events, a.awaited, a.begun = false, false, true
+	a.clock.set(nil)
+	return failed
 }
 
 // maxPing is more than the size of an event that keeps a connection open.
@@ -55,13 +64,17 @@ func (a *Attempt) split(p []byte, last bool) (output bool) {
 }
 
 func (a *Attempt) event(e sse.Event) inference.EventKind {
+	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
+		return a.note("error", old)
+	}
+	return a.note(e.Name(), e.Data())
+}
+
+// note records what an event shows of the engine.
+func (a *Attempt) note(name string, data []byte) inference.EventKind {
 	c := a.call
 	if c.Failure != nil {
 		return inference.Failed
-	}
-	name, data := e.Name(), e.Data()
-	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
-		name, data = "error", old
 	}
 	kind, failure := c.ReadEvent(name, data)
 	if c.Failure = failure; failure != nil && a.observer != nil {

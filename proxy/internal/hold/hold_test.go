@@ -101,6 +101,6 @@ func TestLimits(t *testing.T) {
 		all.expect(t, 100, time.Second, nil)
 		all.setReady(false)
 		time.AfterFunc(time.Second, all.Stop)
-		all.expect(t, 100, time.Second, ErrTimeout)
+		all.expect(t, 100, time.Second, ErrStopped)
 	})
 }

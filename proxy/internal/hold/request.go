@@ -16,6 +16,7 @@ const settleTime = time.Second
 var (
 	ErrFull    = errors.New("too many requests wait for the model")
 	ErrTimeout = errors.New("the model is not ready yet")
+	ErrStopped = errors.New("the data plane stops")
 )
 
 // Request keeps a model awake until End.
@@ -68,6 +69,8 @@ func (r *Request) Wait(ctx context.Context, size int64) error {
 		switch over := full || all.stopped || left <= 0; {
 		case all.models[b.Model] != m, over && b.Ready:
 			return nil
+		case all.stopped:
+			return ErrStopped
 		case full:
 			return ErrFull
 		case over:

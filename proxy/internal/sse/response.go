@@ -28,9 +28,8 @@ func DropLength(r *http.Response) {
 	r.Header.Del("Content-Length")
 }
 
-// CanBegin reports whether a stream of events can have these first bytes. The field error is llama.cpp's.
+// CanBegin reports whether an event can have these first bytes. The field error is llama.cpp's.
 func CanBegin(text []byte) bool {
-	text = bytes.TrimLeft(text, "\ufeff\r\n")
 	for _, field := range [...]string{"data:", "event:", ":", "id:", "retry:", "error:"} {
 		if n := min(len(text), len(field)); string(text[:n]) == field[:n] {
 			return true
