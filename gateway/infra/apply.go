@@ -28,7 +28,7 @@ const (
 )
 
 // apply applies an object with server-side apply if it differs. It does not change an object that the Gateway does not
-// own.
+// own. An object with a UID is only updated, never created.
 func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, object client.Object) error {
 	desired, err := r.configuration(object)
 	if err != nil {
@@ -67,7 +67,9 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 			return nil
 		}
 	}
-	if err := r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership); err != nil {
+	err = r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership)
+	// The event of the deletion starts another pass.
+	if deleted := object.GetUID() != "" && apierrors.IsConflict(err); err != nil && !deleted {
 		return fmt.Errorf("apply %s %s: %w", kind, key, err)
 	}
 	return nil
@@ -84,6 +86,7 @@ func (r *reconciler) configuration(object client.Object) (*unstructured.Unstruct
 		return nil, fmt.Errorf("convert %s %s: %w", gvk.Kind, object.GetName(), err)
 	}
 	delete(content, "status")
+	unstructured.RemoveNestedField(content, "metadata", "uid") // The hash is the same before the object has one.
 	hashed := maps.Clone(content)
 	delete(hashed, "data") // The hash is not derived from private keys.
 	encoded, err := json.Marshal(hashed)
@@ -92,6 +95,7 @@ func (r *reconciler) configuration(object client.Object) (*unstructured.Unstruct
 	}
 	u := &unstructured.Unstructured{Object: content}
 	u.SetGroupVersionKind(gvk)
+	u.SetUID(object.GetUID())
 	annotations := maps.Clone(object.GetAnnotations())
 	if annotations == nil {
 		annotations = map[string]string{}

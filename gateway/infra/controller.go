@@ -208,7 +208,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	if err != nil {
 		return time.Time{}, err
 	}
-	d := dataPlane{gateway: gateway, controlPlaneAddress: r.ControlPlaneAddress, certificate: certificate}
+	d := dataPlane{gateway: gateway, controlPlaneAddress: r.ControlPlaneAddress, certificate: certificate, secretUID: secret.UID}
 	if d.parameters, err = r.parameters(ctx, gateway, class); err == nil {
 		d.listenerSets, err = r.listenerSets(ctx, gateway)
 	}

@@ -256,6 +256,24 @@ func TestDataPlaneFollowsTheGateway(t *testing.T) {
 	})
 }
 
+func TestAPassThatHasReadADeletedSecretDoesNotRestoreItsKey(t *testing.T) {
+	f := newFixture(t)
+	gateway, secret := f.gateway(), &corev1.Secret{}
+	f.create(gateway)
+	f.running()
+	f.stop()
+	if err := errors.Join(f.read(secret), server.Client.Delete(t.Context(), secret)); err != nil {
+		t.Fatal(err)
+	}
+	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client}
+	if err := r.apply(t.Context(), gateway, dataPlane{gateway: gateway, certificate: secret.Data, secretUID: secret.UID}.secret()); err != nil {
+		t.Fatal(err)
+	}
+	if err := f.read(secret); !apierrors.IsNotFound(err) {
+		t.Errorf("the Secret is back: %v", err)
+	}
+}
+
 func TestNothingIsWrittenAtRest(t *testing.T) {
 	f := newFixture(t)
 	f.create(f.gateway())

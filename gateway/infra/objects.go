@@ -14,6 +14,7 @@ import (
 	policyv1 "k8s.io/api/policy/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -43,6 +44,8 @@ type dataPlane struct {
 	parameters          Parameters
 	controlPlaneAddress string
 	certificate         map[string][]byte
+	// secretUID is that of the Secret from which the certificate may come. If that is deleted, its key must not return.
+	secretUID types.UID
 }
 
 // objects returns all objects that run the data planes, in the order in which they are created.
@@ -81,7 +84,9 @@ func (d dataPlane) secret() *corev1.Secret {
 	if d.parameters.Proxy == ProxyEnvoy {
 		maps.Copy(files, envoy.Secrets(d.controlPlaneAddress))
 	}
-	return &corev1.Secret{ObjectMeta: d.meta(), Type: corev1.SecretTypeTLS, Data: files}
+	secret := &corev1.Secret{ObjectMeta: d.meta(), Type: corev1.SecretTypeTLS, Data: files}
+	secret.UID = d.secretUID
+	return secret
 }
 
 func (d dataPlane) selector() map[string]string {
