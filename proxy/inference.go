@@ -132,7 +132,8 @@ func (i *modelRequest) read(r *http.Request) error {
 		}
 	}
 	if len(e.accounts) > 0 {
-		i.estimate, i.call.Streams = usage.OfRequest(&i.call.Operation, p), p.Bool(payload.Stream)
+		i.estimate = usage.OfRequest(&i.call.Operation, p)
+		i.call.ReadBody(p)
 	}
 	if asking := usage.AskForUsage(&i.call.Operation, p); asking != nil {
 		if err = e.setPayload(r, asking); err == nil {

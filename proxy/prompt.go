@@ -4,7 +4,6 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
@@ -31,7 +30,7 @@ func withPrompt(t target, next handler) handler {
 			}
 		} else if p, err := e.payload(r); err == nil {
 			if followed {
-				call.Streams, call.Background = p.Bool(payload.Stream), call.Stores && p.Bool(payload.Background)
+				call.ReadBody(p)
 			}
 			if picks {
 				e.attempts.Prompt = prefix.Of(&call.Operation, p)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 // Call is a request to a model, as the links of the data plane share it with its attempts.
@@ -30,6 +31,11 @@ type Call struct {
 	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.
 	HeaderTimer   *time.Timer
 	HeaderTimeout time.Duration
+}
+
+// ReadBody sets Streams and Background.
+func (c *Call) ReadBody(p *payload.Request) {
+	c.Streams, c.Background = p.Bool(payload.Stream), c.Stores && p.Bool(payload.Background)
 }
 
 // AwaitsEngine is false if the API server answers alone, as it does for a job that it only queues.
