@@ -24,9 +24,8 @@ const (
 	Failed
 )
 
-// ReadEvent returns the kind of an event, and its Failure if it has one. It reads all dialects at once, because engines mix
-// them: the errors of vLLM have one form on all of its paths.
-func ReadEvent(name string, data []byte) (EventKind, *Failure) {
+// readEvent reads all dialects at once, because engines mix them: the errors of vLLM have one form on all of its paths.
+func readEvent(name string, data []byte) (EventKind, *Failure) {
 	event := gjson.ParseBytes(data)
 	kind, reported := cmp.Or(event.Get("type").Str, name), event.Get("error")
 	switch {
@@ -50,9 +49,9 @@ func ReadEvent(name string, data []byte) (EventKind, *Failure) {
 	return Output, nil
 }
 
-// ReadEvent is the function of that name, for an event of the operation.
+// ReadEvent returns the kind of an event, and its Failure if it has one.
 func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
-	kind, f := ReadEvent(name, data)
+	kind, f := readEvent(name, data)
 	if f != nil && o.bareRefusals && gjson.GetBytes(data, "error.@keys").Raw == `["message"]` {
 		f.Status = http.StatusBadRequest
 	}
@@ -61,7 +60,7 @@ func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 
 // ReadError returns the Failure of a response with the status of an error. Its body can have any format.
 func ReadError(status int, body string) *Failure {
-	if _, f := ReadEvent("error", []byte(body)); f.Message != "" {
+	if _, f := readEvent("error", []byte(body)); f.Message != "" {
 		f.Status = status
 		return f
 	}

@@ -31,7 +31,7 @@ func TestFailuresInEvents(t *testing.T) {
 		"a code that is no code": {"", `{"error":{"message":"a","code":200}}`, 500, false},
 		"plain text":             {"error", `it broke`, 500, false},
 	} {
-		kind, f := ReadEvent(tc.name, []byte(tc.data))
+		kind, f := readEvent(tc.name, []byte(tc.data))
 		if kind != Failed || f.Status != tc.status || f.Full() != tc.full || !MayFail([]byte(tc.name+tc.data)) {
 			t.Errorf("%s: got kind %d and %+v", source, kind, f)
 		}
@@ -39,7 +39,7 @@ func TestFailuresInEvents(t *testing.T) {
 }
 
 func TestAnErrorInPlainTextKeepsItsMessage(t *testing.T) {
-	if _, f := ReadEvent("error", []byte("CUDA out of memory")); f.Message != "CUDA out of memory" {
+	if _, f := readEvent("error", []byte("CUDA out of memory")); f.Message != "CUDA out of memory" {
 		t.Errorf("got %+v", f)
 	}
 }
@@ -77,7 +77,7 @@ func TestKindsOfEvents(t *testing.T) {
 		`{"meta_info":{"finish_reason":{"type":"abort","status_code":null}}}`:      Output,
 		`[DONE]`: Output,
 	} {
-		if got, f := ReadEvent("", []byte(data)); got != want || f != nil {
+		if got, f := readEvent("", []byte(data)); got != want || f != nil {
 			t.Errorf("%s: got kind %d and %+v, want %d", data, got, f, want)
 		}
 	}
@@ -87,7 +87,7 @@ func TestDialectsReadTheirOwnErrors(t *testing.T) {
 	const text = "a \"b\"\n\nc"
 	for _, d := range []Dialect{OpenAI, Anthropic, Ollama} {
 		_, data, _ := strings.Cut(string(d.ErrorEvent(Failure{504, "timeout", text})), "data: ")
-		if _, f := ReadEvent("", []byte(data)); f == nil || f.Message != text || f.ByClient() || strings.Count(data, "\n") != 2 {
+		if _, f := readEvent("", []byte(data)); f == nil || f.Message != text || f.ByClient() || strings.Count(data, "\n") != 2 {
 			t.Errorf("%s: got %+v of %q", d, f, data)
 		}
 	}

@@ -86,7 +86,7 @@ func (c *container) vllmImage() ([]mount, error) {
 		}
 	}
 	for _, dir := range []string{"/tmp", "/dev/shm"} {
-		dir = filepath.Join(c.root(), dir)
+		dir = c.path(dir)
 		err = errors.Join(err, os.MkdirAll(dir, 0o755), syscall.Chmod(dir, 0o1777)) //nolint:gosec // The container can have any user.
 	}
 	// The container must not add files to the machine's /dev.
