@@ -62,7 +62,7 @@ uninstall: need-helm ## Uninstall, and keep all models and their Pods; optional:
 
 ##@ Test
 
-check: lint need-redis ## Run lint and short unit tests after a change, in seconds
+check: lint need-redis ## Run lint and short unit tests after a change; the first run in a clone takes minutes
 	$(GOTEST) -short $(call unit_packages,all)
 	cd hack/programs && $(GOTEST) .
 

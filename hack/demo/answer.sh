@@ -6,7 +6,8 @@ title "A model answers"
 model=modelserving/chat manifests="-f config/samples/llama-cpp"
 if [[ ${ENGINE:-} == vllm ]]; then
   model=vllmservice/chat manifests="-f config/samples/llama-cpp/gateway.yaml -f hack/demo/vllm.yaml"
-  say "A Pod runs vLLM 0.10.2 on the CPU with a tiny generated model, so its answers are random letters."
+  say "A Pod runs vLLM 0.10.2 on the CPU with a tiny generated model, so its answers are random letters." \
+    "That model is in the image, which admission cannot see, so it warns."
 elif [[ ! -x bin/llama-server ]]; then
   say "Left out: llama.cpp${MODEL:+ and $MODEL}, so a stand-in repeats the question. To get it, put llama-server or micromamba on PATH."
 elif [[ -n ${MODEL:-} ]]; then
