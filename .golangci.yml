@@ -64,7 +64,7 @@ linters:
           allow:
             - $gostd
             - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/plugins
+            - github.com/gangway-serving/gangway/internal/spec/plugins
             - github.com/gangway-serving/gangway/plan/internal/poddefaults
             - github.com/gangway-serving/gangway/plan/names
             - k8s.io/api/
@@ -110,12 +110,12 @@ linters:
             - $gostd
             - github.com/gangway-serving/gangway/api/
             - github.com/gangway-serving/gangway/internal/scheduler
-            - github.com/gangway-serving/gangway/internal/coordination
+            - github.com/gangway-serving/gangway/internal/spec/coordination
             - github.com/gangway-serving/gangway/internal/exitlog
-            - github.com/gangway-serving/gangway/internal/plugins
-            - github.com/gangway-serving/gangway/internal/reach
-            - github.com/gangway-serving/gangway/internal/vllmshutdown
-            - github.com/gangway-serving/gangway/internal/vllmspec
+            - github.com/gangway-serving/gangway/internal/spec/plugins
+            - github.com/gangway-serving/gangway/internal/wire/reach
+            - github.com/gangway-serving/gangway/internal/spec/vllmshutdown
+            - github.com/gangway-serving/gangway/internal/spec/vllmspec
             - github.com/gangway-serving/gangway/plan
             - k8s.io/api/
             - k8s.io/apimachinery/
@@ -131,15 +131,15 @@ linters:
             - $gostd
             - github.com/distribution/reference
             - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/coordination
+            - github.com/gangway-serving/gangway/internal/spec/coordination
             - github.com/gangway-serving/gangway/internal/injection
-            - github.com/gangway-serving/gangway/internal/memory
+            - github.com/gangway-serving/gangway/internal/spec/memory
             - github.com/gangway-serving/gangway/internal/nearest
-            - github.com/gangway-serving/gangway/internal/plugins
-            - github.com/gangway-serving/gangway/internal/reach
+            - github.com/gangway-serving/gangway/internal/spec/plugins
+            - github.com/gangway-serving/gangway/internal/wire/reach
             - github.com/gangway-serving/gangway/internal/scheduler$
-            - github.com/gangway-serving/gangway/internal/vllmshutdown
-            - github.com/gangway-serving/gangway/internal/vllmspec
+            - github.com/gangway-serving/gangway/internal/spec/vllmshutdown
+            - github.com/gangway-serving/gangway/internal/spec/vllmspec
             - github.com/gangway-serving/gangway/plan/children
             - github.com/gangway-serving/gangway/plan/names
             - github.com/gangway-serving/gangway/plan/revision
@@ -187,8 +187,8 @@ linters:
           files: ["**/gateway/ir/*.go", "!$test"]
           allow:
             - $gostd
-            - github.com/gangway-serving/gangway/internal/balancing
-            - github.com/gangway-serving/gangway/internal/demand
+            - github.com/gangway-serving/gangway/internal/wire/balancing
+            - github.com/gangway-serving/gangway/internal/wire/demand
             - k8s.io/apimachinery/
         gateway-features:
           list-mode: strict
@@ -198,21 +198,21 @@ linters:
             - sigs.k8s.io/gateway-api/pkg/features
         gateway-translate:
           list-mode: strict
-          files: ["**/gateway/translate/*.go", "**/internal/gateway/models/*.go", "!$test"]
+          files: ["**/gateway/translate/*.go", "**/gateway/internal/models/*.go", "!$test"]
           allow:
             - $gostd
             - github.com/gangway-serving/gangway/api/
             - github.com/gangway-serving/gangway/gateway/internal/
             - github.com/gangway-serving/gangway/internal/gateway/
             - github.com/gangway-serving/gangway/gateway/ir
-            - github.com/gangway-serving/gangway/internal/aiservice
+            - github.com/gangway-serving/gangway/internal/wire/aiservice
             - github.com/gangway-serving/gangway/internal/egress
-            - github.com/gangway-serving/gangway/internal/balancing
-            - github.com/gangway-serving/gangway/internal/demand
-            - github.com/gangway-serving/gangway/internal/tokenpolicy
+            - github.com/gangway-serving/gangway/internal/wire/balancing
+            - github.com/gangway-serving/gangway/internal/wire/demand
+            - github.com/gangway-serving/gangway/internal/wire/tokenpolicy
             - github.com/gangway-serving/gangway/internal/wasm/settings
             - github.com/gangway-serving/gangway/internal/inference$
-            - github.com/gangway-serving/gangway/internal/reach
+            - github.com/gangway-serving/gangway/internal/wire/reach
             - github.com/gangway-serving/gangway/plan/names
             - github.com/gangway-serving/gangway/plan/revision
             - github.com/gangway-serving/gangway/plan/route
@@ -237,7 +237,7 @@ linters:
           files: ["**/gateway/config/*.go", "!$test"]
           allow:
             - $gostd
-            - github.com/gangway-serving/gangway/internal/adminapi
+            - github.com/gangway-serving/gangway/internal/wire/adminapi
             - github.com/gangway-serving/gangway/internal/command
             - k8s.io/apimachinery/
             - k8s.io/client-go/tools/leaderelection

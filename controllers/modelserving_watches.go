@@ -20,8 +20,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/memory"
 	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )

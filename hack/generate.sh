@@ -21,7 +21,7 @@ rm -rf "${out:?}/$crds" # A kind that was removed leaves no CRD.
 "$generator" crd:allowDangerousTypes=true rbac:roleName=gangway paths=./{api,controllers,webhooks,certs,cmd/gangway}/... \
   "output:crd:dir=$out/$crds" "output:rbac:dir=$out/config/rbac"
 # The Gateway has a ServiceAccount of its own.
-"$generator" rbac:roleName=gangway-gateway paths=./{gateway,internal/gateway,cmd/gangway-gateway}/... "output:rbac:dir=$out/config/gateway"
+"$generator" rbac:roleName=gangway-gateway paths=./{gateway,cmd/gangway-gateway}/... "output:rbac:dir=$out/config/gateway"
 go run ./hack/crds "$out/$crds"/*.yaml
 
 # crd-ref-docs writes a page for each API group. It is split into one for each kind.

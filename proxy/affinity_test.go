@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // indexedServers respond with their index.

@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func TestAPIKeys(t *testing.T) {

@@ -17,10 +17,10 @@ import (
 	"github.com/prometheus/common/expfmt"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
-	"github.com/gangway-serving/gangway/internal/balancing"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func TestTheLogSaysWhatEndedARequest(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 	typev3 "github.com/envoyproxy/go-control-plane/envoy/type/v3"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 // ownModel reads a request, and responds with a status.

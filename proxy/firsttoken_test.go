@@ -18,8 +18,8 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 var llamaModel = flag.String("gguf", "", "the `file` of the model for BenchmarkFirstToken")

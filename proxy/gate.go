@@ -5,7 +5,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/internal/reach"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/internal/gate"
 )
 

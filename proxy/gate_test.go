@@ -13,8 +13,8 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
-	"github.com/gangway-serving/gangway/internal/demand"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 const (

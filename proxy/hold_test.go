@@ -10,9 +10,9 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/demand"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func sleepingModel(hold time.Duration, endpoints ...ir.Endpoint) *ir.Snapshot {

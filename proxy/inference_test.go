@@ -16,7 +16,7 @@ import (
 	"github.com/prometheus/common/expfmt"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func TestClientsGetWhatTheyAskedForAndPayTheUsage(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // modelWith returns the configuration of a model with a type of load balancing.

@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 const providerQuestion = `{"model":"chat","messages":[{"role":"user","content":"hi"}]}`

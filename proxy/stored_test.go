@@ -22,10 +22,10 @@ import (
 	sdk "github.com/openai/openai-go/v3/responses"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
-	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/internal/demand"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func firstRoute(s *ir.Snapshot) *ir.Route { return s.Tables[0].Hosts[0].Routes[0] }

@@ -19,7 +19,7 @@ import (
 	sdk "github.com/openai/openai-go/v3/responses"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // store is a server with the Responses API. As vLLM, it knows only its own responses, and quotes an id that it refuses.

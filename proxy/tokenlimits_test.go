@@ -14,7 +14,7 @@ import (
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func awaitMetric(t *testing.T, what string, c prometheus.Collector, want float64) {

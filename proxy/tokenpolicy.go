@@ -10,8 +10,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
-	"github.com/gangway-serving/gangway/internal/storeurl"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/quota"
 	"github.com/gangway-serving/gangway/proxy/routing"

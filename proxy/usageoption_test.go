@@ -9,8 +9,8 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 // refusingIf counts its requests, and gives those whose body has a text to refusal.

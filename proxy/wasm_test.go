@@ -15,9 +15,9 @@ import (
 	"golang.org/x/net/websocket"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func probePlugin(name string) settings.Plugin {

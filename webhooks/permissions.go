@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/access"
+	"github.com/gangway-serving/gangway/internal/kube/access"
 )
 
 // permissions checks with SubjectAccessReviews what a requester is allowed to read, and caches the

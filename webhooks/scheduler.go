@@ -7,7 +7,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/internal/scheduler"
 	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
 	"github.com/gangway-serving/gangway/plan/action"

@@ -7,15 +7,15 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
 	"github.com/gangway-serving/gangway/gateway/identity"
 )
 
 const adminPort = "18081"
 
 // adminOptions never lets the default port prevent a start: files for earlier releases can use it for something else.
-func adminOptions(o options, gate *startGate, certificates *identity.Identity) admin.Options {
-	a, host := admin.Options{Admin: o.Admin, Ready: gate, GetCertificate: certificates.GetCertificate}, ""
+func adminOptions(o options, gate *startGate, certificates *identity.Identity) adminserver.Options {
+	a, host := adminserver.Options{Admin: o.Admin, Ready: gate, GetCertificate: certificates.GetCertificate}, ""
 	if o.insecure {
 		a.GetCertificate, host = nil, "127.0.0.1"
 	}

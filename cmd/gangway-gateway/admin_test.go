@@ -17,11 +17,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/identity"
-	"github.com/gangway-serving/gangway/internal/adminapi"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 func noError(t *testing.T, err error) {
@@ -90,7 +90,7 @@ func TestAdminAPIOfAllReplicas(t *testing.T) {
 }
 
 func TestOnlyAConfiguredAdminPortPreventsTheStart(t *testing.T) {
-	read := func(text string) admin.Options {
+	read := func(text string) adminserver.Options {
 		c, err := config.Read(write(t, []byte(text)))
 		noError(t, err)
 		return adminOptions(options{Config: c}, &startGate{}, identity.New(identity.Options{}))
@@ -106,7 +106,7 @@ func TestOnlyAConfiguredAdminPortPreventsTheStart(t *testing.T) {
 	for text, starts := range map[string]bool{"": true, `admin: {bindAddress: ":18081"}`: false} {
 		o := read(text)
 		o.BindAddress = used.Addr().String()
-		api, err := admin.SetupWithManager(mgr, o, nil)
+		api, err := adminserver.SetupWithManager(mgr, o, nil)
 		noError(t, err)
 		if err := api.Start(t.Context()); (err == nil) != starts || (api.Missing() == "") != starts {
 			t.Errorf("%q: error %v, and %q is missing", text, err, api.Missing())

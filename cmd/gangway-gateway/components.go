@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/admin"
+	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/infra"
@@ -42,7 +42,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the status: %w", err)
 	}
-	api, err := admin.SetupWithManager(mgr, adminOptions(o, gate, certificates), metrics.Registry)
+	api, err := adminserver.SetupWithManager(mgr, adminOptions(o, gate, certificates), metrics.Registry)
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)
 	}

@@ -14,8 +14,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 
 	"github.com/gangway-serving/gangway/gateway/config"
-	"github.com/gangway-serving/gangway/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
 // name is that of the program and of its Service.

@@ -23,10 +23,10 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/source"
-	"github.com/gangway-serving/gangway/internal/access"
-	"github.com/gangway-serving/gangway/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/served"
+	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
 // newScheme returns a scheme with all types that the control plane reads or writes.

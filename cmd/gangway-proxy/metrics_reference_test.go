@@ -16,8 +16,8 @@ import (
 	"github.com/prometheus/common/model"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 // docs/metrics.md has a table of the metrics of data planes. Run this test with -update to write it.

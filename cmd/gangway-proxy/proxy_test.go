@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/demand"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 func TestTheLastConfigurationIsServedAfterARestart(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 const apiKey = "sk-alice"

@@ -12,7 +12,7 @@ import (
 	cliflag "k8s.io/component-base/cli/flag"
 
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 	"github.com/gangway-serving/gangway/proxy"
 )
 

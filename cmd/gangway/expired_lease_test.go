@@ -12,8 +12,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/gangway-serving/gangway/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 

@@ -21,9 +21,9 @@ import (
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/access"
-	"github.com/gangway-serving/gangway/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/kube/access"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/webhooks"
 	"github.com/gangway-serving/gangway/webhooks/installed"
 )

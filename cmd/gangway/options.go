@@ -6,8 +6,8 @@ import (
 	cliflag "k8s.io/component-base/cli/flag"
 
 	"github.com/gangway-serving/gangway/certs"
-	"github.com/gangway-serving/gangway/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
 // options contains the values of the flags.

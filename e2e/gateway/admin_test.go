@@ -16,8 +16,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/wait"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/internal/adminapi"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // asViewer runs kubectl gangway for a namespace, as a user with the name of this namespace.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/internal/adminapi"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // Without the Gateway, llama.cpp answers each of these paths with status 200.

@@ -11,8 +11,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/client-go/tools/leaderelection"
 
-	"github.com/gangway-serving/gangway/internal/adminapi"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // controllerName is the pattern of the Gateway API.

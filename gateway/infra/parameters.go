@@ -19,7 +19,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 // Parameters are the settings of data planes. The ConfigMap in parametersRef of a GatewayClass changes them, and then that

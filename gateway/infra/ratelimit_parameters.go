@@ -5,7 +5,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 const (

@@ -10,8 +10,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
-	"github.com/gangway-serving/gangway/internal/demand"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // AdminPort is where data planes serve their probes and metrics. Listeners cannot use it.

@@ -13,7 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/served"
+	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
 // kind has the objects of one kind.

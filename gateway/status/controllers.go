@@ -17,7 +17,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/internal/served"
+	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
 // addControllers adds one controller for each kind.

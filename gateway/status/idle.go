@@ -20,9 +20,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/translate"
-	"github.com/gangway-serving/gangway/internal/gateway/models"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 

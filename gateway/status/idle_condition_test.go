@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 func TestIdleCondition(t *testing.T) {

@@ -18,8 +18,9 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/gateway/models"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
 )
 
 const kindService = "Service"
@@ -132,7 +133,7 @@ func (o *object) portOf(service *corev1.Service, routeKind string, number int32)
 }
 
 func ownerOf(service *corev1.Service) policyTarget {
-	kind, name := models.Owner(service)
+	kind, name := owner.Model(service)
 	if kind == "" {
 		return policyTarget{}
 	}

@@ -17,8 +17,8 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/aiservice"
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 const (

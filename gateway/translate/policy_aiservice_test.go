@@ -11,7 +11,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {

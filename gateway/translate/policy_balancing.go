@@ -13,7 +13,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 var balancingTargets = []string{kindService, "ServiceImport", workloadv1alpha1.ModelServingKind, aiinfrav1alpha1.VLLMServiceKind}

@@ -9,9 +9,9 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/gateway/models"
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/reach"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
 // modelHeader has the model of a request, in the lower case of an ir.Match.
@@ -35,7 +35,7 @@ func (r *ruleReader) addReach() {
 		}
 		x.Filters = referTo(rules)
 	}
-	if kind, _ := models.Owner(r.route); kind != "" {
+	if kind, _ := owner.Model(r.route); kind != "" {
 		r.closeUnlistedPaths()
 	}
 }

@@ -15,7 +15,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // notForSessions are the headers in which a token would break a request or its response.

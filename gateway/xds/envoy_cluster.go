@@ -16,7 +16,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // upstreamIdleTimeout is that of gangway-proxy, and shorter than the 5 s of uvicorn. Envoy's default is one hour.

@@ -10,7 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/rand"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/plugins"
 )
 
 // Hash returns a short hash of data for names and labels. Each collision count gives a different hash

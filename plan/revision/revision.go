@@ -13,7 +13,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 // arguments returns the arguments of vLLM's OpenAI-compatible server, which is the entrypoint of its images.

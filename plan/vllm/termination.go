@@ -4,7 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
 )
 
 const (

@@ -13,7 +13,7 @@ import (
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 	typev3 "github.com/envoyproxy/go-control-plane/envoy/type/v3"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // Route handles the requests that match it. One of Redirect, Response and Forward is set.

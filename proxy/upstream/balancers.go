@@ -3,7 +3,7 @@ package upstream
 import (
 	"math/rand/v2"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )

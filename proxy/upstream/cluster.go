@@ -11,7 +11,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )

@@ -8,9 +8,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )

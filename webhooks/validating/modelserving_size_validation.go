@@ -5,7 +5,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/memory"
+	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 

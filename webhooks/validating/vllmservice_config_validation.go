@@ -6,8 +6,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/vllmshutdown"
-	"github.com/gangway-serving/gangway/internal/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 var (

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 var (

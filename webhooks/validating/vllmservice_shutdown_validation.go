@@ -5,7 +5,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
 )
 
 var (

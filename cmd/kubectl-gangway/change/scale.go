@@ -13,7 +13,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adapters"
+	"github.com/gangway-serving/gangway/internal/spec/adapters"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 

@@ -12,7 +12,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"

@@ -11,7 +11,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/adapters"
+	"github.com/gangway-serving/gangway/internal/spec/adapters"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )

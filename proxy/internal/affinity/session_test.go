@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 func TestTokenIsValidOnlyAsItWasIssued(t *testing.T) {

@@ -10,8 +10,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 

@@ -1,7 +1,7 @@
 // Package filter names the filters of routes that this data plane knows.
 package filter
 
-import "github.com/gangway-serving/gangway/internal/balancing"
+import "github.com/gangway-serving/gangway/internal/wire/balancing"
 
 // The control plane reads these names, so they never change.
 const (

@@ -7,7 +7,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 const idle, holdTime = time.Minute, 5 * time.Minute

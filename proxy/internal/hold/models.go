@@ -5,7 +5,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // loadTime is how long a model without servers stays awake without further requests. Its idle time begins when it serves.

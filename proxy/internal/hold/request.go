@@ -5,7 +5,7 @@ import (
 	"errors"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // settleTime is how long the first request after an idle report waits although there are servers. Their deletion may have

@@ -12,8 +12,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/balancing"
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 )
 

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/aiservice"
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
 func TestTimeUntilARetry(t *testing.T) {

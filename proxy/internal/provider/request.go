@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/aiservice"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/routing"

@@ -8,7 +8,7 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"

@@ -18,7 +18,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/gomodule/redigo/redis"
 
-	"github.com/gangway-serving/gangway/internal/storeurl"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 //go:embed apply.lua

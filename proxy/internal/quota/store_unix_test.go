@@ -18,9 +18,9 @@ import (
 
 	"github.com/go-logr/logr/testr"
 
-	"github.com/gangway-serving/gangway/internal/storeurl"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 func open(t *testing.T, url, credentials string) *Store {

@@ -20,8 +20,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adminapi"
-	"github.com/gangway-serving/gangway/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/cluster"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 const (

@@ -12,7 +12,7 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 const scope = `

@@ -17,8 +17,8 @@ import (
 	clocktesting "k8s.io/utils/clock/testing"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adminapi"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 const token = "token-0123456789abcdef"

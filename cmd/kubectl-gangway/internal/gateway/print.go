@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // plain keeps the text of routes and data planes from controlling the terminal.

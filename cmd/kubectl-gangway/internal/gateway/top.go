@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // NewTop returns the command top.

@@ -1,0 +1,180 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// condition is a part of a match.
+type condition struct {
+	// name is that of routing.Routes.Trace.
+	name, text string
+}
+
+func conditionsOf(m *ir.Match) []condition {
+	describe := func(v ir.Value) string {
+		return map[ir.MatchKind]string{ir.Exact: " = ", ir.Prefix: " prefix ", ir.Regex: " ~ "}[v.Kind] + v.Value
+	}
+	list := []condition{{":path", "path" + describe(m.Path)}}
+	if m.Method != "" {
+		list = append(list, condition{":method", "method " + m.Method})
+	}
+	for _, h := range m.Headers {
+		name := http.CanonicalHeaderKey(h.Name)
+		if name == "Host" {
+			name = ":authority"
+		}
+		list = append(list, condition{name, "header " + h.Name + describe(shown(h).Value)})
+	}
+	for _, q := range m.Query {
+		list = append(list, condition{"?" + q.Name, "query parameter " + q.Name + describe(shown(q).Value)})
+	}
+	return list
+}
+
+func describeFailed(m *ir.Match, name string) string {
+	for _, c := range conditionsOf(m) {
+		if c.name == name {
+			return c.text
+		}
+	}
+	return name
+}
+
+// act describes what the chosen route does.
+func (e *explanation) act(route *routing.Route, source *ir.Route) {
+	r := e.request
+	switch rules, _ := rulesOf(source); {
+	case rules.Unlisted && source.Closed == "":
+		e.Route.Conditions[0] = "a path that no match has"
+		e.respond(http.StatusNotFound, "%s", rules.Refusal(r.Method, r.path))
+	case route.Redirect != nil:
+		e.respond(route.Redirect.Status, "redirect to %s", route.Redirect.Location(r.Request, r.URL.Scheme, r.path))
+	case route.Response != nil:
+		reason := cmp.Or(source.Closed, strings.TrimSpace(route.Response.Body))
+		if object, _ := e.gateway.origin(source, r.host); reason == "" && object != nil {
+			reason = cmp.Or(strings.Join(object.Problems, "; "), "the rule has no backend")
+		}
+		e.respond(route.Response.Status, "%s", cmp.Or(reason, http.StatusText(route.Response.Status)))
+	default:
+		e.forward(route.Forward, source)
+		e.closePath(source, route.Forward.Path.Apply(r.path))
+	}
+}
+
+func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
+	e.Filters = describeFilters(source)
+	r := e.request
+	served, total := e.addBackends(source.Backends)
+	operation := inference.Of(r.Method, f.Path.Apply(r.path))
+	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
+		e.Operation = describeOperation(&operation)
+	}
+	fallsBack := operation.AtProviders && r.Method == http.MethodPost
+	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool { return fallsBack && b.Note == noteReserve && len(b.Problems) == 0 })
+	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
+	if _, hasPolicies := rulesOf(source); hasPolicies {
+		e.Result += " if the policies admit it"
+	}
+	switch {
+	case served == total:
+	case reserve >= 0:
+		e.Result += "; the fallback " + e.Backends[reserve].Name + " replaces the backends without servers"
+	case served == 0:
+		e.respond(http.StatusServiceUnavailable, "no backend has a server")
+	default:
+		e.Result += fmt.Sprintf(", but %.3g%% of such requests fail", 100*float64(total-served)/float64(total))
+	}
+}
+
+func (g *gateway) isModel(b ir.WeightedBackend) bool {
+	return slices.ContainsFunc(g.snapshot.Backends, func(other ir.Backend) bool { return other.Name == b.Backend && other.Model })
+}
+
+func describeOperation(o *inference.Operation) string {
+	text := "no known operation"
+	if o.Known() {
+		text = fmt.Sprintf("%s (%s)", o.Name, o.Dialect)
+	}
+	text += [...]string{inference.NoWork: ", costs no tokens", inference.Reads: ", costs its input", inference.Generates: ", costs its input and output"}[o.Work]
+	if o.Repeatable {
+		text += ", can be repeated"
+	}
+	return text
+}
+
+const noteReserve = "fallback"
+
+// addBackends returns the weight of the backends that have servers, and that of all.
+func (e *explanation) addBackends(backends []ir.WeightedBackend) (served, total uint32) {
+	for _, b := range backends {
+		share := adminapi.Share{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
+		if b.Backend == "" {
+			share.Problems = []string{"the backendRef is not valid; see the condition ResolvedRefs of the route"}
+		}
+		if b.Weight == 0 && strings.HasPrefix(b.Backend, "AIService/") {
+			share.Note = noteReserve
+		}
+		if share.WakesOnRequest && len(share.Servers) == 0 {
+			share.Note = "the request wakes the model, and waits for it"
+		}
+		if b.Picker != nil {
+			share.Note = "the endpoint picker " + b.Picker.Backend + " selects the server"
+		}
+		if total += b.Weight; len(share.Problems) == 0 || len(share.Draining) > 0 {
+			served += b.Weight
+		}
+		e.Backends = append(e.Backends, share)
+	}
+	return served, total
+}
+
+func describeFilters(r *ir.Route) []string {
+	var list []string
+	add := func(format string, args ...any) { list = append(list, fmt.Sprintf(format, args...)) }
+	if r.CORS != nil {
+		add("CORS for %s; the data plane answers preflight requests", enumerate(r.CORS.AllowOrigins))
+	}
+	if rules, _ := rulesOf(r); rules.RemoveTransferParams {
+		add("removes transfer parameters, such as kv_transfer_params")
+	}
+	if r.RequestTimeout > 0 {
+		add("timeout of %s", r.RequestTimeout)
+	}
+	if r.BackendTimeout > 0 {
+		add("timeout of %s for each attempt", r.BackendTimeout)
+	}
+	if r.RequestHeaders != nil {
+		add("changes the request headers %s", changedHeaders(r.RequestHeaders))
+	}
+	for _, m := range r.Mirrors {
+		add("mirrors %d of %d requests to %s", m.Numerator, m.Denominator, m.Backend)
+	}
+	if r.Session != nil {
+		add("keeps sessions by %s", r.Session.Name)
+	}
+	if r.Retry != nil {
+		add("at most %d attempts", r.Retry.Attempts+1)
+	}
+	if r.ResponseHeaders != nil {
+		add("changes the response headers %s", changedHeaders(r.ResponseHeaders))
+	}
+	return list
+}
+
+// changedHeaders returns only names: the values can be credentials.
+func changedHeaders(c *ir.HeaderChanges) string {
+	var names []string
+	for _, h := range slices.Concat(c.Set, c.Add) {
+		names = append(names, h.Name)
+	}
+	return enumerate(append(names, c.Remove...))
+}

@@ -1,0 +1,51 @@
+package admin
+
+import (
+	"encoding/json"
+	"net"
+	"net/url"
+	"strconv"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+)
+
+func (g *gateway) addBackends() {
+	servers, providers := map[string][]ir.Endpoint{}, providersOf(g.snapshot)
+	for _, e := range g.snapshot.Endpoints {
+		servers[e.Backend] = e.Addresses
+	}
+	g.backends = map[string]adminapi.Backend{}
+	for _, source := range g.snapshot.Backends {
+		b := adminapi.Backend{Gateway: g.name, Name: source.Name, Protocol: string(source.Protocol), TLS: source.TLS != nil}
+		for _, e := range servers[b.Name] {
+			if address := net.JoinHostPort(e.Address, strconv.Itoa(int(e.Port))); e.Draining {
+				b.Draining = append(b.Draining, address)
+			} else {
+				b.Servers = append(b.Servers, address)
+			}
+		}
+		// The path and the query can have a credential.
+		if u := providers[source.Filter]; u != nil {
+			b.Servers, b.TLS = []string{u.Host}, u.Scheme == "https"
+		}
+		b.WakesOnRequest = source.ScaleToZero.Model != ""
+		if len(b.Servers) == 0 && !b.WakesOnRequest {
+			b.Problems = []string{"no server is ready"}
+		}
+		g.backends[b.Name] = b
+	}
+}
+
+// providersOf returns the URLs of the valid AIServices by the ID of their filters.
+func providersOf(s *ir.Snapshot) map[string]*url.URL {
+	urls := map[string]*url.URL{}
+	for _, f := range s.Filters {
+		var config aiservice.Config
+		if f.Name == aiservice.Filter && json.Unmarshal(f.Config, &config) == nil {
+			urls[f.ID()], _ = url.Parse(config.URL) // The translation has checked it.
+		}
+	}
+	return urls
+}

@@ -1,0 +1,259 @@
+package admin
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	planroute "github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// maxOthers is the number of listeners and routes of which an explanation says why they do not apply.
+const maxOthers = 30
+
+// explanation follows a request through a Gateway. The data plane's table decides, and the translation gives the names.
+type explanation struct {
+	adminapi.Explanation
+	gateway *gateway
+	request *request
+	// unlikely are the Others of least interest: those for another port, host or path.
+	unlikely []adminapi.Other
+	// compared are the routes of the host.
+	compared map[*route]bool
+}
+
+// explain returns the Gateways in which the request gets furthest: a URL does not say which one has its address.
+func (*Server) explain(q *query) (rows []row, _ error) {
+	furthest := 0
+	r, err := parseRequest(q)
+	if err != nil {
+		return nil, err
+	}
+	for _, g := range q.gateways {
+		own := *r
+		own.Request = r.Clone(q.Context())
+		e := &explanation{Explanation: adminapi.Explanation{Gateway: g.name}, gateway: g, request: &own, compared: map[*route]bool{}}
+		e.follow()
+		e.addOtherRoutes()
+		others := slices.Concat(e.Others, e.unlikely)
+		e.Others, e.Omitted = others[:min(len(others), maxOthers)], max(0, len(others)-maxOthers)
+		if e.progress() > furthest {
+			rows, furthest = nil, e.progress()
+		}
+		if e.progress() == furthest {
+			rows = append(rows, row{gateway: g, item: e.Explanation})
+		}
+	}
+	return rows, nil
+}
+
+func (e *explanation) progress() int {
+	switch {
+	case e.Route != nil || len(e.Backends) > 0 || e.Status == http.StatusOK:
+		return 3
+	case e.Listener != nil:
+		return 2
+	case e.Status != 0:
+		return 1
+	default:
+		return 0
+	}
+}
+
+func (e *explanation) respond(status int, format string, args ...any) {
+	e.Status, e.Result = status, fmt.Sprintf(format, args...)
+}
+
+func (e *explanation) follow() {
+	g, r := e.gateway, e.request
+	e.findListener()
+	open := slices.IndexFunc(g.snapshot.Listeners, func(l ir.Listener) bool { return l.Port == r.port && !l.UDP })
+	if open < 0 {
+		e.Result = fmt.Sprintf("the connection fails: no listener serves port %d", r.port)
+		return
+	}
+	table, err := g.table()
+	if err != nil {
+		e.Result = "unknown: the data planes keep an earlier configuration instead of the current one: " + err.Error()
+		return
+	}
+	var port *routing.Listener
+	for _, l := range table.Listeners {
+		if l.UDP == nil && strings.HasSuffix(l.Address, fmt.Sprintf(":%d", r.port)) {
+			port = l
+		}
+	}
+	if port == nil {
+		e.Result = "unknown: the data planes wait for " + enumerate(table.Missing)
+		return
+	}
+	switch chain, ofHost := port.Chain(r.serverName), port.Chain(r.host); {
+	case port.TLS && !r.tls:
+		e.Result = fmt.Sprintf("the connection fails: port %d requires TLS; use https://", r.port)
+	case chain == nil:
+		e.Result = "the TLS handshake fails: no listener serves " + r.serverName
+	case chain.Routes == nil:
+		e.forwardConnection(g.snapshot.Listeners[open].Chains)
+	case r.tls && !port.TLS:
+		e.Result = fmt.Sprintf("the TLS handshake fails: port %d has no TLS; use http://", r.port)
+	case ofHost != nil && ofHost != chain:
+		e.respond(http.StatusMisdirectedRequest, "the header Host is for another listener than the host of the URL")
+	default:
+		e.match(chain.Routes)
+	}
+}
+
+// moreSpecific reports whether a host name, which can be empty or a wildcard, is a better one for a host than the best so far.
+func moreSpecific(hostname, best, host string) bool {
+	return planroute.HostCovers(hostname, host) && planroute.HostCovers(best, hostname)
+}
+
+// findListener names the listener. Data planes know only ports.
+func (e *explanation) findListener() {
+	r, listeners, host, best := e.request, e.gateway.listeners, e.request.host, ""
+	if r.tls {
+		host = r.serverName
+	}
+	hasPort := func(l adminapi.Listener) bool { return l.Port == r.port && l.Protocol != "UDP" }
+	for i, l := range listeners {
+		if hasPort(l) && l.Accepted && moreSpecific(l.Hostname, best, host) {
+			e.Listener, best = &listeners[i], l.Hostname
+		}
+	}
+	unlikely := &e.unlikely
+	if e.Listener == nil {
+		unlikely = &e.Others
+	}
+	for i, l := range listeners {
+		switch name := "Listener " + listenerName(l); {
+		case e.Listener == &listeners[i]:
+		case !hasPort(l):
+			addOther(unlikely, name, fmt.Sprintf("it is for %s on port %d", l.Protocol, l.Port))
+		case !planroute.HostCovers(l.Hostname, host):
+			addOther(unlikely, name, "it is for "+l.Hostname)
+		case !l.Accepted:
+			addOther(&e.Others, name, "it is not accepted: "+strings.Join(l.Problems, "; "))
+		default:
+			addOther(&e.Others, name, "its hostname is less specific")
+		}
+	}
+}
+
+func addOther(list *[]adminapi.Other, name, reason string) {
+	*list = append(*list, adminapi.Other{Name: name, Reason: reason})
+}
+
+func (e *explanation) forwardConnection(chains []ir.Chain) {
+	var backends []ir.WeightedBackend
+	best := ""
+	for _, c := range chains {
+		// A Chain has at most one name.
+		if name := strings.Join(c.ServerNames, ""); moreSpecific(name, best, e.request.serverName) {
+			backends, best = c.Backends, name
+		}
+	}
+	e.Result = "the connection is forwarded without a look at the request"
+	if served, _ := e.addBackends(backends); served == 0 {
+		e.Result = "the connection is closed: the listener has no certificate, no route for the host, or no server"
+	}
+}
+
+func (e *explanation) match(routes *routing.Routes) {
+	r := e.request
+	e.respond(http.StatusNotFound, "no route matches the request")
+	if e.readModel(routes) {
+		return
+	}
+	chosen := routes.Match(r.Request, r.path)
+	var compiled []*routing.Route
+	var failed []string
+	sources := e.sourcesOf(routes.Trace(r.Request, r.path, func(route *routing.Route, condition string) {
+		compiled, failed = append(compiled, route), append(failed, condition)
+	}))
+	for i, route := range compiled {
+		// Both lists have the same order, but data planes do not get a route whose match is not valid.
+		at := slices.IndexFunc(sources, func(s *ir.Route) bool { return s.Name == route.Name })
+		if at < 0 {
+			continue
+		}
+		source := sources[at]
+		sources = sources[at+1:]
+		object, m := e.gateway.origin(source, r.host)
+		if route == chosen {
+			e.Route = m
+			e.act(route, source)
+			e.addPolicies(object, source)
+		}
+		rules, _ := rulesOf(source)
+		if e.compared[object] = true; route == chosen || m == nil || rules.Unlisted {
+			continue
+		}
+		switch name := fmt.Sprintf("%s %s rules[%d].matches[%d]", m.Kind, m.Name, m.Rule, m.Match); failed[i] {
+		case "":
+			addOther(&e.Others, name, "it matches too, but has a lower precedence")
+		case ":path":
+			addOther(&e.unlikely, name, "it needs "+describeFailed(&source.Match, failed[i]))
+		default:
+			addOther(&e.Others, name, "it needs "+describeFailed(&source.Match, failed[i]))
+		}
+	}
+}
+
+// sourcesOf returns the routes of the VirtualHost TABLE/DOMAIN, and notes its domain.
+func (e *explanation) sourcesOf(virtualHost string) []*ir.Route {
+	for _, t := range e.gateway.snapshot.Tables {
+		domain, found := strings.CutPrefix(virtualHost, t.Name+"/")
+		if i := slices.IndexFunc(t.Hosts, func(h ir.Host) bool { return h.Domain == domain }); found && i >= 0 {
+			e.Host = domain
+			return t.Hosts[i].Routes
+		}
+	}
+	return nil
+}
+
+// origin returns the object and the match of a Route, or nil for one that the translation adds.
+func (g *gateway) origin(source *ir.Route, host string) (*route, *adminapi.Match) {
+	parts := strings.Split(source.Name, "/")
+	if len(parts) < 4 {
+		return nil, nil
+	}
+	m := &adminapi.Match{Name: parts[0] + "/" + parts[1]}
+	m.Rule, _ = strconv.Atoi(parts[2])
+	m.Match, _ = strconv.Atoi(parts[3])
+	for _, c := range conditionsOf(&source.Match) {
+		m.Conditions = append(m.Conditions, c.text)
+	}
+	i, _ := slices.BinarySearchFunc(g.routes, m.Name, func(r *route, name string) int { return strings.Compare(r.Name, name) })
+	var object *route
+	// An HTTPRoute and a GRPCRoute can have the same name, but not the same host.
+	for ; i < len(g.routes) && g.routes[i].Name == m.Name; i++ {
+		if r := g.routes[i]; m.Rule < len(r.rules) && r.covers(host) && (object == nil || !object.Accepted) {
+			object, m.Kind = r, r.Kind
+		}
+	}
+	return object, m
+}
+
+// addOtherRoutes adds the routes with which the data plane does not compare the request.
+func (e *explanation) addOtherRoutes() {
+	for _, r := range e.gateway.routes {
+		switch name := r.Kind + " " + r.Name; {
+		case e.compared[r]:
+		case !r.covers(e.request.host):
+			addOther(&e.unlikely, name, "it is for "+enumerate(r.Hostnames))
+		case !r.Accepted:
+			addOther(&e.Others, name, "it is not accepted: "+strings.Join(r.Problems, "; "))
+		case len(r.rules) == 0 || e.Listener == nil || e.Host == "" && e.Status != http.StatusNotFound:
+			// The route is for connections, or the request does not get as far as to routes.
+		case e.Host == "" || e.Host == "*" || slices.Contains(r.Hostnames, e.Host):
+			addOther(&e.Others, name, "it is attached to another listener")
+		default:
+			addOther(&e.Others, name, "only the routes of this listener for "+e.Host+" apply")
+		}
+	}
+}

@@ -1,0 +1,141 @@
+package admin
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+func TestExplain(t *testing.T) {
+	explainAll(t, newServer(t, Options{}, objectsFile), "testdata/explain.txt",
+		"chat.example.com/v1/models",
+		"http://CHAT.example.com:80/old/../v1/models&header=x-canary:true",
+		"http://192.0.2.1/v1&header=Host:chat.example.com&method=DELETE",
+		"https://chat.example.com/v10",
+		"chat.example.com/old",
+		"chat.example.com/missing",
+		"typo.example.com",
+		"internal.example.com",
+		"example.org",
+		"chat.example.com:443",
+		"https://chat.example.com:80",
+		"https://chat.example.com&header=Host:db.example.com",
+		"https://broken.example.com",
+		"https://db.example.com",
+	)
+}
+
+func TestExplainModels(t *testing.T) {
+	explainAll(t, newServer(t, Options{}, modelsFile), "testdata/explain-models.txt",
+		"llm/v1/completions&model=qwen&header=X-Gateway-Model-Name:llama",
+		"llm/v1/realtime?model=llama",
+		"llm/v1/completions&model=other",
+		"llm/v1/completions&method=POST",
+		"llm/v1/completions&model=down",
+		"llm/v1/models",
+		"llm/tokenize&model=down",
+	)
+}
+
+func TestExplainClosedPaths(t *testing.T) {
+	s := newServer(t, Options{}, "testdata/paths.yaml")
+	explainAll(t, s, "testdata/explain-paths.txt",
+		"qwen/metrics", "qwen/v1/load_lora_adapter&method=POST", "qwen/invocations&method=POST", "own/qwen/slots", "own/slots")
+	const ignored = `metadata.annotations[gangway.dev/operator-paths] is "true", which has no effect; use Open or Closed`
+	if routes := fmt.Sprint(get[adminapi.Route](t, s, "/v1/routes").Items); !strings.Contains(routes, ignored) {
+		t.Errorf("no route reports its annotation: %s", routes)
+	}
+	(*s.gateways.Load())()[0].envoy = true
+	if e := get[adminapi.Explanation](t, s, "/v1/explain?url=own/qwen/slots").Items[0]; e.Status != 0 || !strings.Contains(e.Result, "Envoy does not close") {
+		t.Errorf("with Envoy: %d %s", e.Status, e.Result)
+	}
+}
+
+// explainAll compares the explanations of requests with a golden file. It leaves out what is for other hosts and ports.
+func explainAll(t *testing.T, s *Server, golden string, requests ...string) {
+	t.Helper()
+	var out []byte
+	line := func(values ...any) { out = fmt.Appendln(out, strings.TrimRight(fmt.Sprintln(values...), " \n")) }
+	for _, request := range requests {
+		line(request)
+		for _, e := range get[adminapi.Explanation](t, s, "/v1/explain?url="+request).Items {
+			line(" ", e.Gateway, cmp.Or(e.Listener, &adminapi.Listener{Name: "-"}).Name, e.Status, e.Result)
+			if e.Route != nil {
+				line("  route", *e.Route, "filters", e.Filters)
+			}
+			if e.Operation != "" {
+				line("  operation", e.Operation)
+			}
+			for _, p := range e.Policies {
+				line("  policy", p.Kind, p.Name, p.Problems)
+			}
+			for _, b := range e.Backends {
+				line("  backend", b.Name, b.Weight, b.Servers, b.Problems, b.Note)
+			}
+			for _, o := range e.Others {
+				if e.Listener == nil || !strings.HasPrefix(o.Reason, "it is for") {
+					line("  not", o.Name+":", o.Reason)
+				}
+			}
+		}
+	}
+	gangwaytesting.Golden(t, golden, out)
+}
+
+// The cases of the translation have all kinds of listeners, routes and policies, valid or not.
+func TestNoAnswerHasACredential(t *testing.T) {
+	files, err := filepath.Glob(translations + "*.in.yaml")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no test cases: %v", err)
+	}
+	for _, file := range append(files, objectsFile, modelsFile, mistakesFile) {
+		s := newServer(t, Options{}, file)
+		targets := []string{"/v1/snapshot", "/v1/listeners", "/v1/routes", "/v1/policies", "/v1/backends"}
+		secrets := [][]byte{[]byte("s3cr3t"), []byte("PRIVATE KEY")}
+		for _, g := range (*s.gateways.Load())() {
+			for _, l := range g.listeners {
+				for _, scheme := range []string{"http", "https"} {
+					host := strings.Replace(cmp.Or(l.Hostname, "*.example.com"), "*", "chat", 1)
+					targets = append(targets, fmt.Sprintf("/v1/routes?explain=%s://%s:%d/v1", scheme, host, l.Port))
+				}
+			}
+			for _, secret := range g.objects.Secrets {
+				for _, value := range secret.Data {
+					secrets = append(secrets, value)
+				}
+			}
+			for _, f := range g.snapshot.Filters {
+				secrets = append(secrets, f.Secret)
+			}
+		}
+		for _, target := range targets {
+			answer := fmt.Sprintf("%s", get[json.RawMessage](t, s, target).Items)
+			for _, secret := range secrets {
+				// Short values are also ordinary words.
+				if text := strings.TrimSpace(string(secret)); (len(text) > 8 || text == "s3cr3t") &&
+					(strings.Contains(answer, text) || strings.Contains(answer, base64.StdEncoding.EncodeToString(secret))) {
+					t.Errorf("%s: %s has %q", file, target, secret)
+				}
+			}
+		}
+	}
+}
+
+func TestTextOfUnknownFieldsIsHidden(t *testing.T) {
+	got, err := json.Marshal(redacted{struct {
+		Name  string
+		List  []string
+		Map   map[string]int
+		Bytes []byte
+		Limit int
+	}{"a", []string{"b"}, map[string]int{"c": 1}, []byte("d"), 5}})
+	must(t, err)
+	must(t, gangwaytesting.Equal(`{"bytes":"[hidden]","limit":5,"list":["[hidden]"],"map":"[hidden]","name":"[hidden]"}`, string(got)))
+}

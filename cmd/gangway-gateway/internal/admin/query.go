@@ -1,0 +1,129 @@
+package admin
+
+import (
+	"cmp"
+	"encoding/base64"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+// The limits of a page.
+const (
+	maxRows  = 1000
+	maxBytes = 8 << 20
+	// envelopeBytes are reserved for the fields beside the items.
+	envelopeBytes = 4 << 10
+)
+
+// query is a request with its filters.
+type query struct {
+	*http.Request
+	values url.Values
+	// gateways are those that the filters select.
+	gateways     []*gateway
+	limit        int
+	after        string
+	onlyProblems bool
+}
+
+// row is an item of a list.
+type row struct {
+	gateway *gateway
+	// namespace and name are for the filters. Without a namespace, the row concerns all users of the Gateway.
+	namespace, name string
+	// id orders the rows of a Gateway. Default: the name.
+	id      string
+	problem bool
+	item    any
+}
+
+func invalid(parameter, value, rule string) error {
+	return fail(http.StatusBadRequest, "%s is %q; %s", parameter, value, rule)
+}
+
+func newQuery(r *http.Request, values url.Values, parameters []string, all []*gateway) (*query, error) {
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		if !slices.Contains(parameters, name) {
+			return nil, fail(http.StatusBadRequest, "%s has no parameter %q; use %s", r.URL.Path, name, strings.Join(parameters, ", "))
+		}
+	}
+	q := &query{Request: r, values: values}
+	var err error
+	if q.limit, err = strconv.Atoi(cmp.Or(values.Get("limit"), strconv.Itoa(maxRows))); err != nil || q.limit < 1 || q.limit > maxRows {
+		return nil, invalid("limit", values.Get("limit"), fmt.Sprintf("use a number from 1 to %d, and continue for further pages", maxRows))
+	}
+	if q.onlyProblems, err = strconv.ParseBool(cmp.Or(values.Get("problems"), "false")); err != nil {
+		return nil, invalid("problems", values.Get("problems"), "use true or false")
+	}
+	after, err := base64.RawURLEncoding.DecodeString(values.Get("continue"))
+	if q.after = string(after); err != nil || q.after != "" && !strings.Contains(q.after, " ") {
+		return nil, invalid("continue", values.Get("continue"), "use the field continue of the page before")
+	}
+	name, namespace := values.Get("gateway"), values.Get("namespace")
+	var names []string
+	for _, g := range all {
+		names = append(names, g.name)
+		if (name == "" || name == g.name || name == g.key.Name) && (namespace == "" || g.namespaces.Has(namespace)) {
+			q.gateways = append(q.gateways, g)
+		}
+	}
+	if name != "" && len(q.gateways) == 0 {
+		where := ""
+		if namespace != "" {
+			where = fmt.Sprintf(" for namespace %q", namespace)
+		}
+		return nil, fail(http.StatusNotFound, "Gangway has no Gateway %q%s; it has %s", name, where, enumerate(names))
+	}
+	return q, nil
+}
+
+// enumerate returns the first names of a list.
+func enumerate(names []string) string {
+	const limit = 10
+	if len(names) > limit {
+		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
+	}
+	return cmp.Or(strings.Join(names, ", "), "none")
+}
+
+func (q *query) selects(r row) bool {
+	namespace := q.values.Get("namespace")
+	return (namespace == "" || r.namespace == "" || namespace == r.namespace || namespace == r.gateway.key.Namespace) &&
+		strings.Contains(r.name, q.values.Get("name")) && (r.problem || !q.onlyProblems)
+}
+
+// page returns the rows that follow those of the page before. It goes by their names, so that a change between two pages
+// neither repeats nor skips the other rows.
+func (q *query) page(rows []row) (*adminapi.Page[json.RawMessage], error) {
+	rows = slices.DeleteFunc(rows, func(r row) bool { return !q.selects(r) })
+	page := &adminapi.Page[json.RawMessage]{Items: []json.RawMessage{}, Total: len(rows)}
+	for i, r := range rows {
+		rows[i].id = r.gateway.name + " " + cmp.Or(r.id, r.name)
+	}
+	rows = slices.DeleteFunc(rows, func(r row) bool { return r.id <= q.after })
+	slices.SortFunc(rows, func(a, b row) int { return cmp.Compare(a.id, b.id) })
+	size := envelopeBytes
+	for i, r := range rows {
+		item, err := json.Marshal(r.item)
+		if err != nil {
+			return nil, fmt.Errorf("encode %s: %w", r.id, err)
+		}
+		if size += len(item) + 1; size > maxBytes && i == 0 {
+			return nil, fail(http.StatusUnprocessableEntity, "%s is larger than a page of %d MiB; use a filter that leaves it out", r.id, maxBytes>>20)
+		}
+		if size > maxBytes || i == q.limit {
+			page.Continue = base64.RawURLEncoding.EncodeToString([]byte(rows[i-1].id))
+			break
+		}
+		page.Items = append(page.Items, item)
+	}
+	return page, nil
+}

@@ -1,0 +1,51 @@
+package admin
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// rulesOf returns what the clients of a route may reach, and whether policies come before that.
+func rulesOf(r *ir.Route) (rules reach.Rules, hasPolicies bool) {
+	for _, ref := range r.Filters {
+		if decoded, ok := reach.Decode(ref.ID()); ok {
+			rules = decoded
+		} else {
+			hasPolicies = true
+		}
+	}
+	return rules, hasPolicies
+}
+
+// closePath corrects the result of a forwarded request if its path is closed on model servers.
+func (e *explanation) closePath(source *ir.Route, path string) {
+	rules, _ := rulesOf(source)
+	reason := rules.Refusal(e.request.Method, path)
+	if reason == "" {
+		return
+	}
+	var closed, total uint32
+	for _, b := range source.Backends {
+		if total += b.Weight; e.gateway.isEngine(b.Backend) {
+			closed += b.Weight
+		}
+	}
+	switch {
+	case closed == 0:
+	case e.gateway.envoy:
+		e.Result += "; Envoy does not close this path of the model's operator"
+	case closed == total:
+		e.respond(http.StatusNotFound, "%s", reason)
+	default:
+		e.Result += "; the backends that are models respond with 404: " + reason
+	}
+}
+
+func (g *gateway) isEngine(backend string) bool {
+	isModel := func(b ir.Backend) bool { return b.Name == backend && b.Model }
+	return !strings.HasPrefix(backend, "AIService/") && slices.ContainsFunc(g.snapshot.Backends, isModel)
+}

@@ -1,0 +1,111 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	planroute "github.com/gangway-serving/gangway/plan/route"
+)
+
+// route is a route of any kind.
+type route struct {
+	adminapi.Route
+	object client.Object
+	// rules are their names, which are optional.
+	rules []string
+}
+
+func (p parents) addRoutes(objects *translate.Resources, result *translate.Result) {
+	for _, r := range routesOf(objects) {
+		key := client.ObjectKeyFromObject(r.object)
+		for _, status := range result.Routes[translate.RouteName{Kind: r.Kind, NamespacedName: key}] {
+			g := p.find(key.Namespace, status.ParentRef)
+			if g == nil {
+				continue
+			}
+			// Several parentRefs can name one Gateway.
+			if len(g.routes) == 0 || g.routes[len(g.routes)-1].object != r.object {
+				g.routes = append(g.routes, ptr.To(*r))
+				g.namespaces.Insert(key.Namespace)
+			}
+			own := g.routes[len(g.routes)-1]
+			own.Gateway, own.Accepted = g.name, own.Accepted || accepted(status.Conditions)
+			own.Problems = appendProblems(own.Problems, status.Conditions)
+		}
+	}
+}
+
+// routesOf returns the routes of all kinds, sorted by name.
+func routesOf(objects *translate.Resources) []*route {
+	var all []*route
+	add := func(kind string, o client.Object, hostnames []gatewayv1.Hostname) *route {
+		r := &route{Route: adminapi.Route{Kind: kind, Name: client.ObjectKeyFromObject(o).String()}, object: o}
+		for _, h := range hostnames {
+			r.Hostnames = append(r.Hostnames, string(h))
+		}
+		all = append(all, r)
+		return r
+	}
+	for _, o := range objects.HTTPRoutes {
+		r := add("HTTPRoute", o, o.Spec.Hostnames)
+		for _, rule := range o.Spec.Rules {
+			r.rules = append(r.rules, string(ptr.Deref(rule.Name, "")))
+			for _, ref := range rule.BackendRefs {
+				r.addBackends(ref.BackendRef)
+			}
+		}
+	}
+	for _, o := range objects.GRPCRoutes {
+		r := add("GRPCRoute", o, o.Spec.Hostnames)
+		for _, rule := range o.Spec.Rules {
+			r.rules = append(r.rules, string(ptr.Deref(rule.Name, "")))
+			for _, ref := range rule.BackendRefs {
+				r.addBackends(ref.BackendRef)
+			}
+		}
+	}
+	for _, o := range objects.TLSRoutes {
+		r := add("TLSRoute", o, o.Spec.Hostnames)
+		for _, rule := range o.Spec.Rules {
+			r.addBackends(rule.BackendRefs...)
+		}
+	}
+	for _, o := range objects.TCPRoutes {
+		r := add("TCPRoute", o, nil)
+		for _, rule := range o.Spec.Rules {
+			r.addBackends(rule.BackendRefs...)
+		}
+	}
+	for _, o := range objects.UDPRoutes {
+		r := add("UDPRoute", o, nil)
+		for _, rule := range o.Spec.Rules {
+			r.addBackends(rule.BackendRefs...)
+		}
+	}
+	slices.SortStableFunc(all, func(a, b *route) int { return cmp.Compare(a.Name, b.Name) })
+	return all
+}
+
+func (r *route) addBackends(refs ...gatewayv1.BackendRef) {
+	for _, ref := range refs {
+		name := reference(ptr.Deref(ref.Kind, "Service"), ref.Namespace, r.object.GetNamespace(), ref.Name)
+		if ref.Port != nil {
+			name = fmt.Sprintf("%s/%d", name, *ref.Port)
+		}
+		if !slices.Contains(r.Backends, name) {
+			r.Backends = append(r.Backends, name)
+		}
+	}
+}
+
+// covers reports whether the host names of the route include a host.
+func (r *route) covers(host string) bool {
+	return len(r.Hostnames) == 0 || slices.ContainsFunc(r.Hostnames, func(h string) bool { return planroute.HostCovers(h, host) })
+}

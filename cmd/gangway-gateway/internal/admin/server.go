@@ -1,0 +1,199 @@
+// Package admin is the admin API of the control plane: it reports what Gateways are configured to do, and whether their
+// data planes have that configuration. It changes nothing.
+//
+// All replicas give the same answers: each translates the same objects, and the state of data planes is in Leases.
+package admin
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"net"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+	"github.com/prometheus/client_golang/prometheus/promhttp"
+	"golang.org/x/time/rate"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/lru"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+const (
+	// Timeout limits the time for an answer.
+	Timeout = 50 * time.Second
+	// maxClients is the number of addresses whose rate is known.
+	maxClients = 1024
+)
+
+// Options configure a Server.
+type Options struct {
+	Access Access
+	// RequestsPerSecond is the limit for each address, so that a stranger does not lock out others. 0: no limit.
+	RequestsPerSecond int
+	// Live reads the Pods and Leases of data planes, and Cached the status of Gateways.
+	Live, Cached client.Reader
+	// Ready serves /readyz.
+	Ready http.Handler
+}
+
+// Server is the handler of the API.
+type Server struct {
+	http.Handler
+	options Options
+	// gateways is nil before the first translation.
+	gateways atomic.Pointer[func() []*gateway]
+
+	mu       sync.Mutex
+	limiters *lru.Cache
+}
+
+// endpoint is a path of the API.
+type endpoint struct {
+	rows func(*Server, *query) ([]row, error)
+	// parameters are those beside the commonParameters.
+	parameters []string
+}
+
+var (
+	commonParameters = []string{"gateway", "namespace", "limit", "continue"}
+	filters          = []string{"name", "problems"}
+	endpoints        = map[string]endpoint{
+		"/v1/summary":       {(*Server).summary, []string{"problems"}},
+		"/v1/snapshot-sync": {(*Server).sync, []string{"problems"}},
+		"/v1/listeners":     {(*Server).listeners, filters},
+		"/v1/routes":        {(*Server).routes, append([]string{"host"}, filters...)},
+		"/v1/policies":      {(*Server).policies, filters},
+		"/v1/backends":      {(*Server).backends, filters},
+		"/v1/nodes":         {(*Server).nodes, filters},
+		"/v1/top":           {(*Server).top, []string{"window"}},
+		explainPath:         {(*Server).explain, []string{"url", "explain", "method", "header", "model"}},
+		snapshotPath:        {(*Server).snapshot, []string{"name"}},
+	}
+)
+
+const (
+	explainPath  = "/v1/explain"
+	snapshotPath = "/v1/snapshot"
+)
+
+// New returns a Server and registers its metrics.
+func New(o Options, registry prometheus.Registerer) *Server {
+	s := &Server{options: o, limiters: lru.New(maxClients)}
+	mux := http.NewServeMux()
+	mux.HandleFunc("/livez", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
+	mux.Handle("/readyz", o.Ready)
+	mux.Handle("/", promhttp.InstrumentHandlerCounter(promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
+		Name: "gangway_gateway_admin_requests_total", Help: "Number of requests to the admin API, by status code.",
+	}, []string{"code"}), http.HandlerFunc(s.serve)))
+	s.Handler = mux
+	return s
+}
+
+// Publish sets the translation that the answers are about. It costs nothing until a request comes.
+func (s *Server) Publish(objects *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
+	gateways := sync.OnceValue(func() []*gateway { return newGateways(objects, result, published) })
+	s.gateways.Store(&gateways)
+}
+
+// failure is an error with the status of its response.
+type failure struct {
+	status  int
+	message string
+}
+
+func (f *failure) Error() string { return f.message }
+
+func fail(status int, format string, args ...any) error {
+	return &failure{status, fmt.Sprintf(format, args...)}
+}
+
+func (s *Server) serve(w http.ResponseWriter, r *http.Request) {
+	ctx, cancel := context.WithTimeout(r.Context(), Timeout)
+	defer cancel()
+	h := w.Header()
+	h.Set("Content-Type", "application/json")
+	h.Set("Cache-Control", "no-store")
+	body, err := s.answer(r.WithContext(ctx))
+	if err != nil {
+		f := &failure{status: http.StatusServiceUnavailable}
+		errors.As(err, &f)
+		switch f.status {
+		case http.StatusUnauthorized:
+			h.Set("WWW-Authenticate", "Bearer")
+		case http.StatusTooManyRequests:
+			h.Set("Retry-After", "1")
+		case http.StatusMethodNotAllowed:
+			h.Set("Allow", "GET, HEAD")
+		}
+		w.WriteHeader(f.status)
+		body = adminapi.Error{Error: err.Error()}
+	}
+	_ = json.NewEncoder(w).Encode(body) // It fails only if the client is gone.
+}
+
+func (s *Server) answer(r *http.Request) (any, error) {
+	if !s.allow(r.RemoteAddr) {
+		return nil, fail(http.StatusTooManyRequests, "the limit is %d requests per second; wait, or raise admin.requestsPerSecond", s.options.RequestsPerSecond)
+	}
+	values, err := url.ParseQuery(r.URL.RawQuery)
+	if err != nil {
+		return nil, fail(http.StatusBadRequest, "the query is not valid: %s; percent-encode its values", err)
+	}
+	path := r.URL.Path
+	if path == "/v1/routes" && values.Has("explain") {
+		path = explainPath
+	}
+	e, exists := endpoints[path]
+	if !exists {
+		return nil, fail(http.StatusNotFound, "there is no path %q; use one of %s", path, strings.Join(slices.Sorted(maps.Keys(endpoints)), ", "))
+	}
+	if r.Method != http.MethodGet && r.Method != http.MethodHead {
+		return nil, fail(http.StatusMethodNotAllowed, "the method is %s; use GET", r.Method)
+	}
+	if err := s.options.Access.check(r, path); err != nil {
+		return nil, err
+	}
+	gateways := s.gateways.Load()
+	if gateways == nil {
+		return nil, errors.New("this replica has not read all objects yet; /readyz names what is missing")
+	}
+	q, err := newQuery(r, values, slices.Concat(commonParameters, e.parameters), (*gateways)())
+	if err != nil {
+		return nil, err
+	}
+	rows, err := e.rows(s, q)
+	if err != nil {
+		return nil, err
+	}
+	return q.page(rows)
+}
+
+func (s *Server) allow(address string) bool {
+	limit := s.options.RequestsPerSecond
+	if limit == 0 {
+		return true
+	}
+	host, _, _ := net.SplitHostPort(address)
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	limiter, known := s.limiters.Get(host)
+	if !known {
+		limiter = rate.NewLimiter(rate.Limit(limit), 2*limit)
+		s.limiters.Add(host, limiter)
+	}
+	return limiter.(*rate.Limiter).Allow()
+}

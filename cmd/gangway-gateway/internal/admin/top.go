@@ -1,0 +1,65 @@
+package admin
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/traffic"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+const (
+	minWindow = 100 * time.Millisecond
+	maxWindow = 30 * time.Second
+)
+
+// top reads the metrics of all data planes at the start and at the end of a window, so the control plane keeps no numbers.
+func (s *Server) top(q *query) (rows []row, _ error) {
+	window, err := time.ParseDuration(cmp.Or(q.values.Get("window"), "5s"))
+	if err != nil || window < minWindow || window > maxWindow {
+		return nil, invalid("window", q.values.Get("window"), fmt.Sprintf("use a time from %s to %s", minWindow, maxWindow))
+	}
+	nodes, err := s.readNodes(q)
+	if err != nil {
+		return nil, err
+	}
+	rows = make([]row, len(q.gateways))
+	var all sync.WaitGroup
+	for i, g := range q.gateways {
+		namespace := q.values.Get("namespace")
+		if namespace == g.key.Namespace {
+			namespace = ""
+		}
+		all.Go(func() {
+			sum, problems := measure(q.Context(), nodes[g], window)
+			rows[i] = row{gateway: g, item: adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Problems: problems}}
+		})
+	}
+	all.Wait()
+	return rows, nil
+}
+
+func measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *traffic.Sum, problems []string) {
+	sum, problems = &traffic.Sum{}, make([]string, len(nodes))
+	var all sync.WaitGroup
+	for i, n := range nodes {
+		// Any Pod can have the label of a Gateway. One that has connected has shown its certificate.
+		if n.Changed.IsZero() || n.Address == "" {
+			continue
+		}
+		all.Go(func() {
+			if err := sum.Measure(ctx, net.JoinHostPort(n.Address, strconv.Itoa(ir.AdminPort)), window); err != nil {
+				problems[i] = fmt.Sprintf("the requests of data plane %s are missing: %s", n.Pod, err)
+			}
+		})
+	}
+	all.Wait()
+	return sum, slices.DeleteFunc(problems, func(p string) bool { return p == "" })
+}

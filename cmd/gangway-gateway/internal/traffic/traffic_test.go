@@ -1,0 +1,80 @@
+package traffic
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+// sampleOf returns the metrics of a data plane after n rounds of 10 good requests, 2 failed ones and a limited one.
+func sampleOf(t *testing.T, second int64, route string, n int) sample {
+	t.Helper()
+	var text strings.Builder
+	for _, name := range []string{tokens, firstToken, duration} {
+		fmt.Fprintf(&text, "# TYPE %s histogram\n", name)
+	}
+	fmt.Fprintf(&text, "# TYPE %[1]s gauge\n%[1]s{model=\"ai/qwen\",route=%q} 3\n", openRequests, route)
+	for _, line := range []struct {
+		name, label string
+		value       int
+	}{
+		{duration + "_count", `error_type=""`, 10},
+		{duration + "_count", `error_type="5xx"`, 2},
+		{duration + "_count", `error_type="429"`, 1},
+		{tokens + "_sum", `gen_ai_token_type="input"`, 400},
+		{tokens + "_sum", `gen_ai_token_type="cached"`, 100},
+		{tokens + "_sum", `gen_ai_token_type="output"`, 50},
+		{firstToken + "_bucket", `le="1"`, 9},
+		{firstToken + "_bucket", `le="2"`, 10},
+		{firstToken + "_bucket", `le="+Inf"`, 10},
+		{firstToken + "_count", "", 10},
+		{firstToken + "_sum", "", 6},
+	} {
+		fmt.Fprintf(&text, "%s{model=\"ai/qwen\",route=%q,%s} %d\n", line.name, route, line.label, n*line.value)
+	}
+	s, err := decode(strings.NewReader(text.String()), time.Unix(second, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return s
+}
+
+func TestRatesOfDataPlanesAddUp(t *testing.T) {
+	sum := &Sum{}
+	// Each has one round per second. The second one restarts, and the third has no series at first.
+	sum.add(sampleOf(t, 0, "a/chat", 100), sampleOf(t, 2, "a/chat", 102))
+	sum.add(sampleOf(t, 0, "a/chat", 100), sampleOf(t, 4, "a/chat", 4))
+	sum.add(sample{time: time.Unix(1, 0)}, sampleOf(t, 2, "b/chat", 1))
+	for namespace, n := range map[string]float64{"": 3, "ai": 3, "a": 2, "b": 1} {
+		want := []adminapi.Model{{
+			Name: "ai/qwen", Open: 3 * int(n), RequestsPerSecond: 13 * n, ErrorsPerSecond: 2 * n, LimitedPerSecond: n,
+			InputTokensPerSecond: 400 * n, CachedTokensPerSecond: 100 * n, OutputTokensPerSecond: 50 * n,
+			TimeToFirstToken: &adminapi.Latency{Mean: 0.6, P95: 1.5},
+		}}
+		if diff := cmp.Diff(want, sum.Models(namespace), cmpopts.EquateApprox(1e-9, 0)); diff != "" {
+			t.Errorf("namespace %q (-want +got):\n%s", namespace, diff)
+		}
+	}
+}
+
+func TestIdleModelHasNoLatency(t *testing.T) {
+	sum := &Sum{}
+	sum.add(sampleOf(t, 0, "a/chat", 7), sampleOf(t, 3, "a/chat", 7))
+	if diff := cmp.Diff([]adminapi.Model{{Name: "ai/qwen", Open: 3}}, sum.Models("")); diff != "" {
+		t.Error(diff)
+	}
+}
+
+func TestOtherMetricsAreAnError(t *testing.T) {
+	for text, want := range map[string]string{"envoy_server_live 1\n": "Envoy", "<html>\n": "read its metrics"} {
+		if _, err := decode(strings.NewReader(text), time.Time{}); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%q: got %v, want %s", text, err, want)
+		}
+	}
+}

@@ -1,0 +1,17 @@
+// Package models decides which backends are model servers, and which Pods of a ModelServing get requests.
+package models
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+)
+
+// AnnotationModelServer is "true" on a Service of model servers that Gangway does not run.
+const AnnotationModelServer = "gangway.dev/model-server"
+
+// IsModelService reports whether the endpoints of a Service are model servers.
+func IsModelService(service *corev1.Service) bool {
+	kind, _ := owner.Model(service)
+	return kind != "" || service.Annotations[AnnotationModelServer] == "true"
+}
