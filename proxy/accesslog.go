@@ -25,6 +25,7 @@ type record struct {
 	// Client is its IP address, as far as trusted proxies report it.
 	Client    string `json:"client,omitempty"`
 	RequestID string `json:"requestId,omitempty"`
+	TraceID   string `json:"traceId,omitempty"`
 	// Listener is set for connections and UDP sessions. They have no method, path, status and route.
 	Listener string `json:"listener,omitempty"`
 	Method   string `json:"method,omitempty"`

@@ -8,6 +8,7 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -46,6 +47,8 @@ type exchange struct {
 	headers  http.Header
 	cleanups []func()
 	record   record
+	// span is nil while tracing is off.
+	span *spans.Request
 	// replied says that the response is not that of a server.
 	replied bool
 	// err says why the response is incomplete, or not that of a server.
@@ -84,7 +87,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (s *server) begin(w http.ResponseWriter, r *http.Request) *exchange {
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
-	e := &exchange{server: s, config: s.config.Load(), conn: connOf(r), ctx: r.Context(), grpc: isGRPC(r), json: usesJSON(r)}
+	e := &exchange{server: s, config: s.config.Load(), conn: connOf(r), grpc: isGRPC(r), json: usesJSON(r)}
+	e.ctx, e.span = s.tracer.Start(r)
 	e.anthropic = r.Header["Anthropic-Version"] != nil
 	e.conn.received(r)
 	e.out = responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: s.options.BodyTimeout}

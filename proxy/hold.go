@@ -73,7 +73,7 @@ func withHold(t target, next handler) handler {
 }
 
 func (e *exchange) hold(r *http.Request, request *hold.Request) error {
-	defer e.waiting()()
+	defer e.waiting("cold_start")()
 	// net/http notices that a client has left only after the body. One that is too large waits in its connection.
 	if content := body.Of(r); content != nil && !e.toGRPC() {
 		if err := content.Load(); err != nil && (r.ContentLength < 0 || !errors.Is(err, body.ErrTooLarge)) {

@@ -62,6 +62,9 @@ func withInference(t target, next handler) handler {
 		e.atEnd(i.end)
 		// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
 		exact := len(e.accounts) > 0 || e.scan.request != nil
+		if e.span.Sampled() {
+			e.span.AsksModel(&i.call.Operation, e.requestedModel(r))
+		}
 		if exact {
 			if err := i.prepare(r); err != nil {
 				return nil, err
@@ -143,14 +146,15 @@ func (i *modelRequest) read(r *http.Request) error {
 	return err
 }
 
-// waiting counts a request as one that the data plane holds, until done is called.
-func (e *exchange) waiting() (done func()) {
-	i := e.inference
+// waiting counts a request as one that the data plane holds, until done is called. The reason is for its trace.
+func (e *exchange) waiting(reason string) (done func()) {
+	i, endSpan := e.inference, e.span.Wait(reason)
 	if i == nil {
-		return func() {}
+		return endSpan
 	}
 	i.series.waiting.Inc()
 	return func() {
+		endSpan()
 		i.series.waiting.Dec()
 		i.sent, i.abandoned = time.Now(), e.ctx.Err() != nil
 	}

@@ -143,6 +143,8 @@ func (s *modelSeries) observeTokens(r usage.Result, firstToken time.Time) {
 	}
 }
 
+const errorIncomplete = "incomplete"
+
 func errorType(status int, err error) string {
 	switch {
 	case status == http.StatusTooManyRequests:
@@ -154,7 +156,7 @@ func errorType(status int, err error) string {
 	case errors.Is(err, errDisconnected):
 		return "499"
 	case err != nil:
-		return "incomplete"
+		return errorIncomplete
 	}
 	return ""
 }

@@ -64,6 +64,9 @@ func (e *exchange) observe() {
 		h := e.out.w.Header()
 		l.GRPCStatus = cmp.Or(h.Get(grpcStatus), h.Get(http.TrailerPrefix+grpcStatus))
 	}
+	if l.TraceID = e.span.TraceID(); l.TraceID != "" {
+		e.span.End(e.traced())
+	}
 	e.server.write(l, e.err)
 	m.duration.Observe(l.Duration)
 	m.requests.add(l.Route, e.countedStatus(), time.Now())

@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
@@ -27,6 +28,7 @@ type Proxy struct {
 	metrics   *metrics
 	upstream  *upstream.Metrics
 	plugins   *plugins
+	tracer    *spans.Tracer
 
 	tokenPolicies *tokenPolicies
 	usageOption   usage.Backends
@@ -55,7 +57,7 @@ type socket interface {
 	drain(timeout time.Duration)
 }
 
-// New returns a Proxy without Listeners.
+// New returns a Proxy without Listeners. It traces requests if OpenTelemetry's SDK is the global provider of tracers.
 func New(o Options) *Proxy {
 	if o.Listen == nil {
 		o.Listen = func(address string) (net.Listener, error) { return net.Listen("tcp", address) }
@@ -75,7 +77,7 @@ func New(o Options) *Proxy {
 		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
 		metrics: newMetrics(o.Registry, l), upstream: upstream.NewMetrics(o.Registry), tokenPolicies: newTokenPolicies(&o),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
-		plugins:   newPlugins(o.Registry),
+		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(),
 	}
 }
 

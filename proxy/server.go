@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -62,6 +63,7 @@ type server struct {
 
 	tokenPolicies *tokenPolicies
 	usageOption   *usage.Backends
+	tracer        *spans.Tracer
 }
 
 // config is what a server does.
@@ -81,7 +83,7 @@ func newServer(l net.Listener, p *Proxy) *server {
 	s := &server{
 		listener: l, handshaken: newQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
 		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
-		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest,
+		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest, tracer: p.tracer,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	s.context, s.cancel = ctx, func() { cancel(errDrained) }

@@ -123,7 +123,7 @@ func (e *exchange) reserve(a account, request quota.Request, r *http.Request) (*
 			return false
 		}
 		e.countAction(a, "queued")
-		done = e.waiting()
+		done = e.waiting("rate_limit")
 		return true
 	})
 }

@@ -30,6 +30,7 @@ type options struct {
 
 	adminBindAddress string
 	accessLog        string
+	tracing          tracing
 	logging          command.Logging
 }
 
@@ -71,6 +72,7 @@ func (o *options) flags() cliflag.NamedFlagSets {
 		"The `host:port` of /healthz (the process runs), /readyz (it has a configuration) and /metrics, over HTTP.")
 	fs.StringVar(&o.accessLog, "access-log", o.accessLog,
 		"The `format` of the access log on stdout. json: one object for each request. off: none.")
+	o.tracing.addFlags(fs)
 	o.logging.AddFlags(fs)
 
 	return sets
@@ -95,5 +97,5 @@ func (o *options) validate() field.ErrorList {
 	if o.accessLog != accessLogJSON && o.accessLog != accessLogOff {
 		errs = append(errs, command.Invalid("access-log", o.accessLog, "must be json or off"))
 	}
-	return append(errs, o.logging.Validate()...)
+	return slices.Concat(errs, o.tracing.validate(), o.logging.Validate())
 }

@@ -35,17 +35,18 @@ func TestInvalidFlags(t *testing.T) {
 		t.Fatalf("code %d: %s", code, stderr)
 	}
 	for arg, want := range map[string]string{
-		"--control-plane=:18080": `--control-plane: Invalid value: ":18080": must be host:port; for example gangway-gateway.gangway-system.svc:18080`,
-		"--node=ai/llm/":         `--node: Invalid value: "ai/llm/": must be NAMESPACE/GATEWAY/POD; for example ai/llm/llm-gangway-0`,
-		"--address=localhost":    `--address: Invalid value: "localhost": must be an IP address; omit it to listen on all addresses`,
-		"--drain-timeout=0s":     `--drain-timeout: Invalid value: "0s": must be positive; for example 1m`,
-		"--trusted-hops=-1":      `--trusted-hops: Invalid value: -1: must not be negative; use 1 behind one load balancer`,
-		"--trusted-ranges=::1":   `--trusted-ranges: Invalid value: "::1": must be a CIDR; for example 10.0.0.0/8, or 10.1.2.3/32 for one address`,
-		"--max-header-size=2Mi":  `--max-header-size: Invalid value: "2Mi": must be a number of bytes from 1Ki to 1Mi; for example 60Ki`,
-		"--max-body-size=100m":   `--max-body-size: Invalid value: "100m": must be a number of bytes, or 0 for no limit; for example 100Mi`,
-		"--body-buffer-budget=0": `--body-buffer-budget: Invalid value: "0": must be a positive number of bytes; for example 64Mi`,
-		"--client-timeout=0s":    `--client-timeout: Invalid value: "0s": must be positive; for example 1m`,
-		"--access-log=text":      `--access-log: Invalid value: "text": must be json or off`,
+		"--control-plane=:18080":           `--control-plane: Invalid value: ":18080": must be host:port; for example gangway-gateway.gangway-system.svc:18080`,
+		"--node=ai/llm/":                   `--node: Invalid value: "ai/llm/": must be NAMESPACE/GATEWAY/POD; for example ai/llm/llm-gangway-0`,
+		"--address=localhost":              `--address: Invalid value: "localhost": must be an IP address; omit it to listen on all addresses`,
+		"--drain-timeout=0s":               `--drain-timeout: Invalid value: "0s": must be positive; for example 1m`,
+		"--trusted-hops=-1":                `--trusted-hops: Invalid value: -1: must not be negative; use 1 behind one load balancer`,
+		"--trusted-ranges=::1":             `--trusted-ranges: Invalid value: "::1": must be a CIDR; for example 10.0.0.0/8, or 10.1.2.3/32 for one address`,
+		"--max-header-size=2Mi":            `--max-header-size: Invalid value: "2Mi": must be a number of bytes from 1Ki to 1Mi; for example 60Ki`,
+		"--max-body-size=100m":             `--max-body-size: Invalid value: "100m": must be a number of bytes, or 0 for no limit; for example 100Mi`,
+		"--body-buffer-budget=0":           `--body-buffer-budget: Invalid value: "0": must be a positive number of bytes; for example 64Mi`,
+		"--client-timeout=0s":              `--client-timeout: Invalid value: "0s": must be positive; for example 1m`,
+		"--tracing-endpoint=http://c:4317": `--tracing-endpoint: Invalid value: "http://c:4317": has the port of OTLP over gRPC; use the scheme grpc or grpcs, or the port 4318`,
+		"--access-log=text":                `--access-log: Invalid value: "text": must be json or off`,
 	} {
 		code, _, stderr := runWith(t, append(valid, arg)...)
 		if diff := cmp.Diff("error: "+want+"\nSee gangway-proxy --help for all flags.\n", stderr); code != command.ExitUsage || diff != "" {

@@ -40,6 +40,11 @@ func runProxy(ctx context.Context, o options) error {
 		options.AccessLog = proxy.NewAccessLog(os.Stdout)
 		defer options.AccessLog.Close()
 	}
+	stopTracing, err := o.tracing.start(ctx, o.node, logger)
+	if err != nil {
+		return err
+	}
+	defer stopTracing()
 	p := proxy.New(options)
 	client := &ads.Client{
 		Node: o.node, Connection: connection, Apply: p.Apply, File: o.stateFile, Failures: p.Failures, Log: logger, Registry: registry,

@@ -23,9 +23,11 @@ const (
 func BenchmarkTokenCost(b *testing.B) {
 	backend := httptest.NewServer(http.HandlerFunc(respondWithUsage))
 	b.Cleanup(backend.Close)
+	collector := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(io.Discard, r.Body) }))
+	b.Cleanup(collector.Close)
 	launch := launcher(b, backend.Listener.Addr())
 	plain := launch("plain", func(s *ir.Snapshot) { s.Backends[0].Model = false })
-	counting := []*contender{launch("model", nil), launch("policy", guardChat)}
+	counting := []*contender{launch("model", nil), launch("policy", guardChat), launch("traces", nil, "--tracing-endpoint="+collector.URL)}
 	for _, load := range []struct {
 		name, query           string
 		rounds, clients, each int

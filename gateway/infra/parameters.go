@@ -222,7 +222,7 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 
 // invalidValue shortens a long value, so that the rule fits in a condition.
 func invalidValue(key, value, rule string) *field.Error {
-	if key == keyStore {
+	if key == keyStore || key == keyTracingEndpoint {
 		value = storeurl.Redact(value)
 	}
 	if short := fmt.Sprintf("%.100s", value); short != value {

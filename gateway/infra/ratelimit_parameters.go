@@ -4,8 +4,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/utils/ptr"
-
-	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 const (
@@ -14,13 +12,6 @@ const (
 
 	storeCredentials = "/etc/gangway/rate-limit-store"
 )
-
-func storeURL(text string) (value, rule string) {
-	if _, err := storeurl.Parse(text); err != nil {
-		return "", err.Error()
-	}
-	return text, ""
-}
 
 func parseStoreSecret(p *Parameters, value string) string {
 	if p.RateLimitStoreSecret = value; value != "" && len(validation.IsDNS1123Subdomain(value)) > 0 {

@@ -10,6 +10,9 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
 // setting is a parameter that becomes a flag of gangway-proxy.
@@ -19,8 +22,10 @@ type setting struct {
 	parse func(text string) (value, rule string)
 }
 
+const keyTracingEndpoint = "tracingEndpoint"
+
 var settings = map[string]setting{
-	keyStore:              {"rate-limit-store", storeURL},
+	keyStore:              {"rate-limit-store", checked(storeurl.Parse)},
 	"trustedHops":         {"trusted-hops", number(0, 100)},
 	"trustedRanges":       {"trusted-ranges", ranges},
 	"proxyProtocol":       {"proxy-protocol", boolean},
@@ -33,6 +38,8 @@ var settings = map[string]setting{
 	"pickerTimeout":       {"picker-timeout", positiveDuration},
 	"upstreamIdleTimeout": {"upstream-idle-timeout", positiveDuration},
 
+	keyTracingEndpoint:     {"tracing-endpoint", checked(otlp.ParseEndpoint)},
+	"tracingSampleRatio":   {"tracing-sample-ratio", checked(otlp.ParseRatio)},
 	"allowedPrivateRanges": {"allowed-private-ranges", ranges},
 }
 
@@ -82,6 +89,16 @@ func parseDrainTimeout(p *Parameters, value string) string {
 	}
 	p.DrainTimeout = d
 	return ""
+}
+
+// checked passes a text on if the parser of the data plane accepts it.
+func checked[T any](parse func(string) (T, error)) func(string) (string, string) {
+	return func(text string) (string, string) {
+		if _, err := parse(text); err != nil {
+			return "", err.Error()
+		}
+		return text, ""
+	}
 }
 
 func number(least, most int64) func(string) (string, string) {

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
 
 // maxDetours limits the further servers that get a request that one has refused, as all servers of an overloaded model may.
@@ -99,6 +100,8 @@ func (a *Attempts) pin(address string) {
 // try sends a request to the server of a lease, and judges the server. The lease ends with the response or the error.
 func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
 	c, call := a.cluster, engine.Of(r.Context())
+	span := spans.StartAttempt(r.Context(), l.Address)
+	r = span.Propagate(r)
 	var attempt *engine.Attempt
 	if call != nil {
 		l.awaitsEngine = c.Model() && call.AwaitsEngine()
@@ -117,7 +120,7 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 	if attempt != nil {
 		response, err = attempt.Follow(response, err, c.Model())
 	}
-	if err != nil {
+	if span.Follow(response, err); err != nil {
 		l.judge(r.Context(), content, err)
 		l.release()
 		return nil, fmt.Errorf("%s: %w", l.Address, err)

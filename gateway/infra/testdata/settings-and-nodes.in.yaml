@@ -23,6 +23,8 @@ data:
   upstreamIdleTimeout: 1s
   rateLimitStore: redis://valkey.ai.svc:6379/1
   rateLimitStoreSecret: valkey
+  tracingEndpoint: grpc://collector.monitoring.svc:4317
+  tracingSampleRatio: "0.1"
   externalTrafficPolicy: Local
   imagePullSecrets: registry, mirror, registry
   priorityClassName: edge

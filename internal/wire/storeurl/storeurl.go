@@ -6,6 +6,7 @@ import (
 	"errors"
 	"net"
 	"net/url"
+	"regexp"
 	"strconv"
 	"strings"
 	"time"
@@ -44,12 +45,14 @@ func Parse(text string) (URL, error) {
 	return URL{net.JoinHostPort(u.Hostname(), strconv.FormatUint(port, 10)), secure, int(database), timeout}, nil
 }
 
-// Redact returns a text that Parse has refused without what may be a password.
+var onlyTimeout = regexp.MustCompile(`^timeout=[^&]*$`)
+
+// Redact returns a URL that was refused without what may be a credential.
 func Redact(text string) string {
 	if at := strings.LastIndex(text, "@"); at >= 0 {
 		text = "***" + text[at:]
 	}
-	if before, query, found := strings.Cut(text, "?"); found && strings.Contains(query, "pass") {
+	if before, query, found := strings.Cut(text, "?"); found && !onlyTimeout.MatchString(query) {
 		return before + "?***"
 	}
 	return text

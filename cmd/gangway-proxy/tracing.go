@@ -1,0 +1,89 @@
+package main
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/spf13/pflag"
+	"go.opentelemetry.io/otel"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracegrpc"
+	"go.opentelemetry.io/otel/exporters/otlp/otlptrace/otlptracehttp"
+	"go.opentelemetry.io/otel/sdk/resource"
+	sdk "go.opentelemetry.io/otel/sdk/trace"
+	semconv "go.opentelemetry.io/otel/semconv/v1.41.0"
+	"golang.org/x/time/rate"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/wire/otlp"
+	"github.com/gangway-serving/gangway/internal/wire/storeurl"
+)
+
+// lastExport is how long a collector can delay the end of the process.
+const lastExport = 3 * time.Second
+
+// tracing contains the values of the flags for traces.
+type tracing struct{ endpoint, ratio string }
+
+func (t *tracing) addFlags(fs *pflag.FlagSet) {
+	fs.StringVar(&t.endpoint, "tracing-endpoint", "",
+		"The `URL` of a collector that gets traces over OTLP, with the scheme http, https, grpc or grpcs. Default: no traces.")
+	fs.StringVar(&t.ratio, "tracing-sample-ratio", "1",
+		"The `share` of the requests without a traceparent that are traced, from 0 to 1. The others follow their client.")
+}
+
+func (t *tracing) validate() (errs field.ErrorList) {
+	if _, err := otlp.ParseEndpoint(t.endpoint); err != nil && t.endpoint != "" {
+		errs = append(errs, command.Invalid("tracing-endpoint", storeurl.Redact(t.endpoint), err.Error()))
+	}
+	if _, err := otlp.ParseRatio(t.ratio); err != nil {
+		errs = append(errs, command.Invalid("tracing-sample-ratio", t.ratio, err.Error()))
+	}
+	return errs
+}
+
+// start installs the provider of tracers for valid flags. It does not connect to the collector. stop sends the last spans.
+func (t *tracing) start(ctx context.Context, node string, log logr.Logger) (stop func(), err error) {
+	if t.endpoint == "" {
+		return func() {}, nil
+	}
+	var exporter sdk.SpanExporter
+	if endpoint, _ := otlp.ParseEndpoint(t.endpoint); endpoint.GRPC {
+		exporter, err = otlptracegrpc.New(ctx, otlptracegrpc.WithEndpointURL(endpoint.URL))
+	} else {
+		exporter, err = otlptracehttp.New(ctx, otlptracehttp.WithEndpointURL(endpoint.URL))
+	}
+	if err != nil {
+		return nil, fmt.Errorf("use --tracing-endpoint %s: %w", t.endpoint, err)
+	}
+	seldom := &rate.Sometimes{Interval: time.Minute}
+	otel.SetErrorHandler(otel.ErrorHandlerFunc(func(err error) {
+		seldom.Do(func() {
+			log.Error(err, "Traces are lost; check the collector at tracingEndpoint", "endpoint", t.endpoint)
+		})
+	}))
+	ratio, _ := otlp.ParseRatio(t.ratio)
+	// The batcher drops spans while its queue is full, so no request waits for the collector.
+	provider := sdk.NewTracerProvider(
+		sdk.WithBatcher(exporter), sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(ratio))), sdk.WithResource(describe(node)))
+	otel.SetTracerProvider(provider)
+	return func() {
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastExport)
+		defer cancel()
+		if err := provider.Shutdown(ctx); err != nil {
+			otel.Handle(err)
+		}
+	}, nil
+}
+
+// describe returns the origin of all spans of the data plane NAMESPACE/GATEWAY/POD.
+func describe(node string) *resource.Resource {
+	parts := strings.Split(node, "/")
+	return resource.NewWithAttributes(semconv.SchemaURL,
+		semconv.ServiceName("gangway-proxy"), semconv.ServiceVersion(command.BuildVersion().Module),
+		semconv.K8SNamespaceName(parts[0]), attribute.String("gangway.gateway", parts[1]), semconv.K8SPodName(parts[2]))
+}

@@ -1,0 +1,132 @@
+// Package spans describes requests in OpenTelemetry's traces: one span for a request, with a child for each wait and each
+// attempt. A span has no body, no query and no credential, and no text of an error, which could quote them.
+//
+// While tracing is off, the Tracer and all spans are nil, and their methods do nothing.
+package spans
+
+import (
+	"context"
+	"net/http"
+	"strings"
+
+	"go.opentelemetry.io/otel"
+	"go.opentelemetry.io/otel/attribute"
+	"go.opentelemetry.io/otel/codes"
+	"go.opentelemetry.io/otel/propagation"
+	sdk "go.opentelemetry.io/otel/sdk/trace"
+	semconv "go.opentelemetry.io/otel/semconv/v1.41.0"
+	"go.opentelemetry.io/otel/trace"
+)
+
+// maxText limits the texts of clients, and with them the memory of spans that wait for a collector.
+const maxText = 256
+
+// Tracer starts the spans of requests.
+type Tracer struct{ tracer trace.Tracer }
+
+// NewTracer returns nil unless the program has made the SDK its global provider of tracers.
+func NewTracer() *Tracer {
+	provider, on := otel.GetTracerProvider().(*sdk.TracerProvider)
+	if !on {
+		return nil
+	}
+	return &Tracer{provider.Tracer("github.com/gangway-serving/gangway/proxy", trace.WithSchemaURL(semconv.SchemaURL))}
+}
+
+// Request is the span of a request.
+type Request struct {
+	tracer trace.Tracer
+	span   trace.Span
+}
+
+type requestKey struct{}
+
+// Start continues the trace of the client, or begins one. The context is for the attempts of the request.
+func (t *Tracer) Start(r *http.Request) (context.Context, *Request) {
+	if t == nil {
+		return r.Context(), nil
+	}
+	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
+	ctx, span := t.tracer.Start(ctx, methodName(r.Method), trace.WithSpanKind(trace.SpanKindServer))
+	s := &Request{t.tracer, span}
+	return context.WithValue(ctx, requestKey{}, s), s
+}
+
+// methodName keeps clients from inventing names of spans.
+func methodName(method string) string {
+	switch method {
+	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
+		return method
+	}
+	return "HTTP"
+}
+
+// Sampled reports whether the span will be exported.
+func (s *Request) Sampled() bool { return s != nil && s.span.IsRecording() }
+
+// TraceID is empty unless the span will be exported.
+func (s *Request) TraceID() string {
+	if !s.Sampled() {
+		return ""
+	}
+	return s.span.SpanContext().TraceID().String()
+}
+
+// Wait records that the data plane holds the request back, until done is called.
+func (s *Request) Wait(reason string) (done func()) {
+	if !s.Sampled() {
+		return func() {}
+	}
+	_, span := s.tracer.Start(trace.ContextWithSpan(context.Background(), s.span), "wait",
+		trace.WithAttributes(attribute.String("gangway.wait.reason", reason)))
+	return func() { span.End() }
+}
+
+// Result is what is known of a request at its end. Empty values are left out.
+type Result struct {
+	Method, Scheme, Host, Path, Client, UserAgent string
+	RequestID, Route, Backend, APIClient          string
+
+	Status                                  int
+	InputTokens, OutputTokens, CachedTokens int64
+	// FirstToken is in seconds.
+	FirstToken float64
+	// ErrorType is one of a few words. Failed says that the client is not to blame for it.
+	ErrorType string
+	Failed    bool
+}
+
+// End ends the span.
+func (s *Request) End(r Result) {
+	all := []attribute.KeyValue{semconv.HTTPResponseStatusCode(r.Status)}
+	for key, value := range map[attribute.Key]string{
+		semconv.HTTPRequestMethodKey: r.Method, semconv.URLSchemeKey: r.Scheme, semconv.ServerAddressKey: r.Host, semconv.URLPathKey: r.Path,
+		semconv.ClientAddressKey: r.Client, semconv.UserAgentOriginalKey: r.UserAgent, semconv.ErrorTypeKey: r.ErrorType,
+		"gangway.request_id": r.RequestID, "gangway.route": r.Route, "gangway.backend": r.Backend, "gangway.api_client": r.APIClient,
+	} {
+		if value != "" {
+			all = append(all, key.String(text(value)))
+		}
+	}
+	for key, tokens := range map[attribute.Key]int64{
+		semconv.GenAIUsageInputTokensKey: r.InputTokens, semconv.GenAIUsageOutputTokensKey: r.OutputTokens,
+		semconv.GenAIUsageCacheReadInputTokensKey: r.CachedTokens,
+	} {
+		if tokens > 0 {
+			all = append(all, key.Int64(tokens))
+		}
+	}
+	if r.FirstToken > 0 {
+		all = append(all, semconv.GenAIResponseTimeToFirstChunkKey.Float64(r.FirstToken))
+	}
+	if s.span.SetAttributes(all...); r.Failed {
+		s.span.SetStatus(codes.Error, "")
+	}
+	s.span.End()
+}
+
+// text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
+// returns a copy, so that a span does not keep a long text in memory.
+func text(s string) string {
+	return strings.Clone(strings.ToValidUTF8(s[:min(len(s), maxText)], "\uFFFD"))
+}
