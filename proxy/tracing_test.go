@@ -137,7 +137,7 @@ func TestSpansShowWhatHasFailed(t *testing.T) {
 			[]string{"attempt no_connection failed", "attempt 200", "chat qwen 200"},
 		},
 		"a bad request":     {engine(answerWith(400, "private")), []string{"attempt 400 400 failed", "chat qwen 400 4xx"}},
-		"an error event":    {engine(streaming(token, failure)), []string{"attempt 200 500 failed", "chat qwen 200 5xx failed"}},
+		"an error event":    {engine(streaming(eventOf(token), eventOf(failure))), []string{"attempt 200 500 failed", "chat qwen 200 5xx failed"}},
 		"a timeout":         {slow, []string{"attempt timeout failed", "chat qwen 504 5xx failed"}},
 		"an unknown secret": {addTokenPolicy(snapshot(), tokenpolicy.Config{}, "bob"), []string{"POST 401 invalid_api_key"}},
 		"a cut response": {

@@ -156,6 +156,8 @@ spec:
         - --max-header-size=131072
         - --proxy-protocol=true
         - --rate-limit-store=redis://valkey.ai.svc:6379/1
+        - --tracing-endpoint=grpc://collector.monitoring.svc:4317
+        - --tracing-sample-ratio=0.1
         - --trusted-hops=1
         - --trusted-ranges=10.0.0.0/8,fd00::/8
         - --upstream-idle-timeout=1s
