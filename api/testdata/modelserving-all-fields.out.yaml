@@ -1,5 +1,16 @@
 spec:
   gatewayRef:
+    cors:
+      allowCredentials: true
+      allowHeaders:
+      - Authorization
+      allowMethods:
+      - POST
+      allowOrigins:
+      - https://chat.example.com
+      exposeHeaders:
+      - Retry-After
+      maxAge: 600
     host: '*.models.example.com'
     name: llm-gateway
     namespace: gateways

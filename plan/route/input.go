@@ -85,6 +85,8 @@ type Input struct {
 	paths []string
 	// removeTransferParams is gatewayRef.transferParams.
 	removeTransferParams bool
+	// cors is nil without gatewayRef.cors.
+	cors *workloadv1alpha1.GatewayCORS
 	// Timeouts is nil when those of the Gateway apply.
 	Timeouts *gatewayv1.HTTPRouteTimeouts
 	// ScaleToZero is nil when the model never sleeps, or has no replicas to wake.

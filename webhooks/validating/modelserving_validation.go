@@ -67,6 +67,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, templates []PodTemplate
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, path)...)
 		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), path)...)
 		errs = append(errs, validatePaths(ref.Paths, ref.Models, path.Child("paths"))...)
+		errs = append(errs, validateCORS(ref.CORS, path.Child("cors"))...)
 		errs = append(errs, validateRefTarget(ms, path)...)
 		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))...)
 	}

@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -88,6 +89,7 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, spec.Child("gatewayRef"))...)
 		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), spec.Child("gatewayRef"))...)
 		errs = append(errs, validatePaths(ref.Paths, ref.Models, spec.Child("gatewayRef", "paths"))...)
+		errs = append(errs, validateCORS((*workloadv1alpha1.GatewayCORS)(ref.CORS), spec.Child("gatewayRef", "cors"))...)
 	}
 	return append(errs, podTemplateErrors(templates, inVLLMService(&v.Spec), errs)...)
 }

@@ -69,6 +69,11 @@ type GatewayReference struct {
 	// +kubebuilder:example=Remove
 	TransferParams TransferParamsPolicy `json:"transferParams,omitempty"`
 
+	// CORS lets web pages of other origins call the model. It needs the CRDs of Gateway API 1.5 or later.
+	// Since: Gangway 0.3.0.
+	// +optional
+	CORS *GatewayCORS `json:"cors,omitempty"`
+
 	// Timeouts become those of the HTTPRoute.
 	// Since: Gangway 0.2.0.
 	// Default: those of the Gateway. Gangway's has none; Envoy Gateway ends a response after 15 seconds.

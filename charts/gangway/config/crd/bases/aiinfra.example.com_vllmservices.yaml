@@ -1367,6 +1367,73 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  cors:
+                    description: 'CORS lets web pages of other origins call the model.
+                      It needs the CRDs of Gateway API 1.5 or later. Since: Gangway
+                      0.3.0.'
+                    properties:
+                      allowCredentials:
+                        description: AllowCredentials lets pages send cookies. An
+                          API key does not need it.
+                        type: boolean
+                      allowHeaders:
+                        description: 'AllowHeaders are the headers that pages can
+                          send. Default: all, because SDKs send many of their own.
+                          Limits: up to 64 items. Example: ["Authorization","Content-Type"]'
+                        example:
+                        - Authorization
+                        - Content-Type
+                        items:
+                          maxLength: 256
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      allowMethods:
+                        description: 'AllowMethods are the methods that pages can
+                          use. Default: all. Limits: up to 9 items. Example: ["GET","POST"]'
+                        example:
+                        - GET
+                        - POST
+                        items:
+                          maxLength: 16
+                          type: string
+                        maxItems: 9
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      allowOrigins:
+                        description: 'AllowOrigins are the origins of the pages, or
+                          "*" for all. A host may start with "*.". Required. Limits:
+                          up to 64 items. Example: ["https://chat.example.com"]'
+                        example:
+                        - https://chat.example.com
+                        items:
+                          maxLength: 253
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      exposeHeaders:
+                        description: 'ExposeHeaders are the headers of a response
+                          that pages can read. Default: all; with allowCredentials,
+                          X-Request-Id and those of rate limits. Limits: up to 64
+                          items. Example: ["Retry-After"]'
+                        example:
+                        - Retry-After
+                        items:
+                          maxLength: 256
+                          type: string
+                        maxItems: 64
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      maxAge:
+                        description: 'MaxAge is the number of seconds for which a
+                          browser can keep the answer to a preflight. Default: 5.
+                          Example: 600'
+                        example: 600
+                        format: int32
+                        type: integer
+                    type: object
                   drainSeconds:
                     description: 'DrainSeconds is how long a terminating Pod keeps
                       serving before vLLM gets SIGTERM. A change replaces the Pods.

@@ -1,0 +1,50 @@
+package route
+
+import (
+	"cmp"
+
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// defaultMaxAge is the default of the HTTPRoute's CRD.
+const defaultMaxAge = 5
+
+// clientHeaders are the headers of responses that SDKs read.
+var clientHeaders = []string{
+	"Retry-After", "Retry-After-Ms", "X-Should-Retry", "X-Request-Id",
+	"X-Ratelimit-Limit-Requests", "X-Ratelimit-Remaining-Requests", "X-Ratelimit-Reset-Requests",
+	"X-Ratelimit-Limit-Tokens", "X-Ratelimit-Remaining-Tokens", "X-Ratelimit-Reset-Tokens",
+}
+
+// corsFilters returns the filters of a rule for gatewayRef.cors. With the defaults of the Gateway API, a page could send
+// neither JSON nor a key.
+func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
+	if c == nil {
+		return nil
+	}
+	filter := &gatewayv1.HTTPCORSFilter{
+		AllowOrigins:  listOr[gatewayv1.CORSOrigin](c.AllowOrigins),
+		AllowMethods:  listOr[gatewayv1.HTTPMethodWithWildcard](c.AllowMethods, "*"),
+		AllowHeaders:  listOr[gatewayv1.HTTPHeaderName](c.AllowHeaders, "*"),
+		ExposeHeaders: listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, "*"),
+		MaxAge:        cmp.Or(c.MaxAge, defaultMaxAge),
+	}
+	if c.AllowCredentials {
+		// Browsers then take * for the name of a header.
+		filter.AllowCredentials, filter.ExposeHeaders = new(true), listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
+	}
+	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
+}
+
+// listOr converts a list, or the defaults if it is empty.
+func listOr[T ~string](list []string, defaults ...string) (converted []T) {
+	if len(list) == 0 {
+		list = defaults
+	}
+	for _, item := range list {
+		converted = append(converted, T(item))
+	}
+	return converted
+}

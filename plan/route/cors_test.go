@@ -1,0 +1,34 @@
+package route
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+func TestEachRuleHasTheCORSFilter(t *testing.T) {
+	models, origins := []string{"1", "2", "3", "4", "5", "6", "7", "8", "9"}, []string{"https://a.example.com"}
+	ms, v := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}
+	ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{Models: &models, CORS: &workloadv1alpha1.GatewayCORS{AllowOrigins: origins}}
+	v.Spec.GatewayRef = &aiinfrav1alpha1.GatewayReference{Models: &models, CORS: &aiinfrav1alpha1.GatewayCORS{AllowOrigins: origins}}
+	want := []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: &gatewayv1.HTTPCORSFilter{
+		AllowOrigins: []gatewayv1.CORSOrigin{"https://a.example.com"}, AllowMethods: []gatewayv1.HTTPMethodWithWildcard{"*"},
+		AllowHeaders: []gatewayv1.HTTPHeaderName{"*"}, ExposeHeaders: []gatewayv1.HTTPHeaderName{"*"}, MaxAge: 5,
+	}}}
+	for _, in := range []Input{ForModelServing(ms), ForVLLMService(v)} {
+		for _, rule := range HTTPRoute(in).Spec.Rules {
+			if diff := cmp.Diff(want, rule.Filters); diff != "" {
+				t.Errorf("%s: %s", in.Owner.Kind, diff)
+			}
+		}
+	}
+	f := corsFilters(&workloadv1alpha1.GatewayCORS{AllowOrigins: origins, AllowCredentials: true})[0].CORS
+	if !*f.AllowCredentials || !slices.Contains(f.ExposeHeaders, "Retry-After") {
+		t.Errorf("with credentials, got %+v", f)
+	}
+}

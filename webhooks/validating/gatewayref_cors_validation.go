@@ -1,0 +1,114 @@
+package validating
+
+import (
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"golang.org/x/net/http/httpguts"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+var (
+	ruleCORSOrigin = newRule(Rule{
+		ID: "gateway-cors-origin", Effect: Rejects, Field: "spec.gatewayRef.cors.allowOrigins",
+		Requirement: "allowOrigins must list origins, each with http or https, a host and no path, or only \"*\"",
+		Example:     "allowOrigins: [https://chat.example.com/]",
+		Fix:         "use the origin that the message suggests",
+	})
+	ruleCORSList = newRule(Rule{
+		ID: "gateway-cors-list", Effect: Rejects, Field: "spec.gatewayRef.cors.{allowMethods,allowHeaders,exposeHeaders}",
+		Requirement: "each entry must be one method or the name of one header, and be listed once; \"*\" must be alone",
+		Example:     "allowMethods: [post]",
+		Fix:         "correct the entry, or remove the field for all methods or headers",
+	})
+)
+
+// corsOrigin is the pattern of the Gateway API, with the port as its last group.
+var corsOrigin = regexp.MustCompile(`^https?://(?:(?:\*\.)?(?:[a-zA-Z0-9-]+\.)*[a-zA-Z0-9-]+|\*)(?::([0-9]{1,5}))?$`)
+
+var corsMethods = []string{
+	http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete,
+	http.MethodOptions, http.MethodConnect, http.MethodTrace,
+}
+
+// validateCORS rejects all that the CRD of the HTTPRoute would.
+func validateCORS(c *workloadv1alpha1.GatewayCORS, path *field.Path) (errs field.ErrorList) {
+	if c == nil {
+		return nil
+	}
+	if len(c.AllowOrigins) == 0 {
+		errs = append(errs, ruleCORSOrigin.required(path.Child("allowOrigins"), "add the origin of the page, for example \"https://chat.example.com\""))
+	}
+	check := func(name string, list []string, fixOf func(string) string) {
+		rule := ruleCORSList
+		if name == "allowOrigins" {
+			rule = ruleCORSOrigin
+		}
+		for i := range limited(len(list), &errs) {
+			switch entry, at := list[i], path.Child(name).Index(i); {
+			case slices.Contains(list[:i], entry):
+				errs = append(errs, rule.duplicate(at, entry, "remove it"))
+			case entry == "*" && len(list) > 1:
+				errs = append(errs, rule.invalid(at, entry, "remove it, or the other entries"))
+			case entry != "*" && fixOf(entry) != "":
+				errs = append(errs, rule.invalid(at, entry, "%s", fixOf(entry)))
+			}
+		}
+	}
+	check("allowOrigins", c.AllowOrigins, originFix)
+	check("allowMethods", c.AllowMethods, methodFix)
+	check("allowHeaders", c.AllowHeaders, headerFix)
+	check("exposeHeaders", c.ExposeHeaders, headerFix)
+	if c.AllowCredentials && slices.Equal(c.ExposeHeaders, []string{"*"}) {
+		errs = append(errs, ruleCORSList.invalid(path.Child("exposeHeaders").Index(0), "*",
+			"browsers ignore it with allowCredentials: list the headers, or remove the field for those of rate limits"))
+	}
+	return append(errs, notNegative(int64(c.MaxAge), path.Child("maxAge"))...)
+}
+
+// originFix returns how to correct an origin, or "" for a valid one.
+func originFix(entry string) string {
+	if isOrigin(entry) {
+		return ""
+	}
+	entry = strings.TrimSpace(entry)
+	if !strings.Contains(entry, "://") {
+		entry = "https://" + entry
+	}
+	if u, err := url.Parse(entry); err == nil && isOrigin(u.Scheme+"://"+u.Host) {
+		return "use " + strconv.Quote(clip(u.Scheme+"://"+u.Host))
+	}
+	return "use a form such as \"https://*.example.com\" or \"http://localhost:3000\""
+}
+
+func isOrigin(text string) bool {
+	match := corsOrigin.FindStringSubmatch(text)
+	if match == nil || match[1] == "" {
+		return match != nil
+	}
+	_, err := strconv.ParseUint(match[1], 10, 16)
+	return err == nil && match[1][0] != '0'
+}
+
+func methodFix(entry string) string {
+	if slices.Contains(corsMethods, entry) {
+		return ""
+	}
+	return "use one of " + strings.Join(corsMethods, ", ")
+}
+
+func headerFix(entry string) string {
+	switch {
+	case !httpguts.ValidHeaderFieldName(entry):
+		return "use a name without spaces, commas and colons, such as \"Content-Type\""
+	case strings.Contains(entry, "*"):
+		return "browsers know no patterns: list each header, or remove the field"
+	}
+	return ""
+}
