@@ -99,6 +99,28 @@ func TestSlowSendersAreRefused(t *testing.T) {
 	b.refused(t, limitSlowClient, 3)
 }
 
+// trickle is an endless body that pauses for less than the timeout.
+type trickle struct{}
+
+func (trickle) Read(p []byte) (int, error) {
+	<-time.After(shortTimeout / 10)
+	return copy(p, "a"), nil
+}
+
+func TestUploadsWithoutALengthNeedTheMinimumRate(t *testing.T) {
+	t.Parallel()
+	bothVersions(t, func(t *testing.T, version func(*http.Protocols, bool)) {
+		t.Parallel()
+		b := newObserved(t, snapshot(backend(t, http.HandlerFunc(echo))), impatient)
+		r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm.example.com/", trickle{})
+		// A client that still writes may not see the response.
+		if response, err := b.client(t, version).Do(r); err == nil {
+			response.Body.Close()
+		}
+		b.logged(t, 408, errSlowSender.message)
+	})
+}
+
 func TestAResponseDoesNotWaitForABodyThatNobodyNeeds(t *testing.T) {
 	b := newBed(t, snapshot())
 	c := b.begin(t, "80", "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 100000\r\n\r\n")

@@ -17,8 +17,6 @@ type upload struct {
 	source io.Reader
 	out    *responder
 	limits *limits
-	// openEnded bodies have no length. They are made while they are sent, at any rate.
-	openEnded bool
 
 	// reading is held during Read, which a transport can call after the end of the handler.
 	reading  sync.Mutex
@@ -31,7 +29,7 @@ type upload struct {
 }
 
 func newUpload(r *http.Request, out *responder, l *limits) *upload {
-	return &upload{source: r.Body, out: out, limits: l, openEnded: r.ContentLength < 0, patience: out.timeout}
+	return &upload{source: r.Body, out: out, limits: l, patience: out.timeout}
 }
 
 func (u *upload) Read(p []byte) (int, error) {
@@ -47,10 +45,7 @@ func (u *upload) Read(p []byte) (int, error) {
 		u.setDeadline(time.Time{})
 	}
 	left := u.patience - time.Since(start)
-	u.size, u.patience = u.size+int64(n), u.out.timeout
-	if !u.openEnded {
-		u.patience = min(u.patience, left+time.Duration(n)*timePerByte)
-	}
+	u.size, u.patience = u.size+int64(n), min(u.out.timeout, left+time.Duration(n)*timePerByte)
 
 	u.mu.Lock()
 	defer u.mu.Unlock()
