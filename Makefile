@@ -260,6 +260,9 @@ vpath %.ts $(PLUGINS) $(PLUGINS)/testdata
 bin/wasm/%.wasm: %.ts $(PLUGINS)/node_modules/.package-lock.json
 	cd $(PLUGINS) && node_modules/.bin/asc $(<:$(PLUGINS)/%=%) -O1 --noAssert --use abort=abort_proc_exit --binaryFile ../../$@
 
+bin/wasm/%.wasm: $(PLUGINS)/testdata/%.go
+	GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared -o $@ $<
+
 $(PLUGINS)/node_modules/.package-lock.json: $(PLUGINS)/package-lock.json
 	@hack/need.sh npm nodejs npm
 	@npm --prefix=$(PLUGINS) ci --prefer-offline --no-audit

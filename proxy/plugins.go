@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"sync/atomic"
 
-	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wasm"
@@ -24,28 +23,55 @@ type plugin struct {
 	settings.Plugin
 	source   *routing.Filter
 	failures atomic.Uint64
+	// previous is the version that serves until this one is loaded, if there is one.
+	previous atomic.Pointer[plugin]
 
-	// loading is done when module or err is set.
-	loading context.Context
-	module  *wasm.Plugin
-	err     error
+	// loading is done when the fields below are set.
+	loading  context.Context
+	compiled *wasm.Module
+	module   *wasm.Plugin
+	err      error
 }
 
-func loadPlugin(f *routing.Filter, log logr.Logger) *plugin {
+// loadPlugin returns a version that follows last, which can be nil.
+func loadPlugin(f *routing.Filter, last *plugin, o *Options) *plugin {
 	loading, done := context.WithCancel(context.Background())
 	p := &plugin{source: f, loading: loading}
+	p.previous.Store(last)
 	if p.err = json.Unmarshal(f.Config, &p.Plugin); p.err == nil && len(f.Secret) == 0 {
 		p.err = errNoModule
 	}
+	sameModule := last != nil && bytes.Equal(last.source.Secret, f.Secret)
 	go func() {
-		defer done()
+		if sameModule {
+			<-last.loading.Done()
+			p.compiled = last.compiled
+		}
+		if p.err == nil && p.compiled == nil {
+			p.compiled, p.err = wasm.Compile(f.Secret)
+		}
 		if p.err == nil {
-			p.module, p.err = wasm.Load(f.Secret, p.Plugin, log)
+			p.module, p.err = p.compiled.Start(p.Plugin, o.BodyBufferBudget, o.Log)
 		}
 		if p.err != nil {
-			log.Error(p.err, "Cannot load a plugin", "plugin", p.Name)
+			o.Log.Error(p.err, "Cannot load a plugin", "plugin", p.Name)
 		}
+		done()
+		p.previous.Store(nil)
+		last.retire()
 	}()
+	return p
+}
+
+func (p *plugin) loaded() bool { return p.loading.Err() != nil }
+
+// inForce returns the newest version that is loaded. If none is that can serve requests, they have to wait for p.
+func (p *plugin) inForce() *plugin {
+	if previous := p.previous.Load(); previous != nil && !p.loaded() {
+		if v := previous.inForce(); v.loaded() && (v.err == nil || v.FailOpen) {
+			return v
+		}
+	}
 	return p
 }
 
@@ -78,14 +104,14 @@ func newPlugins(registry prometheus.Registerer) *plugins {
 
 func (all *plugins) byPolicy() map[string]*plugin { return *all.current.Load() }
 
-func (all *plugins) configure(t *routing.Table, log logr.Logger) {
+func (all *plugins) configure(t *routing.Table, o *Options) {
 	last, next := all.byPolicy(), map[string]*plugin{}
 	for _, f := range t.Filters {
 		if f.Name != filter.Wasm {
 			continue
 		}
 		if next[f.Policy] = last[f.Policy]; next[f.Policy] == nil || !next[f.Policy].implements(f) {
-			next[f.Policy] = loadPlugin(f, log)
+			next[f.Policy] = loadPlugin(f, last[f.Policy], o)
 		}
 		if len(f.Secret) > 0 {
 			next[f.Policy].source = f
@@ -93,16 +119,22 @@ func (all *plugins) configure(t *routing.Table, log logr.Logger) {
 	}
 	all.current.Store(&next)
 	for name, p := range last {
-		if next[name] != p {
-			context.AfterFunc(p.loading, p.retire)
+		if next[name] == nil {
+			p.retire()
 		}
 	}
 }
 
+// retire stops the timers of a version once it is loaded. p can be nil.
 func (p *plugin) retire() {
-	if p.module != nil {
-		p.module.Retire()
+	if p == nil {
+		return
 	}
+	context.AfterFunc(p.loading, func() {
+		if p.module != nil {
+			p.module.Retire()
+		}
+	})
 }
 
 var (
@@ -122,8 +154,9 @@ func (*plugins) Describe(out chan<- *prometheus.Desc) {
 // Collect implements prometheus.Collector.
 func (all *plugins) Collect(out chan<- prometheus.Metric) {
 	for _, p := range all.byPolicy() {
+		p = p.inForce()
 		out <- prometheus.MustNewConstMetric(pluginFailures, prometheus.CounterValue, float64(p.failures.Load()), p.Name)
-		if p.loading.Err() == nil || p.err != nil {
+		if !p.loaded() || p.err != nil {
 			continue
 		}
 		for _, m := range p.module.Metrics() {

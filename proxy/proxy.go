@@ -99,7 +99,7 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 		}
 	}
 	p.tokenPolicies.configure(table)
-	p.plugins.configure(table, p.options.Log)
+	p.plugins.configure(table, &p.options)
 	p.pickers.Configure(table)
 	p.providers.Configure(table)
 	p.table, p.clusters = table, upstream.Clusters(table, p.clusters, p.upstream)
@@ -201,7 +201,7 @@ func (p *Proxy) Close() {
 	p.mu.Unlock()
 	upstream.Clusters(&routing.Table{}, p.clusters, nil) // It ends the health checks.
 	p.tokenPolicies.store.Close()
-	p.plugins.configure(&routing.Table{}, p.options.Log)
+	p.plugins.configure(&routing.Table{}, &p.options)
 	p.pickers.Configure(&routing.Table{})
 	p.providers.Configure(&routing.Table{})
 }

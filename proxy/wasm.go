@@ -25,7 +25,7 @@ func withPlugins(t target, next handler) handler {
 	for _, f := range slices.Backward(t.filters(filter.Wasm)) {
 		inner := next
 		next = func(e *exchange, r *http.Request) (*http.Response, error) {
-			response, err := e.config.plugins[f.Policy].handle(e, r, inner)
+			response, err := e.config.plugins[f.Policy].inForce().handle(e, r, inner)
 			if reply, ok := errors.AsType[*wasm.Reply](err); ok {
 				return e.pluginReply(reply), nil
 			}
@@ -36,7 +36,7 @@ func withPlugins(t target, next handler) handler {
 }
 
 func (p *plugin) handle(e *exchange, r *http.Request, next handler) (*http.Response, error) {
-	if p.loading.Err() == nil {
+	if !p.loaded() {
 		select {
 		case <-p.loading.Done():
 		case <-r.Context().Done():
@@ -76,6 +76,14 @@ func (p *plugin) request(e *exchange, r *http.Request, s *wasm.Stream) error {
 	if withBody {
 		if err := e.decompressPrompt(r); err != nil && !unreadable(err) {
 			return err
+		}
+		if s.BodySize = r.ContentLength; s.BodySize < 0 && !e.toGRPC() {
+			// The size selects the instance.
+			if err := body.Of(r).Load(); err != nil {
+				return err
+			}
+			data, _ := body.Of(r).Bytes()
+			s.BodySize = int64(len(data))
 		}
 	}
 	err := s.Request(r, p.OnRequest)

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/go-logr/logr/funcr"
 	"github.com/prometheus/client_golang/prometheus"
 	"golang.org/x/net/websocket"
 
@@ -99,7 +100,7 @@ func TestPluginABI(t *testing.T) {
 		{want: "X-Config: a\r\n"},
 		{do: "set", argument: ":path", value: "/a/../b?c", want: "POST llm /b?c "},
 		{do: "set", argument: "host", value: "other", want: "POST other /v1"},
-		// The host refuses these two values, at which the SDK aborts.
+		// The host refuses these two values.
 		{do: "set", argument: ":method", value: "GET / HTTP/1.1", want: "503 []"},
 		{do: "set", argument: "x-do", value: "aCRLFX-Extra: b", want: "503 []"},
 		{do: "set", argument: "content-length", value: "1", body: "abc", want: "?q abc\n"},
@@ -110,7 +111,7 @@ func TestPluginABI(t *testing.T) {
 		{do: "property", argument: "own", want: "X-Result: value\r\n"},
 		{do: "count", want: "X-Result: 1\r\n"},
 		{do: "count", want: "X-Result: 2\r\n"},
-		{do: "call", want: "X-Result: 12\r\n"},
+		{do: "call", want: "X-Result: 10\r\n"},
 		{do: "delay", want: "X-Result: resumed\r\n"},
 		{do: "status", want: "202 [a200]"},
 		{do: "reply", want: "403 [reply] no"},
@@ -181,6 +182,31 @@ func TestPluginSettings(t *testing.T) {
 		for _, c := range tc.cases {
 			c.check(t, b)
 		}
+	}
+}
+
+func TestAChangedPluginHoldsNoRequest(t *testing.T) {
+	// The plugin logs while it starts, so the log can hold it there.
+	module, held := wasmtest.Module(t, "probe"), make(chan struct{})
+	b := newBed(t, addPlugin(t, pluginBackend(t), module, probePlugin("a")), func(o *Options) {
+		o.Log = funcr.New(func(_, line string) {
+			if strings.Contains(line, "configured: slow") {
+				<-held
+			}
+		}, funcr.Options{})
+	})
+	pluginCase{want: "[a200]"}.check(t, b)
+	first, changed := b.plugins.byPolicy()["a"], probePlugin("a")
+	for _, changed.Configuration = range []string{"slow", "slower"} {
+		b.apply(t, addPlugin(t, pluginBackend(t), module, changed))
+		pluginCase{want: "[a200]"}.check(t, b)
+	}
+	close(held)
+	last := b.plugins.byPolicy()["a"]
+	<-last.loading.Done()
+	pluginCase{want: "[slower200]"}.check(t, b)
+	if last.compiled != first.compiled {
+		t.Error("the same module was compiled again")
 	}
 }
 

@@ -119,7 +119,7 @@ func (in *instance) setBuffer(a []uint64) status {
 	b, data := &m.body, m.body.content()
 	from, to := span(data, a[1], a[2])
 	if err := b.charge(in.stream.Budget, len(data)-(to-from)+len(value)-len(b.edited)); err != nil {
-		// The request ends. With an error, SDKs would end the instance too.
+		// That is no fault of the plugin, so the request ends also with failOpen.
 		in.stream.end(err)
 		return statusOK
 	}

@@ -9,7 +9,7 @@ import (
 )
 
 // callback is a function that a module can export.
-type callback int
+type callback uint8
 
 const (
 	onInitialize callback = iota

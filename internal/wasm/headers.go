@@ -12,7 +12,7 @@ import (
 )
 
 // maxHeadersSize limits what a plugin can add to the headers of a message, in their serialized form. What was received
-// does not count: SDKs abort at an error, so that a client could end the instance, with the requests of others.
+// does not count, because the data plane has admitted it.
 const maxHeadersSize = 128 << 10
 
 type field struct{ name, value string }
@@ -206,12 +206,11 @@ func (in *instance) putHeader(h *headers, a []uint64, replace bool) status {
 	}
 	f := field{canonical(name), string(value)}
 	if replace && !strings.HasPrefix(f.name, ":") {
-		// Few plugins read the status. The value of the client must not pass for theirs.
 		h.remove(f.name)
 	}
 	switch {
 	case h.size()+f.size() > h.limit():
-		return statusLimit
+		return statusInternalFailure
 	case !f.valid():
 		return statusBadArgument
 	case f.name[0] == ':':

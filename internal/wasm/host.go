@@ -13,26 +13,13 @@ import (
 	"github.com/gangway-serving/gangway/internal/wasm/meter"
 )
 
-// status is the result of a host function.
-type status = uint32
-
-const (
-	statusOK            status = 0
-	statusNotFound      status = 1
-	statusBadArgument   status = 2
-	statusInvalidMemory status = 6
-	statusCASMismatch   status = 8
-	statusLimit         status = 10 // INTERNAL_FAILURE
-	statusUnimplemented status = 12
-)
-
 const (
 	// fuel is what a module gets between two looks at the clock.
 	fuel     = 1 << 20 / meter.BytesPerFuel
 	maxStack = 8 << 20
 
-	levelDebug, levelInfo, levelError, levelCritical = 1, 2, 4, 5
-	logsPerSecond, maxLogSize                        = 100, 4 << 10
+	levelDebug, levelInfo, levelWarn, levelError, levelCritical = 1, 2, 3, 4, 5
+	logsPerSecond, maxLogSize                                   = 100, 4 << 10
 )
 
 // hostFunction is a function that a module can import. Without a signature, it fits all that return a status.
@@ -51,7 +38,7 @@ var proxyFunctions = map[string]hostFunction{
 	"proxy_get_current_time_nanoseconds": {"i:i", (*instance).getTime},
 	"proxy_set_tick_period_milliseconds": {"i:i", (*instance).setTimer},
 	"proxy_set_effective_context":        {"i:i", (*instance).setContext},
-	"proxy_done":                         always(statusNotFound), // No context waits for it.
+	"proxy_done":                         always(statusOK), // No context waits for it.
 	"proxy_get_buffer_bytes":             {"iiiii:i", (*instance).getBuffer},
 	"proxy_get_buffer_status":            {"iii:i", (*instance).getBufferStatus},
 	"proxy_set_buffer_bytes":             {"iiiii:i", (*instance).setBuffer},
@@ -73,6 +60,20 @@ var proxyFunctions = map[string]hostFunction{
 	"proxy_increment_metric":             {"iI:i", withMetric((*instance).incrementMetric)},
 	"proxy_record_metric":                {"iI:i", withMetric((*instance).recordMetric)},
 	"proxy_get_metric":                   {"ii:i", withMetric((*instance).getMetric)},
+
+	// Plugins have no network and no queues.
+	"proxy_http_call":             always(statusInternalFailure),
+	"proxy_grpc_call":             always(statusInternalFailure),
+	"proxy_grpc_stream":           always(statusInternalFailure),
+	"proxy_grpc_send":             always(statusNotFound),
+	"proxy_grpc_cancel":           always(statusNotFound),
+	"proxy_grpc_close":            always(statusNotFound),
+	"proxy_get_status":            always(statusUnimplemented),
+	"proxy_register_shared_queue": always(statusUnimplemented),
+	"proxy_resolve_shared_queue":  always(statusNotFound),
+	"proxy_enqueue_shared_queue":  always(statusNotFound),
+	"proxy_dequeue_shared_queue":  always(statusNotFound),
+	"proxy_call_foreign_function": always(statusNotFound),
 
 	// Compilers add these.
 	"abort":                           {"iiii:", (*instance).exit},
@@ -96,9 +97,9 @@ func findHostFunction(module, name string) (f hostFunction, ok bool) {
 }
 
 // link provides the functions that the module imports.
-func (p *Plugin) link(ctx context.Context) error {
+func (m *Module) link(ctx context.Context) error {
 	modules := map[string]wazero.HostModuleBuilder{}
-	for _, imported := range p.compiled.ImportedFunctions() {
+	for _, imported := range m.compiled.ImportedFunctions() {
 		module, name, _ := imported.Import()
 		f, ok := findHostFunction(module, name)
 		if !ok {
@@ -107,14 +108,14 @@ func (p *Plugin) link(ctx context.Context) error {
 		if s := signature(imported); s != f.signature && (f.signature != "" || !strings.HasSuffix(s, ":i")) {
 			return fmt.Errorf("it imports %.64q with other parameters or results than in the ABI", name)
 		}
-		p.changesBodies = p.changesBodies || name == "proxy_set_buffer_bytes"
+		m.changesBodies = m.changesBodies || name == "proxy_set_buffer_bytes"
 		if modules[module] == nil {
-			modules[module] = p.runtime.NewHostModuleBuilder(module)
+			modules[module] = m.runtime.NewHostModuleBuilder(module)
 		}
-		modules[module].NewFunctionBuilder().WithGoModuleFunction(f, imported.ParamTypes(), imported.ResultTypes()).Export(name)
+		modules[module].NewFunctionBuilder().WithGoModuleFunction(f.forSDKs(name), imported.ParamTypes(), imported.ResultTypes()).Export(name)
 	}
-	for _, m := range modules {
-		if _, err := m.Instantiate(ctx); err != nil {
+	for _, builder := range modules {
+		if _, err := builder.Instantiate(ctx); err != nil {
 			return err
 		}
 	}
@@ -126,7 +127,13 @@ func (f hostFunction) Call(ctx context.Context, m api.Module, stack []uint64) {
 	in := ctx.Value(instanceKey{}).(*instance)
 	in.bind(m)
 	in.watch.check()
-	stack[0] = uint64(f.call(in, stack))
+	if in.replay != nil {
+		stack[0] = uint64(in.repeatHostCall())
+		return
+	}
+	result := f.call(in, stack)
+	in.journal.add(step{kind: stepReturn, args: [3]uint32{result}})
+	stack[0] = uint64(result)
 }
 
 func (*instance) refuel(a []uint64) uint32 {

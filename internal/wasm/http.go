@@ -12,7 +12,7 @@ import (
 func (p *Plugin) ReadsRequestBodies() bool { return p.readsRequestBodies }
 
 // ChangesBodies reports whether a body can have another length after the plugin.
-func (p *Plugin) ChangesBodies() bool { return p.changesBodies }
+func (p *Plugin) ChangesBodies() bool { return p.module.changesBodies }
 
 // Request shows the headers of a request to the plugin, and applies its changes. Without notify, it is not called, but
 // can read them later.
@@ -98,7 +98,7 @@ func (s *Stream) Response(r *http.Response, headers, body bool) error {
 			f.fill(make([]byte, min(r.ContentLength, 32<<10)))
 			s.in.slot.Lock()
 		}
-		if s.plugin.changesBodies {
+		if s.plugin.ChangesBodies() {
 			if r.ContentLength, length = -1, nil; errors.Is(f.err, io.EOF) {
 				r.ContentLength, length = int64(len(f.passed)), []string{strconv.Itoa(len(f.passed))}
 			}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 )
 
 // rootContext is the ID of the context that belongs to no request.
@@ -24,6 +25,7 @@ type instance struct {
 	// ctx leads host functions to the instance.
 	ctx       context.Context
 	module    api.Module
+	memory    linearMemory
 	functions [len(callbacks)]api.Function
 	stack     [3]uint64
 	watch     stopwatch
@@ -32,7 +34,13 @@ type instance struct {
 	// complaint is the last error that the current callback has logged. SDKs report their panics so.
 	complaint string
 
-	allocating, configuring bool
+	started, allocating, configuring bool
+
+	journal journal
+	// replay has the steps that are left during a replay. Otherwise it is nil.
+	replay []step
+	// restored says that a callback has failed. The cause can be in its memory, such as a leak, so it is replaced soon.
+	restored bool
 
 	streams map[uint32]*Stream
 	lastID  uint32
@@ -48,15 +56,11 @@ type instanceKey struct{}
 
 // start returns a new instance, which may have ended already.
 func start(p *Plugin, s *slot) *instance {
-	in := &instance{plugin: p, slot: s, streams: map[uint32]*Stream{}, lastID: rootContext, watch: stopwatch{limit: startTime}}
-	in.ctx = context.WithValue(context.Background(), instanceKey{}, in)
-	in.watch.start()
-	module, err := p.runtime.InstantiateModule(in.ctx, p.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
-	in.watch.stop()
-	if err != nil {
-		in.fail("start", err)
-	} else {
-		in.bind(module)
+	in := &instance{plugin: p, slot: s, streams: map[uint32]*Stream{}, lastID: rootContext}
+	in.ctx = experimental.WithMemoryAllocator(context.WithValue(context.Background(), instanceKey{}, in), &in.memory)
+	in.memory = linearMemory{limit: s.maxMemory, watch: &in.watch}
+	if err := in.instantiate(); err != nil {
+		in.end(in.report("start", err))
 	}
 	if in.functions[onInitialize] != nil {
 		in.call(onInitialize, nil)
@@ -71,13 +75,24 @@ func start(p *Plugin, s *slot) *instance {
 	case !in.agrees(onConfigure, len(p.config.Configuration)):
 		in.err = fmt.Errorf("%w: %w", ErrConfig, in.err)
 	}
-	in.watch.limit = p.config.MaxTime
+	in.started = true
 	return in
 }
 
+func (in *instance) instantiate() error {
+	m := in.plugin.module
+	in.watch.start(startTime)
+	module, err := m.runtime.InstantiateModule(in.ctx, m.compiled, wazero.NewModuleConfig().WithName("").WithStartFunctions())
+	in.watch.stop()
+	if err == nil {
+		in.bind(module)
+	}
+	return err
+}
+
 func (in *instance) agrees(c callback, size int) bool {
-	if in.functions[c] != nil && in.call(c, nil, rootContext, uint64(size)) == 0 && in.err == nil {
-		in.fail(callbacks[c].name, errors.New("it returned false"))
+	if in.functions[c] != nil && in.call(c, nil, rootContext, uint32(size)) == 0 && in.err == nil {
+		in.end(in.report(callbacks[c].name, errors.New("it returned false")))
 	}
 	return in.err == nil
 }
@@ -96,54 +111,125 @@ func (in *instance) bind(m api.Module) {
 	}
 }
 
-// call returns the result of a callback, or 0 if the module lacks it or the instance has ended.
-func (in *instance) call(c callback, s *Stream, args ...uint64) uint32 {
-	f := in.functions[c]
-	if f == nil {
+// call returns the result of a callback, or 0 if it fails, the module lacks it or the instance has ended.
+func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
+	if in.functions[c] == nil {
 		return 0
 	}
+	j, hasOthers := &in.journal, len(in.streams) > int(flag(s != nil))
+	if hasOthers && j.full() {
+		in.checkpoint()
+	}
+	before, this := len(j.steps), step{kind: stepCall, callback: c}
+	copy(this.args[:], args)
+	j.add(this)
 	in.stream, in.complaint, in.configuring = s, "", c == onConfigure
-	copy(in.stack[:], args)
-	in.watch.start()
-	err := f.CallWithStack(in.ctx, in.stack[:])
-	in.watch.stop()
+	err := in.run(this, in.timeFor(s))
 	in.stream = nil
-	if err != nil {
-		in.fail(callbacks[c].name, err)
-		return 0
+	if err == nil {
+		return uint32(in.stack[0])
 	}
-	return uint32(in.stack[0])
+	if err = in.report(callbacks[c].name, err); !hasOthers {
+		in.end(err)
+	} else if restoreErr := in.restore(before); restoreErr != nil {
+		in.end(in.report("restore", restoreErr))
+	} else {
+		in.restored = true
+		in.blame(c, s, err)
+	}
+	return 0
 }
 
-// crash is why an instance has ended.
+func (in *instance) timeFor(s *Stream) time.Duration {
+	if !in.started {
+		return startTime
+	}
+	limit := in.plugin.config.MaxTime + timePerMiB*time.Duration(len(in.memory.bytes)>>20)
+	if s != nil {
+		limit += timePerByte * time.Duration(len(s.request.body.content())+len(s.response.body.content()))
+	}
+	return limit
+}
+
+func (in *instance) run(call step, limit time.Duration) error {
+	for i, arg := range call.args {
+		in.stack[i] = uint64(arg)
+	}
+	in.watch.start(limit)
+	err := in.functions[call.callback].CallWithStack(in.ctx, in.stack[:])
+	in.journal.spend(int(in.watch.stop() / timePerRoom))
+	return err
+}
+
+// blame fails the requests that depend on a callback that was undone.
+func (in *instance) blame(c callback, s *Stream, err error) {
+	if s != nil {
+		if s.fail(err); c == onContextCreate {
+			delete(in.streams, s.id)
+		}
+		return
+	}
+	// The timer would fail again, from the same state.
+	in.setTickPeriod(0)
+	for _, s := range in.streams {
+		if s.request.waiting != nil || s.response.waiting != nil {
+			s.fail(err)
+		}
+	}
+}
+
+// crash is why a plugin has failed.
 type crash string
 
 func (c crash) Error() string { return string(c) }
 
 func (crash) Unwrap() error { return ErrFailed }
 
-// fail ends the instance and frees its memory.
-func (in *instance) fail(during string, err error) {
+// report logs a failure, and returns it as a crash.
+func (in *instance) report(during string, err error) error {
 	text, _, _ := strings.Cut(err.Error(), "\n") // A stack trace follows.
-	text = during + ": " + strings.TrimSuffix(text, " (recovered by wazero)")
+	err = crash(during + ": " + strings.TrimSuffix(text, " (recovered by wazero)"))
 	if in.complaint != "" {
-		text += fmt.Sprintf(", after logging %.300q", in.complaint)
-	}
-	in.err = crash(text)
-	var size uint32
-	if in.module != nil {
-		size = in.module.Memory().Size()
-		_ = in.module.Close(in.ctx) // It has no files.
+		err = fmt.Errorf("%w, after logging %.300q", err, in.complaint)
 	}
 	if in.plugin.logRate.Allow() {
-		in.plugin.log.Error(in.err, "An instance of a plugin has ended", "requests", len(in.streams), "memoryBytes", size)
+		in.plugin.log.Error(err, "A plugin has failed", "memoryBytes", len(in.memory.bytes))
 	}
+	return err
+}
+
+// end frees the memory of the instance. Its requests fail at their next callback.
+func (in *instance) end(err error) {
 	for _, s := range in.streams {
 		s.wake()
 	}
-	in.module, in.streams = nil, nil
-	clear(in.functions[:])
+	in.closeModule()
+	in.err, in.streams, in.journal = err, nil, journal{}
 	in.setTickPeriod(0)
+}
+
+func (in *instance) closeModule() {
+	if in.module != nil {
+		_ = in.module.Close(in.ctx) // It has no files.
+	}
+	in.module, in.allocating = nil, false
+	clear(in.functions[:])
+}
+
+// grown reports whether large bodies have taken more memory than other instances can have. A module cannot return any.
+func (in *instance) grown() bool { return int64(len(in.memory.bytes)) > in.plugin.config.MaxMemory }
+
+// forget removes the context of a request. After the last one, an instance ends if a new one is better.
+func (in *instance) forget(s *Stream) {
+	if in.streams[s.id] == s {
+		for _, c := range [...]callback{onDone, onLog, onDelete} {
+			in.call(c, s, s.id)
+		}
+		delete(in.streams, s.id)
+	}
+	if spent := in.restored || in.grown(); spent && len(in.streams) == 0 && in.err == nil {
+		in.end(ErrClosed)
+	}
 }
 
 func (in *instance) setTickPeriod(period time.Duration) {

@@ -3,12 +3,41 @@ package wasm
 import (
 	"encoding/binary"
 	"errors"
+	"slices"
+
+	"github.com/tetratelabs/wazero/experimental"
 )
 
 // All access to the memory of a module is in this file. Addresses and sizes are arguments of host functions, whose upper
 // 32 bits are undefined.
 
-// view returns a part of the memory. It is valid until the module runs again, which includes give.
+// linearMemory gives each instance its own limit, which a runtime has only for all.
+type linearMemory struct {
+	bytes []byte
+	limit int64
+	watch *stopwatch
+}
+
+// Allocate implements experimental.MemoryAllocator.
+func (m *linearMemory) Allocate(_, _ uint64) experimental.LinearMemory {
+	m.bytes = []byte{}
+	return m
+}
+
+// Reallocate implements experimental.LinearMemory.
+func (m *linearMemory) Reallocate(size uint64) []byte {
+	if size > uint64(m.limit) {
+		return nil
+	}
+	// The copy takes as long as all earlier requests have made it.
+	m.watch.exempt(func() { m.bytes = slices.Grow(m.bytes, int(size)-len(m.bytes))[:size] })
+	return m.bytes
+}
+
+// Free implements experimental.LinearMemory.
+func (m *linearMemory) Free() { m.bytes = nil }
+
+// view returns a part of the memory to read. It is valid until the module runs again, which includes give.
 func (in *instance) view(address, size uint64) ([]byte, bool) {
 	return in.module.Memory().Read(uint32(address), uint32(size))
 }
@@ -21,22 +50,23 @@ func (in *instance) views(a []uint64) (first, second []byte, ok bool) {
 	return first, second, ok
 }
 
-func (in *instance) put32(address uint64, v uint32) status {
-	b, ok := in.view(address, 4)
+// put is the only way to change the memory, because the journal needs each change.
+func put[T string | []byte](in *instance, address uint64, data T) status {
+	b, ok := in.view(address, uint64(len(data)))
 	if !ok {
 		return statusInvalidMemory
 	}
-	binary.LittleEndian.PutUint32(b, v)
+	copy(b, data)
+	in.journal.addWrite(uint32(address), b)
 	return statusOK
 }
 
+func (in *instance) put32(address uint64, v uint32) status {
+	return put(in, address, binary.LittleEndian.AppendUint32(make([]byte, 0, 4), v))
+}
+
 func (in *instance) put64(address, v uint64) status {
-	b, ok := in.view(address, 8)
-	if !ok {
-		return statusInvalidMemory
-	}
-	binary.LittleEndian.PutUint64(b, v)
-	return statusOK
+	return put(in, address, binary.LittleEndian.AppendUint64(make([]byte, 0, 8), v))
 }
 
 // give copies data to memory that the module allocates, and stores its address and size.
@@ -46,21 +76,20 @@ func give[T string | []byte](in *instance, data T, addressAt, sizeAt uint64) sta
 	// empty configuration from the one that it gets back.
 	if last, _ := in.module.Memory().ReadUint32Le(uint32(addressAt)); len(data) > 0 || last != 0 && in.configuring {
 		address = in.allocate(len(data))
-		b, ok := in.view(uint64(address), uint64(len(data)))
-		if !ok {
-			return statusInvalidMemory
+		if result := put(in, uint64(address), data); result != statusOK {
+			return result
 		}
-		copy(b, data)
 	}
 	return max(in.put32(addressAt, address), in.put32(sizeAt, uint32(len(data))))
 }
 
-// allocate ends the instance if it has no memory. SDKs take an error for an empty value, and would let a body pass unread.
+// allocate ends the callback if the module has no memory. SDKs take an error for an empty value, and would let a body pass unread.
 func (in *instance) allocate(size int) uint32 {
 	if in.allocating {
 		// Both calls would use the same stack.
 		panic(errors.New("its allocator called a host function that allocates"))
 	}
+	in.journal.add(step{kind: stepAllocate, args: [3]uint32{uint32(size)}})
 	stack := []uint64{uint64(size)}
 	in.allocating = true
 	err := in.functions[onAllocate].CallWithStack(in.ctx, stack)

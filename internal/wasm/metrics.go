@@ -6,7 +6,12 @@ import (
 	"unicode/utf8"
 )
 
-const maxMetrics, maxMetricName = 1000, 256
+const (
+	maxMetrics, maxMetricName = 1000, 256
+	// discardedMetric is the ID of all that exceed a limit. A request is worth more than its count, and if one client has
+	// caused too many names, those of all others would fail.
+	discardedMetric = maxMetrics + 1
+)
 
 // MetricType is that of the ABI.
 type MetricType uint32
@@ -46,7 +51,7 @@ func (in *instance) defineMetric(a []uint64) status {
 	switch {
 	case !ok:
 		return statusInvalidMemory
-	case kind > Histogram, len(name) > maxMetricName, !utf8.Valid(name):
+	case kind > Histogram:
 		return statusBadArgument
 	}
 	m := &in.plugin.metrics
@@ -54,8 +59,9 @@ func (in *instance) defineMetric(a []uint64) status {
 	defer m.mu.Unlock()
 	i := slices.IndexFunc(m.all, func(m Metric) bool { return m.Type == kind && m.Name == string(name) })
 	if i < 0 {
-		if i = len(m.all); i == maxMetrics {
-			return statusLimit
+		if i = len(m.all); i == maxMetrics || len(name) > maxMetricName || !utf8.Valid(name) {
+			in.write(levelWarn, []byte("A metric is discarded: a plugin can have 1,000, with names of up to 256 bytes of UTF-8"))
+			return in.put32(a[3], discardedMetric)
 		}
 		m.all = append(m.all, Metric{Name: string(name), Type: kind})
 	}
@@ -65,6 +71,9 @@ func (in *instance) defineMetric(a []uint64) status {
 // withMetric resolves the first of the two arguments of a host function.
 func withMetric(f func(*instance, *Metric, uint64) status) func(*instance, []uint64) status {
 	return func(in *instance, a []uint64) status {
+		if uint32(a[0]) == discardedMetric {
+			return f(in, &Metric{Type: Gauge}, a[1])
+		}
 		m, i := &in.plugin.metrics, uint32(a[0])-1
 		m.mu.Lock()
 		defer m.mu.Unlock()

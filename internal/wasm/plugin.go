@@ -1,11 +1,10 @@
 // Package wasm runs HTTP plugins with the ABI proxy-wasm 0.2: https://github.com/proxy-wasm/spec.
 //
 // A Plugin has a few instances of its module. Each has the contexts of many requests, and is locked only during a callback.
-// An instance that traps or exceeds a limit is replaced, and its contexts are lost.
+// A callback that traps or exceeds a limit is undone, so that only its own request fails: see journal.go.
 package wasm
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"runtime"
@@ -29,9 +28,15 @@ const (
 	startTime = 10 * time.Second
 	// restartDelay is the time between attempts to start an instance.
 	restartDelay = time.Second
+	// timePerByte is what a callback gets for its body besides MaxTime: many times what Go needs to decode JSON.
+	timePerByte = time.Microsecond
+	// timePerMiB is what it gets for the memory of its instance. Any callback can have to collect the garbage of all requests.
+	timePerMiB = 2 * time.Millisecond
+	// largeBody is the size above which a request would stall the others of its instance, or fill its memory.
+	largeBody = 512 << 10
 )
 
-// Errors of Load and Check wrap the one that says what has to change.
+// Errors of Compile, Start and Check wrap the one that says what has to change.
 var (
 	ErrModule = errors.New("the module cannot be used")
 	ErrMemory = errors.New("the module needs more memory")
@@ -41,11 +46,10 @@ var (
 
 // Plugin is a compiled module with its configuration. The garbage collector frees it after Retire.
 type Plugin struct {
-	config   settings.Plugin
-	runtime  wazero.Runtime
-	compiled wazero.CompiledModule
-	// These say that the module exports or imports the functions for that.
-	readsRequestBodies, readsResponseBodies, changesBodies bool
+	config settings.Plugin
+	module *Module
+	// These say that the module exports the functions for that.
+	readsRequestBodies, readsResponseBodies bool
 
 	log     logr.Logger
 	debug   bool
@@ -53,7 +57,9 @@ type Plugin struct {
 	shared  sharedData
 	metrics metrics
 
-	slots   []slot
+	slots []slot
+	// large is for the requests with a largeBody.
+	large   slot
 	turn    atomic.Uint32
 	retired atomic.Bool
 }
@@ -61,50 +67,60 @@ type Plugin struct {
 // slot is the place of an instance. Its lock guards the instance, its predecessors and their Streams.
 type slot struct {
 	sync.Mutex
-	instance  *instance
-	nextStart time.Time
+	// draining only serves the requests that it had when instance replaced it.
+	instance, draining *instance
+	nextStart          time.Time
+	maxMemory          int64
 }
 
-// Load compiles a module and starts its first instance.
-func Load(module []byte, s settings.Plugin, log logr.Logger) (*Plugin, error) {
-	metered, err := meter.Rewrite(module)
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrModule, err)
-	}
-	p := newPlugin(s, log)
-	if err := p.compile(wazero.NewRuntimeConfig(), metered); err != nil {
-		return nil, err
+// Start starts the first instance of a plugin. If its memory grows, that for large bodies can have bodyMemory more.
+func (m *Module) Start(s settings.Plugin, bodyMemory int64, log logr.Logger) (*Plugin, error) {
+	p := newPlugin(m, s, log)
+	if s.MemoryGrows {
+		p.large.maxMemory += bodyMemory
 	}
 	startErr := p.start()
 	return p, startErr
 }
 
-// Check returns the error that Load would return. It starts the module in an interpreter, so that no machine code of a
-// plugin runs in a process that can read Secrets. A module that is too large for that is only compiled.
-func Check(module []byte, s settings.Plugin) error {
-	metered, err := meter.Rewrite(module)
+// Check returns the error that Compile or Start would return. It starts the module in an interpreter, so that no machine code
+// of a plugin runs in a process that can read Secrets. A module that is too large for that is only compiled.
+func Check(binary []byte, s settings.Plugin) error {
+	metered, err := meter.Rewrite(binary)
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrModule, err)
 	}
-	p := newPlugin(s, logr.Discard())
-	p.Retire()
-	if len(metered.Binary) > maxInterpreted {
-		return p.compile(wazero.NewRuntimeConfig(), metered)
+	engine, interpreted := wazero.NewRuntimeConfig(), len(metered.Binary) <= maxInterpreted
+	if interpreted {
+		engine = wazero.NewRuntimeConfigInterpreter()
 	}
-	if err := p.compile(wazero.NewRuntimeConfigInterpreter(), metered); err != nil {
+	m, err := compile(engine, metered)
+	switch {
+	case err != nil:
 		return err
+	case !interpreted:
+		return m.fits(s.MaxMemory)
 	}
+	p := newPlugin(m, s, logr.Discard())
+	p.Retire()
 	return p.start()
 }
 
-func newPlugin(s settings.Plugin, log logr.Logger) *Plugin {
-	return &Plugin{
-		config: s, log: log.WithValues("plugin", s.Name), debug: log.V(1).Enabled(), logRate: rate.NewLimiter(logsPerSecond, logsPerSecond),
-		slots: make([]slot, min(max(runtime.GOMAXPROCS(0), 2), 8)),
+func newPlugin(m *Module, s settings.Plugin, log logr.Logger) *Plugin {
+	p := &Plugin{
+		config: s, module: m, log: log.WithValues("plugin", s.Name), debug: log.V(1).Enabled(), logRate: rate.NewLimiter(logsPerSecond, logsPerSecond),
+		slots: make([]slot, min(max(runtime.GOMAXPROCS(0), 2), 8)), large: slot{maxMemory: s.MaxMemory},
 	}
+	for i := range p.slots {
+		p.slots[i].maxMemory = s.MaxMemory
+	}
+	return p
 }
 
 func (p *Plugin) start() error {
+	if err := p.module.fits(p.config.MaxMemory); err != nil {
+		return err
+	}
 	first := &p.slots[0]
 	first.Lock()
 	defer first.Unlock()
@@ -114,35 +130,15 @@ func (p *Plugin) start() error {
 	return err
 }
 
-func (p *Plugin) compile(engine wazero.RuntimeConfig, metered meter.Metered) (err error) {
-	defer func() {
-		// A bug in the compiler must not let a module end the process.
-		if r := recover(); r != nil {
-			err = fmt.Errorf("%w: %v", ErrModule, r)
-		}
-	}()
-	pages := uint32(p.config.MaxMemory / pageSize)
-	if metered.Pages > pages {
-		return fmt.Errorf("%w: it starts with %d bytes", ErrMemory, int64(metered.Pages)*pageSize)
-	}
-	ctx := context.Background()
-	p.runtime = wazero.NewRuntimeWithConfig(ctx, engine.WithMemoryLimitPages(pages))
-	if p.compiled, err = p.runtime.CompileModule(ctx, metered.Binary); err == nil {
-		if err = checkExports(p.compiled); err == nil {
-			err = p.link(ctx)
-		}
-	}
-	if err != nil {
-		return fmt.Errorf("%w: %w", ErrModule, err)
-	}
-	return nil
-}
-
 // Retire stops the timers of instances without requests. Requests that still arrive are served.
 func (p *Plugin) Retire() { p.retired.Store(true) }
 
-// lockSlot prefers a free slot. Slots take turns, so that a failure loses only a share of the open requests.
-func (p *Plugin) lockSlot() *slot {
+// lockSlot prefers a free slot. Slots take turns, so that they share the memory of the open requests.
+func (p *Plugin) lockSlot(bodySize int64) *slot {
+	if bodySize > largeBody {
+		p.large.Lock()
+		return &p.large
+	}
 	n := uint32(len(p.slots))
 	first := p.turn.Add(1) % n
 	for i := range n {
@@ -156,6 +152,11 @@ func (p *Plugin) lockSlot() *slot {
 
 // instanceOf returns the instance of a locked slot, and starts one if necessary.
 func (p *Plugin) instanceOf(s *slot) (*instance, error) {
+	// Only one instance drains, or else clients could fill the memory with them.
+	canDrain := s.draining == nil || s.draining.err != nil
+	if in := s.instance; in != nil && in.restored && !in.grown() && canDrain {
+		s.instance, s.draining = nil, in
+	}
 	if s.instance == nil || s.instance.err != nil && !time.Now().Before(s.nextStart) {
 		if s.instance = start(p, s); s.instance.err != nil {
 			s.nextStart = time.Now().Add(restartDelay)

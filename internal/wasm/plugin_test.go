@@ -24,7 +24,11 @@ var probeConfig = settings.Plugin{Name: "ns/probe", RootID: "probe", Configurati
 
 func loadProbe(t testing.TB, log logr.Logger) *Plugin {
 	t.Helper()
-	p, err := Load(wasmtest.Module(t, "probe"), probeConfig, log)
+	m, err := Compile(wasmtest.Module(t, "probe"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := m.Start(probeConfig, 0, log)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,7 +78,7 @@ func TestCheck(t *testing.T) {
 	}
 }
 
-func TestFailureEndsOnlyItsInstance(t *testing.T) {
+func TestFailureEndsOnlyItsRequest(t *testing.T) {
 	p := loadProbe(t, logr.Discard())
 	for action, want := range map[string]string{
 		"trap": "unreachable", "allocate": "unreachable", "descend": "stack overflow", "loop": "more than 10ms", "branch": "more than 10ms",
@@ -90,12 +94,14 @@ func TestFailureEndsOnlyItsInstance(t *testing.T) {
 			open = append(open, s)
 		}
 		if strings.Contains(want, "10ms") {
-			open[0].in.watch.limit = 10 * time.Millisecond
+			p.config.MaxTime = 10 * time.Millisecond
 		}
 		go runtime.GC() // It waits until the plugin can be preempted.
-		if _, err := begin(p, action, ""); !errors.Is(err, ErrFailed) || !strings.Contains(err.Error(), want) {
+		failed, err := begin(p, action, "")
+		if failed.Close(); !errors.Is(err, ErrFailed) || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", action, err, want)
 		}
+		p.config.MaxTime = probeConfig.MaxTime
 		lost := 0
 		for _, s := range open {
 			if s.Response(&http.Response{StatusCode: http.StatusOK, Header: http.Header{}}, true, true) != nil {
@@ -103,8 +109,8 @@ func TestFailureEndsOnlyItsInstance(t *testing.T) {
 			}
 			s.Close()
 		}
-		if lost != each {
-			t.Errorf("%s: %d of %d requests failed, want %d", action, lost, len(open), each)
+		if lost != 0 {
+			t.Errorf("%s: %d of %d requests other requests failed", action, lost, len(open))
 		}
 	}
 }
@@ -182,7 +188,7 @@ func FuzzHostFunctions(f *testing.F) {
 		if again, ok := parseHeaders(h.serialize()); !ok || !slices.Equal(again.fields, h.fields) {
 			t.Errorf("the headers are not valid: %q", h.fields)
 		}
-		in.fail("test", errors.New("its memory is overwritten"))
+		in.end(errors.New("its memory is overwritten"))
 		in.slot.Unlock()
 		s.Close()
 		if used := *s.Budget.(*account); used != 0 || string(body) != "the body" {

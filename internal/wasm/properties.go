@@ -39,7 +39,7 @@ func (in *instance) setProperty(a []uint64) status {
 	}
 	switch {
 	case size > maxPropertiesSize:
-		return statusLimit
+		return statusInternalFailure
 	case p.values == nil:
 		p.values = map[string]string{}
 	}

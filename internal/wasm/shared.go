@@ -50,7 +50,7 @@ func (in *instance) setShared(a []uint64) status {
 	case exists && version != 0 && version != old.version:
 		return statusCASMismatch
 	case size > in.plugin.config.MaxMemory:
-		return statusLimit
+		return statusInternalFailure
 	case d.entries == nil:
 		d.entries = map[string]sharedValue{}
 	}

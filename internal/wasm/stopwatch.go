@@ -15,14 +15,28 @@ var epoch = time.Now()
 // the time on the clock would end healthy plugins.
 type stopwatch struct {
 	limit time.Duration
-	// next is when the CPU time is read again, since the epoch.
-	next time.Duration
+	// began is when it was started, and next when the CPU time is read again, since the epoch.
+	began, next time.Duration
 	// base is the CPU time of the thread when the goroutine was locked to it.
 	base   time.Duration
 	locked bool
 }
 
-func (w *stopwatch) start() { w.next = time.Since(epoch) + unmeasured }
+func (w *stopwatch) start(limit time.Duration) {
+	w.limit, w.began = limit, time.Since(epoch)
+	w.next = w.began + unmeasured
+}
+
+// exempt runs work of the host whose time does not count.
+func (w *stopwatch) exempt(work func()) {
+	if !w.locked {
+		work() // The count begins at the next check.
+		return
+	}
+	before := threadTime()
+	work()
+	w.base += threadTime() - before
+}
 
 // check panics if the time is over. That is how a host function ends a call.
 func (w *stopwatch) check() {
@@ -41,9 +55,11 @@ func (w *stopwatch) check() {
 	w.next = now + left
 }
 
-func (w *stopwatch) stop() {
+// stop returns the time on the clock.
+func (w *stopwatch) stop() time.Duration {
 	if w.locked {
 		w.locked = false
 		runtime.UnlockOSThread()
 	}
+	return time.Since(epoch) - w.began
 }

@@ -41,6 +41,8 @@ type Exchange struct {
 	ID, Scheme, Path, Route, Cluster string
 	Start                            time.Time
 	Budget                           Budget
+	// BodySize is that of the request's body if the plugin gets it, and if it is known.
+	BodySize int64
 	// Failed is called at most once, with an ErrFailed. If it returns nil, the request goes on without the plugin.
 	Failed func(error) error
 }
@@ -79,7 +81,7 @@ func (p *Plugin) NewStream(e Exchange) *Stream { return &Stream{Exchange: e, plu
 
 // open creates the context, and leaves its instance locked. So requests that wait for an instance are not lost with it.
 func (s *Stream) open() {
-	in, err := s.plugin.instanceOf(s.plugin.lockSlot())
+	in, err := s.plugin.instanceOf(s.plugin.lockSlot(s.BodySize))
 	s.in = in
 	if s.err = s.ctx.Err(); err != nil || s.err != nil {
 		return
@@ -92,7 +94,7 @@ func (s *Stream) open() {
 	if s.plugin.retired.Load() && len(in.streams) == 1 {
 		in.setTickPeriod(in.tickPeriod)
 	}
-	in.call(onContextCreate, s, uint64(s.id), rootContext)
+	in.call(onContextCreate, s, s.id, rootContext)
 }
 
 // Close deletes the context.
@@ -102,13 +104,8 @@ func (s *Stream) Close() {
 	}
 	s.in.slot.Lock()
 	defer s.in.slot.Unlock()
-	if s.id != 0 {
-		for _, c := range [...]callback{onDone, onLog, onDelete} {
-			s.in.call(c, s, uint64(s.id))
-		}
-		delete(s.in.streams, s.id)
-	}
 	s.end(ErrClosed)
+	s.in.forget(s)
 	s.request.body.free(s.Budget)
 	s.response.body.free(s.Budget)
 }
@@ -125,15 +122,17 @@ func (s *Stream) Err() error {
 
 // active reports whether the plugin still takes part in the request.
 func (s *Stream) active() bool {
-	if s.err == nil && !s.skipped && s.in.err != nil {
+	if s.in.err != nil {
 		s.fail(s.in.err)
 	}
 	return s.err == nil && !s.skipped
 }
 
 func (s *Stream) fail(err error) {
-	s.skipped = true
-	s.end(s.Failed(err))
+	if s.err == nil && !s.skipped {
+		s.skipped = true
+		s.end(s.Failed(err))
+	}
 }
 
 func (s *Stream) end(err error) {
@@ -158,7 +157,7 @@ func (m *message) wake() {
 // pauses calls a callback, and reports whether the message has to wait.
 func (s *Stream) pauses(m *message, c callback, size int, last bool) bool {
 	m.resumed = false
-	paused := s.active() && s.in.call(c, s, uint64(s.id), uint64(size), flag(last)) != 0
+	paused := s.active() && s.in.call(c, s, s.id, uint32(size), flag(last)) != 0
 	return s.active() && paused && !m.resumed
 }
 
@@ -189,7 +188,7 @@ func (s *Stream) pass(m *message, c callback, size int, last bool) {
 	}
 }
 
-func flag(b bool) uint64 {
+func flag(b bool) uint32 {
 	if b {
 		return 1
 	}
@@ -222,7 +221,6 @@ func (in *instance) closeStream(a []uint64) status {
 	return statusOK
 }
 
-// sendReply lets the request fail if the reply is invalid: the plugin did not want it to pass.
 func (in *instance) sendReply(a []uint64) status {
 	s, code := in.stream, int(int32(a[0]))
 	if s == nil {
@@ -234,9 +232,6 @@ func (in *instance) sendReply(a []uint64) status {
 		h, ok = parseHeaders(pairs)
 	}
 	if !readable || !ok || !isFinal(code) || len(body) > maxReplySize {
-		if s.active() {
-			s.fail(crash("proxy_send_local_response: the status or a header is invalid, or the body has more than 1 MiB"))
-		}
 		return statusBadArgument
 	}
 	reply := &Reply{Status: code, Header: http.Header{}, Body: string(body), GRPCStatus: int(int32(a[7]))}

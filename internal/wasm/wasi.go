@@ -78,15 +78,12 @@ func (in *instance) getClock(a []uint64) status {
 }
 
 func (in *instance) getRandom(a []uint64) status {
-	b, ok := in.view(a[0], a[1])
-	switch {
-	case !ok:
-		return errnoFault
-	case len(b) > maxRandomBytes:
+	if uint32(a[1]) > maxRandomBytes {
 		return errnoInvalid
 	}
+	b := make([]byte, uint32(a[1]))
 	_, _ = rand.Read(b) // It never fails.
-	return statusOK
+	return errno(put(in, a[0], b))
 }
 
 func (in *instance) getEmptyList(a []uint64) status {

@@ -140,14 +140,16 @@ type WasmConfigMapReference struct {
 
 // WasmSandbox limits a plugin.
 type WasmSandbox struct {
-	// MaxMemoryBytes limits the memory of each instance, and the data that they share.
+	// MaxMemoryBytes limits the memory of each instance, and the data that they share. If it is not set, requests
+	// with a body above 512 KiB get more.
 	// Default: 16777216.
 	// +optional
 	// +kubebuilder:validation:Minimum=65536
 	// +kubebuilder:validation:Maximum=268435456
 	MaxMemoryBytes int64 `json:"maxMemoryBytes,omitempty"`
 
-	// MaxExecutionTimeMs limits the CPU time of each call of the plugin, in milliseconds.
+	// MaxExecutionTimeMs limits the CPU time of each call of the plugin, in milliseconds. A call gets more for its
+	// body and for the memory of its instance.
 	// Default: 10.
 	// +optional
 	// +kubebuilder:validation:Minimum=1

@@ -92,14 +92,17 @@ spec:
                 properties:
                   maxExecutionTimeMs:
                     description: 'MaxExecutionTimeMs limits the CPU time of each call
-                      of the plugin, in milliseconds. Default: 10. Limits: 1 to 10000.'
+                      of the plugin, in milliseconds. A call gets more for its body
+                      and for the memory of its instance. Default: 10. Limits: 1 to
+                      10000.'
                     format: int32
                     maximum: 10000
                     minimum: 1
                     type: integer
                   maxMemoryBytes:
                     description: 'MaxMemoryBytes limits the memory of each instance,
-                      and the data that they share. Default: 16777216. Limits: 65536
+                      and the data that they share. If it is not set, requests with
+                      a body above 512 KiB get more. Default: 16777216. Limits: 65536
                       to 268435456.'
                     format: int64
                     maximum: 268435456

@@ -36,6 +36,7 @@ class ProbeRoot extends RootContext {
 
   onConfigure(size: u32): bool {
     config = String.UTF8.decode(get_buffer_bytes(BufferTypeValues.PluginConfiguration, 0, size));
+    if (config.startsWith("slow")) log(LogLevelValues.warn, "configured: " + config);
     return true;
   }
 

@@ -33,6 +33,7 @@ func settingsOf(p *gangwayv1alpha1.WasmPlugin) settings.Plugin {
 	return settings.Plugin{
 		Name: p.Namespace + "/" + p.Name, SHA256: s.Wasm.SHA256, RootID: s.RootID, Configuration: s.Config, FailOpen: s.FailOpen,
 		MaxMemory:     cmp.Or(s.Sandbox.MaxMemoryBytes, 16<<20),
+		MemoryGrows:   s.Sandbox.MaxMemoryBytes == 0,
 		MaxTime:       time.Duration(cmp.Or(s.Sandbox.MaxExecutionTimeMs, 10)) * time.Millisecond,
 		OnRequest:     has(gangwayv1alpha1.WasmHookOnRequest),
 		OnResponse:    has(gangwayv1alpha1.WasmHookOnResponse),

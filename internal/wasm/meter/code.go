@@ -8,6 +8,7 @@ const (
 	typeRef       = 0x64
 	typeExternRef = 0x6f
 	typeFuncRef   = 0x70
+	typeF64       = 0x7c
 	typeI32       = 0x7f
 
 	opBlock        = 0x02

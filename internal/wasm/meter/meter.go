@@ -7,12 +7,15 @@
 //
 // A rewritten module spends fuel in each function and loop. When none is left, it calls the import Module.Refuel with an
 // estimate of its stack's size in bytes. The host returns more fuel, or ends the call.
+//
+// It also exports the globals that can change, so that the host can copy its state.
 package meter
 
 import (
 	"bytes"
 	"encoding/binary"
 	"errors"
+	"strconv"
 )
 
 // The names of the import that is added, with the type (i32) -> i32.
@@ -54,6 +57,8 @@ type rewriter struct {
 	types, imports, globals uint32
 	locals                  uint64
 	pages                   uint32
+	// variables are the indexes of the globals that hold a number and can change.
+	variables []uint32
 }
 
 // Metered is a rewritten module.
@@ -61,6 +66,8 @@ type Metered struct {
 	Binary []byte
 	// Pages is the initial size of its memory.
 	Pages uint32
+	// Globals are the names of the exports that were added.
+	Globals []string
 }
 
 // Rewrite returns the module with metering and without custom sections. It checks all lengths, but not the types.
@@ -69,7 +76,7 @@ func Rewrite(module []byte) (Metered, error) {
 	if !ok {
 		return Metered{}, errors.New("it does not begin with the header of a WebAssembly module")
 	}
-	sections := map[byte][]byte{sectionType: {0}, sectionImport: {0}, sectionGlobal: {0}}
+	sections := map[byte][]byte{sectionType: {0}, sectionImport: {0}, sectionGlobal: {0}, sectionExport: {0}}
 	all := reader{in: rest}
 	for len(all.in) > 0 {
 		id := all.take(1)[0]
@@ -90,7 +97,7 @@ func Rewrite(module []byte) (Metered, error) {
 		{sectionTable, w.tableSection},
 		{sectionMemory, func() { w.vector(w.memory) }},
 		{sectionGlobal, w.globalSection},
-		{sectionExport, func() { w.vector(w.export) }},
+		{sectionExport, w.exportSection},
 		{sectionStart, w.function},
 		{sectionElement, func() { w.vector(w.element) }},
 		{sectionDataCount, w.skipNumber},
@@ -105,8 +112,14 @@ func Rewrite(module []byte) (Metered, error) {
 			out = append(binary.AppendUvarint(append(out, s.id), uint64(len(w.out))), w.out...)
 		}
 	}
-	return Metered{out, w.pages}, w.err
+	result := Metered{Binary: out, Pages: w.pages}
+	for _, index := range w.variables {
+		result.Globals = append(result.Globals, globalName(index))
+	}
+	return result, w.err
 }
+
+func globalName(index uint32) string { return Module + ".global." + strconv.Itoa(int(index)) }
 
 func (w *rewriter) typeSection() {
 	w.types = w.extend(1, func() {
@@ -128,7 +141,7 @@ func (w *rewriter) importSection() {
 		w.skipNumber()
 	})
 	for _, name := range []string{Module, Refuel} {
-		w.out = append(append(w.out, byte(len(name))), name...)
+		w.emitName(name)
 	}
 	w.op(0, w.types)
 }
@@ -162,13 +175,27 @@ func (w *rewriter) memory() {
 }
 
 func (w *rewriter) globalSection() {
+	var index uint32
 	w.globals = w.extend(addedGlobals, func() {
-		w.valueType()
-		w.byte()
+		isNumber := len(w.in) > 0 && w.in[0] >= typeF64
+		if w.valueType(); w.byte() == 1 && isNumber {
+			w.variables = append(w.variables, index)
+		}
 		w.constant()
+		index++
 	})
-	for range addedGlobals {
+	for i := range uint32(addedGlobals) {
 		w.emit(typeI32, 1, opConst, 0, opEnd)
+		w.variables = append(w.variables, w.globals+i)
+	}
+}
+
+func (w *rewriter) exportSection() {
+	const global = 3
+	w.extend(uint32(len(w.variables)), w.export)
+	for _, index := range w.variables {
+		w.emitName(globalName(index))
+		w.op(global, index)
 	}
 }
 

@@ -42,6 +42,11 @@ func (r *reader) emit(b ...byte) { r.out = append(r.out, b...) }
 
 func (r *reader) emitNumber(v uint32) { r.out = binary.AppendUvarint(r.out, uint64(v)) }
 
+func (r *reader) emitName(name string) {
+	r.emitNumber(uint32(len(name)))
+	r.out = append(r.out, name...)
+}
+
 func (r *reader) op(code byte, operand uint32) {
 	r.emit(code)
 	r.emitNumber(operand)

@@ -16,6 +16,8 @@ type Plugin struct {
 	// MaxMemory limits each instance, and the shared data. MaxTime limits the CPU time of a callback.
 	MaxMemory int64         `json:"maxMemory"`
 	MaxTime   time.Duration `json:"maxTime"`
+	// MemoryGrows says that MaxMemory is only the default, which large bodies may exceed.
+	MemoryGrows bool `json:"memoryGrows,omitempty"`
 
 	OnRequest     bool `json:"onRequest,omitempty"`
 	OnResponse    bool `json:"onResponse,omitempty"`
