@@ -19,6 +19,8 @@ const (
 	ConditionRouteReady = "RouteReady"
 	// ConditionCoordinatedRoleRolloutBlocked is True while roles wait for one another. It is set only with a roleCoordination.
 	ConditionCoordinatedRoleRolloutBlocked = "CoordinatedRoleRolloutBlocked"
+	// ConditionPodsStuck is True while Pods that cannot stop are replaced under other names. Otherwise it is not set.
+	ConditionPodsStuck = "PodsStuck"
 )
 
 // Reasons of ConditionReady, ConditionAvailable, ConditionProgressing and ConditionUpdateInProgress.
@@ -59,6 +61,8 @@ const (
 	// ReasonCreateFailed: the API server refused an object, for example because of a quota or an admission
 	// policy. The message is the API server's.
 	ReasonCreateFailed = "CreateFailed"
+	// ReasonOverwritten: an admission webhook or policy changes an object so that it cannot do its job.
+	ReasonOverwritten = "Overwritten"
 	// ReasonQuotaExceeded: a ResourceQuota refuses Pods, so ServingGroups are completed one at a time in
 	// order of their ordinals. Only Progressing has it; the other conditions have ReasonCreateFailed.
 	ReasonQuotaExceeded = "QuotaExceeded"

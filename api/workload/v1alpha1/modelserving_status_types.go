@@ -100,6 +100,13 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	Drains []DrainStatus `json:"drains,omitempty"`
 
+	// StandIns lists the ServingGroups and role replicas that replace one of another ordinal, because its node was
+	// drained or its Pod could not stop.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	StandIns []StandInStatus `json:"standIns,omitempty"`
+
 	// Groups lists the ServingGroups that are being replaced, or whose added role replicas are not scheduled yet.
 	// Since: Gangway 0.2.0.
 	// +optional
@@ -238,8 +245,31 @@ type DrainStatus struct {
 	// +listType=atomic
 	Pods []string `json:"pods"`
 
+	// Refused are those whose eviction was refused for the minimum of the evictionStrategy.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	Refused []string `json:"refused,omitempty"`
+
 	// Time is that of a recent request to evict one of them. The record expires 2 minutes later.
 	Time metav1.Time `json:"time"`
+}
+
+// StandInStatus records a ServingGroup or role replica that has the position of another ordinal.
+type StandInStatus struct {
+	// Group is the name of the ServingGroup.
+	Group string `json:"group"`
+
+	// RoleID is the role replica. Empty: the ServingGroup.
+	// +optional
+	RoleID string `json:"roleID,omitempty"`
+
+	// Position is the ordinal that partitions and scaling take it to have.
+	Position int32 `json:"position"`
+
+	// Node is the drained node of the one that it replaces, as long as that one exists.
+	// +optional
+	Node string `json:"node,omitempty"`
 }
 
 // GroupStatus records what must outlast the Pods of a ServingGroup.

@@ -89,6 +89,14 @@ type ModelServingSpec struct {
 	// +kubebuilder:default=10
 	// +kubebuilder:validation:Minimum=0
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
+
+	// MinReadySeconds is how long a ServingGroup or role replica must have served before rollouts and evictions count on
+	// it. It gets requests at once. Use it for a load balancer that takes time to add a Pod.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:example=60
+	// +kubebuilder:validation:Minimum=0
+	MinReadySeconds int32 `json:"minReadySeconds,omitempty"`
 }
 
 // RecoveryPolicy defines what is recreated when a Pod fails.

@@ -298,6 +298,15 @@ spec:
                     example: Remove
                     type: string
                 type: object
+              minReadySeconds:
+                description: 'MinReadySeconds is how long a ServingGroup or role replica
+                  must have served before rollouts and evictions count on it. It gets
+                  requests at once. Use it for a load balancer that takes time to
+                  add a Pod. Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
+                example: 60
+                format: int32
+                minimum: 0
+                type: integer
               plugins:
                 description: 'Plugins change the Pods, in this order. A change of
                   them starts a rollout. Limits: up to 32 items.'
@@ -8601,6 +8610,13 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    refused:
+                      description: 'Refused are those whose eviction was refused for
+                        the minimum of the evictionStrategy. Since: Gangway 0.3.0.'
+                      items:
+                        type: string
+                      type: array
+                      x-kubernetes-list-type: atomic
                     time:
                       description: Time is that of a recent request to evict one of
                         them. The record expires 2 minutes later.
@@ -8887,6 +8903,35 @@ spec:
                   whose entry and workers are Ready. Since: Gangway 0.2.0.'
                 format: int32
                 type: integer
+              standIns:
+                description: 'StandIns lists the ServingGroups and role replicas that
+                  replace one of another ordinal, because its node was drained or
+                  its Pod could not stop. Since: Gangway 0.3.0.'
+                items:
+                  description: StandInStatus records a ServingGroup or role replica
+                    that has the position of another ordinal.
+                  properties:
+                    group:
+                      description: Group is the name of the ServingGroup.
+                      type: string
+                    node:
+                      description: Node is the drained node of the one that it replaces,
+                        as long as that one exists.
+                      type: string
+                    position:
+                      description: Position is the ordinal that partitions and scaling
+                        take it to have.
+                      format: int32
+                      type: integer
+                    roleID:
+                      description: 'RoleID is the role replica. Empty: the ServingGroup.'
+                      type: string
+                  required:
+                  - group
+                  - position
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               surgeReplicas:
                 description: SurgeReplicas is the number of ServingGroups that a rollout
                   has added above spec.replicas.
