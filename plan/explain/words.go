@@ -68,6 +68,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonInvalidSpec:          {advice: "correct the field that the message names"},
 	workloadv1alpha1.ReasonNameConflict:         {advice: "delete or rename one of the two objects"},
 	workloadv1alpha1.ReasonCreateFailed:         {advice: "correct what the message of the API server names"},
+	workloadv1alpha1.ReasonOverwritten:          {advice: "exclude the objects of Gangway from the admission webhook or policy that changes the field"},
 	workloadv1alpha1.ReasonQuotaExceeded:        {advice: "raise the quota, or lower replicas"},
 	workloadv1alpha1.ReasonQueueNotFound:        {"the queue to be created", "list the queues: kubectl get queues.scheduling.volcano.sh"},
 	workloadv1alpha1.ReasonQueueNotOpen:         {"the queue to be opened", "list the queues: kubectl get queues.scheduling.volcano.sh"},
