@@ -7,6 +7,7 @@ import (
 	"net/textproto"
 	"net/url"
 	"regexp"
+	"regexp/syntax"
 	"strings"
 
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
@@ -88,11 +89,12 @@ func compileString(m *matcherv3.StringMatcher) (condition, error) {
 
 // compileRegex returns a condition for the complete value.
 func compileRegex(m *matcherv3.RegexMatcher) (condition, error) {
-	// Compile it alone first, so that no parenthesis can end the group.
-	if _, err := regexp.Compile(m.GetRegex()); err != nil {
+	// Parse it alone first, so that no parenthesis can end the group, and no open \Q can quote its end.
+	parsed, err := syntax.Parse(m.GetRegex(), syntax.Perl)
+	if err != nil {
 		return nil, err
 	}
-	re, err := regexp.Compile(`\A(?:` + m.GetRegex() + `)\z`)
+	re, err := regexp.Compile(`\A(?:` + parsed.String() + `)\z`)
 	if err != nil {
 		return nil, err
 	}

@@ -87,7 +87,7 @@ virtual_hosts:
   domains: ["*"]
   routes:
   - {name: exact, match: {path: /v1/models}, direct_response: {status: 200}}
-  - {name: regex, match: {safe_regex: {regex: "/v[0-9]+/x|/y"}}, direct_response: {status: 200}}
+  - {name: regex, match: {safe_regex: {regex: '/v[0-9]+/x|\Q/y'}}, direct_response: {status: 200}}
   - name: post
     match: {path_separated_prefix: /v1, headers: [{name: ":method", string_match: {exact: POST}}]}
     direct_response: {status: 200}
