@@ -6,6 +6,8 @@ import (
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	statuspb "google.golang.org/genproto/googleapis/rpc/status"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/gangway-serving/gangway/internal/gateway/redact"
 )
 
 // connection sends and receives the messages of one variant of the protocol.
@@ -72,6 +74,7 @@ func failure(r interface{ GetErrorDetail() *statuspb.Status }) string {
 	case detail.GetMessage() == "":
 		return "the data plane gives no reason"
 	default:
-		return detail.GetMessage()
+		// The reason goes to the log, a Lease and the status of the Gateway, and from there to the admin API and to bundles.
+		return redact.Report(detail.GetMessage())
 	}
 }

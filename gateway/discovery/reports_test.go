@@ -71,11 +71,11 @@ func TestObserverGetsTheVersionInForce(t *testing.T) {
 		for r := p.receive(); r != ""; r = p.receive() {
 			refusal := ""
 			if typeOf(r) == routes {
-				refusal = "route all is not supported"
+				refusal = `the value "a key" is not supported`
 			}
 			p.answer(typeOf(r), refusal)
 		}
-		expect(t, "a refusal", j.read(), fmt.Sprintf("ai/llm/pod-0 %q map[RouteConfiguration:route all is not supported]", a))
+		expect(t, "a refusal", j.read(), fmt.Sprintf("ai/llm/pod-0 %q map[RouteConfiguration:the value [hidden] is not supported]", a))
 		c := f.publish("c").Version
 		accept(p)
 		expect(t, "the next version", j.read(), fmt.Sprintf("ai/llm/pod-0 %q map[]", a), fmt.Sprintf("ai/llm/pod-0 %q map[]", c))

@@ -3,6 +3,7 @@ package admin
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
@@ -12,10 +13,16 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wasm"
+	"github.com/gangway-serving/gangway/internal/wasm/settings"
+	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -48,6 +55,7 @@ func newServer(t *testing.T, o Options, files ...string) *Server {
 			add(objects, object.(metav1.Object))
 		}
 	}
+	checkPlugins(t, objects)
 	result := translate.New(translate.Options{ControllerName: "gangway.example/gateway"}).Translate(objects)
 	published := map[types.NamespacedName]*xds.Resources{}
 	for name, snapshot := range result.Snapshots {
@@ -69,6 +77,17 @@ func add(objects *translate.Resources, o metav1.Object) {
 		}
 	}
 	objects.Policies = append(objects.Policies, o)
+}
+
+// checkPlugins starts the module of the tests for each WasmPlugin. It logs a rootID that it does not know.
+func checkPlugins(t *testing.T, objects *translate.Resources) {
+	objects.Plugins = map[types.NamespacedName]*policies.Plugin{}
+	for _, o := range objects.Policies {
+		if p, ok := o.(*gangwayv1alpha1.WasmPlugin); ok && p.Spec.RootID != "" {
+			err := wasm.Check(wasmtest.Module(t, "probe"), settings.Plugin{RootID: p.Spec.RootID, MaxMemory: 1 << 20})
+			objects.Plugins[client.ObjectKeyFromObject(p)] = &policies.Plugin{Reason: "Invalid", Message: fmt.Sprint(err)}
+		}
+	}
 }
 
 func call(s *Server, target string, changes ...func(*http.Request)) *httptest.ResponseRecorder {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/redact"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	planroute "github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -79,7 +80,7 @@ func (e *explanation) follow() {
 	}
 	table, err := g.table()
 	if err != nil {
-		e.Result = "unknown: the data planes keep an earlier configuration instead of the current one: " + err.Error()
+		e.Result = "unknown: the data planes keep an earlier configuration instead of the current one: " + redact.Report(err.Error())
 		return
 	}
 	var port *routing.Listener

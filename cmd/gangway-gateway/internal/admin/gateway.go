@@ -3,7 +3,6 @@ package admin
 import (
 	"cmp"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/redact"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -123,15 +123,12 @@ var abnormal = map[string]metav1.ConditionStatus{
 	conditions.DetachedGuard: metav1.ConditionTrue,
 }
 
-// headerValue finds where the status of a route quotes a header that it cannot set, such as a token with a line ending.
-var headerValue = regexp.MustCompile(`the value "(?:[^"\\]|\\.)*" of header`)
-
 func appendProblems(problems []string, list []metav1.Condition) []string {
 	for _, c := range list {
 		if abnormal[c.Type] != c.Status {
 			continue
 		}
-		message := headerValue.ReplaceAllLiteralString(c.Message, "the value "+hidden+" of header")
+		message := redact.Condition(c.Message)
 		if !slices.ContainsFunc(problems, func(p string) bool { return strings.Contains(p, message) }) {
 			problems = append(problems, message)
 		}

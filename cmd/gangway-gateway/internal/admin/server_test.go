@@ -51,15 +51,18 @@ func TestFiltersAndPages(t *testing.T) {
 	}
 }
 
-func TestMissingTargetsOfPoliciesAreProblems(t *testing.T) {
+func TestProblemsOfPolicies(t *testing.T) {
 	var got []string
 	for _, p := range get[adminapi.Policy](t, newServer(t, Options{}, mistakesFile), "/v1/policies?problems=true").Items {
 		problem, _, _ := strings.Cut(strings.Join(p.Problems, ""), " does not exist")
+		problem, _, _ = strings.Cut(problem, ". Until then")
 		got = append(got, p.Gateway+" "+p.Name+" "+problem)
 	}
 	must(t, gangwaytesting.Equal([]string{
+		"demo/llm demo/path spec.endpoint: the path [hidden] must be the base of the API; remove /chat/completions",
 		"demo/llm demo/half spec.targetRefs[1]: HTTPRoute demo/deleted",
 		"demo/llm demo/typo spec.targetRefs[0]: Gateway demo/lm",
+		"demo/llm demo/logs the plugin does not start: proxy_on_context_create: it aborted, after logging [hidden]",
 	}, got))
 }
 

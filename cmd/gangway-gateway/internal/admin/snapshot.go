@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/redact"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -52,8 +53,6 @@ func (*Server) snapshot(q *query) (rows []row, _ error) {
 	return rows, nil
 }
 
-const hidden = "[hidden]"
-
 // public are the fields of gateway/ir whose text an answer can have. All other text is hidden, so that a new field does
 // not reveal a credential.
 var public = sets.New(strings.Fields(`
@@ -74,7 +73,7 @@ var credential = regexp.MustCompile(`(?i)auth|key|token|secret|cookie|pass|crede
 // shown returns a condition as an answer can have it.
 func shown(v ir.NamedValue) ir.NamedValue {
 	if credential.MatchString(v.Name) {
-		v.Value.Value = hidden
+		v.Value.Value = redact.Hidden
 	}
 	return v
 }
@@ -83,10 +82,10 @@ func shown(v ir.NamedValue) ir.NamedValue {
 type redacted struct{ value any }
 
 func (r redacted) MarshalJSON() ([]byte, error) {
-	return json.Marshal(redact(reflect.ValueOf(r.value), false))
+	return json.Marshal(publicPart(reflect.ValueOf(r.value), false))
 }
 
-func redact(v reflect.Value, isPublic bool) any {
+func publicPart(v reflect.Value, isPublic bool) any {
 	if v = reflect.Indirect(v); !v.IsValid() {
 		return nil
 	}
@@ -101,19 +100,19 @@ func redact(v reflect.Value, isPublic bool) any {
 		fields := map[string]any{}
 		for f, value := range v.Fields() {
 			if name, _, _ := strings.Cut(f.Tag.Get("json"), ","); f.IsExported() && name != "-" && !value.IsZero() {
-				fields[cmp.Or(name, strings.ToLower(f.Name))] = redact(value, public.Has(v.Type().Name()+"."+f.Name))
+				fields[cmp.Or(name, strings.ToLower(f.Name))] = publicPart(value, public.Has(v.Type().Name()+"."+f.Name))
 			}
 		}
 		return fields
 	case kind == reflect.Slice && v.Type().Elem().Kind() != reflect.Uint8:
 		items := make([]any, v.Len())
 		for i := range items {
-			items[i] = redact(v.Index(i), isPublic)
+			items[i] = publicPart(v.Index(i), isPublic)
 		}
 		return items
 	case kind == reflect.Bool, v.CanInt(), v.CanUint(), v.CanFloat(), kind == reflect.String && isPublic:
 		return v.Interface()
 	default:
-		return hidden
+		return redact.Hidden
 	}
 }

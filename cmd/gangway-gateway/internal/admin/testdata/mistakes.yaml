@@ -39,3 +39,33 @@ apiVersion: gangway.dev/v1alpha1
 kind: AIService
 metadata: {namespace: demo, name: unused}
 spec: {model: a, endpoint: "https://api.example.com"}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {namespace: demo, name: expressions}
+spec:
+  parentRefs: [{name: llm}]
+  rules:
+  - matches: [{headers: [{name: Authorization, type: RegularExpression, value: 'Bearer "(s3cr3t'}]}]
+  - matches: [{queryParams: [{name: key, type: RegularExpression, value: "[s3cr3t"}]}]
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {namespace: demo, name: provider}
+spec:
+  parentRefs: [{name: llm}]
+  rules:
+  - backendRefs: [{group: gangway.dev, kind: AIService, name: path}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: AIService
+metadata: {namespace: demo, name: path}
+spec: {model: a, endpoint: "https://api.example.com/s3cr3t/chat/completions"}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: WasmPlugin
+metadata: {namespace: demo, name: logs}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: provider}]
+  wasm: {configMap: {name: probe}}
+  rootID: s3cr3t
