@@ -1,5 +1,7 @@
 spec:
   gatewayRef:
+    aliases:
+    - chat
     cors:
       allowCredentials: true
       allowHeaders:
@@ -12,6 +14,8 @@ spec:
       - Retry-After
       maxAge: 600
     host: '*.models.example.com'
+    models:
+    - qwen
     name: llm-gateway
     namespace: gateways
     paths:

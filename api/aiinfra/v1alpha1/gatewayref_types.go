@@ -1,5 +1,7 @@
 package v1alpha1
 
+import "k8s.io/apimachinery/pkg/types"
+
 // GatewayReference attaches a VLLMService to a listener of an existing Gateway.
 type GatewayReference struct {
 	// The validating webhook checks the required fields instead of the schema: the API server reports
@@ -41,8 +43,18 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Models *[]string `json:"models,omitempty"`
 
+	// Aliases are further names of the first entry of models, which its servers need not know: Gangway's own Gateway
+	// rewrites "model" in requests and responses. They follow the rules of models, and count towards its limit of 64.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:example={"chat"}
+	// +kubebuilder:validation:MaxItems=63
+	// +kubebuilder:validation:items:MaxLength=256
+	Aliases *[]string `json:"aliases,omitempty"`
+
 	// AllowedNamespaces are the other namespaces whose objects may share the host, or "*" for all. Only the list of
-	// the first object on the host counts.
+	// the first object of the namespace that owns the host counts.
 	// Since: Gangway 0.2.0.
 	// +optional
 	// +listType=atomic
@@ -53,7 +65,7 @@ type GatewayReference struct {
 
 	// Paths are the prefixes that are forwarded. All other paths are closed. Gangway's own Gateway opens a path of the
 	// engine's operator, such as /metrics or /v1/load_lora_adapter, only if it is listed itself, or if "/" is.
-	// An HTTPRoute has room for 128 paths, divided by the number of models.
+	// An HTTPRoute has room for 128 paths, divided by the number of models and aliases.
 	// Since: Gangway 0.3.0.
 	// Default: all paths; on Gangway's own Gateway, all but those of the operator.
 	// +optional
@@ -105,3 +117,30 @@ const (
 	// TransferParamsRemove removes them, and refuses a body that is neither JSON nor a form.
 	TransferParamsRemove TransferParamsPolicy = "Remove"
 )
+
+// HostStatus records what an object holds on the host of its gatewayRef, so that no later object can take it.
+type HostStatus struct {
+	// Admitted is true if the object may use the host.
+	// Since: Gangway 0.3.0.
+	// +optional
+	Admitted bool `json:"admitted"`
+
+	// AdmittedBy has the UIDs of the objects that have let it in, and can withdraw that. It is empty in the namespace
+	// that came to the host first.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	AdmittedBy []types.UID `json:"admittedBy,omitempty"`
+
+	// Models are the models and aliases that it serves, or "*" for the default of the host.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	Models []string `json:"models,omitempty"`
+
+	// Standby are those that it takes over when another object of its namespace gives them up.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	Standby []string `json:"standby,omitempty"`
+}

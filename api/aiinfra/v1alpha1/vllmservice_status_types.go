@@ -70,6 +70,11 @@ type VLLMServiceStatus struct {
 	// +optional
 	Address string `json:"address,omitempty"`
 
+	// Host is what the object holds on the host of its gatewayRef.
+	// Since: Gangway 0.3.0.
+	// +optional
+	Host *HostStatus `json:"host,omitempty"`
+
 	// Conditions: Ready, Available, DeploymentReady, StorageReady, RouteReady, MonitoringReady.
 	// +optional
 	// +listType=map

@@ -109,8 +109,10 @@ const (
 	ReasonHostnameMismatch = "HostnameMismatch"
 	// ReasonGatewayAPINotInstalled: the Gateway API CRDs are not installed.
 	ReasonGatewayAPINotInstalled = "GatewayAPINotInstalled"
-	// ReasonHostConflict: another object was first to use the same host on the same listener.
+	// ReasonHostConflict: another object was first to use the host or one of the models on the same listener.
 	ReasonHostConflict = "HostConflict"
+	// ReasonRouteShadowed: another route or listener gets requests that are meant for the model.
+	ReasonRouteShadowed = "RouteShadowed"
 	// ReasonRouteNotAccepted: the Gateway controller refused the route. The message is the controller's.
 	ReasonRouteNotAccepted = "RouteNotAccepted"
 	// ReasonBackendNotResolved: the Gateway controller cannot resolve the backend. The message is the

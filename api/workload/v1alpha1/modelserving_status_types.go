@@ -121,6 +121,11 @@ type ModelServingStatus struct {
 	// +optional
 	Address string `json:"address,omitempty"`
 
+	// Host is what the object holds on the host of its gatewayRef.
+	// Since: Gangway 0.3.0.
+	// +optional
+	Host *HostStatus `json:"host,omitempty"`
+
 	// Conditions: Ready, Available, Progressing, UpdateInProgress, GangSchedulingReady, RouteReady,
 	// CoordinatedRoleRolloutBlocked.
 	// +optional

@@ -81,11 +81,25 @@ spec:
                 description: GatewayRef attaches the ModelServing to a listener of
                   an existing Gateway. Without it, no HTTPRoute is created.
                 properties:
+                  aliases:
+                    description: 'Aliases are further names of the first entry of
+                      models, which its servers need not know: Gangway''s own Gateway
+                      rewrites "model" in requests and responses. They follow the
+                      rules of models, and count towards its limit of 64. Since: Gangway
+                      0.3.0. Limits: up to 63 items. Example: ["chat"]'
+                    example:
+                    - chat
+                    items:
+                      maxLength: 256
+                      type: string
+                    maxItems: 63
+                    type: array
+                    x-kubernetes-list-type: atomic
                   allowedNamespaces:
                     description: 'AllowedNamespaces are the other namespaces whose
                       objects may share the host, or "*" for all. Only the list of
-                      the first object on the host counts. Since: Gangway 0.2.0. Limits:
-                      up to 64 items. Example: ["team-b"]'
+                      the first object of the namespace that owns the host counts.
+                      Since: Gangway 0.2.0. Limits: up to 64 items. Example: ["team-b"]'
                     example:
                     - team-b
                     items:
@@ -208,9 +222,9 @@ spec:
                       paths are closed. Gangway''s own Gateway opens a path of the
                       engine''s operator, such as /metrics or /v1/load_lora_adapter,
                       only if it is listed itself, or if "/" is. An HTTPRoute has
-                      room for 128 paths, divided by the number of models. Since:
-                      Gangway 0.3.0. Default: all paths; on Gangway''s own Gateway,
-                      all but those of the operator. Example: ["/v1"]'
+                      room for 128 paths, divided by the number of models and aliases.
+                      Since: Gangway 0.3.0. Default: all paths; on Gangway''s own
+                      Gateway, all but those of the operator. Example: ["/v1"]'
                     example:
                     - /v1
                     items:
@@ -8718,6 +8732,41 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              host:
+                description: 'Host is what the object holds on the host of its gatewayRef.
+                  Since: Gangway 0.3.0.'
+                properties:
+                  admitted:
+                    description: 'Admitted is true if the object may use the host.
+                      Since: Gangway 0.3.0.'
+                    type: boolean
+                  admittedBy:
+                    description: 'AdmittedBy has the UIDs of the objects that have
+                      let it in, and can withdraw that. It is empty in the namespace
+                      that came to the host first. Since: Gangway 0.3.0.'
+                    items:
+                      description: |-
+                        UID is a type that holds unique ID values, including UUIDs.  Because we
+                        don't ONLY use UUIDs, this is an alias to string.  Being a type captures
+                        intent and helps make sure that UIDs and names do not get conflated.
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  models:
+                    description: 'Models are the models and aliases that it serves,
+                      or "*" for the default of the host. Since: Gangway 0.3.0.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  standby:
+                    description: 'Standby are those that it takes over when another
+                      object of its namespace gives them up. Since: Gangway 0.3.0.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               inPlaceUpdates:
                 description: 'InPlaceUpdates lists the role replicas whose images
                   are being changed. They get no requests and do not count as Ready.
