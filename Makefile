@@ -151,8 +151,9 @@ conformance-inference: need-root programs build need-iproute ## Test with the In
 	go -C hack/tools/picker test -c -vet=off -o $(CURDIR)/bin/inference-conformance sigs.k8s.io/gateway-api-inference-extension/conformance
 	$(GOTEST) -tags=inference -count=1 -v -run=TestInferenceExtension ./e2e/gateway/conformance $(FLAGS)
 
-docs-test: need-chromium docs ## Open every page of the documentation's website in Chromium, and check links, diagrams and the search
+docs-test: need-chromium docs ## Open every page of the documentation's website in Chromium, and check links, diagrams and the search; call models from a page
 	@cd $(SITE) && node --test site.test.js
+	$(GOTEST) -tags=browser -count=1 -run=TestPageInChromium ./proxy
 
 ENVOY_IMAGE ?= envoyproxy/envoy:v1.39.0
 e2e-envoy: ## Test Gangway's control plane with Envoy's image; needs Docker and a registry
@@ -221,7 +222,7 @@ lint: export GOGC := 200
 lint fmt: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules for imports
 	@# With --build-tags, each run would analyze all dependencies again.
-	GOFLAGS="$$GOFLAGS -tags=inference" bin/assets/golangci-lint run
+	GOFLAGS="$$GOFLAGS -tags=inference,browser" bin/assets/golangci-lint run
 	GOFLAGS="$$GOFLAGS -tags=kind" bin/assets/golangci-lint run ./e2e/...
 	@# The linter keeps a cache for each go.mod that it starts beside. From here, the other modules reuse what it knows of dependencies.
 	@for module in programs chart image release compatibility; do \

@@ -120,7 +120,12 @@ func (e *exchange) handle(r *http.Request) (*http.Response, error) {
 	if r.ContentLength != 0 {
 		e.upload = newUpload(r, &e.out, e.server.limits)
 	}
+	// The answer costs no more than a refusal, which its page could not read.
+	if routing.IsPreflight(r) && e.allowPage(r) {
+		return e.reply(http.StatusOK, http.Header{}, ""), nil
+	}
 	if err := e.server.limits.admit(e, r); err != nil {
+		e.allowPage(r)
 		return nil, err
 	}
 	// net/http still needs the original.
@@ -135,6 +140,7 @@ func (e *exchange) handle(r *http.Request) (*http.Response, error) {
 		r.Body, e.scan.received = content, content
 		// A small request goes to its server in one write. Without memory for it, it is streamed.
 		if r.ContentLength > 0 && r.ContentLength <= body.Small && !e.grpc && content.Load() != nil && content.Err() != nil {
+			e.allowPage(r)
 			return nil, content.Err()
 		}
 	}
@@ -142,6 +148,7 @@ func (e *exchange) handle(r *http.Request) (*http.Response, error) {
 		return e.routeByModel(r)
 	}
 	if unmatched != nil {
+		e.allowPage(r)
 		return e.errorResponse(unmatched), nil
 	}
 	return e.config.handler(e.target)(e, r)

@@ -2,6 +2,7 @@ package proxy
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -28,11 +29,11 @@ func (e *exchange) asksForList(r *http.Request) bool {
 
 // listModels answers with the models whose routes admit the request.
 func (e *exchange) listModels(r *http.Request) (*http.Response, error) {
-	var names []string
-	for _, m := range e.host.models {
-		if m.Name != "" && e.refusal(m.Route, r) == nil {
-			names = append(names, m.Name)
-		}
+	admitted := slices.DeleteFunc(slices.Clone(e.host.models), func(m *routing.Model) bool { return m.Name == "" || e.refusal(m.Route, r) != nil })
+	models, forPage := e.modelsOfPage(r, admitted)
+	names := make([]string, len(models))
+	for i, m := range models {
+		names[i] = m.Name
 	}
 	slices.Sort(names)
 	names = slices.Compact(names)
@@ -48,8 +49,10 @@ func (e *exchange) listModels(r *http.Request) (*http.Response, error) {
 	case wanted != "" && e.route != nil, len(names) == 0 && e.route != nil:
 		return e.config.handler(e.target)(e, r) // The default of the host knows its own names.
 	case wanted != "":
+		maps.Copy(e.responseHeaders(), forPage)
 		return e.refuseForHost(r, modelNotFound(wanted))
 	}
+	maps.Copy(e.responseHeaders(), forPage)
 	return e.answerForHost(r, func(e *exchange, _ *http.Request) (*http.Response, error) {
 		text, _ := json.Marshal(answer) // It has only strings and numbers.
 		return e.reply(http.StatusOK, http.Header{"Content-Type": {"application/json"}}, string(text)+"\n"), nil

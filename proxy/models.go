@@ -66,10 +66,10 @@ func (e *exchange) routeByModel(r *http.Request) (*http.Response, error) {
 		e.host.name, r.Header[routing.ModelHeader] = name, []string{name}
 	}
 	switch e.setRoute(e.host.routes.Match(r, e.path), r); {
-	case e.route != nil && (e.route.CORS != nil || !routing.IsPreflight(r)):
-		return e.config.handler(e.target)(e, r)
 	case routing.IsPreflight(r):
 		return e.preflight(r)
+	case e.route != nil:
+		return e.config.handler(e.target)(e, r)
 	case err != nil:
 	case name != "":
 		err = modelNotFound(name)
@@ -102,17 +102,9 @@ func (e *exchange) readModel(r *http.Request) (string, error) {
 	return p.Model, nil
 }
 
-// preflight handles the question of a browser, which names no model. The route of the model later decides whether the
-// page may read the response.
+// preflight handles the question of a browser that no CORS filter has allowed. Engines answer it themselves. The state
+// of one model must not keep browsers from the others.
 func (e *exchange) preflight(r *http.Request) (*http.Response, error) {
-	for _, m := range e.host.models {
-		if allowed := (http.Header{}); m.Route.CORS != nil {
-			if m.Route.CORS.Apply(r, allowed); allowed.Get("Access-Control-Allow-Origin") != "" {
-				return e.reply(http.StatusOK, allowed, ""), nil
-			}
-		}
-	}
-	// Engines answer it themselves. The state of one model must not keep browsers from the others.
 	best, least, header := e.route, e.obstacle(e.route, r), r.Header[routing.ModelHeader]
 	for _, m := range e.host.models {
 		if o := e.obstacle(m.Route, r); o < least && r.Body == nil {
@@ -139,6 +131,8 @@ const (
 	runsPlugins
 	keepsAwake
 	wakes
+	// refusesPage is the obstacle of a route whose CORS filter answers in place of its engine.
+	refusesPage
 	cannotAnswer
 	noRoute
 )
@@ -146,6 +140,9 @@ const (
 func (e *exchange) obstacle(route *routing.Route, r *http.Request) obstacle {
 	if route == nil {
 		return noRoute
+	}
+	if route.CORS != nil {
+		return refusesPage
 	}
 	if route.Forward == nil || e.refusal(route, r) != nil {
 		return cannotAnswer
@@ -198,6 +195,7 @@ func (e *exchange) answerForHost(r *http.Request, answer handler) (*http.Respons
 			gate, admits = m.Route, true
 		}
 	}
+	e.allowPage(r)
 	// The request does not count for that route.
 	e.setRoute(nil, r)
 	e.target, e.host.answer = target{route: gate}, answer

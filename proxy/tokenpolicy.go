@@ -3,6 +3,7 @@ package proxy
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"strings"
 	"sync/atomic"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/apikey"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/quota"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -43,6 +45,7 @@ func parseTokenPolicy(f *routing.Filter) *tokenPolicy {
 // tokenPolicies has the state that outlasts a configuration.
 type tokenPolicies struct {
 	parsed  atomic.Pointer[map[*routing.Filter]*tokenPolicy]
+	owners  atomic.Pointer[apikey.Owners]
 	limiter *quota.Limiter
 	// store is nil if counters are local.
 	store             *quota.Store
@@ -52,6 +55,7 @@ type tokenPolicies struct {
 func newTokenPolicies(o *Options) *tokenPolicies {
 	s := &tokenPolicies{}
 	s.parsed.Store(&map[*routing.Filter]*tokenPolicy{})
+	s.owners.Store(&apikey.Owners{})
 	shared := o.RateLimitStore != ""
 	if address, err := storeurl.Parse(o.RateLimitStore); err == nil {
 		s.store = quota.OpenStore(address, o.RateLimitStoreCredentials, o.Log)
@@ -90,6 +94,14 @@ func (s *tokenPolicies) configure(table *routing.Table) {
 			next[f], byName[p.name] = p, p
 		}
 	}
+	if maps.Equal(last, next) {
+		return
+	}
+	owners := apikey.Owners{}
+	for f, p := range next {
+		owners.Add(namespaceOf(f.Policy), p.keys)
+	}
+	s.owners.Store(&owners)
 	s.parsed.Store(&next)
 	var changed []*tokenPolicy
 	for f, p := range last {

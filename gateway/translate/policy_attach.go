@@ -105,6 +105,10 @@ func (x *policyPass) attachTarget(p *policy, index int, g *gateway) policyProble
 		}
 		return refuse(gatewayv1.PolicyReasonInvalid, "the kind %s of the group %q is not supported; use one of %v with its group", t.kind, p.refs[index].group, p.targets)
 	}
+	if result.authenticates {
+		// Its keys must not reach other teams, even while it does not apply.
+		effects.filters = append(effects.filters, result.filters...)
+	}
 	if missing := x.missingSection(t); missing != "" {
 		problem := refuse(gatewayv1.PolicyReasonTargetNotFound, "%s %s has no %s with the name %q; correct or remove sectionName", t.kind, t.name.Name, missing, t.section)
 		// The rule may have been renamed, or an older CRD has dropped its name.

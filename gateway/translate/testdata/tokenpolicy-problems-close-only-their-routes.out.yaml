@@ -38,6 +38,12 @@ gateways:
           tokensPerMinute: 100
         name: token-policy
         policy: TokenPolicy/demo/older
+      - config:
+          apiKeys: true
+          onLimit: reject
+          scope: apiKey
+        name: token-policy
+        policy: TokenPolicy/demo/younger
       gateway:
         Name: gateway
         Namespace: demo

@@ -1,0 +1,98 @@
+// Package cors decides for a host with several routes, and so with the filters of several teams, what a web page may read.
+//
+// A preflight names no model, so it passes if any route would allow the request. That gives a page nothing yet: only the
+// route of the model decides whether it can read the response.
+package cors
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/net/http/httpguts"
+
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+const (
+	allowOrigin      = "Access-Control-Allow-Origin"
+	allowCredentials = "Access-Control-Allow-Credentials"
+	requestMethod    = "Access-Control-Request-Method"
+
+	// engineTimeout is how long the list of models waits for an engine.
+	engineTimeout = 2 * time.Second
+)
+
+// Allow returns the headers of a route whose filter allows a request, or nil. It prefers one that allows credentials,
+// because a request does not say whether its page needs that.
+func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
+	for _, route := range routes {
+		if route == nil || route.CORS == nil {
+			continue
+		}
+		h := http.Header{"Vary": {"Origin"}}
+		if route.CORS.Apply(r, h); !permits(h, r) {
+			continue
+		}
+		if h[allowCredentials] != nil {
+			return h
+		}
+		if allowed == nil {
+			allowed = h
+		}
+	}
+	return allowed
+}
+
+// permits reports whether a browser goes on after a response with these headers.
+func permits(h http.Header, r *http.Request) bool {
+	if h[allowOrigin] == nil || !routing.IsPreflight(r) {
+		return h[allowOrigin] != nil
+	}
+	for name := range strings.SplitSeq(r.Header.Get("Access-Control-Request-Headers"), ",") {
+		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(h["Access-Control-Allow-Headers"], name) {
+			return false
+		}
+	}
+	method := r.Header.Get(requestMethod)
+	safelisted := slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, method)
+	return safelisted || httpguts.HeaderValuesContainsToken(h["Access-Control-Allow-Methods"], method)
+}
+
+// AskEngine returns the headers with which an engine would let the page of a request read its response, or nil. The
+// engine gets a preflight, and so no header of the client but the origin.
+func AskEngine(r *http.Request, engine http.RoundTripper) http.Header {
+	ctx, cancel := context.WithTimeout(r.Context(), engineTimeout)
+	defer cancel()
+	origin, question := r.Header.Get("Origin"), r.Clone(ctx)
+	question.Method, question.Body, question.ContentLength, question.URL.RawQuery = http.MethodOptions, http.NoBody, 0, ""
+	question.Header = http.Header{"Origin": {origin}, requestMethod: {http.MethodGet}}
+	answer, err := engine.RoundTrip(question)
+	if err != nil {
+		return nil
+	}
+	defer answer.Body.Close()
+	if allowed := answer.Header.Get(allowOrigin); allowed != origin && allowed != "*" {
+		return nil
+	}
+	h := Open(r)
+	if answer.Header.Get(allowCredentials) == "true" {
+		h.Set(allowCredentials, "true")
+	}
+	return h
+}
+
+// Open returns the headers that let the page of a request read the response.
+func Open(r *http.Request) http.Header {
+	return http.Header{allowOrigin: {r.Header.Get("Origin")}, "Vary": {"Origin"}}
+}
+
+// Withdraw removes what an engine has allowed. Engines allow all pages by default, which would defeat a filter.
+func Withdraw(response http.Header) {
+	maps.DeleteFunc(response, func(name string, _ []string) bool {
+		return name == allowOrigin || name == allowCredentials || name == "Access-Control-Expose-Headers"
+	})
+}
