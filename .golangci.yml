@@ -26,13 +26,13 @@ linters:
     - unused
     - usestdlibvars
   settings:
-    # The rules for imports, see docs/architecture.md. Packages without side effects
-    # list everything that they may import.
+    # The rules for imports, by room; see docs/architecture.md. A new package follows those of its room.
+    # A room without side effects lists what it may import. Its tests may import more.
     depguard:
       rules:
         api:
           list-mode: strict
-          files: ["**/api/**/*.go", "!$test"]
+          files: ["${base-path}/api/**", "!$test"]
           allow:
             - $gostd
             - k8s.io/api/
@@ -40,261 +40,118 @@ linters:
             - k8s.io/apimachinery/
             - sigs.k8s.io/controller-runtime/pkg/scheme
             - sigs.k8s.io/gateway-api/apis/
-        # Both the webhooks and the controllers import these two packages.
-        plan-names:
-          list-mode: strict
-          files: ["**/plan/names/*.go", "!$test"]
-          allow: &pure
-            - $gostd
-            - github.com/gangway-serving/gangway/api/
-            - k8s.io/api/
-            - k8s.io/apimachinery/
-            - k8s.io/component-helpers/
-            - k8s.io/utils/
-            - sigs.k8s.io/gateway-api/apis/
-            - sigs.k8s.io/yaml
-            - volcano.sh/apis/pkg/apis/
-        plan-action:
-          list-mode: strict
-          files: ["**/plan/action/*.go", "!$test"]
-          allow: *pure
-        plan-revision:
-          list-mode: strict
-          files: ["**/plan/revision/*.go", "!$test"]
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/spec/plugins
-            - github.com/gangway-serving/gangway/plan/internal/poddefaults
-            - github.com/gangway-serving/gangway/plan/names
-            - k8s.io/api/
-            - k8s.io/apimachinery/
-            - k8s.io/utils/
-        plan-state:
-          list-mode: strict
-          files: ["**/plan/state/*.go", "!$test"]
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/scheduler$
-            - github.com/gangway-serving/gangway/plan/names
-            - github.com/gangway-serving/gangway/plan/revision
-            - github.com/gangway-serving/gangway/plan/route
-            - k8s.io/api/
-            - k8s.io/apimachinery/
-            - k8s.io/component-helpers/
-            - k8s.io/utils/
-            - sigs.k8s.io/gateway-api/apis/
-            - volcano.sh/apis/pkg/apis/
-        # The planner does not access a cluster.
-        plan:
+        internal:
+          files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!$test"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/plan, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/controllers, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/certs, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/gateway, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/proxy, desc: internal imports no room that imports it}
+            - {pkg: github.com/gangway-serving/gangway/cmd, desc: internal imports no room that imports it}
+        # These decide with values alone. plan/purity_test.go also checks what the planner's imports import.
+        pure:
           list-mode: strict
           files:
-            - "**/internal/scheduler/*.go"
-            - "**/internal/scheduler/volcano/*.go"
-            - "**/plan/*.go"
-            - "**/plan/children/*.go"
-            - "**/plan/explain/*.go"
-            - "**/plan/forecast/*.go"
-            - "**/plan/gang/*.go"
-            - "**/plan/internal/**/*.go"
-            - "**/plan/recovery/*.go"
-            - "**/plan/rolescaling/*.go"
-            - "**/plan/rollout/*.go"
-            - "**/plan/route/*.go"
-            - "**/plan/scale/*.go"
-            - "**/plan/status/*.go"
-            - "**/plan/vllm/*.go"
+            - "${base-path}/plan/**"
+            - "${base-path}/internal/gang/**"
+            - "${base-path}/webhooks/validating/**"
+            - "${base-path}/webhooks/mutating/**"
             - "!$test"
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/scheduler
-            - github.com/gangway-serving/gangway/internal/spec/coordination
-            - github.com/gangway-serving/gangway/internal/exitlog
-            - github.com/gangway-serving/gangway/internal/spec/plugins
-            - github.com/gangway-serving/gangway/internal/wire/reach
-            - github.com/gangway-serving/gangway/internal/spec/vllmshutdown
-            - github.com/gangway-serving/gangway/internal/spec/vllmspec
-            - github.com/gangway-serving/gangway/plan
-            - k8s.io/api/
-            - k8s.io/apimachinery/
-            - k8s.io/component-helpers/
-            - k8s.io/utils/
-            - sigs.k8s.io/gateway-api/apis/
-            - sigs.k8s.io/yaml
-            - volcano.sh/apis/pkg/apis/
-        admission-rules:
-          list-mode: strict
-          files: ["**/webhooks/validating/*.go", "**/webhooks/mutating/*.go", "!$test"]
           allow:
             - $gostd
             - github.com/distribution/reference
             - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/internal/spec/coordination
-            - github.com/gangway-serving/gangway/internal/injection
-            - github.com/gangway-serving/gangway/internal/spec/memory
-            - github.com/gangway-serving/gangway/internal/nearest
-            - github.com/gangway-serving/gangway/internal/spec/plugins
-            - github.com/gangway-serving/gangway/internal/wire/reach
-            - github.com/gangway-serving/gangway/internal/scheduler$
-            - github.com/gangway-serving/gangway/internal/spec/vllmshutdown
-            - github.com/gangway-serving/gangway/internal/spec/vllmspec
-            - github.com/gangway-serving/gangway/plan/children
-            - github.com/gangway-serving/gangway/plan/names
-            - github.com/gangway-serving/gangway/plan/revision
-            - github.com/gangway-serving/gangway/plan/route
+            - github.com/gangway-serving/gangway/internal/
+            - github.com/gangway-serving/gangway/plan
             - github.com/gangway-serving/gangway/webhooks/internal/evictionstrategy
             - gomodules.xyz/jsonpatch/v2
             - k8s.io/api/
             - k8s.io/apimachinery/
+            - k8s.io/component-helpers/
             - k8s.io/utils/
             - sigs.k8s.io/gateway-api/apis/
-            - volcano.sh/apis/pkg/apis/
-        webhooks:
-          files: ["**/webhooks/**/*.go"]
-          deny:
-            - pkg: github.com/gangway-serving/gangway/controllers
-              desc: admission and control meet only in api and plan/names
-            - pkg: github.com/gangway-serving/gangway/cmd
-              desc: imports point one way, see docs/architecture.md
-        controllers:
-          files: ["**/controllers/**/*.go"]
-          deny:
-            - pkg: github.com/gangway-serving/gangway/webhooks
-              desc: admission and control meet only in api and plan/names
-            - pkg: github.com/gangway-serving/gangway/certs
-              desc: certificates concern admission only
-            - pkg: github.com/gangway-serving/gangway/cmd
-              desc: imports point one way, see docs/architecture.md
-        gather:
-          files: ["**/controllers/gather/*.go", "!$test"]
-          deny:
-            - pkg: github.com/gangway-serving/gangway/controllers/apply
-              desc: gather only reads
-        certs:
-          files: ["**/certs/**/*.go"]
-          deny:
-            - pkg: github.com/gangway-serving/gangway/controllers
-              desc: certificates do not depend on workloads
-            - pkg: github.com/gangway-serving/gangway/webhooks
-              desc: certificates do not depend on the webhooks
-            - pkg: github.com/gangway-serving/gangway/plan
-              desc: certificates do not depend on workloads
-        # The Gateway's translation does not access a cluster either.
-        gateway-ir:
-          list-mode: strict
-          files: ["**/gateway/ir/*.go", "!$test"]
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/internal/wire/balancing
-            - github.com/gangway-serving/gangway/internal/wire/demand
-            - k8s.io/apimachinery/
-        gateway-features:
-          list-mode: strict
-          files: ["**/gateway/features/*.go", "!$test"]
-          allow:
-            - $gostd
-            - sigs.k8s.io/gateway-api/pkg/features
-        gateway-translate:
-          list-mode: strict
-          files: ["**/gateway/translate/*.go", "**/gateway/internal/models/*.go", "!$test"]
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/api/
-            - github.com/gangway-serving/gangway/gateway/internal/
-            - github.com/gangway-serving/gangway/internal/gateway/
-            - github.com/gangway-serving/gangway/gateway/ir
-            - github.com/gangway-serving/gangway/internal/wire/aiservice
-            - github.com/gangway-serving/gangway/internal/egress
-            - github.com/gangway-serving/gangway/internal/wire/balancing
-            - github.com/gangway-serving/gangway/internal/wire/demand
-            - github.com/gangway-serving/gangway/internal/wire/tokenpolicy
-            - github.com/gangway-serving/gangway/internal/wasm/settings
-            - github.com/gangway-serving/gangway/internal/inference$
-            - github.com/gangway-serving/gangway/internal/wire/reach
-            - github.com/gangway-serving/gangway/plan/names
-            - github.com/gangway-serving/gangway/plan/revision
-            - github.com/gangway-serving/gangway/plan/route
-            - github.com/gangway-serving/gangway/plan/state
-            - k8s.io/api/
-            - k8s.io/apimachinery/
-            - k8s.io/utils/
-            - sigs.k8s.io/gateway-api-inference-extension/api/
-            - sigs.k8s.io/gateway-api/apis/
-            - sigs.k8s.io/mcs-api/pkg/apis/
-        # Data planes handle requests of strangers. They and what they share with the control plane have no client of
-        # the Kubernetes API.
-        gateway-without-client:
-          files: ["**/gateway/xds/**/*.go", "**/gateway/store/*.go", "**/gateway/discovery/*.go", "**/proxy/**/*.go", "!$test"]
-          deny:
-            - pkg: k8s.io/client-go
-              desc: data planes have no client of the Kubernetes API
-            - pkg: sigs.k8s.io/controller-runtime
-              desc: data planes have no client of the Kubernetes API
-        gateway-config:
-          list-mode: strict
-          files: ["**/gateway/config/*.go", "!$test"]
-          allow:
-            - $gostd
-            - github.com/gangway-serving/gangway/internal/wire/adminapi
-            - github.com/gangway-serving/gangway/internal/command
-            - k8s.io/apimachinery/
-            - k8s.io/client-go/tools/leaderelection
             - sigs.k8s.io/yaml
-        gateway-source:
-          files: ["**/gateway/source/*.go"]
+            - volcano.sh/apis/pkg/apis/
+        # So do these, or they run in data planes, which handle the requests of strangers.
+        no-client:
+          files:
+            - "${base-path}/plan/**"
+            - "${base-path}/proxy/**"
+            - "${base-path}/internal/{egress,gang,inference,wasm,wire}/**"
+            - "${base-path}/gateway/{discovery,features,ir,store,translate,xds}/**"
+            - "${base-path}/gateway/internal/models/**"
+            - "${base-path}/webhooks/{mutating,validating}/**"
+            - "!$test"
           deny:
-            - pkg: github.com/gangway-serving/gangway/gateway/discovery
-              desc: the Store is between the source and the data planes
-            - pkg: github.com/gangway-serving/gangway/cmd
-              desc: imports point one way, see docs/architecture.md
-        proxy:
-          files: ["**/proxy/**/*.go", "!$test"]
+            - {pkg: k8s.io/client-go, desc: no client of the Kubernetes API here}
+            - {pkg: sigs.k8s.io/controller-runtime, desc: no client of the Kubernetes API here}
+            - {pkg: github.com/gangway-serving/gangway/internal/kube, desc: no client of the Kubernetes API here}
+            - {pkg: github.com/gangway-serving/gangway/internal/pki, desc: no client of the Kubernetes API here}
+            - {pkg: github.com/gangway-serving/gangway/internal/command, desc: no client of the Kubernetes API here}
+            - {pkg: github.com/gangway-serving/gangway/internal/spec/adapters, desc: no client of the Kubernetes API here}
+        webhooks:
+          files: ["${base-path}/webhooks/**"]
           deny:
-            - pkg: k8s.io/
-              desc: data planes know only xDS
-            - pkg: github.com/gangway-serving/gangway/gateway/ir
-              desc: data planes know only xDS
-        gateway-nodes:
-          files: ["**/gateway/nodes/*.go", "!$test"]
+            - {pkg: github.com/gangway-serving/gangway/controllers, desc: admission and control meet only in plan}
+            - {pkg: github.com/gangway-serving/gangway/cmd, desc: imports point one way}
+        controllers:
+          files: ["${base-path}/controllers/**"]
           deny:
-            - pkg: github.com/gangway-serving/gangway/gateway/translate
-              desc: the state of data planes does not depend on their configuration
-            - pkg: github.com/gangway-serving/gangway/gateway/store
-              desc: the state of data planes does not depend on their configuration
-        gateway-status:
-          files: ["**/gateway/status/*.go", "!$test"]
+            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: admission and control meet only in plan}
+            - {pkg: github.com/gangway-serving/gangway/certs, desc: certificates concern admission only}
+            - {pkg: github.com/gangway-serving/gangway/cmd, desc: imports point one way}
+        gather:
+          files: ["${base-path}/controllers/gather/**", "!$test"]
           deny:
-            - pkg: github.com/gangway-serving/gangway/gateway/store
-              desc: status is made of translations and of what data planes report
-            - pkg: github.com/gangway-serving/gangway/gateway/source
-              desc: status is made of translations and of what data planes report
+            - {pkg: github.com/gangway-serving/gangway/controllers/apply, desc: gather only reads}
+        certs:
+          files: ["${base-path}/certs/**"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/plan, desc: certificates do not depend on workloads}
+            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: certificates do not depend on workloads}
+            - {pkg: github.com/gangway-serving/gangway/controllers, desc: certificates do not depend on workloads}
         gateway:
-          files: ["**/gateway/**/*.go", "**/proxy/**/*.go"]
+          files: ["${base-path}/gateway/**", "${base-path}/proxy/**"]
           deny:
-            - pkg: github.com/gangway-serving/gangway/controllers
-              desc: the Gateway and the manager are independent of each other
-            - pkg: github.com/gangway-serving/gangway/webhooks
-              desc: the Gateway and the manager are independent of each other
-        gateway-identity:
-          files: ["**/gateway/identity/*.go", "!$test"]
-          deny: &writers
-            - pkg: github.com/gangway-serving/gangway/gateway/translate
-              desc: certificates and data planes do not depend on routes
-            - pkg: github.com/gangway-serving/gangway/gateway/source
-              desc: certificates and data planes do not depend on routes
-            - pkg: github.com/gangway-serving/gangway/certs
-              desc: the shared code is in internal/pki
-        gateway-infra:
-          files: ["**/gateway/infra/*.go", "!$test"]
-          deny: *writers
-        # Released signatures in plan/gang and plan/state have Volcano's types.
+            - {pkg: github.com/gangway-serving/gangway/controllers, desc: the Gateway and the manager are independent}
+            - {pkg: github.com/gangway-serving/gangway/webhooks, desc: the Gateway and the manager are independent}
+            - {pkg: github.com/gangway-serving/gangway/certs, desc: the Gateway and the manager are independent}
+            - {pkg: github.com/gangway-serving/gangway/cmd, desc: imports point one way}
+        # Values flow one way through the control plane: source, translate, store, discovery.
+        gateway-source:
+          files: ["${base-path}/gateway/source/**"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/gateway/discovery, desc: the Store is between the source and the data planes}
+        gateway-status:
+          files: ["${base-path}/gateway/status/**", "!$test"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: status is made of translations and reports}
+            - {pkg: github.com/gangway-serving/gangway/gateway/store, desc: status is made of translations and reports}
+        gateway-data-planes:
+          files: ["${base-path}/gateway/{identity,infra,nodes}/**", "!$test"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: these do not depend on routes}
+            - {pkg: github.com/gangway-serving/gangway/gateway/translate, desc: these do not depend on routes}
+            - {pkg: github.com/gangway-serving/gangway/gateway/store, desc: these do not depend on routes}
+        proxy:
+          files: ["${base-path}/proxy/**", "!$test"]
+          list-mode: lax
+          allow: [github.com/gangway-serving/gangway/gateway/xds]
+          deny:
+            - {pkg: k8s.io/, desc: data planes know only xDS}
+            - {pkg: github.com/gangway-serving/gangway/gateway, desc: data planes know only xDS}
+            - {pkg: github.com/gangway-serving/gangway/plan, desc: data planes know only xDS}
+        # Volcano's API is only in its adapter, and in the released signatures of plan.
         gang-scheduler:
-          files: ["$all", "!$test", "!**/internal/scheduler/volcano/*.go", "!**/plan/gang/*.go", "!**/plan/state/*.go", "!**/internal/testing/**"]
+          files:
+            - $all
+            - "!$test"
+            - "!${base-path}/internal/{gang/volcano,testing}/**"
+            - "!${base-path}/plan/{gang/*,state/snapshot,state/view}.go"
           deny:
-            - pkg: volcano.sh/
-              desc: ask internal/scheduler
+            - {pkg: volcano.sh/, desc: ask internal/gang}
         # The planner and the validation are tested with values.
         no-fake-cluster:
           files: ["$all"]

@@ -18,7 +18,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 )
 
 // CacheOptions limits the informers to what Gangway reads: objects with Gangway's labels, without
@@ -38,7 +38,7 @@ func CacheOptions() cache.Options {
 		NewInformer: func(lw toolscache.ListerWatcher, obj runtime.Object, resync time.Duration, indexers toolscache.Indexers) toolscache.SharedIndexInformer {
 			// ByObject cannot contain a type whose CRD may not be installed.
 			_, isRoute := obj.(*gatewayv1.HTTPRoute)
-			if _, isUntyped := obj.(*unstructured.Unstructured); isRoute || isUntyped || volcano.API.IsGang(obj) {
+			if _, isUntyped := obj.(*unstructured.Unstructured); isRoute || isUntyped || schedulers.IsGang(obj) {
 				lw = withSelector(lw, gather.Selector(obj))
 			}
 			return toolscache.NewSharedIndexInformer(lw, obj, resync, indexers)

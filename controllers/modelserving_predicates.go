@@ -10,7 +10,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -68,7 +68,7 @@ func sameContainer(a, b corev1.ContainerStatus) bool {
 // podGroupPredicate drops updates of fields that no planner reads.
 func podGroupPredicate() predicate.Predicate {
 	return onUpdate(func(before, after client.Object) bool {
-		return metaChanged(before, after) || volcano.API.Changed(before, after)
+		return metaChanged(before, after) || schedulers.APIOf(after).Changed(before, after)
 	})
 }
 

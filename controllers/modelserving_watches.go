@@ -20,7 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -97,7 +97,8 @@ func gangSupport(c *Capabilities) func(context.Context) (state.GangSupport, erro
 		if err != nil || !podGroups {
 			return state.GangSupport{}, err
 		}
-		return volcano.Support(func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
+		support, err := volcano.Support(func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
+		return state.GangSupport(support), err
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
 // optionalCache holds objects of a kind that the manager may not be permitted to read. In the manager's cache, such a

@@ -13,6 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"k8s.io/utils/ptr"
@@ -21,7 +22,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -149,26 +151,34 @@ var cacheSelectors = map[string]labels.Selector{
 }
 
 // snapshotIndex maps kind and name to the objects of a snapshot.
-type snapshotIndex map[[2]string]metav1.Object
+type snapshotIndex map[objectKey]metav1.Object
+
+// objectKey has the API group, because each gang scheduler has a kind PodGroup.
+type objectKey struct {
+	kind schema.GroupKind
+	name string
+}
 
 func newSnapshotIndex(s state.Snapshot) snapshotIndex {
 	index := make(snapshotIndex, len(s.Pods)+len(s.Services)+len(s.PodGroups)+len(s.Revisions))
-	add(index, kindPod, s.Pods)
-	add(index, kindService, s.Services)
-	add(index, kindPodGroup, s.PodGroups)
-	add(index, kindControllerRevision, s.Revisions)
+	add(index, schema.GroupKind{Kind: kindPod}, s.Pods)
+	add(index, schema.GroupKind{Kind: kindService}, s.Services)
+	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+		index[objectKey{schedulers.APIOf(o).GangKind().GroupKind(), o.GetName()}] = o
+	}
+	add(index, schema.GroupKind{Group: appsv1.GroupName, Kind: kindControllerRevision}, s.Revisions)
 	return index
 }
 
-func add[T metav1.Object](index snapshotIndex, kind string, objects []T) {
+func add[T metav1.Object](index snapshotIndex, kind schema.GroupKind, objects []T) {
 	for _, o := range objects {
-		index[[2]string{kind, o.GetName()}] = o
+		index[objectKey{kind, o.GetName()}] = o
 	}
 }
 
 // shows reports whether the snapshot contains the result of a write, or a later state.
 func (i snapshotIndex) shows(w apply.Written) bool {
-	current, ok := i[[2]string{w.Kind, w.Name}]
+	current, ok := i[objectKey{w.GroupKind(), w.Name}]
 	switch w.Verb {
 	case action.Create:
 		return ok && !isOlder(current.GetResourceVersion(), w.ResourceVersion)
@@ -187,7 +197,7 @@ func (i snapshotIndex) shows(w apply.Written) bool {
 // matches reports whether the snapshot shows the current state of an object; nil means that the
 // cache does not contain the object.
 func (i snapshotIndex) matches(w apply.Written, current *metav1.PartialObjectMetadata) bool {
-	o, ok := i[[2]string{w.Kind, w.Name}]
+	o, ok := i[objectKey{w.GroupKind(), w.Name}]
 	if current == nil || !ok {
 		return current == nil && !ok
 	}

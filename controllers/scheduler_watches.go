@@ -14,8 +14,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
-	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 )
 
 // +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues,verbs=get;list;watch
@@ -37,7 +37,7 @@ func newSchedulerObjects(mgr ctrl.Manager) (*schedulerObjects, error) {
 	return &schedulerObjects{queues, config}, err
 }
 
-func (s *schedulerObjects) get(ctx context.Context, key client.ObjectKey, into action.Object) error {
+func (s *schedulerObjects) get(ctx context.Context, key client.ObjectKey, into gang.Object) error {
 	if _, ok := into.(*corev1.ConfigMap); ok {
 		return s.config.get(ctx, key, into)
 	}

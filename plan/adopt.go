@@ -8,6 +8,8 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -45,7 +47,8 @@ func expectedLabels(modelServing string, obj action.Object) (map[string]string, 
 		group, role, replica, _, ok := names.ParsePod(modelServing, name)
 		return map[string]string{names.LabelGroup: names.Group(modelServing, group), names.LabelRoleID: names.RoleReplica(role, replica)}, ok
 	default:
-		_, ok := names.GroupOrdinal(modelServing, name)
-		return map[string]string{names.LabelGroup: name}, ok
+		group, ok := naming.GroupOfGang(modelServing, name)
+		isMain := name == names.Group(modelServing, group)
+		return map[string]string{names.LabelGroup: names.Group(modelServing, group)}, ok && (isMain || !volcano.API.IsGang(obj))
 	}
 }

@@ -5,7 +5,8 @@ import (
 	"time"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -80,7 +81,7 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 		return p.Status, p.Events
 	}
 	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
-	if volcano.Of(s.Gang).Refusal() != nil {
+	if schedulers.Of(gang.Support(s.Gang)).Refusal() != nil {
 		// The status says already why the scheduler's webhook refuses new gangs.
 		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {
 			return f.Kind != action.NameConflict && action.KindOf(f.Action.Object) == "PodGroup"

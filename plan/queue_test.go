@@ -8,7 +8,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	volcanoscheduler "github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	volcanoscheduler "github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	simulated "github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan"
@@ -23,7 +24,7 @@ func TestRolloutWaitsForTheQueue(t *testing.T) {
 			volcanoscheduler.QueueOpen: workloadv1alpha1.ReasonRollingUpdate, volcanoscheduler.QueueUnknown: workloadv1alpha1.ReasonRollingUpdate,
 		} {
 			f := newReadyFixture(t, ms.Clone())
-			f.Gang.Scheduler = &volcanoscheduler.Scheduler{Support: f.Gang, Queue: volcanoscheduler.Queue{Name: "default", State: queue}}
+			f.Gang.Scheduler = &volcanoscheduler.Scheduler{Support: gang.Support(f.Gang), Queue: volcanoscheduler.Queue{Name: "default", State: queue}}
 			f.setImage(0, "llm:next")
 			p := f.compute()
 			if got := meta.FindStatusCondition(p.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress).Reason; got != reason {
@@ -43,7 +44,7 @@ func TestEscalationWaitsForTheQueue(t *testing.T) {
 		f.Reconcile()
 		f.Reconcile()
 		f.Pod("ms-0-a-0-0").Spec.NodeName = "node-0" // It never becomes Ready.
-		f.Gang.Scheduler = &volcanoscheduler.Scheduler{Support: f.Gang, Queue: volcanoscheduler.Queue{Name: "default", State: queue}}
+		f.Gang.Scheduler = &volcanoscheduler.Scheduler{Support: gang.Support(f.Gang), Queue: volcanoscheduler.Queue{Name: "default", State: queue}}
 		got := strings.Join(writes(plan.Compute(f.Snapshot, f.Now.Add(time.Hour))), "\n")
 		if strings.Contains(got, "Delete Pod ms-0-a-1-0") != want {
 			t.Errorf("the queue is open: %v; writes:\n%s", want, got)

@@ -7,18 +7,16 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
-	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // observeScheduler reads the gang scheduler while the caller does its dry runs. The result is nil for another scheduler,
 // and if it is not installed.
-func (c *clusterReader) observeScheduler(ctx context.Context, name, namespace string, annotations map[string]string) <-chan scheduler.Scheduler {
-	result := make(chan scheduler.Scheduler, 1)
+func (c *clusterReader) observeScheduler(ctx context.Context, name, namespace string, annotations map[string]string) <-chan gang.Scheduler {
+	result := make(chan gang.Scheduler, 1)
 	if name != names.SchedulerVolcano {
 		close(result)
 		return result
@@ -35,7 +33,7 @@ func (c *clusterReader) observeScheduler(ctx context.Context, name, namespace st
 	return result
 }
 
-func (c *clusterReader) readScheduler(ctx context.Context, namespace string, annotations map[string]string) (scheduler.Scheduler, error) {
+func (c *clusterReader) readScheduler(ctx context.Context, namespace string, annotations map[string]string) (gang.Scheduler, error) {
 	support, err := c.gangSupport(ctx)
 	if err != nil || !support.PodGroups {
 		return nil, err
@@ -48,7 +46,7 @@ func (c *clusterReader) readScheduler(ctx context.Context, namespace string, ann
 		support.NamespaceQueue = ns.Annotations[names.AnnotationQueue]
 	}
 	// Not from a cache: a queue and its models are often applied together.
-	get := func(ctx context.Context, key client.ObjectKey, into action.Object) error {
+	get := func(ctx context.Context, key client.ObjectKey, into gang.Object) error {
 		return c.live.Get(ctx, key, into)
 	}
 	return volcano.Observe(ctx, get, support, annotations)
@@ -57,21 +55,21 @@ func (c *clusterReader) readScheduler(ctx context.Context, namespace string, ann
 // podGroupCRD is what one version of the CRD supports.
 type podGroupCRD struct {
 	resourceVersion string
-	support         state.GangSupport
+	support         gang.Support
 }
 
 // gangSupport reads the schema of PodGroups when it has changed.
-func (c *clusterReader) gangSupport(ctx context.Context) (state.GangSupport, error) {
+func (c *clusterReader) gangSupport(ctx context.Context) (gang.Support, error) {
 	current := crdMetadata()
 	if err := c.cached.Get(ctx, client.ObjectKey{Name: crdPodGroups}, current); err != nil {
-		return state.GangSupport{}, client.IgnoreNotFound(err)
+		return gang.Support{}, client.IgnoreNotFound(err)
 	}
 	if known := c.podGroups.Load(); known != nil && known.resourceVersion == current.ResourceVersion {
 		return known.support, nil
 	}
 	crd, err := cluster.DetectCRD(ctx, c.live, crdPodGroups, "v1beta1")
 	if err != nil || !crd.Available {
-		return state.GangSupport{}, err
+		return gang.Support{}, err
 	}
 	support, err := volcano.Support(func(field string) (bool, error) { return slices.Contains(crd.SpecFields, field), nil })
 	c.podGroups.Store(&podGroupCRD{current.ResourceVersion, support})

@@ -13,8 +13,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -26,11 +26,11 @@ type ModelServings struct {
 	Cache client.Reader
 	// Live reads from the API server. It is used for a Node that is not in the cache.
 	Live client.Reader
-	// Gang returns the features of the installed Volcano. When PodGroups are served, their index is
-	// registered.
+	// Gang returns which gang schedulers are installed, with their features. When their PodGroups are
+	// served, their index is registered.
 	Gang func(context.Context) (state.GangSupport, error)
 	// Scheduler reads the queues and the configuration of the gang scheduler. Default: from Live.
-	Scheduler scheduler.Get
+	Scheduler gang.Get
 	// Route gathers the input of the route.
 	Route func(context.Context, *workloadv1alpha1.ModelServing) (route.Input, error)
 	// Unread is plan.Memo.Unread. Default: all objects are read.
@@ -65,18 +65,20 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if s.Services, err = owned(ctx, g, ms, &corev1.Service{}, &corev1.ServiceList{}); err != nil {
 		return s, err
 	}
-	if s.Gang.PodGroups {
-		gangs, err := owned(ctx, g, ms, volcano.API.NewGang(), volcano.API.NewGangList())
+	var gangs []gang.Object
+	for _, api := range servedAPIs(s.Gang) {
+		of, err := owned(ctx, g, ms, api.NewGang(), api.NewGangList())
 		if err != nil {
 			return s, err
 		}
-		volcano.SetGangs(&s, gangs)
+		gangs = append(gangs, of...)
 	}
 
 	// After the lists, which show whether the cache has the last write of the Service.
 	if err := g.addScheduler(ctx, &s); err != nil {
 		return s, err
 	}
+	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)
 	if s.Route, err = g.Route(ctx, ms); err != nil {
 		return s, err
 	}
@@ -111,8 +113,8 @@ func (g *ModelServings) addMissingRevisions(ctx context.Context, s *state.Snapsh
 
 func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error {
 	lists := []client.ObjectList{&appsv1.ControllerRevisionList{}, &corev1.PodList{}, &corev1.ServiceList{}}
-	if s.Gang.PodGroups {
-		lists = append(lists, volcano.API.NewGangList())
+	for _, api := range servedAPIs(s.Gang) {
+		lists = append(lists, api.NewGangList())
 	}
 	for _, list := range lists {
 		if err := g.list(ctx, s.ModelServing, orphansOf(s.ModelServing.Name), list); err != nil {

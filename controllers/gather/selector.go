@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/selection"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -22,7 +22,7 @@ var (
 // Selector returns which objects of a kind the cache holds: those with Gangway's labels. For a kind that other clients
 // create, such as Gateways, it selects all.
 func Selector(obj runtime.Object) labels.Selector {
-	if volcano.API.IsGang(obj) {
+	if schedulers.IsGang(obj) {
 		return hasModelServingLabel
 	}
 	switch o := obj.(type) {

@@ -15,9 +15,10 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/plan/children"
-	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 const (
@@ -30,10 +31,13 @@ const (
 
 // Annotations returns the gang annotations of a Pod with that scheduler, as the planner computes them.
 func Annotations(pod *corev1.Pod, scheduler string) map[string]string {
-	identity := children.Identity{
-		Group: pod.Labels[names.LabelGroup], Role: pod.Labels[names.LabelRole], Gang: scheduler == names.SchedulerVolcano,
+	if scheduler != volcano.API.SchedulerName() {
+		return nil
 	}
-	return identity.Restore(&corev1.Pod{}).Annotations
+	member := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Labels: pod.Labels}}
+	volcano.API.Join(member, pod.Labels[naming.LabelGroup])
+	maps.DeleteFunc(member.Annotations, func(_, value string) bool { return value == "" })
+	return member.Annotations
 }
 
 // Gate returns a copy of a complete Pod with the gate instead of its scheduler and gang annotations. It returns nil

@@ -3,6 +3,7 @@ package children
 import (
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -38,10 +39,8 @@ func (id *Identity) labels() [7]value {
 
 // annotations returns the annotations that assign the Pod to its PodGroup.
 func (id *Identity) annotations() [2]value {
-	return [...]value{
-		{names.AnnotationGroupName, id.Group, id.Gang},
-		{names.AnnotationTaskSpec, id.Role, id.Gang},
-	}
+	marks := volcano.Membership(id.Group, id.Role)
+	return [...]value{{marks[0].Key, marks[0].Value, id.Gang}, {marks[1].Key, marks[1].Value, id.Gang}}
 }
 
 // value is the desired value of a label or annotation. A Pod must not have the key if the value is "".

@@ -14,7 +14,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -327,10 +328,11 @@ func (x *explanation) conditions() []Finding {
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress); c != nil && c.Reason == workloadv1alpha1.ReasonRolloutStalled {
 		add(Finding{State: "rollout without progress", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
 	}
-	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil && c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled {
+	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&
+		(c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed) {
 		add(Finding{State: "no gang scheduling", Why: []string{c.Message}})
 	}
-	if refusal := volcano.Of(x.snapshot.Gang).Refusal(); refusal != nil {
+	if refusal := schedulers.Of(gang.Support(x.snapshot.Gang)).Refusal(); refusal != nil {
 		add(Finding{State: "new Pods are not scheduled", Why: []string{refusal.Message}})
 	}
 	// The observed condition, because few users may read the configuration of the scheduler.

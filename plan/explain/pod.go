@@ -281,7 +281,7 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 		return "a recovery has deleted it: " + recovered.Message
 	}
 	var reasons []string
-	for _, reason := range []string{"Rollout", "ScaleDown", "MakeRoom"} {
+	for _, reason := range []string{"Rollout", "ScaleDown", "MakeRoom", "Regroup"} {
 		if strings.Contains(deleted.Message, reason) {
 			reasons = append(reasons, writeReasons[reason])
 		}

@@ -21,6 +21,7 @@ var writeReasons = map[string]string{
 	"StuckTerminating": "the node does not respond or no longer exists",
 	"Drift":            "there is a difference to the spec, or a change by another client",
 	"Quota":            "other Pods need the quota more",
+	"Regroup":          "its role replica has become required or optional while it waited for nodes, and a Pod cannot change its PodGroup",
 	"MakeRoom":         "a ServingGroup that is being replaced needs the free nodes more than an optional role replica",
 	"Select":           "labels decide which Pods get requests, and which ones an autoscaler counts",
 	"Adopt":            "they have the labels of the model and no controller",

@@ -15,7 +15,8 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -34,8 +35,9 @@ type cluster struct {
 	revisions    objects[*appsv1.ControllerRevision]
 	pods         objects[*corev1.Pod]
 	services     objects[*corev1.Service]
-	podGroups    objects[action.Object]
-	route        route.Input
+	// gangs are those of each scheduler, whose names can be the same.
+	gangs map[gang.API]*objects[gang.Object]
+	route route.Input
 
 	lastUID int
 	kubelet kubelet
@@ -47,8 +49,14 @@ func newCluster(in Input) *cluster {
 	s := in.Snapshot
 	c := &cluster{
 		observed: s, now: in.Now, modelServing: s.ModelServing, route: s.Route,
-		revisions: newObjects(s.Revisions), pods: newObjects(s.Pods), services: newObjects(s.Services), podGroups: newObjects(volcano.Gangs(&s)),
-		temporary: map[string]bool{},
+		revisions: newObjects(s.Revisions), pods: newObjects(s.Pods), services: newObjects(s.Services),
+		gangs: map[gang.API]*objects[gang.Object]{}, temporary: map[string]bool{},
+	}
+	for _, api := range schedulers.APIs {
+		c.gangs[api] = new(newObjects[gang.Object](nil))
+	}
+	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+		c.gangs[schedulers.APIOf(o)].put(o)
 	}
 	c.kubelet = newKubelet(c)
 	return c
@@ -62,7 +70,11 @@ func (c *cluster) snapshot() state.Snapshot {
 		Revisions:    c.revisions.list, Pods: c.pods.list, Services: c.services.list,
 		Nodes: c.observed.Nodes, Gang: c.observed.Gang, Route: c.route, Orphans: c.observed.Orphans,
 	}
-	volcano.SetGangs(&s, c.podGroups.list)
+	var gangs []gang.Object
+	for _, of := range c.gangs {
+		gangs = append(gangs, of.list...)
+	}
+	s.PodGroups, s.Gang.Scheduler = schedulers.Store(gangs, s.Gang.Scheduler)
 	return s
 }
 
@@ -151,8 +163,8 @@ func (c *cluster) write(a action.Action) *action.Fault {
 			c.kubelet.initial[pod.Name] = pod
 		}
 	}
-	if volcano.API.IsGang(a.Object) {
-		return write(c, &c.podGroups, a, a.Object)
+	if api := schedulers.APIOf(a.Object); api != nil {
+		return write[gang.Object](c, c.gangs[api], a, a.Object)
 	}
 	switch o := a.Object.(type) {
 	case *corev1.Pod:

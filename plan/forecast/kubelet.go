@@ -7,8 +7,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
-	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -63,21 +63,20 @@ func (c *cluster) advancePods() bool {
 	if len(c.kubelet.starting) == 0 {
 		return changed
 	}
-	members := map[string]int{}
+	members := map[gang.Object]int{}
 	for _, p := range c.pods.list {
 		if p.DeletionTimestamp == nil {
-			members[p.Annotations[names.AnnotationGroupName]]++
+			members[c.gangOf(p)]++
 		}
 	}
-	refused := volcano.Of(c.observed.Gang).Refusal() != nil
+	refused := schedulers.Of(gang.Support(c.observed.Gang)).Refusal() != nil
 	for name := range c.kubelet.starting {
 		pod, ok := c.pods.get(name)
 		if !ok {
 			delete(c.kubelet.starting, name)
 			continue
 		}
-		group := pod.Annotations[names.AnnotationGroupName]
-		if pg, ok := c.podGroups.get(group); ok && (members[group] < volcano.API.State(pg).MinPods || refused && pod.Spec.NodeName == "") {
+		if pg := c.gangOf(pod); pg != nil && (members[pg] < schedulers.StateOf(pg).MinMembers || refused && pod.Spec.NodeName == "") {
 			continue
 		}
 		delete(c.kubelet.starting, name)
@@ -85,6 +84,16 @@ func (c *cluster) advancePods() bool {
 		changed = true
 	}
 	return changed
+}
+
+// gangOf returns nil for a Pod without a gang.
+func (c *cluster) gangOf(pod *corev1.Pod) gang.Object {
+	for _, api := range schedulers.APIs {
+		if pg, ok := c.gangs[api].get(api.GangOf(pod)); ok {
+			return pg
+		}
+	}
+	return nil
 }
 
 // start returns the Pod as it is after its start: Ready, or with the same problem as other Pods.

@@ -3,15 +3,11 @@
 package gang
 
 import (
-	"cmp"
-
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -19,143 +15,37 @@ import (
 // Enabled reports whether ServingGroups have PodGroups: the scheduler is Volcano, and Volcano is
 // installed.
 func Enabled(ms *workloadv1alpha1.ModelServing, support state.GangSupport) bool {
-	return ms.Spec.SchedulerName == names.SchedulerVolcano && support.PodGroups
+	return volcano.Enabled(ms, gang.Support(support))
 }
 
 // Desired returns the PodGroup of a ServingGroup whose Pods are created from t. Where the installed
 // PodGroup CRD has no subGroupPolicy, minTaskMember holds the number of Pods of each role instead.
 func Desired(ms *workloadv1alpha1.ModelServing, t revision.Template, group int, support state.GangSupport) *schedulingv1beta1.PodGroup {
-	name := names.Group(ms.Name, group)
-	pg := &schedulingv1beta1.PodGroup{
-		TypeMeta: metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},
-		ObjectMeta: metav1.ObjectMeta{
-			Name:      name,
-			Namespace: ms.Namespace,
-			Labels: map[string]string{
-				names.LabelModelServing: ms.Name,
-				names.LabelGroup:        name,
-				names.LabelModelInfer:   name,
-			},
-			Annotations:     map[string]string{names.AnnotationGroupName: ms.Name},
-			OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
-		},
-		Spec: schedulingv1beta1.PodGroupSpec{
-			Queue:             cmp.Or(ms.Annotations[names.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue),
-			PriorityClassName: priorityClassName(t),
-		},
+	template := gang.Template{Revision: t.Hash}
+	for i, role := range t.Roles {
+		template.Roles = append(template.Roles, gang.Role{Role: &t.Roles[i], Required: Required(ms, role.Name, revision.RoleReplicas(ms, t, role.Name))})
 	}
-	if t.Hash != "" {
-		pg.Labels[names.LabelRevision] = t.Hash
-	}
-	var rolePolicy *workloadv1alpha1.NetworkTopologySpec
-	if nt := ms.Spec.Template.NetworkTopology; nt != nil {
-		pg.Spec.NetworkTopology = topology(nt.GroupPolicy)
-		rolePolicy = nt.RolePolicy
-		if rolePolicy == nil && nt.GroupPolicy != nil && nt.GroupPolicy.Mode == string(schedulingv1beta1.SoftNetworkTopologyMode) {
-			// Volcano ignores a soft policy of the gang for Pods in a subgroup.
-			rolePolicy = nt.GroupPolicy
-		}
-	}
-
-	minResources := corev1.ResourceList{}
-	for i := range t.Roles {
-		role := &t.Roles[i]
-		required := int32(Required(ms, role.Name, revision.RoleReplicas(ms, t, role.Name)))
-		size := 1 + role.WorkerReplicas
-		pg.Spec.MinMember += required * size
-		addRequests(minResources, role, required)
-		if support.SubGroups {
-			// Also without a required replica: the scheduler then places each replica completely, and
-			// according to its rolePolicy.
-			pg.Spec.SubGroupPolicy = append(pg.Spec.SubGroupPolicy, subGroup(ms, role.Name, size, required, rolePolicy))
-			continue
-		}
-		if required == 0 {
-			continue
-		}
-		if pg.Spec.MinTaskMember == nil {
-			pg.Spec.MinTaskMember = map[string]int32{}
-		}
-		pg.Spec.MinTaskMember[role.Name] = required * size
-	}
-	if len(minResources) > 0 {
-		pg.Spec.MinResources = &minResources
-	}
-	return pg
+	return volcano.Desired(ms, template, group, gang.Support(support))
 }
 
 // ForGroup returns the PodGroup that Desired would return for another ServingGroup of the same
 // ModelServing and revision.
 func ForGroup(desired *schedulingv1beta1.PodGroup, ms *workloadv1alpha1.ModelServing, group int) *schedulingv1beta1.PodGroup {
-	pg := desired.DeepCopy()
-	pg.Name = names.Group(ms.Name, group)
-	setGroup(pg.Labels, pg.Name)
-	return pg
+	return volcano.ForGroup(desired, ms, group)
 }
 
-func setGroup(labels map[string]string, group string) {
-	labels[names.LabelGroup] = group
-	labels[names.LabelModelInfer] = group
+// Reconcile compares an observed PodGroup with the desired one, which may be that of another ServingGroup
+// of the same revision, in the fields that Gangway sets. updated is a corrected copy, or else current.
+func Reconcile(current, desired *schedulingv1beta1.PodGroup) (updated *schedulingv1beta1.PodGroup, changed bool) {
+	return volcano.Reconcile(current, desired)
 }
 
-// Required returns how many of the replicas of a role must be placed together. Without minRoleReplicas these
-// are all; with it, the value given for the role, at most all, or 0 for a role that it does not name.
+// Required returns how many of the replicas of a role must be placed together, according to minRoleReplicas.
 func Required(ms *workloadv1alpha1.ModelServing, role string, replicas int) int {
-	if ms.Spec.Template.GangPolicy == nil || ms.Spec.Template.GangPolicy.MinRoleReplicas == nil {
-		return replicas
-	}
-	return max(0, min(replicas, int(ms.Spec.Template.GangPolicy.MinRoleReplicas[role])))
+	return gang.Required(ms, role, replicas)
 }
 
 // MinReplicas returns how many replicas of a role, of size Pods each, a PodGroup requires.
 func MinReplicas(pg *schedulingv1beta1.PodGroup, role string, size int) int32 {
-	for i := range pg.Spec.SubGroupPolicy {
-		if s := &pg.Spec.SubGroupPolicy[i]; s.Name == role {
-			return ptr.Deref(s.MinSubGroups, 0)
-		}
-	}
-	return pg.Spec.MinTaskMember[role] / int32(size)
-}
-
-func subGroup(ms *workloadv1alpha1.ModelServing, role string, size, required int32, policy *workloadv1alpha1.NetworkTopologySpec) schedulingv1beta1.SubGroupPolicySpec {
-	return schedulingv1beta1.SubGroupPolicySpec{
-		Name:         role,
-		SubGroupSize: ptr.To(size),
-		MinSubGroups: ptr.To(required),
-		LabelSelector: &metav1.LabelSelector{MatchLabels: map[string]string{
-			names.LabelModelServing: ms.Name,
-			names.LabelRole:         role,
-		}},
-		MatchLabelKeys:  []string{names.LabelRoleID},
-		NetworkTopology: topology(policy),
-	}
-}
-
-// topology converts a policy. It sets the default mode, as the API server does, so that the result
-// equals the stored PodGroup.
-func topology(p *workloadv1alpha1.NetworkTopologySpec) *schedulingv1beta1.NetworkTopologySpec {
-	if p == nil {
-		return nil
-	}
-	out := &schedulingv1beta1.NetworkTopologySpec{
-		Mode:            schedulingv1beta1.NetworkTopologyMode(p.Mode),
-		HighestTierName: p.HighestTierName,
-	}
-	if out.Mode == "" {
-		out.Mode = schedulingv1beta1.HardNetworkTopologyMode
-	}
-	if p.HighestTierAllowed != nil {
-		out.HighestTierAllowed = ptr.To(*p.HighestTierAllowed)
-	}
-	return out
-}
-
-// priorityClassName returns the value of the first role whose entry template sets one.
-func priorityClassName(t revision.Template) string {
-	for i := range t.Roles {
-		if p := t.Roles[i].EntryTemplate.Spec.PriorityClassName; p != "" {
-			return p
-		}
-	}
-	return ""
+	return volcano.MinReplicas(pg, role, size)
 }

@@ -1,26 +1,28 @@
 package names
 
+import "github.com/gangway-serving/gangway/internal/naming"
+
 // Labels that Gangway sets on Pods, Services, PodGroups and ControllerRevisions. Existing selectors
 // and dashboards for ModelServings use the same keys.
 const (
-	labelPrefix = "modelserving.volcano.sh/"
+	labelPrefix = naming.LabelPrefix
 
 	// LabelModelServing holds the name of the ModelServing.
-	LabelModelServing = labelPrefix + "name"
+	LabelModelServing = naming.LabelModelServing
 	// LabelGroup holds the name of the ServingGroup.
-	LabelGroup = labelPrefix + "group-name"
+	LabelGroup = naming.LabelGroup
 	// LabelRole holds the name of the role.
-	LabelRole = labelPrefix + "role"
+	LabelRole = naming.LabelRole
 	// LabelRoleID holds the id of the role replica, for example prefill-0.
-	LabelRoleID = labelPrefix + "role-id"
+	LabelRoleID = naming.LabelRoleID
 	// LabelRevision holds the hash of the ControllerRevision that the Pod was created from.
-	LabelRevision = labelPrefix + "revision"
+	LabelRevision = naming.LabelRevision
 	// LabelRoleTemplateHash holds the hash of the role's templates and workerReplicas.
 	LabelRoleTemplateHash = labelPrefix + "role-template-hash"
 	// LabelEntry is "true" on entry Pods and absent on workers.
 	LabelEntry = labelPrefix + "entry"
 	// LabelModelInfer holds the name of the ServingGroup on PodGroups. Volcano's dashboards select by it.
-	LabelModelInfer = "modelinfer.volcano.sh/name"
+	LabelModelInfer = naming.LabelModelInfer
 
 	// LabelVLLMService holds the name of the VLLMService on its Pods.
 	LabelVLLMService = "gangway.dev/vllmservice"
@@ -62,11 +64,11 @@ func ReservedLabels() []string {
 // Annotations that Volcano's scheduler reads.
 const (
 	// AnnotationGroupName names the PodGroup on a Pod, and the ModelServing on a PodGroup.
-	AnnotationGroupName = "scheduling.k8s.io/group-name"
+	AnnotationGroupName = naming.AnnotationGroupName
 	// AnnotationTaskSpec names the task of a Pod in its PodGroup, which is its role.
-	AnnotationTaskSpec = "volcano.sh/task-spec"
+	AnnotationTaskSpec = naming.AnnotationTaskSpec
 	// AnnotationQueue on a ModelServing or on its namespace names the Volcano queue.
-	AnnotationQueue = "scheduling.volcano.sh/queue-name"
+	AnnotationQueue = naming.AnnotationQueue
 )
 
 // ReservedAnnotations returns the keys of annotations that a Pod template must not set.
@@ -91,7 +93,7 @@ func ReservedEnv() []string {
 
 const (
 	// SchedulerVolcano is the schedulerName for which ServingGroups get PodGroups.
-	SchedulerVolcano = "volcano"
+	SchedulerVolcano = naming.SchedulerVolcano
 	// DefaultPort is the port of a model server whose Pod declares no container port.
 	DefaultPort int32 = 8000
 	// DefaultPodDeletionCost applies to a Pod without the pod-deletion-cost annotation.

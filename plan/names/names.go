@@ -1,15 +1,17 @@
 // Package names builds and parses the names of all objects that Gangway creates. No other package
-// builds a name.
+// builds a name, except internal/naming for the gangs.
 package names
 
 import (
 	"strconv"
 	"strings"
+
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // Group returns the name of the ServingGroup with ordinal g, which is also the name of its PodGroup.
 func Group(modelServing string, g int) string {
-	return modelServing + "-" + strconv.Itoa(g)
+	return naming.Group(modelServing, g)
 }
 
 // RoleReplica returns the id of the role replica with ordinal r. It is unique in its ServingGroup.

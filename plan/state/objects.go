@@ -5,8 +5,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -48,6 +50,11 @@ func (v *View) places() []place {
 			v.UnexpectedPodGroups = append(v.UnexpectedPodGroups, pg)
 		}
 	}
+	for _, o := range schedulers.Gangs(nil, v.Gang.Scheduler) {
+		if g, ok := naming.GroupOfGang(name, o.GetName()); ok {
+			all = append(all, place{group: g, object: o})
+		}
+	}
 	slices.SortFunc(all, func(a, b place) int {
 		if a.group != b.group {
 			return cmp.Compare(a.group, b.group)
@@ -70,7 +77,7 @@ func (v *View) addObjects() {
 			r = g.addReplica(at, r)
 		}
 		switch o := at.object.(type) {
-		case *schedulingv1beta1.PodGroup:
+		case *volcano.PodGroup:
 			g.PodGroup = o
 		case *corev1.Service:
 			if at.index == discoveryIndex {

@@ -108,8 +108,8 @@ func (g *Group) commonRevision(revisions *Revisions, members []member) []*Revisi
 	all := func(is func(member) bool) bool {
 		return !slices.ContainsFunc(members, func(m member) bool { return !is(m) })
 	}
-	if g.PodGroup != nil {
-		r := revisions.Get(g.PodGroup.Labels[names.LabelRevision])
+	if len(g.gangs) > 0 {
+		r := revisions.Get(g.gangs[0].GetLabels()[names.LabelRevision])
 		if r != nil && all(func(m member) bool { return m.couldBeOf(r) }) {
 			return []*Revision{r}
 		}

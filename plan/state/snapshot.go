@@ -11,7 +11,8 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -71,8 +72,8 @@ func (s *Snapshot) MissingRevisions() []string {
 			require(hash, names.Revision(ms.Name, hash))
 		}
 	}
-	for _, pg := range s.PodGroups {
-		if hash := pg.Labels[names.LabelRevision]; !known[hash] {
+	for _, o := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
+		if hash := o.GetLabels()[names.LabelRevision]; !known[hash] {
 			require(hash, names.Revision(ms.Name, hash))
 		}
 	}
@@ -90,6 +91,6 @@ type GangSupport struct {
 	NamespaceQueue string
 	// NoNetworkTopology: the schema has no spec.networkTopology (Volcano before 1.12).
 	NoNetworkTopology bool
-	// Scheduler has the queue and the configuration; nil if they were not read.
-	Scheduler scheduler.Scheduler
+	// Scheduler has the queue and the configuration, and the gangs of other schedulers; nil if none were read.
+	Scheduler gang.Scheduler
 }

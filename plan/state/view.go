@@ -9,6 +9,8 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -34,12 +36,12 @@ type Group struct {
 	Name    string
 	// Replicas are the role replicas with at least one object, by role and ordinal.
 	Replicas []*Replica
-	// PodGroup is nil for none.
+	// PodGroup is Volcano's; nil for none.
 	PodGroup *schedulingv1beta1.PodGroup
 	// Removing: Gangway is deleting the whole group, and some of its objects still exist. Nothing is
 	// created in the group until then.
 	Removing bool
-	// PodGroupRemoving: the PodGroup is one of the objects that Gangway is deleting.
+	// PodGroupRemoving: a gang of any scheduler is one of the objects that Gangway is deleting.
 	PodGroupRemoving bool
 	// TerminatingPods is the number of Pods for which Pod.IsTerminating is true, ActivePods that of the
 	// others.
@@ -49,6 +51,9 @@ type Group struct {
 	Mixed    bool
 	// HasUnknownPods: the labels of some active Pods do not show their revision.
 	HasUnknownPods bool
+
+	// gangs are PodGroup and the gangs of other schedulers.
+	gangs []gang.Object
 }
 
 // Replica holds the observed objects of a role replica.
@@ -91,7 +96,9 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
 	v.RequestRole = route.ForModelServing(ms).Backend.Selector[names.LabelRole]
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
+	set := schedulers.Of(gang.Support(s.Gang))
 	for _, g := range v.Groups {
+		g.gangs = set.OfGroup(g.Name, g.PodGroup)
 		for _, r := range g.Replicas {
 			r.markRemovals(removals)
 		}
@@ -151,7 +158,7 @@ func (r *Replica) UnreadyPod() *Pod {
 
 func (g *Group) summarize(revisions *Revisions, removals removals) {
 	until, removing := removals.get(g.Name, "", "")
-	if removing && g.PodGroup != nil && !g.PodGroup.CreationTimestamp.After(until.Time) {
+	if removing && slices.ContainsFunc(g.gangs, func(o gang.Object) bool { return !o.GetCreationTimestamp().After(until.Time) }) {
 		g.Removing, g.PodGroupRemoving = true, true
 	}
 	for _, r := range g.Replicas {

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -182,16 +182,7 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 
 func (r *report) gangScheduling() metav1.Condition {
 	const t = workloadv1alpha1.ConditionGangSchedulingReady
-	scheduler := r.ModelServing.Spec.SchedulerName
-	switch {
-	case scheduler != names.SchedulerVolcano:
-		return condition(t, false, workloadv1alpha1.ReasonSchedulerHasNoGangs,
-			fmt.Sprintf("schedulerName is %q; gang scheduling needs %q", scheduler, names.SchedulerVolcano))
-	case !r.GangInstalled:
-		return condition(t, false, workloadv1alpha1.ReasonVolcanoNotInstalled,
-			"the CRD podgroups.scheduling.volcano.sh is not installed, so Pods are created without gang scheduling; install Volcano, or set schedulerName to another scheduler")
-	}
-	if refusal := r.scheduler().Refusal(); refusal != nil {
+	if refusal := cmp.Or(r.whyNoGangs(), r.scheduler().Refusal()); refusal != nil {
 		return condition(t, false, refusal.Reason, refusal.Message)
 	}
 	waiting := ""
@@ -203,7 +194,7 @@ func (r *report) gangScheduling() metav1.Condition {
 		if p := r.gangPending(g); p != nil {
 			return condition(t, false, p.reason, p.message)
 		}
-		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (g.PodGroup == nil || scheduled < required) {
+		if scheduled, required := r.gangScheduled(g); waiting == "" && g.DesiredReplicas > 0 && (!r.hasGang(g) || scheduled < required) {
 			waiting = g.Name
 		}
 	}

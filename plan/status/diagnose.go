@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -179,8 +180,10 @@ const stuckAfter = 30 * time.Second
 
 // stuckTerminating reports an object that is not removed, and whose name its replacement needs.
 func (r *report) stuckTerminating(g *Group) *problem {
-	if g.PodGroup != nil && r.isStuck(g.PodGroup) {
-		return stuckProblem("PodGroup", g.PodGroup, "the API server has not removed it")
+	for _, pg := range r.schedulers().OfGroup(g.Name, g.PodGroup) {
+		if facts.IsEnding(pg, g.Group) && r.isStuck(pg) {
+			return stuckProblem("PodGroup", pg, "the API server has not removed it")
+		}
 	}
 	for _, replica := range g.Replicas {
 		if replica.Service != nil && r.isStuck(replica.Service) {

@@ -13,7 +13,8 @@ import (
 
 // gangScheduled returns how many Pods of a group have a node, and how many its gang requires.
 func (r *report) gangScheduled(g *Group) (scheduled, required int) {
-	if g.PodGroup == nil {
+	main, scheduler := r.gangOf(g)
+	if main == nil {
 		return 0, 0
 	}
 	for _, replica := range g.Replicas {
@@ -23,7 +24,7 @@ func (r *report) gangScheduled(g *Group) (scheduled, required int) {
 			}
 		}
 	}
-	return scheduled, r.scheduler().State(g.PodGroup).MinPods
+	return scheduled, scheduler.State(main).MinPods
 }
 
 // evaluationTime is longer than Volcano needs to evaluate a gang after a Pod was added.
@@ -32,7 +33,7 @@ const evaluationTime = 3 * time.Second
 // awaitsEvaluation reports whether Volcano may not have evaluated the complete gang yet, because a Pod was
 // created a moment ago. Volcano reports an incomplete gang as unschedulable, which is not a problem.
 func (r *report) awaitsEvaluation(g *Group) bool {
-	if g.PodGroup == nil {
+	if !r.hasGang(g) {
 		return false
 	}
 	var newest metav1.Time
@@ -51,7 +52,7 @@ func (r *report) awaitsEvaluation(g *Group) bool {
 	return true
 }
 
-// gangPending reports a gang that is not scheduled, with Volcano's message about the gang or one of its
+// gangPending reports a gang that is not scheduled, with the scheduler's message about the gang or one of its
 // Pods.
 func (r *report) gangPending(g *Group) *problem {
 	scheduled, required := r.gangScheduled(g)
@@ -65,7 +66,8 @@ func (r *report) gangPending(g *Group) *problem {
 	case g.ActivePods < required:
 		return nil
 	}
-	message, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(r.scheduler(), g))
+	main, scheduler := r.gangOf(g)
+	message, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))
 	if message == "" {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
@@ -79,8 +81,10 @@ func (r *report) gangPending(g *Group) *problem {
 		message = withObstacles(message, obstacles)
 	}
 	if p := r.notProcessed(g); message == "" && p != nil {
-		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running, and that queue %q exists and is open",
-			p.Spec.SchedulerName, r.scheduler().State(g.PodGroup).Queue)
+		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running", p.Spec.SchedulerName)
+		if queue := scheduler.State(main).Queue; queue != "" {
+			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
+		}
 	}
 	if message == "" || r.awaitsEvaluation(g) {
 		return nil
@@ -128,13 +132,14 @@ func (r *report) unschedulable(g *Group) *problem {
 		found = &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf(
 			"Pod %q: scheduler %q has not processed it; check that the scheduler is running", p.Name, p.Spec.SchedulerName)}
 	}
-	if found == nil || g.PodGroup == nil {
+	main, scheduler := r.gangOf(g)
+	if found == nil || main == nil {
 		return found
 	}
-	if g.ActivePods < r.scheduler().State(g.PodGroup).MinPods || r.awaitsEvaluation(g) {
+	if g.ActivePods < scheduler.State(main).MinPods || r.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := r.scheduler().Diagnose(g.PodGroup, waitingPods(r.scheduler(), g))
+	_, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))
 	found.message = withObstacles(found.message, obstacles)
 	return found
 }

@@ -7,13 +7,36 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	volcanoscheduler "github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-func (r *report) scheduler() scheduler.Scheduler {
-	return volcanoscheduler.Of(state.GangSupport{Scheduler: r.Scheduler})
+func (r *report) schedulers() schedulers.Set {
+	return schedulers.Of(gang.Support{Scheduler: r.Scheduler})
+}
+
+// scheduler returns the one that the spec names.
+func (r *report) scheduler() gang.Scheduler {
+	return r.schedulers().Named(r.ModelServing.Spec.SchedulerName)
+}
+
+// gangOf returns the main gang of a group with its scheduler; nil for none.
+func (r *report) gangOf(g *Group) (gang.Object, gang.Scheduler) {
+	main := r.schedulers().Main(g.Name, g.PodGroup)
+	if main == nil {
+		return nil, nil
+	}
+	return main, r.schedulers().Named(schedulers.APIOf(main).SchedulerName())
+}
+
+func (r *report) hasGang(g *Group) bool { return r.schedulers().Main(g.Name, g.PodGroup) != nil }
+
+// whyNoGangs returns nil if the groups of the spec have gangs.
+func (r *report) whyNoGangs() *gang.Refusal {
+	installed := r.schedulers()
+	installed.Scheduler = schedulers.Of(gang.Support{PodGroups: r.GangInstalled}).Scheduler
+	return installed.Named(r.ModelServing.Spec.SchedulerName).WhyNoGangs(r.ModelServing)
 }
 
 // queueRefuses reports a group that needs nodes while its queue takes no Pods.
@@ -46,7 +69,7 @@ func (r *report) schedulingSupported() {
 
 // waitingPods returns the Pods without which a gang does not reach its minimum or, if it has, those of the first role
 // replica that waits for nodes.
-func waitingPods(api scheduler.API, g *Group) []*corev1.Pod {
+func waitingPods(api gang.API, main gang.Object, g *Group) []*corev1.Pod {
 	var required, first []*corev1.Pod
 	counted := map[string]int{}
 	for _, r := range g.Replicas {
@@ -57,7 +80,7 @@ func waitingPods(api scheduler.API, g *Group) []*corev1.Pod {
 	for _, r := range g.Replicas {
 		switch pods := withoutNode(r); {
 		case len(pods) == 0:
-		case counted[r.Role] < api.MinReplicas(g.PodGroup, r.Role, len(r.Pods)):
+		case counted[r.Role] < api.MinReplicas(main, r.Role, len(r.Pods)):
 			counted[r.Role]++
 			required = append(required, pods...)
 		case first == nil:

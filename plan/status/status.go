@@ -13,7 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -38,10 +38,10 @@ type Input struct {
 	// CountByLabel: names.LabelCounted marks the Pods by which an autoscaler counts the groups.
 	CountByLabel bool
 
-	// GangInstalled: the cluster serves the kind PodGroup.
+	// GangInstalled: the cluster serves Volcano's PodGroups.
 	GangInstalled bool
 	// Scheduler is the gang scheduler; nil if nothing is known about it.
-	Scheduler scheduler.Scheduler
+	Scheduler gang.Scheduler
 	// Route is the condition RouteReady, nil without a gatewayRef.
 	Route   *metav1.Condition
 	Address string

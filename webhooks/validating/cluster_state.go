@@ -4,7 +4,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -27,9 +27,9 @@ type ClusterState struct {
 	// Volcano is whether PodGroups are served.
 	Volcano Presence
 	// QueueRefusal is why the queue of the object takes no Pods; nil if it does, or if that is not known.
-	QueueRefusal *scheduler.Refusal
+	QueueRefusal *gang.Refusal
 	// SchedulerIgnores are the parts of a ModelServing, or of the Pod of a VLLMService, that the gang scheduler ignores.
-	SchedulerIgnores []scheduler.Finding
+	SchedulerIgnores []gang.Finding
 
 	// PodTemplates are the results for the Pod templates that the request adds or changes.
 	PodTemplates []PodTemplateResult

@@ -86,7 +86,10 @@ const (
 	ReasonGangScheduled = "GangScheduled"
 	// ReasonVolcanoNotInstalled: the PodGroup CRD is not installed; Pods are created without a gang.
 	ReasonVolcanoNotInstalled = "VolcanoNotInstalled"
-	// ReasonSchedulerHasNoGangs: schedulerName is not volcano; no PodGroup is created.
+	// ReasonPodGroupsNotServed: the cluster does not serve the PodGroups of Kubernetes; Pods are created without a gang.
+	// Since: Gangway 0.3.0.
+	ReasonPodGroupsNotServed = "PodGroupsNotServed"
+	// ReasonSchedulerHasNoGangs: the spec asks for the gangs of no scheduler; no PodGroup is created.
 	ReasonSchedulerHasNoGangs = "SchedulerHasNoGangs"
 )
 

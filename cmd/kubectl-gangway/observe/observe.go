@@ -14,7 +14,9 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -88,7 +90,8 @@ func gangSupport(source Source) (state.GangSupport, error) {
 	if err != nil || !has {
 		return state.GangSupport{}, err
 	}
-	return volcano.Support(func(field string) (bool, error) { return source.HasSpecField(podGroup, field) })
+	support, err := volcano.Support(func(field string) (bool, error) { return source.HasSpecField(podGroup, field) })
+	return state.GangSupport(support), err
 }
 
 // ModelServing returns the input of the planner for a ModelServing.
@@ -120,7 +123,7 @@ func (o *Observer) Missing() []string { return o.missing.messages }
 // assumeQueue relies on the status of the model if its queue could not be read. Queues belong to no namespace, and files
 // rarely contain one with its state.
 func (o *Observer) assumeQueue(s *state.Snapshot) {
-	if v, ok := s.Gang.Scheduler.(*volcano.Scheduler); ok && (o.isFiles || v.Queue.State == volcano.QueueUnknown) {
+	if v, ok := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler); ok && v.Queue.Name != "" && (o.isFiles || v.Queue.State == volcano.QueueUnknown) {
 		v.Recall(s.ModelServing.Status.Conditions)
 	}
 }

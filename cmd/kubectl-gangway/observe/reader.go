@@ -18,7 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 )
 
 // reader reads what the manager's cache contains: it has the selectors and the indexes of the cache. Users may have
@@ -76,7 +76,7 @@ func isOptional(obj runtime.Object) bool {
 		*gatewayv1.Gateway, *gatewayv1.GatewayClass, *gatewayv1.HTTPRoute, *unstructured.Unstructured:
 		return true
 	}
-	return volcano.API.IsGang(obj)
+	return schedulers.IsGang(obj)
 }
 
 func (r *reader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {

@@ -14,7 +14,8 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -135,7 +136,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return nil
 	}
 	if result.unchecked && (old == nil || !reflect.DeepEqual(ms.Spec, old.Spec)) {
-		for _, finding := range volcano.Of(snapshot.Gang).Ignored(ms) {
+		for _, finding := range schedulers.Of(gang.Support(snapshot.Gang)).Named(ms.Spec.SchedulerName).Ignored(ms) {
 			o.Warnings = append(o.Warnings, finding.String())
 		}
 	}

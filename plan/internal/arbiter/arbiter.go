@@ -35,6 +35,7 @@ const (
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = "Rollout"
 	ReasonMakeRoom   = "MakeRoom"
+	ReasonRegroup    = "Regroup"
 	ReasonQuota      = "Quota"
 	ReasonUnwanted   = "Unwanted"
 	ReasonStuck      = "StuckTerminating"

@@ -101,7 +101,7 @@ func (o *Outcome) counts(g, next *Group) bool {
 func (g *Group) canTakeOver(next *Group) bool {
 	for _, role := range g.Roles {
 		switch whole := g.WholeReplicas(role.Role, g.Gone); {
-		case g.PodGroup != nil && whole < role.Minimum:
+		case g.Gang != nil && whole < role.Minimum:
 			return false
 		case whole >= min(len(role.Replicas), next.WholeReplicas(role.Role, next.Gone)):
 		case g.Surge, whole < role.Scheduled(), whole < g.Reserved(role.Role):

@@ -167,7 +167,7 @@ func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
 	// A Pod that came before the others are gone would join a replica that is still draining.
 	drains := slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.Removing && p.DeletionTimestamp == nil })
 	for range r.MissingPods() {
-		return !drains && !r.HasPodsOfOtherTemplate() && !g.OldPods && !o.WaitsForGang(g.Group)
+		return !drains && !r.HasPodsOfOtherTemplate() && !g.OldPods && !o.WaitsForGang(g.Group, r)
 	}
 	return false
 }

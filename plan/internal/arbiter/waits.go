@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
@@ -133,8 +134,10 @@ func (o *Outcome) terminationWaits(g *Group) []action.Wait {
 			}
 		}
 	}
-	if pg := g.PodGroup; pg != nil && pg.DeletionTimestamp != nil {
-		terminating.For = append(terminating.For, pg.Name)
+	for _, pg := range g.Gangs {
+		if facts.IsEnding(pg, g.Observed) {
+			terminating.For = append(terminating.For, pg.GetName())
+		}
 	}
 	return slices.DeleteFunc([]action.Wait{terminating, stuck}, func(w action.Wait) bool { return len(w.For) == 0 })
 }

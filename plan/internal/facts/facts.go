@@ -9,8 +9,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -27,9 +27,9 @@ type Model struct {
 	Update, Current *state.Revision
 	History         History
 
-	Scheduler scheduler.Scheduler
+	Schedulers schedulers.Set
 	// Refusal, unless nil, is why a deleted Pod would not come back.
-	Refusal *scheduler.Refusal
+	Refusal *gang.Refusal
 	// QuotaExceeded: a quota rejected a Pod in the previous reconciliation.
 	QuotaExceeded bool
 
@@ -56,11 +56,11 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		return nil, err
 	}
 	s.Revisions = history.Objects
-	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), volcano.Of(s.Gang)
+	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), schedulers.Of(gang.Support(s.Gang))
 	m := &Model{
 		ModelServing: ms, View: memo.view(s, revisions), Clock: &Clock{Now: now},
 		Revisions: revisions, Update: revisions.Update, History: history,
-		Scheduler: gangs, Refusal: gangs.Refusal(),
+		Schedulers: gangs, Refusal: gangs.Named(ms.Spec.SchedulerName).Refusal(),
 		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,
 		Paused:        rollout.IsPaused(&ms.Spec),
 		Deadline:      time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,

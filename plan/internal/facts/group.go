@@ -7,6 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -17,6 +20,9 @@ type Observed = state.Group
 // Group is what is known of a ServingGroup, which need not have any objects.
 type Group struct {
 	*Observed
+	// Gangs are its objects of all gang schedulers. Gang is the main one; nil for none.
+	Gangs []gang.Object
+	Gang  gang.Object
 	// Hash is that of the revision of its active Pods or, without any, of the Pods that it had; "" for none.
 	Hash string
 	// Recoveries are its entries of status.recoveries.
@@ -28,6 +34,7 @@ type Group struct {
 // ReadGroup returns the facts about a group.
 func (m *Model) ReadGroup(observed *Observed) Group {
 	g := Group{Observed: observed, Recoveries: m.recoveries[observed.Name], Serving: m.View.IsServing(observed, nil), Remembered: m.memo.has(observed)}
+	g.Gangs, g.Gang = m.Schedulers.OfGroup(g.Name, g.PodGroup), m.Schedulers.Main(g.Name, g.PodGroup)
 	switch {
 	case g.ActivePods == 0:
 		g.Hash = m.lastHash(&g)
@@ -71,12 +78,30 @@ func (m *Model) lastHash(g *Group) string {
 	return ""
 }
 
-// GangHash returns the hash of the revision that the PodGroup names; "" for none.
+// GangHash returns the hash of the revision that the main gang names; "" for none.
 func (g *Group) GangHash() string {
-	if g.PodGroup == nil {
+	if g.Gang == nil {
 		return ""
 	}
-	return g.PodGroup.Labels[names.LabelRevision]
+	return g.Gang.GetLabels()[names.LabelRevision]
+}
+
+// UnexpectedGangs returns the gangs whose names belong to no group.
+func (m *Model) UnexpectedGangs() []gang.Object {
+	return append(schedulers.Gangs(m.View.UnexpectedPodGroups, nil), slices.DeleteFunc(slices.Clone(m.Schedulers.Others), func(o gang.Object) bool {
+		_, expected := naming.GroupOfGang(m.Name, o.GetName())
+		return expected
+	})...)
+}
+
+// IsEnding reports whether a gang of a group is terminating, and does not just wait for its members to end.
+func IsEnding(o gang.Object, g *Observed) bool {
+	if o.GetDeletionTimestamp() == nil {
+		return false
+	}
+	api := schedulers.APIOf(o)
+	isMember := func(p *state.Pod) bool { return api.GangOf(p.Pod) == o.GetName() }
+	return !api.State(o).OutlivesDeletion || !(&Group{Observed: g}).HasPod(isMember)
 }
 
 // AllPods returns the Pods of the group with their role replicas.

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -32,7 +33,12 @@ func (b *basis) holdsFor(s *state.Snapshot) bool {
 	ms := s.ModelServing
 	return b.ms != nil && b.ms.UID == ms.UID && maps.Equal(b.ms.Labels, ms.Labels) && maps.Equal(b.ms.Annotations, ms.Annotations) &&
 		len(b.revisions) == len(s.Revisions) && b.revisions.HasAll(s.Revisions...) &&
-		reflect.DeepEqual(&b.ms.Spec, &ms.Spec) && reflect.DeepEqual(b.gang, s.Gang)
+		reflect.DeepEqual(&b.ms.Spec, &ms.Spec) && reflect.DeepEqual(b.gang, withoutGangs(s.Gang))
+}
+
+func withoutGangs(support state.GangSupport) state.GangSupport {
+	_, support.Scheduler = schedulers.Store(nil, support.Scheduler)
+	return support
 }
 
 // restingGroup is a group that was healthy and needed no write.
@@ -46,7 +52,7 @@ type restingGroup struct {
 // Prepare forgets everything, unless the spec, the revisions and the scheduler of s are the same as before.
 func (m *Memo) Prepare(s state.Snapshot) {
 	if !m.basis.holdsFor(&s) {
-		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), s.Gang}, map[int]*restingGroup{}, map[any]*restingGroup{}}
+		*m = Memo{basis{s.ModelServing, sets.New(s.Revisions...), withoutGangs(s.Gang)}, map[int]*restingGroup{}, map[any]*restingGroup{}}
 	}
 }
 
@@ -63,11 +69,12 @@ func (m *Memo) unread(s state.Snapshot) state.Snapshot {
 	for _, g := range m.byOrdinal {
 		g.found = 0
 	}
-	s.Pods, s.Services, s.PodGroups = unknown(m, s.Pods), unknown(m, s.Services), unknown(m, s.PodGroups)
+	s.Pods, s.Services = unknown(m, s.Pods), unknown(m, s.Services)
+	s.PodGroups, s.Gang.Scheduler = schedulers.Store(unknown(m, schedulers.Gangs(s.PodGroups, s.Gang.Scheduler)), s.Gang.Scheduler)
 	return s
 }
 
-func unknown[T any](m *Memo, objects []*T) (others []*T) {
+func unknown[T any](m *Memo, objects []T) (others []T) {
 	for _, o := range objects {
 		if g := m.byObject[o]; g != nil {
 			g.found++
@@ -132,13 +139,15 @@ func (m *Memo) Note(g *Group, rests bool) {
 	if !rests {
 		m.forget(g.Ordinal)
 	} else if !g.Remembered {
-		m.add(g.Observed)
+		m.add(g)
 	}
 }
 
-func (m *Memo) add(observed *state.Group) {
-	g := &restingGroup{Group: observed}
-	addObject(m, g, g.PodGroup)
+func (m *Memo) add(group *Group) {
+	g := &restingGroup{Group: group.Observed}
+	for _, o := range group.Gangs {
+		g.objects, m.byObject[o] = append(g.objects, o), g
+	}
 	for _, r := range g.Replicas {
 		addObject(m, g, r.Service)
 		addObject(m, g, r.DiscoveryService)

@@ -10,6 +10,7 @@
 //	                  scaleDown   its role was removed
 //	                  oldGangs    its group starts anew with another revision
 //	MakeRoom          room        it waits for nodes that another group needs more
+//	Regroup           regroup     it waits for nodes in a gang to which its role replica no longer belongs
 //	Quota             quota       it holds quota, and its gang or replica cannot be completed
 //	Unwanted          strays      no unit has a Pod of its name
 //	StuckTerminating  stuck       it terminates on a node that is gone
@@ -26,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // The proposers, in the order in which they are heard. Each sees what the ones before it have left.
@@ -33,7 +35,7 @@ var (
 	// Forced follow from the spec and from failures, whatever the budgets are.
 	Forced = []arbiter.Proposer{scaleDown, failures}
 	// Chosen are the choices of Gangway.
-	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, quota, strays, stuck}
+	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, regroup, quota, strays, stuck}
 )
 
 type (
@@ -86,7 +88,7 @@ func failures(o *outcome) (all []proposal) {
 // recoverGroup records the recoveries of a group, and deletes it if the policy says so.
 func recoverGroup(g *arbiter.Group, out *recovery.Output) proposal {
 	p := proposal{Verb: arbiter.Keep, Reason: arbiter.ReasonRecovery, Group: g, Recovery: out}
-	if out.Group && (g.HasPods() || g.PodGroup != nil) {
+	if out.Group && (g.HasPods() || len(g.Gangs) > 0) {
 		p.Verb = arbiter.Delete
 	}
 	return p
@@ -156,6 +158,22 @@ func room(o *outcome) (all []proposal) {
 			all = append(all, proposal{Verb: arbiter.Withhold, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, For: res.groups})
 		case waiting >= 0:
 			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonMakeRoom, Group: g, Replica: r, Pod: r.Pods[waiting].Pod})
+		}
+	}
+	return all
+}
+
+// regroup deletes the role replicas that wait in the wrong gang, which a Pod cannot change.
+func regroup(o *outcome) (all []proposal) {
+	for _, g := range o.Groups {
+		if g.Available || !g.IsKept() || g.Target() == nil || len(o.Schedulers.Others) == 0 {
+			continue
+		}
+		for r := range g.WantedReplicas() {
+			if o.Layout(g.Group).Places[r.ID].Misplaced && !g.Gone(r.Replica) {
+				waiting := r.Pods[slices.IndexFunc(r.Pods, func(p *state.Pod) bool { return !p.IsTerminating() })]
+				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRegroup, Group: g, Replica: r, Pod: waiting.Pod})
+			}
 		}
 	}
 	return all

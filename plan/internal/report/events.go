@@ -37,7 +37,7 @@ func AddRoleEvents(sequences []action.Sequence) {
 				case !ok || pod.Labels[names.LabelEntry] != names.EntryValue:
 				case a.Verb == action.Create:
 					addToRoleEvent(created, pod, a)
-				case a.Verb == action.Delete && (a.Reason == arbiter.ReasonScaleDown || a.Reason == arbiter.ReasonRollout || a.Reason == arbiter.ReasonMakeRoom):
+				case a.Verb == action.Delete && slices.Contains([]string{arbiter.ReasonScaleDown, arbiter.ReasonRollout, arbiter.ReasonMakeRoom, arbiter.ReasonRegroup}, a.Reason):
 					addToRoleEvent(deleted, pod, a)
 				}
 			}

@@ -21,7 +21,7 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 		Update: o.Update, CurrentRevision: current.Name, CollisionCount: o.History.CollisionCount,
 		Replicas: o.Pool.Wanted, Asleep: o.Sleep, Paused: o.Paused,
 		ProgressDeadline: o.Deadline, CountByLabel: w.Selection.CountsByLabel(),
-		GangInstalled: o.View.Gang.PodGroups, Scheduler: o.Scheduler,
+		GangInstalled: o.View.Gang.PodGroups, Scheduler: &o.Schedulers,
 		Route: w.Route.Condition, Address: w.Route.Address, Coordination: coordinationCondition(o),
 		HostClaimed: route.HostClaimed(o.View.Route, o.Generation, o.Clock.Now),
 		Groups:      make([]status.Group, len(o.Groups)),

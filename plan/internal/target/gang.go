@@ -3,68 +3,127 @@ package target
 import (
 	"slices"
 
-	"k8s.io/utils/ptr"
+	corev1 "k8s.io/api/core/v1"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// gangKey identifies groups whose PodGroups differ only in the name.
+// gangKey identifies groups whose gangs differ only in the name.
 type gangKey struct {
 	revision *state.Revision
 	due      bool
 }
 
-// Gang returns the gang that a group should have; nil for none. Groups of one revision share it.
-func (m *Model) Gang(g *Group) scheduler.Gang {
-	mixed := false
+// Layout returns the writes for the gangs of a group, and where its Pods belong. The group must have a target. It has gangs
+// of two schedulers while a rollout of roles changes the schedulerName.
+func (m *Model) Layout(g *Group) *gang.Layout {
+	if g.layout != nil {
+		return g.layout
+	}
+	g.layout = &gang.Layout{}
+	for _, s := range m.Schedulers.All() {
+		if desired := m.gang(g, s); desired != nil {
+			g.addLayout(desired.Arrange(g.seenBy(s, true)))
+		} else if slices.ContainsFunc(g.Gangs, func(o gang.Object) bool { return s.IsGang(o) }) {
+			g.addLayout(s.Dissolve(m.ModelServing, g.seenBy(s, false)))
+		}
+	}
+	return g.layout
+}
+
+func (g *Group) addLayout(l gang.Layout) {
+	all := g.layout
+	all.Create, all.Update, all.Delete = append(all.Create, l.Create...), append(all.Update, l.Update...), append(all.Delete, l.Delete...)
+	if all.Waits = all.Waits || l.Waits; l.Places != nil {
+		all.Places = l.Places
+	}
+}
+
+// WaitsForGang reports whether a role replica gets no Pods until its gang can take them.
+func (m *Model) WaitsForGang(g *Group, r *Replica) bool {
+	return g.target != nil && (m.Layout(g).Waits || m.Layout(g).Places[r.ID].Waits)
+}
+
+// Join makes a new Pod of a role replica a member of the gang that the layout has for it.
+func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
+	if name := m.Layout(g).Places[r.ID].Gang; name != "" {
+		m.Schedulers.Named(pod.Spec.SchedulerName).Join(pod, name)
+	}
+}
+
+// seenBy describes a group to a scheduler. getsPods: new Pods with the name of that scheduler join its gangs.
+func (g *Group) seenBy(s gang.Scheduler, getsPods bool) gang.Group {
+	describe := func(r *Replica, wanted bool) gang.Replica {
+		out := gang.Replica{ID: r.ID, Required: r.Priority == Required}
+		if wanted && getsPods && hasRole(r.target, r.Role) && r.target.Template.SchedulerName == s.SchedulerName() {
+			role, _ := r.target.Template.Role(r.Role)
+			out.Template = &role
+		}
+		for _, p := range r.Pods {
+			if p.IsTerminating() {
+				out.Terminating = append(out.Terminating, p.Pod)
+			} else {
+				out.Active = append(out.Active, p.Pod)
+			}
+		}
+		return out
+	}
+	return gang.Group{
+		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0,
+		Objects: slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !s.IsGang(o) }),
+		Replicas: func() (all []gang.Replica) {
+			for r := range g.WantedReplicas() {
+				all = append(all, describe(r, true))
+			}
+			for _, r := range g.Surplus {
+				all = append(all, describe(r, false))
+			}
+			return all
+		},
+	}
+}
+
+// gang returns the gang of a scheduler that a group should have; nil for none. Groups of one revision share it.
+func (m *Model) gang(g *Group, s gang.Scheduler) gang.Gang {
+	mixed, used := false, s.FormsGangs(m.ModelServing, g.target.Template.SchedulerName)
 	for r := range g.WantedReplicas() {
-		mixed = mixed || r.target != nil && r.target != g.target
+		if r.target != nil && r.target != g.target {
+			mixed, used = true, used || !r.Surge && s.FormsGangs(m.ModelServing, r.target.Template.SchedulerName)
+		}
+	}
+	if !used {
+		return nil
 	}
 	if mixed || g.Record.MinRoleReplicas != nil {
-		return m.buildGang(g)
+		return m.buildGang(g, s)
 	}
 	key := gangKey{g.target, g.Due}
-	if _, built := m.gangs[key]; !built {
-		m.gangs[key] = m.buildGang(g)
+	if m.gangs[key] == nil {
+		m.gangs[key] = m.buildGang(g, s)
 	}
 	return m.gangs[key]
 }
 
-// WaitsForGang reports whether a group cannot get its PodGroup yet, and so no Pods: the name is not free, or terminating
-// Pods would join the new gang.
-func (m *Model) WaitsForGang(g *Group) bool {
-	taken := g.PodGroup != nil && g.PodGroup.DeletionTimestamp != nil
-	wouldJoin := g.PodGroup == nil && g.ActivePods == 0 && g.TerminatingPods > 0
-	return (taken || wouldJoin) && m.Gang(g) != nil
-}
-
-// buildGang uses the scheduler and the role replicas of the group, which for an outdated group differ from the spec.
-func (m *Model) buildGang(g *Group) scheduler.Gang {
-	ms, t, members := *m.ModelServing, g.smallestTemplate(), g.gangMembers(m.Scheduler.SchedulerName())
-	if len(members) > 0 {
-		t.SchedulerName = m.Scheduler.SchedulerName()
-	}
-	ms.Spec.SchedulerName = t.SchedulerName
-	if g.Due || members != nil {
-		ms.Spec.Template.Roles = slices.Clone(t.Roles)
-		for i := range t.Roles {
-			n, _ := m.wantedReplicas(g, t.Roles[i].Name)
-			if members != nil {
-				n = members[t.Roles[i].Name]
-			}
-			ms.Spec.Template.Roles[i].Replicas = ptr.To(int32(n))
+// buildGang uses the role replicas of the group, which for an outdated group differ from the spec.
+func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
+	t, members := g.smallestTemplate(), g.gangMembers(s.SchedulerName())
+	roles := make([]gang.Role, len(t.Roles))
+	for i := range t.Roles {
+		name := t.Roles[i].Name
+		n := revision.RoleReplicas(m.ModelServing, t, name)
+		if members != nil {
+			n = members[name]
+		} else if g.Due {
+			n, _ = m.wantedReplicas(g, name)
+		}
+		roles[i] = gang.Role{Role: &t.Roles[i], Required: gang.Required(m.ModelServing, name, n)}
+		if g.Record.MinRoleReplicas != nil {
+			roles[i].Required = min(n, g.Roles[i].Minimum)
 		}
 	}
-	if g.Record.MinRoleReplicas != nil {
-		ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{}}
-		for _, role := range g.Roles {
-			ms.Spec.Template.GangPolicy.MinRoleReplicas[role.Role] = int32(role.Minimum)
-		}
-	}
-	return m.Scheduler.Gang(&ms, t)
+	return s.Gang(m.ModelServing, gang.Template{Revision: t.Hash, Roles: roles})
 }
 
 // smallestTemplate returns the template of a group with each role at the smallest size that its replicas have. A gang that

@@ -3,7 +3,8 @@ package target
 import (
 	"slices"
 
-	"github.com/gangway-serving/gangway/plan/gang"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
@@ -38,7 +39,7 @@ func (m *Model) prioritize(g *Group) {
 	if g.Record.MinRoleReplicas = nil; len(g.Roles) == 0 {
 		return
 	}
-	runs := !g.Available && !g.Removing && g.PodGroup != nil && !g.OldGang && g.HasPod(facts.HasNode)
+	runs := !g.Available && !g.Removing && g.Gang != nil && !g.OldGang && g.HasPod(facts.HasNode)
 	needsNone := !g.Available && m.hasRunWithoutGang(g)
 	for _, role := range g.Roles {
 		if wanted, _ := m.wantedReplicas(g, role.Role); !needsNone {
@@ -47,7 +48,7 @@ func (m *Model) prioritize(g *Group) {
 		if was, known := recorded[role.Role]; known {
 			g.limitMinimum(role, int(was))
 		} else if runs {
-			g.limitMinimum(role, m.Scheduler.MinReplicas(g.PodGroup, role.Role, 1+g.target.Workers(role.Role)))
+			g.limitMinimum(role, schedulers.APIOf(g.Gang).MinReplicas(g.Gang, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
 	if !g.Available || len(g.Record.SurgeReplicas) > 0 {
@@ -57,7 +58,8 @@ func (m *Model) prioritize(g *Group) {
 
 // hasRunWithoutGang reports whether a group is past its first creation, which is all that a minimum orders without a gang.
 func (m *Model) hasRunWithoutGang(g *Group) bool {
-	hasGang := m.View.Gang.PodGroups && g.target.Template.SchedulerName == m.Scheduler.SchedulerName()
+	name := g.target.Template.SchedulerName
+	hasGang := m.Schedulers.Named(name).FormsGangs(m.ModelServing, name)
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 

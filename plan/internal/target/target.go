@@ -12,7 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/coordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/rollout"
@@ -34,7 +34,7 @@ type Model struct {
 	CoordinationErrors field.ErrorList
 
 	roleLimits map[string]rollout.Limits
-	gangs      map[gangKey]scheduler.Gang
+	gangs      map[gangKey]gang.Gang
 }
 
 // Pool is a set of units that can stand in for each other: the groups of a model, or the replicas of a role in a group.
@@ -82,6 +82,8 @@ type Group struct {
 	OldGang, OldPods bool
 	// HalfReplaced: the rollout has begun to replace its role replicas, and must be able to finish.
 	HalfReplaced bool
+
+	layout *gang.Layout
 }
 
 // Role is a role of a group.
@@ -104,7 +106,7 @@ type Replica struct {
 
 // Decide returns the targets of a model.
 func Decide(f *facts.Model, strategy Strategy) *Model {
-	m := &Model{Model: f, Strategy: strategy, gangs: map[gangKey]scheduler.Gang{}}
+	m := &Model{Model: f, Strategy: strategy, gangs: map[gangKey]gang.Gang{}}
 	strategy.configure(m)
 	m.Sleep = m.sleepCondition()
 	m.Pool = m.groupPool()

@@ -41,8 +41,10 @@ func (l removals) add(key removalKey, until metav1.Time, reason string) {
 
 // addDeletions records what this plan deletes of a group.
 func (l removals) addDeletions(o *arbiter.Outcome, g *arbiter.Group) {
-	if g.IsDeleted() && g.PodGroup != nil {
-		l.add(removalKey{group: g.Name}, g.PodGroup.CreationTimestamp, g.Reason(nil))
+	if g.IsDeleted() {
+		for _, pg := range g.Gangs {
+			l.add(removalKey{group: g.Name}, pg.GetCreationTimestamp(), g.Reason(nil))
+		}
 	}
 	for r, p := range g.AllPods() {
 		if g.IsDeleted() {
@@ -65,8 +67,8 @@ func (l removals) keepUnfinished(g *arbiter.Group, earlier removals) {
 			l.add(key, r.CreatedUntil, r.Reason)
 		}
 	}
-	if g.PodGroup != nil {
-		keep(removalKey{group: g.Name}, g.PodGroup.CreationTimestamp)
+	for _, pg := range g.Gangs {
+		keep(removalKey{group: g.Name}, pg.GetCreationTimestamp())
 	}
 	for r, p := range g.AllPods() {
 		for _, key := range keysOf(r, p) {

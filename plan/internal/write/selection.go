@@ -132,7 +132,7 @@ func (w *writer) updateLabels() {
 func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	id := children.Identity{
 		ModelServing: w.o.Name, Group: w.g.Name, Role: r.Role, RoleID: r.ID, Entry: p.Index == 0,
-		Gang:     p.Spec.SchedulerName == w.o.Scheduler.SchedulerName(),
+		Gang:     p.Spec.SchedulerName == names.SchedulerVolcano,
 		Revision: p.Revision(), RoleHash: p.RoleHash(),
 	}
 	if p.AwaitsImages {

@@ -66,7 +66,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 
 	strays := writer{o: o}
 	strays.deleteSingly(func(arbiter.Proposal) bool { return true })
-	for _, pg := range o.View.UnexpectedPodGroups {
+	for _, pg := range o.UnexpectedGangs() {
 		strays.delete(pg, arbiter.ReasonUnwanted)
 	}
 	add("unexpected", action.Stages(strays.deletes))
@@ -149,9 +149,11 @@ func (w *writer) deleteRest() {
 			w.deleteServices(r, g.Reason(nil))
 		}
 	}
-	if pg := g.PodGroup; pg != nil && pg.DeletionTimestamp == nil && (g.IsDeleted() || g.PodGroupRemoving) {
-		reason := cmp.Or(g.Reason(nil), w.earlier[removalKey{group: g.Name}].Reason, reasonFinishRemoval)
-		w.last = append(w.last, action.Action{Verb: action.Delete, Object: pg, Reason: reason})
+	for _, pg := range g.Gangs {
+		if pg.GetDeletionTimestamp() == nil && (g.IsDeleted() || g.PodGroupRemoving) {
+			reason := cmp.Or(g.Reason(nil), w.earlier[removalKey{group: g.Name}].Reason, reasonFinishRemoval)
+			w.last = append(w.last, action.Action{Verb: action.Delete, Object: pg, Reason: reason})
+		}
 	}
 }
 
@@ -178,16 +180,15 @@ func (w *writer) completeGroup() {
 }
 
 func (w *writer) reconcileGang() {
-	switch desired, pg := w.o.Gang(w.g.Group), w.g.PodGroup; {
-	case desired == nil && pg != nil:
+	layout := w.o.Layout(w.g.Group)
+	for _, pg := range layout.Delete {
 		w.delete(pg, arbiter.ReasonUnwanted)
-	case desired == nil, w.o.WaitsForGang(w.g.Group):
-	case pg == nil:
-		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: desired.New(w.g.Ordinal), Reason: reasonCreate})
-	default:
-		if updated, changed := desired.Update(pg); changed {
-			w.gang = append(w.gang, action.Action{Verb: action.Update, Object: updated, Reason: reasonDrift})
-		}
+	}
+	for _, pg := range layout.Create {
+		w.gang = append(w.gang, action.Action{Verb: action.Create, Object: pg, Reason: reasonCreate})
+	}
+	for _, pg := range layout.Update {
+		w.gang = append(w.gang, action.Action{Verb: action.Update, Object: pg, Reason: reasonDrift})
 	}
 }
 
@@ -198,6 +199,7 @@ func (w *writer) createPods(r *target.Replica) {
 	for n := range r.MissingPods() {
 		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
 		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
+		w.o.Join(w.g.Group, r, pod)
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++
 	}

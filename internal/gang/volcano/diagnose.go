@@ -8,12 +8,12 @@ import (
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
-	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
 // Diagnose implements scheduler.Scheduler.
-func (s *Scheduler) Diagnose(gang action.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
-	pg := gang.(*schedulingv1beta1.PodGroup)
+func (s *Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message string, obstacles []string) {
+	pg := o.(*schedulingv1beta1.PodGroup)
 	group, role := pg.Spec.NetworkTopology, (*schedulingv1beta1.NetworkTopologySpec)(nil)
 	if len(pg.Spec.SubGroupPolicy) > 0 {
 		role = pg.Spec.SubGroupPolicy[0].NetworkTopology // All roles have the same rolePolicy.
@@ -35,7 +35,7 @@ func mayPreempt(spec *corev1.PodSpec) bool {
 func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
 	const nothing = "Volcano preempts nothing for a priority"
 	c := s.Config
-	switch priority, gang := c.plugin("priority"), c.plugin("gang"); {
+	switch priority, gangs := c.plugin("priority"), c.plugin("gang"); {
 	case c.hasAction("gangpreempt"):
 		return ""
 	case hasTopology:
@@ -44,7 +44,7 @@ func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
 		return nothing + c.without("the action preempt")
 	case priority == nil || !ptr.Deref(priority.Preemptable, true):
 		return nothing + c.without("the plugin priority with enablePreemptable: true")
-	case gang != nil && ptr.Deref(gang.Preemptable, true):
+	case gangs != nil && ptr.Deref(gangs.Preemptable, true):
 		return "Volcano protects the required Pods of other gangs from a priority" + c.without("enablePreemptable: false for the plugin gang")
 	default:
 		return ""

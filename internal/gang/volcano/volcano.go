@@ -13,40 +13,50 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/plan/state"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// Scheduler implements scheduler.Scheduler.
+// Scheduler implements gang.Scheduler.
 type Scheduler struct {
 	PodGroupAPI
-	Support state.GangSupport
+	Support gang.Support
 	Queue   Queue
 	// Config is nil if it is not known.
 	Config *Config
 }
 
-// Of returns the observed scheduler, or else a Volcano of which only the CRD is known.
-func Of(support state.GangSupport) scheduler.Scheduler {
-	if support.Scheduler != nil {
-		return support.Scheduler
+// FormsGangs implements gang.Scheduler.
+func (s *Scheduler) FormsGangs(_ *workloadv1alpha1.ModelServing, schedulerName string) bool {
+	return schedulerName == s.SchedulerName() && s.Support.PodGroups
+}
+
+// WhyNoGangs implements gang.Scheduler.
+func (s *Scheduler) WhyNoGangs(ms *workloadv1alpha1.ModelServing) *gang.Refusal {
+	switch {
+	case ms.Spec.SchedulerName != s.SchedulerName():
+		return gang.NotAskedFor(ms)
+	case !s.Support.PodGroups:
+		return &gang.Refusal{Reason: workloadv1alpha1.ReasonVolcanoNotInstalled, Message: "the CRD podgroups.scheduling.volcano.sh is not installed, " +
+			"so Pods are created without gang scheduling; install Volcano, or set schedulerName to another scheduler"}
+	default:
+		return nil
 	}
-	return &Scheduler{Support: support}
 }
 
 // Support returns what a PodGroup CRD supports, given which fields its spec has.
-func Support(hasField func(string) (bool, error)) (state.GangSupport, error) {
+func Support(hasField func(string) (bool, error)) (gang.Support, error) {
 	subGroups, err := hasField("subGroupPolicy")
 	if err != nil || subGroups {
-		return state.GangSupport{PodGroups: true, SubGroups: subGroups}, err
+		return gang.Support{PodGroups: true, SubGroups: subGroups}, err
 	}
 	topology, err := hasField("networkTopology")
-	return state.GangSupport{PodGroups: true, NoNetworkTopology: !topology}, err
+	return gang.Support{PodGroups: true, NoNetworkTopology: !topology}, err
 }
 
 // Observe reads the configuration, and the queue that the annotations of a model select. Missing permissions and
 // missing APIs are no error. The result is usable after an error too.
-func Observe(ctx context.Context, get scheduler.Get, support state.GangSupport, annotations map[string]string) (*Scheduler, error) {
+func Observe(ctx context.Context, get gang.Get, support gang.Support, annotations map[string]string) (*Scheduler, error) {
 	s := &Scheduler{Support: support}
 	if err := s.Queue.read(ctx, get, queueName(annotations, support)); err != nil {
 		return s, err

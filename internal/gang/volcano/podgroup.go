@@ -5,24 +5,18 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/gang"
-	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// podGroups implements scheduler.Gang.
+// podGroups implements gang.Gang.
 type podGroups struct {
 	ms      *workloadv1alpha1.ModelServing
 	desired *schedulingv1beta1.PodGroup
 }
 
-// Gang implements scheduler.Scheduler.
-func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t revision.Template) scheduler.Gang {
-	if !gang.Enabled(ms, s.Support) {
-		return nil
-	}
-	desired := gang.Desired(ms, t, 0, s.Support)
+// Gang implements gang.Scheduler.
+func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
+	desired := Desired(ms, t, 0, s.Support)
 	// A PodGroup that differs from what an older CRD stores would be updated in every pass.
 	switch topology := desired.Spec.NetworkTopology; {
 	case s.Support.NoNetworkTopology:
@@ -33,15 +27,28 @@ func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t revision.Template)
 	return &podGroups{ms, desired}
 }
 
-func (p *podGroups) New(group int) action.Object { return gang.ForGroup(p.desired, p.ms, group) }
+// Dissolve implements gang.Scheduler.
+func (*Scheduler) Dissolve(_ *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {
+	return gang.Layout{Delete: g.Objects}
+}
 
-func (p *podGroups) Update(current action.Object) (updated action.Object, changed bool) {
-	pg, desired := current.(*schedulingv1beta1.PodGroup), p.desired
+// Arrange gives a group one PodGroup. It waits while the name is not free, or terminating Pods would join the new gang.
+func (p *podGroups) Arrange(g gang.Group) gang.Layout {
+	switch {
+	case len(g.Objects) == 0 && !g.Emptying:
+		return gang.Layout{Create: []gang.Object{ForGroup(p.desired, p.ms, g.Ordinal)}}
+	case len(g.Objects) == 0 || g.Objects[0].GetDeletionTimestamp() != nil:
+		return gang.Layout{Waits: true}
+	}
+	pg, desired := g.Objects[0].(*PodGroup), p.desired
 	if desired.Spec.PriorityClassName != "" && isKeptOut(pg) {
 		desired = ptr.To(*desired)
 		desired.Spec.MinResources = nil
 	}
-	return gang.Reconcile(pg, desired)
+	if updated, changed := Reconcile(pg, desired); changed {
+		return gang.Layout{Update: []gang.Object{updated}}
+	}
+	return gang.Layout{}
 }
 
 // isKeptOut reports whether minResources keeps a gang out of its queue, or did so and the gang is not scheduled yet.

@@ -1,4 +1,4 @@
-package gang
+package volcano
 
 import (
 	"maps"
@@ -11,7 +11,8 @@ import (
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
-	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // Reconcile compares an observed PodGroup with the desired one in the fields that Gangway sets.
@@ -21,7 +22,7 @@ import (
 // The status, and labels and annotations of other clients, are kept.
 func Reconcile(current, desired *schedulingv1beta1.PodGroup) (updated *schedulingv1beta1.PodGroup, changed bool) {
 	// This is called for every group in every pass, so nothing is copied before a difference is found.
-	if hasLabels(current, desired) && hasAnnotations(current, desired) && hasSpec(&current.Spec, &desired.Spec) {
+	if hasLabels(current, desired) && gang.Contains(current.Annotations, desired.Annotations) && hasSpec(&current.Spec, &desired.Spec) {
 		return current, false
 	}
 	spec := current.Spec
@@ -37,9 +38,9 @@ func Reconcile(current, desired *schedulingv1beta1.PodGroup) (updated *schedulin
 
 	updated = current.DeepCopy()
 	updated.Spec = *spec.DeepCopy()
-	updated.Labels = merge(updated.Labels, desired.Labels)
+	updated.Labels = gang.Merge(updated.Labels, desired.Labels)
 	setGroup(updated.Labels, current.Name)
-	updated.Annotations = merge(updated.Annotations, desired.Annotations)
+	updated.Annotations = gang.Merge(updated.Annotations, desired.Annotations)
 	return updated, true
 }
 
@@ -69,19 +70,10 @@ func equalSelector(a, b *metav1.LabelSelector) bool {
 
 func hasLabels(current, desired *schedulingv1beta1.PodGroup) bool {
 	for key, value := range desired.Labels {
-		if key == names.LabelGroup || key == names.LabelModelInfer {
+		if key == naming.LabelGroup || key == naming.LabelModelInfer {
 			value = current.Name
 		}
 		if current.Labels[key] != value {
-			return false
-		}
-	}
-	return true
-}
-
-func hasAnnotations(current, desired *schedulingv1beta1.PodGroup) bool {
-	for key, value := range desired.Annotations {
-		if current.Annotations[key] != value {
 			return false
 		}
 	}
@@ -98,12 +90,4 @@ func equalResources(a, b *corev1.ResourceList) bool {
 		listB = *b
 	}
 	return maps.EqualFunc(listA, listB, resource.Quantity.Equal)
-}
-
-func merge(current, desired map[string]string) map[string]string {
-	if current == nil {
-		current = make(map[string]string, len(desired))
-	}
-	maps.Copy(current, desired)
-	return current
 }

@@ -9,14 +9,13 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/plan/gang"
+	"github.com/gangway-serving/gangway/internal/gang"
 )
 
 // review collects the findings for one spec.
 type review struct {
 	*Scheduler
-	findings    []scheduler.Finding
+	findings    []gang.Finding
 	hasTopology bool
 	// priority is the class of the gang.
 	priority string
@@ -29,12 +28,12 @@ func (r *review) add(field string, certain bool, message string) {
 			return
 		}
 	}
-	r.findings = append(r.findings, scheduler.Finding{Field: field, Message: message, Certain: certain})
+	r.findings = append(r.findings, gang.Finding{Field: field, Message: message, Certain: certain})
 }
 
-// Ignored implements scheduler.Scheduler.
-func (s *Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) []scheduler.Finding {
-	if !gang.Enabled(ms, s.Support) {
+// Ignored implements gang.Scheduler.
+func (s *Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) []gang.Finding {
+	if !Enabled(ms, s.Support) {
 		return nil
 	}
 	r := review{Scheduler: s, priority: gangPriority(ms)}
@@ -51,14 +50,14 @@ func (s *Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) []scheduler.Findi
 	return r.findings
 }
 
-// IgnoredInPod implements scheduler.Scheduler.
-func (s *Scheduler) IgnoredInPod(spec *corev1.PodSpec) []scheduler.Finding {
+// IgnoredInPod implements gang.Scheduler.
+func (s *Scheduler) IgnoredInPod(spec *corev1.PodSpec) []gang.Finding {
 	r := review{Scheduler: s, priority: spec.PriorityClassName}
 	r.pod("spec", spec)
 	return r.findings
 }
 
-// gangPriority returns the class that gang.Desired sets.
+// gangPriority returns the class that Desired sets.
 func gangPriority(ms *workloadv1alpha1.ModelServing) string {
 	for i := range ms.Spec.Template.Roles {
 		if class := ms.Spec.Template.Roles[i].EntryTemplate.Spec.PriorityClassName; class != "" {

@@ -19,9 +19,8 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler"
-	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 type (
@@ -65,11 +64,11 @@ const (
 	maxQueueDepth = 10
 )
 
-func queueName(annotations map[string]string, support state.GangSupport) string {
-	return cmp.Or(annotations[names.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue)
+func queueName(annotations map[string]string, support gang.Support) string {
+	return cmp.Or(annotations[naming.AnnotationQueue], support.NamespaceQueue, schedulingv1beta1.DefaultQueue)
 }
 
-func (q *Queue) read(ctx context.Context, get scheduler.Get, name string) error {
+func (q *Queue) read(ctx context.Context, get gang.Get, name string) error {
 	q.Name = name
 	for depth := range maxQueueDepth {
 		queue, err := getQueue(ctx, get, name)
@@ -101,7 +100,7 @@ func (q *Queue) read(ctx context.Context, get scheduler.Get, name string) error 
 }
 
 // getQueue returns nil for a queue that does not exist.
-func getQueue(ctx context.Context, get scheduler.Get, name string) (*QueueObject, error) {
+func getQueue(ctx context.Context, get gang.Get, name string) (*QueueObject, error) {
 	if len(validation.IsDNS1123Subdomain(name)) > 0 {
 		return nil, nil // Nothing validates the annotation of a namespace.
 	}
@@ -127,11 +126,11 @@ func Changed(before, after metav1.Object) (all, waiting bool) {
 		!(equality.Semantic.DeepEqual(a.Spec.Capability, b.Spec.Capability) && equality.Semantic.DeepEqual(a.Status.Allocated, b.Status.Allocated))
 }
 
-// Refusal implements scheduler.Scheduler. Volcano's webhook rejects new PodGroups of such a queue, and its scheduler
+// Refusal implements gang.Scheduler. Volcano's webhook rejects new PodGroups of such a queue, and its scheduler
 // places no more Pods of existing ones.
-func (s *Scheduler) Refusal() *scheduler.Refusal { return s.Queue.refusal() }
+func (s *Scheduler) Refusal() *gang.Refusal { return s.Queue.refusal() }
 
-func (q *Queue) refusal() *scheduler.Refusal {
+func (q *Queue) refusal() *gang.Refusal {
 	var reason, problem string
 	switch q.State {
 	case QueueMissing:
@@ -141,8 +140,8 @@ func (q *Queue) refusal() *scheduler.Refusal {
 	default:
 		return nil
 	}
-	return &scheduler.Refusal{Queue: q.Name, Reason: reason, Message: fmt.Sprintf(
-		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, names.AnnotationQueue)}
+	return &gang.Refusal{Queue: q.Name, Reason: reason, Message: fmt.Sprintf(
+		"queue %.253q %s, or name another one in the annotation %s", q.Name, problem, naming.AnnotationQueue)}
 }
 
 // Recall takes from a model's conditions what the controller has seen of its queue, for clients that cannot read it.

@@ -18,18 +18,16 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/scheduler/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/naming"
 	. "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/revision"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 var (
-	v111 = state.GangSupport{PodGroups: true, NoNetworkTopology: true}
-	v112 = state.GangSupport{PodGroups: true}
-	v114 = state.GangSupport{PodGroups: true, SubGroups: true}
+	v111 = gang.Support{PodGroups: true, NoNetworkTopology: true}
+	v112 = gang.Support{PodGroups: true}
+	v114 = gang.Support{PodGroups: true, SubGroups: true}
 )
 
 const everything = `actions: "enqueue, allocate, preempt, backfill"
@@ -73,7 +71,7 @@ func TestIgnored(t *testing.T) {
 	but := func(old, replacement string) string { return strings.Replace(everything, old, replacement, 1) }
 	for name, tc := range map[string]struct {
 		ms      *ModelServingWrapper
-		support state.GangSupport
+		support gang.Support
 		config  string
 		want    string
 		certain bool
@@ -123,16 +121,23 @@ func TestIgnored(t *testing.T) {
 	}
 }
 
+// newPodGroup returns the PodGroup for the first role of a model, and a function that plans the writes for it.
+func newPodGroup(ms *workloadv1alpha1.ModelServing, support gang.Support) (func(gang.Object) gang.Layout, *volcano.PodGroup) {
+	g := (&volcano.Scheduler{Support: support}).Gang(ms, gang.Template{Roles: []gang.Role{{Role: &ms.Spec.Template.Roles[0], Required: 2}}})
+	arrange := func(pg gang.Object) gang.Layout { return g.Arrange(gang.Group{Objects: []gang.Object{pg}}) }
+	return arrange, g.Arrange(gang.Group{}).Create[0].(*volcano.PodGroup)
+}
+
 func TestMinResourcesDoNotKeepAPriorityOutOfItsQueue(t *testing.T) {
 	for class, want := range map[string][]bool{"high": {true, true, false, false, true}, "": {true, true, true, true, true}} {
 		ms := model(func(s *corev1.PodSpec) { s.PriorityClassName = class }).Obj()
-		gang := volcano.Of(v114).Gang(ms, revision.TemplateOf(ms))
-		pg := gang.New(0).(*schedulingv1beta1.PodGroup)
+		arrange, pg := newPodGroup(ms, v114)
 		var got []bool
 		for _, phase := range []schedulingv1beta1.PodGroupPhase{"", "Inqueue", "Pending", "Inqueue", "Running"} {
 			pg.Status.Phase = phase
-			updated, _ := gang.Update(pg)
-			pg = updated.(*schedulingv1beta1.PodGroup)
+			for _, updated := range arrange(pg).Update {
+				pg = updated.(*schedulingv1beta1.PodGroup)
+			}
 			got = append(got, pg.Spec.MinResources != nil)
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
@@ -143,13 +148,12 @@ func TestMinResourcesDoNotKeepAPriorityOutOfItsQueue(t *testing.T) {
 
 func TestPodGroupOfAnOlderCRDNeedsNoUpdate(t *testing.T) {
 	ms := Sample().Topology(&workloadv1alpha1.NetworkTopologySpec{HighestTierName: "rack"}, nil).Obj()
-	for support, stored := range map[state.GangSupport]*schedulingv1beta1.NetworkTopologySpec{
+	for support, stored := range map[gang.Support]*schedulingv1beta1.NetworkTopologySpec{
 		v111: nil, v112: {Mode: "hard", HighestTierAllowed: ptr.To(1)}, v114: {Mode: "hard", HighestTierName: "rack"},
 	} {
-		gang := volcano.Of(support).Gang(ms, revision.TemplateOf(ms))
-		pg := gang.New(0).(*schedulingv1beta1.PodGroup)
+		arrange, pg := newPodGroup(ms, support)
 		pg.Spec.NetworkTopology = stored
-		if _, changed := gang.Update(pg); changed {
+		if len(arrange(pg).Update) > 0 {
 			t.Errorf("%+v: the PodGroup is updated", support)
 		}
 	}
@@ -169,7 +173,7 @@ func TestQueues(t *testing.T) {
 	failures := map[string]error{
 		"forbidden": apierrors.NewForbidden(schema.GroupResource{}, "", nil), "no-crd": &meta.NoKindMatchError{}, "down": errors.New("timeout"),
 	}
-	get := func(_ context.Context, key types.NamespacedName, into action.Object) error {
+	get := func(_ context.Context, key types.NamespacedName, into gang.Object) error {
 		if q, ok := queues[key.Name]; ok {
 			*into.(*volcano.QueueObject) = q
 			return nil
@@ -192,7 +196,7 @@ func TestQueues(t *testing.T) {
 		"fits": "", "cycle": "", "default": "", "forbidden": "", "no-crd": "", "down": "", "full": full, "child": full,
 		"closing": "is not open", "new": "is not open", "typo": "does not exist", "a/b": "does not exist",
 	} {
-		s, err := volcano.Observe(t.Context(), get, v114, map[string]string{names.AnnotationQueue: name})
+		s, err := volcano.Observe(t.Context(), get, v114, map[string]string{naming.AnnotationQueue: name})
 		got := describe(s)
 		if (err != nil) != (name == "down") || (got == "") != (want == "") || !strings.Contains(got, want) {
 			t.Errorf("%s: got %q (%v), want %q", name, got, err, want)

@@ -1,0 +1,222 @@
+package kubernetes
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	schedulingv1beta1 "k8s.io/api/scheduling/v1beta1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// A Pod cannot change its PodGroup, but which replicas are required changes with every failure, rollout and scaling. So:
+//
+//   - A replica with nodes stays where it is, also in no PodGroup.
+//   - One without nodes belongs in the main PodGroup if it is required, and else in its own. If it is in the other one, it
+//     is misplaced, and the planner recreates it.
+//   - An optional replica gets its Pods when the required ones have nodes. It would otherwise take these, or hold nodes in a
+//     group that cannot serve.
+//   - minCount is what must have nodes for the waiting members to be whole. The scheduler counts those that have, too.
+
+// gangs implements gang.Gang.
+type gangs struct {
+	ms       *workloadv1alpha1.ModelServing
+	revision string
+	// required is the value of annotationRequired; "" for a group that should have no gangs.
+	required string
+}
+
+// Gang implements gang.Scheduler.
+func (Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
+	return &gangs{ms, t.Revision, formatRequiredPods(t.Roles)}
+}
+
+// Dissolve implements gang.Scheduler. A PodGroup stays until its last member is gone, as its finalizer would keep it anyway.
+func (Scheduler) Dissolve(ms *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {
+	return (&gangs{ms: ms}).Arrange(g)
+}
+
+// slot is a name that a PodGroup of the ServingGroup has or needs.
+type slot struct {
+	observed *podGroup
+	// wanted: it should exist, with this class and minCount.
+	wanted   bool
+	class    string
+	minCount int
+	// hasActivePods: some Pods that stay are members. It then works as it is, even if it is terminating.
+	hasActivePods bool
+}
+
+// mustGoFirst reports whether the observed PodGroup takes no new members, so that they must wait for its name.
+func (s *slot) mustGoFirst() bool {
+	return s.observed != nil && !s.hasActivePods && (s.observed.DeletionTimestamp != nil || s.observed.Annotations[annotationClass] != s.class)
+}
+
+// slots are those of one ServingGroup, by name.
+type slots map[string]*slot
+
+func (all slots) get(name string) *slot {
+	if all[name] == nil {
+		all[name] = &slot{}
+	}
+	return all[name]
+}
+
+func (c *gangs) Arrange(g gang.Group) gang.Layout {
+	replicas, all := g.Replicas(), slots{}
+	for _, o := range g.Objects {
+		all[o.GetName()] = &slot{observed: o.(*podGroup), class: o.GetAnnotations()[annotationClass]}
+	}
+	requiredHaveNodes := true
+	for i := range replicas {
+		r := &replicas[i]
+		if r.Template != nil && r.Required {
+			requiredHaveNodes = requiredHaveNodes && countScheduled(r.Active) >= sizeOf(r.Template)
+		}
+		for _, pod := range r.Active {
+			if name := API.GangOf(pod); isOwnOrMain(g.Name, r, name) {
+				all.get(name).hasActivePods = true
+			}
+		}
+	}
+	main := all.get(g.Name)
+	main.wanted = c.required != ""
+	if first := slices.IndexFunc(replicas, isRequiredMember); first >= 0 && (main.observed == nil || !main.hasActivePods) {
+		main.class = classOf(replicas[first].Template)
+	}
+
+	layout := gang.Layout{Places: make(map[string]gang.Place, len(replicas))}
+	for i := range replicas {
+		r := &replicas[i]
+		place := placeOf(g.Name, r, main.class)
+		place.Waits = r.Template != nil && !r.Required && len(r.Active) == 0 && !requiredHaveNodes
+		all.count(g.Name, r, place)
+		place.Waits = place.Waits || place.Misplaced || place.Gang != "" && all.get(place.Gang).mustGoFirst()
+		layout.Places[r.ID] = place
+	}
+	for _, name := range slices.Sorted(maps.Keys(all)) {
+		c.addWrite(&layout, g.Name, name, all[name])
+	}
+	return layout
+}
+
+// placeOf returns the PodGroup of a replica.
+func placeOf(group string, r *gang.Replica, mainClass string) gang.Place {
+	var current string
+	stays := false
+	for _, pod := range r.Active {
+		name := API.GangOf(pod)
+		isMember := isOwnOrMain(group, r, name)
+		if isMember && current == "" {
+			current = name
+		}
+		// A Pod outside these PodGroups is older than them, or another webhook has changed it and would do so again.
+		stays = stays || pod.Spec.NodeName != "" || !isMember
+	}
+	var wanted string
+	switch {
+	case stays:
+		wanted = current
+	case isRequiredMember(*r) && classOf(r.Template) == mainClass:
+		wanted = group
+	case canJoin(r.Template):
+		wanted = naming.ReplicaGang(group, r.ID)
+	}
+	return gang.Place{Gang: wanted, Misplaced: current != "" && current != wanted}
+}
+
+// count adds a replica to the PodGroups that it is, or is about to be, a member of.
+func (all slots) count(group string, r *gang.Replica, place gang.Place) {
+	mustBeWhole := place.Gang != "" && r.Template != nil && !place.Waits && (r.Required || place.Gang != group)
+	if mustBeWhole {
+		s := all.get(place.Gang)
+		s.wanted, s.minCount = true, s.minCount+sizeOf(r.Template)
+		if place.Gang != group {
+			s.class = classOf(r.Template)
+		}
+	}
+	for i, pod := range slices.Concat(r.Active, r.Terminating) {
+		name, stays := API.GangOf(pod), i < len(r.Active) && !place.Misplaced
+		if mustBeWhole && name == place.Gang {
+			continue
+		}
+		if mustBeWhole && stays {
+			all[place.Gang].minCount-- // It will never be a member.
+		}
+		if s := all[name]; s != nil && isOwnOrMain(group, r, name) {
+			s.wanted = s.wanted || stays || s.observed != nil
+			s.minCount += countScheduled([]*corev1.Pod{pod})
+		}
+	}
+}
+
+func isOwnOrMain(group string, r *gang.Replica, name string) bool {
+	return name == group || name == naming.ReplicaGang(group, r.ID)
+}
+
+func canJoin(role *workloadv1alpha1.Role) bool {
+	if role == nil {
+		return false
+	}
+	_, why := whyNotInGang(role)
+	return why == ""
+}
+
+func isRequiredMember(r gang.Replica) bool { return r.Required && canJoin(r.Template) }
+
+func countScheduled(pods []*corev1.Pod) (n int) {
+	for _, pod := range pods {
+		if pod.Spec.NodeName != "" {
+			n++
+		}
+	}
+	return n
+}
+
+// addWrite adds what makes the observed PodGroup of a slot the wanted one.
+func (c *gangs) addWrite(layout *gang.Layout, group, name string, s *slot) {
+	switch {
+	case s.observed == nil && s.wanted:
+		layout.Create = append(layout.Create, c.desired(group, name, s))
+	case s.observed == nil:
+	case !s.wanted || s.mustGoFirst():
+		layout.Delete = append(layout.Delete, s.observed)
+	default:
+		if updated := reconcile(s.observed, c.desired(group, name, s)); updated != nil {
+			layout.Update = append(layout.Update, updated)
+		}
+	}
+}
+
+func (c *gangs) desired(group, name string, s *slot) *podGroup {
+	pg := &podGroup{
+		TypeMeta:   metav1.TypeMeta{APIVersion: schedulingv1beta1.SchemeGroupVersion.String(), Kind: "PodGroup"},
+		ObjectMeta: gang.Metadata(c.ms, c.revision, group, name),
+		Spec:       schedulingv1beta1.PodGroupSpec{PriorityClassName: s.class},
+	}
+	pg.Spec.SchedulingPolicy.Gang = &schedulingv1beta1.GangSchedulingPolicy{MinCount: int32(max(s.minCount, 1))}
+	pg.Annotations = map[string]string{annotationClass: s.class}
+	if name == group {
+		pg.Annotations[annotationRequired] = c.required
+	}
+	return pg
+}
+
+// reconcile returns nil if a PodGroup needs no update. Of its spec only minCount can change.
+func reconcile(current, desired *podGroup) *podGroup {
+	delete(desired.Annotations, annotationClass)
+	hasCount := current.Spec.SchedulingPolicy.Gang == nil || minCount(current) == minCount(desired)
+	if hasCount && gang.Contains(current.Labels, desired.Labels) && gang.Contains(current.Annotations, desired.Annotations) {
+		return nil
+	}
+	updated := current.DeepCopy()
+	updated.Labels, updated.Annotations = gang.Merge(updated.Labels, desired.Labels), gang.Merge(updated.Annotations, desired.Annotations)
+	if !hasCount {
+		updated.Spec.SchedulingPolicy.Gang = desired.Spec.SchedulingPolicy.Gang
+	}
+	return updated
+}

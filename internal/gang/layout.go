@@ -1,0 +1,105 @@
+package gang
+
+import (
+	"maps"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// Template is what the gangs of the ServingGroups of one revision have in common.
+type Template struct {
+	// Revision is its hash; "" if that is not known.
+	Revision string
+	Roles    []Role
+}
+
+// Role is a role, of whose replicas Required must be placed together.
+type Role struct {
+	*workloadv1alpha1.Role
+	Required int
+}
+
+// Required returns how many of the replicas of a role must be placed together. Without minRoleReplicas these
+// are all; with it, the value given for the role, at most all, or 0 for a role that it does not name.
+func Required(ms *workloadv1alpha1.ModelServing, role string, replicas int) int {
+	if ms.Spec.Template.GangPolicy == nil || ms.Spec.Template.GangPolicy.MinRoleReplicas == nil {
+		return replicas
+	}
+	return max(0, min(replicas, int(ms.Spec.Template.GangPolicy.MinRoleReplicas[role])))
+}
+
+// Gang decides the objects that make the Pods of a ServingGroup a gang.
+type Gang interface {
+	Arrange(Group) Layout
+}
+
+// Group is a ServingGroup as a scheduler sees it.
+type Group struct {
+	Ordinal int
+	Name    string
+	// Objects are its gangs of that scheduler.
+	Objects []Object
+	// Emptying: it has Pods, and all of them are terminating.
+	Emptying bool
+	// Replicas lists those that are wanted or have Pods. Not every scheduler needs to pay for that.
+	Replicas func() []Replica
+}
+
+// Replica is a role replica.
+type Replica struct {
+	ID string
+	// Template is what its new Pods are created from; nil if it gets none for this scheduler.
+	Template *workloadv1alpha1.Role
+	// Required: it is one of those that make up the minimum of its role.
+	Required            bool
+	Active, Terminating []*corev1.Pod
+}
+
+// Layout is what to write for the gangs of a ServingGroup, and where its Pods belong.
+type Layout struct {
+	Create, Update, Delete []Object
+	// Waits: the group cannot get Pods yet.
+	Waits bool
+	// Places has the role replicas by ID. It is empty if all Pods are in the main gang.
+	Places map[string]Place
+}
+
+// Place is where the Pods of a role replica belong.
+type Place struct {
+	// Gang is the one that new Pods join; "" for none.
+	Gang string
+	// Waits: the replica cannot get Pods yet. Misplaced: its Pods have no nodes, and are members of another gang.
+	Waits, Misplaced bool
+}
+
+// Metadata returns what all gangs of a ServingGroup have.
+func Metadata(ms *workloadv1alpha1.ModelServing, revision, group, name string) metav1.ObjectMeta {
+	labels := map[string]string{naming.LabelModelServing: ms.Name, naming.LabelGroup: group}
+	if revision != "" {
+		labels[naming.LabelRevision] = revision
+	}
+	return metav1.ObjectMeta{Name: name, Namespace: ms.Namespace, Labels: labels, OwnerReferences: []metav1.OwnerReference{naming.OwnerReference(ms)}}
+}
+
+// Merge returns labels or annotations with the desired ones. It changes current.
+func Merge(current, desired map[string]string) map[string]string {
+	if current == nil {
+		current = make(map[string]string, len(desired))
+	}
+	maps.Copy(current, desired)
+	return current
+}
+
+// Contains reports whether labels or annotations include the desired ones.
+func Contains(current, desired map[string]string) bool {
+	for key, value := range desired {
+		if current[key] != value {
+			return false
+		}
+	}
+	return true
+}

@@ -1,0 +1,52 @@
+// Package naming has the names, labels and annotations that the gang schedulers share with the planner. Package plan/names
+// documents them, and has all others.
+package naming
+
+import (
+	"strconv"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// The labels that place an object in its ModelServing.
+const (
+	LabelPrefix       = "modelserving.volcano.sh/"
+	LabelModelServing = LabelPrefix + "name"
+	LabelGroup        = LabelPrefix + "group-name"
+	LabelRole         = LabelPrefix + "role"
+	LabelRoleID       = LabelPrefix + "role-id"
+	LabelRevision     = LabelPrefix + "revision"
+)
+
+// What Volcano reads.
+const (
+	SchedulerVolcano    = "volcano"
+	LabelModelInfer     = "modelinfer.volcano.sh/name"
+	AnnotationGroupName = "scheduling.k8s.io/group-name"
+	AnnotationTaskSpec  = "volcano.sh/task-spec"
+	AnnotationQueue     = "scheduling.volcano.sh/queue-name"
+)
+
+// Group returns the name of a ServingGroup, and of its main gang.
+func Group(modelServing string, ordinal int) string {
+	return modelServing + "-" + strconv.Itoa(ordinal)
+}
+
+// ReplicaGang returns the name of a gang that has only one role replica.
+func ReplicaGang(group, roleID string) string { return group + "-" + roleID }
+
+// GroupOfGang returns the ordinal of the ServingGroup to which the name of a gang belongs.
+func GroupOfGang(modelServing, gang string) (ordinal int, ok bool) {
+	rest, ok := strings.CutPrefix(gang, modelServing+"-")
+	digits, _, _ := strings.Cut(rest, "-")
+	ordinal, err := strconv.Atoi(digits)
+	return ordinal, ok && err == nil && strconv.Itoa(ordinal) == digits
+}
+
+// OwnerReference makes a ModelServing the controller of an object.
+func OwnerReference(ms *workloadv1alpha1.ModelServing) metav1.OwnerReference {
+	return *metav1.NewControllerRef(ms, workloadv1alpha1.GroupVersion.WithKind("ModelServing"))
+}
