@@ -33,7 +33,7 @@ func withPrompt(t target, next handler) handler {
 				call.ReadBody(p)
 			}
 			if picks {
-				e.attempts.Prompt = prefix.Of(&call.Operation, p)
+				e.attempts.Prompt = prefix.Of(&call.Operation, r.Header, p)
 			}
 		}
 		return next(e, r)

@@ -90,7 +90,7 @@ func replay(t testing.TB, calls []call, servers int, balancer string, chat bool)
 			if err != nil {
 				t.Fatal(err)
 			}
-			request.Prompt = prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), p)
+			request.Prompt = prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p)
 		}
 		l, err := plane.pick(request)
 		if err != nil {

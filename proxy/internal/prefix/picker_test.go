@@ -26,7 +26,7 @@ func promptOf(t *testing.T, members string) *Prompt {
 	if err != nil {
 		t.Fatal(err)
 	}
-	return Of(new(inference.Of("POST", "/v1/chat/completions")), r)
+	return Of(new(inference.Of("POST", "/v1/chat/completions")), nil, r)
 }
 
 func chat(system string, turns ...string) string {

@@ -2,6 +2,8 @@ package prefix
 
 import (
 	"bytes"
+	"cmp"
+	"net/http"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -34,12 +36,12 @@ type mark struct {
 }
 
 // Of returns the Prompt of a request, or nil if it has none that is worth a cache.
-func Of(o *inference.Operation, r *payload.Request) *Prompt {
+func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt {
 	var h hasher
 	h.digest.Reset()
 	// Each LoRA adapter has its own cache.
 	_, _ = h.digest.WriteString(r.Model)
-	if key := r.Text(payload.PromptCacheKey); key != "" {
+	if key := cmp.Or(r.Text(payload.PromptCacheKey), session(header)); key != "" {
 		h.write([]byte(key))
 		return &Prompt{marks: h.marks, named: true}
 	}
@@ -68,6 +70,23 @@ func Of(o *inference.Operation, r *payload.Request) *Prompt {
 		return nil
 	}
 	return &Prompt{marks: h.marks[min(preamble, len(h.marks)-1):]}
+}
+
+// sessionHeaders are those in which agents name their conversation, in the canonical form of net/http.
+var sessionHeaders = [...]string{
+	"X-Claude-Code-Session-Id",
+	"Session-Id", "Session_id", // Codex and pi
+	"X-Session-Affinity", "X-Session-Id", "X-Opencode-Session", // opencode, Crush and pi
+}
+
+// session returns the name of a conversation, or "". A subagent of Claude Code has its own in the session of its parent.
+func session(header http.Header) string {
+	for _, name := range sessionHeaders {
+		if values := header[name]; len(values) > 0 && values[0] != "" {
+			return values[0] + header.Get("X-Claude-Code-Agent-Id")
+		}
+	}
+	return ""
 }
 
 // isSystem needs no parser: inside of a text, these quotes would be escaped.
