@@ -166,9 +166,10 @@ func (i *modelRequest) Generated(output int64) {
 		i.firstToken = time.Now()
 		i.series.firstToken.Observe(i.firstToken.Sub(i.exchange.record.Time).Seconds())
 	}
+	prompt := i.estimate.Prompt()
 	for n := range i.reservations {
-		if r := &i.reservations[n]; output > r.tokens {
-			r.tokens = 2 * output
+		if r := &i.reservations[n]; prompt+output > r.tokens {
+			r.tokens = prompt + 2*output
 			r.Raise(r.tokens)
 		}
 	}

@@ -76,7 +76,7 @@ func (e *exchange) quotaRequest(a account) quota.Request {
 		Burst: a.Burst,
 	}}
 	if i := e.inference; i != nil && i.call.Work != inference.NoWork {
-		r.Tokens = i.estimate.AtMost(int64(a.ReservedOutputTokens))
+		r.Tokens = i.estimate.Likely(int64(a.ReservedOutputTokens))
 	}
 	switch p := e.scan.request; {
 	case a.Scope == tokenpolicy.ScopeModel:

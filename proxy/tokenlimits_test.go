@@ -3,6 +3,7 @@ package proxy
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"strconv"
@@ -133,11 +134,56 @@ func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
 		_, _ = io.WriteString(w, events)
 		w.(http.Flusher).Flush()
 		stalling(w, r)
-	}))), tokenpolicy.Config{TokensPerHour: 1000, ReservedOutputTokens: 1}))
-	if _, err := io.CopyN(io.Discard, expectStatus(t, b.begin(t, "80", chatText("{}")), http.StatusOK).Body, int64(len(events))); err != nil {
+	}))), tokenpolicy.Config{TokensPerHour: 5000, ReservedOutputTokens: 1}))
+	// Neither the prompt nor the answer reaches the limit alone.
+	stream := expectStatus(t, b.begin(t, "80", chatText("{}"+strings.Repeat(" ", 4*3500))), http.StatusOK)
+	if _, err := io.CopyN(io.Discard, stream.Body, int64(len(events))); err != nil {
 		t.Fatal(err)
 	}
 	b.expectChat(t, http.StatusTooManyRequests, "{}")
+}
+
+// The bound is that of docs/token-policy.md. All requests are open at once, and none of their tokens shows before the end.
+func TestHowFarOpenRequestsExceedALimit(t *testing.T) {
+	const limit, reserved = 98_000, 4096
+	for name, c := range map[string]struct{ size, maxTokens, input, output, factor, admitted int }{
+		"an agent":                   {120_000, 32_000, 30_000, 200, 1, 3},
+		"a token for each byte":      {40_000, 1, 40_000, 1, 4, 10},
+		"answers up to the reserved": {100, reserved, 25, reserved, 1, 24},
+		"answers up to max_tokens":   {100, 8 * reserved, 100, 8 * reserved, 8, 24},
+	} {
+		t.Run(name, func(t *testing.T) {
+			end := make(chan struct{})
+			b := newObserved(t, addTokenPolicy(snapshot(backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+				_, _ = io.Copy(io.Discard, r.Body)
+				w.Header().Set("Content-Type", "text/event-stream")
+				_, _ = io.WriteString(w, `data: {"choices":[{"delta":{"role":"assistant"}}]}`+"\n\n")
+				w.(http.Flusher).Flush()
+				select {
+				case <-end:
+					fmt.Fprintf(w, `data: {"choices":[],"usage":{"prompt_tokens":%d,"completion_tokens":%d}}`+"\n\n", c.input, c.output)
+				case <-r.Context().Done():
+				}
+			}))), tokenpolicy.Config{TokensPerHour: limit, ReservedOutputTokens: reserved}))
+			question, admitted := fmt.Sprintf("%-*s", c.size, fmt.Sprintf(`{"max_tokens":%d}`, c.maxTokens)), 0
+			for admitted <= c.admitted && b.startChat(t, question).StatusCode == http.StatusOK {
+				admitted++
+			}
+			if admitted != c.admitted {
+				t.Fatalf("%d requests were admitted, want %d", admitted, c.admitted)
+			}
+			b.logged(t, http.StatusTooManyRequests, "the limit of")
+			close(end)
+			used := 0
+			for range admitted {
+				l := b.logged(t, http.StatusOK, "")
+				used += int(l.InputTokens + l.OutputTokens)
+			}
+			if one := c.input + c.output; used != admitted*one || used > c.factor*limit+one {
+				t.Errorf("they have used %d tokens; the bound is %d times the limit and one request", used, c.factor)
+			}
+		})
+	}
 }
 
 func TestDataPlanesShareALimitWhileTheirStoreLives(t *testing.T) {

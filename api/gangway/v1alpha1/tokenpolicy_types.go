@@ -101,7 +101,7 @@ type TokenPolicySpec struct {
 	// +optional
 	Queue *TokenPolicyQueue `json:"queue,omitempty"`
 
-	// ReservedOutputTokens is the estimate for the answer to a request that sets no maximum. Default: 4096.
+	// ReservedOutputTokens is what a request reserves for each answer, unless its own maximum is lower. Default: 4096.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReservedOutputTokens int32 `json:"reservedOutputTokens,omitempty"`

@@ -125,8 +125,9 @@ spec:
                 minimum: 1
                 type: integer
               reservedOutputTokens:
-                description: 'ReservedOutputTokens is the estimate for the answer
-                  to a request that sets no maximum. Default: 4096. Limits: 1 or more.'
+                description: 'ReservedOutputTokens is what a request reserves for
+                  each answer, unless its own maximum is lower. Default: 4096. Limits:
+                  1 or more.'
                 format: int32
                 minimum: 1
                 type: integer

@@ -109,26 +109,37 @@ func announcesMedia(before []byte) bool {
 	return bytes.HasSuffix(before, []byte(";base64,")) || bytes.HasSuffix(before, []byte("data"))
 }
 
-// AtMost returns what to reserve: a token has at least one byte. output is for an answer without a limit.
-func (e Estimate) AtMost(output int64) int64 {
-	if e.output > 0 {
-		output = e.output
+// Likely returns what to reserve. output is for each answer that has no lower limit: agents allow answers far longer than
+// they get, and would lock themselves out.
+func (e Estimate) Likely(output int64) int64 {
+	if e.background {
+		output = e.backgroundOutput()
+	} else if e.output > 0 {
+		output = min(output, e.output)
 	}
-	return e.text + e.media*mediaTokens + templateTokens + e.choices*output
+	return e.Prompt() + e.choices*output
 }
+
+// Prompt returns the part of Likely that is for the input.
+func (e Estimate) Prompt() int64 { return e.input() + templateTokens }
+
+func (e Estimate) input() int64 { return (e.text+bytesPerToken-1)/bytesPerToken + e.media*mediaTokens }
+
+// backgroundOutput is the cost of an answer that the data plane does not see.
+func (e Estimate) backgroundOutput() int64 { return min(cmp.Or(e.output, maxGuess), maxBackground) }
 
 // Complete returns the tokens of a request that a server has worked on for some time. What the Result lacks gets its
 // likely value.
 func (e Estimate) Complete(r Result, worked time.Duration) Tokens {
 	t := r.Tokens
 	if !r.HasInput {
-		t.Input = (e.text+bytesPerToken-1)/bytesPerToken + e.media*mediaTokens
+		t.Input = e.input()
 	}
 	if e.choices > 1 {
 		t.Output = max(t.Output, r.Events) // llama.cpp reports only one of the answers.
 	}
 	if reported := r.HasInput && r.Output > 0; e.background && r.Size > 0 && !reported {
-		t.Output = max(t.Output, min(cmp.Or(e.output, maxGuess), maxBackground))
+		t.Output = max(t.Output, e.backgroundOutput())
 		return t
 	}
 	if r.HasOutput || r.HasInput && r.Complete || r.Stream && !r.Complete || e.choices == 0 {

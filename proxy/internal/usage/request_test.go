@@ -29,8 +29,10 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"chat/completions", `{"max_tokens":null}`, 1000},
 		{"chat/completions", `{"max_tokens":"5","max_completion_tokens":7,"n":3}`, 21},
 		{"chat/completions", `{"max_tokens":5,"n_predict":-1,"n":-2}`, 1000},
-		{"chat/completions", `{"max_tokens":1e99,"n":1e99}`, maxCount * (1<<31 - 1)},
-		{"chat/completions", `{"max_tokens":1,"url":"data:image/png;base64,` + image + `","data": "` + image + `"}`, 1 + 2*(mediaTokens-len(image))},
+		{"chat/completions", `{"max_tokens":1e99,"n":1e99}`, maxCount * 1000},
+		{"messages", `{"max_tokens":32000}`, 1000},
+		{"responses", `{"max_output_tokens":32000,"background":true}`, 32000},
+		{"chat/completions", `{"max_tokens":1,"url":"data:image/png;base64,` + image + `","data": "` + image + `"}`, 1 + 2*mediaTokens},
 		{"chat/completions", `{"max_tokens":1,"content":"` + image + `"}`, 1},
 		{"completions", `{"max_tokens":5,"prompt":["a","b"]}`, 10},
 		{"completions", `{"max_tokens":5,"prompt":[1,2,3]}`, 5},
@@ -41,7 +43,11 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"invocations", `{"max_tokens":5}`, 5},
 		{"embeddings/", `{"input":"a"}`, 0},
 	} {
-		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).AtMost(1000)) - len(tc.body) - templateTokens; got != tc.want {
+		text := len(tc.body)
+		if strings.Contains(tc.body, "base64") {
+			text -= 2 * len(image)
+		}
+		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Likely(1000)) - (text+3)/4 - templateTokens; got != tc.want {
 			t.Errorf("%.80s: got %d, want %d", tc.body, got, tc.want)
 		}
 	}

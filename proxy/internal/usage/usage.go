@@ -26,6 +26,9 @@ type report struct {
 	others map[int64]Tokens
 	rest   Tokens
 
+	// cacheRead and cacheWritten are Anthropic's. The last event of a stream can repeat the input without them.
+	cacheRead, cacheWritten int64
+
 	hasInput, hasOutput bool
 	// official says that there was a usage, which has priority over other members.
 	official bool
@@ -79,7 +82,6 @@ func (r *report) member(name string, value gjson.Result) {
 func (r *report) usage(u gjson.Result) {
 	const absent int64 = -1
 	prompt, input, total, output := absent, absent, absent, absent
-	var cacheRead, cacheWritten int64
 	u.ForEach(func(name, value gjson.Result) bool {
 		switch name.Str {
 		case "prompt_tokens":
@@ -94,10 +96,10 @@ func (r *report) usage(u gjson.Result) {
 				output = max(output, n)
 			}
 		case "cache_read_input_tokens":
-			set(&cacheRead, value)
+			set(&r.cacheRead, value)
 			set(&r.Cached, value)
 		case "cache_creation_input_tokens":
-			set(&cacheWritten, value)
+			set(&r.cacheWritten, value)
 		case "cached_tokens":
 			set(&r.Cached, value)
 		case "prompt_tokens_details", "input_tokens_details":
@@ -108,7 +110,7 @@ func (r *report) usage(u gjson.Result) {
 	switch {
 	case prompt != absent:
 	case input != absent: // Anthropic's API counts the cache besides the input.
-		prompt = input + cacheRead + cacheWritten
+		prompt = input + r.cacheRead + r.cacheWritten
 	case output == absent: // Rerankers have only a total.
 		prompt = total
 	}
