@@ -56,7 +56,7 @@ type record struct {
 	InputTokens  int64  `json:"inputTokens,omitempty"`
 	OutputTokens int64  `json:"outputTokens,omitempty"`
 	CachedTokens int64  `json:"cachedTokens,omitempty"`
-	// Fallback says which backend has failed before the Cluster got the request, and how.
+	// Fallback says which backend has failed before the Cluster got the request, and how, and then the same of reserves.
 	Fallback string `json:"fallback,omitempty"`
 	// Error says why the response is incomplete, or not that of the endpoint.
 	Error string `json:"error,omitempty"`

@@ -55,6 +55,53 @@ func TestFallback(t *testing.T) {
 	}
 }
 
+func TestTheFirstFailureStandsIfAFallbackCannotTakeARequest(t *testing.T) {
+	const refusingEvent = "event: error\ndata: " + `{"type":"error","error":{"type":"invalid_request_error","message":"private"}}` + "\n\n"
+	busy := answerWith(503, "own model", "Retry-After", "7")
+	for name, c := range map[string]struct {
+		reserves        []http.HandlerFunc
+		members, reason string
+	}{
+		"no translation":         {[]http.HandlerFunc{echo}, `"n":2`, "provider0: the field n cannot be translated"},
+		"a refusal":              {[]http.HandlerFunc{(&strictProvider{refusal: newerClaude}).ServeHTTP}, `"max_tokens":100000`, "provider0: status 400"},
+		"an unknown model":       {[]http.HandlerFunc{answerWith(404, "private")}, `"n":1`, "provider0: status 404"},
+		"a wrong credential":     {[]http.HandlerFunc{answerWith(401, "private")}, `"n":1`, "provider0: the provider refused the credential"},
+		"a refusal in a stream":  {[]http.HandlerFunc{answerWith(200, refusingEvent, "Content-Type", "text/event-stream")}, `"stream":true`, "provider0: status 400"},
+		"after another has none": {[]http.HandlerFunc{answerWith(500, "private"), answerWith(400, "private")}, `"n":1`, "provider0: status 500; provider1: status 400"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for want, s := range map[string]*ir.Snapshot{"own model": snapshot(backend(t, busy)), "no_server": snapshot()} {
+				for _, h := range c.reserves {
+					addProvider(t, s, h, anthropicFormat)
+				}
+				s.Backends[0].Model = true
+				b := newProviderBed(t, s)
+				r := b.startChat(t, chatWith(c.members))
+				wantAnswer(t, r, "503 Service", want)
+				if l := <-b.records; l.Status != 503 || l.Cluster != "llm" || !strings.Contains(l.Fallback, c.reason) || strings.Contains(l.Error, "translated") {
+					t.Errorf("the log has %+v", l)
+				}
+				if want == "own model" && r.Header.Get("Retry-After") != "7" {
+					t.Errorf("the headers are %v", r.Header)
+				}
+			}
+		})
+	}
+}
+
+func TestTheNextFallbackGetsWhatOneCannotTake(t *testing.T) {
+	b := newProviderBed(t, addProvider(t, addProvider(t, snapshot(), neverAnswers, anthropicFormat), echo))
+	wantAnswer(t, b.startChat(t, chatWith(`"n":2`)), "200 OK", `"n":2`)
+	b.logged(t, http.StatusOK, "")
+	b.apply(t, addProvider(t, addProvider(t, snapshot(), answerWith(400, "private")), answerWith(429, "later")))
+	wantAnswer(t, b.startChat(t, providerQuestion), "429 Too", "later")
+}
+
+func TestAFailureThatCannotBeKeptStillHasItsStatus(t *testing.T) {
+	b := newProviderBed(t, addProvider(t, snapshot(backend(t, verbatim("HTTP/1.1 500 Failed\r\nContent-Length: 99\r\n\r\nprivate"))), answerWith(400, "private")))
+	wantAnswer(t, b.startChat(t, providerQuestion), "500 Internal", "the backend responded with status 500")
+}
+
 func TestNoFallback(t *testing.T) {
 	unwanted := func(http.ResponseWriter, *http.Request) { t.Error("the provider got a request") }
 	for _, status := range []int{200, 400} {
@@ -69,6 +116,8 @@ func TestNoFallback(t *testing.T) {
 	if _, got := post(t, b.client(t), strings.NewReader(providerQuestion)); got != "own model" {
 		t.Errorf("with an operation that the reserve does not have: %s", got)
 	}
+	b.apply(t, addProvider(t, snapshot(ownModel(t, 503)), unwanted))
+	wantAnswer(t, b.startPost(t, "messages", providerQuestion), "own model")
 	// A rule with sessions also has other backends with the weight 0.
 	b.apply(t, addProvider(t, snapshot(ownModel(t, 503)), unwanted, func(c *aiservice.Config) { c.Fallback = false }))
 	wantAnswer(t, b.startChat(t, providerQuestion), "own model")

@@ -49,3 +49,34 @@ func TestAConversationStaysOnItsServer(t *testing.T) {
 		}
 	}
 }
+
+func TestTheSessionOfAnAgentStaysOnItsServer(t *testing.T) {
+	var servers []ir.Endpoint
+	for _, e := range hostOfModels(t, "a", "b", "c", "d").Endpoints {
+		servers = append(servers, e.Addresses...)
+	}
+	// The prompt is too short to select a server, and a new data plane has seen no load.
+	serverOf := func(members string, headers ...string) string {
+		text := `{"model":"llm",` + members + `"system":"a"}`
+		answer, err := io.ReadAll(newBed(t, modelWith("", servers)).startPost(t, "messages", text, headers...).Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(answer)
+	}
+	for i, name := range []string{"x-claude-code-session-id", "session-id", "session_id", "x-session-affinity", "x-session-id", "x-opencode-session"} {
+		for turn := range 3 {
+			key := fmt.Sprint(i, "-", turn)
+			if got, want := serverOf("", name, key), serverOf(`"prompt_cache_key":"`+key+`",`, name, "other"); got != want {
+				t.Errorf("%s: %s, but with prompt_cache_key %s", name, got, want)
+			}
+		}
+	}
+	subagents := map[string]bool{}
+	for i := range 16 {
+		subagents[serverOf("", "x-claude-code-session-id", "a", "x-claude-code-agent-id", fmt.Sprint(i))] = true
+	}
+	if len(subagents) == 1 {
+		t.Error("all subagents of a session are on one server")
+	}
+}

@@ -47,7 +47,7 @@ func withProvider(t target, next handler) handler {
 		if err != nil {
 			return nil, err
 		}
-		call, err := client.NewCall(of, r.Header, t.destination.RequestHeaders, p)
+		call, err := client.NewCall(of, r, t.destination.RequestHeaders, p)
 		if err != nil {
 			return e.providerError(err)
 		}

@@ -67,7 +67,12 @@ func newProviderBed(t *testing.T, s *ir.Snapshot) *observed {
 
 func (b *observed) startChat(t *testing.T, question string, headers ...string) *http.Response {
 	t.Helper()
-	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm.example.com/v1/chat/completions?key=private", strings.NewReader(question))
+	return b.startPost(t, "chat/completions", question, headers...)
+}
+
+func (b *bed) startPost(t *testing.T, operation, question string, headers ...string) *http.Response {
+	t.Helper()
+	r, err := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm.example.com/v1/"+operation+"?key=private", strings.NewReader(question))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,5 +197,5 @@ func TestProviderStreamsAreTranslatedAsTheyArrive(t *testing.T) {
 		t.Error("a stream that has stalled looks complete")
 	}
 	b.logged(t, http.StatusOK, "the response of the backend is incomplete: spec.timeout")
-	wantAnswer(t, b.startChat(t, `{"seed":1}`), "400 Bad", `"param":"seed"`)
+	wantAnswer(t, b.startChat(t, `{"n":2}`), "400 Bad", `"param":"n"`)
 }

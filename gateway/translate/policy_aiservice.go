@@ -3,6 +3,7 @@ package translate
 import (
 	"cmp"
 	"encoding/base64"
+	"encoding/json"
 	"fmt"
 	"net/netip"
 	"net/url"
@@ -115,8 +116,8 @@ func (b *builder) providerEndpoint(text string, gateway types.NamespacedName) (e
 
 // providerConfig relies on the CRD for valid durations.
 func providerConfig(s *gangwayv1alpha1.AIServiceSpec, base url.URL) aiservice.Config {
-	c := aiservice.Config{Model: s.Model, Format: s.Format, Fallback: s.Fallback}
-	if c.Format == "" && slices.Contains([]string{aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
+	c := aiservice.Config{Model: s.Model, Format: s.Format, Fallback: s.Fallback, PromptCache: s.PromptCache}
+	if c.Format == "" && slices.Contains([]string{aiservice.OpenAI, aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
 		c.Format = s.Provider
 	}
 	// Anthropic's clients add the version to a base URL, and OpenAI's do not.
@@ -130,6 +131,15 @@ func providerConfig(s *gangwayv1alpha1.AIServiceSpec, base url.URL) aiservice.Co
 	if s.Retry != nil {
 		c.Retries = int(ptr.Deref(s.Retry.MaxRetries, 0))
 		c.Backoff, _ = time.ParseDuration(s.Retry.Backoff)
+	}
+	if p := s.Parameters; p != nil {
+		c.Set = map[string]json.RawMessage{}
+		for _, set := range p.Set {
+			c.Set[string(set.Name)] = set.Value.Raw
+		}
+		for _, name := range p.Drop {
+			c.Drop = append(c.Drop, string(name))
+		}
 	}
 	return c
 }

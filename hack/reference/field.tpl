@@ -32,10 +32,10 @@ list of {{ template "fieldType" .UnderlyingType }}{{ if eq .UnderlyingType.Kind 
 
 {{- define "limits" -}}
 {{- template "range" dict "from" (index . "kubebuilder:validation:Minimum") "to" (index . "kubebuilder:validation:Maximum") "unit" "" -}}
-{{- template "range" dict "from" (index . "kubebuilder:validation:MinLength") "to" (index . "kubebuilder:validation:MaxLength") "unit" " characters" -}}
 {{- template "range" dict "from" (index . "kubebuilder:validation:MinItems") "to" (index . "kubebuilder:validation:MaxItems") "unit" " items" -}}
 {{- /* A list has the markers of its items too. */ -}}
 {{- if not (index . "kubebuilder:validation:MaxItems") -}}
+{{- template "range" dict "from" (index . "kubebuilder:validation:MinLength") "to" (index . "kubebuilder:validation:MaxLength") "unit" " characters" -}}
 {{- range index . "kubebuilder:validation:Enum" }}{{ range $i, $value := . }}{{ if $i }}, {{ end }}`{{ $value }}`{{ end }}{{ end -}}
 {{- end -}}
 {{- end -}}

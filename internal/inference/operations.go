@@ -43,13 +43,21 @@ type Operation struct {
 	// bareRefusals says that an error event with nothing but a message is about a bad request, as in older versions of SGLang.
 	bareRefusals bool
 
-	// AtProviders says that an AIService serves it. Other operations could reach the files and settings of its account.
+	// AtProviders says that an AIService of its Dialect serves it. Other operations could reach the files and settings of its account.
 	AtProviders bool
 	// Stores says that the server can keep the result, and that previous_response_id can name an earlier one.
 	Stores bool
 	// ResponseID is the stored response that the path names, or empty.
 	ResponseID string
 }
+
+// The names of the operations between which the data plane translates.
+const (
+	Chat        = "chat/completions"
+	Responses   = "responses"
+	Messages    = "messages"
+	CountTokens = "messages/count_tokens"
+)
 
 // Place is a member of a request, or with Inner a member of that one.
 type Place struct {
@@ -80,16 +88,16 @@ var operations = []struct {
 	names string
 	Operation
 }{
-	{"chat/completions completions", completion},
-	{"responses", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, AtProviders: true, Stores: true}},
+	{Chat + " completions", completion},
+	{Responses, Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, AtProviders: true, Stores: true}},
 	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, AtProviders: true, Stores: true}},
 	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, AtProviders: true, Stores: true}},
 	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, AtProviders: true}},
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
 	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},
 
-	{"messages", Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
-	{"messages/count_tokens", Operation{Dialect: Anthropic, Repeatable: true}},
+	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, AtProviders: true}},
+	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
 	{"invocations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, UsageOnRequest: true}},

@@ -1,6 +1,7 @@
 package v1alpha1
 
 import (
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
@@ -13,7 +14,7 @@ const AIServiceKind = "AIService"
 const LabelAIService = "gangway.dev/ai-service"
 
 // AIService is a model outside the cluster. HTTPRoutes of Gangway's own Gateway use it as a backend, and clients call
-// it with OpenAI's API.
+// it with OpenAI's API, or with Anthropic's if it has that format.
 // Since: Gangway 0.2.0.
 //
 // +kubebuilder:object:root=true
@@ -52,6 +53,7 @@ type AIServiceList struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || self.endpoint.startsWith('https://')",message="needs an endpoint with https: change the endpoint, or remove this field",fieldPath=".caConfigMap"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultMaxTokens) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".defaultMaxTokens"
+// +kubebuilder:validation:XValidation:rule="!has(self.promptCache) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".promptCache"
 type AIServiceSpec struct {
 	// Provider names who runs the model.
 	// +optional
@@ -66,8 +68,8 @@ type AIServiceSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="must be one line: remove line breaks and other control characters"
 	Model string `json:"model"`
 
-	// Format is the API of the provider. Without it, the providers anthropic and ollama have their own, and all others
-	// that of OpenAI.
+	// Format is the API of the provider. Without it, the providers openai, anthropic and ollama have their own, and all
+	// others openai-compat.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`
@@ -111,6 +113,53 @@ type AIServiceSpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	DefaultMaxTokens int32 `json:"defaultMaxTokens,omitempty"`
+
+	// PromptCache makes Anthropic keep prompts in its cache for this time, unless a request has its own cache_control.
+	// Writing to the cache costs more than other input, and reading from it much less.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:validation:Enum="5m";"1h"
+	PromptCache string `json:"promptCache,omitempty"`
+
+	// Parameters changes the JSON of each request.
+	// Since: Gangway 0.3.0.
+	// +optional
+	Parameters *AIServiceParameters `json:"parameters,omitempty"`
+}
+
+// AIServiceParameters says which members of a request are dropped or set.
+type AIServiceParameters struct {
+	// Drop has members that the provider does not get.
+	// +optional
+	// +listType=set
+	// +kubebuilder:example={temperature,top_p}
+	// +kubebuilder:validation:MaxItems=64
+	Drop []AIServiceParameterName `json:"drop,omitempty"`
+
+	// Set has members that the provider gets with each request that runs the model, whatever the client has sent.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MaxItems=64
+	Set []AIServiceParameter `json:"set,omitempty"`
+}
+
+// AIServiceParameterName names a member of a request. Dots lead into objects, as in thinking.type.
+//
+// +kubebuilder:validation:MaxLength=128
+// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+){0,3}$')",message="must be up to four names of letters, digits, _ and - with dots between them, such as top_p or thinking.type"
+// +kubebuilder:validation:XValidation:rule="!self.matches('^(model|stream|messages|input|prompt)([.]|$)')",message="must not be model, stream, messages, input, prompt or a part of them: remove it; spec.model sets the model"
+type AIServiceParameterName string
+
+// AIServiceParameter is a member of a request with its value.
+type AIServiceParameter struct {
+	// Name is that of the member in the API of the provider.
+	// +kubebuilder:example=reasoning_effort
+	Name AIServiceParameterName `json:"name"`
+
+	// Value replaces the whole member. It can have any type.
+	// +kubebuilder:example=low
+	Value apiextensionsv1.JSON `json:"value"`
 }
 
 // AIServiceAuth says how a credential is sent.

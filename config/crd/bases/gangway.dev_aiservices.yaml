@@ -45,7 +45,7 @@ spec:
       openAPIV3Schema:
         description: |-
           AIService is a model outside the cluster. HTTPRoutes of Gangway's own Gateway use it as a backend, and clients call
-          it with OpenAI's API.
+          it with OpenAI's API, or with Anthropic's if it has that format.
           Since: Gangway 0.2.0.
         properties:
           apiVersion:
@@ -153,7 +153,7 @@ spec:
                 type: boolean
               format:
                 description: Format is the API of the provider. Without it, the providers
-                  anthropic and ollama have their own, and all others that of OpenAI.
+                  openai, anthropic and ollama have their own, and all others openai-compat.
                 enum:
                 - openai
                 - openai-compat
@@ -172,6 +172,77 @@ spec:
                 - message: 'must be one line: remove line breaks and other control
                     characters'
                   rule: '!self.matches(''[[:cntrl:]]'')'
+              parameters:
+                description: 'Parameters changes the JSON of each request. Since:
+                  Gangway 0.3.0.'
+                properties:
+                  drop:
+                    description: 'Drop has members that the provider does not get.
+                      Limits: up to 64 items. Example: ["temperature","top_p"]'
+                    example:
+                    - temperature
+                    - top_p
+                    items:
+                      description: AIServiceParameterName names a member of a request.
+                        Dots lead into objects, as in thinking.type.
+                      maxLength: 128
+                      type: string
+                      x-kubernetes-validations:
+                      - message: must be up to four names of letters, digits, _ and
+                          - with dots between them, such as top_p or thinking.type
+                        rule: self.matches('^[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+){0,3}$')
+                      - message: 'must not be model, stream, messages, input, prompt
+                          or a part of them: remove it; spec.model sets the model'
+                        rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-type: set
+                  set:
+                    description: 'Set has members that the provider gets with each
+                      request that runs the model, whatever the client has sent. Limits:
+                      up to 64 items.'
+                    items:
+                      description: AIServiceParameter is a member of a request with
+                        its value.
+                      properties:
+                        name:
+                          description: 'Name is that of the member in the API of the
+                            provider. Limits: up to 128 characters. Example: reasoning_effort'
+                          example: reasoning_effort
+                          maxLength: 128
+                          type: string
+                          x-kubernetes-validations:
+                          - message: must be up to four names of letters, digits,
+                              _ and - with dots between them, such as top_p or thinking.type
+                            rule: self.matches('^[A-Za-z0-9_-]+([.][A-Za-z0-9_-]+){0,3}$')
+                          - message: 'must not be model, stream, messages, input,
+                              prompt or a part of them: remove it; spec.model sets
+                              the model'
+                            rule: '!self.matches(''^(model|stream|messages|input|prompt)([.]|$)'')'
+                        value:
+                          description: 'Value replaces the whole member. It can have
+                            any type. Example: low'
+                          example: low
+                          x-kubernetes-preserve-unknown-fields: true
+                      required:
+                      - name
+                      - value
+                      type: object
+                    maxItems: 64
+                    type: array
+                    x-kubernetes-list-map-keys:
+                    - name
+                    x-kubernetes-list-type: map
+                type: object
+              promptCache:
+                description: 'PromptCache makes Anthropic keep prompts in its cache
+                  for this time, unless a request has its own cache_control. Writing
+                  to the cache costs more than other input, and reading from it much
+                  less. Since: Gangway 0.3.0.'
+                enum:
+                - 5m
+                - 1h
+                type: string
               provider:
                 description: 'Provider names who runs the model. Limits: up to 63
                   characters. Example: anthropic'
@@ -226,6 +297,10 @@ spec:
               message: 'is only for the format anthropic: remove it'
               rule: '!has(self.defaultMaxTokens) || (has(self.format) ? self.format
                 == ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
+            - fieldPath: .promptCache
+              message: 'is only for the format anthropic: remove it'
+              rule: '!has(self.promptCache) || (has(self.format) ? self.format ==
+                ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
           status:
             description: Status has the conditions Accepted and ResolvedRefs for each
               Gateway whose routes use the AIService.

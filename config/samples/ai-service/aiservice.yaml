@@ -12,5 +12,7 @@ spec:
   model: claude-haiku-4-5
   endpoint: https://api.anthropic.com
   auth: {secret: anthropic}
+  # This model refuses it. Without this line, such a request would be sent twice.
+  parameters: {drop: [reasoning_effort]}
   retry: {maxRetries: 2}
   fallback: true

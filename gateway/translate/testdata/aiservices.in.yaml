@@ -12,7 +12,9 @@ spec: {gatewayClassName: gangway, listeners: [{name: http, port: 80, protocol: H
 apiVersion: gangway.dev/v1alpha1
 kind: AIService
 metadata: {namespace: demo, name: claude}
-spec: {provider: anthropic, model: haiku, endpoint: "https://api.example.com", fallback: true, timeout: 1s, retry: {maxRetries: 2, backoff: 1ms}, auth: {secret: key, key: apiKey}}
+spec:
+  {provider: anthropic, model: haiku, endpoint: "https://api.example.com", fallback: true, timeout: 1s, retry: {maxRetries: 2, backoff: 1ms}, auth: {secret: key, key: apiKey},
+  promptCache: 1h, parameters: {drop: [top_p], set: [{name: thinking, value: {type: adaptive}}, {name: metadata.user_id, value: "1"}]}}
 ---
 apiVersion: gangway.dev/v1alpha1
 kind: AIService

@@ -36,12 +36,19 @@ gateways:
       filters:
       - config:
           backoff: 1000000
+          drop:
+          - top_p
           fallback: true
           format: anthropic
           header: X-Api-Key
           maxTokens: 4096
           model: haiku
+          promptCache: 1h
           retries: 2
+          set:
+            metadata.user_id: "1"
+            thinking:
+              type: adaptive
           timeout: 1000000000
           url: https://api.example.com/v1
         name: provider

@@ -1,13 +1,20 @@
 // Package aiservice has what the control plane tells data planes about an AIService.
 package aiservice
 
-import "time"
+import (
+	"encoding/json"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+)
 
 // Filter is the name of the filter that calls providers. Its secret is the value of Config.Header.
 const Filter = "provider"
 
-// The formats that differ from OpenAI's.
+// The formats for which requests are adapted.
 const (
+	OpenAI    = "openai"
 	Anthropic = "anthropic"
 	Ollama    = "ollama"
 )
@@ -29,4 +36,15 @@ type Config struct {
 	Retries   int           `json:"retries,omitempty"`
 	Backoff   time.Duration `json:"backoff,omitempty"`
 	MaxTokens int32         `json:"maxTokens,omitempty"`
+	// PromptCache is Anthropic's ttl, or empty.
+	PromptCache string `json:"promptCache,omitempty"`
+	// Drop and Set have the paths of members, with dots between their names.
+	Drop []string                   `json:"drop,omitempty"`
+	Set  map[string]json.RawMessage `json:"set,omitempty"`
+}
+
+// Serves reports whether the provider has an operation, or one to which data planes translate it.
+func (c *Config) Serves(method string, o *inference.Operation) bool {
+	sameAPI := (o.Dialect == inference.Anthropic) == (c.Format == Anthropic)
+	return method == http.MethodPost && o.AtProviders && (sameAPI || o.Name == inference.Chat)
 }

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 )
 
 // FieldError says which field of a request cannot be translated.
@@ -42,7 +44,7 @@ func (v value) require(ok bool, wanted string) {
 }
 
 func (v value) unsupported() {
-	v.fail("has no equivalent in the Anthropic API, which serves this request; remove it")
+	v.fail("has no equivalent in the Anthropic API, which serves this request; remove it, or name it in spec.parameters.drop of the AIService")
 }
 
 // set reports whether the value is neither absent nor null.
@@ -62,6 +64,15 @@ func (v value) boolean() bool {
 func (v value) integer() int32 {
 	v.require(v.Type == gjson.Number && v.Num >= 0 && v.Num < 1<<31 && v.Num == float64(int32(v.Num)), "a whole number that is not negative")
 	return int32(v.Num)
+}
+
+// upTo returns a number from 0 to a limit, or 1 if the value is not set.
+func (v value) upTo(limit float64) float64 {
+	if !v.set() {
+		return 1
+	}
+	v.require(v.Type == gjson.Number && v.Num >= 0 && v.Num <= limit, fmt.Sprint("a number from 0 to ", limit))
+	return v.Num
 }
 
 func (v value) oneOf(names ...string) string {
@@ -84,11 +95,23 @@ func (v value) each(f func(value)) {
 
 func (v value) member(name string) value { return value{v.Get(name), v.path + "." + name, v.err} }
 
-// neutral has fields without an equivalent, with the value that asks for nothing. Many clients always send these.
-var neutral = map[string]string{
-	"n": "1", "frequency_penalty": "0", "presence_penalty": "0", "logprobs": "false", "top_logprobs": "0", "logit_bias": "{}",
-	"store": "false", "metadata": "{}", "modalities": `["text"]`, "service_tier": `"auto"`, "verbosity": `"medium"`,
-	"include_obfuscation": "false", "detail": `"auto"`,
+// members calls f for those of an object.
+func (v value) members(f func(name string, member value)) {
+	if v.require(v.IsObject(), "an object"); *v.err != nil {
+		return
+	}
+	v.ForEach(func(key, item gjson.Result) bool {
+		// All values inside repeat the path, so it has only the start of a long name.
+		f(key.Str, value{item, v.path + "." + key.Str[:min(len(key.Str), 64)], v.err})
+		return *v.err == nil
+	})
+}
+
+// innerHints describe a message, one of its parts, a tool or a stream.
+var innerHints = []string{
+	"name", "detail", "filename", "uuid", "prompt_cache_breakpoint", "defer_loading", "include_obfuscation", "continuous_usage_stats",
+	// Clients return an earlier answer as they got it. Anthropic accepts only reasoning that it has signed.
+	"annotations", "parsed", "parsed_arguments", "index", "reasoning_content", "reasoning_details", "extra_content", "provider_specific_fields",
 }
 
 // object returns the members with these names, and fails if another one asks for something.
@@ -97,24 +120,14 @@ func (v value) object(names ...string) map[string]value {
 	for _, name := range names {
 		members[name] = value{path: v.path + "." + name, err: v.err}
 	}
-	v.require(v.IsObject(), "an object")
-	v.ForEach(func(key, item gjson.Result) bool {
-		member := value{item, v.path + "." + key.Str, v.err}
-		if _, known := members[key.Str]; known {
-			members[key.Str] = member
-		} else if member.set() && !equal(item, neutral[key.Str]) {
+	v.members(func(name string, member value) {
+		if _, known := members[name]; known {
+			members[name] = member
+		} else if !parameters.Optional(name, member.Result) && !slices.Contains(innerHints, name) {
 			member.unsupported()
 		}
-		return *v.err == nil
 	})
 	return members
-}
-
-func equal(v gjson.Result, compact string) bool {
-	if other := gjson.Parse(compact); v.Type == gjson.Number {
-		return other.Type == gjson.Number && v.Num == other.Num
-	}
-	return v.Get("@ugly").Raw == compact
 }
 
 // list is the text of items or members, with commas between them.

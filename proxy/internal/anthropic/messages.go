@@ -11,8 +11,8 @@ import (
 )
 
 // addMessages joins the neighbours that have one role, because the results of parallel tool calls must be in one message.
-// System messages go to the start, which is their only place.
-func addMessages(out *list, messages value) {
+// System messages go to the start, which is their only place. cache is the value of cache_control, or empty.
+func addMessages(out *list, messages value, cache string) {
 	var system, turns, blocks list
 	current := ""
 	endTurn := func() {
@@ -36,6 +36,9 @@ func addMessages(out *list, messages value) {
 		messages.fail("has no content from a user; add such a message")
 	}
 	if len(system) > 0 {
+		if cache != "" { // Other conversations begin with the same tools and instructions.
+			system = fmt.Appendf(system[:len(system)-1], `,"cache_control":%s}`, cache)
+		}
 		out.addf(`"system":[%s]`, system)
 	}
 	out.addf(`"messages":[%s]`, turns)
@@ -46,13 +49,12 @@ func message(m value) (role string, blocks list) {
 	case "user":
 		return role, content(m.object("role", "content")["content"], "text", "image_url", "file")
 	case "assistant":
-		// Clients return an earlier answer as they got it. Anthropic accepts only reasoning that it has signed.
-		in := m.object("role", "content", "refusal", "tool_calls", "annotations", "reasoning", "reasoning_content", "parsed")
+		in := m.object("role", "content", "refusal", "tool_calls")
 		blocks = content(either(in["content"], in["refusal"]), "text", "refusal")
 		in["tool_calls"].each(func(call value) { addToolUse(&blocks, call) })
 		return role, blocks
 	case "tool":
-		in := m.object("role", "content", "tool_call_id", "name")
+		in := m.object("role", "content", "tool_call_id")
 		blocks.addf(`{"type":"tool_result","tool_use_id":%q,"content":[%s]}`, callID(in["tool_call_id"]), content(in["content"], "text", "image_url"))
 		return "user", blocks
 	}
@@ -77,7 +79,7 @@ func content(v value, types ...string) (blocks list) {
 		case "image_url":
 			blocks.addf(`{"type":"image","source":%s}`, source(body.object("url")["url"]))
 		case "file":
-			blocks.addf(`{"type":"document","source":%s}`, source(body.object("file_data", "filename")["file_data"]))
+			blocks.addf(`{"type":"document","source":%s}`, source(body.object("file_data")["file_data"]))
 		default:
 			addText(body)
 		}
@@ -96,7 +98,7 @@ func source(url value) string {
 }
 
 func addToolUse(blocks *list, call value) {
-	f := function(call, "id", "index").object("name", "arguments", "parsed_arguments")
+	f := function(call, "id").object("name", "arguments")
 	arguments := f["arguments"]
 	input := cmp.Or(strings.TrimSpace(arguments.Str), "{}")
 	arguments.require(arguments.Type == gjson.String && input[0] == '{' && json.Valid([]byte(input)), "a string with a JSON object")

@@ -2,33 +2,35 @@
 package anthropic
 
 import (
-	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 )
 
 // Version is the value of the header Anthropic-Version.
 const Version = "2023-06-01"
 
 // Request returns the body for /v1/messages and whether the client wants the usage in a stream, or a *FieldError.
-// maxTokens applies if the request has no limit.
-func Request(data []byte, model string, maxTokens int32) (translated []byte, usage bool, err error) {
-	data = bytes.TrimPrefix(data, []byte("\uFEFF")) // Editors on Windows write it, and model servers accept it.
-	root := value{Result: gjson.ParseBytes(data), err: &err}
-	if !json.Valid(data) || !root.IsObject() {
+func Request(data []byte, to *aiservice.Config) (translated []byte, usage bool, err error) {
+	root := value{Result: parameters.Parse(data), err: &err}
+	if !root.IsObject() || !json.Valid([]byte(root.Raw)) {
 		return nil, false, &FieldError{Field: "body", Rule: "must be a JSON object"}
 	}
-	// prompt_cache_key only selects a server.
 	in := root.object("model", "messages", "max_tokens", "max_completion_tokens", "temperature", "top_p", "top_k", "stop",
 		"stream", "stream_options", "tools", "tool_choice", "parallel_tool_calls", "response_format", "reasoning_effort",
-		"user", "safety_identifier", "prompt_cache_key")
+		"user", "safety_identifier", "cache_salt")
+	maxTokens := to.MaxTokens
 	if limit := either(in["max_completion_tokens"], in["max_tokens"]); limit.set() {
 		maxTokens = limit.integer()
 	}
 	var out list
-	out.addf(`"model":%s,"max_tokens":%d`, encode(model), maxTokens)
+	out.addf(`"model":%s,"max_tokens":%d`, encode(to.Model), maxTokens)
 	if in["stream"].boolean() {
 		out.addf(`"stream":true`)
 	}
@@ -36,12 +38,18 @@ func Request(data []byte, model string, maxTokens int32) (translated []byte, usa
 		usage = options.object("include_usage")["include_usage"].boolean()
 	}
 	if user := either(in["safety_identifier"], in["user"]); user.set() {
-		out.addf(`"metadata":{"user_id":%s}`, user.text())
+		out.addf(`"metadata":{"user_id":%s}`, userID(user))
+	}
+	cache := ""
+	// With a salt, a client asks vLLM to share its cache with nobody.
+	if to.PromptCache != "" && !in["cache_salt"].set() {
+		cache = cacheControl(to.PromptCache)
+		out.addf(`"cache_control":%s`, cache)
 	}
 	addSampling(&out, in)
 	addOutputConfig(&out, in["response_format"], in["reasoning_effort"])
 	addTools(&out, in)
-	if addMessages(&out, in["messages"]); err != nil {
+	if addMessages(&out, in["messages"], cache); err != nil {
 		return nil, false, err
 	}
 	return fmt.Appendf(nil, "{%s}", out), usage, nil
@@ -54,15 +62,25 @@ func either(preferred, other value) value {
 	return other
 }
 
-func addSampling(out *list, in map[string]value) {
-	for _, name := range []string{"temperature", "top_p"} {
-		// 1 is the default of both, and some models refuse a request that has both.
-		if v := in[name]; v.set() && v.Num != 1 {
-			v.require(v.Type == gjson.Number && v.Num >= 0 && v.Num <= 1, "a number from 0 to 1 for the Anthropic API")
-			out.addf(`%q:%s`, name, v.Raw)
-		}
+// userID returns a hash in the place of what Anthropic refuses: an email address, or a long text.
+func userID(user value) string {
+	const maxLength = 256
+	if text := user.text(); len(user.Str) <= maxLength && !strings.Contains(user.Str, "@") {
+		return text
 	}
-	if k := in["top_k"]; k.set() {
+	return fmt.Sprintf(`"%x"`, sha256.Sum256([]byte(user.Str)))
+}
+
+func addSampling(out *list, in map[string]value) {
+	// 1 is the default and the maximum of both, and models refuse a request that has both.
+	switch temperature, topP := in["temperature"].upTo(2), in["top_p"].upTo(1); {
+	case temperature < 1:
+		out.addf(`"temperature":%v`, temperature)
+	case topP < 1:
+		out.addf(`"top_p":%v`, topP)
+	}
+	// For vLLM, 0 and -1 turn it off.
+	if k := in["top_k"]; k.set() && k.Raw != "0" && k.Raw != "-1" {
 		out.addf(`"top_k":%d`, k.integer())
 	}
 	var stops list
@@ -79,12 +97,13 @@ func addSampling(out *list, in map[string]value) {
 func addOutputConfig(out *list, format, effort value) {
 	var config list
 	if format.set() && format.member("type").oneOf("text", "json_schema") == "json_schema" {
-		schema := format.object("type", "json_schema")["json_schema"].object("name", "strict", "schema")["schema"]
-		schema.require(schema.IsObject(), "a JSON schema")
-		config.addf(`"format":{"type":"json_schema","schema":%s}`, schema.Raw)
+		in := format.object("type", "json_schema")["json_schema"].object("description", "strict", "schema")
+		config.addf(`"format":{"type":"json_schema","schema":%s}`, strictSchema(in["schema"], in["description"].Str, 0))
 	}
-	if effort.set() {
-		config.addf(`"effort":%q`, effort.oneOf("low", "medium", "high", "xhigh", "max"))
+	if effort.Str == "none" || effort.Str == "minimal" {
+		config.addf(`"effort":"low"`)
+	} else if effort.set() {
+		config.addf(`"effort":%q`, effort.oneOf("none", "minimal", "low", "medium", "high", "xhigh", "max"))
 	}
 	if len(config) > 0 {
 		out.addf(`"output_config":{%s}`, config)
@@ -93,8 +112,18 @@ func addOutputConfig(out *list, format, effort value) {
 
 func addTools(out *list, in map[string]value) {
 	var tools, choice list
-	in["tools"].each(func(v value) { tools.addf("{%s}", tool(v)) })
 	chosen, parallel := in["tool_choice"], in["parallel_tool_calls"]
+	var allowed map[string]bool
+	if chosen.Get("type").Str == "allowed_tools" {
+		subset := chosen.object("type", "allowed_tools")["allowed_tools"].object("mode", "tools")
+		chosen, allowed = subset["mode"], map[string]bool{}
+		subset["tools"].each(func(v value) { allowed[function(v).Get("name").Str] = true })
+	}
+	in["tools"].each(func(v value) {
+		if allowed == nil || allowed[v.Get("function.name").Str] {
+			tools.addf("{%s}", tool(v))
+		}
+	})
 	if len(tools) == 0 {
 		chosen.require(!chosen.set() || chosen.Str == "auto" || chosen.Str == "none", "auto or none in a request without tools")
 		return
@@ -129,19 +158,22 @@ func tool(v value) (out list) {
 	if f["description"].set() {
 		out.addf(`"description":%s`, f["description"].text())
 	}
-	if f["strict"].boolean() {
-		out.addf(`"strict":true`)
-	}
+	schema := f["parameters"]
+	schema.require(!schema.set() || schema.IsObject(), "a JSON schema")
 	// Only Anthropic requires a schema, and a type in it.
-	switch schema := f["parameters"]; {
-	case !schema.set(), equal(schema.Result, "{}"):
-		out.addf(`"input_schema":{"type":"object"}`)
-	case !schema.IsObject():
-		schema.require(false, "a JSON schema")
-	case schema.Get("type").Exists():
-		out.addf(`"input_schema":%s`, schema.Raw)
-	default:
-		out.addf(`"input_schema":{"type":"object",%s`, schema.Raw[1:])
+	switch {
+	case !schema.set(), parameters.Equal(schema.Result, "{}"):
+		schema.Result = gjson.Parse(`{"type":"object"}`)
+	case !schema.Get("type").Exists():
+		schema.Result = gjson.Parse(`{"type":"object",` + schema.Raw[1:])
 	}
+	if !f["strict"].boolean() {
+		out.addf(`"input_schema":%s`, schema.Raw)
+		return out
+	}
+	if parameters.Equal(schema.Result, `{"type":"object"}`) { // The function has no parameters.
+		schema.Result = gjson.Parse(`{"type":"object","properties":{}}`)
+	}
+	out.addf(`"strict":true,"input_schema":%s`, strictSchema(schema, "", 0))
 	return out
 }

@@ -42,7 +42,7 @@ func finishReason(stopReason string) string {
 		return "length"
 	case "tool_use":
 		return "tool_calls"
-	case "refusal":
+	case "refusal", "schema_enforcement_failed": // Clients must not use either answer.
 		return "content_filter"
 	}
 	return "stop"

@@ -99,7 +99,7 @@ func TestAnswersWithTheSDKsOfBothSides(t *testing.T) {
 	if c, err := receive(wire(events...), false); err != nil || c.Usage.TotalTokens != 0 {
 		t.Errorf("without include_usage: %d tokens, %v", c.Usage.TotalTokens, err)
 	}
-	if _, _, err := Request([]byte(`{"messages": [`+gjson.GetBytes(whole, "choices.0.message").Raw+`]}`), "claude", 1); err != nil {
+	if _, _, err := Request([]byte(`{"messages": [`+gjson.GetBytes(whole, "choices.0.message").Raw+`]}`), claude); err != nil {
 		t.Errorf("an answer cannot be a part of the next request: %v", err)
 	}
 }

@@ -12,11 +12,9 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
-
-// Operation is the one that this package translates.
-const Operation = "chat/completions"
 
 // Stream returns the events of a message as chunks of a chat completion, each as soon as it arrives. If the source ends
 // before the message, the error is io.ErrUnexpectedEOF.
@@ -115,7 +113,7 @@ func (s *stream) translateBlock(kind string, in gjson.Result) {
 		}
 		c = &call{index: len(s.calls), input: "{}"}
 		start := toolCall(block, "")
-		if input := block.Get("input"); input.IsObject() && !equal(input, "{}") {
+		if input := block.Get("input"); input.IsObject() && !parameters.Equal(input, "{}") {
 			start, c.input = toolCall(block, input.Raw), ""
 		}
 		s.calls[index], start["index"] = c, c.index

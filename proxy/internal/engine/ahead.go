@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"bytes"
+	"errors"
 	"io"
 	"net/http"
 	"time"
@@ -79,10 +81,25 @@ func (a *ahead) Read(p []byte) (n int, err error) {
 
 // Refusal returns the start of the body of an error, and the response that takes the place of r, with the whole body.
 func Refusal(r *http.Response) (text string, _ *http.Response) {
+	a := readUpTo(r, maxRefusal)
+	return string(a.held), a.response
+}
+
+// Keep closes the response of an error and returns a copy in memory, or nil if its body is too long, slow or incomplete.
+func Keep(r *http.Response) *http.Response {
+	a := readUpTo(r, maxHeld)
+	if _ = a.Close(); !errors.Is(a.err, io.EOF) {
+		return nil
+	}
+	a.response.Body, a.response.Trailer = io.NopCloser(bytes.NewReader(a.held)), nil
+	return a.response
+}
+
+func readUpTo(r *http.Response, size int) *ahead {
 	a, timer := readAhead(r), time.NewTimer(holdTime)
 	defer timer.Stop()
-	for ok := true; ok && a.err == nil && len(a.held) < maxRefusal; {
+	for ok := true; ok && a.err == nil && len(a.held) < size; {
 		_, ok = a.more(timer.C)
 	}
-	return string(a.held), a.response
+	return a
 }

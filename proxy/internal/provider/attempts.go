@@ -26,6 +26,21 @@ var ErrTimeout = errors.New("spec.timeout of the AIService has expired")
 
 // Do sends the request until it succeeds or has no retry left, and returns the response for the client.
 func (c *Call) Do(ctx context.Context) (*http.Response, error) {
+	for {
+		response, err := c.repeat(ctx)
+		if err != nil {
+			return nil, err
+		}
+		response, corrected := c.correct(response)
+		if !corrected {
+			return c.translate(response)
+		}
+		response.Body.Close()
+	}
+}
+
+// repeat sends the body as it is now, until the provider does not fail or no retry is left.
+func (c *Call) repeat(ctx context.Context) (*http.Response, error) {
 	content, err := body.FromBytes(c.data, c.client.clients.bodies)
 	if err != nil {
 		return nil, err
@@ -35,10 +50,8 @@ func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 		response, err := c.attempt(ctx, content)
 		wait, again := c.retryAfter(response, err, time.Now())
 		switch {
-		case !again && err != nil:
-			return nil, err
 		case !again:
-			return c.translate(response)
+			return response, err
 		case err == nil:
 			response.Body.Close()
 		}
@@ -78,10 +91,11 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 
 // retryAfter returns whether another attempt follows the result of one, and when.
 func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time.Duration, again bool) {
-	if c.Attempts > c.client.Retries {
+	failures := c.Attempts - c.corrections
+	if failures > c.client.Retries {
 		return 0, false
 	}
-	wait = c.client.Backoff << (c.Attempts - 1)
+	wait = c.client.Backoff << (failures - 1)
 	// Requests that failed together must not return together.
 	wait = min(wait+rand.N(wait/4+1), maxWait)
 	if err != nil {

@@ -1,4 +1,4 @@
-// Package provider sends requests of OpenAI's API to the providers of AIServices.
+// Package provider sends requests to the providers of AIServices.
 package provider
 
 import (

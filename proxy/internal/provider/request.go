@@ -1,8 +1,8 @@
 package provider
 
 import (
-	"encoding/json"
 	"errors"
+	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -13,13 +13,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
-
-// Serves reports whether the provider has an operation.
-func (c *Client) Serves(method string, o *inference.Operation) bool {
-	return method == http.MethodPost && o.AtProviders && (c.Format != aiservice.Anthropic || o.Name == anthropic.Operation)
-}
 
 // Operations returns the names of those that it Serves.
 func (c *Client) Operations() (names []string) {
@@ -44,8 +40,13 @@ type Call struct {
 	query  url.Values
 	header http.Header
 	data   []byte
-	// usage says that a translated stream ends with it.
-	usage bool
+	// translated says that a chat goes to Anthropic, and usage that its stream ends with that.
+	translated, usage bool
+	// set has what the AIService has set in data.
+	set parameters.Edits
+	// correctable says that data is JSON. corrections counts the attempts that were refused for a part of it.
+	correctable bool
+	corrections int
 }
 
 const (
@@ -57,9 +58,9 @@ const (
 // ErrLoop says that a request has passed too many AIServices.
 var ErrLoop = errors.New("the request has passed three AIServices; the endpoint of one probably leads back to its Gateway")
 
-// NewCall translates a request. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
-func (c *Client) NewCall(of *engine.Call, h http.Header, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
-	call, err := c.newCall(of, http.MethodPost, h, changes)
+// NewCall adapts a request to the provider. changes are those of its route. The error is ErrLoop or an *anthropic.FieldError.
+func (c *Client) NewCall(of *engine.Call, r *http.Request, changes routing.HeaderChanges, p *payload.Request) (*Call, error) {
+	call, err := c.newCall(of, http.MethodPost, r.Header, changes)
 	if err != nil {
 		return nil, err
 	}
@@ -70,17 +71,16 @@ func (c *Client) NewCall(of *engine.Call, h http.Header, changes routing.HeaderC
 	// The transport can still read the data when the memory of the request is reused.
 	p = new(*p)
 	p.Concat = slices.Concat[[]byte]
+	if c.Format == aiservice.Anthropic {
+		call.useAnthropic(r)
+	}
 	switch {
-	case c.Format == aiservice.Anthropic:
-		call.path = "messages"
-		call.header.Set("Anthropic-Version", anthropic.Version)
-		call.data, call.usage, err = anthropic.Request(p.Data, c.Model, c.MaxTokens)
-	case !p.Form:
-		call.data = p.With(c.edits(p)...).Data
+	case !p.Form || call.translated:
+		err = call.setJSON(p)
 	case p.Model == "":
 		err = &anthropic.FieldError{Field: "model", Rule: "is missing; add it to the form"}
 	default:
-		call.header["Content-Type"] = h["Content-Type"]
+		call.header["Content-Type"] = r.Header["Content-Type"]
 		call.data = p.With(payload.Edit{Member: payload.Model, Value: []byte(c.Model)}).Data
 	}
 	return call, err
@@ -96,14 +96,18 @@ func (c *Client) newCall(of *engine.Call, method string, h http.Header, changes 
 	return call, nil
 }
 
-func (c *Client) edits(p *payload.Request) []payload.Edit {
-	model, _ := json.Marshal(c.Model) // It is a string.
-	edits := []payload.Edit{{Member: payload.Model, Value: model}}
-	if _, limited := p.Int(payload.MaxCompletionTokens); limited && c.Format == aiservice.Ollama {
-		// Ollama documents only the older field.
-		edits = append(edits, payload.Edit{Member: payload.MaxTokens, Value: p.Raw(payload.MaxCompletionTokens)})
+// useAnthropic prepares for the Messages API. A client of that API selects its version and its betas itself.
+func (c *Call) useAnthropic(r *http.Request) {
+	c.header.Set("Anthropic-Version", anthropic.Version)
+	if c.translated = c.call.Dialect != inference.Anthropic; c.translated {
+		c.path = inference.Messages
+		return
 	}
-	return edits
+	// These have the changes of the route already.
+	maps.Copy(c.header, only(r.Header, "Anthropic-Version", "Anthropic-Beta"))
+	if r.URL.Query().Get("beta") == "true" {
+		c.query = url.Values{"beta": {"true"}}
+	}
 }
 
 // header starts from nothing, because any header of a client can be a credential.

@@ -2,13 +2,16 @@ package provider
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
@@ -23,10 +26,10 @@ var ErrCredential = errors.New("the provider refused the credential of the AISer
 // translate returns a response as the client gets it. Other headers describe the provider's account or domain.
 func (c *Call) translate(r *http.Response) (*http.Response, error) {
 	out := &http.Response{StatusCode: r.StatusCode, ContentLength: r.ContentLength, Body: r.Body, Header: only(r.Header,
-		"Content-Type", "Content-Encoding", "Cache-Control", "Retry-After", "Retry-After-Ms", "X-Request-Id", "Request-Id")}
+		"Content-Type", "Content-Encoding", "Cache-Control", "Retry-After", "Retry-After-Ms", "X-Should-Retry", "X-Request-Id", "Request-Id")}
 	succeeded := r.StatusCode/100 == 2
 	switch {
-	case succeeded && c.client.Format != aiservice.Anthropic:
+	case succeeded && !c.translated:
 		return out, nil
 	case succeeded && sse.Is(r.Header):
 		out.ContentLength, out.Body = -1, struct {
@@ -76,10 +79,17 @@ func (c *Call) failure(r *http.Response) ([]byte, error) {
 	if key := value[bytes.LastIndexByte(value, ' ')+1:]; len(key) >= minLength {
 		data = bytes.ReplaceAll(data, key, []byte("REDACTED"))
 	}
-	if c.client.Format == aiservice.Anthropic {
+	switch {
+	case c.translated:
 		r.StatusCode, data = anthropic.Error(r.StatusCode, data)
-		r.Header.Set("Content-Type", "application/json")
-		r.Header.Del("Content-Encoding")
+	case c.call.Dialect == inference.Anthropic && gjson.GetBytes(data, "type").Str != "error":
+		// It comes from a proxy on the way, or from an engine that has OpenAI's errors on all of its paths.
+		message := cmp.Or(gjson.GetBytes(data, "error.message").Str, fmt.Sprint("the provider responded with status ", r.StatusCode))
+		data = inference.Anthropic.Error(inference.Failure{Status: r.StatusCode, Code: "provider_error", Message: message}, "")
+	default:
+		return data, err
 	}
+	r.Header.Set("Content-Type", "application/json")
+	r.Header.Del("Content-Encoding")
 	return data, err
 }

@@ -78,8 +78,10 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
 		e.Operation = describeOperation(&operation)
 	}
-	fallsBack := operation.AtProviders && r.Method == http.MethodPost
-	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool { return fallsBack && b.Note == noteReserve && len(b.Problems) == 0 })
+	reserve := slices.IndexFunc(e.Backends, func(b adminapi.Share) bool {
+		provider := e.gateway.providers[b.Name]
+		return b.Note == noteReserve && provider != nil && provider.Serves(r.Method, &operation)
+	})
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
 	if _, hasPolicies := rulesOf(source); hasPolicies {
 		e.Result += " if the policies admit it"

@@ -16,7 +16,7 @@ func (g *gateway) addBackends() {
 	for _, e := range g.snapshot.Endpoints {
 		servers[e.Backend] = e.Addresses
 	}
-	g.backends = map[string]adminapi.Backend{}
+	g.backends, g.providers = map[string]adminapi.Backend{}, map[string]*aiservice.Config{}
 	for _, source := range g.snapshot.Backends {
 		b := adminapi.Backend{Gateway: g.name, Name: source.Name, Protocol: string(source.Protocol), TLS: source.TLS != nil}
 		for _, e := range servers[b.Name] {
@@ -26,9 +26,12 @@ func (g *gateway) addBackends() {
 				b.Servers = append(b.Servers, address)
 			}
 		}
-		// The path and the query can have a credential.
-		if u := providers[source.Filter]; u != nil {
-			b.Servers, b.TLS = []string{u.Host}, u.Scheme == "https"
+		if config := providers[source.Filter]; config != nil {
+			g.providers[b.Name] = config
+			// The path and the query can have a credential.
+			if u, err := url.Parse(config.URL); err == nil {
+				b.Servers, b.TLS = []string{u.Host}, u.Scheme == "https"
+			}
 		}
 		b.WakesOnRequest = source.ScaleToZero.Model != ""
 		if len(b.Servers) == 0 && !b.WakesOnRequest {
@@ -38,14 +41,14 @@ func (g *gateway) addBackends() {
 	}
 }
 
-// providersOf returns the URLs of the valid AIServices by the ID of their filters.
-func providersOf(s *ir.Snapshot) map[string]*url.URL {
-	urls := map[string]*url.URL{}
+// providersOf returns the valid AIServices by the ID of their filters.
+func providersOf(s *ir.Snapshot) map[string]*aiservice.Config {
+	configs := map[string]*aiservice.Config{}
 	for _, f := range s.Filters {
 		var config aiservice.Config
 		if f.Name == aiservice.Filter && json.Unmarshal(f.Config, &config) == nil {
-			urls[f.ID()], _ = url.Parse(config.URL) // The translation has checked it.
+			configs[f.ID()] = &config
 		}
 	}
-	return urls
+	return configs
 }

@@ -41,6 +41,7 @@ func TestExplainModels(t *testing.T) {
 		"llm/v1/completions&model=down",
 		"llm/v1/models",
 		"llm/tokenize&model=down",
+		"llm/v1/messages&model=down",
 	)
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/redact"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -40,6 +41,8 @@ type gateway struct {
 	routes    []*route
 	policies  []adminapi.Policy
 	backends  map[string]adminapi.Backend
+	// providers has the valid AIServices by the names of their backends.
+	providers map[string]*aiservice.Config
 }
 
 // parents has the Gateways by their own kind and name, and by those of their ListenerSets.

@@ -1,0 +1,107 @@
+package parameters
+
+import (
+	"cmp"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+)
+
+// Chat completions have two names for the limit of an answer. OpenAI's reasoning models refuse the older one, and Ollama
+// documents only that.
+const olderLimit, newerLimit = "max_tokens", "max_completion_tokens"
+
+// equivalents has the paths that other operations have for members of chat completions.
+var equivalents = map[string]map[string]string{
+	inference.Messages:    {"reasoning_effort": "output_config.effort", newerLimit: olderLimit},
+	inference.CountTokens: {"reasoning_effort": "output_config.effort"},
+	inference.Responses: {
+		"reasoning_effort": "reasoning.effort", "verbosity": "text.verbosity", olderLimit: "max_output_tokens", newerLimit: "max_output_tokens",
+	},
+}
+
+func pathIn(operation, name string) string { return cmp.Or(equivalents[operation][name], name) }
+
+// Dropped returns the Edits for what an AIService drops from the request of a client.
+func Dropped(c *aiservice.Config, operation string) Edits {
+	edits := Edits{}
+	for _, name := range c.Drop {
+		edits[name], edits[pathIn(operation, name)] = "", ""
+	}
+	return edits
+}
+
+// Set returns the Edits for what an AIService sets in the request to its provider.
+func Set(c *aiservice.Config, operation string) Edits {
+	edits := Edits{}
+	for name, value := range c.Set {
+		if path := pathIn(operation, name); path == name || c.Set[path] == nil {
+			edits[path] = string(value)
+		}
+	}
+	if limit := cmp.Or(edits[newerLimit], edits[olderLimit]); limit != "" && operation == inference.Chat {
+		// The client's limit must not stay under the other name.
+		edits[olderLimit], edits[newerLimit] = string(c.Set[olderLimit]), string(c.Set[newerLimit])
+		switch c.Format {
+		case aiservice.OpenAI:
+			edits[olderLimit], edits[newerLimit] = "", limit
+		case aiservice.Ollama:
+			edits[olderLimit] = limit
+		}
+	}
+	return edits
+}
+
+// Adapt returns a request with the members that a format has. For Anthropic, it is then ready to be translated.
+func Adapt(data []byte, format, operation string) []byte {
+	chat := operation == inference.Chat
+	strict := format == aiservice.OpenAI || format == aiservice.Anthropic && chat
+	if !strict && format != aiservice.Ollama {
+		return data
+	}
+	request, edits := Parse(data), Edits{}
+	for key, value := range request.ForEach {
+		switch name, schema := key.Str, engineSchema(key.Str, value); {
+		case !strict:
+			if name == newerLimit && value.Type == gjson.Number {
+				edits[olderLimit] = value.Raw
+			}
+		case chat && schema != "":
+			edits[name], edits["response_format"] = "", `{"type":"json_schema","json_schema":{"name":"response","schema":`+schema+`}}`
+		case format == aiservice.OpenAI && onlyForEngines(name, value):
+			edits[name] = ""
+		}
+	}
+	if chat && format == aiservice.OpenAI {
+		renameLimit(edits, request)
+	}
+	if len(edits) == 0 {
+		return data
+	}
+	return edits.Object(request)
+}
+
+// engineSchema returns the JSON schema of a member with which vLLM is asked for nothing else, or "".
+func engineSchema(name string, value gjson.Result) string {
+	if name == "structured_outputs" && value.Get("@keys").Raw == `["json"]` {
+		value = value.Get("json")
+	} else if name != "guided_json" {
+		return ""
+	}
+	if !value.IsObject() {
+		return ""
+	}
+	return value.Raw
+}
+
+func renameLimit(edits Edits, request gjson.Result) {
+	older := request.Get(olderLimit)
+	if !older.Exists() {
+		return
+	}
+	if edits[olderLimit] = ""; request.Get(newerLimit).Type == gjson.Null {
+		edits[newerLimit] = older.Raw
+	}
+}
