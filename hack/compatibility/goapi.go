@@ -56,7 +56,16 @@ func encodeGoAPI(api []*types.Package) ([]byte, error) {
 
 // goChanges returns the incompatible changes since a result of encodeGoAPI.
 func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
-	return goDiff(recorded, current, func(_ string, compatible bool) bool { return !compatible })
+	return goDiff(recorded, current, func(change string, compatible bool) bool { return !compatible && !onlyMoved(change) })
+}
+
+var internalPackage = regexp.MustCompile(`[\w./]*internal/[\w/]+\.`)
+
+// onlyMoved reports whether a change is that of an internal type to another internal package. No program can name either.
+func onlyMoved(change string) bool {
+	_, both, _ := strings.Cut(internalPackage.ReplaceAllString(change, "internal."), ": changed from ")
+	before, after, found := strings.Cut(both, " to ")
+	return found && before == after
 }
 
 // goAdditions returns the exported names that are new since a result of encodeGoAPI. Those of the Kubernetes APIs are
