@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 	"strconv"
@@ -90,6 +91,10 @@ func newObjects[T action.Object](list []T) objects[T] {
 		o.index[o.list[i].GetName()] = i
 	}
 	return o
+}
+
+func (o *objects[T]) clone() objects[T] {
+	return objects[T]{slices.Clone(o.list), maps.Clone(o.index)}
 }
 
 func (o *objects[T]) get(name string) (obj T, ok bool) {
@@ -192,6 +197,20 @@ func (c *cluster) write(a action.Action) *action.Fault {
 		c.writeRoute(a.Verb, o)
 	}
 	return nil
+}
+
+// writeLike does a write that was planned for an equal object. An updated Pod keeps its identity and its status.
+func (c *cluster) writeLike(a action.Action) {
+	if like, isPod := a.Object.(*corev1.Pod); isPod && a.Verb == action.Update {
+		old, ok := c.pods.get(like.Name)
+		if !ok {
+			return
+		}
+		pod := *old
+		pod.Labels, pod.Annotations, pod.Spec.Containers = like.Labels, like.Annotations, like.Spec.Containers
+		a.Object = &pod
+	}
+	c.write(a)
 }
 
 func write[T action.Object](c *cluster, in *objects[T], a action.Action, obj T) *action.Fault {

@@ -9,10 +9,12 @@ import (
 )
 
 func TestLongRolloutsNeedFewPlans(t *testing.T) {
-	const pods, plans = 100, 60
+	const pods, plans = 200, 150
 	inputs := map[string]forecast.Input{
 		"groups": apply(settled(t, gangwaytesting.MakeModelServing("llm").Replicas(pods).Role(role("decode", 1, 0)).Obj()), setImage(newImage)),
 	}
+	inputs["turns"] = roleRollout(t, "role decode 150 0", "role prefill 75 0", "coordination 1%")
+	inputs["groups in place"] = roleRollout(t, "type group", "method InPlace", "role decode 1 0", fmt.Sprint("replicas ", pods))
 	for name, settings := range roleRollouts {
 		inputs[name] = roleRollout(t, append([]string{fmt.Sprintf("role decode %d 0", pods)}, settings...)...)
 	}

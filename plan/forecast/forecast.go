@@ -128,45 +128,61 @@ func maxPlans(s state.Snapshot) int {
 	return 100 + 15*(len(units)+wanted)
 }
 
+// simulation runs the planner against a cluster.
+type simulation struct {
+	cluster
+	history
+	// plans is how many more plans it may compute.
+	plans      int
+	lastChange time.Time
+	// nextAttempt is the number of rounds before which it does not try to repeat any, and backoff the last such pause.
+	nextAttempt, backoff int
+}
+
 // run computes at most so many plans. With repeat, it does not compute those that repeat earlier ones.
 func run(in Input, limit int, repeat bool) (Forecast, error) {
-	c := newCluster(in)
 	ms := in.Snapshot.ModelServing
-	wait := patience + time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800))*time.Second
-	f := Forecast{Steps: []Step{}, MinAvailable: math.MaxInt, MinServing: math.MaxInt, MinReady: map[string]int{}, Desired: int(ptr.Deref(ms.Spec.Replicas, 1))}
-	lastChange := c.now
-	h := history{Forecast: &f}
-	for range limit {
-		snapshot := c.snapshot()
-		p := plan.Compute(snapshot, c.now)
-		writes, faults := c.carryOut(p)
-		status, _ := p.StatusAfter(snapshot, faults, c.now)
-		recorded := h.record(snapshot.ModelServing, p, writes, &status)
-		changed := c.setStatus(status)
-		if c.advancePods() || len(writes) > 0 {
-			changed, lastChange = true, c.now
-		}
-		if recorded && repeat && len(c.kubelet.starting) == 0 {
-			f.Steps = append(f.Steps, c.repeatRollout(h.rounds)...)
-			for _, r := range c.repeatRoleRollout(h.rounds) {
-				h.add(r)
-			}
-		}
-		switch {
-		case changed:
-			c.now = c.now.Add(stepTime)
-		case p.RequeueAfter == 0 || c.now.Sub(lastChange) > wait:
-			c.report(&f)
+	s := &simulation{cluster: *newCluster(in), plans: limit, lastChange: in.Now}
+	s.Forecast = Forecast{MinAvailable: math.MaxInt, MinServing: math.MaxInt, MinReady: map[string]int{}, Desired: int(ptr.Deref(ms.Spec.Replicas, 1))}
+	for s.plans > 0 {
+		switch recorded, done := s.plan(); {
+		case done:
+			f := s.withSteps()
+			s.report(&f)
 			return f, nil
-		default:
-			c.now = c.now.Add(p.RequeueAfter)
+		case recorded && repeat && len(s.kubelet.starting) == 0:
+			s.repeat()
 		}
 	}
 	last := "only the status changes"
-	if len(f.Steps) > 0 {
-		last = "the last one is: " + f.Steps[len(f.Steps)-1].String()
+	if len(s.rounds) > 0 {
+		last = "the last one is: " + s.rounds[len(s.rounds)-1].step.String()
 	}
-	return f, fmt.Errorf("the controllers would never stop to change ModelServing %q: no end after %d plans; %s", ms.Name, limit, last)
+	return s.withSteps(), fmt.Errorf("the controllers would never stop to change ModelServing %q: no end after %d plans; %s", ms.Name, limit, last)
+}
+
+// plan carries out one plan, and lets the time pass until the next. recorded: the steps have changed. done: nothing will.
+func (s *simulation) plan() (recorded, done bool) {
+	s.plans--
+	snapshot := s.snapshot()
+	p := plan.Compute(snapshot, s.now)
+	writes, faults := s.carryOut(p)
+	status, _ := p.StatusAfter(snapshot, faults, s.now)
+	recorded = s.record(snapshot.ModelServing, p, writes, &status, s.now)
+	changed := s.setStatus(status)
+	if s.advancePods() || len(writes) > 0 {
+		changed, s.lastChange = true, s.now
+	}
+	wait := patience + time.Duration(ptr.Deref(s.modelServing.Spec.Template.ProgressDeadlineSeconds, 1800))*time.Second
+	switch {
+	case changed:
+		s.now = s.now.Add(stepTime)
+	case p.RequeueAfter == 0 || s.now.Sub(s.lastChange) > wait:
+		return recorded, true
+	default:
+		s.now = s.now.Add(p.RequeueAfter)
+	}
+	return recorded, false
 }
 
 // setStatus stores the status and reports whether it has changed.

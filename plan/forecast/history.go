@@ -2,6 +2,7 @@ package forecast
 
 import (
 	"slices"
+	"time"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan"
@@ -9,17 +10,32 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
+// round is a step with its writes. These include the labels that send requests to Pods, since the round before it.
+type round struct {
+	step   Step
+	writes []action.Action
+	// time is that of its last plan.
+	time time.Time
+}
+
+func isSelect(a action.Action) bool { return a.Reason == action.ReasonSelect }
+
+// shown returns the writes that the step has.
+func (r round) shown() []action.Action { return slices.DeleteFunc(slices.Clone(r.writes), isSelect) }
+
 // history turns plans into the steps of a forecast.
 type history struct {
-	*Forecast
+	Forecast
 	rounds []round
+	// pending are the writes that are in no round yet.
+	pending []action.Action
 	// decided: a plan has recorded deletions that are in no step yet. waitedFor is what they had to wait for.
 	decided   bool
 	waitedFor []string
 }
 
 // record adds a plan for ms that was carried out. It reports whether that changes the steps.
-func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes []action.Action, st *workloadv1alpha1.ModelServingStatus) bool {
+func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes []action.Action, st *workloadv1alpha1.ModelServingStatus, now time.Time) bool {
 	// A plan that adopts objects does not count them.
 	if len(writes) == 0 || writes[0].Reason != action.ReasonAdopt {
 		h.recordCapacity(st)
@@ -33,23 +49,31 @@ func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes 
 		h.decided, h.waitedFor = true, h.WaitsFor
 	}
 	h.WaitsFor = p.WaitsFor
-	writes = slices.DeleteFunc(slices.Clone(writes), func(a action.Action) bool { return a.Reason == action.ReasonSelect })
-	if len(writes) == 0 {
+	h.pending = slices.Concat(h.pending, writes)
+	r := round{Step{Available: int(st.AvailableReplicas), Serving: int(st.ServingReplicas)}, h.pending, now}
+	shown := r.shown()
+	if len(shown) == 0 {
 		return false
 	}
-	step := Step{Available: int(st.AvailableReplicas), Serving: int(st.ServingReplicas)}
-	if h.decided && slices.ContainsFunc(writes, stopsPod) {
-		step.WaitsFor, h.decided = h.waitedFor, false
-	} else if last := len(h.rounds) - 1; last >= 0 && h.rounds[last].isFinishedBy(writes) {
-		step, writes = h.rounds[last].step, append(h.rounds[last].writes, writes...)
-		h.rounds, h.Steps = h.rounds[:last], h.Steps[:len(h.Steps)-1]
+	if h.decided && slices.ContainsFunc(shown, stopsPod) {
+		r.step.WaitsFor, h.decided = h.waitedFor, false
+	} else if last := len(h.rounds) - 1; last >= 0 && h.rounds[last].isFinishedBy(shown) {
+		r, h.rounds = round{h.rounds[last].step, slices.Concat(h.rounds[last].writes, r.writes), now}, h.rounds[:last]
 	}
-	step.setWrites(ms.Name, writes)
-	h.add(round{step, writes})
+	r.step.setWrites(ms.Name, r.shown())
+	h.rounds, h.pending = append(h.rounds, r), nil
 	return true
 }
 
-func (h *history) add(r round) { h.rounds, h.Steps = append(h.rounds, r), append(h.Steps, r.step) }
+// withSteps returns the forecast so far.
+func (h *history) withSteps() Forecast {
+	f := h.Forecast
+	f.Steps = make([]Step, len(h.rounds))
+	for i, r := range h.rounds {
+		f.Steps[i] = r.step
+	}
+	return f
+}
 
 func (h *history) recordCapacity(st *workloadv1alpha1.ModelServingStatus) {
 	h.MinAvailable, h.MinServing = min(h.MinAvailable, int(st.AvailableReplicas)), min(h.MinServing, int(st.ServingReplicas))

@@ -4,94 +4,111 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A rollout of a thousand ServingGroups, one after the other, needs thousands of plans, and the time for a plan is
-// proportional to the number of Pods. But the planner treats equal groups equally. Two steps replace a set of groups: one
-// deletes them, and one creates them again. When the same has happened twice in a row, with only the ordinals being
-// different, repeatRollout repeats it for the next equal groups without the planner.
+// A rollout of a thousand units, one after the other, needs thousands of plans, and the time for a plan is proportional to
+// the number of Pods. But the planner treats equal units equally. When a series of rounds has happened twice in a row, with
+// only the ordinals being different, the forecast repeats it for the next equal units without the planner.
+//
+// A partition or maxSkew can end the series. What has stopped a role once keeps stopping it while the roles go on at the same
+// pace, so it is enough that the planner itself does the series again after the repetitions. If it does anything else,
+// they are dropped.
 
-// round is one plan that was carried out.
-type round struct {
-	step   Step
-	writes []action.Action
+// maxPeriod is the most rounds of a series. Roles of 1,000 and 500 replicas that take turns need five.
+const maxPeriod = 64
+
+// checked is how many periods the planner does after the repetitions. The first may only carry out earlier decisions.
+const checked = 2
+
+// repeat skips the plans that would repeat the last ones.
+func (s *simulation) repeat() {
+	// The ordinals of stand-ins are not their places in the rollout.
+	if len(s.rounds) < s.nextAttempt || len(s.modelServing.Status.StandIns) > 0 {
+		return
+	}
+	switch p := s.longestPattern(); {
+	case len(p.rounds) == 0:
+	case s.follow(p):
+		s.backoff = 0
+	default:
+		// Each attempt costs plans, and roles whose sizes have no simple ratio keep changing their pattern.
+		s.backoff = min(2*s.backoff+1, maxPeriod)
+		s.nextAttempt = len(s.rounds) + s.backoff
+	}
 }
 
-// repeatRollout returns the additional steps after the given rounds. It returns none unless the last four rounds
-// replaced equal sets of groups.
-func (c *cluster) repeatRollout(rounds []round) []Step {
-	if len(rounds) < 4 {
-		return nil
-	}
-	first, last := rounds[len(rounds)-4:len(rounds)-2], rounds[len(rounds)-2:]
-	groups := last[0].step.Groups
-	state, equal := c.observedState(last[0].writes)
-	for i := range last {
-		names, ok := newNames(first[0].step.Groups, groups)
-		if !ok || !equal || !first[i].step.rename(names).equals(last[i].step) || !last[i].replaces(groups, i == 1) {
-			return nil
+// longestPattern returns one without rounds if the last ones repeat nothing.
+func (s *simulation) longestPattern() (longest pattern) {
+	for period := 1; period <= min(maxPeriod, len(s.rounds)/2); period++ {
+		if n := len(longest.rounds); n > 0 && period%n == 0 {
+			continue
 		}
-	}
-	next := c.groupsBelow(groups[0], state)
-	var steps []Step
-	for len(next) >= 2*len(groups) { // The planner itself replaces the last ones.
-		set := next[:len(groups)]
-		next = next[len(groups):]
-		slices.Reverse(set)
-		names, _ := newNames(groups, set)
-		for _, r := range last {
-			steps = append(steps, r.step.rename(names))
-			for _, a := range r.writes {
-				a.Object = renameObject(a.Object, names)
-				c.write(a)
+		for _, byGroup := range [...]bool{true, false} {
+			if p, ok := s.lastPattern(period, byGroup); ok {
+				longest = p
 			}
 		}
 	}
-	c.advancePods()
-	return steps
+	return longest
 }
 
-// replaces reports whether a round only deletes or creates objects of these groups.
-func (r round) replaces(groups []string, create bool) bool {
-	return slices.Equal(r.step.Groups, groups) && !slices.ContainsFunc(r.writes, func(a action.Action) bool {
-		return a.Verb != action.Delete && a.Verb != action.Create || create != (a.Verb == action.Create) || !slices.Contains(groups, a.Object.GetLabels()[names.LabelGroup])
-	})
+func (s *simulation) lastPattern(period int, byGroup bool) (p pattern, ok bool) {
+	last := s.rounds[len(s.rounds)-2*period:]
+	return findPattern(last[:period], last[period:], byGroup)
 }
 
-// observedState returns the state in which groups were deleted. ok is false if they had different ones.
-func (c *cluster) observedState(writes []action.Action) (state string, ok bool) {
-	pods := map[string][]*corev1.Pod{}
-	for _, a := range writes {
-		if p, isPod := a.Object.(*corev1.Pod); isPod {
-			pods[p.Labels[names.LabelGroup]] = append(pods[p.Labels[names.LabelGroup]], p)
+// follow repeats a pattern in growing stretches, as long as the planner agrees. It reports whether it did so at all.
+func (s *simulation) follow(p pattern) (advanced bool) {
+	room := s.room(p) - 1 // A plan can begin the next period.
+	for n := 4; room > checked; n *= 4 {
+		n = min(n, room-checked)
+		next := s.fork()
+		next.replay(p, n)
+		for i := range checked {
+			if !next.continues(p, n+1+i) {
+				return advanced
+			}
+		}
+		*s, room, advanced = *next, room-n-checked, true
+		p, _ = s.lastPattern(len(p.rounds), p.byGroup)
+	}
+	return advanced
+}
+
+// room returns for how many periods the units that follow a pattern are equal to each other.
+func (s *simulation) room(p pattern) int {
+	pods := map[unit][]*corev1.Pod{}
+	for _, pod := range s.pods.list {
+		if u, ok := unitOf(pod, p.byGroup); ok {
+			pods[u] = append(pods[u], pod)
 		}
 	}
-	for group, all := range pods {
-		if s := stateOf(group, all); state == "" {
-			state = s
-		} else if s != state {
-			return "", false
+	periods := len(s.pods.list)
+	for pool, at := range p.pools {
+		stateAt := func(ordinal int) string { return stateOf(unit{pool, ordinal}, pods[unit{pool, ordinal}]) }
+		first, equal := stateAt(at.lowest-1), 0
+		for first != "" && stateAt(at.lowest-1-equal) == first {
+			equal++
 		}
+		periods = min(periods, equal/at.stride)
 	}
-	return state, state != ""
+	return periods
 }
 
-// stateOf returns the Pods of a group with their revisions and images; "" if one is not Ready.
-func stateOf(group string, pods []*corev1.Pod) string {
+// stateOf returns the Pods of a unit with their revisions and images; "" if there is none, or one is not Ready.
+func stateOf(u unit, pods []*corev1.Pod) string {
 	lines := make([]string, len(pods))
 	for i, p := range pods {
 		if !state.IsReady(p) || p.DeletionTimestamp != nil {
 			return ""
 		}
-		lines[i] = strings.Join([]string{strings.TrimPrefix(p.Name, group), p.Labels[names.LabelRevision], p.Labels[names.LabelRoleTemplateHash]}, " ")
+		lines[i] = strings.Join([]string{strings.TrimPrefix(p.Name, u.name()), p.Labels[names.LabelRevision], p.Labels[names.LabelRoleTemplateHash]}, " ")
 		for j := range p.Spec.Containers {
 			lines[i] += " " + p.Spec.Containers[j].Image // A Pod with another image than its template is not updated in place.
 		}
@@ -100,95 +117,62 @@ func stateOf(group string, pods []*corev1.Pod) string {
 	return strings.Join(lines, "\n")
 }
 
-// groupsBelow returns the groups that a rollout replaces after a group, in this order, up to the first one that is in
-// another state.
-func (c *cluster) groupsBelow(group, state string) []string {
-	ms := c.modelServing
-	limits, err := rollout.GroupLimits(&ms.Spec, int(ptr.Deref(ms.Spec.Replicas, 1)))
-	if err != nil {
-		return nil
+// fork returns a simulation that can go on without changing this one.
+func (s *simulation) fork() *simulation {
+	fork := *s
+	fork.revisions, fork.pods, fork.services, fork.gangs = s.revisions.clone(), s.pods.clone(), s.services.clone(), maps.Clone(s.gangs)
+	for api, gangs := range s.gangs {
+		fork.gangs[api] = new(gangs.clone())
 	}
-	pods := map[int][]*corev1.Pod{}
-	highest, _ := names.GroupOrdinal(ms.Name, group)
-	for _, p := range c.pods.list {
-		if g, _, _, _, ok := names.ParsePod(ms.Name, p.Name); ok && g < highest && g >= limits.Partition {
-			pods[g] = append(pods[g], p)
-		}
-	}
-	var groups []string
-	for _, g := range slices.Backward(slices.Sorted(maps.Keys(pods))) {
-		name := names.Group(ms.Name, g)
-		if stateOf(name, pods[g]) != state {
-			break
-		}
-		groups = append(groups, name)
-	}
-	return groups
+	fork.kubelet.starting, fork.temporary, fork.MinReady = maps.Clone(s.kubelet.starting), maps.Clone(s.temporary), maps.Clone(s.MinReady)
+	return &fork
 }
 
-// newNames maps the names of groups to those of other groups, in their order.
-func newNames(from, to []string) (names map[string]string, ok bool) {
-	if len(from) != len(to) || len(from) == 0 {
-		return nil, false
-	}
-	names = make(map[string]string, len(from))
-	for i := range from {
-		names[from[i]] = to[i]
-	}
-	return names, true
-}
-
-// renamed returns the name of an object after its group was renamed.
-func renamed(name string, groups map[string]string) string {
-	for from, to := range groups {
-		if rest, ok := strings.CutPrefix(name, from); ok && (rest == "" || rest[0] == '-') {
-			return to + rest
-		}
-	}
-	return name
-}
-
-// rename returns the step for other groups.
-func (s Step) rename(groups map[string]string) Step {
-	s.Writes, s.Groups = slices.Clone(s.Writes), slices.Clone(s.Groups)
-	for i := range s.Writes {
-		s.Writes[i].Name = renamed(s.Writes[i].Name, groups)
-	}
-	for i := range s.Groups {
-		s.Groups[i] = renamed(s.Groups[i], groups)
-	}
-	return s
-}
-
-func (s Step) equals(other Step) bool {
-	return s.Available == other.Available && slices.Equal(s.Groups, other.Groups) && slices.Equal(s.Writes, other.Writes)
-}
-
-// renameObject returns an equal object of another group. Labels, annotations and selectors contain the name of the group.
-func renameObject(o action.Object, groups map[string]string) action.Object {
-	values := func(old map[string]string) map[string]string {
-		updated := maps.Clone(old)
-		for k, v := range updated {
-			if to, ok := groups[v]; ok {
-				updated[k] = to
+// replay does the writes of a pattern for the next n periods. As when it was found, no Pod waits for its gang afterwards.
+func (s *simulation) replay(p pattern, n int) {
+	s.setStatus(p.shiftRecords(s.modelServing.Status, n, s.now))
+	now, lastChange := s.now, s.lastChange
+	for periods := 1; periods <= n; periods++ {
+		later := time.Duration(periods) * p.duration
+		for _, r := range p.rounds {
+			r.writes, r.time = p.shiftWrites(r.writes, periods), r.time.Add(later)
+			r.step.setWrites(s.modelServing.Name, r.shown())
+			s.now, s.rounds = r.time, append(s.rounds, r)
+			for _, a := range r.writes {
+				s.writeLike(a)
 			}
+			for name := range s.kubelet.starting {
+				if pod, ok := s.pods.get(name); ok {
+					s.pods.put(s.start(pod))
+				}
+			}
+			clear(s.kubelet.starting)
 		}
-		return updated
+		s.now, s.lastChange = now.Add(later), lastChange.Add(later)
 	}
-	var out action.Object
-	switch o := o.(type) {
-	case *corev1.Pod:
-		pod := *o
-		out = &pod
-	case *corev1.Service:
-		service := *o
-		service.Spec.Selector = values(o.Spec.Selector)
-		out = &service
-	default:
-		out = o.DeepCopyObject().(action.Object)
+}
+
+// continues runs the planner for one period, and reports whether it repeats a pattern so many periods later.
+func (s *simulation) continues(p pattern, periods int) bool {
+	start := len(s.rounds)
+	matches := func(n int) bool {
+		got, ok := findPattern(p.rounds[:n], s.rounds[start:start+n], p.byGroup)
+		for pool, at := range got.pools {
+			ok = ok && at.stride == periods*p.pools[pool].stride
+		}
+		return ok
 	}
-	out.SetName(renamed(o.GetName(), groups))
-	out.SetLabels(values(o.GetLabels()))
-	out.SetAnnotations(values(o.GetAnnotations()))
-	return out
+	for s.plans > 0 {
+		if _, done := s.plan(); done {
+			return false
+		}
+		// The next plan can still add to the last round.
+		switch n := len(s.rounds) - start; {
+		case n > len(p.rounds), n > 1 && !matches(n-1):
+			return false
+		case n == len(p.rounds) && matches(n):
+			return true
+		}
+	}
+	return false
 }

@@ -70,6 +70,15 @@ func TestRepeatedStepsEndWhereARoleStartsOrStopsToWait(t *testing.T) {
 	}
 }
 
+func TestRepeatedStepsOfRolesThatTakeTurnsEqualThoseOfThePlanner(t *testing.T) {
+	for _, prefill := range []int{30, 19, 37} {
+		for name, settings := range roleRollouts {
+			settings = append([]string{"role decode 60 0"}, append(settings, fmt.Sprintf("role prefill %d 0", prefill), "coordination 5%")...)
+			expectStepsOfThePlanner(t, fmt.Sprint(name, " with ", prefill), roleRollout(t, settings...))
+		}
+	}
+}
+
 func TestRepeatedUpdatesInPlaceStopAtAPodWithAnotherImage(t *testing.T) {
 	in := roleRollout(t, "role decode 20 0", "method InPlace")
 	for i, p := range in.Snapshot.Pods {

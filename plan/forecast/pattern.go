@@ -1,0 +1,166 @@
+package forecast
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// unit is a ServingGroup or a role replica. The names of its objects begin with its own: llm-3, or llm-0-decode-3.
+type unit struct {
+	pool    string
+	ordinal int
+}
+
+func (u unit) name() string { return u.pool + "-" + strconv.Itoa(u.ordinal) }
+
+// newUnit returns a group or, without byGroup, one of its role replicas.
+func newUnit(group, roleID string, byGroup bool) (u unit, ok bool) {
+	name := group
+	if !byGroup {
+		name += "-" + roleID
+	}
+	i := strings.LastIndexByte(name, '-')
+	ordinal, err := strconv.Atoi(name[i+1:])
+	return unit{name[:max(i, 0)], ordinal}, err == nil
+}
+
+func unitOf(o action.Object, byGroup bool) (u unit, ok bool) {
+	return newUnit(o.GetLabels()[names.LabelGroup], o.GetLabels()[names.LabelRoleID], byGroup)
+}
+
+// pattern is a series of rounds that repeats an earlier one for units with lower ordinals.
+type pattern struct {
+	rounds []round
+	// duration is that of one period.
+	duration time.Duration
+	// byGroup: the units are groups, not role replicas.
+	byGroup bool
+	pools   map[string]window
+}
+
+// window has the ordinals of the units of a pool that a pattern writes, and by how much they are lower than before.
+type window struct{ lowest, highest, stride int }
+
+// findPattern reports false unless the last rounds repeat the previous ones.
+func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
+	p = pattern{rounds: last, duration: last[len(last)-1].time.Sub(previous[len(last)-1].time), byGroup: byGroup, pools: map[string]window{}}
+	for i := range last {
+		was, is := previous[i].step, last[i].step
+		sameCapacity := was.Available == is.Available && was.Serving == is.Serving && slices.Equal(was.WaitsFor, is.WaitsFor)
+		if !sameCapacity || !slices.EqualFunc(previous[i].shown(), last[i].shown(), p.add) {
+			return p, false
+		}
+	}
+	return p, true
+}
+
+// add reports whether a write repeats an earlier one, at the same distance as the other writes of its pool.
+func (p pattern) add(was, is action.Action) bool {
+	from, known := unitOf(was.Object, p.byGroup)
+	to, _ := unitOf(is.Object, p.byGroup)
+	if !known || from.pool != to.pool || from.ordinal <= to.ordinal {
+		return false
+	}
+	expected := NewWrite(was)
+	expected.Name = strings.Replace(expected.Name, from.name(), to.name(), 1)
+	w, seen := p.pools[to.pool]
+	if !seen {
+		w = window{to.ordinal, to.ordinal, from.ordinal - to.ordinal}
+	}
+	p.pools[to.pool] = window{min(w.lowest, to.ordinal), max(w.highest, to.ordinal), w.stride}
+	return expected == NewWrite(is) && w.stride == from.ordinal-to.ordinal
+}
+
+// shift returns the group and the role ID that take the place of these so many periods later. A unit that is not next to the
+// window of the pattern keeps its place.
+func (p pattern) shift(group, roleID string, periods int) (string, string) {
+	u, _ := newUnit(group, roleID, p.byGroup)
+	w, ok := p.pools[u.pool]
+	if !ok || u.ordinal < w.lowest-w.stride || u.ordinal > w.highest+w.stride {
+		return group, roleID
+	}
+	if u.ordinal -= periods * w.stride; p.byGroup {
+		return u.name(), roleID
+	}
+	return group, strings.TrimPrefix(u.name(), group+"-")
+}
+
+// shiftWrites leaves out the writes for units that keep their place, which are labels that the planner sets again.
+func (p pattern) shiftWrites(writes []action.Action, periods int) (shifted []action.Action) {
+	for _, a := range writes {
+		group, roleID := a.Object.GetLabels()[names.LabelGroup], a.Object.GetLabels()[names.LabelRoleID]
+		if toGroup, toRoleID := p.shift(group, roleID, periods); toGroup != group || toRoleID != roleID {
+			a.Object = moveObject(a.Object, map[string]string{group: toGroup, roleID: toRoleID})
+			a.Object.SetName(movedName(a.Object.GetName(), group, roleID, toGroup, toRoleID))
+			shifted = append(shifted, a)
+		}
+	}
+	return shifted
+}
+
+// shiftRecords returns the status with the steps in progress so many periods later. Pods that were created before now are old.
+func (p pattern) shiftRecords(status workloadv1alpha1.ModelServingStatus, periods int, now time.Time) workloadv1alpha1.ModelServingStatus {
+	st, later := status.DeepCopy(), time.Duration(periods)*p.duration
+	for i, was := range st.Removals {
+		r := &st.Removals[i]
+		if r.Group, r.RoleID = p.shift(was.Group, was.RoleID, periods); *r != was {
+			r.Pod = movedName(was.Pod, was.Group, was.RoleID, r.Group, r.RoleID)
+			r.CreatedUntil = metav1.NewTime(now.Truncate(time.Second).Add(-time.Second))
+		}
+	}
+	for i, was := range st.InPlaceUpdates {
+		u := &st.InPlaceUpdates[i]
+		u.Time.Time = was.Time.Add(later)
+		for j, id := range was.RoleIDs {
+			u.Group, u.RoleIDs[j] = p.shift(was.Group, id, periods)
+		}
+	}
+	for i, was := range st.Groups {
+		if st.Groups[i].Name, _ = p.shift(was.Name, "", periods); was.Replacement != nil {
+			was.Replacement.Time.Time = was.Replacement.Time.Add(later)
+		}
+	}
+	return *st
+}
+
+func movedName(name, group, roleID, toGroup, toRoleID string) string {
+	return strings.Replace(strings.Replace(name, group+"-"+roleID, group+"-"+toRoleID, 1), group, toGroup, 1)
+}
+
+// moveObject returns a copy of an object with other values in its labels, its annotations and its selector.
+func moveObject(o action.Object, values map[string]string) action.Object {
+	move := func(old map[string]string) map[string]string {
+		updated := maps.Clone(old)
+		for k, v := range updated {
+			if to, ok := values[v]; ok {
+				updated[k] = to
+			}
+		}
+		return updated
+	}
+	var out action.Object
+	switch o := o.(type) {
+	case *corev1.Pod:
+		pod := *o
+		out = &pod
+	case *corev1.Service:
+		service := *o
+		service.Spec.Selector = move(o.Spec.Selector)
+		out = &service
+	default:
+		out = o.DeepCopyObject().(action.Object)
+	}
+	out.SetLabels(move(o.GetLabels()))
+	out.SetAnnotations(move(o.GetAnnotations()))
+	return out
+}
