@@ -21,7 +21,6 @@ func TestAIServiceValidation(t *testing.T) {
 		{`{model: "a\r\nb"}`, "spec.model"},
 		{`{format: gemini}`, "spec.format"},
 		{`{format: openai, defaultMaxTokens: 9}`, "spec.defaultMaxTokens"},
-		{`{format: openai, promptCache: 5m}`, "spec.promptCache"},
 		{`{promptCache: 10m}`, "spec.promptCache"},
 		{`{promptCache: 1h, parameters: {drop: [stream_options, a.b], set: [{name: a, value: false}, {name: b, value: {c: [1]}}]}}`, ""},
 		{`{parameters: {drop: [top_p, "top p"]}}`, "spec.parameters.drop[1]"},

@@ -71,6 +71,9 @@ func (b *builder) aiService(s *gangwayv1alpha1.AIService, gateway types.Namespac
 			return unresolved(problem.reason, "spec.caConfigMap: "+problem.message+"; provide it with the key ca.crt, or remove the field")
 		}
 	}
+	if config.PromptCache != "" && config.Format != aiservice.Anthropic {
+		result.note = "spec.promptCache has no effect, because it is only for the format anthropic; remove it"
+	}
 	if auth := s.Spec.Auth; auth != nil {
 		credential, problem := b.credential(s.Namespace, auth, endpoint)
 		if problem != "" {

@@ -24,6 +24,7 @@ func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 		{spec: `{format: openai, endpoint: "https://api.example.com/a?v=1"}`, sent: "https://api.example.com/a?v=1 Authorization: Bearer sk-1"},
 		{spec: `auth: {type: Basic}`, key: "a:b\n", sent: "https://api.example.com/v1 Authorization: Basic YTpi"},
 		{spec: `{auth: {type: Custom, header: Key}, endpoint: "http://b.example.com"}`, label: "true", sent: "http://b.example.com/v1 Key: sk-1"},
+		{spec: `provider: openai`, sent: "https://api.example.com/v1 Authorization: Bearer sk-1", problem: "spec.promptCache has no effect"},
 		{label: "false", problem: "spec.auth.secret: the label"},
 		{spec: `endpoint: https://b.example.com`, problem: "allows only https://api.example.com"},
 		{spec: `endpoint: http://api.example.com`, problem: "allows only https://api.example.com"},

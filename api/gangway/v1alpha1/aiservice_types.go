@@ -53,7 +53,6 @@ type AIServiceList struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || self.endpoint.startsWith('https://')",message="needs an endpoint with https: change the endpoint, or remove this field",fieldPath=".caConfigMap"
 // +kubebuilder:validation:XValidation:rule="!has(self.defaultMaxTokens) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".defaultMaxTokens"
-// +kubebuilder:validation:XValidation:rule="!has(self.promptCache) || (has(self.format) ? self.format == 'anthropic' : has(self.provider) && self.provider == 'anthropic')",message="is only for the format anthropic: remove it",fieldPath=".promptCache"
 type AIServiceSpec struct {
 	// Provider names who runs the model.
 	// +optional
@@ -115,7 +114,7 @@ type AIServiceSpec struct {
 	DefaultMaxTokens int32 `json:"defaultMaxTokens,omitempty"`
 
 	// PromptCache makes Anthropic keep prompts in its cache for this time, unless a request has its own cache_control.
-	// Writing to the cache costs more than other input, and reading from it much less.
+	// Writing to the cache costs more than other input, and reading from it much less. It is only for the format anthropic.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:Enum="5m";"1h"

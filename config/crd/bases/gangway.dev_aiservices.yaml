@@ -238,7 +238,7 @@ spec:
                 description: 'PromptCache makes Anthropic keep prompts in its cache
                   for this time, unless a request has its own cache_control. Writing
                   to the cache costs more than other input, and reading from it much
-                  less. Since: Gangway 0.3.0.'
+                  less. It is only for the format anthropic. Since: Gangway 0.3.0.'
                 enum:
                 - 5m
                 - 1h
@@ -297,10 +297,6 @@ spec:
               message: 'is only for the format anthropic: remove it'
               rule: '!has(self.defaultMaxTokens) || (has(self.format) ? self.format
                 == ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
-            - fieldPath: .promptCache
-              message: 'is only for the format anthropic: remove it'
-              rule: '!has(self.promptCache) || (has(self.format) ? self.format ==
-                ''anthropic'' : has(self.provider) && self.provider == ''anthropic'')'
           status:
             description: Status has the conditions Accepted and ResolvedRefs for each
               Gateway whose routes use the AIService.
