@@ -27,7 +27,7 @@ const (
 const (
 	// ReasonAllGroupsAvailable: all desired ServingGroups are available.
 	ReasonAllGroupsAvailable = "AllGroupsAvailable"
-	// ReasonScaledToZero: replicas is 0 and no ServingGroup exists.
+	// ReasonScaledToZero: replicas is 0 and no ServingGroup exists. Of UpdateInProgress: the rollout waits for replicas.
 	ReasonScaledToZero = "ScaledToZero"
 	// ReasonGroupsCreating: ServingGroups or role replicas are being created or deleted.
 	ReasonGroupsCreating = "GroupsCreating"

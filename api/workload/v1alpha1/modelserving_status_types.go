@@ -147,6 +147,18 @@ type RoleStatus struct {
 
 	// UpdatedReplicas is the number of role replicas that were created from the current template.
 	UpdatedReplicas int32 `json:"updatedReplicas"`
+
+	// CurrentRevision is set with RoleRollingUpdate. It is the name of the ControllerRevision with the template that a pause
+	// or the partition gives to added replicas.
+	// Since: Gangway 0.3.0.
+	// +optional
+	CurrentRevision string `json:"currentRevision,omitempty"`
+
+	// FallbackRevision is the name of the ControllerRevision with a template that works, while the new one is unproven.
+	// With ServingGroupRollingUpdate, it is set only while the role is scaled to zero.
+	// Since: Gangway 0.3.0.
+	// +optional
+	FallbackRevision string `json:"fallbackRevision,omitempty"`
 }
 
 // RecoveryStatus records the recoveries of one unit: a ServingGroup or a role replica.

@@ -225,8 +225,8 @@ type Role struct {
 	// +kubebuilder:validation:XIntOrString
 	MaxUnavailable *intstr.IntOrString `json:"maxUnavailable,omitempty"`
 
-	// Partition is the number or percentage of this role's replicas, counted from ordinal 0, that a
-	// RoleRollingUpdate does not update. Percentages are rounded up. Default: 0.
+	// Partition limits a RoleRollingUpdate. Replicas with an ordinal below a number are not updated. A percentage,
+	// rounded up, is the share of the replicas that keeps the current template. Default: 0.
 	// +optional
 	// +kubebuilder:example=2
 	// +kubebuilder:validation:XIntOrString
@@ -337,8 +337,8 @@ type RollingUpdateConfiguration struct {
 	// +kubebuilder:validation:XIntOrString
 	MaxSurge *intstr.IntOrString `json:"maxSurge,omitempty"`
 
-	// Partition is the number or percentage of ServingGroups, counted from ordinal 0, that the
-	// rollout does not update. Percentages are rounded up. Default: 0.
+	// Partition limits the rollout. ServingGroups with an ordinal below a number are not updated. A percentage,
+	// rounded up, is the share of the ServingGroups that keeps the current revision. Default: 0.
 	// +optional
 	// +kubebuilder:example="50%"
 	// +kubebuilder:validation:XIntOrString

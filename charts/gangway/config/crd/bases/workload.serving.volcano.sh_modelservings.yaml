@@ -449,9 +449,10 @@ spec:
                         anyOf:
                         - type: integer
                         - type: string
-                        description: 'Partition is the number or percentage of ServingGroups,
-                          counted from ordinal 0, that the rollout does not update.
-                          Percentages are rounded up. Default: 0. Example: 50%'
+                        description: 'Partition limits the rollout. ServingGroups
+                          with an ordinal below a number are not updated. A percentage,
+                          rounded up, is the share of the ServingGroups that keeps
+                          the current revision. Default: 0. Example: 50%'
                         example: 50%
                         x-kubernetes-int-or-string: true
                     type: object
@@ -4550,10 +4551,10 @@ spec:
                           anyOf:
                           - type: integer
                           - type: string
-                          description: 'Partition is the number or percentage of this
-                            role''s replicas, counted from ordinal 0, that a RoleRollingUpdate
-                            does not update. Percentages are rounded up. Default:
-                            0. Example: 2'
+                          description: 'Partition limits a RoleRollingUpdate. Replicas
+                            with an ordinal below a number are not updated. A percentage,
+                            rounded up, is the share of the replicas that keeps the
+                            current template. Default: 0. Example: 2'
                           example: 2
                           x-kubernetes-int-or-string: true
                         replicas:
@@ -8918,6 +8919,18 @@ spec:
                   description: RoleStatus is the state of one role, summed over all
                     ServingGroups. It counts role replicas.
                   properties:
+                    currentRevision:
+                      description: 'CurrentRevision is set with RoleRollingUpdate.
+                        It is the name of the ControllerRevision with the template
+                        that a pause or the partition gives to added replicas. Since:
+                        Gangway 0.3.0.'
+                      type: string
+                    fallbackRevision:
+                      description: 'FallbackRevision is the name of the ControllerRevision
+                        with a template that works, while the new one is unproven.
+                        With ServingGroupRollingUpdate, it is set only while the role
+                        is scaled to zero. Since: Gangway 0.3.0.'
+                      type: string
                     name:
                       description: Name of the role.
                       type: string
