@@ -45,6 +45,7 @@ type simulation struct {
 
 	lastUID, lastVersion int
 	failures             failures
+	releases             releases
 	// hasBeenReady are the UIDs of the Pods that have been Ready.
 	hasBeenReady map[types.UID]bool
 	// quota is the maximum number of Pods; 0 for none.
@@ -93,6 +94,7 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		specHashes:      map[string]map[string]string{},
 		noFaults:        true,
 		failures:        newFailures(),
+		releases:        releases{map[string]bool{}, map[string]string{}},
 		hasBeenReady:    map[types.UID]bool{},
 		roleReplicas:    map[string]int{},
 		templates:       map[string]decodedRevision{},

@@ -3,7 +3,6 @@ package plan_test
 import (
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
@@ -42,6 +41,7 @@ func (sim *simulation) checkConverged() {
 		return
 	}
 	sim.checkPods(ms, update)
+	sim.checkShares(&pass{snapshot: s, plan: p})
 	sim.checkConvergedStatus(ms, update)
 	sim.checkHistory(ms, update)
 }
@@ -195,7 +195,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 		return
 	}
 	if !byRole(&ms.Spec) {
-		if got := originalLabel(p, names.LabelRevision); groupOf(p) >= partition && got != update.Labels[names.LabelRevision] {
+		if got := originalLabel(p, names.LabelRevision); groupOf(p) >= partition && !isShare(groupPartition(&ms.Spec)) && got != update.Labels[names.LabelRevision] {
 			sim.violate("after convergence, Pod %s at or above the partition %d is of revision %s, not %s", p.Name, partition, got, update.Name)
 		}
 		return
@@ -203,7 +203,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 	role := originalLabel(p, names.LabelRole)
 	for i := range ms.Spec.Template.Roles {
 		r := &ms.Spec.Template.Roles[i]
-		if r.Name != role || replicaOf(p) < scaled(r.Partition, int(ptr.Deref(r.Replicas, 1)), true, 0) {
+		if r.Name != role || isShare(r.Partition) || replicaOf(p) < protectedOrdinals(r.Partition) {
 			continue
 		}
 		if got, want := originalLabel(p, names.LabelRoleTemplateHash), target.RoleHashes[role]; got != want {
@@ -256,7 +256,11 @@ func (sim *simulation) checkConvergedStatus(ms *workloadv1alpha1.ModelServing, u
 func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *appsv1.ControllerRevision) {
 	used := map[string]bool{
 		update.Labels[names.LabelRevision]:                                  true,
-		strings.TrimPrefix(ms.Status.CurrentRevision, modelServingName+"-"): true,
+		hashOf(ms.Status.CurrentRevision): true,
+	}
+	used[hashOf(ms.Status.FallbackRevision)] = true
+	for _, r := range ms.Status.Roles {
+		used[hashOf(r.CurrentRevision)], used[hashOf(r.FallbackRevision)] = true, true
 	}
 	for _, p := range sim.ownedPods() {
 		used[originalLabel(p, names.LabelRevision)] = true

@@ -71,7 +71,10 @@ func (sim *simulation) isExpectedRevision(group, hash string) bool {
 	}
 	current := s.ModelServing.Status.CurrentRevision
 	known := slices.ContainsFunc(s.Revisions, func(r *appsv1.ControllerRevision) bool { return hashOf(r.Name) == hashOf(current) })
-	return !known || hash == hashOf(current) || sim.hasNoPods(s.ModelServing, hashOf(current))
+	// If no Pod has the current revision any more, an outdated one that serves takes its place.
+	planned := &sim.manager.pass.plan.Status
+	follows := hash == hashOf(planned.CurrentRevision) && planned.CurrentRevision != planned.UpdateRevision
+	return !known || follows || hash == hashOf(current) || sim.hasNoPods(s.ModelServing, hashOf(current))
 }
 
 // checkUpdateRevision checks that a revision in use is not replaced by another one with equal content.

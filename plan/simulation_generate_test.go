@@ -18,6 +18,8 @@ type generator struct {
 	begun  bool
 	// opening are the first steps of a busy cluster.
 	opening []string
+	// versions is the number of images that an autoscaled cluster has tried.
+	versions int
 }
 
 func newGenerator(seed uint64) *generator {

@@ -53,14 +53,14 @@ func isRemoved(ms *workloadv1alpha1.ModelServing, group, id string, r *roleRepli
 	return slices.ContainsFunc(r.pods, func(p *corev1.Pod) bool { return awaitsImages(&ms.Status, p) })
 }
 
-// budget returns the limits of a spec.
+// budget returns the limits of a spec. partition is 0 for a percentage, which checkSpread checks.
 func budget(spec *workloadv1alpha1.ModelServingSpec) (replicas, partition, maxUnavailable int) {
 	replicas = int(ptr.Deref(spec.Replicas, 1))
 	maxUnavailable = 1
 	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil {
 		c := s.RollingUpdateConfiguration
 		surge := scaled(c.MaxSurge, replicas, true, 0)
-		partition = scaled(c.Partition, replicas, true, 0)
+		partition = protectedOrdinals(c.Partition)
 		maxUnavailable = scaled(c.MaxUnavailable, replicas, false, 1)
 		if surge == 0 {
 			maxUnavailable = max(1, maxUnavailable)
@@ -195,7 +195,7 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		// A pass that finishes the removal of an earlier one does not check again whether the unit is available.
 		finish := isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod)
 		switch ok = ok && d.reason == "Rollout"; {
-		case !ok:
+		case !ok, isRemoving(&d.snapshot.ModelServing.Status, pod): // It was on its way out before the decision.
 		case isPaused(d.spec):
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)
 		case !byRole(d.spec) && !sim.isOutdated(groupOf(pod), d.update) && !d.abandonsUpdate(group):
@@ -319,7 +319,7 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 			sim.violate("the rollout deletes role replica %s (Pod %s), which leaves %d, fewer than replicas %d - maxUnavailable %d",
 				id, pod.Name, left, replicas, maxUnavailable)
 		}
-		if p := scaled(r.Partition, replicas, true, 0); replicaOf(pod) < p {
+		if p := protectedOrdinals(r.Partition); replicaOf(pod) < p {
 			sim.violate("the rollout deletes role replica %s, below the partition %d", id, p)
 		}
 	}

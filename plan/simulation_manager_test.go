@@ -106,6 +106,7 @@ func (m *manager) startPass() {
 		p.sequences = append(p.sequences, l)
 	}
 	m.sim.plannedFor = ms
+	m.sim.checkSpread(p)
 	m.sim.onPassStarted(p)
 	m.pass = p
 	m.advance()
@@ -339,6 +340,7 @@ func (m *manager) writeStatus(wanted workloadv1alpha1.ModelServingStatus, fault 
 		return false
 	}
 	m.sim.recordUpdates(p)
+	m.sim.recordDoubts(p)
 	m.sim.checkStatus(live.Status, wanted)
 	m.sim.recordRemovals(p, wanted.Removals)
 	if p.phase == statusFirst {

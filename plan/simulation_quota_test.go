@@ -97,8 +97,7 @@ func (sim *simulation) checkQuota() {
 // hasPartition reports whether there is a partition. A group that could be recreated with another revision
 // does not release its quota.
 func hasPartition(spec *workloadv1alpha1.ModelServingSpec) bool {
-	_, partition, _ := budget(spec)
-	return partition > 0 || slices.ContainsFunc(spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
+	return scaled(groupPartition(spec), 1, true, 0) > 0 || slices.ContainsFunc(spec.Template.Roles, func(r workloadv1alpha1.Role) bool {
 		return r.Partition != nil && r.Partition.String() != "0"
 	})
 }

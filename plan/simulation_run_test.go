@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan"
 )
 
@@ -103,6 +104,12 @@ func (sim *simulation) repair() {
 		if strings.Contains(r.EntryTemplate.Spec.Containers[0].Image, "broken") {
 			sim.step(fmt.Sprintf("set image %s fixed", r.Name))
 			ms = sim.modelServing()
+		}
+	}
+	// A rollout waits for a role that was scaled to zero before it had proven its template.
+	for _, r := range ms.Status.Roles {
+		if r.FallbackRevision != "" && sim.replicasOf(ms, r.Name) == 0 && slices.ContainsFunc(ms.Spec.Template.Roles, func(in workloadv1alpha1.Role) bool { return in.Name == r.Name }) {
+			sim.step(fmt.Sprintf("set roleReplicas %s 1", r.Name))
 		}
 	}
 	if slices.ContainsFunc(sim.ownedPods(), hasBrokenImage) {

@@ -357,6 +357,7 @@ func (sim *simulation) recreateModelServing() {
 	sim.createObject(fresh)
 	sim.groups = map[int]*groupRecord{}
 	sim.failures = newFailures()
+	clear(sim.releases.doubtful)
 	sim.templates = map[string]decodedRevision{}
 }
 

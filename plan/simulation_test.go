@@ -81,7 +81,10 @@ func TestScripts(t *testing.T) {
 func runSeed(seed uint64) ([]string, error) {
 	g := newGenerator(seed)
 	script, next, length := []string{g.header()}, g.step, steps
-	if seed%3 == 0 {
+	switch {
+	case seed%5 == 1:
+		script[0], next, length = g.autoscaledHeader(script[0]), g.autoscaledStep, autoscaledSteps
+	case seed%3 == 0:
 		script[0], next, length = g.busyHeader(script[0]), g.busyStep, busySteps
 	}
 	if seed%4 == 0 || *allOptions {

@@ -63,6 +63,9 @@ func (s *Snapshot) MissingRevisions() []string {
 	for _, name := range []string{ms.Status.CurrentRevision, ms.Status.UpdateRevision} {
 		require(names.RevisionHash(ms.Name, name), names.RevisionName(ms.Name, name))
 	}
+	for _, role := range ms.Status.Roles {
+		require(names.RevisionHash(ms.Name, role.CurrentRevision), role.CurrentRevision)
+	}
 	for i := range ms.Status.Recoveries {
 		name := ms.Status.Recoveries[i].Revision
 		require(names.RevisionHash(ms.Name, name), name)

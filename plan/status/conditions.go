@@ -19,7 +19,7 @@ func (r *report) conditions() {
 	r.st.Conditions = slices.Clone(r.old.Conditions)
 	found := r.diagnose()
 	// During a rollout the transient problems are those of the rollout itself.
-	if found != nil && found.transient && r.updating && !r.Paused {
+	if found != nil && found.transient && r.isRolling() {
 		found = nil
 	}
 	update := r.updateInProgress()
@@ -76,13 +76,7 @@ func condition(conditionType string, status bool, reason, message string) metav1
 func (r *report) updateInProgress() metav1.Condition {
 	const t = workloadv1alpha1.ConditionUpdateInProgress
 	if !r.updating {
-		outdated := 0
-		for i := range r.Groups {
-			if r.Groups[i].Kept && r.Groups[i].Outdated {
-				outdated++
-			}
-		}
-		if outdated > 0 {
+		if outdated := r.outdatedGroups(); outdated > 0 {
 			return condition(t, false, workloadv1alpha1.ReasonUpToDate,
 				fmt.Sprintf("no ServingGroup waits for revision %s; the partition keeps %d at an earlier revision", r.st.UpdateRevision, outdated))
 		}
@@ -92,6 +86,8 @@ func (r *report) updateInProgress() metav1.Condition {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.Paused:
 		reason, note = workloadv1alpha1.ReasonRolloutPaused, "; the rollout is paused"
+	case r.waitsFor != "":
+		reason, note = workloadv1alpha1.ReasonScaledToZero, "; the rollout continues when there are "+r.waitsFor
 	case refusal != nil:
 		reason, note = refusal.Reason, "; the rollout waits: "+refusal.Message
 	case r.stalled:
@@ -143,7 +139,7 @@ func (r *report) progressing(found *problem, update metav1.Condition) metav1.Con
 	switch {
 	case r.stalled:
 		return condition(t, false, workloadv1alpha1.ReasonRolloutStalled, update.Message)
-	case r.updating && !r.Paused:
+	case r.isRolling():
 		return condition(t, true, workloadv1alpha1.ReasonRollingUpdate, update.Message)
 	case found != nil:
 		return condition(t, true, found.reason, found.message)
@@ -162,10 +158,10 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 	switch {
 	case !r.allAvailable() && found != nil:
 		return condition(t, false, found.reason, found.message)
-	case r.updating && !r.Paused && found != nil:
+	case r.isRolling() && found != nil:
 		// With a surge, the old groups stay available while a new one fails.
 		return condition(t, false, update.Reason, update.Message+"; "+found.message)
-	case r.updating && !r.Paused:
+	case r.isRolling():
 		return condition(t, false, update.Reason, update.Message)
 	case !r.allAvailable():
 		return condition(t, false, workloadv1alpha1.ReasonGroupsCreating, r.availability())

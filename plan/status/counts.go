@@ -1,6 +1,7 @@
 package status
 
 import (
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -33,7 +34,7 @@ func (r *report) count() {
 			continue
 		}
 		st.Replicas++
-		if g.Updated || g.DesiredReplicas == 0 {
+		if g.Updated || g.DesiredReplicas == 0 && !g.Outdated {
 			st.UpdatedReplicas++
 		}
 		if g.Serving {
@@ -53,6 +54,7 @@ func (r *report) count() {
 func (r *report) countRoles() {
 	roles := r.ModelServing.Spec.Template.Roles
 	r.st.Roles = make([]workloadv1alpha1.RoleStatus, len(roles))
+	copy(r.st.Roles, r.Base.Roles)
 	for i := range roles {
 		out := &r.st.Roles[i]
 		out.Name = roles[i].Name
@@ -91,17 +93,61 @@ func (r *report) observeRollout() {
 			r.updating = true
 		}
 	}
-	if !r.updating || r.Paused {
+	wasFrozen := wasUpdating && observed.Reason == workloadv1alpha1.ReasonScaledToZero
+	if wasUpdating {
+		r.observeZero(wasFrozen)
+	}
+	if !r.isRolling() {
 		return
 	}
 	progress := r.Now
-	if wasUpdating && !r.hasNewRevision() {
+	if wasUpdating && !wasFrozen && !r.hasNewRevision() {
 		progress = r.lastProgress(observed.LastTransitionTime.Time)
 	}
 	deadline := progress.Add(r.ProgressDeadline)
 	if r.stalled = !r.Now.Before(deadline); !r.stalled {
 		r.requeueAt(deadline)
 	}
+}
+
+// observeZero keeps a rollout from ending only because scaling has removed its old Pods.
+func (r *report) observeZero(wasFrozen bool) {
+	roles := r.ModelServing.Spec.Template.Roles
+	isAtZero := func(role workloadv1alpha1.Role) bool { return ptr.Deref(role.Replicas, 1) == 0 }
+	isSame := !r.hasNewRevision()
+	if isSame && r.Replicas == 0 {
+		r.waitsFor = "ServingGroups"
+	}
+	allAtZero := !slices.ContainsFunc(roles, func(role workloadv1alpha1.Role) bool { return !isAtZero(role) })
+	for i, role := range r.st.Roles {
+		if isAtZero(roles[i]) && r.waitsFor == "" && (isSame && allAtZero || r.isFrozen(role, wasFrozen)) {
+			r.waitsFor = "replicas of role " + role.Name
+		}
+	}
+	isHeld := r.Paused && isSame && r.st.CurrentRevision != r.Update.Name && r.outdatedGroups() == 0
+	r.updating = r.updating || r.waitsFor != "" || isHeld
+}
+
+// isFrozen reports whether the rollout can do nothing more before a role at zero has replicas again.
+func (r *report) isFrozen(role workloadv1alpha1.RoleStatus, wasFrozen bool) bool {
+	if role.CurrentRevision == "" {
+		return role.FallbackRevision != "" // Whole groups are replaced, and none proves anything without the role.
+	}
+	hadReplicas := slices.ContainsFunc(r.old.Roles, func(old workloadv1alpha1.RoleStatus) bool { return old.Name == role.Name && old.Replicas > 0 })
+	isUnfinished := role.CurrentRevision != r.Update.Name && (hadReplicas || wasFrozen) && !r.hasNewRevision()
+	return !r.updating && (role.FallbackRevision != "" || isUnfinished)
+}
+
+// isRolling reports whether a rollout is in progress and may take steps.
+func (r *report) isRolling() bool { return r.updating && !r.Paused && r.waitsFor == "" }
+
+func (r *report) outdatedGroups() (n int) {
+	for i := range r.Groups {
+		if r.Groups[i].Kept && r.Groups[i].Outdated {
+			n++
+		}
+	}
+	return n
 }
 
 func (r *report) hasNewRevision() bool {

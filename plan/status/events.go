@@ -2,6 +2,7 @@ package status
 
 import (
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -10,6 +11,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // events reports what is new in the status. The planner reports recoveries, creations and deletions
@@ -46,13 +48,24 @@ func (r *report) rolloutEvents() {
 	case r.updating && (!wasUpdating || r.hasNewRevision()):
 		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutStarted,
 			fmt.Sprintf("rolling out revision %s", r.st.UpdateRevision))
-	case !r.updating && wasUpdating:
+	case r.updating || !wasUpdating:
+	case r.outdatedGroups() == 0 && r.st.ServingReplicas > 0:
 		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutCompleted,
 			fmt.Sprintf("revision %s is rolled out", r.st.UpdateRevision))
+	case slices.ContainsFunc(r.Groups, r.runsUpdate):
+		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutCompleted,
+			fmt.Sprintf("revision %s is rolled out as far as the partition allows", r.st.UpdateRevision))
 	}
 	if message, isNew := r.newReason(t, workloadv1alpha1.ReasonRolloutStalled); isNew {
 		r.addEvent(corev1.EventTypeWarning, workloadv1alpha1.ReasonRolloutStalled, message)
 	}
+}
+
+// runsUpdate reports whether a group keeps a whole replica of the update revision.
+func (r *report) runsUpdate(g Group) bool {
+	return g.Kept && slices.ContainsFunc(g.Replicas, func(replica *state.Replica) bool {
+		return replica.IsWhole(g.ToDelete) && replica.Revision == r.Update.Hash
+	})
 }
 
 // roleEvents reports each role whose replicas have all become Ready.

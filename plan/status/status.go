@@ -111,6 +111,8 @@ type report struct {
 	// updating: groups wait for the update revision, or have it and are not available yet.
 	updating bool
 	stalled  bool
+	// waitsFor is what was scaled to zero, and so has frozen the rollout; "" for nothing.
+	waitsFor string
 }
 
 func (r *report) requeueAt(t time.Time) {

@@ -102,7 +102,7 @@ func (o *Outcome) accept(p *Proposal) {
 		}
 		o.MakesRoom = o.MakesRoom || p.Reason == ReasonMakeRoom
 	case Replace:
-		o.replace(g, p.Replica)
+		o.replace(p)
 	case Withhold:
 		g.withhold(p)
 	case DeletePod:

@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/budget"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/revision"
 )
 
 // openBudgets counts what is left after scaling, recoveries and admitted evictions.
@@ -15,9 +16,11 @@ func (o *Outcome) openBudgets() {
 		return
 	}
 	o.doomed, o.down = o.DoomedReplicas(), !slices.ContainsFunc(o.Groups, o.Serves)
+	// If the spec wants no replica that gets requests, no new group ever takes them from an old one.
+	wantsRequests := o.down || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
 	for _, r := range o.RequestTargets() {
 		g := o.Group(r.Group.Ordinal)
-		g.inUse = !g.HalfReplaced
+		g.inUse = wantsRequests && !g.HalfReplaced
 	}
 	for _, g := range o.Groups {
 		g.inUse = g.inUse || o.Serves(g)

@@ -45,7 +45,11 @@ func queueGate(o *Outcome, _ *Proposal) action.WaitReason {
 // coordinationGate keeps the roles of a group in step. A role that is down is repaired at once.
 func coordinationGate(o *Outcome, p *Proposal) action.WaitReason {
 	switch progress, r := o.Progress(p.unit().Pool), p.Replica; {
-	case progress == nil, !r.Available && p.Group.WholeReplicas(r.Role, nil) == 0:
+	case progress == nil:
+		return ""
+	case len(progress.Missing) > 0 && o.Trial.FallbackOf(r.Role) != nil:
+		return action.WaitDependency // It would come back with the fallback.
+	case !r.Available && p.Group.WholeReplicas(r.Role, nil) == 0:
 		return ""
 	case len(progress.Missing) > 0:
 		return action.WaitDependency

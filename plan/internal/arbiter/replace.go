@@ -12,17 +12,18 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // replace takes an admitted step of the rollout for a role replica or, with nil, a group.
-func (o *Outcome) replace(g *Group, r *target.Replica) {
+func (o *Outcome) replace(p *Proposal) {
+	g, r := p.Group, p.Replica
 	o.recordReplacement(g)
 	g.dropRecoveries(r)
+	getsUpdate := !p.unit().Pool.LacksShare // Otherwise it comes back with the current revision.
 	switch {
-	case r == nil && o.updateGroupInPlace(g), r != nil && o.updateInPlace(g, r.Replica):
+	case getsUpdate && r == nil && o.updateGroupInPlace(g), getsUpdate && r != nil && o.updateInPlace(g, r.Replica):
 		return
 	case r == nil && !g.inUse:
 		g.preconditions = o.fewestUnreadyPods(g)

@@ -23,9 +23,9 @@ type Model struct {
 	Clock *Clock
 
 	Revisions *state.Revisions
-	// Update is the revision of the spec, and Current the one before it.
-	Update, Current *state.Revision
-	History         History
+	// Update is the revision of the spec.
+	Update  *state.Revision
+	History History
 
 	Schedulers schedulers.Set
 	// Refusal, unless nil, is why a deleted Pod would not come back.
@@ -69,7 +69,6 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
-	m.Current = m.currentRevision()
 	m.recognizePods(strategy)
 	return m, nil
 }

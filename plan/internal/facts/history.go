@@ -64,18 +64,6 @@ func (m *Model) RevisionNamed(name string) *state.Revision {
 	return m.Revisions.Get(m.Revisions.HashOf(name))
 }
 
-// currentRevision returns the one in the status or, if that does not exist, the oldest.
-func (m *Model) currentRevision() *state.Revision {
-	if named := m.RevisionNamed(m.Status.CurrentRevision); named != nil {
-		return named
-	}
-	oldest := m.Update
-	for _, o := range m.History.Objects {
-		oldest = Older(oldest, m.RevisionNamed(o.Name))
-	}
-	return oldest
-}
-
 // HasNoReplicas reports whether a group of a revision has no Pods.
 func (m *Model) HasNoReplicas(rev *state.Revision) bool {
 	return !slices.ContainsFunc(rev.Template.Roles, func(r workloadv1alpha1.Role) bool {

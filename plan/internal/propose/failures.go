@@ -91,7 +91,8 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 // mayBeWithheld reports whether a role replica may have no Pods only because others needed the capacity or the quota.
 func (c claim) mayBeWithheld(o *outcome) bool {
 	wasScarce := len(o.Status.Groups)+len(o.Status.Recoveries) > 0 || o.QuotaExceeded
-	return wasScarce && !c.r.HasPods() && (c.r.Priority == target.Optional || o.Trial.IsAtRisk(c.g.Group))
+	yields := o.QuotaExceeded || c.r.Priority == target.Optional || o.Trial.IsAtRisk(c.g.Group)
+	return wasScarce && yields && !c.r.HasPods()
 }
 
 // lastRecovery returns when a role replica was last recreated; zero for no record.

@@ -51,7 +51,7 @@ func (p *Progress) holdsOthers() bool {
 
 // coordinate measures the roles of a group that roleCoordination names, and sets their limits.
 func (m *Model) coordinate(g *Group) {
-	if m.Coordination == nil || !g.Outdated && g.Record.Replacement == nil {
+	if isRolling := g.Outdated || g.Record.Replacement != nil || m.Trial.Fallback != nil; m.Coordination == nil || !isRolling {
 		return
 	}
 	roles := slices.DeleteFunc(slices.Clone(g.Roles), func(role *Role) bool { return !slices.Contains(m.Coordination.Roles, role.Role) })
@@ -68,11 +68,11 @@ func (m *Model) measure(g *Group, role *Role) *Progress {
 	p := &Progress{}
 	for _, r := range role.Replicas {
 		if !m.DoesNotFit(r) {
-			p.count(r, r.target == nil || !m.hasNewTemplate(role.Role, r.target))
+			p.count(r, !matches(role.Role, r.target, m.Update))
 		}
 	}
 	p.total = min(p.total, max(p.Old, role.Wanted-role.Limits.Partition))
-	p.Changed = p.runsOld || !m.hasNewTemplate(role.Role, m.previousRevision(g))
+	p.Changed = p.runsOld || !matches(role.Role, m.previousRevision(g, role.Role), m.Update)
 	return p
 }
 
@@ -93,14 +93,10 @@ func (p *Progress) count(r *Replica, isOld bool) {
 	p.runsOld = p.runsOld || isOld || r.HasPodsOfOtherTemplate() || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.AwaitsImages })
 }
 
-func (m *Model) hasNewTemplate(role string, rev *state.Revision) bool {
-	return m.Update.Matches(role, rev.Hash, rev.Template.RoleHashes[role])
-}
-
-// previousRevision returns the revision that a group is leaving. In a rollback, that is not the current revision.
-func (m *Model) previousRevision(g *Group) (previous *state.Revision) {
-	if m.Current != m.Update {
-		previous = m.Current
+// previousRevision returns the revision that a role of a group is leaving. In a rollback, that is not the current revision.
+func (m *Model) previousRevision(g *Group, role string) (previous *state.Revision) {
+	if m.current[role] != m.Update {
+		previous = m.current[role]
 	}
 	for r := range g.WantedReplicas() {
 		if r.Due {
@@ -112,7 +108,7 @@ func (m *Model) previousRevision(g *Group) (previous *state.Revision) {
 
 // findDependencies lets only the first role of a chain wait for new replicas. The others get no new requests before it does.
 func (m *Model) findDependencies(role *Role, all []*Role) {
-	p, first := role.Progress, role.Progress.runsOld
+	p, first := role.Progress, role.Progress.runsOld || m.Trial.fallbacks[role.Role] != nil
 	for _, other := range all {
 		if slices.Contains(m.Coordination.DependsOn[other.Role], role.Role) {
 			if first = first && !other.Progress.Changed; other.Progress.runsOld {
@@ -122,7 +118,7 @@ func (m *Model) findDependencies(role *Role, all []*Role) {
 	}
 	for _, other := range all {
 		o := other.Progress
-		lacksNew := o.Changed && o.ready == 0 && (o.runsOld || o.Starting > 0)
+		lacksNew := o.Changed && o.ready == 0 && (o.runsOld || o.Starting > 0 || m.Trial.frozen[other.Role] != nil)
 		if first && lacksNew && m.Coordination.Needs(role.Role, other.Role) {
 			p.Missing = append(p.Missing, other.Role)
 		}

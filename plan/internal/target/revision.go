@@ -9,7 +9,7 @@ import (
 // This file alone sets the revision of a unit. Three rules apply, in this order:
 //
 //  1. aim: a unit with Pods keeps their revision until the rollout replaces it. One without gets the update revision,
-//     unless a pause or the partition holds it.
+//     unless a pause or the partition holds it: then it gets the one that it had, or else the current revision.
 //  2. awaitDependencies: no replica gets its new template before the roles that it depends on have theirs.
 //  3. limitUnproven: a revision on which nothing serves yet reaches only as many units as the rollout may take.
 //
@@ -25,29 +25,82 @@ type standing struct {
 
 func (m *Model) isHeld(u *Unit) bool { return m.Paused || u.Protected }
 
-func (m *Model) aim(u *Unit, s standing) {
-	switch {
-	case s.pinned && s.outdated:
-		u.target, u.Due = s.own, !m.isHeld(u)
-	case s.pinned:
+func (m *Model) aim(u *Unit) {
+	current := m.current[u.Pool.Role]
+	if current == nil || matches(u.Pool.Role, u.fresh, current) {
+		current = u.fresh
+	}
+	switch u.Due = u.outdated && u.pinned && !m.isHeld(u); {
+	case u.pinned && u.outdated:
+		u.target = u.own
+	case u.pinned:
 		u.target = m.Update
-	case u.Protected && hasRole(m.Current, u.Pool.Role):
-		u.target = cmp.Or(s.own, m.Current)
+	case u.Protected && u.Pool.isShare:
+		u.target = current
 	case m.isHeld(u):
-		u.target = cmp.Or(s.own, s.fresh)
+		u.target = cmp.Or(u.own, current)
 	default:
-		u.target = s.fresh
+		u.target = u.fresh
 	}
 }
 
-func (m *Model) aimGroup(g *Group) {
-	s := m.Strategy.groupStanding(m, g)
-	m.aim(&g.Unit, s)
-	g.Outdated = s.outdated
-	// A group that has no Pods and wants none has no revision to keep.
-	if m.isHeld(&g.Unit) && !g.HasPods() && m.HasNoReplicas(g.target) {
-		g.Hash, g.target = "", m.Update
+// aimAll aims the units of a pool, which are sorted by ordinal. A percentage is a share of those that count.
+func aimAll[T member](m *Model, p *Pool, units []T, counts func(*Unit) bool) {
+	if p.isShare {
+		protectShare(m, p, units, counts)
 	}
+	for _, u := range units {
+		m.aim(u.unit())
+	}
+}
+
+// protectShare protects the lowest units with the current revision. If these are too few, it adds units without Pods, last
+// those that had the update revision. It never takes the update revision from Pods.
+func protectShare[T member](m *Model, p *Pool, units []T, counts func(*Unit) bool) {
+	for _, u := range units {
+		u.unit().Protected = false
+	}
+	left, rolling := p.Limits.Partition, m.current[p.Role] != m.Update
+	for _, takes := range [...]func(*Unit) bool{
+		m.hasCurrent,
+		func(u *Unit) bool { return rolling && !u.pinned && !matches(p.Role, u.own, m.Update) },
+		func(u *Unit) bool { return rolling && !u.pinned },
+	} {
+		for _, e := range units {
+			if u := e.unit(); left > 0 && !u.Protected && counts(u) && takes(u) {
+				u.Protected = true
+				left--
+			}
+		}
+	}
+	p.LacksShare = rolling && left > 0
+}
+
+// hasCurrent reports whether a unit has or had the current revision of a rollout. Outdated Pods of which that is not known
+// may have it.
+func (m *Model) hasCurrent(u *Unit) bool {
+	if u.own == nil || matches(u.Pool.Role, u.own, m.Update) {
+		return u.outdated
+	}
+	return matches(u.Pool.Role, u.own, m.current[u.Pool.Role])
+}
+
+// aimGroups runs before scaling, which must know the groups that are due, and again for the groups that it wants.
+func (m *Model) aimGroups(counts func(*Unit) bool) {
+	aimAll(m, m.Pool, m.Groups, counts)
+	for _, g := range m.Groups {
+		// A pause does not undo a step that has begun.
+		hasBegun := g.own == nil && !g.Protected && m.IsReplaced(g)
+		if m.isHeld(&g.Unit) && !g.HasPods() && (hasBegun || m.isEmptyBesideUpdate(g.target)) {
+			g.Hash, g.target = "", m.Update
+		}
+		g.Outdated, g.Available = g.outdated, m.IsAvailable(g, nil)
+	}
+}
+
+// isEmptyBesideUpdate reports whether a revision is nothing to keep: its groups have no Pods, and updated ones do.
+func (m *Model) isEmptyBesideUpdate(rev *state.Revision) bool {
+	return m.HasNoReplicas(rev) && !m.HasNoReplicas(m.Update)
 }
 
 // hasRole reports whether a revision can give Pods to a role or, with "", to a group.
@@ -62,6 +115,7 @@ func (m *Model) awaitDependencies(g *Group) {
 			continue
 		}
 		working, _ := m.workingRevision(role.Role, g)
+		working = cmp.Or(working, m.Trial.fallbacks[role.Role])
 		for _, r := range role.Replicas {
 			switch {
 			case working == nil || r.ActivePods > 0 || r.target != m.Update:
@@ -78,6 +132,10 @@ func (m *Model) limitUnprovenGroups() {
 	fallback := m.Trial.fallbacks[""]
 	if fallback == nil {
 		return
+	}
+	if m.Trial.NothingServes() {
+		// The groups of a surge are extras only beside others, which a model that returns from zero does not have yet.
+		m.Trial.limit = m.Pool.Limits.MaxUnavailable + m.Pool.Surge
 	}
 	for _, g := range m.byClaimToUpdate() {
 		repairs := m.Trial.NothingServes() && m.IsReplaced(g)
@@ -118,11 +176,17 @@ func (m *Model) limitUnprovenReplica(r *Replica) {
 }
 
 // IsRecreatedUnchanged reports whether a group that is deleted gets the same revision when it is created again: the update
-// revision or, with a partition, the current revision.
+// revision or, with a pause or a partition, the current revision.
 func (m *Model) IsRecreatedUnchanged(g *Group) bool {
-	partition := g.Protected
-	for _, l := range m.roleLimits {
-		partition = partition || l.Partition > 0
+	held := m.isHeld(&g.Unit) || m.Pool.LacksShare || m.hasRolePartition()
+	return !g.Outdated && (!held || g.Hash == m.current[""].Hash)
+}
+
+func (m *Model) hasRolePartition() bool {
+	for _, p := range m.rolePools {
+		if p.Limits.Partition > 0 {
+			return true
+		}
 	}
-	return !g.Outdated && (!partition || g.Hash == m.Current.Hash)
+	return false
 }

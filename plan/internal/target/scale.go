@@ -3,6 +3,7 @@ package target
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -14,16 +15,59 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// protects reports whether the partition keeps the rollout from the unit with an ordinal.
-func (p *Pool) protects(ordinal int) bool { return ordinal < p.Limits.Partition }
+// protects reports whether a partition that is a number keeps the rollout from the unit with an ordinal.
+func (p *Pool) protects(ordinal int) bool { return !p.isShare && ordinal < p.Limits.Partition }
+
+func isPercentage(v *intstr.IntOrString) bool { return v != nil && v.Type == intstr.String }
 
 // change has the sorted ordinals that a pool gains and loses.
 type change struct{ add, remove []int }
 
-// resize decides which units a pool gains and loses. units are those that have Pods.
-func (p *Pool) resize(units []scale.Unit) change {
-	add, remove := scale.Decide(units, p.Wanted+p.Surge)
+func decide(units []scale.Unit, n int) change {
+	add, remove := scale.Decide(units, n)
 	return change{add, remove}
+}
+
+// resize decides which units a pool gains and loses. existing are those that have Pods, and used is the surge so far.
+func resize[T member](m *Model, p *Pool, existing []T, used int) change {
+	units := scaleUnits(m, p, existing)
+	keepsDue := func(c change) bool {
+		return slices.ContainsFunc(existing, func(e T) bool { return e.unit().Due && c.wants(e.scaleUnit().Ordinal, true) })
+	}
+	switch {
+	case max(used, p.Surge) == 0:
+	case len(units) <= p.Wanted+used || !keepsDue(change{}):
+		return p.preferSurge(units)
+	case !keepsDue(decide(units, p.Wanted)):
+		p.Surge = 0 // Scaling down leaves nothing to replace.
+	}
+	return decide(units, p.Wanted+p.Surge)
+}
+
+// scaleUnits describes units for scaling down. That keeps finished work, and the best units of a share.
+func scaleUnits[T member](m *Model, p *Pool, existing []T) []scale.Unit {
+	// Groups whose roles have partitions are outdated because the user wants that.
+	keepsWork := !m.Paused && m.Trial.fallbacks[p.Role] == nil && (p.Role != "" || !m.hasRolePartition())
+	units := make([]scale.Unit, len(existing))
+	var share []scale.Unit
+	for i, e := range existing {
+		u := e.scaleUnit()
+		// Of two units of equal size, the updated one counts as the larger.
+		if u.Size *= 2; keepsWork && !u.Down && !e.unit().outdated {
+			u.Size++
+		}
+		if u.Protected = p.protects(u.Ordinal); p.isShare && m.hasCurrent(e.unit()) {
+			share = append(share, u)
+		}
+		units[i] = u
+	}
+	if len(share) > 0 {
+		best := decide(share, p.Limits.Partition)
+		for i, e := range existing {
+			units[i].Protected = m.hasCurrent(e.unit()) && best.wants(units[i].Ordinal, true)
+		}
+	}
+	return units
 }
 
 func (c change) wants(ordinal int, hasPods bool) bool {
@@ -43,43 +87,43 @@ func (m *Model) groupPool() *Pool {
 		p.Wanted = 0
 	}
 	p.Limits, _ = rollout.GroupLimits(&m.Spec, p.Wanted) // facts.Read has validated them.
+	if s := m.Spec.RolloutStrategy; p.Limits.Partition > 0 {
+		p.isShare = isPercentage(s.RollingUpdateConfiguration.Partition)
+	}
 	return p
 }
 
 func (m *Model) newGroup(observed *state.Group) *Group {
 	g := &Group{Group: m.ReadGroup(observed)}
 	g.Unit = Unit{Key: g.Name, Pool: m.Pool, Protected: m.Pool.protects(g.Ordinal), group: g}
-	m.aimGroup(g)
-	g.Available = m.IsAvailable(g, nil)
+	g.standing = m.Strategy.groupStanding(m, g)
 	return g
 }
 
 // scaleGroups decides which groups should exist.
 func (m *Model) scaleGroups() {
 	existing := slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.HasPods() })
-	units := make([]scale.Unit, len(existing))
-	for i, g := range existing {
-		units[i] = g.scaleUnit()
-	}
 	due, used := facts.Count(existing, func(g *Group) bool { return g.Due }), int(m.Status.SurgeReplicas)
-	m.Pool.Surge = m.surge(used, m.Pool.Limits.MaxSurge, due, func() bool { return used == 0 || m.areSettled(existing, used) })
-	c := m.Pool.resize(units)
-	if max(used, m.Pool.Surge) > 0 {
-		c = m.Pool.preferSurge(units, c)
+	if m.Pool.Wanted > 0 {
+		m.Pool.Surge = m.surge(used, m.Pool.Limits.MaxSurge, due, func() bool { return used == 0 || m.areSettled(existing, used) })
 	}
+	c := resize(m, m.Pool, existing, used)
 	for _, ordinal := range c.add {
 		if m.View.Group(ordinal) == nil {
 			m.Groups = append(m.Groups, m.newGroup(&state.Group{Ordinal: ordinal, Name: names.Group(m.Name, ordinal)}))
 		}
 	}
 	slices.SortFunc(m.Groups, func(a, b *Group) int { return a.Ordinal - b.Ordinal })
-	for _, g := range m.Groups {
-		g.Wanted, g.Surge = c.wants(g.Ordinal, g.HasPods()), m.Pool.Surge > 0 && g.Ordinal >= m.Pool.Wanted
+	extras := m.Pool.Surge
+	for _, g := range slices.Backward(m.Groups) {
+		if g.Wanted = c.wants(g.Ordinal, g.HasPods()); g.Wanted {
+			g.Surge, extras = extras > 0, extras-1
+		}
 	}
 }
 
 func (g *Group) scaleUnit() scale.Unit {
-	u := scale.Unit{Ordinal: g.Ordinal, Protected: g.Protected, Terminating: g.ActivePods == 0, Available: g.Available, Down: !g.Serving}
+	u := scale.Unit{Ordinal: g.Ordinal, Terminating: g.ActivePods == 0, Available: g.Available, Down: !g.Serving}
 	if !g.Available {
 		u.Size = g.CountWhole(nil)
 	}
@@ -89,8 +133,17 @@ func (g *Group) scaleUnit() scale.Unit {
 	return u
 }
 
-// preferSurge removes the units of a surge instead of those of plain, unless that leaves too few serving or available.
-func (p *Pool) preferSurge(units []scale.Unit, plain change) change {
+func (r *Replica) scaleUnit() scale.Unit {
+	u := scale.Unit{Ordinal: r.Ordinal, Terminating: r.ActivePods == 0, Available: r.Available, Down: !r.Available, Cost: r.Cost}
+	if facts.IsScheduled(r.Replica) {
+		u.Size = 1
+	}
+	return u
+}
+
+// preferSurge removes the units of a surge before others, unless that leaves too few serving or available.
+func (p *Pool) preferSurge(units []scale.Unit) change {
+	plain := decide(units, p.Wanted+p.Surge)
 	left := func(c change, works func(scale.Unit) bool) int {
 		return min(p.Wanted, facts.Count(units, func(u scale.Unit) bool { return works(u) && c.wants(u.Ordinal, true) }))
 	}
@@ -99,7 +152,7 @@ func (p *Pool) preferSurge(units []scale.Unit, plain change) change {
 	for i := range marked {
 		marked[i].Surge, marked[i].Down = marked[i].Ordinal >= p.Wanted, false
 	}
-	if c := p.resize(marked); left(c, serves) >= left(plain, serves) && left(c, isAvailable) >= left(plain, isAvailable) {
+	if c := decide(marked, p.Wanted+p.Surge); left(c, serves) >= left(plain, serves) && left(c, isAvailable) >= left(plain, isAvailable) {
 		return c
 	}
 	return plain
@@ -154,14 +207,15 @@ func (m *Model) scaleRoles(g *Group) {
 	g.Roles = make([]*Role, len(roles))
 	for i := range roles {
 		role, name := &roles[i], g.target.Template.Roles[i].Name
-		g.Roles[i], role.Role, role.Limits = role, name, m.roleLimits[name]
+		role.Pool = m.rolePools[name]
+		g.Roles[i], role.Role = role, name
 		if m.scaleRole(g, role); role.Surge > 0 {
 			surges = with(surges, name, role.Surge)
 		}
 	}
 	g.Record.SurgeReplicas = surges
 	for _, r := range g.Replicas {
-		if !hasRole(g.target, r.Role) {
+		if isHeld := m.Paused && r.ActivePods > 0; !hasRole(g.target, r.Role) && !isHeld {
 			g.Surplus = append(g.Surplus, &Replica{Replica: r})
 		}
 	}
@@ -177,77 +231,71 @@ func with(numbers map[string]int32, role string, n int) map[string]int32 {
 }
 
 func (m *Model) scaleRole(g *Group, role *Role) {
-	name, c := role.Role, m.resizeRole(g, &role.Pool)
-	replicas := make([]Replica, 0, role.Wanted+role.Surge)
-	for _, r := range g.OfRole(name) {
-		if c.wants(r.Ordinal, r.HasPods()) {
-			replicas = append(replicas, Replica{Replica: r})
-		} else {
-			g.Surplus = append(g.Surplus, &Replica{Replica: r, Unit: Unit{Pool: &role.Pool}})
-		}
+	observed := g.OfRole(role.Role)
+	replicas := make([]Replica, len(observed))
+	role.Replicas = make([]*Replica, len(observed))
+	for i, r := range observed {
+		role.Replicas[i] = m.initReplica(&replicas[i], r, g, role)
 	}
+	aimAll(m, &role.Pool, role.Replicas, func(u *Unit) bool { return u.pinned })
+	c := m.resizeRole(g, role)
+	role.Replicas = slices.DeleteFunc(role.Replicas, func(r *Replica) bool {
+		unwanted := !c.wants(r.Ordinal, r.HasPods())
+		if unwanted {
+			g.Surplus = append(g.Surplus, &Replica{Replica: r.Replica, Unit: Unit{Pool: &role.Pool}})
+		}
+		return unwanted
+	})
 	for _, ordinal := range c.add {
-		if g.Replica(name, ordinal) == nil {
-			replicas = append(replicas, Replica{Replica: &state.Replica{Group: g.Observed, Role: name, Ordinal: ordinal, ID: names.RoleReplica(name, ordinal)}})
+		if g.Replica(role.Role, ordinal) == nil {
+			added := &state.Replica{Group: g.Observed, Role: role.Role, Ordinal: ordinal, ID: names.RoleReplica(role.Role, ordinal)}
+			role.Replicas = append(role.Replicas, m.initReplica(&Replica{}, added, g, role))
 		}
-	}
-	role.Replicas = make([]*Replica, len(replicas))
-	for i := range replicas {
-		r := &replicas[i]
-		role.Replicas[i], r.Unit = r, Unit{Key: r.ID, Pool: &role.Pool, Protected: role.protects(r.Ordinal), group: g}
-		m.aim(&r.Unit, m.Strategy.replicaStanding(m, r))
 	}
 	slices.SortFunc(role.Replicas, func(a, b *Replica) int { return a.Ordinal - b.Ordinal })
+	aimAll(m, &role.Pool, role.Replicas, func(*Unit) bool { return true })
 	role.markSurge()
 }
 
-// resizeRole sets the size of the pool of a role.
-func (m *Model) resizeRole(g *Group, p *Pool) change {
-	observed, used := g.OfRole(p.Role), int(g.Record.SurgeReplicas[p.Role])
-	existing := facts.Count(observed, (*state.Replica).HasPods)
-	wanted, ofOldSpec := m.wantedReplicas(g, p.Role)
-	if p.Wanted = wanted; ofOldSpec {
-		p.Wanted = max(wanted, existing)
-	}
-	if most := min(p.Limits.MaxSurge, p.Wanted); most > 0 && (used > 0 || g.Outdated) {
-		p.Surge = m.roleSurge(observed, p, used, most)
-	}
-	if existing == p.Wanted+p.Surge {
-		return change{}
-	}
-	var units []scale.Unit
-	for _, r := range observed {
-		u := scale.Unit{
-			Ordinal: r.Ordinal, Protected: p.protects(r.Ordinal), Surge: used > 0 && r.Ordinal >= p.Wanted,
-			Terminating: r.ActivePods == 0, Available: r.Available, Down: !r.Available, Cost: r.Cost,
-		}
-		if facts.IsScheduled(r) {
-			u.Size = 1
-		}
-		if r.HasPods() {
-			units = append(units, u)
-		}
-	}
-	return p.resize(units)
+func (m *Model) initReplica(r *Replica, observed *state.Replica, g *Group, role *Role) *Replica {
+	r.Replica, r.Unit = observed, Unit{Key: observed.ID, Pool: &role.Pool, Protected: role.protects(observed.Ordinal), group: g}
+	r.standing = m.Strategy.replicaStanding(m, r)
+	return r
 }
 
-func (m *Model) roleSurge(observed []*state.Replica, p *Pool, used, most int) int {
+// resizeRole sets the size of the pool of a role, whose Replicas are still the observed ones.
+func (m *Model) resizeRole(g *Group, role *Role) change {
+	existing, used := facts.Count(role.Replicas, (*Replica).HasPods), int(g.Record.SurgeReplicas[role.Role])
+	wanted, ofOldSpec := m.wantedReplicas(g, role.Role)
+	if role.Wanted = wanted; ofOldSpec {
+		role.Wanted = max(wanted, existing)
+	}
+	if most := min(role.Limits.MaxSurge, role.Wanted); most > 0 && (used > 0 || g.Outdated) {
+		role.Surge = m.roleSurge(role, used, most)
+	}
+	if existing == role.Wanted+role.Surge && role.Surge <= used {
+		return change{}
+	}
+	return resize(m, &role.Pool, slices.DeleteFunc(slices.Clone(role.Replicas), func(r *Replica) bool { return !r.HasPods() }), used)
+}
+
+func (m *Model) roleSurge(role *Role, used, most int) int {
 	due, active, whole, starting := 0, 0, 0, false
-	for _, r := range observed {
+	for _, r := range role.Replicas {
 		if r.ActivePods == 0 {
 			continue
 		}
-		if active++; !m.Paused && !p.protects(r.Ordinal) && !m.IsUpdated(r) {
+		if active++; r.Due {
 			due++
 		}
 		// The lowest ordinals stay. A surge replica takes the place of one for which there is no room.
 		if r.Available {
 			whole++
-		} else if whole < p.Wanted && !m.WaitsForNodes(r) && (r.Complete || !m.QuotaExceeded) {
+		} else if whole < role.Wanted && !m.WaitsForNodes(r.Replica) && (r.Complete || !m.QuotaExceeded) {
 			starting = true
 		}
 	}
-	return m.surge(used, most, due, func() bool { return !starting && (active >= p.Wanted+used || m.QuotaExceeded) })
+	return m.surge(used, most, due, func() bool { return !starting && (active >= role.Wanted+used || m.QuotaExceeded) })
 }
 
 // markSurge decides which replicas the role could do without: the highest ordinals, apart from old replicas that work.

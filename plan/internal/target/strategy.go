@@ -23,12 +23,12 @@ type Strategy interface {
 
 	// configure reads the settings that apply only to this type.
 	configure(*Model)
-	// hasCanary reports whether there are old Pods that new groups would not get again.
+	// hasCanary reports whether the roles have old Pods, with which a model does not fall asleep.
 	hasCanary(*Model) bool
 	groupStanding(*Model, *Group) standing
 	replicaStanding(*Model, *Replica) standing
-	// openTrial finds the fallbacks. recorded is the one in the status, or nil.
-	openTrial(m *Model, t *Trial, recorded *state.Revision)
+	// openTrial finds the fallbacks.
+	openTrial(*Model, *Trial)
 	// mark sets what later stages must know of a group once it has its targets.
 	mark(*Model, *Group)
 }
@@ -63,15 +63,19 @@ func (byGroup) groupStanding(m *Model, g *Group) standing {
 
 func (byGroup) replicaStanding(_ *Model, r *Replica) standing { return standing{fresh: r.group.target} }
 
-// openTrial takes a serving group as the proof of its revision.
-func (byGroup) openTrial(m *Model, t *Trial, recorded *state.Revision) {
+// openTrial takes a serving group as the proof of its revision, unless it serves only because a role on trial is at zero.
+func (byGroup) openTrial(m *Model, t *Trial) {
+	if len(t.frozen) == 0 && m.HasNoReplicas(m.Update) {
+		return
+	}
 	var serving, answering *state.Revision
 	for _, g := range m.Groups {
-		if g.Serving && !g.Outdated {
-			return
-		}
-		if g.Serving {
+		switch {
+		case !g.Serving:
+		case g.Outdated:
 			t.proven[g.Hash], serving = g.target, facts.Newer(serving, g.target)
+		case len(t.frozen) == 0:
+			return
 		}
 	}
 	// A model with a wrong probe answers requests without serving.
@@ -80,7 +84,7 @@ func (byGroup) openTrial(m *Model, t *Trial, recorded *state.Revision) {
 			answering = facts.Newer(answering, m.Groups[i].target)
 		}
 	}
-	t.setFallback("", cmp.Or(serving, recorded, answering))
+	t.setFallback("", cmp.Or(serving, m.recordedFallback(""), answering))
 }
 
 // mark lets active Pods keep their PodGroup, whatever revision it names: an in-place update can end before it is relabeled.
@@ -99,14 +103,19 @@ func (byRole) UnitsOf(roleIDs []string) []string { return roleIDs }
 
 func (byRole) configure(m *Model) {
 	m.Coordination, m.CoordinationErrors = coordination.Parse(&m.Spec)
-	m.roleLimits = map[string]rollout.Limits{}
+	m.rolePools = map[string]Pool{}
 	for i := range m.Spec.Template.Roles {
 		r := &m.Spec.Template.Roles[i]
-		m.roleLimits[r.Name], _ = rollout.RoleLimits(r, int(ptr.Deref(r.Replicas, 1))) // facts.Read has validated them.
+		limits, _ := rollout.RoleLimits(r, int(ptr.Deref(r.Replicas, 1))) // facts.Read has validated them.
+		m.rolePools[r.Name] = Pool{Limits: limits, isShare: isPercentage(r.Partition)}
+		current := m.recorded(r.Name).CurrentRevision
+		if len(m.View.Pods) == 0 {
+			current = cmp.Or(current, m.Status.CurrentRevision) // Pods are the better source where Gangway 0.2 wrote the status.
+		}
+		m.current[r.Name] = m.findCurrent(r.Name, current)
 	}
 }
 
-// hasCanary counts all old Pods, because new groups ignore the partitions of roles.
 func (byRole) hasCanary(m *Model) bool {
 	return slices.ContainsFunc(m.View.Pods, func(p *corev1.Pod) bool {
 		return !m.Update.Matches(p.Labels[names.LabelRole], p.Labels[names.LabelRevision], p.Labels[names.LabelRoleTemplateHash])
@@ -140,19 +149,17 @@ func (byRole) replicaStanding(m *Model, r *Replica) standing {
 			had(m.RevisionNamed(record.Revision))
 		}
 	}
-	// A pause does not undo a step that has begun.
-	if !r.Removing || r.Protected {
-		had(m.Revisions.Get(r.Revision))
-	}
+	had(m.Revisions.Get(r.Revision))
 	return s
 }
 
 // openTrial takes a whole replica as the proof of the template of its role.
-func (byRole) openTrial(m *Model, t *Trial, recorded *state.Revision) {
+func (byRole) openTrial(m *Model, t *Trial) {
 	for i := range m.Update.Template.Roles {
 		role := &m.Update.Template.Roles[i]
 		working, proven := m.workingRevision(role.Name, m.Groups...)
-		if older := cmp.Or(working, recorded); !proven && *role.Replicas > 0 && hasRole(older, role.Name) && !m.hasNewTemplate(role.Name, older) {
+		isWanted := *role.Replicas > 0 || t.frozen[role.Name] != nil
+		if older := cmp.Or(working, m.recordedFallback(role.Name)); !proven && isWanted && hasRole(older, role.Name) && !matches(role.Name, older, m.Update) {
 			t.setFallback(role.Name, older)
 		}
 	}

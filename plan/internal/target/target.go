@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/coordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/scale"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -33,8 +34,10 @@ type Model struct {
 	Coordination       *coordination.Policy
 	CoordinationErrors field.ErrorList
 
-	roleLimits map[string]rollout.Limits
-	gangs      map[gangKey]gang.Gang
+	// rolePools have the settings of the roles whose replicas are the units. current has the current revisions, by Pool.Role.
+	rolePools map[string]Pool
+	current   map[string]*state.Revision
+	gangs     map[gangKey]gang.Gang
 }
 
 // Pool is a set of units that can stand in for each other: the groups of a model, or the replicas of a role in a group.
@@ -46,6 +49,11 @@ type Pool struct {
 	Wanted, Surge int
 	// Progress is set while a rollout coordinates the role with others.
 	Progress *Progress
+	// LacksShare: fewer units have the current revision than a percentage asks for, so the next one without Pods gets it.
+	LacksShare bool
+
+	// isShare: the partition is a percentage.
+	isShare bool
 }
 
 // Unit is what a ServingGroup and a role replica have in common.
@@ -56,9 +64,18 @@ type Unit struct {
 	// Protected: the partition keeps the rollout from it. Due: the rollout replaces it. Surge: only the rollout wants it.
 	Protected, Due, Surge bool
 
+	standing
 	group  *Group
 	target *state.Revision
 }
+
+// member is a Group or a Replica.
+type member interface {
+	unit() *Unit
+	scaleUnit() scale.Unit
+}
+
+func (u *Unit) unit() *Unit { return u }
 
 // Target returns the revision that new Pods of the unit get; nil if that cannot be determined.
 func (u *Unit) Target() *state.Revision { return u.target }
@@ -107,16 +124,19 @@ type Replica struct {
 // Decide returns the targets of a model.
 func Decide(f *facts.Model, strategy Strategy) *Model {
 	m := &Model{Model: f, Strategy: strategy, gangs: map[gangKey]gang.Gang{}}
-	strategy.configure(m)
 	m.Sleep = m.sleepCondition()
 	m.Pool = m.groupPool()
 	m.Groups = make([]*Group, 0, max(len(f.View.Groups), m.Pool.Wanted))
 	for _, observed := range f.View.Groups {
 		m.Groups = append(m.Groups, m.newGroup(observed))
 	}
+	m.current = map[string]*state.Revision{"": m.findCurrent("", m.Status.CurrentRevision)}
+	strategy.configure(m)
+	m.aimGroups(func(u *Unit) bool { return u.pinned })
 	m.Trial = m.newTrial()
 	m.scaleGroups()
 	m.assignRecords()
+	m.aimGroups(func(u *Unit) bool { return u.group.Wanted })
 	m.limitUnprovenGroups()
 	for _, g := range m.Groups {
 		m.scaleRoles(g)

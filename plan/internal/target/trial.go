@@ -6,6 +6,10 @@ import (
 	"math"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -17,6 +21,8 @@ type Trial struct {
 	Fallback *state.Revision
 	// fallbacks has them by Pool.Role.
 	fallbacks map[string]*state.Revision
+	// frozen has those of the roles that were scaled to zero while their templates were unproven.
+	frozen map[string]*state.Revision
 	// proven has, by hash, the revisions on which a group serves.
 	proven map[string]*state.Revision
 	// atRisk are the groups that cannot serve unless the update revision works. There may be limit of them.
@@ -33,23 +39,60 @@ type poolTrial struct {
 }
 
 // newTrial starts a trial only if something older works, so a model that is down is repaired at once. The trial lasts even
-// if the older Pods are all lost for a moment.
+// if the older Pods are all lost for a moment, or scaled to zero.
 func (m *Model) newTrial() Trial {
 	t := Trial{
-		fallbacks: map[string]*state.Revision{}, proven: map[string]*state.Revision{}, atRisk: map[*Group]bool{},
+		fallbacks: map[string]*state.Revision{}, frozen: map[string]*state.Revision{}, proven: map[string]*state.Revision{}, atRisk: map[*Group]bool{},
 		limit: m.Pool.Limits.MaxUnavailable + m.Pool.Limits.MaxSurge, pools: map[*Pool]poolTrial{},
 	}
-	recorded := m.RevisionNamed(m.Status.FallbackRevision)
-	if recorded == m.Update {
-		recorded = nil
+	for i := range m.Update.Template.Roles {
+		role := &m.Update.Template.Roles[i]
+		_, rescaled := m.History.Rescaled[role.Name]
+		if *role.Replicas == 0 && (rescaled || m.recorded(role.Name).FallbackRevision != "") {
+			if rev := m.recordedFallback(role.Name); rev != nil {
+				t.frozen[role.Name] = rev
+			}
+		}
 	}
-	if m.Pool.Wanted > 0 && !m.HasNoReplicas(m.Update) {
-		m.Strategy.openTrial(m, &t, recorded)
-	}
+	m.Strategy.openTrial(m, &t)
 	if t.CoversGroups() {
 		t.pools[m.Pool] = poolTrial{limit: math.MaxInt}
 	}
 	return t
+}
+
+// recordedFallback returns the fallback of a role or, with "", of the groups in the status; nil for none. A template that
+// was changed at zero has none, since nothing worked that it could take away.
+func (m *Model) recordedFallback(role string) *state.Revision {
+	name := m.recorded(role).FallbackRevision
+	if m.recorded(role).CurrentRevision == "" {
+		name = cmp.Or(name, m.Status.FallbackRevision) // The status has no records of single roles.
+	}
+	rev := m.RevisionNamed(name)
+	if !hasRole(rev, role) || matches(role, rev, m.Update) || role == "" && m.isEmptyBesideUpdate(rev) {
+		return nil
+	}
+	if last := cmp.Or(m.RevisionNamed(m.Status.UpdateRevision), m.Update); !matches(role, last, m.Update) && m.wasAtZero(role, last) {
+		return nil
+	}
+	return rev
+}
+
+// wasAtZero reports whether the spec of the last status, which had the revision last, wanted no Pods of a role or, with "", at all.
+func (m *Model) wasAtZero(role string, last *state.Revision) bool {
+	available := meta.FindStatusCondition(m.Status.Conditions, workloadv1alpha1.ConditionAvailable)
+	hadReplicas := func(r workloadv1alpha1.Role) bool {
+		return (role == "" || r.Name == role) && ptr.Deref(r.Replicas, 1) > 0
+	}
+	return available != nil && available.Reason == workloadv1alpha1.ReasonScaledToZero || !slices.ContainsFunc(last.Template.Roles, hadReplicas)
+}
+
+// FallbackOf returns the fallback that the status records for a role; nil for none.
+func (t *Trial) FallbackOf(role string) *state.Revision {
+	if t.CoversGroups() {
+		return t.frozen[role]
+	}
+	return t.fallbacks[role]
 }
 
 func (t *Trial) setFallback(role string, rev *state.Revision) {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
-	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -25,7 +24,7 @@ type History struct {
 
 // Revisions returns the new History.
 func Revisions(o *arbiter.Outcome) History {
-	h := History{Current: currentRevision(o)}
+	h := History{Current: o.NextCurrent("")}
 	used := sync.OnceValue(func() map[string]bool { return usedRevisions(o, h.Current) })
 	// The update revision shows that a role was scaled only until it is written, and a new one ends the inheritance.
 	if len(o.History.Rescaled) > 0 || !o.History.IsStored() {
@@ -35,31 +34,6 @@ func Revisions(o *arbiter.Outcome) History {
 	}
 	h.After = truncate(o, used)
 	return h
-}
-
-// currentRevision is the update revision once every group has that, and the oldest revision in use once no group has the
-// current one. It does not change while Pods terminate or the model sleeps: a protected group that is created again may need it.
-func currentRevision(o *arbiter.Outcome) *state.Revision {
-	done, unused, wanted, oldest := true, true, 0, o.Update
-	for _, g := range o.Groups {
-		if g.TerminatingPods > 0 {
-			return o.Current
-		}
-		if g.Wanted {
-			wanted++
-			done = done && !g.IsDeleted() && g.Available && !g.Outdated
-			unused = unused && g.ActivePods > 0 && g.Hash != o.Current.Hash
-		}
-		oldest = facts.Older(oldest, o.Revisions.Get(g.Hash))
-	}
-	switch {
-	case wanted < o.Pool.Wanted, o.IsAsleep():
-	case done:
-		return o.Update
-	case unused:
-		return oldest
-	}
-	return o.Current
 }
 
 func storeUpdate(o *arbiter.Outcome) []action.Action {
@@ -134,6 +108,10 @@ func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool 
 		}
 	}
 	use(o.Trial.Fallback)
+	for i := range o.Spec.Template.Roles {
+		use(o.NextCurrent(o.Spec.Template.Roles[i].Name))
+		use(o.Trial.FallbackOf(o.Spec.Template.Roles[i].Name))
+	}
 	for _, g := range o.Groups {
 		use(g.Target())
 		used[o.Revisions.NameOf(g.GangHash())] = true

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Records are the part of the status that another manager needs in order to finish this plan after a restart.
@@ -39,15 +40,26 @@ func Record(o *arbiter.Outcome) Records {
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
 	st.PluginsRecorded = o.History.IsStored()
-	if o.Trial.Fallback != nil {
-		st.FallbackRevision = o.Trial.Fallback.Name
+	st.FallbackRevision = nameOf(o.Trial.Fallback)
+	for i := range o.Spec.Template.Roles {
+		role := o.Spec.Template.Roles[i].Name
+		st.Roles = append(st.Roles, workloadv1alpha1.RoleStatus{Name: role, CurrentRevision: nameOf(o.NextCurrent(role)), FallbackRevision: nameOf(o.Trial.FallbackOf(role))})
 	}
 	r.keepEvictions(o)
 	r.recordUpdates(o)
 	same := equality.Semantic.DeepEqual
 	r.Changed = !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
 		!same(old.InPlaceUpdates, st.InPlaceUpdates) || old.SurgeReplicas != st.SurgeReplicas
+	// Once the update revision is written, only the status shows that a role on trial was scaled to zero.
+	r.Changed = r.Changed || len(o.History.Rescaled) > 0 && o.Trial.Fallback != nil
 	return r
+}
+
+func nameOf(rev *state.Revision) string {
+	if rev == nil {
+		return ""
+	}
+	return rev.Name
 }
 
 func groupRecords(o *arbiter.Outcome) (records []workloadv1alpha1.GroupStatus) {

@@ -1,0 +1,280 @@
+package plan_test
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// The rest of the promise: no version spreads further than the user asked. The count uses the spec, the Pods and its own
+// memory, and none of the revisions that the status names as current or as a fallback.
+
+// releases is what the simulation remembers of versions. A version is a revision or, with RoleRollingUpdate, the template
+// of a role.
+type releases struct {
+	// accepted are the versions that the model began with, or that the user has let become its only one.
+	accepted map[string]bool
+	// doubtful has the version that never starts and came while another one worked, by role or, for groups, "".
+	doubtful map[string]string
+}
+
+// unitPool is the groups of a model or, with RoleRollingUpdate, the replicas of a role in each group.
+type unitPool struct {
+	role, version                        string
+	wanted, partition, unavailable, more int
+	isShare, isBroken                    bool
+}
+
+func (sim *simulation) poolsOf(p *pass) (all []unitPool) {
+	ms := p.snapshot.ModelServing
+	isBroken := func(r workloadv1alpha1.Role) bool {
+		return strings.Contains(r.EntryTemplate.Spec.Containers[0].Image, "broken") && *r.Replicas > 0 && sim.isNeeded(ms, r.Name)
+	}
+	if !byRole(&ms.Spec) {
+		replicas, _, unavailable := budget(&ms.Spec)
+		partition := scaled(groupPartition(&ms.Spec), replicas, true, 0)
+		return []unitPool{{
+			"", hashOf(p.plan.Status.UpdateRevision), replicas, partition, unavailable, maxSurge(&ms.Spec, replicas),
+			isShare(groupPartition(&ms.Spec)), slices.ContainsFunc(ms.Spec.Template.Roles, isBroken),
+		}}
+	}
+	for _, r := range ms.Spec.Template.Roles {
+		n := int(*r.Replicas)
+		all = append(all, unitPool{
+			r.Name, r.Name + sim.roleHashes(ms)[r.Name], n, scaled(r.Partition, n, true, 0), max(1, scaled(r.MaxUnavailable, n, false, 1)),
+			scaled(r.MaxSurge, n, true, 0), isShare(r.Partition), isBroken(r),
+		})
+	}
+	return all
+}
+
+func groupPartition(spec *workloadv1alpha1.ModelServingSpec) *intstr.IntOrString {
+	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil {
+		return s.RollingUpdateConfiguration.Partition
+	}
+	return nil
+}
+
+func isShare(partition *intstr.IntOrString) bool {
+	return partition != nil && partition.Type == intstr.String
+}
+
+// protectedOrdinals returns the ordinal below which a partition protects each unit, whatever its version is.
+func protectedOrdinals(partition *intstr.IntOrString) int {
+	if isShare(partition) {
+		return 0
+	}
+	return scaled(partition, 0, true, 0)
+}
+
+// member is a unit of a pool. All groups have the set 0.
+type member struct{ set, ordinal int }
+
+// versionsOf returns the versions of the units that some Pods form, and that a status does not delete.
+func (sim *simulation) versionsOf(pool unitPool, all []*corev1.Pod, st *workloadv1alpha1.ModelServingStatus) map[member]string {
+	versions := map[member]string{}
+	for _, pod := range all {
+		g, role, replica, _, _ := names.ParsePod(modelServingName, pod.Name)
+		isNew := pod.UID == ""
+		if pod.DeletionTimestamp != nil || !isNew && isRemoving(st, pod) || pool.role != "" && role != pool.role {
+			continue
+		}
+		hash, template := pod.Labels[names.LabelRevision], pod.Labels[names.LabelRoleTemplateHash]
+		if !isNew {
+			hash, template = originalLabel(pod, names.LabelRevision), originalLabel(pod, names.LabelRoleTemplateHash)
+		}
+		if u := updateOf(st, pod); u != nil {
+			t, _ := sim.template(hashOf(u.Revision))
+			hash, template = hashOf(u.Revision), t.RoleHashes[role]
+			if u.Revision == st.UpdateRevision {
+				template = strings.TrimPrefix(pool.version, role)
+			}
+		}
+		if pool.role == "" {
+			versions[member{0, g}] = hash
+		} else {
+			versions[member{g, replica}] = role + template
+		}
+	}
+	return versions
+}
+
+// checkSpread checks a plan against the Pods that it could see.
+func (sim *simulation) checkSpread(p *pass) {
+	ms, planned := p.snapshot.ModelServing, slices.Clone(p.snapshot.Pods)
+	for _, s := range p.plan.Sequences {
+		for _, a := range slices.Concat(s.Stages...) {
+			if pod, ok := a.Object.(*corev1.Pod); ok && a.Verb == action.Create {
+				planned = append(planned, pod)
+			}
+		}
+	}
+	for _, pool := range sim.poolsOf(p) {
+		before, after := sim.versionsOf(pool, p.snapshot.Pods, &ms.Status), sim.versionsOf(pool, planned, &p.plan.Status)
+		sim.accept(p, pool, slices.Collect(maps.Values(before)))
+		for unit, version := range after {
+			if version == pool.version && before[unit] != version && !sim.releases.accepted[version] {
+				sim.checkGain(p, pool, unit, after)
+			}
+		}
+		sim.checkFinishedWork(p, pool, before, after)
+	}
+	isCompleted := func(e action.Event) bool { return e.Reason == workloadv1alpha1.EventRolloutCompleted }
+	if slices.ContainsFunc(p.plan.Events, isCompleted) && *ms.Spec.Replicas == 0 {
+		sim.violate("completed rollout: there are no groups")
+	}
+}
+
+// accept notes the versions that need no limit any more.
+func (sim *simulation) accept(p *pass, pool unitPool, running []string) {
+	ms, accepted := p.snapshot.ModelServing, sim.releases.accepted
+	isNewRole := pool.role != "" && !slices.ContainsFunc(ms.Status.Roles, func(r workloadv1alpha1.RoleStatus) bool { return r.Name == pool.role })
+	wasStored := slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return r.Name == ms.Status.UpdateRevision })
+	isFirst := !wasStored && len(p.snapshot.Pods) == 0 || isNewRole
+	hasOthers := slices.ContainsFunc(running, func(v string) bool { return v != pool.version })
+	isReleased := !isPaused(&ms.Spec) && (pool.partition == 0 || !pool.isShare && len(running) > 0) && !hasOthers
+	if isFirst || isReleased && sim.releases.doubtful[pool.role] != pool.version {
+		accepted[pool.version] = true
+	}
+	// A version that the spec has left can be all that there is to go back to.
+	for _, v := range running {
+		accepted[v] = accepted[v] || v != pool.version && !slices.ContainsFunc(running, func(v string) bool { return accepted[v] })
+	}
+}
+
+// checkGain checks that the user allows one more unit to have the version of the spec.
+func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[member]string) {
+	ms, n := p.snapshot.ModelServing, 0
+	for other, version := range after {
+		if other.set == unit.set && version == pool.version {
+			n++
+		}
+	}
+	for version, accepted := range sim.releases.accepted {
+		if accepted && sim.hasNoPods(ms, version) {
+			return // A group that is held on this version would be empty.
+		}
+	}
+	switch comesBack := sim.comesBack(p, pool, unit); {
+	case sim.releases.doubtful[pool.role] == pool.version && n > pool.unavailable+pool.more && !comesBack:
+		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
+	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
+		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
+	case comesBack:
+	case isPaused(&ms.Spec):
+		sim.violate("pause ignored: unit %v of pool %q gets the new version", unit, pool.role)
+	case !pool.isShare && unit.ordinal < pool.partition:
+		sim.violate("partition ignored: unit %v of pool %q gets the new version", unit, pool.role)
+	}
+}
+
+// comesBack reports whether a unit had the version of the spec, or the rollout has deleted it for that.
+func (sim *simulation) comesBack(p *pass, pool unitPool, unit member) bool {
+	st, group, id := &p.snapshot.ModelServing.Status, names.Group(modelServingName, unit.ordinal), ""
+	if pool.role != "" {
+		group, id = names.Group(modelServingName, unit.set), names.RoleReplica(pool.role, unit.ordinal)
+	}
+	had := func(hash string) bool {
+		t, _ := sim.template(hash)
+		return hash == pool.version || pool.role+t.RoleHashes[pool.role] == pool.version
+	}
+	for _, pod := range p.snapshot.Pods {
+		if originalLabel(pod, names.LabelGroup) == group && (id == "" || originalLabel(pod, names.LabelRoleID) == id) && had(originalLabel(pod, names.LabelRevision)) {
+			return true
+		}
+	}
+	for _, r := range st.Recoveries {
+		if r.Group == group && (id == "" || r.RoleID == id || r.RoleID == "") && had(hashOf(r.Revision)) {
+			return true
+		}
+	}
+	for _, pg := range p.snapshot.PodGroups {
+		if id == "" && pg.Name == group && had(pg.Labels[names.LabelRevision]) {
+			return true
+		}
+	}
+	return id == "" && slices.ContainsFunc(st.Groups, func(g workloadv1alpha1.GroupStatus) bool {
+		return g.Replacement != nil && had(hashOf(g.Replacement.Revision))
+	})
+}
+
+// checkFinishedWork checks that scaling down deletes no updated unit while it keeps one that the rollout must replace.
+func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after map[member]string) {
+	ms := p.snapshot.ModelServing
+	// Failures, costs and a surge come first in the order, and a role at zero proves nothing.
+	isAtZero := func(r workloadv1alpha1.Role) bool { return *r.Replicas == 0 }
+	if isPaused(&ms.Spec) || !sim.noFaults || pool.more > 0 || slices.ContainsFunc(ms.Spec.Template.Roles, isAtZero) || ms.Status.SurgeReplicas > 0 {
+		return
+	}
+	for _, r := range p.plan.Status.Removals {
+		g, _ := names.GroupOrdinal(modelServingName, r.Group)
+		role, ordinal, isReplica := strings.Cut(r.RoleID, "-")
+		if r.Reason != "ScaleDown" || role != pool.role {
+			continue
+		}
+		unit, whole := member{0, g}, sim.isWholeGroup(p, g)
+		if isReplica {
+			unit, whole = member{g, number(ordinal)}, p.availability[r.Group+"/"+r.RoleID]
+		}
+		if before[unit] != pool.version || !whole {
+			continue
+		}
+		outdated := 0
+		for other, version := range after {
+			if other.set == unit.set && version != pool.version && (pool.isShare || other.ordinal >= pool.partition) {
+				outdated++
+			}
+		}
+		if outdated > 0 && (!pool.isShare || outdated > pool.partition) {
+			sim.violate("work lost: scaling down deletes the updated unit %v of pool %q, and keeps %d outdated ones", unit, pool.role, outdated)
+		}
+	}
+}
+
+func (sim *simulation) isWholeGroup(p *pass, g int) bool {
+	ms := p.snapshot.ModelServing
+	whole := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) }).whole[g]
+	return !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return whole[r.Name] < int(*r.Replicas) })
+}
+
+// recordDoubts notes the versions that never start, once a manager has stored that it saw them beside one that works.
+func (sim *simulation) recordDoubts(p *pass) {
+	ms := p.snapshot.ModelServing
+	c := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) })
+	for _, pool := range sim.poolsOf(p) {
+		works := pool.role == "" && len(c.serving) > 0 && !slices.Contains(slices.Collect(maps.Values(c.serving)), pool.version)
+		for _, whole := range c.whole {
+			works = works || whole[pool.role] > 0
+		}
+		if pool.isBroken && works {
+			sim.releases.doubtful[pool.role] = pool.version
+		} else if sim.releases.doubtful[pool.role] != pool.version {
+			delete(sim.releases.doubtful, pool.role)
+		}
+	}
+}
+
+// checkShares checks at the end that a percentage protects no more than its share, and only one accepted version.
+func (sim *simulation) checkShares(p *pass) {
+	ms := p.snapshot.ModelServing
+	for _, pool := range sim.poolsOf(p) {
+		outdated, kept := map[int]int{}, ""
+		for unit, version := range sim.versionsOf(pool, p.snapshot.Pods, &ms.Status) {
+			if !pool.isShare || isPaused(&ms.Spec) || version == pool.version {
+				continue
+			}
+			if outdated[unit.set]++; outdated[unit.set] > pool.partition || kept != "" && kept != version || !sim.releases.accepted[version] {
+				sim.violate("withdrawn version: after convergence, unit %v of pool %q keeps %s", unit, pool.role, version)
+			}
+			kept = version
+		}
+	}
+}
