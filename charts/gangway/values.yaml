@@ -27,6 +27,8 @@ gateway:
   enabled: false
   # Serve the metrics of its control plane over TLS, and only to clients that may get /metrics.
   metricsSecure: false
+  # Parameters of the GatewayClass, such as clusterRanges or rateLimitStore. Each value is a string.
+  parameters: {}
 
 # Reject a gatewayRef to a Gateway or listener that does not exist, instead of returning a warning.
 requireGateway: false

@@ -17,6 +17,7 @@ rules:
   - ""
   resources:
   - namespaces
+  - nodes
   verbs:
   - list
   - watch
@@ -178,6 +179,13 @@ rules:
   - multicluster.x-k8s.io
   resources:
   - serviceimports
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - networking.k8s.io
+  resources:
+  - servicecidrs
   verbs:
   - list
   - watch

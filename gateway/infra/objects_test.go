@@ -85,10 +85,11 @@ func TestInvalidParametersAreNamed(t *testing.T) {
 	}
 	_, errs := ParseParameters(map[string]string{
 		"image": "Not An Image", "replicas": "0", "serviceType": "ExternalName", "resources": "request: {cpu: 1}", "replica": "2",
-		"proxy": "nginx", "allowedInGateways": "replicas, nodes",
+		"proxy": "nginx", "allowedInGateways": "replicas, nodes", "clusterRanges": "1.2.3.4",
 	}, defaults)
 	check(errs,
 		"data[allowedInGateways]: must be a list of "+join(gatewayKeys()),
+		"data[clusterRanges]: must be a list of address ranges, for example 10.0.0.0/8, 192.0.2.1/32",
 		"data[image]: must be the name of an image, for example registry.example/gangway",
 		"data[proxy]: must be gangway or envoy",
 		"data[replica]: is not a parameter; use "+join(classKeys()),

@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
@@ -148,12 +149,18 @@ func parsePluginNamespaces(_ *Parameters, value string) string {
 // gatewayKeys returns the keys that a GatewayClass can allow for its Gateways.
 func gatewayKeys() sets.Set[string] { return sets.KeySet(parsers).Union(sets.KeySet(settings)) }
 
-func classKeys() sets.Set[string] { return gatewayKeys().Insert(keyOfGateways) }
+func classKeys() sets.Set[string] {
+	return gatewayKeys().Insert(keyOfGateways, egress.ClusterParameter)
+}
 
 // change sets one of the classKeys. It returns the rule that the value breaks, or "".
 func (p *Parameters) change(key, value string) string {
 	if parse := parsers[key]; parse != nil {
 		return parse(p, value)
+	}
+	if key == egress.ClusterParameter {
+		_, rule := ranges(value) // The translation reads the value.
+		return rule
 	}
 	if key != keyOfGateways {
 		return p.set(key, value)

@@ -23,7 +23,10 @@ func strip(o any) (any, error) {
 	switch object := o.(type) {
 	case *corev1.Service:
 		object.Labels, object.Annotations, object.Status = nil, only(object.Annotations, models.AnnotationModelServer), corev1.ServiceStatus{}
-		object.Spec = corev1.ServiceSpec{Type: object.Spec.Type, Ports: object.Spec.Ports}
+		object.Spec = corev1.ServiceSpec{Type: object.Spec.Type, Ports: object.Spec.Ports, ClusterIPs: object.Spec.ClusterIPs}
+	case *corev1.Node:
+		object.Labels, object.Annotations = nil, nil
+		object.Spec, object.Status = corev1.NodeSpec{PodCIDRs: object.Spec.PodCIDRs}, corev1.NodeStatus{Addresses: object.Status.Addresses}
 	case *discoveryv1.EndpointSlice:
 		object.Annotations = nil
 		for i, e := range object.Endpoints {

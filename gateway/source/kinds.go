@@ -7,6 +7,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
+	networkingv1 "k8s.io/api/networking/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
@@ -43,6 +44,8 @@ type objects struct {
 	policyKinds      []*kind[client.Object]
 	namespaces       *kind[*corev1.Namespace]
 	services         *kind[*corev1.Service]
+	serviceCIDRs     *kind[*networkingv1.ServiceCIDR]
+	nodes            *kind[*corev1.Node]
 	serviceImports   *kind[*mcsv1alpha1.ServiceImport]
 	endpointSlices   *kind[*discoveryv1.EndpointSlice]
 	modelServings    *kind[*workloadv1alpha1.ModelServing]
@@ -72,6 +75,7 @@ func newObjects(s *Source) objects {
 			return !maps.Equal(before.Labels, now.Labels)
 		}),
 		services:       newKind(s, &corev1.Service{}, "", serviceChanged),
+		nodes:          newKind(s, &corev1.Node{}, "", nodeChanged),
 		endpointSlices: newKind(s, &discoveryv1.EndpointSlice{}, "", endpointsChanged),
 		modelServings: newKind(s, &workloadv1alpha1.ModelServing{}, "modelservings.workload.serving.volcano.sh", func(before, now *workloadv1alpha1.ModelServing) bool {
 			return specChanged(before, now) || !equality.Semantic.DeepEqual(before.Status, now.Status)
@@ -103,6 +107,7 @@ func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 
 func serviceChanged(before, now *corev1.Service) bool {
 	return before.Spec.Type != now.Spec.Type || !equality.Semantic.DeepEqual(before.Spec.Ports, now.Spec.Ports) ||
+		!slices.Equal(before.Spec.ClusterIPs, now.Spec.ClusterIPs) ||
 		models.IsModelService(before) != models.IsModelService(now) || !equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
 }
 

@@ -3,7 +3,6 @@ package source
 import (
 	"net/netip"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -14,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/infra"
 	"github.com/gangway-serving/gangway/gateway/internal/plugins"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -51,19 +51,14 @@ func allowsPlugins(r *translate.Resources, class *gatewayv1.GatewayClass, namesp
 }
 
 // privateRanges are those of the class alone: the author of a Gateway does not decide what the control plane reaches.
-func (s *Source) privateRanges(r *translate.Resources, class *gatewayv1.GatewayClass) (ranges []netip.Prefix) {
+func (s *Source) privateRanges(r *translate.Resources, class *gatewayv1.GatewayClass) []netip.Prefix {
 	c := findConfigMap(r, parametersOf(class))
 	if c == nil || c.Namespace != s.options.Namespace {
 		return nil
 	}
 	const key = "allowedPrivateRanges"
 	parsed, _ := infra.ParseParameters(map[string]string{key: c.Data[key]}, infra.DefaultParameters("", 1)) // The class reports errors.
-	for text := range strings.SplitSeq(parsed.Settings[key], ",") {
-		if prefix, err := netip.ParsePrefix(text); err == nil {
-			ranges = append(ranges, prefix)
-		}
-	}
-	return ranges
+	return egress.ParseRanges(parsed.Settings[key])
 }
 
 func findConfigMap(r *translate.Resources, name types.NamespacedName) *corev1.ConfigMap {

@@ -99,6 +99,9 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 	if s.serviceImports, err = newServiceImports(s); err != nil {
 		return nil, fmt.Errorf("register ServiceImports: %w", err)
 	}
+	if s.serviceCIDRs, err = newServiceCIDRs(s); err != nil {
+		return nil, fmt.Errorf("register ServiceCIDRs: %w", err)
+	}
 	if s.revisions, err = newRevisions(s, mgr); err != nil {
 		return nil, fmt.Errorf("create a cache of ControllerRevisions: %w", err)
 	}
@@ -214,6 +217,7 @@ func (s *Source) build(ctx context.Context) error {
 		return err
 	}
 	r.Parameters = parameters(r, s.options.Namespace)
+	s.plugins.SetClusterRanges(s.addClusterRanges(r))
 	r.Plugins = s.plugins.Load(ctx, s.pluginRequests(r))
 	result := s.translator.Translate(r)
 	versions := s.publish(ctx, result.Snapshots)

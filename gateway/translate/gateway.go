@@ -13,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -125,7 +126,7 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 	}
 	s.Filters = g.effects.filters
 	if !envoy {
-		s.Filters = g.withResponseKey(s.Filters)
+		s.Filters = g.withClusterRanges(g.withResponseKey(s.Filters), x.resources.Parameters[g.name][egress.ClusterParameter])
 	}
 	return &s
 }

@@ -105,16 +105,25 @@ func (b *builder) providerEndpoint(text string, gateway types.NamespacedName) (e
 		return nil, "localhost is the data plane itself; use another host"
 	}
 	if address, err := netip.ParseAddr(u.Hostname()); err == nil {
-		var guard egress.Guard
-		for item := range strings.FieldsSeq(strings.ReplaceAll(b.parameter(gateway, "allowedPrivateRanges"), ",", " ")) {
-			prefix, _ := netip.ParsePrefix(item) // An invalid one allows nothing, and the Gateway reports it.
-			guard.Private = append(guard.Private, prefix)
+		// An invalid range allows nothing, and the Gateway reports it.
+		guard := egress.Guard{
+			Private: egress.ParseRanges(b.parameter(gateway, "allowedPrivateRanges")),
+			Cluster: egress.ParseRanges(b.parameter(gateway, egress.ClusterParameter)),
 		}
 		if err := guard.Check(address); err != nil {
 			return nil, err.Error()
 		}
 	}
 	return u, ""
+}
+
+// withClusterRanges adds the addresses that no provider may have to a sorted list. No route refers to this Filter, so a
+// data plane without it serves all routes.
+func (g *gateway) withClusterRanges(filters []ir.Filter, ranges string) []ir.Filter {
+	if ranges == "" || !slices.ContainsFunc(filters, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
+		return filters
+	}
+	return g.withFilter(filters, newFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil))
 }
 
 // providerConfig relies on the CRD for valid durations.

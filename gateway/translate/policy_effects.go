@@ -62,6 +62,13 @@ func compareFilters(a, b ir.Filter) int {
 	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy))
 }
 
+// withFilter adds a Filter of the Gateway itself to a sorted list.
+func (g *gateway) withFilter(filters []ir.Filter, f ir.Filter) []ir.Filter {
+	f.Policy = kindGateway + "/" + g.name.String()
+	i, _ := slices.BinarySearchFunc(filters, f, compareFilters)
+	return slices.Insert(slices.Clip(filters), i, f)
+}
+
 // setEffects replaces those of a Gateway. Only the hosts of targets whose effect differs are built again.
 func (x *translation) setEffects(g *gateway, next *policyEffects) {
 	slices.SortFunc(next.filters, compareFilters)

@@ -70,7 +70,5 @@ func (g *gateway) withResponseKey(filters []ir.Filter) []ir.Filter {
 	if g.UID == "" {
 		return filters // Anyone could derive the key.
 	}
-	key := ir.Filter{Name: balancing.ResponsesFilter, Policy: kindGateway + "/" + g.name.String(), Secret: []byte(g.UID)}
-	i, _ := slices.BinarySearchFunc(filters, key, compareFilters)
-	return slices.Insert(slices.Clip(filters), i, key)
+	return g.withFilter(filters, ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
 }

@@ -17,6 +17,8 @@ var ErrRefused = errors.New("the address is refused")
 type Guard struct {
 	// Private are the ranges in which private addresses are allowed.
 	Private []netip.Prefix
+	// Cluster are the addresses of Services, Pods and nodes. They count as private.
+	Cluster []netip.Prefix
 }
 
 var (
@@ -24,8 +26,9 @@ var (
 	metadata = prefixes("fd00:ec2::/32", "fd20:ce::254/128", "100.100.100.200/32", "192.0.0.192/32", "168.63.129.16/32")
 	// reserved has "this network", and the tunnels that hide an IPv4 address.
 	reserved = prefixes("0.0.0.0/8", "::/96", "::ffff:0:0:0/96", "2001::/32", "2002::/16")
-	// private has what netip does not call so, but is not routed in the Internet. Clusters use these too.
-	private = prefixes("100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24",
+	// private has all that is not routed in the Internet, which is more than netip calls so.
+	private = prefixes("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "fc00::/7",
+		"100.64.0.0/10", "192.0.0.0/24", "192.0.2.0/24", "198.18.0.0/15", "198.51.100.0/24", "203.0.113.0/24",
 		"240.0.0.0/4", "64:ff9b:1::/48", "2001:db8::/32", "fec0::/10")
 	nat64 = netip.MustParsePrefix("64:ff9b::/96")
 )
@@ -51,8 +54,12 @@ func (g Guard) Check(a netip.Addr) error {
 	if kind := Forbidden(a); kind != "" {
 		return fmt.Errorf("%w: %s is %s; use another host", ErrRefused, a, kind)
 	}
-	if (a.IsPrivate() || contains(private, a)) && !contains(g.Private, a) {
+	switch {
+	case contains(g.Private, a):
+	case contains(private, a):
 		return fmt.Errorf("%w: %s is private; add it to the parameter allowedPrivateRanges", ErrRefused, a)
+	case contains(g.Cluster, a):
+		return fmt.Errorf("%w: %s belongs to the cluster; use its Service as a backend, or add it to the parameter allowedPrivateRanges", ErrRefused, a)
 	}
 	return nil
 }

@@ -1,9 +1,17 @@
 {{- if .Values.gateway.enabled }}
 {{- range $path, $_ := .Files.Glob "config/gateway/*.yaml" }}
-{{- if ne (base $path) "deployment.yaml" }}
+{{- if not (has (base $path) (list "deployment.yaml" "gateway_class.yaml")) }}
 {{- include "gangway.objects" (list $ (trimPrefix "config/" $path)) }}
 {{- end }}
 {{- end }}
+{{- $class := fromYaml (include "gangway.file" (list . "gateway/gateway_class.yaml")) }}
+{{- if .Values.gateway.parameters }}
+{{- $metadata := dict "name" "gangway-gateway-parameters" "namespace" .Release.Namespace }}
+{{- $_ := set $class.spec "parametersRef" (merge (dict "group" "" "kind" "ConfigMap") $metadata) }}
+{{- $_ := set $metadata "labels" $class.metadata.labels }}
+{{- include "gangway.object" (list . (dict "apiVersion" "v1" "kind" "ConfigMap" "metadata" $metadata "data" .Values.gateway.parameters)) }}
+{{- end }}
+{{- include "gangway.object" (list . $class) }}
 {{- $deployment := fromYaml (include "gangway.file" (list . "gateway/deployment.yaml")) }}
 {{- include "gangway.configurePods" (list . $deployment) }}
 {{- if .Values.gateway.metricsSecure }}

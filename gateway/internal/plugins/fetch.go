@@ -19,9 +19,10 @@ const (
 )
 
 // guardedTransport uses no proxy, which would resolve names without the guard.
-func guardedTransport(private []netip.Prefix) http.RoundTripper {
+func (l *Loader) guardedTransport(private []netip.Prefix) http.RoundTripper {
+	guard := egress.Guard{Private: private, Cluster: *l.cluster.Load()}
 	return &http.Transport{
-		DialContext:         (&net.Dialer{Timeout: connectTimeout, Control: egress.Guard{Private: private}.Control}).DialContext,
+		DialContext:         (&net.Dialer{Timeout: connectTimeout, Control: guard.Control}).DialContext,
 		TLSHandshakeTimeout: connectTimeout, ResponseHeaderTimeout: connectTimeout, DisableKeepAlives: true, DisableCompression: true,
 	}
 }

@@ -61,6 +61,7 @@ func (r Request) wasAccepted() bool {
 type Loader struct {
 	changed   func()
 	transport func(private []netip.Prefix) http.RoundTripper
+	cluster   atomic.Pointer[[]netip.Prefix]
 	// fetches and checks have an element for each that runs. Both take much memory.
 	fetches, checks chan struct{}
 	// jobs is nil before the first Load.
@@ -80,8 +81,14 @@ type job struct {
 
 // NewLoader returns a Loader that calls changed when Load has another result.
 func NewLoader(changed func()) *Loader {
-	return &Loader{changed: changed, transport: guardedTransport, fetches: make(chan struct{}, maxFetches), checks: make(chan struct{}, 1)}
+	l := &Loader{changed: changed, fetches: make(chan struct{}, maxFetches), checks: make(chan struct{}, 1)}
+	l.transport = l.guardedTransport
+	l.SetClusterRanges(nil)
+	return l
 }
+
+// SetClusterRanges names the addresses that later fetches treat as private.
+func (l *Loader) SetClusterRanges(ranges []netip.Prefix) { l.cluster.Store(&ranges) }
 
 // Load returns what is known of these plugins, and forgets all others. The work goes on until ctx is done.
 func (l *Loader) Load(ctx context.Context, requests []Request) map[types.NamespacedName]*policies.Plugin {

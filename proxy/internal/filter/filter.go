@@ -1,7 +1,10 @@
 // Package filter names the filters of routes that this data plane knows.
 package filter
 
-import "github.com/gangway-serving/gangway/internal/wire/balancing"
+import (
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
 
 // The control plane reads these names, so they never change.
 const (
@@ -21,9 +24,10 @@ var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, Endpoint
 
 // Features returns the client features of xDS that announce the filters.
 func Features() []string {
-	features := make([]string, len(Known))
-	for i, name := range Known {
-		features[i] = "gangway.dev/filter/" + name
+	const prefix = "gangway.dev/filter/"
+	features := []string{prefix + egress.ClusterFilter} // It is no step of a request.
+	for _, name := range Known {
+		features = append(features, prefix+name)
 	}
 	return features
 }

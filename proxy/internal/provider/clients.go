@@ -11,6 +11,8 @@ import (
 	"net/url"
 	"strings"
 	"sync"
+	"sync/atomic"
+	"syscall"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -34,6 +36,7 @@ type Clients struct {
 	// Dial opens the connections that the Guard allows.
 	Dial func(ctx context.Context, address string) (net.Conn, error)
 
+	guard               atomic.Pointer[egress.Guard]
 	bodies              *body.Budget
 	attempts, fallbacks *prometheus.CounterVec
 
@@ -45,8 +48,7 @@ type Clients struct {
 // NewClients returns Clients that keep requests and answers within a budget. The registry is optional.
 func NewClients(guard egress.Guard, bodies *body.Budget, registry prometheus.Registerer) *Clients {
 	factory := promauto.With(registry)
-	return &Clients{
-		Dial:   tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: guard.Control}.Dial,
+	c := &Clients{
 		bodies: bodies,
 		attempts: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_provider_attempts_total",
@@ -57,12 +59,31 @@ func NewClients(guard egress.Guard, bodies *body.Budget, registry prometheus.Reg
 			Help: "Number of requests that an AIService (NAMESPACE/NAME) got because another backend failed.",
 		}, []string{"aiservice"}),
 	}
+	c.guard.Store(&guard)
+	c.Dial = tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: c.control}.Dial
+	return c
+}
+
+func (c *Clients) control(network, address string, conn syscall.RawConn) error {
+	return c.guard.Load().Control(network, address, conn)
+}
+
+// setClusterRanges applies to new connections, and so to all requests after connectionAge.
+func (c *Clients) setClusterRanges(t *routing.Table) {
+	guard := egress.Guard{Private: c.guard.Load().Private}
+	for _, f := range t.Filters {
+		if f.Name == egress.ClusterFilter && json.Unmarshal(f.Config, &guard.Cluster) != nil {
+			return // The last ones are better than none.
+		}
+	}
+	c.guard.Store(&guard)
 }
 
 // Configure makes the Clients those of a Table. Open requests continue.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	c.setClusterRanges(t)
 	next := map[string]*Client{}
 	for _, f := range t.Filters {
 		if old := c.clients[f.Policy]; old != nil && old.filter == f {

@@ -1,0 +1,86 @@
+package source
+
+import (
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	networkingv1 "k8s.io/api/networking/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/egress"
+)
+
+// +kubebuilder:rbac:groups="",resources=nodes,verbs=list;watch
+// +kubebuilder:rbac:groups=networking.k8s.io,resources=servicecidrs,verbs=list;watch
+
+// newServiceCIDRs treats the kind as one with a CRD, because Kubernetes serves it only from 1.33. It also registers it: the
+// scheme of a program for an earlier release does not have it.
+func newServiceCIDRs(s *Source) (*kind[*networkingv1.ServiceCIDR], error) {
+	k := newKind(s, &networkingv1.ServiceCIDR{}, "servicecidrs.networking.k8s.io", func(before, now *networkingv1.ServiceCIDR) bool {
+		return !slices.Equal(before.Spec.CIDRs, now.Spec.CIDRs)
+	})
+	if scheme := s.manager.GetScheme(); !scheme.IsVersionRegistered(networkingv1.SchemeGroupVersion) {
+		return k, networkingv1.AddToScheme(scheme)
+	}
+	return k, nil
+}
+
+func nodeChanged(before, now *corev1.Node) bool {
+	return !slices.Equal(before.Spec.PodCIDRs, now.Spec.PodCIDRs) || !slices.Equal(before.Status.Addresses, now.Status.Addresses)
+}
+
+// addClusterRanges adds what the cluster reports to the parameter clusterRanges of each Gateway, and returns the ranges
+// of all Gateways. Without a URL of a user, there is nothing to check.
+func (s *Source) addClusterRanges(r *translate.Resources) []netip.Prefix {
+	if !slices.ContainsFunc(r.Policies, hasURL) {
+		return nil
+	}
+	reported := reportedRanges(r, s.serviceCIDRs.objects(), s.nodes.objects())
+	all := slices.Clone(reported)
+	for _, values := range r.Parameters {
+		added := egress.ParseRanges(values[egress.ClusterParameter])
+		all = append(all, added...)
+		values[egress.ClusterParameter] = strings.Trim(fmt.Sprint(egress.Public(slices.Concat(reported, added))), "[]")
+	}
+	return all
+}
+
+func hasURL(policy metav1.Object) bool {
+	switch p := policy.(type) {
+	case *gangwayv1alpha1.AIService:
+		return true
+	case *gangwayv1alpha1.WasmPlugin:
+		return p.Spec.Wasm.URL != ""
+	}
+	return false
+}
+
+// reportedRanges returns the public addresses of the cluster. Those of single Services and of the models' Pods stand in
+// where there are no ServiceCIDRs, or where the network plugin ignores podCIDRs. EndpointSlices and externalIPs do not
+// count: with them, a team could claim the address of another's provider.
+func reportedRanges(r *translate.Resources, cidrs []*networkingv1.ServiceCIDR, nodes []*corev1.Node) []netip.Prefix {
+	var found []string
+	for _, c := range cidrs {
+		found = append(found, c.Spec.CIDRs...)
+	}
+	for _, service := range r.Services {
+		found = append(found, service.Spec.ClusterIPs...)
+	}
+	for _, node := range nodes {
+		found = append(found, node.Spec.PodCIDRs...)
+		for _, a := range node.Status.Addresses {
+			found = append(found, a.Address)
+		}
+	}
+	for _, pod := range r.Pods {
+		for _, a := range pod.Status.PodIPs {
+			found = append(found, a.IP)
+		}
+	}
+	return egress.Public(egress.ParseRanges(strings.Join(found, ",")))
+}
