@@ -55,7 +55,7 @@ type Options struct {
 
 	// RateLimitStore is the URL of a Valkey or Redis server for the counters of TokenPolicies. Default: they are local.
 	RateLimitStore string
-	// RateLimitStoreCredentials is a directory that can have the files username, password and ca.crt.
+	// RateLimitStoreCredentials is a directory that can have the files username, password, ca.crt, tls.crt and tls.key.
 	RateLimitStoreCredentials string
 }
 

@@ -62,7 +62,7 @@ func (t *traffic) addFlags(sets *cliflag.NamedFlagSets) {
 	fs.StringVar(&t.rateLimitStore, "rate-limit-store", "",
 		"The `URL` of a Valkey or Redis server through which data planes share the counters of TokenPolicies. Default: each has its own.")
 	fs.StringVar(&t.rateLimitStoreCredentials, "rate-limit-store-credentials", "",
-		"A `directory` that can have the files username, password and ca.crt for --rate-limit-store. Default: none.")
+		"A `directory` that can have the files username, password, ca.crt, tls.crt and tls.key for --rate-limit-store. Default: none.")
 	fs.DurationVar(&t.pickerTimeout, "picker-timeout", 0,
 		"Maximum time for which a request waits for an endpoint picker. Default: no limit while the picker answers health checks.")
 	fs.StringSliceVar(&t.privateRanges, "allowed-private-ranges", nil,

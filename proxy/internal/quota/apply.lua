@@ -1,6 +1,9 @@
 -- buckets.apply for the counter KEYS[1], with the clock of the server.
 -- ARGV has five numbers for each bucket: rate per second, capacity, whether it must have room, and what to add to
 -- used and to settled. The result is whether there was room, then used and settled of each bucket.
+-- KEYS[2] is a writer, ARGV[16] the number of its command, and ARGV[17] the lifetime of its key; see withdraw.lua.
+if redis.call('GET', KEYS[2]) == 'withdrawn' then return redis.error_reply('the command was withdrawn') end
+
 local time = redis.call('TIME')
 local now = time[1] + time[2] / 1e6
 local stored = redis.call('GET', KEYS[1])
@@ -30,6 +33,7 @@ for i = 1, 3 do
   end
 end
 redis.call('SET', KEYS[1], cmsgpack.pack(state), 'EX', lifetime)
+if ok then redis.call('SET', KEYS[2], ARGV[16], 'EX', ARGV[17]) end
 
 -- The server would cut numbers to integers.
 local result = {ok and '1' or '0'}

@@ -6,6 +6,7 @@
 package quota
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"sync"
@@ -41,16 +42,33 @@ type Limiter struct {
 	swept  time.Time
 	queues map[Key]*queue
 	queued int
+	// behind says that a counter may have a backlog.
+	behind bool
 }
 
 type counter struct {
 	buckets
 	changed, expires time.Time
+	backlog          backlog
+}
+
+func (c *counter) keepUntil(t time.Time) {
+	if t.After(c.expires) {
+		c.expires = t
+	}
 }
 
 // NewLimiter returns a Limiter that shares its counters through a Store, unless that is nil.
 func NewLimiter(store *Store) *Limiter {
-	return &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, queues: map[Key]*queue{}}
+	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, queues: map[Key]*queue{}}
+	if store != nil {
+		store.repeat(func(ctx context.Context) {
+			if store.Up() {
+				l.catchUpAll(ctx)
+			}
+		})
+	}
+	return l
 }
 
 // Request asks for room for one request.
@@ -68,7 +86,7 @@ func (l *Limiter) Reserve(r Request) (*Reservation, Decision) {
 }
 
 func (l *Limiter) reserve(r Request) (*Reservation, Decision) {
-	res := &Reservation{limiter: l, key: r.Key, limits: r.Limits, shared: true}
+	res := &Reservation{limiter: l, key: r.Key, limits: r.Limits}
 	c := res.hold(r.Tokens)
 	c.add[RequestsPerMinute], c.needs = bucket{1, 1}, [limitCount]bool{true, r.Tokens > 0, r.Tokens > 0}
 	state, ok := res.apply(c)
@@ -127,8 +145,6 @@ type Reservation struct {
 	key     Key
 	limits  Limits
 	held    [limitCount]float64
-	// shared says that the store knows it.
-	shared bool
 }
 
 // Raise replaces an estimate that has turned out to be too low.
@@ -172,24 +188,27 @@ func (r *Reservation) correct(c change) {
 
 func (r *Reservation) apply(c change) (state buckets, ok bool) {
 	l := r.limiter
-	if r.shared = r.shared && l.store.Up(); r.shared {
-		var err error
+	err := errDown
+	if l.store.Up() && l.catchUp(r.key) {
 		state, ok, err = l.store.apply(r.key, r.limits, c)
-		r.shared = err == nil
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	now := time.Now()
 	local := l.counter(r.key, now)
-	if r.shared {
+	if err == nil {
 		local.buckets = state
 	} else {
 		ok = local.apply(r.limits, now.Sub(local.changed), c)
 	}
+	if err != nil && l.store != nil {
+		if !ok {
+			c = change{}
+		}
+		l.owe(local, r.limits, c.add, doubtOf(err))
+	}
 	local.changed = now
 	// A request from before a change of the limits does not know all buckets.
-	if expires := now.Add(local.lifetime(r.limits)); expires.After(local.expires) {
-		local.expires = expires
-	}
+	local.keepUntil(now.Add(local.lifetime(r.limits)))
 	return local.buckets, ok
 }

@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -21,10 +22,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
-//go:embed apply.lua
-var applySource string
+var (
+	//go:embed apply.lua
+	applySource string
+	//go:embed withdraw.lua
+	withdrawSource string
 
-var applyScript = redis.NewScript(1, applySource)
+	applyScript, withdrawScript = redis.NewScript(2, applySource), redis.NewScript(1, withdrawSource)
+
+	errDown = errors.New("the store is down")
+)
 
 const (
 	keyPrefix     = "gangway:quota:"
@@ -38,30 +45,38 @@ type Store struct {
 	credentials string
 	log         logr.Logger
 	// pool is nil while the server is down.
-	pool   atomic.Pointer[redis.Pool]
-	stop   context.CancelFunc
-	probes sync.WaitGroup
+	pool    atomic.Pointer[redis.Pool]
+	writers chan writer
+	// open ends with Close, which waits for the tasks.
+	open  context.Context
+	stop  context.CancelFunc
+	tasks sync.WaitGroup
 }
 
 // OpenStore returns after one attempt to connect. credentials is empty, or a directory that can have the files username,
-// password and ca.crt. They are read for each connection.
+// password, ca.crt, tls.crt and tls.key. They are read for each connection.
 func OpenStore(address storeurl.URL, credentials string, log logr.Logger) *Store {
-	ctx, stop := context.WithCancel(context.Background())
-	s := &Store{address: address, credentials: credentials, log: log.WithValues("address", address.Address), stop: stop}
+	s := &Store{address: address, credentials: credentials, log: log.WithValues("address", address.Address), writers: make(chan writer, connections)}
+	s.open, s.stop = context.WithCancel(context.Background())
 	if err := s.probe(); err != nil {
 		s.logFailure(err)
 	}
-	s.probes.Go(func() {
+	s.repeat(func(context.Context) { _ = s.probe() }) // The first failure is in the log.
+	return s
+}
+
+// repeat runs a task after each probeInterval until the Store is closed.
+func (s *Store) repeat(task func(context.Context)) {
+	s.tasks.Go(func() {
 		for {
 			select {
 			case <-time.After(probeInterval):
-				_ = s.probe() // The first failure is in the log.
-			case <-ctx.Done():
+				task(s.open)
+			case <-s.open.Done():
 				return
 			}
 		}
 	})
-	return s
 }
 
 // Up reports whether counters are shared. The Store can be nil.
@@ -73,7 +88,7 @@ func (s *Store) Close() {
 		return
 	}
 	s.stop()
-	s.probes.Wait()
+	s.tasks.Wait()
 	if pool := s.pool.Swap(nil); pool != nil {
 		_ = pool.Close() // Nothing is lost.
 	}
@@ -99,12 +114,9 @@ func (s *Store) logFailure(err error) {
 	s.log.Error(err, "The store of rate limits is not available; limits hold for each data plane")
 }
 
+// apply returns a *doubt if it has failed after sending its command.
 func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
-	pool := s.pool.Load()
-	if pool == nil {
-		return state, false, errors.New("the store is down")
-	}
-	reply, err := s.run(pool, k, l, c)
+	reply, err := s.run(s.pool.Load(), k, l, c)
 	if err != nil {
 		return state, false, err
 	}
@@ -114,22 +126,47 @@ func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err er
 	return state, reply[0] == 1, nil
 }
 
-// run runs the script, and gives up the pool if that fails.
 func (s *Store) run(pool *redis.Pool, k Key, l Limits, c change) (reply []float64, err error) {
-	args := []any{keyPrefix + k.Owner + ":" + k.Part}
-	for i := range limitCount {
-		args = append(args, l.perSecond(i), l.capacity(i), c.needs[i], c.add[i].used, c.add[i].settled)
+	err = s.use(pool, func(ctx context.Context, conn redis.Conn) error {
+		w := s.nextWriter()
+		args := []any{keyPrefix + k.Owner + ":" + k.Part, w.key}
+		for i := range limitCount {
+			args = append(args, l.perSecond(i), l.capacity(i), c.needs[i], c.add[i].used, c.add[i].settled)
+		}
+		reply, err = redis.Float64s(applyScript.DoContext(ctx, conn, append(args, w.number, writerLifetime)...))
+		if want := 1 + 2*int(limitCount); err == nil && len(reply) != want {
+			err = fmt.Errorf("the reply has %d numbers instead of %d", len(reply), want)
+		}
+		if err != nil {
+			return &doubt{err, w, c.add}
+		}
+		s.release(w)
+		return nil
+	})
+	return reply, err
+}
+
+// withdraw reports whether a command has changed its counter. If not, it never will.
+func (s *Store) withdraw(d *doubt) (executed bool, err error) {
+	err = s.use(s.pool.Load(), func(ctx context.Context, conn redis.Conn) error {
+		executed, err = redis.Bool(withdrawScript.DoContext(ctx, conn, d.key, d.number, writerLifetime))
+		return err
+	})
+	return executed, err
+}
+
+// use runs a command, and gives up the pool if that fails.
+func (s *Store) use(pool *redis.Pool, command func(context.Context, redis.Conn) error) error {
+	if pool == nil {
+		return errDown
 	}
 	// It is not that of the request: a client that disconnects still pays.
 	ctx, cancel := context.WithTimeout(context.Background(), s.address.Timeout)
 	defer cancel()
 	conn, err := pool.GetContext(ctx)
 	if err == nil {
-		reply, err = redis.Float64s(applyScript.DoContext(ctx, conn, args...))
+		err = command(ctx, conn)
 		_ = conn.Close() // It goes back to the pool.
-	}
-	if want := 1 + 2*int(limitCount); err == nil && len(reply) != want {
-		err = fmt.Errorf("the reply has %d numbers instead of %d", len(reply), want)
 	}
 	if err != nil {
 		if s.pool.CompareAndSwap(pool, nil) {
@@ -137,26 +174,53 @@ func (s *Store) run(pool *redis.Pool, k Key, l Limits, c change) (reply []float6
 		}
 		_ = pool.Close() // Its connections are of no use.
 	}
-	return reply, err
+	return err
 }
 
 func (s *Store) dial(ctx context.Context) (redis.Conn, error) {
 	username, usernameErr := s.credential("username")
 	password, passwordErr := s.credential("password")
-	authorities, authoritiesErr := s.credential("ca.crt")
-	if err := errors.Join(usernameErr, passwordErr, authoritiesErr); err != nil {
+	config, configErr := s.tlsConfig()
+	if err := errors.Join(usernameErr, passwordErr, configErr); err != nil {
 		return nil, err
-	}
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if authorities != "" {
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM([]byte(authorities)) {
-			return nil, errors.New("ca.crt has no certificate in PEM format")
-		}
 	}
 	a := s.address
 	return redis.DialContext(ctx, "tcp", a.Address, redis.DialDatabase(a.Database),
 		redis.DialUsername(username), redis.DialPassword(password), redis.DialUseTLS(a.TLS), redis.DialTLSConfig(config),
 		redis.DialTLSHandshakeTimeout(a.Timeout), redis.DialReadTimeout(a.Timeout), redis.DialWriteTimeout(a.Timeout))
+}
+
+func (s *Store) tlsConfig() (*tls.Config, error) {
+	authorities, err := s.credential("ca.crt")
+	if err != nil {
+		return nil, err
+	}
+	config := &tls.Config{MinVersion: tls.VersionTLS12, GetClientCertificate: s.clientCertificate}
+	if authorities != "" {
+		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM([]byte(authorities)) {
+			return nil, errors.New("ca.crt has no certificate in PEM format")
+		}
+	}
+	return config, nil
+}
+
+// clientCertificate returns an empty one if there is none that the server would take, since it may be optional. The
+// Secret can be the server's own, with a certificate that is not for clients.
+func (s *Store) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Certificate, error) {
+	chain, chainErr := s.credential("tls.crt")
+	key, keyErr := s.credential("tls.key")
+	if err := errors.Join(chainErr, keyErr); err != nil || key == "" {
+		return &tls.Certificate{}, err
+	}
+	pair, err := tls.X509KeyPair([]byte(chain), []byte(key))
+	if err != nil {
+		return nil, fmt.Errorf("tls.crt and tls.key must be a certificate and its key in PEM format: %w", err)
+	}
+	usages := pair.Leaf.ExtKeyUsage
+	if forClients := len(usages) == 0 || slices.Contains(usages, x509.ExtKeyUsageClientAuth); !forClients || request.SupportsCertificate(&pair) != nil {
+		return &tls.Certificate{}, nil
+	}
+	return &pair, nil
 }
 
 // credential returns the text of a file, or "" if there is none.

@@ -3,12 +3,17 @@
 package quota
 
 import (
+	"cmp"
 	"context"
+	"crypto/ed25519"
+	cryptorand "crypto/rand"
 	"crypto/x509"
 	"encoding/pem"
+	"errors"
+	"fmt"
 	"math"
 	"math/rand/v2"
-	"net/http/httptest"
+	"net"
 	"os"
 	"path/filepath"
 	"strings"
@@ -65,7 +70,7 @@ func TestSharedBucketsDrain(t *testing.T) {
 	t.Parallel()
 	l, r := NewLimiter(open(t, redis.Start(t).URL, "")), request(TokensPerHour, 3600, 1)
 	admitted(t, l, r).Settle(3600)
-	if res, d := l.Await(t.Context(), r, Queue{1, time.Minute}, func() bool { return true }); res == nil || !res.shared {
+	if res, d := l.Await(t.Context(), r, Queue{1, time.Minute}, func() bool { return true }); res == nil || !l.store.Up() {
 		t.Errorf("got %+v, %+v", res, d)
 	}
 }
@@ -89,7 +94,7 @@ func TestStoreThatHangs(t *testing.T) {
 	awaitUp(t, s)
 }
 
-func TestStoreWithTLSAndAPasswordThatArrivesLater(t *testing.T) {
+func TestStoreWithTLSAndCredentialsThatArriveLater(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
 	write := func(name string, data []byte) string {
@@ -98,20 +103,57 @@ func TestStoreWithTLSAndAPasswordThatArrivesLater(t *testing.T) {
 		}
 		return filepath.Join(dir, name)
 	}
-	https := httptest.NewTLSServer(nil) // It has a certificate for the loopback address.
-	https.Close()
-	key, err := x509.MarshalPKCS8PrivateKey(https.TLS.Certificates[0].PrivateKey)
+	// As by default, the server asks for a certificate of its clients.
+	authority := issue(t, &x509.Certificate{IsCA: true, BasicConstraintsValid: true, KeyUsage: x509.KeyUsageCertSign}, nil)
+	forServer := issue(t, &x509.Certificate{IPAddresses: []net.IP{net.IPv4(127, 0, 0, 1)}, ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth}}, authority)
+	forClient := issue(t, &x509.Certificate{ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}}, authority)
+	start := func(args ...string) *Store {
+		address := gangwaytesting.FreeAddress(t)
+		redis.Start(t, append(args, "--tls-port", strings.TrimPrefix(address, "127.0.0.1:"), "--tls-ca-cert-file", write("ca.crt", authority.certificate),
+			"--tls-cert-file", write("server.crt", forServer.certificate), "--tls-key-file", write("server.key", forServer.key))...)
+		return open(t, "rediss://"+address+"/2?timeout=1m", dir)
+	}
+	s := start("--requirepass", "a b")
+	write("password", []byte("\uFEFFa b\r\n"))
+	if err := s.probe(); err == nil {
+		t.Error("the store is up without a certificate")
+	}
+	write("tls.crt", forClient.certificate)
+	write("tls.key", forServer.key)
+	if err := s.probe(); err == nil || !strings.Contains(err.Error(), "tls.crt and tls.key") {
+		t.Errorf("with the key of another certificate, got %v", err)
+	}
+	write("tls.key", forClient.key)
+	awaitUp(t, s)
+
+	write("tls.crt", forServer.certificate)
+	write("tls.key", forServer.key)
+	if !start("--requirepass", "a b", "--tls-auth-clients", "optional").Up() {
+		t.Error("the Secret of the server does not work where a certificate is optional")
+	}
+}
+
+type issued struct {
+	parsed           *x509.Certificate
+	signer           ed25519.PrivateKey
+	certificate, key []byte
+}
+
+// issue returns a certificate that signs itself if it has no authority.
+func issue(t *testing.T, template *x509.Certificate, authority *issued) *issued {
+	public, private, err := ed25519.GenerateKey(nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	address := gangwaytesting.FreeAddress(t)
-	redis.Start(t, "--requirepass", "a b", "--tls-port", strings.TrimPrefix(address, "127.0.0.1:"), "--tls-auth-clients", "no",
-		"--tls-cert-file", write("ca.crt", pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: https.Certificate().Raw})),
-		"--tls-key-file", write("key", pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})))
-	s := open(t, "rediss://"+address+"/2?timeout=1m", dir)
-	if s.Up() {
-		t.Error("the store is up without its password")
+	template.Subject.CommonName, template.NotAfter = fmt.Sprint(template.ExtKeyUsage), time.Now().Add(time.Hour)
+	template.NotBefore = time.Now().Add(-time.Hour)
+	c := &issued{parsed: template, signer: private}
+	authority = cmp.Or(authority, c)
+	certificate, err := x509.CreateCertificate(cryptorand.Reader, template, authority.parsed, public, authority.signer)
+	key, keyErr := x509.MarshalPKCS8PrivateKey(private)
+	if err := errors.Join(err, keyErr); err != nil {
+		t.Fatal(err)
 	}
-	write("password", []byte("\uFEFFa b\r\n"))
-	awaitUp(t, s)
+	c.certificate, c.key = pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: certificate}), pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})
+	return c
 }
