@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"slices"
 	"sync"
+	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/client-go/util/workqueue"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
@@ -20,6 +22,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -36,7 +39,13 @@ const (
 	ServiceMonitors Capability = "servicemonitors.monitoring.coreos.com"
 	// RoleScalingAdapters are Gangway's own, but an earlier version of its CRDs may be installed.
 	RoleScalingAdapters Capability = "rolescalingadapters.gangway.dev"
+
+	// kubernetesGangs has no CRD to watch. It appears when the API server restarts with a feature gate, so it is polled.
+	kubernetesGangs Capability = "podgroups.scheduling.k8s.io"
 )
+
+// pollInterval is how often an API without a CRD is checked.
+const pollInterval = 15 * time.Second
 
 // capabilityVersions are the versions that Gangway uses.
 var capabilityVersions = map[Capability]string{
@@ -52,6 +61,8 @@ func capabilityObjects(of Capability) []client.Object {
 	switch of {
 	case PodGroups:
 		return []client.Object{volcano.API.NewGang()}
+	case kubernetesGangs:
+		return []client.Object{kubernetes.API.NewGang()}
 	case Gateways:
 		return []client.Object{&gatewayv1.Gateway{}, &gatewayv1.GatewayClass{}}
 	case HTTPRoutes:
@@ -72,6 +83,8 @@ func capabilityObjects(of Capability) []client.Object {
 type Capabilities struct {
 	live      client.Reader
 	informers cache.Informers
+	// namespace is one that the manager watches; "" if it watches all.
+	namespace string
 
 	mu       sync.Mutex
 	known    map[Capability]cluster.CRDVersion
@@ -133,7 +146,7 @@ func (c *Capabilities) get(ctx context.Context, of Capability) (cluster.CRDVersi
 	s, ok := c.known[of]
 	if !ok {
 		var err error
-		if s, err = cluster.DetectCRD(ctx, c.live, string(of), capabilityVersions[of]); err != nil {
+		if s, err = c.detect(ctx, of); err != nil {
 			return cluster.CRDVersion{}, err
 		}
 	}
@@ -142,6 +155,14 @@ func (c *Capabilities) get(ctx context.Context, of Capability) (cluster.CRDVersi
 	}
 	c.known[of] = s
 	return s, nil
+}
+
+func (c *Capabilities) detect(ctx context.Context, of Capability) (cluster.CRDVersion, error) {
+	if of != kubernetesGangs {
+		return cluster.DetectCRD(ctx, c.live, string(of), capabilityVersions[of])
+	}
+	served, err := cluster.CanList(ctx, c.live, kubernetes.API.NewGangList(), c.namespace)
+	return cluster.CRDVersion{Available: served}, err
 }
 
 // startWatches calls the functions that OnServed registered, each one until it succeeds.
@@ -170,17 +191,21 @@ func (c *Capabilities) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Re
 	of := Capability(req.Name)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	now, err := cluster.DetectCRD(ctx, c.live, string(of), capabilityVersions[of])
+	now, err := c.detect(ctx, of)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
 	if err := c.startWatches(ctx, of, now); err != nil {
 		return ctrl.Result{}, err
 	}
+	var result ctrl.Result
+	if of == kubernetesGangs {
+		result.RequeueAfter = pollInterval
+	}
 	before, ok := c.known[of]
 	c.known[of] = now
 	if ok && before.Available == now.Available && slices.Equal(before.SpecFields, now.SpecFields) {
-		return ctrl.Result{}, nil
+		return result, nil
 	}
 	if ok {
 		ctrl.LoggerFrom(ctx).Info("optional API has changed", "served", now.Available)
@@ -194,10 +219,10 @@ func (c *Capabilities) Reconcile(ctx context.Context, req ctrl.Request) (ctrl.Re
 		default:
 		}
 	}
-	return ctrl.Result{}, nil
+	return result, nil
 }
 
-// SetupWithManager watches the metadata of the optional APIs' CRDs.
+// SetupWithManager watches the metadata of the optional APIs' CRDs, and polls the API that has none.
 func (c *Capabilities) SetupWithManager(mgr ctrl.Manager, opts controller.Options) error {
 	optional := predicate.NewPredicateFuncs(func(obj client.Object) bool {
 		_, ok := capabilityVersions[Capability(obj.GetName())]
@@ -206,6 +231,10 @@ func (c *Capabilities) SetupWithManager(mgr ctrl.Manager, opts controller.Option
 	err := builder.ControllerManagedBy(mgr).
 		Named("capability").
 		WatchesMetadata(&apiextensionsv1.CustomResourceDefinition{}, &handler.EnqueueRequestForObject{}, builder.WithPredicates(optional)).
+		WatchesRawSource(source.Func(func(_ context.Context, q workqueue.TypedRateLimitingInterface[ctrl.Request]) error {
+			q.Add(ctrl.Request{NamespacedName: client.ObjectKey{Name: string(kubernetesGangs)}})
+			return nil
+		})).
 		WithOptions(opts).
 		Complete(c)
 	if err != nil {

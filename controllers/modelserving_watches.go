@@ -20,7 +20,11 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -73,7 +77,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		Watches(&appsv1.ControllerRevision{}, enqueueOwner(r.pace), builder.WithPredicates(changedPredicate())).
 		Watches(&corev1.Node{}, enqueueTerminatingOn(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
 		WatchesMetadata(&corev1.Namespace{}, enqueueModelServings(mgr.GetCache(), client.Object.GetName), builder.WithPredicates(queuePredicate())).
-		WatchesRawSource(capabilities.Changes(all, PodGroups)).
+		WatchesRawSource(capabilities.Changes(all, PodGroups, kubernetesGangs)).
 		WithOptions(opts.controller())
 	c, err := routes.watch(b, routedModelServings).Build(r)
 	if err != nil {
@@ -81,23 +85,28 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	}
 	routes.watchLater(c, routedModelServings)
 	capabilities.OnServed(PodGroups, func(context.Context) error { return c.Watch(gangScheduler.changes(r)) })
-	capabilities.OnServed(PodGroups, func(ctx context.Context) error {
-		if err := gather.IndexPodGroups(ctx, indexer); err != nil {
-			return err
-		}
-		return c.Watch(source.Kind[client.Object](mgr.GetCache(), volcano.API.NewGang(), enqueueOwner(r.pace), podGroupPredicate()))
-	})
+	for capability, api := range map[Capability]gang.API{PodGroups: volcano.API, kubernetesGangs: kubernetes.API} {
+		capabilities.OnServed(capability, func(ctx context.Context) error {
+			if err := ownerindex.Add(ctx, indexer, api.NewGang()); err != nil {
+				return err
+			}
+			return c.Watch(source.Kind[client.Object](mgr.GetCache(), api.NewGang(), enqueueOwner(r.pace), podGroupPredicate()))
+		})
+	}
 	return nil
 }
 
-// gangSupport returns a function that reports which features the installed Volcano has.
+// gangSupport returns a function that reports which gang schedulers are installed, and their features.
 func gangSupport(c *Capabilities) func(context.Context) (state.GangSupport, error) {
 	return func(ctx context.Context) (state.GangSupport, error) {
-		podGroups, err := c.Served(ctx, PodGroups)
-		if err != nil || !podGroups {
-			return state.GangSupport{}, err
-		}
-		support, err := volcano.Support(func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
+		support, err := schedulers.Detect(
+			func(api gang.API) (bool, error) {
+				if api == kubernetes.API {
+					return c.Served(ctx, kubernetesGangs)
+				}
+				return c.Served(ctx, PodGroups)
+			},
+			func(field string) (bool, error) { return c.HasSpecField(ctx, PodGroups, field) })
 		return state.GangSupport(support), err
 	}
 }

@@ -78,6 +78,9 @@ func (o Options) controller() controller.Options {
 func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	opts = opts.withDefaults()
 	capabilities := NewCapabilities(mgr.GetAPIReader(), mgr.GetCache())
+	if len(opts.Namespaces) > 0 {
+		capabilities.namespace = opts.Namespaces[0]
+	}
 	routes, err := newRoutes(context.Background(), mgr, opts, capabilities)
 	if err != nil {
 		return err

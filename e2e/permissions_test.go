@@ -9,6 +9,7 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"maps"
 	"os"
 	"regexp"
 	"slices"
@@ -69,6 +70,8 @@ func checkPermissions(ctx context.Context) error {
 		return err
 	}
 	unused := granted.Difference(used)
+	// Only make e2e-newest has that API, and it leaves out the variants.
+	maps.DeleteFunc(unused, func(p permission, _ sets.Empty) bool { return p.resource == "podgroups.scheduling.k8s.io" })
 	var errs []error
 	// Only variants use some of the permissions.
 	if len(unused) > 0 && gangwaytesting.AllVariants() {

@@ -3,10 +3,13 @@ package webhooks
 import (
 	"context"
 	"reflect"
+	"slices"
+	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -32,8 +35,9 @@ func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *wor
 	case !reflect.DeepEqual(ms.Spec, old.Spec):
 		state = v.state(ctx, ms, modelServingTemplates(old))
 	case ms.Annotations[names.AnnotationQueue] != old.Annotations[names.AnnotationQueue]:
-		if s := <-v.cluster.observeScheduler(ctx, ms.Spec.SchedulerName, ms.Namespace, ms.Annotations); s != nil {
+		if s := <-v.cluster.observeGangs(ctx, ms); s != nil {
 			state.QueueRefusal = s.Refusal()
+			state.SchedulerIgnores = slices.DeleteFunc(s.Ignored(ms), func(f gang.Finding) bool { return strings.HasPrefix(f.Field, "spec") })
 		}
 	}
 	errs, warnings := validating.ModelServingUpdate(ms, old, state)
@@ -45,7 +49,7 @@ func (v *modelServingValidator) ValidateDelete(context.Context, *workloadv1alpha
 }
 
 func (v *modelServingValidator) state(ctx context.Context, ms *workloadv1alpha1.ModelServing, old []podTemplate) validating.ClusterState {
-	observed := v.cluster.observeScheduler(ctx, ms.Spec.SchedulerName, ms.Namespace, ms.Annotations)
+	observed := v.cluster.observeGangs(ctx, ms)
 	state := v.cluster.state(ctx, route.ForModelServing(ms))
 	state.PodTemplates, state.OldPodTemplates = v.pods.validate(ctx, ms.Namespace, modelServingTemplates(ms), old)
 	if s := <-observed; s != nil {

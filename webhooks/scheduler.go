@@ -7,24 +7,45 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// observeScheduler reads the gang scheduler while the caller does its dry runs. The result is nil for another scheduler,
+// observeGangs is observeScheduler for a ModelServing, which can also have the gangs of the default scheduler.
+func (c *clusterReader) observeGangs(ctx context.Context, ms *workloadv1alpha1.ModelServing) <-chan gang.Scheduler {
+	if !kubernetes.IsAskedFor(ms) {
+		return c.observeScheduler(ctx, ms.Spec.SchedulerName, ms.Namespace, ms.Annotations)
+	}
+	return inBackground(ctx, func(ctx context.Context) (gang.Scheduler, error) {
+		served, err := cluster.CanList(ctx, c.live, kubernetes.API.NewGangList(), ms.Namespace)
+		if err != nil {
+			return nil, err
+		}
+		return kubernetes.Scheduler{Served: served}, nil
+	})
+}
+
+// observeScheduler reads Volcano while the caller does its dry runs. The result is nil for another scheduler,
 // and if it is not installed.
 func (c *clusterReader) observeScheduler(ctx context.Context, name, namespace string, annotations map[string]string) <-chan gang.Scheduler {
-	result := make(chan gang.Scheduler, 1)
 	if name != names.SchedulerVolcano {
-		close(result)
-		return result
+		none := make(chan gang.Scheduler)
+		close(none)
+		return none
 	}
+	return inBackground(ctx, func(ctx context.Context) (gang.Scheduler, error) { return c.readScheduler(ctx, namespace, annotations) })
+}
+
+func inBackground(ctx context.Context, read func(context.Context) (gang.Scheduler, error)) <-chan gang.Scheduler {
+	result := make(chan gang.Scheduler, 1)
 	go func() {
 		ctx, cancel := context.WithTimeout(ctx, dryRunTimeout)
 		defer cancel()
-		s, err := c.readScheduler(ctx, namespace, annotations)
+		s, err := read(ctx)
 		if err != nil {
 			ctrl.LoggerFrom(ctx).Error(err, "Queue and features of the gang scheduler not validated")
 		}

@@ -176,6 +176,7 @@ rules:
   - update
   - watch
 - apiGroups:
+  - scheduling.k8s.io
   - scheduling.volcano.sh
   resources:
   - podgroups

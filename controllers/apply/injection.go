@@ -66,7 +66,7 @@ func (r *run) send(ctx context.Context, obj client.Object) error {
 		return nil
 	case !mayBeCausedByGate(err):
 		return err
-	case apierrors.IsInvalid(err) && strings.Contains(err.Error(), injection.GatePrefix):
+	case apierrors.IsInvalid(err) && strings.Contains(err.Error(), injection.Prefix):
 		return r.sendComplete(ctx, pod, skip{resultNotCalled, "the namespace is exempt from the webhook, the " +
 			"MutatingWebhookConfiguration gangway-mutating is missing or changed, or an older version of Gangway has answered"})
 	}

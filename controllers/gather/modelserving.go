@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -117,7 +118,7 @@ func (g *ModelServings) addOrphans(ctx context.Context, s *state.Snapshot) error
 		lists = append(lists, api.NewGangList())
 	}
 	for _, list := range lists {
-		if err := g.list(ctx, s.ModelServing, orphansOf(s.ModelServing.Name), list); err != nil {
+		if err := g.list(ctx, s.ModelServing, ownerindex.OrphansOf(s.ModelServing.Name), list); err != nil {
 			return err
 		}
 		items, err := meta.ExtractList(list)

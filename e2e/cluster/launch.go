@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -103,6 +104,34 @@ func (c *Cluster) restart(ctx context.Context, name string, ready func(context.C
 		return err
 	}
 	return p.Await(ctx, ready)
+}
+
+// ServePodGroups restarts the control plane with or without the PodGroups of Kubernetes 1.37.
+func (c *Cluster) ServePodGroups(ctx context.Context, served bool) error {
+	for _, name := range []string{apiServerName, kcmName, ksName} {
+		p, ready := c.state.process(name), Healthy(fmt.Sprintf("https://%s/healthz", address(c.state.Ports[name])))
+		// Of a repeated flag, the last value counts.
+		p.Command = append(p.Command, fmt.Sprint("--feature-gates=GenericWorkload=", served))
+		if name == apiServerName {
+			p.Command, ready = append(p.Command, fmt.Sprint("--runtime-config=scheduling.k8s.io/v1beta1=", served)), c.apiServerReady
+		}
+		// An API server with open watches would take its time to stop.
+		if err := p.kill(syscall.SIGKILL); err != nil {
+			return err
+		}
+		// The threads of a killed process keep its port for a moment.
+		portIsFree := func(ctx context.Context) error {
+			l, err := new(net.ListenConfig).Listen(ctx, "tcp", p.Address)
+			if err != nil {
+				return err
+			}
+			return l.Close()
+		}
+		if err := errors.Join(poll(ctx, programLimit, portIsFree), c.restart(ctx, name, ready)); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Exited returns a channel that is closed when the program exits.

@@ -1,5 +1,5 @@
-// Package injection is the contract between the controller, which sends a Pod without its scheduler and gang
-// annotations, and the Pod webhook, which injects them.
+// Package injection is the contract between the controller, which sends a Pod without its scheduler and its
+// gang, and the Pod webhook, which injects them.
 //
 // The scheduler of a stored Pod cannot be changed, so a Pod that has missed the webhook would have to be found and
 // replaced. Instead, its scheduling gate has a name that is invalid on purpose. The API server validates a Pod after
@@ -17,6 +17,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
@@ -26,7 +27,12 @@ const (
 	Webhook = "pod.gangway.dev"
 	// GatePrefix is followed by the scheduler of the Pod's revision in the name of the gate. So all replicas of the
 	// webhook give the same answer, whichever revisions their caches have.
-	GatePrefix = "gangway.dev/inject="
+	GatePrefix = Prefix + "="
+	// JoinAnnotation has the name of the PodGroup of Kubernetes that the Pod joins, which only the planner knows. An older
+	// webhook leaves it, so that the Pod is rejected rather than stored without its gang.
+	JoinAnnotation = Prefix + "-group="
+	// Prefix starts both of these invalid names.
+	Prefix = "gangway.dev/inject"
 )
 
 // Annotations returns the gang annotations of a Pod with that scheduler, as the planner computes them.
@@ -40,7 +46,7 @@ func Annotations(pod *corev1.Pod, scheduler string) map[string]string {
 	return member.Annotations
 }
 
-// Gate returns a copy of a complete Pod with the gate instead of its scheduler and gang annotations. It returns nil
+// Gate returns a copy of a complete Pod with the gate instead of its scheduler and its gang. It returns nil
 // if the webhook would not restore the Pod, which happens if the ModelServing leaves the scheduler to the template.
 func Gate(complete *corev1.Pod) *corev1.Pod {
 	scheduler := complete.Spec.SchedulerName
@@ -55,6 +61,9 @@ func Gate(complete *corev1.Pod) *corev1.Pod {
 			return nil
 		}
 		delete(pod.Annotations, key)
+	}
+	if name := kubernetes.API.GangOf(pod); name != "" {
+		pod.Annotations[JoinAnnotation], pod.Spec.SchedulingGroup = name, nil
 	}
 	pod.Spec.SchedulerName = ""
 	pod.Spec.SchedulingGates = append(pod.Spec.SchedulingGates, corev1.PodSchedulingGate{Name: gate})

@@ -12,6 +12,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -334,7 +335,8 @@ func (x *explanation) history(p position) []*corev1.Event {
 			return slices.Contains(fields, field) || slices.Contains(updates, field) && e.Reason != workloadv1alpha1.EventRoleRunning
 		case e.InvolvedObject.Kind == "PodGroup":
 			// Volcano also reports "0/6 tasks in gang unschedulable" while it places the Pods.
-			return e.InvolvedObject.Name == p.group && !strings.HasPrefix(e.Message, "0/")
+			name := e.InvolvedObject.Name
+			return (name == p.group || name == naming.ReplicaGang(p.group, p.roleID)) && !strings.HasPrefix(e.Message, "0/")
 		default:
 			return e.InvolvedObject.Kind == "Pod" && e.InvolvedObject.Name == p.pod
 		}

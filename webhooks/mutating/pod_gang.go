@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/injection"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -19,8 +20,8 @@ import (
 type Injection struct {
 	// SchedulerName is the scheduler of the Pod's revision. If it is empty, the Pod keeps its own.
 	SchedulerName string
-	// Annotations assign the Pod to its PodGroup. They are set only for Volcano: Gangway creates no
-	// PodGroups for other schedulers.
+	// Annotations assign the Pod to its PodGroup. They are set only for Volcano. For the default
+	// scheduler, Apply and Patch set the schedulingGroup that the controller has asked for.
 	Annotations map[string]string
 }
 
@@ -58,6 +59,10 @@ func (in Injection) Apply(pod *corev1.Pod) {
 		pod.Spec.SchedulingGates = slices.Delete(pod.Spec.SchedulingGates, i, i+1)
 	}
 	delete(pod.Annotations, gate.Name)
+	if name, asked := pod.Annotations[injection.JoinAnnotation]; asked {
+		delete(pod.Annotations, injection.JoinAnnotation)
+		kubernetes.API.Join(pod, name)
+	}
 	if in.SchedulerName != "" {
 		pod.Spec.SchedulerName = in.SchedulerName
 	}
@@ -80,6 +85,10 @@ func (in Injection) Patch(pod *corev1.Pod) []jsonpatch.JsonPatchOperation {
 	}
 	if _, ok := pod.Annotations[gate.Name]; ok {
 		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(gate.Name), nil))
+	}
+	if name, asked := pod.Annotations[injection.JoinAnnotation]; asked {
+		ops = append(ops, jsonpatch.NewOperation("remove", "/metadata/annotations/"+escape.Replace(injection.JoinAnnotation), nil),
+			jsonpatch.NewOperation("add", "/spec/schedulingGroup", corev1.PodSchedulingGroup{PodGroupName: &name}))
 	}
 	if in.SchedulerName != "" && pod.Spec.SchedulerName != in.SchedulerName {
 		ops = append(ops, jsonpatch.NewOperation("add", "/spec/schedulerName", in.SchedulerName))

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/validation"
 
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/injection"
 	. "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -22,23 +23,30 @@ func TestGatedPodBecomesThePlannedPod(t *testing.T) {
 	for name, tc := range map[string]struct {
 		ofRevision, current string
 		gateDropped         bool
+		podGroup            string
 	}{
-		"gang":                                 {"volcano", "volcano", false},
-		"older revision with a gang":           {"volcano", "other", false},
-		"older revision without a gang":        {"default-scheduler", "volcano", false},
-		"another webhook has dropped the gate": {"volcano", "volcano", true},
+		"gang":                                 {"volcano", "volcano", false, ""},
+		"older revision with a gang":           {"volcano", "other", false, ""},
+		"older revision without a gang":        {"default-scheduler", "volcano", false, ""},
+		"another webhook has dropped the gate": {"volcano", "volcano", true, ""},
+		"a PodGroup of Kubernetes":             {"default-scheduler", "default-scheduler", false, "sample-0-main-0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			ms := MakeModelServing("sample").Role(MakeRole("main").Obj()).Obj()
 			ms.Spec.SchedulerName = tc.ofRevision
 			planned := children.Pod(ms, revision.TemplateOf(ms), "abc", children.PodID{Role: "main"})
 			ms.Spec.SchedulerName = tc.current
+			marks := 1
+			if tc.podGroup != "" {
+				kubernetes.API.Join(planned, tc.podGroup)
+				marks++
+			}
 
 			pod := injection.Gate(planned)
-			if pod.Spec.SchedulerName != "" || len(pod.Spec.SchedulingGates) != 1 || len(pod.Annotations) != 1 {
+			if pod.Spec.SchedulerName != "" || pod.Spec.SchedulingGroup != nil || len(pod.Spec.SchedulingGates) != 1 || len(pod.Annotations) != marks {
 				t.Fatalf("want only the gate and its annotation, got %v", pod)
 			}
-			if len(validation.ValidateAnnotations(pod.Annotations, nil)) == 0 {
+			if len(validation.ValidateAnnotations(pod.Annotations, nil)) < marks {
 				t.Error("the Pod could be stored without the webhook")
 			}
 			pod.Spec.SchedulerName = corev1.DefaultSchedulerName // as the API server does

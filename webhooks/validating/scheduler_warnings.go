@@ -11,7 +11,7 @@ var (
 	})
 	warnSchedulerIgnores = newRule(Rule{
 		ID: "scheduler-ignores", Effect: Warns, Field: "spec",
-		Requirement: "the installed Volcano, or its configuration, ignores a field or cannot keep the Pods of a role replica together",
+		Requirement: "the gang scheduler, or its configuration, ignores a field or cannot keep the Pods of a role replica together",
 		Example:     "networkTopology without the plugin network-topology-aware; an entry Pod without requests",
 		Fix:         "see the message",
 	})

@@ -56,6 +56,7 @@ type ModelServingSpec struct {
 	Replicas *int32 `json:"replicas,omitempty"`
 
 	// SchedulerName is the scheduler of all Pods. With "volcano", each ServingGroup is a gang.
+	// So it is with "default-scheduler" and a gangPolicy, if the cluster serves the PodGroups of Kubernetes.
 	// +optional
 	// +kubebuilder:default=volcano
 	SchedulerName string `json:"schedulerName,omitempty"`

@@ -38,6 +38,7 @@ var owned = []kind{
 	kindOf("", "v1", "Pod", "pods"),
 	kindOf("", "v1", "Service", "services"),
 	kindOf("scheduling.volcano.sh", "v1beta1", "PodGroup", "podgroups"),
+	kindOf("scheduling.k8s.io", "v1beta1", "PodGroup", "podgroups.scheduling.k8s.io"),
 	kindOf("gateway.networking.k8s.io", "v1", "HTTPRoute", "httproutes"),
 	kindOf("monitoring.coreos.com", "v1", "ServiceMonitor", "servicemonitors"),
 }

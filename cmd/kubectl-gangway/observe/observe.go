@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -48,8 +49,10 @@ func New(source Source) (*Observer, error) {
 	if err := gather.Index(context.Background(), cache); err != nil {
 		return nil, err
 	}
-	if err := gather.IndexPodGroups(context.Background(), cache); err != nil {
-		return nil, err
+	for _, api := range schedulers.APIs {
+		if err := ownerindex.Add(context.Background(), cache, api.NewGang()); err != nil {
+			return nil, err
+		}
 	}
 	if err := gather.IndexRoutes(context.Background(), cache); err != nil {
 		return nil, err
@@ -83,14 +86,11 @@ func New(source Source) (*Observer, error) {
 	}, nil
 }
 
-// gangSupport returns the features of the installed Volcano.
+// gangSupport returns which gang schedulers are installed, and their features.
 func gangSupport(source Source) (state.GangSupport, error) {
-	podGroup := volcano.API.GangKind()
-	has, err := source.HasKind(podGroup)
-	if err != nil || !has {
-		return state.GangSupport{}, err
-	}
-	support, err := volcano.Support(func(field string) (bool, error) { return source.HasSpecField(podGroup, field) })
+	support, err := schedulers.Detect(
+		func(api gang.API) (bool, error) { return source.HasKind(api.GangKind()) },
+		func(field string) (bool, error) { return source.HasSpecField(volcano.API.GangKind(), field) })
 	return state.GangSupport(support), err
 }
 

@@ -2,7 +2,6 @@ package observe
 
 import (
 	"context"
-	"fmt"
 	"reflect"
 	"slices"
 
@@ -46,7 +45,10 @@ func (r *reader) IndexField(_ context.Context, obj client.Object, field string, 
 	return nil
 }
 
-func indexKey(obj runtime.Object, field string) string { return fmt.Sprintf("%T/%s", obj, field) }
+func indexKey(obj runtime.Object, field string) string {
+	t := reflect.TypeOf(obj).Elem() // Both kinds of gangs are a v1beta1.PodGroup.
+	return t.PkgPath() + "." + t.Name() + "/" + field
+}
 
 func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Object, opts ...client.GetOption) error {
 	err := r.source.Get(ctx, key, obj, opts...)

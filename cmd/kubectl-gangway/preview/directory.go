@@ -17,6 +17,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -104,7 +105,8 @@ func (p *planner) addPods(ctx context.Context, old *workloadv1alpha1.ModelServin
 	ms := *s.ModelServing
 	ms.Status = f.End.ModelServing.Status
 	s.ModelServing = &ms
-	s.Revisions, s.Pods, s.Services, s.PodGroups = f.End.Revisions, f.End.Pods, f.End.Services, f.End.PodGroups
+	s.Revisions, s.Pods, s.Services = f.End.Revisions, f.End.Pods, f.End.Services
+	s.PodGroups, s.Gang.Scheduler = schedulers.Store(schedulers.Gangs(f.End.PodGroups, f.End.Gang.Scheduler), s.Gang.Scheduler)
 	s.Route.Service, s.Route.HTTPRoute = f.End.Route.Service, f.End.Route.HTTPRoute
 	return nil
 }

@@ -12,7 +12,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
@@ -45,7 +46,7 @@ func ofModelServing(s state.Snapshot, o explain.Observed) Model {
 	if update != nil && (update.Status == metav1.ConditionTrue || slices.ContainsFunc(x.Groups, isOutdated)) {
 		m.Rollout = update.Message
 	}
-	t := tree{ms: ms, writes: plannedWrites(x.Sequences)}
+	t := tree{ms: ms, writes: plannedWrites(x.Sequences), gangs: schedulers.Of(gang.Support(s.Gang))}
 	for i := range x.Groups {
 		m.Parts = append(m.Parts, t.group(&x.Groups[i]))
 	}
@@ -65,7 +66,7 @@ func leftObjects(s state.Snapshot) []Part {
 	for _, p := range s.Pods {
 		parts = append(parts, pod(&state.Pod{Pod: p, Ready: state.IsReady(p)}, names.Revision(s.ModelServing.Name, p.Labels[names.LabelRevision])))
 	}
-	for _, pg := range s.PodGroups {
+	for _, pg := range schedulers.Gangs(s.PodGroups, s.Gang.Scheduler) {
 		parts = append(parts, object("PodGroup", pg, Exists, true))
 	}
 	for _, service := range s.Services {
@@ -92,6 +93,7 @@ func plannedWrites(sequences []action.Sequence) map[string]action.Verb {
 type tree struct {
 	ms     *workloadv1alpha1.ModelServing
 	writes map[string]action.Verb
+	gangs  schedulers.Set
 }
 
 // add adds an object to the parts. One without a state does not exist. An object that the planner creates or deletes now is shown as Missing
@@ -108,6 +110,20 @@ func (t tree) add(parts *[]Part, p Part) {
 	}
 }
 
+// podGroup shows a gang as pending only if the group has no Pods yet, or some are its members. The scheduler never reports on
+// one whose Pods are older than it.
+func podGroup(pg gang.Object, g *state.Group) Part {
+	api := schedulers.APIOf(pg)
+	hasMember := slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool {
+		return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return api.GangOf(p.Pod) == pg.GetName() })
+	})
+	s := api.State(pg)
+	if !s.Running && g.HasPods() && !hasMember {
+		return object("PodGroup", pg, Exists, true)
+	}
+	return object("PodGroup", pg, State(s.Phase), s.Running)
+}
+
 func (t tree) group(g *plan.GroupState) Part {
 	out := Part{Kind: "ServingGroup", Name: g.Name, State: Available, Healthy: true, Revision: g.RevisionName}
 	switch {
@@ -118,12 +134,12 @@ func (t tree) group(g *plan.GroupState) Part {
 	case g.Outdated:
 		out.State = Outdated
 	}
-	podGroup := Part{Kind: "PodGroup", Name: g.Name}
-	if pg := g.PodGroup; pg != nil {
-		gang := volcano.API.State(pg)
-		podGroup = object("PodGroup", pg, State(gang.Phase), gang.Running)
+	if t.gangs.Main(g.Name, g.PodGroup) == nil {
+		t.add(&out.Parts, Part{Kind: "PodGroup", Name: g.Name})
 	}
-	t.add(&out.Parts, podGroup)
+	for _, pg := range t.gangs.OfGroup(g.Name, g.PodGroup) {
+		t.add(&out.Parts, podGroup(pg, g.Group))
+	}
 	for _, role := range t.roles(g) {
 		if p := t.role(g, role); len(p.Parts) > 0 {
 			out.Parts = append(out.Parts, p)

@@ -18,6 +18,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -166,6 +167,7 @@ func (r *runner) targets(args []string) ([]target, error) {
 		{&workloadv1alpha1.ModelServingList{}, named},
 		{&corev1.PodList{}, labeled},
 		{volcano.API.NewGangList(), labeled},
+		{kubernetes.API.NewGangList(), labeled},
 		{&gatewayv1.HTTPRouteList{}, named},
 	}, nil
 }

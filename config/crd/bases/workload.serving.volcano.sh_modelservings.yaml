@@ -477,7 +477,9 @@ spec:
               schedulerName:
                 default: volcano
                 description: 'SchedulerName is the scheduler of all Pods. With "volcano",
-                  each ServingGroup is a gang. Default: volcano.'
+                  each ServingGroup is a gang. So it is with "default-scheduler" and
+                  a gangPolicy, if the cluster serves the PodGroups of Kubernetes.
+                  Default: volcano.'
                 type: string
               template:
                 description: Template describes one ServingGroup.

@@ -53,6 +53,21 @@ func Of(support gang.Support) Set {
 	}
 }
 
+// Detect returns which schedulers a cluster has. hasSpecField is about Volcano's PodGroups.
+func Detect(isServed func(gang.API) (bool, error), hasSpecField func(string) (bool, error)) (support gang.Support, err error) {
+	served, err := isServed(volcano.API)
+	if served && err == nil {
+		support, err = volcano.Support(hasSpecField)
+	}
+	if err != nil {
+		return support, err
+	}
+	if served, err = isServed(kubernetes.API); served {
+		support.Scheduler = WithKubernetes(support)
+	}
+	return support, err
+}
+
 // WithKubernetes returns the value of support.Scheduler for a cluster that serves the PodGroups of Kubernetes.
 func WithKubernetes(support gang.Support) gang.Scheduler {
 	s := Of(support)

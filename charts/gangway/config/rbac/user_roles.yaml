@@ -20,7 +20,7 @@ rules:
 - apiGroups: [gangway.dev]
   resources: [rolescalingadapters, rolescalingadapters/status, rolescalingadapters/scale, tokenpolicies]
   verbs: [get, list, watch]
-- apiGroups: [scheduling.volcano.sh]
+- apiGroups: [scheduling.k8s.io, scheduling.volcano.sh]
   resources: [podgroups]
   verbs: [get, list, watch]
 - apiGroups: [gateway.networking.k8s.io]
