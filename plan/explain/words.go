@@ -6,6 +6,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 )
 
 // writeReasons says why a planner requests a write. The keys are the values of action.Action.Reason.
@@ -41,6 +42,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitEscalation:  {"recreates the ServingGroup, because a recreated role replica has missed its deadline", "OBJECTS"},
 	action.WaitUnproven:    {"replaces UNIT", "the first Pods of the new revision to serve; until then it is unproven, and reaches no more than maxUnavailable and maxSurge allow"},
 	action.WaitCapacity:    {"creates UNIT", "ServingGroup OBJECTS to be scheduled, because the free nodes are reserved for it"},
+	arbiter.WaitGang:       {"creates UNIT", "the required replicas of the ServingGroup to be scheduled"},
 	action.WaitDrain:       {"deletes the remaining Pods", "OBJECTS to finish the open requests"},
 	action.WaitQueue:       {"replaces UNIT", "queue OBJECTS to be open, because new Pods would not be scheduled"},
 	action.WaitImages:      {"changes the images of UNIT in place", "OBJECTS to finish the open requests"},

@@ -72,7 +72,7 @@ func TestAllReasonsOfThePlannersHaveWords(t *testing.T) {
 	for reason := range waitWords {
 		waits = append(waits, string(reason))
 	}
-	expectKeys(t, "waitWords", constants(t, "../action", "Wait"), waits)
+	expectKeys(t, "waitWords", append(constants(t, "../action", "Wait"), constants(t, "../internal/arbiter", "Wait")...), waits)
 
 	var documented []string
 	for _, row := range gangwaytesting.MarkdownTable(t, "docs/status.md", "## Reasons") {

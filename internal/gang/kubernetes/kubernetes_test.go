@@ -54,8 +54,10 @@ func TestRequiredReplicasGetNodesFirstAndTogether(t *testing.T) {
 	c := newCluster(t, model(), 2)
 	c.expect(pending, "m-0=3: a-0-0? b-0-0? b-0-1?")
 	why := fmt.Sprint(explain.ModelServing(c.snapshot(), explain.Observed{Now: c.now}))
-	if want := "0 of the 3 Pods that its gang requires are scheduled: " + noRoom; !strings.Contains(why, want) {
-		t.Errorf("%q is not in %s", want, why)
+	for _, want := range []string{"0 of the 3 Pods that its gang requires are scheduled: " + noRoom, "creates role replica b-1", "the required replicas"} {
+		if !strings.Contains(why, want) {
+			t.Errorf("%q is not in %s", want, why)
+		}
 	}
 	c.room = 4
 	c.expect(scheduled, required, "m-0-b-1=2: b-1-0? b-1-1?")

@@ -10,6 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/recovery"
 )
 
+// WaitGang holds back an optional role replica that has a gang of its own until the required ones have nodes.
+const WaitGang action.WaitReason = "Gang"
+
 // Drain is what open requests delay in a group.
 type Drain struct {
 	// Deletions are the Pods for whose requests deletions wait.
@@ -151,6 +154,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			quota = o.QuotaExceeded
 		case reason != "":
 			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
+		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
+			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case r.Protected && r.ActivePods > 0 && !o.Paused && r.Target() != o.Update:
