@@ -139,6 +139,15 @@ func TestModelsWithoutCORSFollowTheirEngine(t *testing.T) {
 	if got := seenByPage(t, b, myPage, "GET /v1/models", ""); got != "200 [{plain}]" {
 		t.Errorf("without any filter, got %s", got)
 	}
+	// With paths, a second route closes all others.
+	s.Tables[0].Hosts[0].Routes[0].Match.Path.Value = "/v1/chat"
+	closed := &ir.Route{Name: "closed", Match: all, Status: http.StatusNotFound}
+	closed.Match.Headers = s.Tables[0].Hosts[0].Routes[0].Match.Headers
+	s.Tables[0].Hosts[0].Routes = append(s.Tables[0].Hosts[0].Routes, closed)
+	b = newBed(t, s)
+	if got := seenByPage(t, b, myPage, "OPTIONS /v1/models", "", askToSendIt); got != "200 authorization,content-type" {
+		t.Errorf("the preflight for a list that is not among the paths gets %s", got)
+	}
 }
 
 func TestKeyAsASubprotocol(t *testing.T) {

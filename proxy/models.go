@@ -116,6 +116,12 @@ func (e *exchange) preflight(r *http.Request) (*http.Response, error) {
 	if r.Header[routing.ModelHeader] = header; header == nil {
 		delete(r.Header, routing.ModelHeader)
 	}
+	// The data plane serves the list of models also where their paths leave it out.
+	if least >= refusesPage && e.path == "/v1/models" {
+		if allowed := e.askEngine(r, e.host.models); allowed != nil {
+			return e.reply(http.StatusOK, allowed, ""), nil
+		}
+	}
 	if best == nil {
 		return e.refuseForHost(r, errNoRoute)
 	}

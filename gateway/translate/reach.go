@@ -87,7 +87,7 @@ func (r *ruleReader) closeUnlistedPaths() {
 			closed.Insert(model)
 			x.Route = &ir.Route{
 				Name: x.Name, Match: ir.Match{Path: allPaths, Headers: x.Match.Headers},
-				Status: http.StatusNotFound, Filters: referTo(reach.Rules{Unlisted: true}),
+				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(reach.Rules{Unlisted: true}),
 			}
 			x.index, x.unlisted = len(r.routes), true
 			r.routes = append(r.routes, x)

@@ -20,6 +20,8 @@ import (
 const (
 	allowOrigin      = "Access-Control-Allow-Origin"
 	allowCredentials = "Access-Control-Allow-Credentials"
+	allowHeaders     = "Access-Control-Allow-Headers"
+	requestHeaders   = "Access-Control-Request-Headers"
 	requestMethod    = "Access-Control-Request-Method"
 
 	// engineTimeout is how long the list of models waits for an engine.
@@ -52,8 +54,8 @@ func permits(h http.Header, r *http.Request) bool {
 	if h[allowOrigin] == nil || !routing.IsPreflight(r) {
 		return h[allowOrigin] != nil
 	}
-	for name := range strings.SplitSeq(r.Header.Get("Access-Control-Request-Headers"), ",") {
-		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(h["Access-Control-Allow-Headers"], name) {
+	for name := range strings.SplitSeq(r.Header.Get(requestHeaders), ",") {
+		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(h[allowHeaders], name) {
 			return false
 		}
 	}
@@ -85,9 +87,9 @@ func AskEngine(r *http.Request, engine http.RoundTripper) http.Header {
 	return h
 }
 
-// Open returns the headers that let the page of a request read the response.
+// Open returns the headers that let the page of a request read the response. A preflight gets the headers that it asks for.
 func Open(r *http.Request) http.Header {
-	return http.Header{allowOrigin: {r.Header.Get("Origin")}, "Vary": {"Origin"}}
+	return http.Header{allowOrigin: {r.Header.Get("Origin")}, allowHeaders: r.Header[requestHeaders], "Vary": {"Origin"}}
 }
 
 // Withdraw removes what an engine has allowed. Engines allow all pages by default, which would defeat a filter.
