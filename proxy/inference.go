@@ -62,7 +62,7 @@ func withInference(t target, next handler) handler {
 		e.atEnd(i.end)
 		// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
 		exact := len(e.accounts) > 0 || e.scan.request != nil
-		if e.span.Sampled() {
+		if e.span.Sampled() && operation.Known() { // Other bodies need not be in memory.
 			e.span.AsksModel(&i.call.Operation, e.requestedModel(r))
 		}
 		if exact {

@@ -153,6 +153,22 @@ func TestSpansShowWhatHasFailed(t *testing.T) {
 	}
 }
 
+func TestTracingDoesNotHoldBackAnUpload(t *testing.T) {
+	began := make(chan struct{})
+	b := newTraced(t, snapshot(backend(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		close(began)
+		_, _ = io.Copy(io.Discard, r.Body)
+	}))))
+	c := b.begin(t, "80", "POST /upload HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\n1\r\na\r\n")
+	select {
+	case <-began:
+	case <-time.After(waitLimit):
+		t.Fatal("the server gets nothing before the end of the body")
+	}
+	_, _ = io.WriteString(c, "0\r\n\r\n")
+	expectStatus(t, c, http.StatusOK)
+}
+
 func TestAWebSocketIsTraced(t *testing.T) {
 	b := newTraced(t, snapshot(backend(t, websocket.Handler(func(c *websocket.Conn) { _, _ = io.Copy(c, c) }))))
 	c := b.webSocket(t)

@@ -19,11 +19,8 @@ var conventional = map[string]string{
 // providers name the API that a client uses, whoever serves it.
 var providers = map[inference.Dialect]string{inference.OpenAI: "openai", inference.Anthropic: "anthropic", inference.Ollama: "ollama"}
 
-// AsksModel describes a request to a model as the conventions for generative AI do. The model can be empty.
+// AsksModel describes a known operation as the conventions for generative AI do. The model can be empty.
 func (s *Request) AsksModel(o *inference.Operation, model string) {
-	if !o.Known() {
-		return
-	}
 	operation, model := cmp.Or(conventional[o.Name], o.Name), text(model)
 	s.span.SetName(strings.TrimSpace(operation + " " + model))
 	s.span.SetAttributes(semconv.GenAIOperationNameKey.String(operation), semconv.GenAIProviderNameKey.String(providers[o.Dialect]))
