@@ -125,7 +125,7 @@ func (all *plugins) configure(t *routing.Table, o *Options) {
 	}
 }
 
-// retire stops the timers of a version once it is loaded. p can be nil.
+// retire ends the instances of a version once it is loaded. p can be nil.
 func (p *plugin) retire() {
 	if p == nil {
 		return

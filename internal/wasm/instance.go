@@ -33,6 +33,8 @@ type instance struct {
 	err error
 	// complaint is the last error that the current callback has logged. SDKs report their panics so.
 	complaint string
+	// stderr is logged after the callback, because Go prints a panic word by word.
+	stderr []byte
 
 	started, allocating, configuring bool
 
@@ -125,8 +127,8 @@ func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 	j.add(this)
 	in.stream, in.complaint, in.configuring = s, "", c == onConfigure
 	err := in.run(this, in.timeFor(s))
-	in.stream = nil
-	if err == nil {
+	in.print(levelError, in.stderr)
+	if in.stream, in.stderr = nil, nil; err == nil {
 		return uint32(in.stack[0])
 	}
 	if err = in.report(callbacks[c].name, err); !hasOthers {
@@ -219,7 +221,7 @@ func (in *instance) closeModule() {
 // grown reports whether large bodies have taken more memory than other instances can have. A module cannot return any.
 func (in *instance) grown() bool { return int64(len(in.memory.bytes)) > in.plugin.config.MaxMemory }
 
-// forget removes the context of a request. After the last one, an instance ends if a new one is better.
+// forget removes the context of a request.
 func (in *instance) forget(s *Stream) {
 	if in.streams[s.id] == s {
 		for _, c := range [...]callback{onDone, onLog, onDelete} {
@@ -227,7 +229,12 @@ func (in *instance) forget(s *Stream) {
 		}
 		delete(in.streams, s.id)
 	}
-	if spent := in.restored || in.grown(); spent && len(in.streams) == 0 && in.err == nil {
+	in.endIfSpent()
+}
+
+// endIfSpent ends an instance without requests if a new one is better, or none is needed. Until then, its Module keeps it.
+func (in *instance) endIfSpent() {
+	if spent := in.restored || in.grown() || in.plugin.retired.Load(); spent && len(in.streams) == 0 && in.err == nil {
 		in.end(ErrClosed)
 	}
 }
@@ -244,7 +251,7 @@ func (in *instance) setTickPeriod(period time.Duration) {
 func (in *instance) tick() {
 	in.slot.Lock()
 	defer in.slot.Unlock()
-	if in.tickPeriod == 0 || in.plugin.retired.Load() && len(in.streams) == 0 {
+	if in.tickPeriod == 0 {
 		return
 	}
 	in.call(onTick, nil, rootContext)

@@ -77,14 +77,14 @@ func TestOneRequestCutsNoOtherStream(t *testing.T) {
 	// An empty text says that the request passes. The name of a host function says that the plugin did not panic.
 	for action, want := range map[string]string{
 		"http call": "", "grpc call": "", "grpc stream": "", "grpc send": "", "grpc cancel": "", "foreign": "", "find queue": "", "use queue": "",
-		"done": "", "root context": "", "long metric": "", "many metrics": "", "panic at the end": "",
+		"done": "", "root context": "", "long metric": "", "many metrics": "", "much shared data": "", "panic at the end": "",
 
 		"line break": "proxy_add_header_map_value: an argument is invalid", "long header": "proxy_add_header_map_value: the limit",
-		"long property": "proxy_set_property: the limit", "much shared data": "proxy_set_shared_data: the limit",
-		"absent body": "proxy_set_buffer_bytes", "invalid reply": "proxy_send_local_response", "unknown metric": "proxy_increment_metric",
+		"long property": "proxy_set_property: the limit",
+		"absent body":   "proxy_set_buffer_bytes", "invalid reply": "proxy_send_local_response", "unknown metric": "proxy_increment_metric",
 		"new queue": "proxy_register_shared_queue", "grpc status": "proxy_get_status", "tcp stream": "proxy_continue_stream",
 
-		"panic": "proxy_on_request_headers", "allocate": "proxy_on_request_headers", "loop": "it ran for more", "timer": "proxy_on_tick",
+		"panic": `after logging "panic: no\n`, "allocate": "out of memory", "loop": "it ran for more", "timer": "proxy_on_tick",
 	} {
 		t.Run(action, func(t *testing.T) {
 			p := startStrict(t, time.Minute)
@@ -201,6 +201,31 @@ func TestLimitsGrowWithTheBody(t *testing.T) {
 	body, _ := chat(16 << 20)
 	if _, _, err := post(fixed, body); !errors.Is(err, ErrFailed) {
 		t.Errorf("got %v with more than the memory that the user has set", err)
+	}
+}
+
+func TestStreamsOutliveARequestThatAlmostFillsTheMemory(t *testing.T) {
+	for name, send := range map[string]func(*Plugin) error{
+		"the heap may double": func(p *Plugin) error {
+			_, err := begin(p, "borrow", "")
+			return err
+		},
+		"a collection is open": func(p *Plugin) error {
+			_, _, err := post(p, []byte(`{"messages":[`+strings.Repeat("{},", 50_000)+`{}]}`))
+			return err
+		},
+	} {
+		p := startStrict(t, time.Minute)
+		c := newClient(t, p, "a")
+		if err := send(p); err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		for i := range 200 {
+			if err := c.receive(strings.Repeat("x", 30_000)); err != nil {
+				t.Errorf("%s: part %d of another stream: %v", name, i, err)
+				break
+			}
+		}
 	}
 }
 

@@ -102,7 +102,7 @@ func Check(binary []byte, s settings.Plugin) error {
 		return m.fits(s.MaxMemory)
 	}
 	p := newPlugin(m, s, logr.Discard())
-	p.Retire()
+	defer p.Retire()
 	return p.start()
 }
 
@@ -130,8 +130,22 @@ func (p *Plugin) start() error {
 	return err
 }
 
-// Retire stops the timers of instances without requests. Requests that still arrive are served.
-func (p *Plugin) Retire() { p.retired.Store(true) }
+// Retire ends each instance as soon as it has no requests. Requests that still arrive are served.
+func (p *Plugin) Retire() {
+	p.retired.Store(true)
+	for i := range p.slots {
+		p.slots[i].retire()
+	}
+	p.large.retire()
+}
+
+func (s *slot) retire() {
+	s.Lock()
+	defer s.Unlock()
+	if s.instance != nil {
+		s.instance.endIfSpent()
+	}
+}
 
 // lockSlot prefers a free slot. Slots take turns, so that they share the memory of the open requests.
 func (p *Plugin) lockSlot(bodySize int64) *slot {

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 	"time"
+	"weak"
 
 	"github.com/go-logr/logr"
 	"github.com/go-logr/logr/funcr"
@@ -110,7 +111,7 @@ func TestFailureEndsOnlyItsRequest(t *testing.T) {
 			s.Close()
 		}
 		if lost != 0 {
-			t.Errorf("%s: %d of %d requests other requests failed", action, lost, len(open))
+			t.Errorf("%s: %d of %d other requests failed", action, lost, len(open))
 		}
 	}
 }
@@ -135,6 +136,36 @@ func TestOnlyTheHeadersThatAPluginAddsAreLimited(t *testing.T) {
 		}
 		s.Close()
 	}
+}
+
+func TestAModuleDoesNotKeepItsRetiredPlugins(t *testing.T) {
+	m := loadProbe(t, logr.Discard()).module
+	for _, requests := range []string{"none", "open", "late"} {
+		p, err := m.Start(probeConfig, 0, logr.Discard())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if requests == "late" {
+			p.Retire()
+		}
+		if requests == "none" {
+			p.Retire()
+		} else {
+			s, err := begin(p, "", "")
+			if requests == "open" {
+				p.Retire()
+			}
+			if err := errors.Join(err, s.Response(&http.Response{StatusCode: http.StatusOK, Header: http.Header{}}, true, true)); err != nil {
+				t.Fatal(err)
+			}
+			s.Close()
+		}
+		kept := weak.Make(p)
+		if runtime.GC(); kept.Value() != nil {
+			t.Errorf("requests: %s; the plugin stays in memory", requests)
+		}
+	}
+	runtime.KeepAlive(m)
 }
 
 func TestLog(t *testing.T) {

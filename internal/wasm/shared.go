@@ -50,7 +50,9 @@ func (in *instance) setShared(a []uint64) status {
 	case exists && version != 0 && version != old.version:
 		return statusCASMismatch
 	case size > in.plugin.config.MaxMemory:
-		return statusInternalFailure
+		// Entries are never removed, so a failure would hit all later requests. SDKs accept no other status for "not stored".
+		in.write(levelWarn, []byte("Shared data is not stored: all of it together can have maxMemoryBytes"))
+		return statusCASMismatch
 	case d.entries == nil:
 		d.entries = map[string]sharedValue{}
 	}

@@ -45,7 +45,7 @@ var refusals = map[status]error{
 	statusNotFound:        errors.New("the body or metric does not exist in this callback"),
 	statusBadArgument:     errors.New("an argument is invalid or too large, such as a header with a line break, or no request is in effect"),
 	statusInvalidMemory:   errors.New("an address is outside of the memory"),
-	statusInternalFailure: errors.New("the limit is 128 KiB of added headers, 64 KiB of properties, and maxMemoryBytes of shared data"),
+	statusInternalFailure: errors.New("the limit is 128 KiB of added headers, and 64 KiB of properties"),
 	statusUnimplemented:   errors.New("plugins have no network and no queues"),
 }
 

@@ -91,9 +91,6 @@ func (s *Stream) open() {
 		s.id = in.lastID
 	}
 	in.streams[s.id] = s
-	if s.plugin.retired.Load() && len(in.streams) == 1 {
-		in.setTickPeriod(in.tickPeriod)
-	}
 	in.call(onContextCreate, s, s.id, rootContext)
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/rand"
 	"encoding/binary"
+	"fmt"
 	"slices"
 	"time"
 )
@@ -24,11 +25,11 @@ var wasiFunctions = map[string]hostFunction{
 	"clock_time_get":    {"iIi:i", (*instance).getClock},
 	"random_get":        {"ii:i", (*instance).getRandom},
 	"args_sizes_get":    {"ii:i", (*instance).getEmptyList},
-	"environ_sizes_get": {"ii:i", (*instance).getEmptyList},
+	"environ_sizes_get": {"ii:i", (*instance).getEnvironmentSize},
+	"environ_get":       {"ii:i", (*instance).getEnvironment},
 	"poll_oneoff":       {"iiii:i", func(in *instance, a []uint64) status { return errno(in.put32(a[3], 0)) }},
 	"proc_exit":         {"i:", (*instance).exit},
 	"args_get":          always(statusOK),
-	"environ_get":       always(statusOK),
 	"sched_yield":       always(statusOK),
 	"fd_prestat_get":    always(errnoBadFile),
 }
@@ -60,10 +61,18 @@ func (in *instance) writeFile(a []uint64) status {
 		message = append(message, b[:min(len(b), maxLogSize-len(message))]...)
 		size += uint32(len(b))
 	}
-	if message = bytes.TrimSpace(message); len(message) > 0 {
-		in.write([...]uint32{1: levelInfo, 2: levelError}[file], message)
+	if file == 2 {
+		in.stderr = append(in.stderr, message[:min(len(message), maxLogSize-len(in.stderr))]...)
+	} else {
+		in.print(levelInfo, message)
 	}
 	return errno(in.put32(a[3], size))
+}
+
+func (in *instance) print(level uint32, message []byte) {
+	if message = bytes.TrimSpace(message); len(message) > 0 {
+		in.write(level, message)
+	}
 }
 
 func (in *instance) getClock(a []uint64) status {
@@ -88,4 +97,20 @@ func (in *instance) getRandom(a []uint64) status {
 
 func (in *instance) getEmptyList(a []uint64) status {
 	return errno(max(in.put32(a[0], 0), in.put32(a[1], 0)))
+}
+
+// environment makes Go collect its garbage before the memory is full. Otherwise, one request can leave a heap that may
+// double, or a collection that no thread finishes, and the next callbacks of other requests fail.
+func (in *instance) environment() (limit, debug string) {
+	return fmt.Sprintf("GOMEMLIMIT=%d\x00", (in.slot.maxMemory-in.plugin.module.memory)/4*3), "GODEBUG=gcstoptheworld=1\x00"
+}
+
+func (in *instance) getEnvironmentSize(a []uint64) status {
+	limit, debug := in.environment()
+	return errno(max(in.put32(a[0], 2), in.put32(a[1], uint32(len(limit+debug)))))
+}
+
+func (in *instance) getEnvironment(a []uint64) status {
+	limit, debug := in.environment()
+	return errno(max(put(in, a[1], limit+debug), in.put32(a[0], uint32(a[1])), in.put32(a[0]+4, uint32(a[1])+uint32(len(limit)))))
 }

@@ -103,6 +103,12 @@ var actions = map[string]func(){
 			hoard = append(hoard, make([]byte, 1<<20))
 		}
 	},
+	"borrow": func() {
+		for range 9 {
+			hoard = append(hoard, make([]byte, 1<<20))
+		}
+		hoard = nil
+	},
 	"timer": func() { expect(setTickPeriod(1)) },
 }
 
