@@ -23,6 +23,7 @@ import (
 	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	"github.com/gangway-serving/gangway/e2e/gateway/node"
@@ -113,6 +114,7 @@ func run(m *testing.M) (code int, err error) {
 	utilruntime.Must(clientgoscheme.AddToScheme(scheme))
 	utilruntime.Must(workloadv1alpha1.AddToScheme(scheme))
 	utilruntime.Must(aiinfrav1alpha1.AddToScheme(scheme))
+	utilruntime.Must(gangwayv1alpha1.AddToScheme(scheme))
 	utilruntime.Must(gatewayv1.Install(scheme))
 	utilruntime.Must(mcsv1alpha1.Install(scheme))
 	k8s, err = client.NewWithWatch(cfg, client.Options{Scheme: scheme})
