@@ -21,9 +21,9 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan"
-	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/forecast/forecasttest"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -192,7 +192,7 @@ func (env *testEnv) newHistory() *history {
 		Cache: h.cache, Live: env.client,
 		Gang: func(context.Context) (state.GangSupport, error) { return volcanoSupport, nil },
 		// The API server has no queue and no configuration of Volcano. Asking it at each poll makes a quarter of all requests.
-		Scheduler: func(_ context.Context, key client.ObjectKey, _ action.Object) error {
+		Scheduler: func(_ context.Context, key client.ObjectKey, _ gang.Object) error {
 			return apierrors.NewNotFound(schema.GroupResource{}, key.Name)
 		},
 		Route: func(_ context.Context, ms *workloadv1alpha1.ModelServing) (route.Input, error) {

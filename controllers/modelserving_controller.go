@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -31,7 +32,7 @@ import (
 const modelServingController = "modelserving"
 
 // ModelServingReconciler reconciles ModelServings. Between passes it keeps only the back-off of failed
-// passes, their pace, the groups at rest, the writes that the cache does not show yet, and which role replicas it has
+// passes, their pace, the groups at rest, what admission has changed, the writes that the cache does not show yet, and which role replicas it has
 // recently reported as running.
 type ModelServingReconciler struct {
 	client   client.Client
@@ -42,6 +43,7 @@ type ModelServingReconciler struct {
 	own      *ownWrites
 	pace     *pace
 	memos    *memos
+	admitted *admitted.Memory
 	memory   memory.Limit
 	reported *cache.Expiring
 	// hashes is Options.RevisionHashes.
@@ -97,7 +99,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	if pending := r.own.missingIn(snapshot); pending != nil {
 		return r.waitForCache(ctx, snapshot, pending)
 	}
-	now := r.clock.Now()
+	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
 	p := r.compute(snapshot, now)
 	r.pace.passed(req.NamespacedName, len(snapshot.Pods))
@@ -115,11 +117,11 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 		Outdated: func() bool { return r.isOutdated(ctx, ms) },
 	})
 	r.own.record(ms, result.Written)
-	if result.Outdated {
+	if learned := !undone && undoAdmission(r.admitted, &snapshot.Route); result.Outdated || learned {
 		if wroteFirst {
 			r.emit(ctx, ms, p.Events)
 		}
-		return ctrl.Result{}, nil // The change has already requeued the ModelServing.
+		return ctrl.Result{RequeueAfter: cacheRetry}, nil // The planned status is outdated.
 	}
 	faults := action.Retriable(result.Faults)
 	if ctx.Err() != nil {

@@ -2,6 +2,7 @@ package controllers
 
 import (
 	"context"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -24,6 +25,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/internal/kube/drain"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -40,8 +43,10 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		return err
 	}
 	plans := &memos{off: len(opts.Namespaces) > 0}
+	policies := admitted.NewMemory()
 	r := &ModelServingReconciler{
-		client: mgr.GetClient(),
+		admitted: policies,
+		client:   mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),
 			Live:      mgr.GetAPIReader(),
@@ -51,7 +56,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 			Unread:    plans.unread,
 		},
 		writer: &apply.Writer{
-			Client:   mgr.GetClient(),
+			Client:   admittedClient{mgr.GetClient(), policies},
 			Live:     mgr.GetAPIReader(),
 			Recorder: mgr.GetEventRecorder(recorderName),
 			Parallel: opts.ParallelWrites,
@@ -76,6 +81,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 		Watches(&corev1.Service{}, enqueueOwner(r.pace), builder.WithPredicates(changedPredicate())).
 		Watches(&appsv1.ControllerRevision{}, enqueueOwner(r.pace), builder.WithPredicates(changedPredicate())).
 		Watches(&corev1.Node{}, enqueueTerminatingOn(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
+		Watches(&corev1.Node{}, enqueueDrainedFrom(mgr.GetCache()), builder.WithPredicates(nodePredicate())).
 		WatchesMetadata(&corev1.Namespace{}, enqueueModelServings(mgr.GetCache(), client.Object.GetName), builder.WithPredicates(queuePredicate())).
 		WatchesRawSource(capabilities.Changes(all, PodGroups, kubernetesGangs)).
 		WithOptions(opts.controller())
@@ -155,6 +161,22 @@ func enqueueTerminatingOn(reader client.Reader) handler.EventHandler {
 				q.AddAfter(reconcile.Request{NamespacedName: types.NamespacedName{Namespace: pods.Items[i].Namespace, Name: ref.Name}}, settle)
 			}
 		}
+	})
+}
+
+// enqueueDrainedFrom enqueues the ModelServings that follow the drain of a node.
+func enqueueDrainedFrom(reader client.Reader) handler.EventHandler {
+	return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, node client.Object) (requests []reconcile.Request) {
+		var all workloadv1alpha1.ModelServingList
+		if err := reader.List(ctx, &all, client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "list the ModelServings")
+		}
+		for i := range all.Items {
+			if slices.Contains(drain.Nodes(&all.Items[i].Status), node.GetName()) {
+				requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(&all.Items[i])})
+			}
+		}
+		return requests
 	})
 }
 

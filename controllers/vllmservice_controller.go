@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -38,11 +39,12 @@ import (
 const vllmServiceController = "vllmservice"
 
 // VLLMServiceReconciler reconciles VLLMServices. Between passes it keeps only the back-off of failed
-// passes.
+// passes, and what admission has changed.
 type VLLMServiceReconciler struct {
 	client   client.Client
 	gather   *gather.VLLMServices
 	writer   *apply.Writer
+	admitted *admitted.Memory
 	clock    clock.PassiveClock
 	failures workqueue.TypedRateLimiter[reconcile.Request]
 }
@@ -68,7 +70,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
-	now := r.clock.Now()
+	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
 	p := vllm.Compute(snapshot, now)
 	metrics.ObservePlan(vllmServiceController, time.Since(planStart))
@@ -76,6 +78,9 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	faults := r.writer.Do(ctx, v, apply.Work{Sequences: p.Sequences}).Faults
 	if ctx.Err() != nil {
 		return ctrl.Result{}, ctx.Err()
+	}
+	if !undone && undoAdmission(r.admitted, &snapshot.Route) {
+		return ctrl.Result{RequeueAfter: cacheRetry}, nil // The planned status is outdated.
 	}
 	status, events := p.StatusAfter(snapshot, faults, now)
 	_, wrote, err := apply.Status(ctx, r.client, v, func(v *aiinfrav1alpha1.VLLMService) { status.DeepCopyInto(&v.Status) })
@@ -110,14 +115,16 @@ func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes
 	if err != nil {
 		return err
 	}
+	policies := admitted.NewMemory()
 	r := &VLLMServiceReconciler{
-		client: mgr.GetClient(),
+		admitted: policies,
+		client:   mgr.GetClient(),
 		gather: &gather.VLLMServices{
 			Cache: mgr.GetCache(), Live: mgr.GetAPIReader(), Routes: routes.Routes, Pods: pods,
 			Monitors: func(ctx context.Context) (bool, error) { return caps.Served(ctx, ServiceMonitors) },
 		},
 		writer: &apply.Writer{
-			Client: mgr.GetClient(), Live: mgr.GetAPIReader(),
+			Client: admittedClient{mgr.GetClient(), policies}, Live: mgr.GetAPIReader(),
 			Recorder: mgr.GetEventRecorder(recorderName), Parallel: opts.ParallelWrites,
 		},
 		clock:    opts.Clock,

@@ -20,7 +20,7 @@ data:
     local degraded = {
       InvalidSpec = true, NameConflict = true, CreateFailed = true, ImagePullFailed = true,
       ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, RolloutStalled = true,
-      QueueNotFound = true, QueueNotOpen = true,
+      QueueNotFound = true, QueueNotOpen = true, Overwritten = true,
     }
     local conditions = {}
     for _, condition in ipairs(obj.status.conditions or {}) do
@@ -54,7 +54,7 @@ data:
         health.message = condition.message
         if condition.status == "True" then
           health.status = "Healthy"
-        elseif obj.status.phase == "Failed" or condition.reason == "ReplicaFailure" or condition.reason == "CreateFailed" then
+        elseif obj.status.phase == "Failed" or condition.reason == "ReplicaFailure" or condition.reason == "CreateFailed" or condition.reason == "Overwritten" then
           health.status = "Degraded"
         end
       end

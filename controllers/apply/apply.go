@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/gangway-serving/gangway/controllers/metrics"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -197,7 +198,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 		return outcome{}
 	}
 	written, wrote, fault := r.write(ctx, a)
-	overwritten := fault != nil && fault.Kind == action.Overwritten
+	overwritten := fault != nil && (fault.Kind == action.Overwritten || fault.Kind == admitted.Defeated)
 	limiter.release(fault == nil || overwritten)
 	gvk := r.gvk(a.Object)
 	if fault != nil {

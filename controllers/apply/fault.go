@@ -10,6 +10,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -22,6 +23,9 @@ const quotaMessage = "exceeded quota"
 // conflicts, timeouts, throttling and a terminating namespace. All other errors are worth a retry, for
 // example a webhook that cannot be called or a broken connection.
 func kindOf(err error) action.FaultKind {
+	if defeat := (*admitted.Defeat)(nil); errors.As(err, &defeat) {
+		return admitted.Defeated
+	}
 	var status apierrors.APIStatus
 	if !errors.As(err, &status) {
 		return action.Transient
@@ -59,7 +63,7 @@ func failed(a action.Action, err error) *fault {
 	kind := kindOf(err)
 	return &fault{
 		Fault:        action.Fault{Action: a, Kind: kind, Message: err.Error()},
-		stopsCreates: !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
+		stopsCreates: kind != admitted.Defeated && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
 	}
 }
 

@@ -15,6 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 )
 
 const (
@@ -51,7 +53,8 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 		if !metav1.IsControlledBy(current, gateway) {
 			return fmt.Errorf("%s %s exists and does not belong to Gateway %s: delete it, or create a Gateway with another name", kind, key, gateway.Name)
 		}
-		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(current)
+		sent, defeat := admitted.AsSent(r.admitted, current)
+		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
 		if err != nil {
 			return fmt.Errorf("convert %s %s: %w", kind, key, err)
 		}
@@ -64,12 +67,16 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 			}
 		}
 		if has(content, desired.Object) {
-			return nil
+			return defeat
 		}
 	}
+	sent := desired.DeepCopy()
 	err = r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership)
+	if err == nil {
+		return r.admitted.Record(sent, desired) // It has the response now.
+	}
 	// The event of the deletion starts another pass.
-	if deleted := object.GetUID() != "" && apierrors.IsConflict(err); err != nil && !deleted {
+	if deleted := object.GetUID() != "" && apierrors.IsConflict(err); !deleted {
 		return fmt.Errorf("apply %s %s: %w", kind, key, err)
 	}
 	return nil

@@ -35,6 +35,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -84,6 +85,7 @@ type reconciler struct {
 	owned    client.Reader // cache of the objects of data planes, and of ConfigMaps in the control plane's namespace
 	live     client.Reader
 	writer   client.Client
+	admitted *admitted.Memory
 	recorder events.EventRecorder
 }
 
@@ -117,7 +119,7 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	}
 	r := &reconciler{
 		Options: opts, gateways: mgr.GetCache(), owned: owned, live: mgr.GetAPIReader(), writer: mgr.GetClient(),
-		recorder: mgr.GetEventRecorder("gangway-gateway"),
+		recorder: mgr.GetEventRecorder("gangway-gateway"), admitted: admitted.NewMemory(),
 	}
 	all := handler.EnqueueRequestsFromMapFunc(r.allGateways)
 	b := ctrl.NewControllerManagedBy(mgr).Named("gateway-infra").WithOptions(scope.Infrastructure.Options()).

@@ -27,6 +27,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/identity"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -265,7 +266,7 @@ func TestAPassThatHasReadADeletedSecretDoesNotRestoreItsKey(t *testing.T) {
 	if err := errors.Join(f.read(secret), server.Client.Delete(t.Context(), secret)); err != nil {
 		t.Fatal(err)
 	}
-	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client}
+	r := &reconciler{owned: server.Client, live: server.Client, writer: server.Client, admitted: admitted.NewMemory()}
 	if err := r.apply(t.Context(), gateway, dataPlane{gateway: gateway, certificate: secret.Data, secretUID: secret.UID}.secret()); err != nil {
 		t.Fatal(err)
 	}
@@ -443,5 +444,28 @@ func TestObjectsAreDeletedWhenAnotherControllerTakesOver(t *testing.T) {
 	}
 	if err := server.Client.Get(t.Context(), client.ObjectKeyFromObject(foreign), foreign); err != nil {
 		t.Errorf("the Service of another implementation: %v", err)
+	}
+}
+
+func TestDataPlanesUnderAPolicy(t *testing.T) {
+	f := newFixture(t)
+	server.Mutate(t, f.namespace, map[string]gangwaytesting.Patch{
+		"deployments":          {Path: "/spec/template/spec/containers/0/image", Value: `"mirror.example/gangway:v1"`},
+		"poddisruptionbudgets": {Path: "/spec/selector/matchLabels/team", Value: `"a"`},
+	})
+	f.create(f.gateway())
+	f.warned("changes spec.selector of PodDisruptionBudget")
+	f.running()
+	// Each Service is restored by a later pass, which must leave the Deployment alone.
+	before := f.running().ResourceVersion
+	for range 2 {
+		service := &corev1.Service{}
+		if err := errors.Join(f.read(service), server.Client.Delete(t.Context(), service)); err != nil {
+			t.Fatal(err)
+		}
+		gangwaytesting.Eventually(f, "the Service is restored", func(context.Context) error { return f.read(&corev1.Service{}) })
+	}
+	if d := f.running(); d.ResourceVersion != before {
+		t.Errorf("the control plane and the policy overwrite each other: generation %d", d.Generation)
 	}
 }

@@ -6,6 +6,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -21,8 +22,11 @@ func (o Output) WithFaults(faults []action.Fault) Output {
 			continue
 		}
 		reason := workloadv1alpha1.ReasonCreateFailed
-		if f.Kind == action.NameConflict {
+		switch f.Kind {
+		case action.NameConflict:
 			reason = workloadv1alpha1.ReasonNameConflict
+		case admitted.Defeated:
+			reason = workloadv1alpha1.ReasonOverwritten
 		}
 		o.Condition = &metav1.Condition{Type: o.Condition.Type, Status: metav1.ConditionFalse, Reason: reason, Message: f.Message}
 		o.Address = ""

@@ -168,12 +168,16 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 	case r.Replicas == 0 && surplus != "":
 		return condition(t, false, workloadv1alpha1.ReasonPodTerminating, surplus)
 	case r.Route != nil && r.Route.Status != metav1.ConditionTrue:
-		return condition(t, false, workloadv1alpha1.ReasonRouteNotReady, fmt.Sprintf("%s: %s", r.Route.Reason, r.Route.Message))
+		return routeNotReady(r.Route)
 	case r.Replicas == 0:
 		return condition(t, true, workloadv1alpha1.ReasonScaledToZero, "spec.replicas is 0 and no Pods are left")
 	default:
 		return condition(t, true, workloadv1alpha1.ReasonAllGroupsAvailable, r.availability())
 	}
+}
+
+func routeNotReady(c *metav1.Condition) metav1.Condition {
+	return condition(workloadv1alpha1.ConditionReady, false, workloadv1alpha1.ReasonRouteNotReady, c.Reason+": "+c.Message)
 }
 
 func (r *report) gangScheduling() metav1.Condition {

@@ -8,9 +8,11 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -37,6 +39,14 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		restore(st, ms, workloadv1alpha1.ConditionRouteReady)
 		set(st, ms.Generation, now, *routed.Condition)
 		st.Address = routed.Address
+		if c := routed.Condition; c.Status != metav1.ConditionTrue && isReadyButForRoute(st) {
+			restore(st, ms, workloadv1alpha1.ConditionReady)
+			set(st, ms.Generation, now, routeNotReady(c))
+		}
+	}
+	if i := slices.IndexFunc(faults, func(f action.Fault) bool { return isDefeatedGang(&f) }); i >= 0 {
+		restore(st, ms, workloadv1alpha1.ConditionGangSchedulingReady)
+		set(st, ms.Generation, now, condition(workloadv1alpha1.ConditionGangSchedulingReady, false, workloadv1alpha1.ReasonOverwritten, faults[i].Message))
 	}
 	if hasCollision(faults) {
 		st.CollisionCount = ptr.To(ptr.Deref(st.CollisionCount, 0) + 1)
@@ -46,8 +56,11 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		return *st, nil
 	}
 	reason := workloadv1alpha1.ReasonCreateFailed
-	if worst.Kind == action.NameConflict {
+	switch worst.Kind {
+	case action.NameConflict:
 		reason = workloadv1alpha1.ReasonNameConflict
+	case admitted.Defeated:
+		reason = workloadv1alpha1.ReasonOverwritten
 	}
 	progressing := reason
 	if _, pod := worst.Action.Object.(*corev1.Pod); pod && worst.Kind == action.QuotaExceeded {
@@ -74,6 +87,16 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 	return *st, []action.Event{{Type: corev1.EventTypeWarning, Reason: reason, Message: message}}
 }
 
+func isReadyButForRoute(st *workloadv1alpha1.ModelServingStatus) bool {
+	c := meta.FindStatusCondition(st.Conditions, workloadv1alpha1.ConditionReady)
+	return c != nil && (c.Status == metav1.ConditionTrue || c.Reason == workloadv1alpha1.ReasonRouteNotReady)
+}
+
+// isDefeatedGang reports whether a policy changes the minimum of a gang. The model may serve all the same.
+func isDefeatedGang(f *action.Fault) bool {
+	return f.Kind == admitted.Defeated && action.KindOf(f.Action.Object) == "PodGroup"
+}
+
 // restore replaces a planned condition with the observed one, so that lastTransitionTime does not change when
 // a fault keeps the observed status.
 func restore(st *workloadv1alpha1.ModelServingStatus, ms *workloadv1alpha1.ModelServing, conditionType string) {
@@ -93,7 +116,7 @@ func worstFault(faults []action.Fault) (worst *action.Fault, count int) {
 		f := &faults[i]
 		s := severity(f)
 		switch {
-		case s == 0 || s < highest || route.IsRouteObject(f.Action.Object) || isCollision(f):
+		case s == 0 || s < highest || route.IsRouteObject(f.Action.Object) || isCollision(f) || isDefeatedGang(f):
 		case s > highest:
 			worst, count, highest = f, 1, s
 		default:
@@ -107,7 +130,7 @@ func severity(f *action.Fault) int {
 	switch {
 	case f.Kind == action.NameConflict:
 		return 3
-	case f.Kind == action.Refused, f.Kind == action.QuotaExceeded:
+	case f.Kind == action.Refused, f.Kind == action.QuotaExceeded, f.Kind == admitted.Defeated:
 		return 2
 	case f.Action.Verb == action.Create:
 		return 1

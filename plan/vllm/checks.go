@@ -12,6 +12,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -58,6 +60,8 @@ func checkFaults(faults []action.Fault, kind string, exists bool) (result, bool)
 		switch f.Kind {
 		case action.NameConflict:
 			r.reason, r.permanent, r.exists = v1alpha1.ReasonNameConflict, true, false
+		case admitted.Defeated:
+			r.reason = workloadv1alpha1.ReasonOverwritten
 		case action.Refused:
 			r.permanent = true
 		case action.Transient:
@@ -142,7 +146,7 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 // reported before those of Pods and storage.
 func blockingProblem(deployment result) result {
 	switch deployment.reason {
-	case v1alpha1.ReasonNameConflict, v1alpha1.ReasonCreateFailed, v1alpha1.ReasonReplicaFailure:
+	case v1alpha1.ReasonNameConflict, v1alpha1.ReasonCreateFailed, v1alpha1.ReasonReplicaFailure, workloadv1alpha1.ReasonOverwritten:
 		return deployment
 	}
 	return result{status: metav1.ConditionTrue}

@@ -1,0 +1,49 @@
+package controllers
+
+import (
+	"context"
+	"slices"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// admittedClient leaves out an update that asks only for what admission has undone before. The object then keeps its
+// resourceVersion, as after any update without effect.
+type admittedClient struct {
+	client.Client
+	memory *admitted.Memory
+}
+
+func (c admittedClient) Update(ctx context.Context, obj client.Object, opts ...client.UpdateOption) error {
+	read := func(current client.Object) error { return c.Get(ctx, client.ObjectKeyFromObject(obj), current) }
+	if repeats, defeat := admitted.Repeats(c.memory, obj, read); repeats {
+		return defeat
+	}
+	sent := obj.DeepCopyObject().(client.Object)
+	if err := c.Client.Update(ctx, obj, opts...); err != nil {
+		return err
+	}
+	return c.memory.Record(sent, obj)
+}
+
+// undoAdmission gives the planner the HTTPRoute as it was last sent, and reports whether that differs from the observed
+// one. RouteReady would otherwise wait for an update that a policy always changes. Timeouts that are dropped stay
+// visible, because the planner reports them.
+func undoAdmission(memory *admitted.Memory, in *route.Input) bool {
+	if in.HTTPRoute == nil {
+		return false
+	}
+	hasTimeouts := func(r *gatewayv1.HTTPRoute) bool {
+		return slices.ContainsFunc(r.Spec.Rules, func(rule gatewayv1.HTTPRouteRule) bool { return rule.Timeouts != nil })
+	}
+	sent, defeat := admitted.AsSent(memory, in.HTTPRoute)
+	if defeat != nil || sent == in.HTTPRoute || hasTimeouts(sent) && !hasTimeouts(in.HTTPRoute) {
+		return false
+	}
+	in.HTTPRoute = sent
+	return true
+}

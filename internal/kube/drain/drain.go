@@ -1,0 +1,31 @@
+// Package drain recognizes the nodes that are being drained.
+package drain
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// taints are set instead of spec.unschedulable by Cluster Autoscaler and Karpenter.
+var taints = []string{"ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted"}
+
+// IsCordoned reports whether a node is cordoned, or tainted for removal.
+func IsCordoned(node *corev1.Node) bool {
+	return node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return slices.Contains(taints, t.Key) })
+}
+
+// Nodes returns the nodes whose drains a ModelServing follows.
+func Nodes(st *workloadv1alpha1.ModelServingStatus) (nodes []string) {
+	for i := range st.Drains {
+		nodes = append(nodes, st.Drains[i].Node)
+	}
+	for _, s := range st.StandIns {
+		if s.Node != "" {
+			nodes = append(nodes, s.Node)
+		}
+	}
+	return nodes
+}

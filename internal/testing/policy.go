@@ -1,0 +1,83 @@
+package gangwaytesting
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"encoding/pem"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/http/httptest"
+	"slices"
+	"testing"
+
+	admissionv1 "k8s.io/api/admission/v1"
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// Patch sets the field at a JSON pointer to a JSON value.
+type Patch struct{ Path, Value string }
+
+const annotationStamp = "stamp"
+
+// Mutate runs a mutating webhook for a namespace until the test ends. patches has its changes by resource. It also stamps
+// the objects, so that no write is without effect.
+func (s *APIServer) Mutate(t testing.TB, namespace string, patches map[string]Patch) {
+	t.Helper()
+	server := httptest.NewTLSServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		var review admissionv1.AdmissionReview
+		var object metav1.PartialObjectMetadata
+		err := json.NewDecoder(r.Body).Decode(&review)
+		if err != nil || json.Unmarshal(review.Request.Object.Raw, &object) != nil {
+			http.Error(w, "no AdmissionReview", http.StatusBadRequest)
+			return
+		}
+		metav1.SetMetaDataAnnotation(&object.ObjectMeta, annotationStamp, string(review.Request.UID))
+		annotations, _ := json.Marshal(object.Annotations)
+		stamp := Patch{"/metadata/annotations", string(annotations)}
+		own := cmp.Or(patches[review.Request.Resource.Resource], stamp)
+		review.Response = &admissionv1.AdmissionResponse{
+			UID: review.Request.UID, Allowed: true, PatchType: ptr.To(admissionv1.PatchTypeJSONPatch),
+			Patch: fmt.Appendf(nil, `[{"op":"add","path":%q,"value":%s},{"op":"add","path":%q,"value":%s}]`, stamp.Path, stamp.Value, own.Path, own.Value),
+		}
+		_ = json.NewEncoder(w).Encode(review) // The API server reports a lost answer.
+	}))
+	t.Cleanup(server.Close)
+	config := &admissionregistrationv1.MutatingWebhookConfiguration{
+		ObjectMeta: metav1.ObjectMeta{Name: namespace},
+		Webhooks: []admissionregistrationv1.MutatingWebhook{{
+			Name: "mutate.policy.example", AdmissionReviewVersions: []string{"v1"}, SideEffects: ptr.To(admissionregistrationv1.SideEffectClassNone),
+			ClientConfig: admissionregistrationv1.WebhookClientConfig{
+				URL: &server.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: server.Certificate().Raw}),
+			},
+			NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
+			Rules: []admissionregistrationv1.RuleWithOperations{{
+				Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Create, admissionregistrationv1.Update},
+				Rule: admissionregistrationv1.Rule{
+					APIGroups: []string{"*"}, APIVersions: []string{"*"}, Resources: slices.AppendSeq([]string{"configmaps"}, maps.Keys(patches)),
+				},
+			}},
+		}},
+	}
+	if err := s.Client.Create(t.Context(), config); err != nil {
+		t.Fatalf("register the webhook: %v", err)
+	}
+	t.Cleanup(func() {
+		if err := s.Client.Delete(context.Background(), config); err != nil {
+			t.Errorf("remove the webhook: %v", err)
+		}
+	})
+	Eventually(t, "the webhook to be called", func(ctx context.Context) error {
+		probe := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "probe"}}
+		if err := s.Client.Create(ctx, probe, client.DryRunAll); err != nil || probe.Annotations[annotationStamp] != "" {
+			return err
+		}
+		return errors.New("a ConfigMap gets no stamp")
+	})
+}
