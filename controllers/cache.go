@@ -61,7 +61,7 @@ func withSelector(lw toolscache.ListerWatcher, s labels.Selector) toolscache.Lis
 	}
 }
 
-// keepTaintsAndReadiness drops the fields of a Node that do not show whether the Node is lost.
+// keepTaintsAndReadiness drops the fields of a Node that do not show whether the Node is lost or cordoned.
 func keepTaintsAndReadiness(obj any) (any, error) {
 	node, ok := obj.(*corev1.Node)
 	if !ok {
@@ -70,7 +70,7 @@ func keepTaintsAndReadiness(obj any) (any, error) {
 	kept := &corev1.Node{TypeMeta: node.TypeMeta}
 	kept.Name, kept.UID, kept.ResourceVersion = node.Name, node.UID, node.ResourceVersion
 	kept.CreationTimestamp, kept.DeletionTimestamp = node.CreationTimestamp, node.DeletionTimestamp
-	kept.Spec.Taints = node.Spec.Taints
+	kept.Spec.Taints, kept.Spec.Unschedulable = node.Spec.Taints, node.Spec.Unschedulable
 	for _, c := range node.Status.Conditions {
 		if c.Type == corev1.NodeReady {
 			kept.Status.Conditions = append(kept.Status.Conditions, c)

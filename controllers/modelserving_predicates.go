@@ -72,7 +72,7 @@ func podGroupPredicate() predicate.Predicate {
 	})
 }
 
-// nodePredicate passes deletions of Nodes and changes that show whether a Node is lost. A new Node
+// nodePredicate passes deletions of Nodes and changes that show whether a Node is lost or cordoned. A new Node
 // changes nothing for terminating Pods.
 func nodePredicate() predicate.Predicate {
 	p := onUpdate(nodeChanged).(predicate.Funcs)
@@ -81,7 +81,7 @@ func nodePredicate() predicate.Predicate {
 }
 
 func nodeChanged(before, after *corev1.Node) bool {
-	return !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints) ||
+	return !equality.Semantic.DeepEqual(before.Spec.Taints, after.Spec.Taints) || before.Spec.Unschedulable != after.Spec.Unschedulable ||
 		readiness(before) != readiness(after)
 }
 

@@ -64,6 +64,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status
 	reported := status.Report(in)
+	report.AddStuckPods(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)
 	observed.Clock.RequeueAt(reported.RequeueAt)
 	return Plan{

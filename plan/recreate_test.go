@@ -32,7 +32,7 @@ func TestRecoveryContinuesAfterRestartOfTheManager(t *testing.T) {
 			f.storeStatus(p)
 
 			// The manager restarts after the first deletion. The next one finishes the recovery and counts it once.
-			f.now = f.now.Add(time.Minute)
+			f.now = f.now.Add(10 * time.Second)
 			f.pod("ms-0-a-0-0").Terminating(f.now)
 			again := f.expectWrites("ms-0/0: Delete Pod ms-0-a-0-2 (Recovery)")
 			if diff := cmp.Diff(p.Status.Recoveries, again.Status.Recoveries); diff != "" || len(again.Events) > 0 {

@@ -32,6 +32,8 @@ type simulation struct {
 	gang   state.GangSupport
 	// hungPods are the UIDs of Pods that do not terminate.
 	hungPods map[types.UID]bool
+	// stuckPods are those of them that do not even when their grace period is over.
+	stuckPods map[types.UID]bool
 	// sickPods are the UIDs of Pods that do not become Ready again.
 	sickPods map[types.UID]bool
 	// gpus is how many Pods fit on the nodes; 0 for any number.
@@ -88,6 +90,7 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		nodes:           map[string]*corev1.Node{},
 		gang:            support,
 		hungPods:        map[types.UID]bool{},
+		stuckPods:       map[types.UID]bool{},
 		sickPods:        map[types.UID]bool{},
 		lastRequest:     map[types.UID]time.Time{},
 		mostScheduled:   map[string]int32{},

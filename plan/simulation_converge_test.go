@@ -195,7 +195,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 		return
 	}
 	if !byRole(&ms.Spec) {
-		if got := originalLabel(p, names.LabelRevision); groupOf(p) >= partition && !isShare(groupPartition(&ms.Spec)) && got != update.Labels[names.LabelRevision] {
+		if got := originalLabel(p, names.LabelRevision); sim.groupPosition(p) >= partition && !isShare(groupPartition(&ms.Spec)) && got != update.Labels[names.LabelRevision] {
 			sim.violate("after convergence, Pod %s at or above the partition %d is of revision %s, not %s", p.Name, partition, got, update.Name)
 		}
 		return
@@ -203,7 +203,7 @@ func (sim *simulation) checkPodRevision(ms *workloadv1alpha1.ModelServing, p *co
 	role := originalLabel(p, names.LabelRole)
 	for i := range ms.Spec.Template.Roles {
 		r := &ms.Spec.Template.Roles[i]
-		if r.Name != role || isShare(r.Partition) || replicaOf(p) < protectedOrdinals(r.Partition) {
+		if r.Name != role || isShare(r.Partition) || sim.replicaPosition(p) < protectedOrdinals(r.Partition) {
 			continue
 		}
 		if got, want := originalLabel(p, names.LabelRoleTemplateHash), target.RoleHashes[role]; got != want {
@@ -255,8 +255,8 @@ func (sim *simulation) checkConvergedStatus(ms *workloadv1alpha1.ModelServing, u
 
 func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *appsv1.ControllerRevision) {
 	used := map[string]bool{
-		update.Labels[names.LabelRevision]:                                  true,
-		hashOf(ms.Status.CurrentRevision): true,
+		update.Labels[names.LabelRevision]: true,
+		hashOf(ms.Status.CurrentRevision):  true,
 	}
 	used[hashOf(ms.Status.FallbackRevision)] = true
 	for _, r := range ms.Status.Roles {

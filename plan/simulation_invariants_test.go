@@ -279,7 +279,7 @@ func (sim *simulation) checkGroupBudget(spec *workloadv1alpha1.ModelServingSpec,
 		sim.violate("the rollout deletes group %d (Pod %s), which leaves %d groups, fewer than replicas %d - maxUnavailable %d",
 			g, pod.Name, left, replicas, maxUnavailable)
 	}
-	if g < partition {
+	if sim.groupPosition(pod) < partition {
 		sim.violate("the rollout deletes group %d, below the partition %d", g, partition)
 	}
 }
@@ -319,7 +319,7 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 			sim.violate("the rollout deletes role replica %s (Pod %s), which leaves %d, fewer than replicas %d - maxUnavailable %d",
 				id, pod.Name, left, replicas, maxUnavailable)
 		}
-		if p := protectedOrdinals(r.Partition); replicaOf(pod) < p {
+		if p := protectedOrdinals(r.Partition); sim.replicaPosition(pod) < p {
 			sim.violate("the rollout deletes role replica %s, below the partition %d", id, p)
 		}
 	}
@@ -361,7 +361,7 @@ func (sim *simulation) checkCreatePod(pod *corev1.Pod) {
 	}
 	rev := originalLabel(pod, names.LabelRevision)
 	_, partition, _ := budget(spec)
-	if !byRole(spec) && g < partition && a.revision != rev && (a.revision != "" && !a.revisionUnknown || !sim.isExpectedRevision(group, rev)) {
+	if !byRole(spec) && g < partition && sim.groupPosition(pod) == g && a.revision != rev && (a.revision != "" && !a.revisionUnknown || !sim.isExpectedRevision(group, rev)) {
 		sim.violate("group %d, below the partition %d, changes from revision %s to %s", g, partition, a.revision, rev)
 	}
 	a.revision, a.revisionUnknown = rev, false

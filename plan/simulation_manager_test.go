@@ -9,6 +9,7 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/drain"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -82,6 +83,7 @@ func (m *manager) startPass() {
 	for _, s := range m.sim.stores {
 		s.sync(s.ownWrites - s.observed)
 	}
+	m.sim.killOverduePods()
 	ms, _ := m.sim.stores[modelServings].cached[modelServingName].(*workloadv1alpha1.ModelServing)
 	m.triggered, m.requeueAt, m.wrote = false, time.Time{}, false
 	if ms == nil {
@@ -135,6 +137,11 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	for _, p := range s.Pods {
 		if node := m.sim.nodes[p.Spec.NodeName]; p.DeletionTimestamp != nil && node != nil {
 			s.Nodes[node.Name] = node
+		}
+	}
+	for _, name := range drain.Nodes(&ms.Status) {
+		if node := m.sim.nodes[name]; node != nil {
+			s.Nodes[name] = node
 		}
 	}
 	return s

@@ -50,7 +50,7 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 			continue
 		}
 		for _, other := range sim.ownedPods() {
-			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) {
+			if groupOf(other) == groupOf(pod) && originalLabel(other, names.LabelRole) == role.Name && !isRemoving(&p.plan.Status, other) && !sim.stuckPods[other.UID] {
 				ids[unitOf(other)] = true
 			}
 		}

@@ -178,7 +178,7 @@ func (sim *simulation) checkAtRest() {
 	var preferred, ready, got []string
 	counted, replicas := map[int]int{}, sim.podsByReplica()
 	for _, p := range sim.ownedPods() {
-		if selector.Matches(labels.Set(p.Labels)) && !isRemoving(&ms.Status, p) {
+		if selector.Matches(labels.Set(p.Labels)) && !isRemoving(&ms.Status, p) && !sim.stuckPods[p.UID] {
 			counted[groupOf(p)]++
 		}
 		if sim.getsRequests(p) {

@@ -92,6 +92,7 @@ func (sim *simulation) lastPlan() string {
 // repair removes everything that prevents Pods from becoming Ready.
 func (sim *simulation) repair() {
 	clear(sim.hungPods)
+	clear(sim.stuckPods)
 	clear(sim.sickPods)
 	sim.endCanary()
 	sim.collectGarbage()

@@ -168,7 +168,7 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 		sim.violate("unproven version: %d units of pool %q get it, with maxUnavailable %d and maxSurge %d", n, pool.role, pool.unavailable, pool.more)
 	case pool.isShare && n > pool.wanted+pool.more-pool.partition:
 		sim.violate("share exceeded: %d of %d units of pool %q get the new version, and %d should not", n, pool.wanted, pool.role, pool.partition)
-	case comesBack:
+	case comesBack, len(p.plan.Status.StandIns) > 0: // A stand-in has the version of another unit. TestStandIns counts those.
 	case isPaused(&ms.Spec):
 		sim.violate("pause ignored: unit %v of pool %q gets the new version", unit, pool.role)
 	case !pool.isShare && unit.ordinal < pool.partition:

@@ -55,7 +55,8 @@ import (
 //	set partition|maxUnavailable|maxSurge V, set rolePartition|roleMaxUnavailable ROLE V,
 //	set paused BOOL, set recovery POLICY, set grace S, set role NAME REPLICAS WORKERS, set norole NAME,
 //	set route DRAINSECONDS, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
-//	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME
+//	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
+//	drain, uncordon, stick, end: see standInStep
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)
 	switch f[0] {
@@ -144,7 +145,9 @@ func (sim *simulation) step(line string) {
 			ms.Generation++
 		})
 	default:
-		sim.podStep(f)
+		if !sim.standInStep(f) {
+			sim.podStep(f)
+		}
 	}
 	if f[0] != "do" && f[0] != "pass" {
 		sim.updateRecords(cause(f[0]))
@@ -303,7 +306,7 @@ func (sim *simulation) isGangComplete(pod *corev1.Pod) bool {
 func (sim *simulation) selectNode(pod string) string {
 	for i := range nodeCount {
 		name := "node-" + strconv.Itoa((len(pod)+int(pod[len(pod)-1])+int(pod[2])+i)%nodeCount)
-		if sim.nodes[name] != nil && len(sim.nodes[name].Spec.Taints) == 0 {
+		if sim.nodes[name] != nil && len(sim.nodes[name].Spec.Taints) == 0 && !sim.nodes[name].Spec.Unschedulable {
 			return name
 		}
 	}

@@ -235,3 +235,18 @@ func TestEvictionFailsOpen(t *testing.T) {
 	t.Cleanup(func() { m.must(m.cluster.start()) })
 	gangwaytesting.Eventually(t, "an eviction without the webhook", func(context.Context) error { return m.evict("m-0-r-0-0", nil) })
 }
+
+func TestARefusedEvictionFromACordonedNodeIsRecorded(t *testing.T) {
+	m := runModel(t, 2, 1, `{"minAvailable": 2}`)
+	m.expectRefused("m-0-r-0-0", "minAvailable is 2")
+	if drains := m.status().Drains; len(drains) > 0 {
+		t.Errorf("the node is not cordoned, but status.drains is %v", drains)
+	}
+	m.setNode(corev1.NodeSpec{Unschedulable: true})
+	for range 2 {
+		m.expectRefused("m-1-r-0-1", "minAvailable is 2")
+	}
+	if drains := m.status().Drains; len(drains) != 1 || strings.Join(drains[0].Refused, " ") != "m-1-r-0-1" {
+		t.Errorf("status.drains is %v", drains)
+	}
+}

@@ -10,11 +10,13 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/kube/drain"
 	"github.com/gangway-serving/gangway/internal/kube/ownerindex"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -90,7 +92,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if err := g.addMissingRevisions(ctx, &s, unread.MissingRevisions()); err != nil {
 		return s, err
 	}
-	s.Nodes, err = g.nodes(ctx, unread.Pods)
+	s.Nodes, err = g.nodes(ctx, unread.Pods, drain.Nodes(&ms.Status))
 	return s, err
 }
 
@@ -142,16 +144,16 @@ func (g *ModelServings) list(ctx context.Context, ms *workloadv1alpha1.ModelServ
 	return nil
 }
 
-// nodes returns the Nodes of terminating Pods.
-func (g *ModelServings) nodes(ctx context.Context, pods []*corev1.Pod) (map[string]*corev1.Node, error) {
+// nodes returns the Nodes of terminating Pods, and those with some other names.
+func (g *ModelServings) nodes(ctx context.Context, pods []*corev1.Pod, others []string) (map[string]*corev1.Node, error) {
 	var nodes map[string]*corev1.Node
-	seen := map[string]bool{}
+	wanted := sets.New(others...)
 	for _, pod := range pods {
-		name := pod.Spec.NodeName
-		if pod.DeletionTimestamp == nil || name == "" || seen[name] {
-			continue
+		if pod.DeletionTimestamp != nil && pod.Spec.NodeName != "" {
+			wanted.Insert(pod.Spec.NodeName)
 		}
-		seen[name] = true
+	}
+	for name := range wanted {
 		node := &corev1.Node{}
 		err := g.Cache.Get(ctx, client.ObjectKey{Name: name}, node)
 		if apierrors.IsNotFound(err) {
@@ -162,7 +164,7 @@ func (g *ModelServings) nodes(ctx context.Context, pods []*corev1.Pod) (map[stri
 		case apierrors.IsNotFound(err):
 			continue
 		case err != nil:
-			return nil, fmt.Errorf("get Node %q of terminating Pod %q: %w", name, pod.Name, err)
+			return nil, fmt.Errorf("get Node %q: %w", name, err)
 		}
 		if nodes == nil {
 			nodes = map[string]*corev1.Node{}

@@ -63,6 +63,8 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		ms.Spec.Template.RestartGracePeriodSeconds = ptr.To(int64(parseInt(f[1])))
 	case "deadline":
 		ms.Spec.Template.ProgressDeadlineSeconds = ptr.To(int32(parseInt(f[1])))
+	case "minReady":
+		ms.Spec.MinReadySeconds = int32(parseInt(f[1]))
 	case "history":
 		ms.Spec.RevisionHistoryLimit = ptr.To(int32(parseInt(f[1])))
 	case "paused":

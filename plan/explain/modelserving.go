@@ -18,6 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 )
@@ -31,7 +33,9 @@ type explanation struct {
 }
 
 func newExplanation(s state.Snapshot, o Observed) *explanation {
-	return &explanation{Observed: o, ms: s.ModelServing, snapshot: s, plan: plan.Explain(s, o.Now)}
+	ms := s.ModelServing
+	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, route.Decide(s.Route).Stages, ms.Status.Conditions, workloadv1alpha1.ConditionRouteReady, ms.Generation)
+	return &explanation{Observed: o, ms: ms, snapshot: s, plan: plan.Explain(s, o.Now)}
 }
 
 // ModelServing answers what is not as the spec wants, why, and what Gangway does next.
@@ -51,7 +55,7 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	}
 	a.Summary += whyAwake(x.plan.Status.Conditions)
 	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
-	a.Findings = append(a.Findings, x.conditions()...)
+	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
 	var others []Finding
 	for i := range x.plan.Groups {
 		g := &x.plan.Groups[i]
@@ -111,7 +115,7 @@ func isWriteFailure(c *metav1.Condition) bool {
 
 // ready returns the condition Ready of the objects as they are now.
 func (x *explanation) ready() metav1.Condition {
-	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady); isWriteFailure(c) && len(x.plan.Sequences) > 0 {
+	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady); (isWriteFailure(c) || isOverwritten(c)) && len(x.plan.Sequences) > 0 {
 		return *c
 	}
 	return ptr.Deref(meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionReady), metav1.Condition{})
@@ -167,7 +171,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	switch {
 	case !g.Wanted:
 		f.State = "being deleted"
-		f.Why = []string{x.whyUnwanted()}
+		f.Why = []string{x.whyUnwanted(g)}
 		if pods := podNames(g, (*state.Pod).IsTerminating); len(pods) > 0 {
 			f.Next = append(f.Next, Step{WaitsFor: "the containers of " + list(pods) + " to stop"})
 		}
@@ -184,6 +188,9 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 		}
 		f.Why = append(f.Why, x.problem(g))
 		f.Why = append(f.Why, x.recoveries(g)...)
+	case slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == arbiter.WaitEviction && w.RoleID == "" }):
+		f.State = "added for a drain"
+		f.Why = append(f.Why, "an eviction was refused for the minimum, and the model has a maxSurge")
 	case g.Outdated:
 		f.State = "earlier revision"
 		f.Why = append(f.Why, fmt.Sprintf("it has revision %s, and that of the spec is %s", g.RevisionName, x.plan.Status.UpdateRevision))
@@ -219,9 +226,15 @@ func advice(reason, message string) string {
 	return text
 }
 
-func (x *explanation) whyUnwanted() string {
+func (x *explanation) whyUnwanted(g *plan.GroupState) string {
 	if why := x.whyAsleep(); why != "" {
 		return why
+	}
+	isOusted := func(r workloadv1alpha1.RemovalStatus) bool {
+		return r.Group == g.Name && r.Reason == arbiter.ReasonStandIn
+	}
+	if slices.ContainsFunc(x.plan.Status.Removals, isOusted) {
+		return writeReasons[arbiter.ReasonStandIn]
 	}
 	if replicas := ptr.Deref(x.ms.Spec.Replicas, 1); x.ms.Status.SurgeReplicas == 0 {
 		return fmt.Sprintf("spec.replicas is %d", replicas)
@@ -320,7 +333,7 @@ func unit(roleID string) string {
 
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
-	out := x.blocked()
+	out := append(x.blocked(), x.stuckPods()...)
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)
@@ -343,6 +356,17 @@ func (x *explanation) conditions() []Finding {
 		add(routeFinding(c, x.writesOf("route")))
 	}
 	return out
+}
+
+func (x *explanation) stuckPods() []Finding {
+	c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionPodsStuck)
+	if c == nil {
+		return nil
+	}
+	return []Finding{{
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods cannot stop", Why: []string{c.Message},
+		Advice: "they may hold GPUs, so Gangway does not force their deletion: restart the node, or remove the finalizer",
+	}}
 }
 
 // routeFinding explains a route that is not ready.

@@ -54,6 +54,57 @@ func TestModelServing(t *testing.T) {
 				  next: waits for ServingGroup ms-2 to serve, because 2 of 3 must (maxUnavailable) | replaces the ServingGroup
 			`,
 		},
+		"a container will not be restarted": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				pod := f.Pod("ms-0-a-0-0").NotReady(f.Now)
+				pod.Spec.RestartPolicy = corev1.RestartPolicyNever
+				pod.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}
+			},
+			want: `
+				ModelServing "ms" is not Ready: Pod "ms-0-a-0-0", container "server" has ended and will not be restarted: exit code 1
+				ServingGroup ms-0: not available
+				  why: Pod "ms-0-a-0-0", container "server" has ended and will not be restarted: exit code 1
+				  why: role replica a-0 was recreated 0s ago after a failure
+				  next: | deletes 1 Pod, because a Pod has failed (recoveryPolicy)
+			`,
+		},
+		"a Pod cannot stop": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				f.Nodes = map[string]*corev1.Node{f.Pod("ms-0-a-0-0").Terminating(f.Now).Spec.NodeName: {}}
+				f.Now = f.Now.Add(time.Minute)
+			},
+			want: `
+				ModelServing "ms" is not Ready: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
+				ModelServing ms: Pods cannot stop
+				  why: Pod "ms-0-a-0-0" is stuck in Terminating: the kubelet of node "node-0" has not stopped it; replacements get other names
+				  advice: they may hold GPUs, so Gangway does not force their deletion: restart the node, or remove the finalizer
+				ServingGroup ms-1: not available
+				  why: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
+				  why: role replica a-0 was recreated 0s ago after a failure
+				  next: | creates 1 PodGroup and 1 Pod, because the spec requires it
+				ServingGroup ms-0: being deleted
+				  why: a stand-in has replaced it, or is no longer needed
+				  next: | deletes 1 PodGroup, because a stand-in has replaced it, or is no longer needed
+			`,
+		},
+		"a drain surges": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				gangwaytesting.ChangeSpec(f.ModelServing, "maxSurge", "1")
+				node := f.Pod("ms-0-a-0-0").Spec.NodeName
+				f.Nodes = map[string]*corev1.Node{node: {Spec: corev1.NodeSpec{Unschedulable: true}}}
+				f.ModelServing.Status.Drains = []workloadv1alpha1.DrainStatus{{Node: node, Refused: []string{"ms-0-a-0-0"}, Time: metav1.NewTime(f.Now)}}
+				f.Converge()
+			},
+			want: `
+				ModelServing "ms" is Ready: 2 of 1 ServingGroups are available
+				ServingGroup ms-1: added for a drain
+				  why: an eviction was refused for the minimum, and the model has a maxSurge
+				  next: waits for the eviction from node node-0, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
+			`,
+		},
 		"an in-place update waits for the restart": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {
@@ -311,8 +362,6 @@ func TestModelServing(t *testing.T) {
 				ModelServing ms: route not ready
 				  why: Gateway default/gw does not exist; create it, or correct gatewayRef.name and gatewayRef.namespace
 				  next: | creates 1 Service, because the spec has a gatewayRef
-				ServingGroup ms-0: available, with changes to make
-				  next: | updates 1 Pod, because labels decide which Pods get requests, and which ones an autoscaler counts
 			`,
 		},
 	} {

@@ -46,7 +46,7 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 		}
 	case exists: // Nothing is planned for the ModelServing, or the Pod has a name that Gangway does not use.
 		answer = unplanned
-		answer.Findings = append(answer.Findings, x.blocked()...)
+		answer.Findings = slices.Concat(answer.Findings, x.blocked(), x.stuckPods())
 	case !ok || len(past) == 0 && !x.isWanted(p):
 		return Answer{}, false
 	default:
@@ -282,7 +282,7 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 		return "a recovery has deleted it: " + recovered.Message
 	}
 	var reasons []string
-	for _, reason := range []string{"Rollout", "ScaleDown", "MakeRoom", "Regroup"} {
+	for _, reason := range []string{"Rollout", "ScaleDown", "StandIn", "MakeRoom", "Regroup"} {
 		if strings.Contains(deleted.Message, reason) {
 			reasons = append(reasons, writeReasons[reason])
 		}

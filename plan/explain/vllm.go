@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/status"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -30,7 +31,15 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	if v.DeletionTimestamp != nil {
 		return deleting(aiinfrav1alpha1.VLLMServiceKind, v, len(s.Pods), o.Now)
 	}
+	s.Route.HTTPRoute = asWritten(s.Route.HTTPRoute, route.Decide(s.Route).Stages, v.Status.Conditions, aiinfrav1alpha1.ConditionRouteReady, v.Generation)
+	for _, sequence := range vllm.Compute(s, o.Now).Sequences {
+		s.Deployment = asWritten(s.Deployment, sequence.Stages, v.Status.Conditions, aiinfrav1alpha1.ConditionDeploymentReady, v.Generation)
+	}
 	p := vllm.Compute(s, o.Now)
+	if ready := meta.FindStatusCondition(v.Status.Conditions, aiinfrav1alpha1.ConditionReady); isOverwritten(ready) {
+		meta.SetStatusCondition(&p.Status.Conditions, *ready)
+		p.Status.Message = ready.Message
+	}
 	x := &explanation{Observed: o}
 	a := Answer{Healthy: meta.IsStatusConditionTrue(p.Status.Conditions, aiinfrav1alpha1.ConditionReady)}
 	a.Summary = fmt.Sprintf("VLLMService %q is Ready: %s", v.Name, p.Status.Message)
@@ -38,7 +47,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		a.Summary = fmt.Sprintf("VLLMService %q is not Ready: %s", v.Name, p.Status.Message)
 	}
 	a.Summary += whyAwake(p.Status.Conditions)
-	a.Findings = operator(o, v, v.Status.ObservedGeneration)
+	a.Findings = append(operator(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
 	seen := map[string]bool{}
 	for i := range p.Status.Conditions {
 		c := &p.Status.Conditions[i]

@@ -60,16 +60,19 @@ func (x *explanation) recoveryCount(group, roleID string) int32 {
 // rolloutWaitsFor names the budget that a step waits for, and the units that have used it up.
 func (x *explanation) rolloutWaitsFor(w action.Wait) string {
 	isServing := func(g plan.GroupState) bool { return g.Serving && !g.Outdated && slices.Contains(w.For, g.Name) }
-	until := "to serve"
+	until, lasting := "to serve", ""
+	if seconds := x.ms.Spec.MinReadySeconds; seconds > 0 {
+		lasting = fmt.Sprintf(" for %d s (minReadySeconds)", seconds)
+	}
 	switch {
 	case len(w.For) == 0:
 		return "a maxUnavailable above 0"
 	case w.RoleID != "" && w.Reason == action.WaitRollout:
-		return fmt.Sprintf("role replica %s to be available (maxUnavailable of the role)", list(w.For))
+		return fmt.Sprintf("role replica %s to be available%s (maxUnavailable of the role)", list(w.For), lasting)
 	case len(x.plan.Status.Evictions) > 0:
 		until = "to serve after the admitted evictions"
 	case w.Reason == action.WaitRollout && slices.ContainsFunc(x.plan.Groups, isServing):
 		until = "to serve with the gang minimum and as many Ready role replicas as the next group"
 	}
-	return fmt.Sprintf("ServingGroup %s %s, because %d of %d must (maxUnavailable)", list(w.For), until, x.plan.MinAvailable, ptr.Deref(x.ms.Spec.Replicas, 1))
+	return fmt.Sprintf("ServingGroup %s %s, because %d of %d must (maxUnavailable)", list(w.For), until+lasting, x.plan.MinAvailable, ptr.Deref(x.ms.Spec.Replicas, 1))
 }

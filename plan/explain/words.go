@@ -13,6 +13,7 @@ import (
 var writeReasons = map[string]string{
 	"Create":           "the spec requires it",
 	"ScaleDown":        "the spec requires fewer replicas",
+	"StandIn":          "a stand-in has replaced it, or is no longer needed",
 	"Rollout":          "the template has changed",
 	"InPlace":          "only images have changed (updateMethod InPlace)",
 	"Recovery":         "a Pod has failed (recoveryPolicy)",
@@ -53,6 +54,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitPaused:      {"replaces UNIT", "the end of the pause (spec.rolloutStrategy.paused)"},
 	action.WaitPartition:   {"replaces UNIT", "a lower partition"},
 	action.WaitSurge:       {"deletes UNIT", "the end of the rollout, for which it was added"},
+	arbiter.WaitEviction:   {"keeps UNIT and deletes the one that it stands in for", "the eviction from node OBJECTS, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted"},
 	action.WaitGracePeriod: {"recreates UNIT, unless its Pods are Ready again by then (restartGracePeriodSeconds)", ""},
 	action.WaitBackOff:     {"recreates UNIT", ""},
 	action.WaitDeadline:    {"recreates the ServingGroup if the recreated role replica is not Ready by then (progressDeadlineSeconds)", ""},

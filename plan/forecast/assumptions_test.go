@@ -50,9 +50,9 @@ func TestPodsWithoutAChange(t *testing.T) {
 			pod:   func(p *gangwaytesting.PodWrapper, now time.Time) { p.Ready(now).Terminating(now) },
 			nodes: nodes, want: "recreated",
 		},
-		"a Pod that hangs in Terminating stays as it is": {
+		"a Pod that hangs in Terminating stays, and another one takes its place": {
 			pod:   func(p *gangwaytesting.PodWrapper, now time.Time) { p.Ready(now).Terminating(now.Add(-time.Hour)) },
-			nodes: nodes, want: "kept: PodTerminating",
+			nodes: nodes, want: "kept, replaced",
 		},
 		"a Pod that hangs on a node that does not exist is replaced": {
 			pod:  func(p *gangwaytesting.PodWrapper, now time.Time) { p.Ready(now).Terminating(now.Add(-time.Hour)) },
@@ -81,7 +81,10 @@ func TestPodsWithoutAChange(t *testing.T) {
 					got += ": " + c.Reason
 				}
 			}
-			if got != tc.want || (strings.Contains(got, ":") != (len(f.NotReady) > 0)) {
+			if len(f.Created) > 0 {
+				got += ", replaced"
+			}
+			if got != tc.want || (strings.ContainsAny(got, ":,") != (len(f.NotReady) > 0)) {
 				t.Errorf("%s, want %s; not Ready: %+v\n%s", got, tc.want, f.NotReady, format(f))
 			}
 		})

@@ -3,7 +3,7 @@
 //
 // The simulated cluster follows these assumptions:
 //
-//   - Nobody else changes anything: no Pod fails or is deleted, and the spec does not change again.
+//   - Nobody else changes anything: no Pod fails, is deleted or evicted, and the spec does not change again.
 //   - New Pods fit on the nodes and in the quotas, and become Ready. The exception are new Pods with a template whose
 //     existing Pods all fail, for example because their image does not exist: they fail in the same way.
 //   - Pods that are starting become Ready. Pods that have a problem, or that have not become Ready within
@@ -173,7 +173,8 @@ func (s *simulation) plan() (recorded, done bool) {
 	if s.advancePods() || len(writes) > 0 {
 		changed, s.lastChange = true, s.now
 	}
-	wait := patience + time.Duration(ptr.Deref(s.modelServing.Spec.Template.ProgressDeadlineSeconds, 1800))*time.Second
+	spec := &s.modelServing.Spec
+	wait := patience + (time.Duration(ptr.Deref(spec.Template.ProgressDeadlineSeconds, 1800))+time.Duration(spec.MinReadySeconds))*time.Second
 	switch {
 	case changed:
 		s.now = s.now.Add(stepTime)

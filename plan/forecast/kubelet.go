@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -25,9 +26,6 @@ type kubelet struct {
 	failures    failures
 }
 
-// hangsAfter is the time after the end of its grace period at which a terminating Pod is considered to hang.
-const hangsAfter = 30 * time.Second
-
 func newKubelet(c *cluster) kubelet {
 	k := kubelet{initial: make(map[string]*corev1.Pod, len(c.pods.list)), starting: map[string]bool{}, failures: findFailures(c.pods.list)}
 	deadline := time.Duration(ptr.Deref(c.modelServing.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second
@@ -35,7 +33,7 @@ func newKubelet(c *cluster) kubelet {
 		k.initial[pod.Name] = pod
 		p := state.Pod{Pod: pod, Ready: state.IsReady(pod)}
 		if pod.DeletionTimestamp != nil {
-			if _, stuck := recovery.Stuck(pod, c.observed.Nodes); !stuck && c.now.Before(pod.DeletionTimestamp.Add(hangsAfter)) {
+			if _, stuck := recovery.Stuck(pod, c.observed.Nodes); !stuck && c.now.Before(pod.DeletionTimestamp.Add(facts.StopTime)) {
 				k.terminating = append(k.terminating, pod.Name)
 			}
 			continue

@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -95,9 +96,13 @@ func checkDeleted(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *
 	return &failure{what: fmt.Sprintf("Pod %q was deleted", p.Name), due: now, podDeleted: true}
 }
 
-// checkFinished detects Pods in phase Failed or Succeeded. The grace period does not apply to them.
+// checkFinished detects Pods in phase Failed or Succeeded, and those with a container that has ended for good. The grace
+// period does not apply to them.
 func checkFinished(p *state.Pod, _ unitHistory, _ time.Duration, now time.Time) *failure {
 	if !p.IsFinished() {
+		if c := ended.Container(p.Pod); c != nil {
+			return &failure{what: fmt.Sprintf("container %q of Pod %q has ended and will not be restarted", c.Name, p.Name), exit: exitOf(c), due: now}
+		}
 		return nil
 	}
 	f := &failure{what: strings.TrimSpace(fmt.Sprintf("Pod %q is in phase %s %s", p.Name, p.Status.Phase, p.Status.Reason)), due: now}

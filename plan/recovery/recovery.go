@@ -36,6 +36,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -209,7 +210,7 @@ func readySince(pods []*state.Pod) time.Time {
 	return since
 }
 
-// replacePods implements the policy None. It replaces single Pods in phase Failed, with the back-off of
+// replacePods implements the policy None. It replaces single Pods that have ended, with the back-off of
 // their role replica. Deleted Pods are created again without a recovery; the kubelet handles restarts.
 func (d *decision) replacePods() {
 	for i := range d.Replicas {
@@ -219,7 +220,7 @@ func (d *decision) replacePods() {
 		}
 		var finished []*state.Pod
 		for _, p := range r.Pods {
-			if p.IsFinished() && !p.IsTerminating() {
+			if ended.Pod(p) && !p.IsTerminating() {
 				finished = append(finished, p)
 			}
 		}

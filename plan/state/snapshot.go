@@ -32,7 +32,7 @@ type Snapshot struct {
 	// Orphans are the objects of these kinds that have the label of the ModelServing and no controller.
 	Orphans []metav1.Object
 
-	// Nodes are the nodes of terminating Pods. If the node of a terminating Pod is missing here, it does
+	// Nodes are those of terminating Pods, status.drains and status.standIns. If one is missing here, it does
 	// not exist.
 	Nodes map[string]*corev1.Node
 

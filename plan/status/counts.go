@@ -104,7 +104,7 @@ func (r *report) observeRollout() {
 	if wasUpdating && !wasFrozen && !r.hasNewRevision() {
 		progress = r.lastProgress(observed.LastTransitionTime.Time)
 	}
-	deadline := progress.Add(r.ProgressDeadline)
+	deadline := progress.Add(r.ProgressDeadline + time.Duration(r.ModelServing.Spec.MinReadySeconds)*time.Second)
 	if r.stalled = !r.Now.Before(deadline); !r.stalled {
 		r.requeueAt(deadline)
 	}

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -154,10 +155,14 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 	return nil
 }
 
-// podFailed reports a Pod in phase Failed or Succeeded, which never runs again. The Pod's own reason, for
+// podFailed reports a Pod in phase Failed or Succeeded, or a container, that never runs again. The Pod's own reason, for
 // example Evicted, comes before the exit codes of its containers.
 func podFailed(p *state.Pod) *problem {
 	if !p.IsFinished() {
+		if c := ended.Container(p.Pod); c != nil {
+			return &problem{reason: workloadv1alpha1.ReasonPodFailed, message: fmt.Sprintf(
+				"Pod %q, container %q has ended and will not be restarted: %s", p.Name, c.Name, exitlog.Describe(c.State.Terminated))}
+		}
 		return nil
 	}
 	message := fmt.Sprintf("Pod %q is in phase %s", p.Name, p.Status.Phase)

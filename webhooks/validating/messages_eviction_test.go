@@ -71,3 +71,15 @@ func TestStoredEvictionStrategyBlocksNoUpdate(t *testing.T) {
 		}
 	}
 }
+
+func TestASurgeLetsADrainEnd(t *testing.T) {
+	for strategy, want := range map[string]int{
+		`{"minAvailable": "100%"}`: 0, `{"protectionLevel": "Role", "roleMinAvailable": {"decode": "100%"}}`: 0, `{"minAvailable": 4}`: 1,
+	} {
+		ms := protected(strategy).Obj()
+		gangwaytesting.ChangeSpec(ms, "maxSurge", "1")
+		if errs, warnings := validating.ModelServing(ms, installed); len(errs) > 0 || len(warnings) != want {
+			t.Errorf("%s: errors %v, warnings %v; want %d warnings", strategy, errs, warnings, want)
+		}
+	}
+}

@@ -3,12 +3,14 @@ package validating
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/webhooks/internal/evictionstrategy"
 )
 
@@ -61,7 +63,7 @@ var (
 		ID: "eviction-never", Effect: Warns, Field: evictionMinimumFields,
 		Requirement: "this minimum never allows the eviction of a replica that serves, so that a node drain does not end",
 		Example:     "minAvailable: 3 with replicas: 3",
-		Fix:         "lower it, or add replicas",
+		Fix:         "lower it, add replicas, or set a maxSurge",
 	})
 )
 
@@ -111,8 +113,9 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 	if s.Unused != "" {
 		warnings = append(warnings, warnEvictionUnused.warn(evictionstrategy.Path.Child(s.Unused), "%s", warnEvictionUnused.Fix))
 	}
-	const lower = "it requires %d of %d replicas: lower it, or add replicas"
-	if n := ptr.Deref(ms.Spec.Replicas, 1); n > 0 && s.Groups.Of(n) >= int(n) {
+	const lower = "it requires %d of %d replicas: lower it, add replicas, or set a maxSurge"
+	allSurge := !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return !drainSurges(ms, &r) })
+	if n := ptr.Deref(ms.Spec.Replicas, 1); n > 0 && blocksDrains(s.Groups.Of(n), n, allSurge) {
 		warnings = append(warnings, warnEvictionNever.warn(evictionstrategy.Path.Child(evictionstrategy.FieldGroups), lower, s.Groups.Of(n), n))
 	}
 	for i := range ms.Spec.Template.Roles {
@@ -123,13 +126,27 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 			continue
 		}
 		path := evictionstrategy.Path.Child(evictionstrategy.FieldRoles).Key(clip(role.Name))
-		switch {
-		case ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup:
+		switch surges := drainSurges(ms, role); {
+		case ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && !surges:
 			warnings = append(warnings, warnEvictionNever.warn(path,
 				"ServingGroupRecreate recreates all replicas after an eviction: use protectionLevel ServingGroup, or recoveryPolicy RoleRecreate"))
-		case minimum >= int(n):
+		case blocksDrains(minimum, n, surges):
 			warnings = append(warnings, warnEvictionNever.warn(path, lower, minimum, n))
 		}
 	}
 	return warnings
+}
+
+func blocksDrains(minimum int, replicas int32, surges bool) bool {
+	return minimum > int(replicas) || minimum == int(replicas) && !surges
+}
+
+// drainSurges reports whether a replica of a role, or its ServingGroup, gets a stand-in when its eviction is refused.
+func drainSurges(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) bool {
+	if rollout.IsRoleRollingUpdate(&ms.Spec) {
+		limits, _ := rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))
+		return limits.MaxSurge > 0 && ms.Spec.RecoveryPolicy != workloadv1alpha1.RecoverServingGroup
+	}
+	limits, _ := rollout.GroupLimits(&ms.Spec, int(ptr.Deref(ms.Spec.Replicas, 1)))
+	return limits.MaxSurge > 0
 }

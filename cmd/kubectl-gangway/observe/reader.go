@@ -55,9 +55,10 @@ func (r *reader) Get(ctx context.Context, key client.ObjectKey, obj client.Objec
 	switch {
 	case apierrors.IsForbidden(err) && isOptional(obj):
 		r.addMissing(err)
-		switch obj.(type) {
+		switch o := obj.(type) {
 		case *corev1.Node:
-			obj.SetName(key.Name) // Without it, the Pods of the Node would be force deleted.
+			// Otherwise its Pods would be force deleted, and its drain would have ended.
+			o.Name, o.Spec.Unschedulable = key.Name, true
 			return nil
 		case *gatewayv1.Gateway:
 			r.missing.gateways[key] = true

@@ -31,6 +31,7 @@ const (
 // Reasons of proposals, and so of deletions. Package propose says when each applies.
 const (
 	ReasonScaleDown  = "ScaleDown"
+	ReasonStandIn    = "StandIn"
 	ReasonRecovery   = "Recovery"
 	ReasonReplacePod = "ReplacePod"
 	ReasonRollout    = "Rollout"

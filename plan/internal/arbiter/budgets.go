@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // openBudgets counts what is left after scaling, recoveries and admitted evictions.
@@ -18,6 +19,7 @@ func (o *Outcome) openBudgets() {
 	o.doomed, o.down = o.DoomedReplicas(), !slices.ContainsFunc(o.Groups, o.Serves)
 	// If the spec wants no replica that gets requests, no new group ever takes them from an old one.
 	wantsRequests := o.down || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
+	o.uncounted = o.UncountedReplicas(o.doomed)
 	for _, r := range o.RequestTargets() {
 		g := o.Group(r.Group.Ordinal)
 		g.inUse = wantsRequests && !g.HalfReplaced
@@ -75,7 +77,7 @@ func (o *Outcome) roleBudget(g *Group, role *target.Role) *budget.Budget {
 	var units []budget.Unit
 	for _, r := range role.Replicas {
 		if whole := r.IsWhole(g.Gone); !o.DoesNotFit(r) {
-			units = append(units, budget.Unit{Name: r.Key, InUse: whole, Counts: whole && !o.doomed[r.Replica]})
+			units = append(units, budget.Unit{Name: r.Key, InUse: whole, Counts: whole && !o.doomed[r.Replica] && !o.uncounted[r.Replica]})
 		}
 	}
 	return budget.New(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
@@ -94,16 +96,17 @@ func (o *Outcome) counts(g, next *Group) bool {
 	case o.down:
 		return !isNew
 	default:
-		return o.servesWithout(g, nil) && (!isNew || g.canTakeOver(next))
+		return o.servesWithout(g, nil) && (!isNew || o.canTakeOver(g, next))
 	}
 }
 
 // canTakeOver reports whether a new group that serves is strong enough for the rollout to replace the next one. It need
 // not be available, because optional replicas may never fit. In a full cluster groups differ in size, so it is also
 // enough that all of its replicas with nodes are whole, if these are as many as its predecessor had.
-func (g *Group) canTakeOver(next *Group) bool {
+func (o *Outcome) canTakeOver(g, next *Group) bool {
+	gone := func(r *state.Replica) bool { return g.Gone(r) || o.uncounted[r] }
 	for _, role := range g.Roles {
-		switch whole := g.WholeReplicas(role.Role, g.Gone); {
+		switch whole := g.WholeReplicas(role.Role, gone); {
 		case g.Gang != nil && whole < role.Minimum:
 			return false
 		case whole >= min(len(role.Replicas), next.WholeReplicas(role.Role, next.Gone)):

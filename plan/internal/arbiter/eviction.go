@@ -18,33 +18,49 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		return false, ""
 	}
 	doomed := m.DoomedReplicas()
+	uncounted := m.UncountedReplicas(doomed)
 	before := func(r *state.Replica) bool { return doomed[r] }
 	after := func(r *state.Replica) bool { return doomed[r] || r == victim || m.RecreatesGroups() }
+	counted := func(gone state.Gone) state.Gone {
+		return func(r *state.Replica) bool { return gone(r) || uncounted[r] }
+	}
 	lost := slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return !r.IsWhole(before) || !after(r) })
-	if len(lost) > 0 && !m.View.IsServing(g, after) {
-		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) (string, bool) { return g.Name, m.View.IsServing(g, before) })
+	if len(lost) > 0 && !m.View.IsServing(g, counted(after)) {
+		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) budget.Unit {
+			return budget.Unit{Name: g.Name, InUse: m.View.IsServing(g, before), Counts: m.View.IsServing(g, counted(before))}
+		})
 		if !b.Take(g.Name) {
-			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.Left()-1, minGroups)
+			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
 		}
+	}
+	if standInKeeps(m, g, minRoles, counted(before)) {
+		return len(lost) > 0, ""
 	}
 	roles := map[string]*budget.Budget{}
 	for _, r := range lost {
 		if roles[r.Role] == nil {
-			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) (string, bool) { return r.ID, r.IsWhole(before) })
+			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) budget.Unit {
+				return budget.Unit{Name: r.ID, InUse: r.IsWhole(before), Counts: r.IsWhole(counted(before))}
+			})
 		}
 		if !roles[r.Role].Take(r.ID) {
 			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, and roleMinAvailable is %d",
-				r.Role, g.Name, g.WholeReplicas(r.Role, after), minRoles[r.Role])
+				r.Role, g.Name, g.WholeReplicas(r.Role, counted(after)), minRoles[r.Role])
 		}
 	}
 	return len(lost) > 0, ""
 }
 
-func budgetOf[T any](minimum int, all []T, describe func(T) (name string, works bool)) *budget.Budget {
+// standInKeeps reports whether a group has a stand-in with the minimum of each role.
+func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
+	standIn, _ := m.FindUnit(m.Reliefs()[facts.UnitName{Group: g.Name}])
+	return standIn != nil && !slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return standIn.WholeReplicas(r.Role, gone) < minRoles[r.Role] })
+}
+
+func budgetOf[T any](minimum int, all []T, describe func(T) budget.Unit) *budget.Budget {
 	units := make([]budget.Unit, len(all))
 	for i, u := range all {
-		name, works := describe(u)
-		units[i] = budget.Unit{Name: name, InUse: works, Counts: works}
+		units[i] = describe(u)
 	}
 	return budget.New(minimum, units)
 }

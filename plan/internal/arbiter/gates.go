@@ -121,7 +121,7 @@ func (o *Outcome) blocksRepair(g *Group) bool {
 	return !last.After(o.History.Update.CreationTimestamp.Time) || !o.Clock.IsBefore(last.Add(o.Deadline))
 }
 
-// servesWithout reports whether a group still serves if it also loses a role replica, and those that are being evicted.
+// servesWithout reports whether a group still serves if it also loses a role replica, and those that count toward no budget.
 func (o *Outcome) servesWithout(g *Group, lost *state.Replica) bool {
-	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || o.doomed[r] })
+	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || o.doomed[r] || o.uncounted[r] })
 }

@@ -32,7 +32,8 @@ type Outcome struct {
 	budgets  map[*target.Pool]*budget.Budget
 	progress map[*target.Pool]*target.Progress
 	pods     map[*Group][]Proposal
-	doomed   map[*state.Replica]bool
+	// doomed and uncounted role replicas count toward no budget.
+	doomed, uncounted map[*state.Replica]bool
 	// down: no group serves. repairing: one is being started anew nevertheless.
 	down, repairing bool
 }

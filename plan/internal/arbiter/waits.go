@@ -13,6 +13,9 @@ import (
 // WaitGang holds back an optional role replica that has a gang of its own until the required ones have nodes.
 const WaitGang action.WaitReason = "Gang"
 
+// WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
+const WaitEviction action.WaitReason = "Eviction"
+
 // Drain is what open requests delay in a group.
 type Drain struct {
 	// Deletions are the Pods for whose requests deletions wait.
@@ -111,6 +114,8 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	switch {
 	case g.Target() == nil:
 		waits = append(waits, action.Wait{Reason: action.WaitRevision, For: []string{o.Revisions.NameOf(g.Hash)}})
+	case g.Relieves != "":
+		waits = append(waits, action.Wait{Reason: WaitEviction, For: []string{g.Relieves}})
 	case g.Outdated && o.Paused:
 		waits = append(waits, action.Wait{Reason: action.WaitPaused})
 	case g.Outdated && g.Protected:
@@ -156,6 +161,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
 		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
 			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
+		case r.Relieves != "":
+			waits = append(waits, action.Wait{Reason: WaitEviction, RoleID: r.ID, For: []string{r.Relieves}})
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case r.Protected && r.ActivePods > 0 && !o.Paused && r.Target() != o.Update:

@@ -62,8 +62,8 @@ func (b *Budget) leftWithout(i int) int {
 	return b.left
 }
 
-// Left returns the number of units that count toward the minimum.
-func (b *Budget) Left() int { return b.left }
+// LeftWithout returns the number of other units that count toward the minimum.
+func (b *Budget) LeftWithout(name string) int { return b.leftWithout(b.index[name]) }
 
 // WaitsFor returns the other units that must come back before a unit can be taken.
 func (b *Budget) WaitsFor(name string) []string {

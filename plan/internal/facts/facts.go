@@ -21,6 +21,7 @@ type Model struct {
 	*workloadv1alpha1.ModelServing
 	View  *state.View
 	Clock *Clock
+	Stuck Stuck
 
 	Revisions *state.Revisions
 	// Update is the revision of the spec.
@@ -55,10 +56,12 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if err != nil {
 		return nil, err
 	}
-	s.Revisions = history.Objects
+	clock := &Clock{Now: now}
+	stuck := findStuck(&s, clock)
+	s.Revisions, s.Pods = history.Objects, stuck.without(s.Pods)
 	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), schedulers.Of(gang.Support(s.Gang))
 	m := &Model{
-		ModelServing: ms, View: memo.view(s, revisions), Clock: &Clock{Now: now},
+		ModelServing: ms, View: memo.view(s, revisions), Clock: clock, Stuck: stuck,
 		Revisions: revisions, Update: revisions.Update, History: history,
 		Schedulers: gangs, Refusal: gangs.Named(ms.Spec.SchedulerName).Refusal(),
 		QuotaExceeded: progressing != nil && progressing.Reason == workloadv1alpha1.ReasonQuotaExceeded,

@@ -75,7 +75,7 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 	for g, r := range o.KeptReplicas() {
 		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing {
 			claims, units = append(claims, c), append(units, recovery.Incomplete{
-				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: r.Ordinal >= previous || c.mayBeWithheld(o),
+				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: r.Position >= previous || c.mayBeWithheld(o),
 				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally), WasReady: c.hasServed(),
 			})
 		}

@@ -3,6 +3,7 @@
 //
 //	reason            proposer    when
 //	ScaleDown         scaleDown   the spec, or a surge that has ended, no longer wants its group or role replica
+//	StandIn           scaleDown   a stand-in has replaced its unit, or its unit was the stand-in for a drain that has ended
 //	Recovery          failures    a Pod of its unit has failed
 //	                  escalation  a recovered replica of its group has missed the progress deadline
 //	ReplacePod        failures    it has ended, and recoveryPolicy is None
@@ -47,7 +48,7 @@ type (
 func scaleDown(o *outcome) (all []proposal) {
 	for _, g := range o.Groups {
 		if !g.Wanted {
-			all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonScaleDown, Group: g})
+			all = append(all, proposal{Verb: arbiter.Delete, Reason: whyUnwanted(g.Pool, g.Ordinal), Group: g})
 		}
 		for _, r := range g.Surplus {
 			switch {
@@ -55,11 +56,18 @@ func scaleDown(o *outcome) (all []proposal) {
 			case r.Pool == nil:
 				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRollout, Group: g, Replica: r})
 			default:
-				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonScaleDown, Group: g, Replica: r})
+				all = append(all, proposal{Verb: arbiter.Delete, Reason: whyUnwanted(r.Pool, r.Ordinal), Group: g, Replica: r})
 			}
 		}
 	}
 	return all
+}
+
+func whyUnwanted(p *target.Pool, ordinal int) string {
+	if p.Ousts(ordinal) {
+		return arbiter.ReasonStandIn
+	}
+	return arbiter.ReasonScaleDown
 }
 
 // failures deletes what the recovery policy recreates.

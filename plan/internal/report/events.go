@@ -25,6 +25,9 @@ func RecoveryEvents(o *arbiter.Outcome) (events []action.Event) {
 	return events
 }
 
+// reportedDeletions are the reasons of the deletions that no other Event reports.
+var reportedDeletions = []string{arbiter.ReasonScaleDown, arbiter.ReasonStandIn, arbiter.ReasonRollout, arbiter.ReasonMakeRoom, arbiter.ReasonRegroup}
+
 // AddRoleEvents attaches one Event for all creations of a role to the first of them, and likewise for the deletions.
 func AddRoleEvents(sequences []action.Sequence) {
 	created, deleted := map[string]*roleEvent{}, map[string]*roleEvent{}
@@ -37,7 +40,7 @@ func AddRoleEvents(sequences []action.Sequence) {
 				case !ok || pod.Labels[names.LabelEntry] != names.EntryValue:
 				case a.Verb == action.Create:
 					addToRoleEvent(created, pod, a)
-				case a.Verb == action.Delete && slices.Contains([]string{arbiter.ReasonScaleDown, arbiter.ReasonRollout, arbiter.ReasonMakeRoom, arbiter.ReasonRegroup}, a.Reason):
+				case a.Verb == action.Delete && slices.Contains(reportedDeletions, a.Reason):
 					addToRoleEvent(deleted, pod, a)
 				}
 			}

@@ -51,7 +51,7 @@ func (m *Model) prioritize(g *Group) {
 			g.limitMinimum(role, schedulers.APIOf(g.Gang).MinReplicas(g.Gang, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
-	if !g.Available || len(g.Record.SurgeReplicas) > 0 {
+	if !g.Available || len(g.Record.SurgeReplicas)+len(m.StandIns) > 0 {
 		m.rankReplicas(g)
 	}
 }

@@ -2,6 +2,7 @@ package target
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -10,6 +11,7 @@ import (
 //
 //  1. aim: a unit with Pods keeps their revision until the rollout replaces it. One without gets the update revision,
 //     unless a pause or the partition holds it: then it gets the one that it had, or else the current revision.
+//     A stand-in follows the drained unit.
 //  2. awaitDependencies: no replica gets its new template before the roles that it depends on have theirs.
 //  3. limitUnproven: a revision on which nothing serves yet reaches only as many units as the rollout may take.
 //
@@ -52,6 +54,26 @@ func aimAll[T member](m *Model, p *Pool, units []T, counts func(*Unit) bool) {
 	for _, u := range units {
 		m.aim(u.unit())
 	}
+	for _, u := range units {
+		if standIn := u.unit(); standIn.Relieves != "" {
+			if i := slices.IndexFunc(units, func(d T) bool { return d.unit().pinned && !d.unit().isExtra && d.unit().Position == standIn.Position }); i >= 0 {
+				m.aimStandIn(standIn, units[i].unit())
+			}
+		}
+	}
+}
+
+// aimStandIn gives a stand-in the revision of the drained unit, so that a drain neither spreads a revision nor depends on
+// an unproven one. Only if the rollout would replace it anyway does it get the update revision. It is not due meanwhile.
+func (m *Model) aimStandIn(u, drained *Unit) {
+	u.Due, u.Protected = false, drained.Protected
+	switch isProven := m.Trial.Fallback == nil && m.Coordination == nil; {
+	case u.pinned:
+	case drained.Due && isProven:
+		u.target = m.Update
+	default:
+		u.target = cmp.Or(drained.target, u.target)
+	}
 }
 
 // protectShare protects the lowest units with the current revision. If these are too few, it adds units without Pods, last
@@ -67,7 +89,7 @@ func protectShare[T member](m *Model, p *Pool, units []T, counts func(*Unit) boo
 		func(u *Unit) bool { return rolling && !u.pinned },
 	} {
 		for _, e := range units {
-			if u := e.unit(); left > 0 && !u.Protected && counts(u) && takes(u) {
+			if u := e.unit(); left > 0 && !u.Protected && !u.isExtra && counts(u) && takes(u) {
 				u.Protected = true
 				left--
 			}

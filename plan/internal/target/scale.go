@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -15,12 +16,12 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// protects reports whether a partition that is a number keeps the rollout from the unit with an ordinal.
-func (p *Pool) protects(ordinal int) bool { return !p.isShare && ordinal < p.Limits.Partition }
+// protects reports whether a partition that is a number keeps the rollout from the unit in a position.
+func (p *Pool) protects(position int) bool { return !p.isShare && position < p.Limits.Partition }
 
 func isPercentage(v *intstr.IntOrString) bool { return v != nil && v.Type == intstr.String }
 
-// change has the sorted ordinals that a pool gains and loses.
+// change has the sorted positions or, after assign, ordinals that a pool gains and loses.
 type change struct{ add, remove []int }
 
 func decide(units []scale.Unit, n int) change {
@@ -82,7 +83,7 @@ func (m *Model) surge(used, most, due int, isSettled func() bool) int {
 }
 
 func (m *Model) groupPool() *Pool {
-	p := &Pool{Wanted: int(ptr.Deref(m.Spec.Replicas, 1))}
+	p := &Pool{Wanted: int(ptr.Deref(m.Spec.Replicas, 1)), seating: m.groupSeating()}
 	if m.IsAsleep() {
 		p.Wanted = 0
 	}
@@ -95,35 +96,41 @@ func (m *Model) groupPool() *Pool {
 
 func (m *Model) newGroup(observed *state.Group) *Group {
 	g := &Group{Group: m.ReadGroup(observed)}
-	g.Unit = Unit{Key: g.Name, Pool: m.Pool, Protected: m.Pool.protects(g.Ordinal), group: g}
+	g.Unit = Unit{Key: g.Name, Pool: m.Pool, group: g}
+	m.Pool.place(&g.Unit, g.Ordinal)
 	g.standing = m.Strategy.groupStanding(m, g)
 	return g
 }
 
 // scaleGroups decides which groups should exist.
 func (m *Model) scaleGroups() {
-	existing := slices.DeleteFunc(slices.Clone(m.Groups), func(g *Group) bool { return !g.HasPods() })
+	existing := slices.DeleteFunc(byPosition(m.Groups), func(g *Group) bool { return !g.HasPods() })
 	due, used := facts.Count(existing, func(g *Group) bool { return g.Due }), int(m.Status.SurgeReplicas)
 	if m.Pool.Wanted > 0 {
-		m.Pool.Surge = m.surge(used, m.Pool.Limits.MaxSurge, due, func() bool { return used == 0 || m.areSettled(existing, used) })
+		m.Pool.Surge = m.surge(used, m.Pool.maxSurge(), due, func() bool { return used == 0 || m.areSettled(existing, used) })
 	}
-	c := resize(m, m.Pool, existing, used)
+	c := m.assign(m.Pool, poolName{}, resize(m, m.Pool, existing, used))
 	for _, ordinal := range c.add {
 		if m.View.Group(ordinal) == nil {
 			m.Groups = append(m.Groups, m.newGroup(&state.Group{Ordinal: ordinal, Name: names.Group(m.Name, ordinal)}))
 		}
 	}
 	slices.SortFunc(m.Groups, func(a, b *Group) int { return a.Ordinal - b.Ordinal })
+	for _, g := range m.Groups {
+		if g.Wanted = c.wants(g.Ordinal, g.HasPods()); !g.HasPods() {
+			m.Pool.place(&g.Unit, g.Ordinal)
+		}
+	}
 	extras := m.Pool.Surge
-	for _, g := range slices.Backward(m.Groups) {
-		if g.Wanted = c.wants(g.Ordinal, g.HasPods()); g.Wanted {
+	for _, g := range slices.Backward(byPosition(m.Groups)) {
+		if g.Wanted {
 			g.Surge, extras = extras > 0, extras-1
 		}
 	}
 }
 
 func (g *Group) scaleUnit() scale.Unit {
-	u := scale.Unit{Ordinal: g.Ordinal, Terminating: g.ActivePods == 0, Available: g.Available, Down: !g.Serving}
+	u := scale.Unit{Ordinal: g.Position, Terminating: g.ActivePods == 0, Available: g.Available, Down: !g.Serving}
 	if !g.Available {
 		u.Size = g.CountWhole(nil)
 	}
@@ -134,7 +141,7 @@ func (g *Group) scaleUnit() scale.Unit {
 }
 
 func (r *Replica) scaleUnit() scale.Unit {
-	u := scale.Unit{Ordinal: r.Ordinal, Terminating: r.ActivePods == 0, Available: r.Available, Down: !r.Available, Cost: r.Cost}
+	u := scale.Unit{Ordinal: r.Position, Terminating: r.ActivePods == 0, Available: r.Available, Down: !r.Available, Cost: r.Cost}
 	if facts.IsScheduled(r.Replica) {
 		u.Size = 1
 	}
@@ -168,6 +175,8 @@ func (m *Model) areSettled(existing []*Group, surge int) bool {
 	for _, g := range existing {
 		switch {
 		case settled == m.Pool.Wanted:
+		case slices.ContainsFunc(g.Replicas, m.IsFresh):
+			return false
 		case g.Available, g.Serving && m.LacksOnlyRoom(g.Observed):
 			settled++
 		case !m.LacksCapacity(g.Observed, g.target):
@@ -232,13 +241,14 @@ func with(numbers map[string]int32, role string, n int) map[string]int32 {
 
 func (m *Model) scaleRole(g *Group, role *Role) {
 	observed := g.OfRole(role.Role)
+	role.seating = m.roleSeating(g, role.Role)
 	replicas := make([]Replica, len(observed))
 	role.Replicas = make([]*Replica, len(observed))
 	for i, r := range observed {
 		role.Replicas[i] = m.initReplica(&replicas[i], r, g, role)
 	}
 	aimAll(m, &role.Pool, role.Replicas, func(u *Unit) bool { return u.pinned })
-	c := m.resizeRole(g, role)
+	c := m.assign(&role.Pool, poolName{g.Name, role.Role}, m.resizeRole(g, role))
 	role.Replicas = slices.DeleteFunc(role.Replicas, func(r *Replica) bool {
 		unwanted := !c.wants(r.Ordinal, r.HasPods())
 		if unwanted {
@@ -250,38 +260,45 @@ func (m *Model) scaleRole(g *Group, role *Role) {
 		if g.Replica(role.Role, ordinal) == nil {
 			added := &state.Replica{Group: g.Observed, Role: role.Role, Ordinal: ordinal, ID: names.RoleReplica(role.Role, ordinal)}
 			role.Replicas = append(role.Replicas, m.initReplica(&Replica{}, added, g, role))
+		} else {
+			role.place(&replicas[slices.Index(observed, g.Replica(role.Role, ordinal))].Unit, ordinal)
 		}
 	}
-	slices.SortFunc(role.Replicas, func(a, b *Replica) int { return a.Ordinal - b.Ordinal })
+	slices.SortFunc(role.Replicas, func(a, b *Replica) int { return cmp.Or(a.Position-b.Position, a.Ordinal-b.Ordinal) })
 	aimAll(m, &role.Pool, role.Replicas, func(*Unit) bool { return true })
 	role.markSurge()
 }
 
 func (m *Model) initReplica(r *Replica, observed *state.Replica, g *Group, role *Role) *Replica {
-	r.Replica, r.Unit = observed, Unit{Key: observed.ID, Pool: &role.Pool, Protected: role.protects(observed.Ordinal), group: g}
+	r.Replica, r.Unit = observed, Unit{Key: observed.ID, Pool: &role.Pool, group: g}
+	role.place(&r.Unit, r.Ordinal)
 	r.standing = m.Strategy.replicaStanding(m, r)
 	return r
 }
 
 // resizeRole sets the size of the pool of a role, whose Replicas are still the observed ones.
 func (m *Model) resizeRole(g *Group, role *Role) change {
-	existing, used := facts.Count(role.Replicas, (*Replica).HasPods), int(g.Record.SurgeReplicas[role.Role])
+	holders := role.Replicas
+	if role.seating != nil {
+		holders = byPosition(holders)
+	}
+	existing, used := facts.Count(holders, (*Replica).HasPods), int(g.Record.SurgeReplicas[role.Role])
 	wanted, ofOldSpec := m.wantedReplicas(g, role.Role)
 	if role.Wanted = wanted; ofOldSpec {
 		role.Wanted = max(wanted, existing)
 	}
-	if most := min(role.Limits.MaxSurge, role.Wanted); most > 0 && (used > 0 || g.Outdated) {
-		role.Surge = m.roleSurge(role, used, most)
+	if most := min(role.maxSurge(), role.Wanted); most > 0 && (used > 0 || g.Outdated) {
+		role.Surge = m.roleSurge(role, holders, used, most)
 	}
 	if existing == role.Wanted+role.Surge && role.Surge <= used {
 		return change{}
 	}
-	return resize(m, &role.Pool, slices.DeleteFunc(slices.Clone(role.Replicas), func(r *Replica) bool { return !r.HasPods() }), used)
+	return resize(m, &role.Pool, slices.DeleteFunc(slices.Clone(holders), func(r *Replica) bool { return !r.HasPods() }), used)
 }
 
-func (m *Model) roleSurge(role *Role, used, most int) int {
+func (m *Model) roleSurge(role *Role, holders []*Replica, used, most int) int {
 	due, active, whole, starting := 0, 0, 0, false
-	for _, r := range role.Replicas {
+	for _, r := range holders {
 		if r.ActivePods == 0 {
 			continue
 		}
@@ -289,7 +306,7 @@ func (m *Model) roleSurge(role *Role, used, most int) int {
 			due++
 		}
 		// The lowest ordinals stay. A surge replica takes the place of one for which there is no room.
-		if r.Available {
+		if r.IsWhole(m.IsFresh) {
 			whole++
 		} else if whole < role.Wanted && !m.WaitsForNodes(r.Replica) && (r.Complete || !m.QuotaExceeded) {
 			starting = true
@@ -302,7 +319,7 @@ func (m *Model) roleSurge(role *Role, used, most int) int {
 func (role *Role) markSurge() {
 	left := role.Surge
 	for _, r := range slices.Backward(role.Replicas) {
-		if left > 0 && !(r.Due && r.Available) && !r.Protected {
+		if left > 0 && !(r.Due && r.Available) && !r.Protected && !r.isExtra {
 			r.Surge = true
 			left--
 		}

@@ -33,11 +33,14 @@ type Model struct {
 	// Coordination is nil unless a valid roleCoordination applies.
 	Coordination       *coordination.Policy
 	CoordinationErrors field.ErrorList
+	// StandIns is the new status.standIns.
+	StandIns []workloadv1alpha1.StandInStatus
 
 	// rolePools have the settings of the roles whose replicas are the units. current has the current revisions, by Pool.Role.
 	rolePools map[string]Pool
 	current   map[string]*state.Revision
 	gangs     map[gangKey]gang.Gang
+	seats     map[poolName]map[int]seat
 }
 
 // Pool is a set of units that can stand in for each other: the groups of a model, or the replicas of a role in a group.
@@ -54,6 +57,7 @@ type Pool struct {
 
 	// isShare: the partition is a percentage.
 	isShare bool
+	seating *seating
 }
 
 // Unit is what a ServingGroup and a role replica have in common.
@@ -61,6 +65,11 @@ type Unit struct {
 	// Key is its name in Pool. Pool is nil for a replica of a role that the group should not have.
 	Key  string
 	Pool *Pool
+	// Position is its ordinal, unless it is a stand-in. Relieves is the node of the drained unit that it is beside.
+	Position int
+	Relieves string
+	// isExtra: scaling sees another unit in its position.
+	isExtra bool
 	// Protected: the partition keeps the rollout from it. Due: the rollout replaces it. Surge: only the rollout wants it.
 	Protected, Due, Surge bool
 
@@ -106,7 +115,7 @@ type Group struct {
 // Role is a role of a group.
 type Role struct {
 	Pool
-	// Replicas are the wanted ones, by ordinal. The gang requires Minimum of them.
+	// Replicas are the wanted ones, by position. The gang requires Minimum of them.
 	Replicas []*Replica
 	Minimum  int
 }
@@ -125,6 +134,7 @@ type Replica struct {
 func Decide(f *facts.Model, strategy Strategy) *Model {
 	m := &Model{Model: f, Strategy: strategy, gangs: map[gangKey]gang.Gang{}}
 	m.Sleep = m.sleepCondition()
+	m.seats = m.readSeats()
 	m.Pool = m.groupPool()
 	m.Groups = make([]*Group, 0, max(len(f.View.Groups), m.Pool.Wanted))
 	for _, observed := range f.View.Groups {

@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -127,8 +128,9 @@ func (w *writer) hasFailed(r *state.Replica) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
-		switch {
-		case p.IsFinished():
+		// The end of another container than the first one does not show that the server has ended.
+		switch c := ended.Container(p.Pod); {
+		case p.IsFinished(), c != nil && c.Name == p.Spec.Containers[0].Name:
 			return true
 		case p.DeletionTimestamp != nil:
 			return p.Index > 0 && !children.Drains(w.o.ModelServing, p.Pod)
@@ -141,7 +143,7 @@ func (w *writer) hasFailed(r *state.Replica) bool {
 // mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago.
 func (w *writer) mayHaveRequests(p *state.Pod) bool {
 	last, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil])
-	if hasLabel(p, names.LabelServing) {
+	if getsRequests(p) {
 		last, err = w.o.Clock.Now, nil
 	}
 	return err == nil && w.o.Clock.IsBefore(last.Add(time.Duration(children.DrainSeconds(w.o.ModelServing))*time.Second))

@@ -39,7 +39,7 @@ func Record(o *arbiter.Outcome) Records {
 		}
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
-	st.PluginsRecorded = o.History.IsStored()
+	st.PluginsRecorded, st.StandIns = o.History.IsStored(), o.StandIns
 	st.FallbackRevision = nameOf(o.Trial.Fallback)
 	for i := range o.Spec.Template.Roles {
 		role := o.Spec.Template.Roles[i].Name
@@ -49,7 +49,7 @@ func Record(o *arbiter.Outcome) Records {
 	r.recordUpdates(o)
 	same := equality.Semantic.DeepEqual
 	r.Changed = !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
-		!same(old.InPlaceUpdates, st.InPlaceUpdates) || old.SurgeReplicas != st.SurgeReplicas
+		!same(old.InPlaceUpdates, st.InPlaceUpdates) || !slices.Equal(old.StandIns, st.StandIns) || old.SurgeReplicas != st.SurgeReplicas
 	// Once the update revision is written, only the status shows that a role on trial was scaled to zero.
 	r.Changed = r.Changed || len(o.History.Rescaled) > 0 && o.Trial.Fallback != nil
 	return r

@@ -38,6 +38,19 @@ func (s *Selection) equalFor(g *arbiter.Group, other *Selection) bool {
 
 func hasLabel(p *state.Pod, label string) bool { return p.Labels[label] == names.EntryValue }
 
+// getsRequests reports whether a Pod has the label, and was ever in its Service for that.
+func getsRequests(p *state.Pod) bool { return hasLabel(p, names.LabelServing) && p.HasBeenReady() }
+
+// servesAlone reports whether a Pod of a revision can answer requests as soon as it is Ready. It then has the label even
+// while it is not: load balancers give a readiness gate only to Pods that a Service selects at their creation, and open it
+// only while the Service does.
+func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
+	isAlone := func(rev *state.Revision) bool {
+		return rev != nil && len(rev.Template.Roles) == 1 && rev.Workers(r.Role) == 0
+	}
+	return w.o.Spec.GatewayRef != nil && r.Role == w.o.View.RequestRole && isAlone(rev) && isAlone(w.g.Target())
+}
+
 // selectPods decides which Pods get requests. Groups are written in parallel, so Pods that still work lose their label only
 // after their successors have it.
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
@@ -139,12 +152,15 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 		id.Revision, id.RoleHash = "", "" // These labels change with the images.
 	}
 	serving, counted, stays := w.selection.serving[p], w.selection.counted[p], !p.Removing && !p.AwaitsImages && !w.g.Gone(r)
+	if _, restarts := p.RunsOldImage(); stays && !serving && !(p.Updating && restarts) {
+		serving = w.servesAlone(r, w.o.Revisions.Get(p.Revision()))
+	}
 	switch {
 	case id.Entry && (serving != hasLabel(p, names.LabelServing) || stays && counted != hasLabel(p, names.LabelCounted)):
 		pod := id.Restore(p.Pod)
 		if serving {
 			delete(pod.Annotations, names.AnnotationServedUntil)
-		} else if hasLabel(p, names.LabelServing) {
+		} else if getsRequests(p) {
 			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationServedUntil, w.o.Clock.Now.UTC().Format(time.RFC3339))
 		}
 		setLabel(pod, names.LabelServing, serving)

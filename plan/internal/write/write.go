@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -200,6 +201,7 @@ func (w *writer) createPods(r *target.Replica) {
 		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
 		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
 		w.o.Join(w.g.Group, r, pod)
+		setLabel(pod, names.LabelServing, w.servesAlone(r.Replica, r.Target()))
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++
 	}

@@ -38,6 +38,7 @@ func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 		return answer{}, err
 	}
 	if !verdict.Allowed {
+		recordRefusal(ms, pod)
 		return answer{result: resultRefused, message: fmt.Sprintf("evictionStrategy of ModelServing %q: %s", ms.Name, verdict.Reason)}, nil
 	}
 	isRecent := func(e v1alpha1.EvictionStatus) bool { return e.UID == pod.UID && now.Sub(e.Time.Time) < renewAfter }

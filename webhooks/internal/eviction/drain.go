@@ -12,6 +12,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/drain"
 	"github.com/gangway-serving/gangway/plan"
 )
 
@@ -19,9 +20,6 @@ import (
 // Gangway may recreate a Pod on another node, because its role replica lost another Pod. The next attempt would
 // evict that replacement, and the model would load again. The request names neither a UID nor a node, so the
 // status remembers which names the drained node had.
-
-// drainTaints are set instead of spec.unschedulable by Cluster Autoscaler and Karpenter.
-var drainTaints = sets.New("ToBeDeletedByClusterAutoscaler", "karpenter.sh/disrupted")
 
 // isDraining reads from the API server, because a drain cordons its node just before the first eviction.
 func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
@@ -32,7 +30,7 @@ func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
 	if err := h.live.Get(ctx, client.ObjectKey{Name: name}, node); err != nil {
 		return false, client.IgnoreNotFound(fmt.Errorf("get Node %q: %w", name, err))
 	}
-	return node.Spec.Unschedulable || slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return drainTaints.Has(t.Key) }), nil
+	return drain.IsCordoned(node), nil
 }
 
 // recordDrain adds all Pods of ms on the node of pod to ms.Status: another one may be replaced before its first
@@ -40,6 +38,7 @@ func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
 func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) error {
 	node, pods := pod.Spec.NodeName, sets.New(pod.Name)
 	var others []v1alpha1.DrainStatus
+	var refused []string
 	for _, d := range ms.Status.Drains {
 		switch age := now.Sub(d.Time.Time); {
 		case age >= plan.EvictionTimeout:
@@ -48,7 +47,7 @@ func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, po
 		case age < renewAfter && slices.Contains(d.Pods, pod.Name):
 			return nil
 		default:
-			pods.Insert(d.Pods...)
+			pods, refused = pods.Insert(d.Pods...), d.Refused
 		}
 	}
 	var list corev1.PodList
@@ -58,8 +57,17 @@ func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, po
 	for _, p := range controlledBy(ms, list.Items) {
 		pods.Insert(p.Name)
 	}
-	ms.Status.Drains = slices.Concat(others, []v1alpha1.DrainStatus{{Node: node, Pods: sets.List(pods), Time: metav1.NewTime(now)}})
+	ms.Status.Drains = slices.Concat(others, []v1alpha1.DrainStatus{{Node: node, Pods: sets.List(pods), Refused: refused, Time: metav1.NewTime(now)}})
 	return nil
+}
+
+// recordRefusal tells the controller that the drain of the node of pod waits for the minimum, so that it may surge.
+func recordRefusal(ms *v1alpha1.ModelServing, pod *corev1.Pod) {
+	for i := range ms.Status.Drains {
+		if d := &ms.Status.Drains[i]; d.Node == pod.Spec.NodeName {
+			d.Refused = sets.List(sets.New(d.Refused...).Insert(pod.Name))
+		}
+	}
 }
 
 // drainedFrom returns the node whose drain may still evict an earlier Pod with the name of pod; "" for none.

@@ -1,0 +1,99 @@
+package facts
+
+import (
+	"slices"
+	"time"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/drain"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// IsDrained reports whether a node of status.drains or status.standIns is still cordoned, or already deleted.
+func (m *Model) IsDrained(name string) bool {
+	node := m.View.Nodes[name]
+	return node == nil || drain.IsCordoned(node)
+}
+
+// DrainedNode returns a node that some role replicas must leave; "" for none. An eviction from it was refused recently,
+// or it is the recorded one. So a drain that times out while a model loads loses nothing.
+func (m *Model) DrainedNode(replicas []*state.Replica, recorded string) string {
+	for _, r := range replicas {
+		for _, p := range r.Pods {
+			refused := func(d workloadv1alpha1.DrainStatus) bool {
+				return d.Node == p.Spec.NodeName && slices.Contains(d.Refused, p.Name) && m.Clock.Now.Before(d.Time.Add(EvictionTimeout))
+			}
+			mustLeave := HasNode(p) && (p.Spec.NodeName == recorded || slices.ContainsFunc(m.Status.Drains, refused))
+			if mustLeave && !p.IsTerminating() && m.IsDrained(p.Spec.NodeName) {
+				return p.Spec.NodeName
+			}
+		}
+	}
+	return ""
+}
+
+// IsFresh reports whether a role replica has been whole for less than minReadySeconds.
+func (m *Model) IsFresh(r *state.Replica) bool {
+	return m.Spec.MinReadySeconds > 0 && r.Available && slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
+		// The time of a condition is rounded down to a second.
+		return m.Clock.IsBefore(p.ReadySince().Add(time.Duration(m.Spec.MinReadySeconds)*time.Second + time.Second))
+	})
+}
+
+// Reliefs maps the drained units to the stand-ins beside them.
+func (m *Model) Reliefs() map[UnitName]UnitName {
+	all := map[UnitName]UnitName{}
+	for _, s := range m.Status.StandIns {
+		if s.Node == "" {
+			continue
+		}
+		drained := UnitName{Group: names.Group(m.Name, int(s.Position))}
+		if s.RoleID != "" {
+			drained = UnitName{s.Group, names.RoleReplica(names.RoleOf(s.RoleID), int(s.Position))}
+		}
+		for _, other := range m.Status.StandIns {
+			samePool := s.RoleID == "" && other.RoleID == "" || s.Group == other.Group && s.RoleID != "" && other.RoleID != "" && names.RoleOf(s.RoleID) == names.RoleOf(other.RoleID)
+			if samePool && other.Position == s.Position && other.Node == "" {
+				drained = UnitName{other.Group, other.RoleID}
+			}
+		}
+		all[drained] = UnitName{s.Group, s.RoleID}
+	}
+	return all
+}
+
+// FindUnit returns the group of a unit and its role replicas; nil if it has no objects.
+func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
+	ordinal, ok := names.GroupOrdinal(m.Name, name.Group)
+	g := m.View.Group(ordinal)
+	if !ok || g == nil {
+		return nil, nil
+	}
+	return g, slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return name.RoleID != "" && r.ID != name.RoleID })
+}
+
+// UncountedReplicas returns the role replicas that may serve, but count toward no minimum: fresh ones, and those whose
+// stand-in counts instead. Only one of the two will stay.
+func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Replica]bool {
+	uncounted := map[*state.Replica]bool{}
+	for _, g := range m.View.Groups {
+		for _, r := range g.Replicas {
+			if m.IsFresh(r) {
+				uncounted[r] = true
+			}
+		}
+	}
+	gone := func(r *state.Replica) bool { return doomed[r] || m.IsFresh(r) }
+	for drained, standIn := range m.Reliefs() {
+		g, replicas := m.FindUnit(standIn)
+		if len(replicas) == 0 || standIn.RoleID == "" && !m.View.IsServing(g, gone) || standIn.RoleID != "" && !replicas[0].IsWhole(gone) {
+			continue
+		}
+		_, replicas = m.FindUnit(drained)
+		for _, r := range replicas {
+			uncounted[r] = true
+		}
+	}
+	return uncounted
+}

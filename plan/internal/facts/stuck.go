@@ -1,0 +1,73 @@
+package facts
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/recovery"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// StopTime is how long after its grace period a Pod may take to stop before it is replaced under another name.
+const StopTime = 15 * time.Second
+
+// UnitName names a role replica or, with RoleID "", a group.
+type UnitName struct{ Group, RoleID string }
+
+// Stuck are the Pods that cannot stop and must not be force deleted, since they may hold GPUs. They are left out of the
+// View, so that nothing waits for them. They only keep their names from being used.
+type Stuck struct {
+	// Pods are sorted, the oldest deletion first.
+	Pods []*corev1.Pod
+	// Units are their role replicas and groups.
+	Units map[UnitName]bool
+}
+
+// findStuck takes at most as many role replicas as the model has, but two of a small one. A model whose Pods never stop
+// would otherwise take all GPUs of the cluster.
+func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
+	var late []*corev1.Pod
+	for _, pod := range s.Pods {
+		if pod.DeletionTimestamp == nil {
+			continue
+		}
+		if _, isForceDeleted := recovery.Stuck(pod, s.Nodes); !isForceDeleted && !clock.IsBefore(pod.DeletionTimestamp.Add(StopTime)) {
+			late = append(late, pod)
+		}
+	}
+	ms, room := s.ModelServing, 0
+	for i := range ms.Spec.Template.Roles {
+		room += int(ptr.Deref(ms.Spec.Replicas, 1) * ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1))
+	}
+	if len(late) == 0 || room == 0 {
+		return stuck
+	}
+	slices.SortFunc(late, func(a, b *corev1.Pod) int {
+		return cmp.Or(a.DeletionTimestamp.Compare(b.DeletionTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
+	stuck.Units, room = map[UnitName]bool{}, max(room, 2)
+	for _, pod := range late {
+		group, role, replica, _, ok := names.ParsePod(ms.Name, pod.Name)
+		unit := UnitName{names.Group(ms.Name, group), names.RoleReplica(role, replica)}
+		if ok && !stuck.Units[unit] && room > 0 {
+			stuck.Units[unit], stuck.Units[UnitName{Group: unit.Group}] = true, true
+			room--
+		}
+		if stuck.Units[unit] {
+			stuck.Pods = append(stuck.Pods, pod)
+		}
+	}
+	return stuck
+}
+
+func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {
+	if len(s.Pods) == 0 {
+		return pods
+	}
+	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil && slices.Contains(s.Pods, p) })
+}

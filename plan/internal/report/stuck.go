@@ -1,0 +1,46 @@
+package report
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// AddStuckPods reports the Pods that cannot stop. No group shows them, and the model can be Ready while they hold GPUs.
+func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
+	const t, most = workloadv1alpha1.ConditionPodsStuck, 5
+	pods := o.Stuck.Pods
+	if len(pods) == 0 {
+		meta.RemoveStatusCondition(&out.Status.Conditions, t)
+		return
+	}
+	var causes []string
+	for _, p := range pods[:min(most, len(pods))] {
+		why := fmt.Sprintf("the kubelet of node %q has not stopped it", p.Spec.NodeName)
+		if len(p.Finalizers) > 0 {
+			why = "it still has the finalizers " + strings.Join(p.Finalizers, ", ")
+		}
+		causes = append(causes, fmt.Sprintf("Pod %q is stuck in Terminating: %s", p.Name, why))
+	}
+	if len(pods) > most {
+		causes = append(causes, fmt.Sprintf("%d more Pods are stuck", len(pods)-most))
+	}
+	c := metav1.Condition{
+		Type: t, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonPodTerminating,
+		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; replacements get other names"),
+		ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
+	}
+	if old := meta.FindStatusCondition(o.Status.Conditions, t); old == nil || old.Message != c.Message {
+		out.Events = append(out.Events, action.Event{Type: corev1.EventTypeWarning, Reason: t, Message: c.Message})
+	}
+	meta.SetStatusCondition(&out.Status.Conditions, c)
+}

@@ -1,0 +1,275 @@
+package plan_test
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// standInStep carries out the steps that lead to stand-ins, and reports whether f is one.
+//
+//	drain NODE groups|roles   cordon it, and try once to evict its Pods, with all groups or all role replicas as the minimum
+//	uncordon NODE
+//	stick POD                 it never stops, unlike one that only hangs until its grace period ends
+//	end POD                   its container ends, and has restartPolicy Never
+func (sim *simulation) standInStep(f []string) bool {
+	switch pod := sim.pod(f[len(f)-1]); f[0] {
+	case "drain", "uncordon":
+		node := sim.nodes[f[1]].DeepCopy()
+		node.Spec.Unschedulable = f[0] == "drain"
+		sim.nodes[f[1]] = node
+		sim.manager.trigger()
+		for _, p := range sim.ownedPods() {
+			if f[0] == "drain" && p.Spec.NodeName == f[1] && p.DeletionTimestamp == nil {
+				sim.drainPod(p, f[2] == "roles")
+			}
+		}
+	case "stick":
+		if pod != nil {
+			sim.hungPods[pod.UID], sim.stuckPods[pod.UID] = true, true
+		}
+	case "end":
+		if pod != nil && isReady(pod) {
+			sim.changePod("unready", pod)
+			sim.sickPods[pod.UID] = true
+			sim.recordFailure(pod, true)
+			sim.changeStatus(sim.pod(pod.Name), func(p *gangwaytesting.PodWrapper) {
+				p.Spec.RestartPolicy = corev1.RestartPolicyNever
+				p.Status.ContainerStatuses[0].State = corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1}}
+			})
+		}
+	default:
+		return false
+	}
+	return true
+}
+
+// drainPod does what the webhook and the API server do with an eviction from a cordoned node.
+func (sim *simulation) drainPod(pod *corev1.Pod, ofRoles bool) {
+	ms := sim.modelServing()
+	s := state.Snapshot{ModelServing: ms, Pods: sim.ownedPods()}
+	for _, o := range sim.stores[revisions].list() {
+		s.Revisions = append(s.Revisions, o.(*appsv1.ControllerRevision))
+	}
+	minimum := plan.EvictionMinimum{Groups: int(*ms.Spec.Replicas)}
+	if ofRoles {
+		minimum = plan.EvictionMinimum{Roles: map[string]int{}}
+		for _, r := range ms.Spec.Template.Roles {
+			minimum.Roles[r.Name] = int(*r.Replicas)
+		}
+	}
+	if plan.CheckEviction(s, pod.Name, minimum, sim.now).Allowed {
+		sim.changePod("delete", pod)
+		return
+	}
+	updateObject(sim, ms, func(ms *workloadv1alpha1.ModelServing) {
+		ms.Status.Drains = append(ms.Status.Drains, workloadv1alpha1.DrainStatus{
+			Node: pod.Spec.NodeName, Pods: []string{pod.Name}, Refused: []string{pod.Name}, Time: sim.timestamp(),
+		})
+	})
+}
+
+// killOverduePods does what a kubelet does at the end of a grace period, unless the Pod is stuck. It happens before a pass,
+// which would otherwise take a late step of the simulation for a Pod that cannot stop.
+func (sim *simulation) killOverduePods() {
+	s := sim.stores[pods]
+	isOverdue := func(o action.Object) bool {
+		return o.GetDeletionTimestamp() != nil && sim.now.Sub(o.GetDeletionTimestamp().Time) >= 15*time.Second && !sim.stuckPods[o.GetUID()]
+	}
+	for _, p := range sim.ownedPods() {
+		if isOverdue(p) && sim.reachable(p) {
+			s.remove(p.Name)
+			s.sync(s.pending())
+		}
+	}
+	for name, o := range s.cached {
+		if isOverdue(o) && s.objects[name] != o {
+			s.sync(s.pending())
+			return
+		}
+	}
+}
+
+// positionOf returns the position of a role replica or, with roleID "", a group.
+func (sim *simulation) positionOf(group int, roleID string, ordinal int) int {
+	all := sim.modelServing().Status.StandIns
+	if p := sim.manager.pass; p != nil {
+		all = slices.Concat(p.plan.Status.StandIns, all)
+	}
+	for _, s := range all {
+		if s.Group == names.Group(modelServingName, group) && s.RoleID == roleID {
+			return int(s.Position)
+		}
+	}
+	return ordinal
+}
+
+func (sim *simulation) groupPosition(p *corev1.Pod) int {
+	return sim.positionOf(groupOf(p), "", groupOf(p))
+}
+
+func (sim *simulation) replicaPosition(p *corev1.Pod) int {
+	return sim.positionOf(groupOf(p), originalLabel(p, names.LabelRoleID), replicaOf(p))
+}
+
+// TestStandIns drains nodes and lets Pods get stuck, also in a canary, a pause or a rollout, while the manager restarts at
+// any write. It counts by itself, and knows nothing of positions.
+func TestStandIns(t *testing.T) {
+	n, moved := uint64(*seeds/25), 0
+	if testing.Short() {
+		n /= 5
+	}
+	for seed := range n {
+		c := newStandInCluster(seed)
+		if err := runGuarded(c.simulation, c.play); err != nil {
+			t.Fatalf("seed %d: %v\nthe run:\n%s", seed, err, replayLog(c.script))
+		}
+		moved += min(1, len(c.modelServing().Status.StandIns))
+	}
+	if moved < int(n)/3 {
+		t.Errorf("only %d of %d clusters end with a stand-in", moved, n)
+	}
+}
+
+type standInCluster struct {
+	*simulation
+	g      *generator
+	script []string
+	// level is that of the evictions; "" in a cluster whose Pods get stuck instead.
+	level string
+	// change is what has happened to the template: "", "canary", "paused" or "rollout".
+	change         string
+	groups, copies int
+}
+
+func newStandInCluster(seed uint64) *standInCluster {
+	g := newGenerator(seed)
+	g.faults = false
+	c := &standInCluster{g: g, groups: 1 + g.IntN(3), copies: 1 + g.IntN(2), level: g.Pick("", "groups", "roles"), change: g.Pick("", "canary", "paused", "rollout")}
+	kind, recovery := g.Pick("group", "role"), g.Pick("RoleRecreate", "None", "ServingGroupRecreate")
+	if kind == "role" && c.level != "" {
+		recovery = g.Pick("RoleRecreate", "None")
+	}
+	c.script = []string{fmt.Sprintf("cluster type=%s recovery=%s replicas=%d roles=a:%d:%d minReady=%s%s",
+		kind, recovery, c.groups, c.copies, g.IntN(2), g.Pick("0", "0", "20"), g.Pick("", " route=30"))}
+	c.simulation = newSimulation(makeModelServing(c.script[0]))
+	return c
+}
+
+func (c *standInCluster) do(steps ...string) {
+	for _, step := range steps {
+		if c.violation == nil {
+			c.script = append(c.script, step)
+			c.step(step)
+		}
+	}
+}
+
+func (c *standInCluster) play() {
+	c.do("set maxUnavailable 0", "set maxSurge 1")
+	partition := "set partition 1"
+	if byRole(&c.modelServing().Spec) {
+		c.do("set maxUnavailable 1", "set maxSurge 0", "set roleMaxSurge a 1", "set roleMaxUnavailable a 0")
+		partition = "set rolePartition a 1"
+	}
+	if c.g.IntN(2) == 0 {
+		partition = strings.Replace(partition, " 1", " 30%", 1)
+	}
+	c.do("run", "tick 1m")
+	c.do(map[string][]string{
+		"canary": {partition, "set image a 2", "run", "tick 1m"}, "paused": {"set paused true", "set image a 2", "run"}, "rollout": {"set image a 2"},
+	}[c.change]...)
+	old, drained := c.countReady("llm:1"), map[string]bool{}
+	for range 50 {
+		c.do(c.randomStep(drained))
+		c.checkCapacity()
+	}
+	for range 14 {
+		for _, node := range slices.Sorted(maps.Keys(drained)) {
+			c.do("drain " + node + " " + c.level)
+		}
+		c.do("rounds 2", "tick 25s", "rounds 2")
+		c.checkCapacity()
+	}
+	c.do("run")
+	all := c.groups * c.copies * int(1+c.modelServing().Spec.Template.Roles[0].WorkerReplicas)
+	c.do(fmt.Sprint("expect ready ", all), fmt.Sprint("expect pods ", all))
+	if c.change == "rollout" {
+		old = 0
+	}
+	c.do(fmt.Sprintf("expect ready %d llm:1", old))
+	if i := slices.IndexFunc(c.ownedPods(), func(p *corev1.Pod) bool { return drained[p.Spec.NodeName] }); i >= 0 {
+		c.violate("the drain does not end: Pod %s stays", c.ownedPods()[i].Name)
+	}
+	for uid := range c.stuckPods {
+		if !slices.ContainsFunc(c.ownedPods(), func(p *corev1.Pod) bool { return p.UID == uid }) {
+			c.violate("a Pod that cannot stop was deleted by force")
+		}
+	}
+	c.do("converge")
+}
+
+func (c *standInCluster) randomStep(drained map[string]bool) string {
+	node, all := "node-"+strconv.Itoa(c.g.IntN(2)), c.ownedPods()
+	switch n, pod := c.g.IntN(20), all[c.g.IntN(len(all))]; {
+	case n < 3 && c.level != "":
+		drained[node] = true
+		return "drain " + node + " " + c.level
+	case n < 4 && c.level != "":
+		delete(drained, node)
+		return "uncordon " + node
+	case n < 3 && len(c.stuckPods) < 2 && isReady(pod):
+		c.do("stick " + pod.Name)
+		return "delete " + pod.Name
+	case n < 6:
+		return "crash"
+	case n < 8:
+		return "tick " + c.g.Pick("5s", "50s", "3m")
+	case n < 13:
+		return c.g.managerStep(c.simulation)
+	default:
+		return c.g.Pick("round", "kubelets")
+	}
+}
+
+func (c *standInCluster) countReady(image string) (n int) {
+	for _, p := range c.ownedPods() {
+		if isReady(p) && strings.HasSuffix(p.Spec.Containers[0].Image, image) {
+			n++
+		}
+	}
+	return n
+}
+
+// checkCapacity checks that drains keep their minimum, and stay within maxSurge.
+func (c *standInCluster) checkCapacity() {
+	live, full := c.liveCapacity(), 0
+	for _, whole := range live.whole {
+		if whole["a"] >= c.copies {
+			full++
+		}
+		if whole["a"] > c.copies+1 {
+			c.violate("a group has %d whole replicas instead of %d", whole["a"], c.copies)
+		}
+	}
+	switch serving := len(live.serving); {
+	case serving > c.groups+1:
+		c.violate("%d groups serve instead of %d", serving, c.groups)
+	case c.level != "" && serving < c.groups, c.level == "roles" && c.change != "rollout" && full < c.groups:
+		c.violate("the drain leaves %d serving and %d complete groups of %d", serving, full, c.groups)
+	}
+}
