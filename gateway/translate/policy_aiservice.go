@@ -129,8 +129,12 @@ func (g *gateway) withClusterRanges(filters []ir.Filter, ranges string) []ir.Fil
 // providerConfig relies on the CRD for valid durations.
 func providerConfig(s *gangwayv1alpha1.AIServiceSpec, base url.URL) aiservice.Config {
 	c := aiservice.Config{Model: s.Model, Format: s.Format, Fallback: s.Fallback, PromptCache: s.PromptCache}
-	if c.Format == "" && slices.Contains([]string{aiservice.OpenAI, aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
+	if c.Format == "" && slices.Contains([]string{aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
 		c.Format = s.Provider
+	}
+	// The provider openai does not tell: many declare an engine so.
+	if c.Format == "" && base.Hostname() == "api.openai.com" {
+		c.Format = aiservice.OpenAI
 	}
 	// Anthropic's clients add the version to a base URL, and OpenAI's do not.
 	if path := strings.TrimRight(base.Path, "/"); path == "" || c.Format == aiservice.Anthropic && !strings.HasSuffix(path, "/v1") {

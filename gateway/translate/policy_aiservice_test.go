@@ -3,6 +3,7 @@ package translate
 import (
 	"cmp"
 	"encoding/json"
+	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +14,15 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
+
+// Many engines are declared with the provider openai, and must keep getting their own parameters.
+func TestOnlyOpenAIItselfHasItsFormatByDefault(t *testing.T) {
+	for host, want := range map[string]string{"api.openai.com": aiservice.OpenAI, "vllm.example.com": ""} {
+		if got := providerConfig(&gangwayv1alpha1.AIServiceSpec{Provider: "openai"}, url.URL{Host: host}).Format; got != want {
+			t.Errorf("%s has the format %q, want %q", host, got, want)
+		}
+	}
+}
 
 func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 	base := readResources(t, "testdata/cluster.yaml", "testdata/aiservices.in.yaml")

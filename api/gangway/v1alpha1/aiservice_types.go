@@ -67,8 +67,8 @@ type AIServiceSpec struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[[:cntrl:]]')",message="must be one line: remove line breaks and other control characters"
 	Model string `json:"model"`
 
-	// Format is the API of the provider. Without it, the providers openai, anthropic and ollama have their own, and all
-	// others openai-compat.
+	// Format is the API of the provider. Without it, the providers anthropic and ollama have their own, the host
+	// api.openai.com has openai, and all others openai-compat.
 	// +optional
 	// +kubebuilder:validation:Enum=openai;openai-compat;ollama;anthropic
 	Format string `json:"format,omitempty"`

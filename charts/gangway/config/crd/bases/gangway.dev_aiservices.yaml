@@ -153,7 +153,8 @@ spec:
                 type: boolean
               format:
                 description: Format is the API of the provider. Without it, the providers
-                  openai, anthropic and ollama have their own, and all others openai-compat.
+                  anthropic and ollama have their own, the host api.openai.com has
+                  openai, and all others openai-compat.
                 enum:
                 - openai
                 - openai-compat
