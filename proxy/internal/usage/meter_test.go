@@ -61,6 +61,9 @@ var responses = map[string]struct {
 	"batch":      {`[{"text":"]","meta_info":{"prompt_tokens":3,"completion_tokens":4}}, {"ids":[1],"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]`, Tokens{10, 5, 0}},
 	"Ollama":     {`{"response":"a"}` + "\n" + `{"done":true,"prompt_eval_count":10,"eval_count":5}` + "\n", Tokens{10, 5, 0}},
 
+	"compaction": {`{"usage":{"iterations":[{"type":"compaction","input_tokens":900,"cache_read_input_tokens":50,"output_tokens":70},` +
+		`{"type":"message","input_tokens":10,"output_tokens":5}],"input_tokens":10,"output_tokens":5}}`, Tokens{960, 75, 50}},
+
 	"stream":             {data(role, token, final, "[DONE]"), Tokens{10, 5, 3}},
 	"unfinished event":   {data(token) + "data:" + final, Tokens{10, 5, 3}},
 	"usage with a token": {data(token, `{"choices":[{"text":"a"}],`+counts+`}`), Tokens{10, 5, 3}},

@@ -57,7 +57,10 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 			e.output = 0
 			break
 		}
-		e.output = max(e.output, limit)
+		// Only llama.cpp obeys this one, so on the paths that other servers have too, it promises no short answer.
+		if mayBeIgnored := place.Member == payload.NPredict && (o.AtProviders || o.UsageOnRequest); !mayBeIgnored || e.output > 0 {
+			e.output = max(e.output, limit)
+		}
 	}
 	return e
 }

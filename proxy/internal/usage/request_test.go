@@ -30,6 +30,8 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"chat/completions", `{"max_tokens":"5","max_completion_tokens":7,"n":3}`, 21},
 		{"chat/completions", `{"max_tokens":5,"n_predict":-1,"n":-2}`, 1000},
 		{"chat/completions", `{"max_tokens":1e99,"n":1e99}`, maxCount * 1000},
+		{"chat/completions", `{"n_predict":1}`, 1000},
+		{"infill", `{"n_predict":1}`, 1},
 		{"messages", `{"max_tokens":32000}`, 1000},
 		{"responses", `{"max_output_tokens":32000,"background":true}`, 32000},
 		{"chat/completions", `{"max_tokens":1,"url":"data:image/png;base64,` + image + `","data": "` + image + `"}`, 1 + 2*mediaTokens},

@@ -82,6 +82,7 @@ func (r *report) member(name string, value gjson.Result) {
 func (r *report) usage(u gjson.Result) {
 	const absent int64 = -1
 	prompt, input, total, output := absent, absent, absent, absent
+	var iterations gjson.Result
 	u.ForEach(func(name, value gjson.Result) bool {
 		switch name.Str {
 		case "prompt_tokens":
@@ -100,6 +101,8 @@ func (r *report) usage(u gjson.Result) {
 			set(&r.Cached, value)
 		case "cache_creation_input_tokens":
 			set(&r.cacheWritten, value)
+		case "iterations":
+			iterations = value
 		case "cached_tokens":
 			set(&r.Cached, value)
 		case "prompt_tokens_details", "input_tokens_details":
@@ -123,6 +126,23 @@ func (r *report) usage(u gjson.Result) {
 	if output != absent {
 		r.Output, r.hasOutput, r.official = output, true, true
 	}
+	if sum := sumOf(iterations); sum.Total() > r.Total() {
+		r.Input, r.Output, r.Cached = min(sum.Input, maxCount), min(sum.Output, maxCount), min(sum.Cached, maxCount)
+	}
+}
+
+// sumOf adds the times that Anthropic has run a model for a request. Its totals leave some out, such as a compaction.
+func sumOf(iterations gjson.Result) (sum Tokens) {
+	iterations.ForEach(func(_, u gjson.Result) bool {
+		count := func(name string) (n int64) {
+			set(&n, u.Get(name))
+			return n
+		}
+		cached := count("cache_read_input_tokens")
+		sum = sum.plus(Tokens{count("input_tokens") + count("cache_creation_input_tokens") + cached, count("output_tokens"), cached}, 1)
+		return true
+	})
+	return sum
 }
 
 // set stores a value if it is a count, and reports whether it is.
