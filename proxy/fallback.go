@@ -132,7 +132,9 @@ func (e *exchange) reserveRefused(response *http.Response, err error) bool {
 	if failure := e.streamFailure(); failure != nil {
 		return failure.ByClient()
 	}
-	return response.StatusCode/100 == 4 && !provider.Failed(response.StatusCode)
+	// SDKs obey this header whatever the status.
+	final := response.StatusCode >= http.StatusBadRequest && response.Header.Get("X-Should-Retry") == "false"
+	return final || response.StatusCode/100 == 4 && !provider.Failed(response.StatusCode)
 }
 
 // backendFailed reports whether a result is a failure that is not the fault of the request.

@@ -24,6 +24,7 @@ func withFormat(format string) func(*aiservice.Config) {
 }
 
 func TestOrdinaryRequestsFallBackToEveryModel(t *testing.T) {
+	const callID = "chatcmpl-tool-0123456789abcdef0123456789abcdef"
 	requests := []string{
 		chatWith(`"max_tokens":50,"temperature":0.7,"top_p":0.9,"frequency_penalty":0.5,"presence_penalty":0.1,"seed":1,"n":1,"logprobs":false`),
 		chatWith(`"max_tokens":50,"top_k":20,"min_p":0.1,"repetition_penalty":1.1,"chat_template_kwargs":{"enable_thinking":false},"echo":false`),
@@ -31,6 +32,13 @@ func TestOrdinaryRequestsFallBackToEveryModel(t *testing.T) {
 		chatWith(`"max_tokens":50,"response_format":{"type":"json_schema","json_schema":{"name":"a","description":"b","schema":` +
 			`{"type":"object","properties":{"list":{"type":"array","maxItems":3,"items":{"type":"object","properties":{"n":{"type":"integer","minimum":0}}}}}}}}`),
 		`{"model":"chat","max_tokens":50,"messages":[{"role":"user","name":"ann","content":[{"type":"image_url","image_url":{"url":"https://example.com/a.png","detail":"low"}}]}]}`,
+		chatWith(`"max_tokens":50,"response_format":{"type":"json_object"}`),
+		chatWith(`"max_tokens":50,"response_format":{"type":"json_schema","json_schema":{"name":"a","schema":{"type":"object"}}}`),
+		chatWith(`"max_tokens":50,"tools":[],"tool_choice":"auto","parallel_tool_calls":false,"metadata":{"a":"b"}`),
+		// Earlier answers, as vLLM gives them.
+		`{"model":"chat","max_tokens":50,"messages":[{"role":"user","content":"a"},{"role":"assistant","content":"b","tool_calls":[]},{"role":"user","content":"c"},
+		{"role":"assistant","tool_calls":[{"id":"` + callID + `","type":"function","function":{"name":"d","arguments":"{}"}}]},
+		{"role":"tool","tool_call_id":"` + callID + `","content":"e"}]}`,
 	}
 	for name, c := range map[string]struct {
 		format, limit string
@@ -71,6 +79,37 @@ func TestOnlyHintsAreLeftOutAfterARefusal(t *testing.T) {
 	}
 	b.apply(t, onlyProvider(t, p.ServeHTTP, func(c *aiservice.Config) { c.Set = map[string]json.RawMessage{"top_p": []byte("0.5")} }))
 	wantAnswer(t, b.startChat(t, providerQuestion), "400 Bad", "'top_p' is not supported")
+}
+
+func TestACorrectionStaysCloseToTheRequest(t *testing.T) {
+	for _, c := range []struct {
+		format                    string
+		refusal                   func(*http.Request, gjson.Result) string
+		path, members, sent, want string
+	}{
+		{aiservice.OpenAI, reasoningModel, "chat/completions", `"reasoning_effort":"none"`, "reasoning_effort", `"minimal"`},
+		{aiservice.OpenAI, reasoningModel, "chat/completions", `"reasoning_effort":"xhigh"`, "reasoning_effort", `"high"`},
+		{aiservice.OpenAI, reasoningModel, "chat/completions", `"max_tokens":100000`, "max_completion_tokens", "64000"},
+		{aiservice.Anthropic, olderClaude, "chat/completions", `"max_tokens":100000`, "max_tokens", "64000"},
+		{aiservice.Anthropic, newerClaude, "messages", `"max_tokens":5,"thinking":{"type":"enabled"},"output_config":{"effort":"low"}`, "output_config.effort", `"low"`},
+		{
+			aiservice.Anthropic, newerClaude, "chat/completions",
+			`"tools":[{"function":{"name":"a","description":"b","parameters":{"type":"object","anyOf":[{"required":["c"]}]}}}]`,
+			"tools.0.input_schema", `{"type":"object","description":"{\"anyOf\":[{\"required\":[\"c\"]}]}"}`,
+		},
+	} {
+		p := &strictProvider{refusal: c.refusal}
+		wantAnswer(t, newProviderBed(t, onlyProvider(t, p.ServeHTTP, withFormat(c.format))).startPost(t, c.path, chatWith(c.members)), "200 OK")
+		if got := p.take(); got[len(got)-1].body.Get(c.sent).Raw != c.want {
+			t.Errorf("%s: the provider got %s", c.members, got[len(got)-1].body)
+		}
+	}
+}
+
+func TestClientsOfAnthropicGetNoOtherModel(t *testing.T) {
+	b := newProviderBed(t, onlyProvider(t, echo, anthropicFormat))
+	const members = `"fallbacks":[{"model":"private"}],"tools":[],"tools":[{"type":"advisor_20260301","model":"private"},{"name":"a"}]`
+	wantAnswer(t, b.startPost(t, "messages", chatWith(members)), `"tools":[{"name":"a"}]`)
 }
 
 func TestAnAIServiceDropsAndSetsParameters(t *testing.T) {

@@ -96,6 +96,31 @@ func reasoningModel(_ *http.Request, body gjson.Result) string {
 	} else if t.Exists() && t.Num != 1 {
 		return "Unsupported value: 'temperature' does not support " + t.Raw + " with this model. Only the default (1) value is supported."
 	}
+	if effort := body.Get("reasoning_effort").Str; effort == "none" || effort == "xhigh" {
+		return "Unsupported value: 'reasoning_effort' does not support '" + effort + "' with this model. Supported values are: 'minimal', 'low', 'medium', and 'high'."
+	}
+	if limit := body.Get("max_completion_tokens"); limit.Num > 64000 {
+		return "max_tokens is too large: " + limit.Raw + ". This model supports at most 64000 completion tokens, whereas you provided " + limit.Raw + "."
+	}
+	if body.Get("metadata").Exists() && !body.Get("store").Bool() {
+		return "The 'metadata' parameter is only allowed when 'store' is enabled."
+	}
+	for _, name := range []string{"tool_choice", "parallel_tool_calls"} {
+		if body.Get(name).Exists() && !body.Get("tools.0").Exists() {
+			return "Invalid value for '" + name + "': '" + name + "' is only allowed when 'tools' are specified."
+		}
+	}
+	for _, m := range body.Get("messages").Array() {
+		if m.Get("tool_calls").Raw == "[]" {
+			return "Invalid 'messages[1].tool_calls': empty array. Expected an array with minimum length 1, but got an empty array instead."
+		}
+		if len(m.Get("tool_calls.0.id").Str) > 40 {
+			return "Invalid 'messages[1].tool_calls[0].id': string too long. Expected a string with maximum length 40, but got a string with length 46 instead."
+		}
+		if id := m.Get("tool_call_id"); id.Exists() && !strings.Contains(body.Get("messages.#.tool_calls").Raw, id.Raw) {
+			return "Invalid parameter: 'tool_call_id' of " + id.Raw + " not found in 'tool_calls' of previous message."
+		}
+	}
 	for _, name := range []string{"top_p", "presence_penalty", "frequency_penalty", "logprobs", "logit_bias", "stop"} {
 		if body.Get(name).Exists() {
 			return "Unsupported parameter: '" + name + "' is not supported with this model."
@@ -118,6 +143,9 @@ func olderClaude(r *http.Request, body gjson.Result) string {
 }
 
 func newerClaude(r *http.Request, body gjson.Result) string {
+	if body.Get("thinking.type").Str == "enabled" {
+		return `"thinking.type.enabled" is not supported for this model. Use "thinking.type.adaptive" and "output_config.effort" to control thinking behavior.`
+	}
 	for _, name := range []string{"temperature", "top_p", "top_k"} {
 		if body.Get(name).Exists() {
 			return "`" + name + "` is deprecated for this model."
@@ -144,7 +172,11 @@ func anyClaude(r *http.Request, body gjson.Result) string {
 	case !counts && body.Get("max_tokens").Type != gjson.Number:
 		return "max_tokens: Field required"
 	case body.Get("max_tokens").Num > 64000:
-		return "max_tokens: more than 64000, which is the maximum allowed number of output tokens"
+		return "max_tokens: " + body.Get("max_tokens").Raw + " > 64000, which is the maximum allowed number of output tokens for claude"
+	case body.Get("stop_sequences").Raw == `["\n"]`:
+		return "stop_sequences: each stop sequence must contain non-whitespace"
+	case body.Get("tools.0.input_schema.[oneOf,allOf,anyOf].0").Exists():
+		return "tools.0.custom.input_schema: input_schema does not support oneOf, allOf, or anyOf at the top level"
 	case body.Get("temperature").Num > 1:
 		return "temperature: range: 0..1"
 	case strings.Contains(body.Get("context_management").Raw, "clear_thinking") && !body.Get("thinking").Exists():

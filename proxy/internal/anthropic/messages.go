@@ -11,8 +11,9 @@ import (
 )
 
 // addMessages joins the neighbours that have one role, because the results of parallel tool calls must be in one message.
-// System messages go to the start, which is their only place. cache is the value of cache_control, or empty.
-func addMessages(out *list, messages value, cache string) {
+// System messages go to the start, which is their only place, and an instruction follows them. cache is the value of
+// cache_control. Both can be empty.
+func addMessages(out *list, messages value, instruction, cache string) {
 	var system, turns, blocks list
 	current := ""
 	endTurn := func() {
@@ -34,6 +35,9 @@ func addMessages(out *list, messages value, cache string) {
 	})
 	if endTurn(); len(turns) == 0 {
 		messages.fail("has no content from a user; add such a message")
+	}
+	if instruction != "" {
+		system.addf(`{"type":"text","text":%s}`, encode(instruction))
 	}
 	if len(system) > 0 {
 		if cache != "" { // Other conversations begin with the same tools and instructions.

@@ -16,11 +16,19 @@ import (
 // Version is the value of the header Anthropic-Version.
 const Version = "2023-06-01"
 
-// Request returns the body for /v1/messages and whether the client wants the usage in a stream, or a *FieldError.
-func Request(data []byte, to *aiservice.Config) (translated []byte, usage bool, err error) {
+// Wanted is what a request says about the translation of its answer.
+type Wanted struct {
+	// Usage ends a stream.
+	Usage bool
+	// JSON is asked for with an instruction, which Anthropic does not enforce.
+	JSON bool
+}
+
+// Request returns the body for /v1/messages, or a *FieldError.
+func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wanted, err error) {
 	root := value{Result: parameters.Parse(data), err: &err}
 	if !root.IsObject() || !json.Valid([]byte(root.Raw)) {
-		return nil, false, &FieldError{Field: "body", Rule: "must be a JSON object"}
+		return nil, wanted, &FieldError{Field: "body", Rule: "must be a JSON object"}
 	}
 	in := root.object("model", "messages", "max_tokens", "max_completion_tokens", "temperature", "top_p", "top_k", "stop",
 		"stream", "stream_options", "tools", "tool_choice", "parallel_tool_calls", "response_format", "reasoning_effort",
@@ -35,7 +43,7 @@ func Request(data []byte, to *aiservice.Config) (translated []byte, usage bool, 
 		out.addf(`"stream":true`)
 	}
 	if options := in["stream_options"]; options.set() {
-		usage = options.object("include_usage")["include_usage"].boolean()
+		wanted.Usage = options.object("include_usage")["include_usage"].boolean()
 	}
 	if user := either(in["safety_identifier"], in["user"]); user.set() {
 		out.addf(`"metadata":{"user_id":%s}`, userID(user))
@@ -47,12 +55,14 @@ func Request(data []byte, to *aiservice.Config) (translated []byte, usage bool, 
 		out.addf(`"cache_control":%s`, cache)
 	}
 	addSampling(&out, in)
-	addOutputConfig(&out, in["response_format"], in["reasoning_effort"])
+	schema, instruction := responseFormat(in["response_format"])
+	wanted.JSON = instruction != ""
+	addOutputConfig(&out, schema, in["reasoning_effort"])
 	addTools(&out, in)
-	if addMessages(&out, in["messages"], cache); err != nil {
-		return nil, false, err
+	if addMessages(&out, in["messages"], instruction, cache); err != nil {
+		return nil, wanted, err
 	}
-	return fmt.Appendf(nil, "{%s}", out), usage, nil
+	return fmt.Appendf(nil, "{%s}", out), wanted, nil
 }
 
 func either(preferred, other value) value {
@@ -94,11 +104,32 @@ func addSampling(out *list, in map[string]value) {
 	}
 }
 
-func addOutputConfig(out *list, format, effort value) {
-	var config list
-	if format.set() && format.member("type").oneOf("text", "json_schema") == "json_schema" {
+// responseFormat returns a schema that Anthropic enforces, or else an instruction: it has no schema for an object with any
+// keys, and not all of its models can be forced to call a tool.
+func responseFormat(format value) (schema []byte, instruction string) {
+	const onlyJSON = "Respond with nothing but %s, without Markdown around it. %s"
+	if !format.set() {
+		return nil, ""
+	}
+	switch format.member("type").oneOf("text", "json_object", "json_schema") {
+	case "json_object":
+		return nil, fmt.Sprintf(onlyJSON, "one JSON object", "")
+	case "json_schema":
 		in := format.object("type", "json_schema")["json_schema"].object("description", "strict", "schema")
-		config.addf(`"format":{"type":"json_schema","schema":%s}`, strictSchema(in["schema"], in["description"].Str, 0))
+		given, about := in["schema"], in["description"].Str
+		given.require(given.IsObject(), "a JSON schema")
+		var unenforceable error
+		if schema = strictSchema(value{Result: given.Result, err: &unenforceable}, about, 0); unenforceable != nil {
+			return nil, fmt.Sprintf(onlyJSON, "JSON that has the schema "+given.Raw, about)
+		}
+	}
+	return schema, ""
+}
+
+func addOutputConfig(out *list, schema []byte, effort value) {
+	var config list
+	if schema != nil {
+		config.addf(`"format":{"type":"json_schema","schema":%s}`, schema)
 	}
 	if effort.Str == "none" || effort.Str == "minimal" {
 		config.addf(`"effort":"low"`)
@@ -167,7 +198,7 @@ func tool(v value) (out list) {
 	case !schema.Get("type").Exists():
 		schema.Result = gjson.Parse(`{"type":"object",` + schema.Raw[1:])
 	}
-	if !f["strict"].boolean() {
+	if schema = withoutAlternatives(schema); !f["strict"].boolean() {
 		out.addf(`"input_schema":%s`, schema.Raw)
 		return out
 	}

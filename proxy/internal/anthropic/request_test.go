@@ -150,7 +150,7 @@ func TestRefusalsNameTheField(t *testing.T) {
 		{`0.5`, `2.5`, "temperature"},
 		{`100`, `1e30`, "max_completion_tokens"},
 		{`"END"`, `["a", 1]`, "stop[1]"},
-		{`"json_schema",`, `"json_object",`, "response_format.type"},
+		{`"json_schema",`, `"structural_tag",`, "response_format.type"},
 		{`"function",`, `"custom",`, "tools[0].type"},
 		{`"system",`, `"function",`, "messages[0].role"},
 		{`"user",`, `"user", "audio": {"id": "a"},`, "messages[1].audio"},

@@ -60,7 +60,7 @@ func toolCall(block gjson.Result, arguments string) object {
 const maxToolCalls = 1024
 
 // Response returns a message as a chat completion.
-func Response(data []byte, now time.Time) ([]byte, error) {
+func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 	in := gjson.ParseBytes(data)
 	if !json.Valid(data) || in.Get("type").Str != "message" {
 		return nil, ErrInvalid
@@ -80,6 +80,9 @@ func Response(data []byte, now time.Time) ([]byte, error) {
 		}
 	}
 	answer := object{"role": "assistant", "content": text.String(), "refusal": nil}
+	if wanted.JSON {
+		answer["content"] = new(fence).strip(text.String())
+	}
 	if len(calls) > 0 {
 		if answer["tool_calls"] = calls; text.Len() == 0 {
 			answer["content"] = nil

@@ -66,8 +66,8 @@ func assembled(t testing.TB) []byte {
 }
 
 // receive reads the translation of a stream with OpenAI's SDK.
-func receive(text string, withUsage bool) (openai.ChatCompletion, error) {
-	translated := Stream(iotest.OneByteReader(strings.NewReader(text)), withUsage, time.Unix(1, 0))
+func receive(text string, wanted Wanted) (openai.ChatCompletion, error) {
+	translated := Stream(iotest.OneByteReader(strings.NewReader(text)), wanted, time.Unix(1, 0))
 	chunks := ssestream.NewStream[openai.ChatCompletionChunk](ssestream.NewDecoder(&http.Response{Body: io.NopCloser(translated)}), nil)
 	var all openai.ChatCompletionAccumulator
 	for chunks.Next() {
@@ -77,8 +77,8 @@ func receive(text string, withUsage bool) (openai.ChatCompletion, error) {
 }
 
 func TestAnswersWithTheSDKsOfBothSides(t *testing.T) {
-	whole, err := Response(assembled(t), time.Unix(1, 0))
-	streamed, streamErr := receive(wire(events...), true)
+	whole, err := Response(assembled(t), Wanted{}, time.Unix(1, 0))
+	streamed, streamErr := receive(wire(events...), Wanted{Usage: true})
 	if err := errors.Join(err, streamErr); err != nil {
 		t.Fatal(err)
 	}
@@ -96,11 +96,35 @@ func TestAnswersWithTheSDKsOfBothSides(t *testing.T) {
 			t.Errorf("%s (-want +got):\n%s", name, diff)
 		}
 	}
-	if c, err := receive(wire(events...), false); err != nil || c.Usage.TotalTokens != 0 {
+	if c, err := receive(wire(events...), Wanted{}); err != nil || c.Usage.TotalTokens != 0 {
 		t.Errorf("without include_usage: %d tokens, %v", c.Usage.TotalTokens, err)
 	}
 	if _, _, err := Request([]byte(`{"messages": [`+gjson.GetBytes(whole, "choices.0.message").Raw+`]}`), claude); err != nil {
 		t.Errorf("an answer cannot be a part of the next request: %v", err)
+	}
+}
+
+func TestJSONThatWasOnlyAskedForLosesItsMarkdown(t *testing.T) {
+	const want = "{\"a\":\n\"```☂\"}\n"
+	for _, format := range []string{`{"type":"json_object"}`, `{"type":"json_schema","json_schema":{"schema":{"type":"object"}}}`} {
+		sent, wanted, err := Request([]byte(`{"messages":[{"role":"user","content":"a"}],"response_format":`+format+"}"), claude)
+		if err != nil || !strings.Contains(gjson.GetBytes(sent, "system.0.text").Str, "JSON") {
+			t.Fatalf("%s: got %s, %v", format, sent, err)
+		}
+		for _, text := range []string{want, "```json\n" + want + "```\nAnything else?"} {
+			parts := []string{events[0]}
+			for _, c := range text {
+				parts = append(parts, fmt.Sprintf(`{"type":"content_block_delta","delta":{"text":%s}}`, encode(string(c))))
+			}
+			streamed, streamErr := receive(wire(append(parts, `{"type":"message_stop"}`)...), wanted)
+			whole, err := Response(fmt.Appendf(nil, `{"type":"message","content":[{"type":"text","text":%s}]}`, encode(text)), wanted, time.Time{})
+			if err := errors.Join(err, streamErr); err != nil {
+				t.Fatal(err)
+			}
+			if a, b := gjson.GetBytes(whole, "choices.0.message.content").Str, streamed.Choices[0].Message.Content; a != want || b != want {
+				t.Errorf("%q became %q, and in a stream %q", text, a, b)
+			}
+		}
 	}
 }
 
@@ -112,7 +136,7 @@ func TestClientsNoticeBrokenStreams(t *testing.T) {
 		wire(events[0], overloaded):     "Overloaded",
 		wire(`{"choices":[]}`):          ErrInvalid.Error(),
 	} {
-		if _, err := receive(text, true); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := receive(text, Wanted{}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("got %v, want %s", err, want)
 		}
 	}
@@ -136,11 +160,11 @@ func FuzzAnswers(f *testing.F) {
 	seed(f, wire(events...))
 	seed(f, string(assembled(f)))
 	f.Fuzz(func(t *testing.T, data []byte) {
-		if whole, err := Response(data, time.Time{}); err == nil && !gjson.GetBytes(whole, "choices.0.message").IsObject() {
+		if whole, err := Response(data, Wanted{}, time.Time{}); err == nil && !gjson.GetBytes(whole, "choices.0.message").IsObject() {
 			t.Errorf("the completion is %s", whole)
 		}
-		got, err := io.ReadAll(Stream(bytes.NewReader(data), true, time.Time{}))
-		slow, _ := io.ReadAll(Stream(iotest.OneByteReader(bytes.NewReader(data)), true, time.Time{}))
+		got, err := io.ReadAll(Stream(bytes.NewReader(data), Wanted{Usage: true}, time.Time{}))
+		slow, _ := io.ReadAll(Stream(iotest.OneByteReader(bytes.NewReader(data)), Wanted{Usage: true}, time.Time{}))
 		if !bytes.Equal(got, slow) {
 			t.Errorf("the stream depends on its parts:\n%s\n%s", got, slow)
 		}

@@ -7,6 +7,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 )
 
 // maxSchemaDepth limits the work: each level is read again.
@@ -59,6 +61,23 @@ func strictSchema(schema value, about string, depth int) []byte {
 		out.addf(`"description":%s`, encode(about))
 	}
 	return fmt.Appendf(nil, "{%s}", out)
+}
+
+// withoutAlternatives moves what Anthropic refuses at the top of a tool's schema to the description. Many MCP servers use it.
+func withoutAlternatives(schema value) value {
+	var moved list
+	edits := parameters.Edits{}
+	for _, keyword := range []string{"oneOf", "allOf", "anyOf"} {
+		if v := schema.Get(keyword); v.Exists() {
+			moved.addf("%q:%s", keyword, v.Raw)
+			edits[keyword] = ""
+		}
+	}
+	if len(moved) > 0 {
+		edits["description"] = string(encode(strings.TrimSpace(schema.Get("description").Str + "\n\n{" + string(moved) + "}")))
+		schema.Result = gjson.ParseBytes(edits.Object(schema.Result))
+	}
+	return schema
 }
 
 // enforced reports whether Anthropic accepts a keyword that has no schemas in its value.

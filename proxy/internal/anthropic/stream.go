@@ -18,14 +18,14 @@ import (
 
 // Stream returns the events of a message as chunks of a chat completion, each as soon as it arrives. If the source ends
 // before the message, the error is io.ErrUnexpectedEOF.
-func Stream(source io.Reader, withUsage bool, now time.Time) io.Reader {
-	return &stream{source: source, withUsage: withUsage, now: now, calls: map[int64]*call{}}
+func Stream(source io.Reader, wanted Wanted, now time.Time) io.Reader {
+	return &stream{source: source, wanted: wanted, now: now, calls: map[int64]*call{}}
 }
 
 type stream struct {
-	source    io.Reader
-	withUsage bool
-	now       time.Time
+	source io.Reader
+	wanted Wanted
+	now    time.Time
 
 	events sse.Splitter
 	out    bytes.Buffer
@@ -35,6 +35,7 @@ type stream struct {
 	chunk      object
 	usage      usage
 	stopReason string
+	fence      fence
 	// calls have the index of their block.
 	calls map[int64]*call
 	ended bool
@@ -132,7 +133,11 @@ func (s *stream) translateBlock(kind string, in gjson.Result) {
 }
 
 func (s *stream) sendText(part gjson.Result) {
-	if text := part.Get("text").Str; text != "" {
+	text := part.Get("text").Str
+	if s.wanted.JSON {
+		text = s.fence.strip(text)
+	}
+	if text != "" {
 		s.sendDelta(object{"content": text}, nil)
 	} else if text := part.Get("thinking").Str; text != "" {
 		s.sendDelta(object{"reasoning_content": text}, nil)
@@ -148,7 +153,7 @@ func (s *stream) sendArguments(c *call, part string) {
 
 func (s *stream) end() {
 	s.sendDelta(object{}, finishReason(s.stopReason))
-	if s.withUsage {
+	if s.wanted.Usage {
 		s.chunk["choices"], s.chunk["usage"] = []object{}, s.usage.openAI()
 		s.send(encode(s.chunk))
 	}

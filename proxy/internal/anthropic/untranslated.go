@@ -3,6 +3,7 @@ package anthropic
 import (
 	"bytes"
 	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -23,41 +24,50 @@ func WithCache(data []byte, ttl string) []byte {
 	return parameters.Edits{"cache_control": cacheControl(ttl)}.Apply(data)
 }
 
+// WithoutOtherModels returns a request of the Messages API without what would run another model than that of the AIService
+// on its account: fallbacks, and tools such as the advisor.
+func WithoutOtherModels(data []byte) []byte {
+	edits := parameters.Edits{}
+	for name, value := range parameters.Parse(data).ForEach { // A name can be there twice.
+		switch name.Str {
+		case "fallbacks":
+			edits[name.Str] = ""
+		case "tools":
+			maps.Copy(edits, without(name.Str, value, func(tool gjson.Result) bool { return tool.Get("model").Exists() }))
+		}
+	}
+	return edits.Apply(data)
+}
+
 // RefusedThinking returns the Edits that remove earlier thinking from a request of the Messages API, if an error's message
 // is about its signature. After a fallback, a conversation has the thinking of a model that Anthropic does not know.
 func RefusedThinking(data []byte, message string) parameters.Edits {
 	if !strings.Contains(message, "signature") || !strings.Contains(message, "thinking") {
 		return nil
 	}
-	var messages list
-	found := false
-	for _, m := range parameters.Parse(data).Get("messages").ForEach {
-		switch blocks, removed := withoutThinking(m.Get("content")); {
-		case !removed:
-			messages.addf("%s", m.Raw)
-		case len(blocks) > 0:
-			messages.addf("%s", parameters.Edits{"content": "[" + string(blocks) + "]"}.Object(m))
-			fallthrough
+	return parameters.EditItems("messages", parameters.Parse(data).Get("messages"), func(m gjson.Result) string {
+		switch edits := without("content", m.Get("content"), isThinking); edits["content"] {
+		case "":
+			return m.Raw
+		case "[]":
+			return ""
 		default:
-			found = true
+			return string(edits.Object(m))
 		}
-	}
-	if !found {
-		return nil
-	}
-	return parameters.Edits{"messages": "[" + string(messages) + "]"}
+	})
 }
 
-func withoutThinking(content gjson.Result) (blocks list, removed bool) {
-	if !content.IsArray() {
-		return nil, false
-	}
-	for _, block := range content.ForEach {
-		if kind := block.Get("type").Str; kind == "thinking" || kind == "redacted_thinking" {
-			removed = true
-		} else {
-			blocks.addf("%s", block.Raw)
+func isThinking(block gjson.Result) bool {
+	kind := block.Get("type").Str
+	return kind == "thinking" || kind == "redacted_thinking"
+}
+
+// without returns the Edits that remove items from the array of a member.
+func without(name string, array gjson.Result, unwanted func(gjson.Result) bool) parameters.Edits {
+	return parameters.EditItems(name, array, func(item gjson.Result) string {
+		if unwanted(item) {
+			return ""
 		}
-	}
-	return blocks, removed
+		return item.Raw
+	})
 }

@@ -80,6 +80,25 @@ func (e Edits) inside(value string) string {
 	return value
 }
 
+// EditItems returns the Edits that give a member the items of its array as edit returns them, or none if all stay the same.
+// "" removes an item.
+func EditItems(name string, array gjson.Result, edit func(gjson.Result) string) Edits {
+	if !array.IsArray() {
+		return Edits{}
+	}
+	items, changed := []byte("["), false
+	for _, item := range array.ForEach {
+		text := edit(item)
+		if changed = changed || text != item.Raw; text != "" {
+			items = append(append(items, text...), ',')
+		}
+	}
+	if !changed {
+		return Edits{}
+	}
+	return Edits{name: string(bytes.TrimSuffix(items, []byte(","))) + "]"}
+}
+
 // Overlap reports whether the Edits change a member that others change too, or an object with such a member.
 func (e Edits) Overlap(others Edits) bool {
 	for path := range e {

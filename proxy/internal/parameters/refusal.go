@@ -1,41 +1,65 @@
 package parameters
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
+
+	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
 var (
 	// unsupported tells a member that the model does not have from one with an invalid value, which the client must correct.
-	unsupported = regexp.MustCompile(`(?i)unsupported|not support|deprecated|unrecognized|unknown (parameter|field|name)|not permitted`)
-	notInNames  = regexp.MustCompile(`\W+`)
+	unsupported = regexp.MustCompile(`(?i)unsupported|not support|deprecated|unrecognized|unknown (parameter|field|name)|not permitted|only allowed|empty array`)
+	// longestAnswer finds the maximum of a model in the words of OpenAI and of Anthropic.
+	longestAnswer = regexp.MustCompile(`at most (\d+) completion tokens|(\d+), which is the maximum allowed number of output tokens`)
+	notInNames    = regexp.MustCompile(`\W+`)
 )
 
-// Refused returns the Edits that remove or rename what the message of a provider names in a request, as far as that changes
-// nothing of what the request asks for.
+// Refused returns the Edits that remove, rename or lower what the message of a provider names in a request, as far as that
+// changes nothing of what the request asks for.
 func Refused(data []byte, operation, message string) Edits {
-	edits := Edits{}
-	if !unsupported.MatchString(message) {
+	request, edits := Parse(data), Edits{}
+	if match := longestAnswer.FindStringSubmatch(message); match != nil {
+		most := gjson.Parse(cmp.Or(match[1], match[2]))
+		for _, name := range []string{olderLimit, newerLimit} {
+			if request.Get(name).Num > most.Num {
+				edits[name] = most.Raw
+			}
+		}
 		return edits
 	}
-	request, named := Parse(data), setOf(notInNames.ReplaceAllString(message, " "))
+	if refusesCalls.MatchString(message) {
+		return repairCalls(request)
+	}
+	// The other sentences give advice, and name what the model does support.
+	refusals := slices.DeleteFunc(strings.Split(message, ". "), func(s string) bool { return !unsupported.MatchString(s) })
+	refused, named := words(strings.Join(refusals, " ")), words(message)
+	// Without the member, a request for no reasoning would pay for that of the default.
+	if path := pathIn(operation, "reasoning_effort"); refused[request.Get(path).Str] {
+		if effort := nearestEffort(request.Get(path).Str, named); effort != "" {
+			return Edits{path: `"` + effort + `"`}
+		}
+	}
+	hasTools := request.Get("tools.0").Exists()
 	for key, value := range request.ForEach {
-		if named[key.Str] && Optional(key.Str, value) {
+		if refused[key.Str] && (Optional(key.Str, value) || !hasTools && onlyForTools(key.Str, value)) {
 			edits[key.Str] = ""
 		}
 	}
 	for name, path := range equivalents[operation] {
 		// Anthropic's message has only the last name of the path.
-		if last := path[strings.LastIndexByte(path, '.')+1:]; providerHints[name] && named[last] && request.Get(path).Exists() {
+		if last := path[strings.LastIndexByte(path, '.')+1:]; providerHints[name] && refused[last] && request.Get(path).Exists() {
 			edits[path] = ""
 		}
 	}
 	if _, withoutThinking := edits["thinking"]; withoutThinking && request.Get(clearsThinking).Exists() {
 		edits["context_management"] = ""
 	}
-	if operation == inference.Chat && named[olderLimit] && named[newerLimit] {
+	if operation == inference.Chat && refused[olderLimit] && named[newerLimit] {
 		renameLimit(edits, request)
 	}
 	return edits
@@ -43,3 +67,25 @@ func Refused(data []byte, operation, message string) Edits {
 
 // clearsThinking finds a way to shorten the context that Anthropic accepts only with thinking.
 const clearsThinking = `context_management.edits.#(type%"clear_thinking*")`
+
+func words(text string) map[string]bool { return setOf(notInNames.ReplaceAllString(text, " ")) }
+
+// onlyForTools reports whether a member asks for nothing in a request without tools.
+func onlyForTools(name string, value gjson.Result) bool {
+	return name == "tools" || name == "parallel_tool_calls" || name == "tool_choice" && (value.Str == "auto" || value.Str == "none")
+}
+
+var efforts = []string{"none", "minimal", "low", "medium", "high", "xhigh", "max"}
+
+// nearestEffort returns another one of those that are offered, the lower of two that are equally near, or "".
+func nearestEffort(effort string, offered map[string]bool) string {
+	at := slices.Index(efforts, effort)
+	for distance := 1; at >= 0 && distance < len(efforts); distance++ {
+		for _, i := range []int{at - distance, at + distance} {
+			if 0 <= i && i < len(efforts) && offered[efforts[i]] {
+				return efforts[i]
+			}
+		}
+	}
+	return ""
+}

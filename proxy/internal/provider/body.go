@@ -26,11 +26,11 @@ func (c *Call) setJSON(p *payload.Request) (err error) {
 	}
 	data = parameters.Adapt(parameters.Dropped(config, operation).Apply(data), config.Format, operation)
 	if c.translated {
-		if data, c.usage, err = anthropic.Request(data, config); err != nil {
+		if data, c.wanted, err = anthropic.Request(data, config); err != nil {
 			return err
 		}
 	} else if operation == inference.Messages {
-		data = anthropic.WithCache(data, config.PromptCache)
+		data = anthropic.WithCache(anthropic.WithoutOtherModels(data), config.PromptCache)
 	}
 	if c.call.Work != inference.NoWork {
 		c.set = parameters.Set(config, c.path)

@@ -40,8 +40,9 @@ type Call struct {
 	query  url.Values
 	header http.Header
 	data   []byte
-	// translated says that a chat goes to Anthropic, and usage that its stream ends with that.
-	translated, usage bool
+	// translated says that a chat goes to Anthropic.
+	translated bool
+	wanted     anthropic.Wanted
 	// set has what the AIService has set in data.
 	set parameters.Edits
 	// correctable says that data is JSON. corrections counts the attempts that were refused for a part of it.

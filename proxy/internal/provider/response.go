@@ -35,7 +35,7 @@ func (c *Call) translate(r *http.Response) (*http.Response, error) {
 		out.ContentLength, out.Body = -1, struct {
 			io.Reader
 			io.Closer
-		}{anthropic.Stream(r.Body, c.usage, time.Now()), r.Body}
+		}{anthropic.Stream(r.Body, c.wanted, time.Now()), r.Body}
 		return out, nil
 	}
 	defer r.Body.Close()
@@ -67,7 +67,7 @@ func (c *Call) completion(r *http.Response) ([]byte, error) {
 		return nil, err
 	}
 	data, _ := message.Bytes()
-	return anthropic.Response(data, time.Now())
+	return anthropic.Response(data, c.wanted, time.Now())
 }
 
 // failure returns the body of an error, without the credential, which some providers quote.

@@ -1,0 +1,39 @@
+package parameters
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"regexp"
+
+	"github.com/tidwall/gjson"
+)
+
+// maxCallID is the length of the longest ID of a tool call that OpenAI accepts.
+const maxCallID = 40
+
+var refusesCalls = regexp.MustCompile(`tool_calls\S*: (empty array|string too long)`)
+
+// repairCalls returns the Edits for what OpenAI refuses in the earlier answers of an engine: empty lists of tool calls, and
+// long IDs.
+func repairCalls(request gjson.Result) Edits {
+	return EditItems("messages", request.Get("messages"), func(message gjson.Result) string {
+		calls := message.Get("tool_calls")
+		edits := EditItems("tool_calls", calls, func(call gjson.Result) string { return shortenID(call, "id") })
+		if Equal(calls, "[]") {
+			edits["tool_calls"] = ""
+		}
+		if len(edits) == 0 {
+			return shortenID(message, "tool_call_id")
+		}
+		return string(edits.Object(message))
+	})
+}
+
+func shortenID(object gjson.Result, name string) string {
+	id := object.Get(name).Str
+	if len(id) <= maxCallID {
+		return object.Raw
+	}
+	hash := sha256.Sum256([]byte(id))
+	return string(Edits{name: fmt.Sprintf(`"%x"`, hash[:maxCallID/2])}.Object(object))
+}
