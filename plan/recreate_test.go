@@ -169,6 +169,7 @@ func TestProtectedGroupWithoutControllerRevisionIsNotChanged(t *testing.T) {
 	f.storeStatus(f.compute())
 	old := f.Revisions[0].Name
 	f.Revisions = f.Revisions[1:]
+	addSidecar(&f.pod("ms-0-a-0-0").Spec) // Otherwise the revision is restored.
 	f.expectWrites()
 	f.pod("ms-0-a-0-0").NotReady(f.now)
 	p := f.expectWrites()

@@ -51,7 +51,7 @@ func TestPodsOfAnUnknownRevisionAreJudgedByContent(t *testing.T) {
 		"an argument":       {func(s *corev1.PodSpec) { s.Containers[0].Args = []string{"--eager"} }, 9},
 		"another scheduler": {func(s *corev1.PodSpec) { s.SchedulerName = "other" }, 9},
 	} {
-		for _, kind := range []workloadv1alpha1.RolloutStrategyType{workloadv1alpha1.RoleRollingUpdate, workloadv1alpha1.ServingGroupRollingUpdate} {
+		for _, kind := range rolloutTypes {
 			f := newReadyFixture(t, twoRoles().Replicas(3).Rollout(kind))
 			f.Revisions, f.ModelServing.Status = nil, workloadv1alpha1.ModelServingStatus{CurrentRevision: "lost", UpdateRevision: "lost"}
 			for _, p := range f.Pods {

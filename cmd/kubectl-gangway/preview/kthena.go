@@ -3,14 +3,20 @@ package preview
 import (
 	"context"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // planMove shows what Gangway would do with the stored ModelServings once it replaces Kthena. It sends no dry runs,
@@ -79,8 +85,41 @@ func (p *planner) takeOver(ctx context.Context, stored *unstructured.Unstructure
 	end := o.Forecast.End
 	errs, warnings := admission.ModelServing(end.ModelServing, nil, end.Route, end.Gang.PodGroups)
 	o.check(nil, warnings)
+	o.Warnings = slices.Concat(o.Warnings, ownerWarnings(stored), lostRevisionWarnings(&end))
 	for _, err := range errs {
 		o.Warnings = append(o.Warnings, err.Error()+" (it stays stored, but could not be created again)")
 	}
 	return o, nil
+}
+
+// ownerWarnings names the objects from which Kthena has created a ModelServing. After the move they look like leftovers.
+func ownerWarnings(ms *unstructured.Unstructured) (warnings []string) {
+	for _, owner := range ms.GetOwnerReferences() {
+		if owner.Kind != "ModelBooster" && owner.Kind != "LeaderWorkerSet" {
+			continue
+		}
+		resource := strings.ToLower(schema.FromAPIVersionAndKind(owner.APIVersion, owner.Kind).GroupKind().String())
+		warnings = append(warnings, fmt.Sprintf("metadata.ownerReferences: deleting %s %q or its CRD would delete this model; "+
+			"when Kthena has stopped, run: kubectl -n %s delete %s %s --cascade=orphan", owner.Kind, owner.Name, ms.GetNamespace(), resource, owner.Name))
+	}
+	return warnings
+}
+
+// lostRevisionWarnings names the ServingGroups that stay on a revision that does not exist and could not be restored.
+func lostRevisionWarnings(end *state.Snapshot) (warnings []string) {
+	missing, groups := end.MissingRevisions(), map[string]sets.Set[string]{}
+	for _, p := range end.Pods {
+		if name := names.Revision(end.ModelServing.Name, p.Labels[names.LabelRevision]); slices.Contains(missing, name) {
+			if groups[name] == nil {
+				groups[name] = sets.New[string]()
+			}
+			group, _, _, _, _ := names.ParsePod(end.ModelServing.Name, p.Name)
+			groups[name].Insert(names.Group(end.ModelServing.Name, group))
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(groups)) {
+		warnings = append(warnings, fmt.Sprintf("spec.rolloutStrategy: a lost Pod of %s would not come back as it is: ControllerRevision %q does not exist, "+
+			"and the Pods cannot be copied safely; lower the partition, so that the rollout replaces them", strings.Join(sets.List(groups[name]), ", "), name))
+	}
+	return warnings
 }

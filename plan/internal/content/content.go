@@ -1,4 +1,4 @@
-// Package content judges whether a running Pod was created from a template. Defaults, admission and the scheduler add to
+// Package content judges whether a running Pod was created from a template, and rebuilds one. Defaults, admission and the scheduler add to
 // a Pod, so it may have more than the template: labels, containers, variables, volumes, tolerations.
 package content
 

@@ -27,6 +27,8 @@ type Model struct {
 	// Update is the revision of the spec.
 	Update  *state.Revision
 	History History
+	// Recognized: the revision of some Pods is known only from their content.
+	Recognized bool
 
 	Schedulers schedulers.Set
 	// Refusal, unless nil, is why a deleted Pod would not come back.
@@ -72,7 +74,10 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
-	m.recognizePods(strategy)
+	// A restored revision would claim the Pods that still have to get the labels of another one.
+	if m.Recognized = m.recognizePods(strategy); !m.Recognized {
+		m.History.Restored = m.restoreRevisions()
+	}
 	return m, nil
 }
 

@@ -20,6 +20,8 @@ type History struct {
 	Update         *appsv1.ControllerRevision
 	IsNew          bool
 	CollisionCount *int32
+	// Restored are lost ones, rebuilt from their Pods. They count once they are stored.
+	Restored []*appsv1.ControllerRevision
 	// Rescaled are the roles whose replicas have just changed without a change of the template.
 	Rescaled map[string]int32
 }

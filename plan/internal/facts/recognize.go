@@ -3,6 +3,7 @@ package facts
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -22,8 +23,8 @@ type Strategy interface {
 }
 
 // recognizePods finds the revision of Pods whose labels name none, by their content. Kthena leaves such Pods after a
-// RoleRollingUpdate. They get the labels of that revision. Those that fit none are outdated.
-func (m *Model) recognizePods(strategy Strategy) {
+// RoleRollingUpdate. They get the labels of that revision. Those that fit none are outdated. It reports whether it found any.
+func (m *Model) recognizePods(strategy Strategy) (found bool) {
 	for _, g := range m.View.Groups {
 		if !g.HasUnknownPods {
 			continue
@@ -36,8 +37,21 @@ func (m *Model) recognizePods(strategy Strategy) {
 		}
 		if strategy.RecognizesParts() || m.explainsGroup(g, origins) {
 			m.View.SetOrigins(g, origins)
+			found = found || slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return origins[r] != nil })
 		}
 	}
+	return found
+}
+
+// isHash matches what revision.Hash returns.
+var isHash = regexp.MustCompile(`^[4-9bcdf]{1,10}$`).MatchString
+
+// couldBeOf reports whether the labels of a Pod leave it open that it has the template of a revision. The content cannot
+// tell a value that the template has lost from one that admission has added, but Gangway's hash of the template can. All
+// hashes are Gangway's once it has taken the model over.
+func (m *Model) couldBeOf(r *state.Replica, p *state.Pod, rev *state.Revision) bool {
+	hasOwnHashes := m.Status.PluginsRecorded && isHash(p.Revision()) && isHash(p.RoleHash())
+	return !hasOwnHashes || rev.Matches(r.Role, p.Revision(), p.RoleHash())
 }
 
 // explainsGroup reports whether all replicas were recognized, and the group has all roles that it needs in their revisions.
@@ -55,10 +69,10 @@ func (m *Model) explainsGroup(g *state.Group, origins map[*state.Replica]*state.
 
 // closestRevision returns the newest of the revisions that explain most of the Pods of a role replica; nil if none fits.
 func (m *Model) closestRevision(r *state.Replica) *state.Revision {
-	best, most := m.Update, fit(r, m.Update)
+	best, most := m.Update, m.fit(r, m.Update)
 	for _, o := range m.History.Objects {
 		if rev := m.RevisionNamed(o.Name); rev != nil && rev != m.Update {
-			if n := fit(r, rev); n > most || n == most && rev.Number > best.Number {
+			if n := m.fit(r, rev); n > most || n == most && rev.Number > best.Number {
 				best, most = rev, n
 			}
 		}
@@ -70,9 +84,9 @@ func (m *Model) closestRevision(r *state.Replica) *state.Revision {
 }
 
 // fit returns how many values a revision sets in the Pods of a role replica; 0 if one of them differs.
-func fit(r *state.Replica, rev *state.Revision) (values int) {
+func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 	for _, p := range r.Pods {
-		if size := 1 + rev.Workers(r.Role); p.Index >= size || cmp.Or(p.GroupSize(), len(r.Pods)) != size {
+		if size := 1 + rev.Workers(r.Role); p.Index >= size || cmp.Or(p.GroupSize(), len(r.Pods)) != size || !m.couldBeOf(r, p, rev) {
 			return 0
 		}
 		n := content.Match(essentialPod(r, p, rev), p.Pod)
@@ -92,10 +106,6 @@ func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.P
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""
-	for _, containers := range [][]corev1.Container{pod.Spec.InitContainers, pod.Spec.Containers} {
-		for i := range containers {
-			containers[i].Env = slices.DeleteFunc(containers[i].Env, func(v corev1.EnvVar) bool { return slices.Contains(names.ReservedEnv(), v.Name) })
-		}
-	}
+	content.RemoveReservedEnv(&pod.Spec)
 	return pod
 }

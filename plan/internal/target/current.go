@@ -32,7 +32,7 @@ func (m *Model) recorded(role string) workloadv1alpha1.RoleStatus {
 func (m *Model) findCurrent(role, name string) *state.Revision {
 	named := m.RevisionNamed(name)
 	if matches(role, named, m.Update) {
-		return m.Update
+		return cmp.Or(m.RestoredInUse(role), m.Update)
 	}
 	var oldest, working *state.Revision
 	for _, g := range m.Groups {

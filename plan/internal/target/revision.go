@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -101,7 +102,7 @@ func protectShare[T member](m *Model, p *Pool, units []T, counts func(*Unit) boo
 // hasCurrent reports whether a unit has or had the current revision of a rollout. Outdated Pods of which that is not known
 // may have it.
 func (m *Model) hasCurrent(u *Unit) bool {
-	if u.own == nil || matches(u.Pool.Role, u.own, m.Update) {
+	if u.own == nil || facts.IsRestored(u.own) || matches(u.Pool.Role, u.own, m.Update) {
 		return u.outdated
 	}
 	return matches(u.Pool.Role, u.own, m.current[u.Pool.Role])

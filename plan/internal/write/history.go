@@ -32,6 +32,9 @@ func Revisions(o *arbiter.Outcome) History {
 	} else {
 		h.Before = slices.Concat(storeUpdate(o), updateOlder(o, used, true))
 	}
+	for _, rev := range o.History.Restored {
+		h.Before = append(h.Before, action.Action{Verb: action.Create, Object: rev, Reason: reasonRevision, Optional: true})
+	}
 	h.After = truncate(o, used)
 	return h
 }

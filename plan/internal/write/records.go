@@ -39,7 +39,9 @@ func Record(o *arbiter.Outcome) Records {
 		}
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
-	st.PluginsRecorded, st.StandIns = o.History.IsStored(), o.StandIns
+	st.StandIns = o.StandIns
+	// Until this is set, Pods can still be recognized by their content.
+	st.PluginsRecorded = o.History.IsStored() && (o.Status.PluginsRecorded || !o.Recognized)
 	st.FallbackRevision = nameOf(o.Trial.Fallback)
 	for i := range o.Spec.Template.Roles {
 		role := o.Spec.Template.Roles[i].Name

@@ -48,3 +48,57 @@ metadata:
   ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: behind, uid: behind, controller: true}]
 spec: {nodeName: a, schedulerName: default-scheduler, containers: [{name: server, image: "llm:1", imagePullPolicy: IfNotPresent}]}
 status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata:
+  name: plain
+  namespace: held
+  uid: plain
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelBooster, name: booster, uid: booster}]
+spec:
+  schedulerName: default-scheduler
+  rolloutStrategy: {rollingUpdateConfiguration: {partition: 1}}
+  template:
+    roles:
+    - name: a
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:2"}]}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: plain-0-a-0-0
+  namespace: held
+  uid: plain-pod
+  creationTimestamp: "2026-09-01T00:00:00Z"
+  labels: {modelserving.volcano.sh/name: plain, modelserving.volcano.sh/revision: 5d9c6f7b8}
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: plain, uid: plain, controller: true}]
+spec: {nodeName: a, schedulerName: default-scheduler, containers: [{name: server, image: "llm:1"}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata:
+  name: meshed
+  namespace: held
+  uid: meshed
+  ownerReferences: [{apiVersion: leaderworkerset.x-k8s.io/v1, kind: LeaderWorkerSet, name: set, uid: set, controller: true}]
+spec:
+  schedulerName: default-scheduler
+  rolloutStrategy: {rollingUpdateConfiguration: {partition: 1}}
+  template:
+    roles:
+    - name: a
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:2"}]}}
+---
+apiVersion: v1
+kind: Pod
+metadata:
+  name: meshed-0-a-0-0
+  namespace: held
+  uid: meshed-pod
+  creationTimestamp: "2026-09-01T00:00:00Z"
+  labels: {modelserving.volcano.sh/name: meshed, modelserving.volcano.sh/revision: 5d9c6f7b8}
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: meshed, uid: meshed, controller: true}]
+spec: {nodeName: a, schedulerName: default-scheduler, containers: [{name: server, image: "llm:1"}, {name: mesh, image: "mesh:1"}]}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
