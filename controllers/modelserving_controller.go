@@ -57,6 +57,9 @@ const (
 	cacheTimeout = 2 * time.Second
 )
 
+// memoryRetry is how often a model without memory looks whether others have freed some.
+const memoryRetry = 10 * time.Second
+
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get;list;watch
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings/status,verbs=update
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings/finalizers,verbs=update
@@ -101,7 +104,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	}
 	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
-	p := r.compute(snapshot, now)
+	p := r.compute(ctx, snapshot, now)
 	r.pace.passed(req.NamespacedName, len(snapshot.Pods))
 	metrics.ObservePlan(modelServingController, time.Since(planStart))
 
@@ -152,12 +155,19 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 }
 
 // compute returns no writes for a model whose Pods would exhaust the memory, and so stop the manager for all models.
-func (r *ModelServingReconciler) compute(s state.Snapshot, now time.Time) plan.Plan {
+func (r *ModelServingReconciler) compute(ctx context.Context, s state.Snapshot, now time.Time) plan.Plan {
+	all := func() []workloadv1alpha1.ModelServing {
+		var list workloadv1alpha1.ModelServingList
+		if err := r.client.List(ctx, &list, client.UnsafeDisableDeepCopy); err != nil {
+			ctrl.LoggerFrom(ctx).Error(err, "The memory of the other models is not counted")
+		}
+		return list.Items
+	}
 	spec := &s.ModelServing.Spec
 	if pods := names.TotalPods(spec, ptr.Deref(spec.Replicas, 1)); pods <= names.MaxPods {
-		if err := r.memory.CheckStored(s.ModelServing, pods, int64(len(s.Pods)+len(s.Orphans))); err != nil {
+		if err := r.memory.CheckStored(s.ModelServing, pods, int64(len(s.Pods)+len(s.Orphans)), all); err != nil {
 			st, events := planstatus.InvalidSpec(s.ModelServing, "spec.replicas: "+err.Error(), now)
-			return plan.Plan{Status: st, Events: events}
+			return plan.Plan{Status: st, Events: events, RequeueAfter: memoryRetry}
 		}
 	}
 	return r.memos.of(s).Compute(s, now)

@@ -25,7 +25,7 @@ var kindModelServing = workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.M
 func (v *modelServingValidator) ValidateCreate(ctx context.Context, ms *workloadv1alpha1.ModelServing) (admission.Warnings, error) {
 	state := v.state(ctx, ms, nil)
 	errs, warnings := validating.ModelServing(ms, state)
-	return result(kindModelServing, ms.Name, append(errs, validating.Memory(ms, nil, v.cluster.memoryLimit)...), warnings)
+	return result(kindModelServing, ms.Name, append(errs, v.cluster.checkMemory(ctx, ms, nil)...), warnings)
 }
 
 func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *workloadv1alpha1.ModelServing) (admission.Warnings, error) {
@@ -41,7 +41,7 @@ func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *wor
 		}
 	}
 	errs, warnings := validating.ModelServingUpdate(ms, old, state)
-	return result(kindModelServing, ms.Name, append(errs, validating.Memory(ms, old, v.cluster.memoryLimit)...), warnings)
+	return result(kindModelServing, ms.Name, append(errs, v.cluster.checkMemory(ctx, ms, old)...), warnings)
 }
 
 func (v *modelServingValidator) ValidateDelete(context.Context, *workloadv1alpha1.ModelServing) (admission.Warnings, error) {

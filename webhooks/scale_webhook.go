@@ -42,7 +42,7 @@ func (h *scaleHandler) Handle(ctx context.Context, req admission.Request) admiss
 	}
 	scaled := *ms
 	scaled.Spec.Replicas = &scale.Spec.Replicas
-	errs := append(validating.Scale(ms, scale.Spec.Replicas), validating.Memory(&scaled, ms, h.cluster.memoryLimit)...)
+	errs := append(validating.Scale(ms, scale.Spec.Replicas), h.cluster.checkMemory(ctx, &scaled, ms)...)
 	_, err = result(kindModelServing, ms.Name, errs, nil)
 	return asResponse(err)
 }

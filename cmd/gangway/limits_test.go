@@ -12,6 +12,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -32,17 +33,43 @@ func TestAllKindsShareTheLimitOfRequests(t *testing.T) {
 func TestOversizedModelDoesNotStopOthers(t *testing.T) {
 	t.Setenv("GOMEMLIMIT", "128MiB")
 	in := startInjector(t)
-	ms := gangwaytesting.MakeModelServing("huge").Replicas(150_000).Role(gangwaytesting.MakeRole("main").Obj()).Obj()
+	awaitReady(t, in.createSized(t, "huge", 150_000, 0), "resources.limits.memory")
+	in.createModel(t, "small", "volcano", corev1.PodSpec{})
+}
+
+func TestModelWaitsForTheMemoryOfOthers(t *testing.T) {
+	t.Setenv("GOMEMLIMIT", "128MiB")
+	in := startInjector(t)
+	// The manager holds 41 Pods of this size.
+	first := in.createSized(t, "first", 25, 256<<10)
+	awaitReady(t, first, "ServingGroup")
+	second := in.createSized(t, "second", 25, 256<<10)
+	awaitReady(t, second, "hold 16 beside those of the other models")
+	must(t, server.Client.Delete(t.Context(), first))
+	awaitReady(t, second, "ServingGroup")
+}
+
+// createSized creates a model with groups of one Pod, whose template has an argument of so many bytes.
+func (in *injector) createSized(t *testing.T, name string, groups int32, bytes int) client.Object {
+	t.Helper()
+	ms := gangwaytesting.MakeModelServing(name).Replicas(groups).Role(gangwaytesting.MakeRole("main").Obj()).Obj()
 	ms.Namespace, ms.UID = in.ns, ""
+	ms.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Args = []string{strings.Repeat("a", bytes)}
 	must(t, server.Client.Create(t.Context(), ms))
-	gangwaytesting.Eventually(t, "the setting to raise", func(ctx context.Context) error {
-		if err := server.Client.Get(ctx, client.ObjectKeyFromObject(ms), ms); err != nil {
+	return ms
+}
+
+// awaitReady waits until the message of the condition Ready contains a text.
+func awaitReady(t *testing.T, model client.Object, text string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the message "+text, func(ctx context.Context) error {
+		ms := &workloadv1alpha1.ModelServing{}
+		if err := server.Client.Get(ctx, client.ObjectKeyFromObject(model), ms); err != nil {
 			return err
 		}
-		if c := meta.FindStatusCondition(ms.Status.Conditions, "Ready"); c == nil || !strings.Contains(c.Message, "resources.limits.memory") {
+		if c := meta.FindStatusCondition(ms.Status.Conditions, "Ready"); c == nil || !strings.Contains(c.Message, text) {
 			return fmt.Errorf("the condition is %+v", c)
 		}
 		return nil
 	})
-	in.createModel(t, "small", "volcano", corev1.PodSpec{})
 }

@@ -43,12 +43,12 @@ var ruleMemory = newRule(Rule{
 func Memory(ms, old *workloadv1alpha1.ModelServing, bytes int64) field.ErrorList {
 	replicas, limit := ptr.Deref(ms.Spec.Replicas, 1), memory.Limit(bytes)
 	pods := names.TotalPods(&ms.Spec, replicas)
-	err := limit.Check(&ms.Spec, pods)
+	err := limit.Check(&ms.Spec, pods, 0)
 	if err == nil || pods > names.MaxPods {
 		return nil
 	}
 	if old != nil {
-		if had := names.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)); pods <= had && limit.Check(&old.Spec, had) != nil {
+		if had := names.TotalPods(&old.Spec, ptr.Deref(old.Spec.Replicas, 1)); pods <= had && limit.Check(&old.Spec, had, 0) != nil {
 			return nil
 		}
 	}

@@ -3,6 +3,8 @@ package memory
 import (
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
@@ -21,7 +23,40 @@ func TestStartedModelGetsItsPodsBack(t *testing.T) {
 		"scaled past the webhook": {"a", 30000, 10, false},
 	} {
 		ms := &workloadv1alpha1.ModelServing{Status: workloadv1alpha1.ModelServingStatus{CurrentRevision: tc.revision}}
-		if err := limit.CheckStored(ms, tc.pods, tc.existing); (err == nil) != tc.passes {
+		if err := limit.CheckStored(ms, tc.pods, tc.existing, func() []workloadv1alpha1.ModelServing { return nil }); (err == nil) != tc.passes {
+			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestModelsShareTheMemory(t *testing.T) {
+	const limit = Limit(base + 10000*perPod)
+	type model = workloadv1alpha1.ModelServing
+	newModel := func(name string, created int64, groups int32) model {
+		return model{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.Unix(created, 0)}, Spec: workloadv1alpha1.ModelServingSpec{Replicas: &groups}}
+	}
+	started := func(m model, groups int32, conditions ...metav1.Condition) model {
+		m.Status = workloadv1alpha1.ModelServingStatus{CurrentRevision: "a", Replicas: groups, Conditions: conditions}
+		return m
+	}
+	asleep := metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue}
+	refused := metav1.Condition{Type: workloadv1alpha1.ConditionReady, Reason: workloadv1alpha1.ReasonInvalidSpec}
+	ms := newModel("llm", 2, 6000)
+	for name, tc := range map[string]struct {
+		ms, other model
+		passes    bool
+	}{
+		"both fit":                     {ms, newModel("other", 1, 4000), true},
+		"the other was first":          {ms, newModel("other", 1, 4001), false},
+		"the other came later":         {ms, newModel("other", 3, 6000), true},
+		"a later one has been started": {ms, started(newModel("other", 3, 6000), 0), false},
+		"the other sleeps":             {ms, started(newModel("other", 1, 6000), 0, asleep), true},
+		"the other was refused":        {ms, started(newModel("other", 1, 9000), 4000, refused), true},
+		"it was refused but has Pods":  {ms, started(newModel("other", 1, 9000), 5000, refused), false},
+		"the other can never fit":      {ms, newModel("other", 1, 1<<30), true},
+		"it gets lost Pods back":       {started(ms, 0), started(newModel("other", 1, 6000), 6000), true},
+	} {
+		if err := limit.CheckStored(&tc.ms, 6000, 0, func() []model { return []model{tc.ms, tc.other} }); (err == nil) != tc.passes {
 			t.Errorf("%s: got %v", name, err)
 		}
 	}
