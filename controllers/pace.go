@@ -19,7 +19,7 @@ const (
 	// become Ready one after the other, and one pass for all of them is enough.
 	settle = 50 * time.Millisecond
 	// A pass takes time for each Pod, so the passes for a large model keep a distance.
-	pausePerPod = 500 * time.Microsecond
+	pausePerPod = time.Millisecond
 	maxPause    = time.Second
 )
 

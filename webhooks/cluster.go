@@ -154,13 +154,14 @@ var errNotFound = errors.New("the ModelServing does not exist")
 
 // modelServing returns the ModelServing with that name and UID. An empty UID matches all. It reads from
 // the cache first, then from the API server. If both do not have the ModelServing, it returns errNotFound.
+// The result must not be changed.
 func (c *clusterReader) modelServing(ctx context.Context, key client.ObjectKey, uid types.UID) (*workloadv1alpha1.ModelServing, error) {
 	for _, from := range []struct {
 		reader client.Reader
 		final  bool
 	}{{c.cached, false}, {c.live, true}} {
 		ms := &workloadv1alpha1.ModelServing{}
-		err := from.reader.Get(ctx, key, ms)
+		err := from.reader.Get(ctx, key, ms, client.UnsafeDisableDeepCopy)
 		switch {
 		case err == nil && (uid == "" || ms.UID == uid):
 			return ms, nil

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"time"
 
+	"github.com/tidwall/gjson"
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -57,13 +58,9 @@ func serve(next http.Handler, r *http.Request) (body []byte) {
 // the kind, the API server reports an error of its own and drops the message.
 func wellFormed(body []byte) []byte {
 	if rest, ok := bytes.CutPrefix(body, []byte(`{"response":`)); ok {
-		return append([]byte(`{"kind":"AdmissionReview","apiVersion":"`+admissionv1.SchemeGroupVersion.String()+`","response":`), rest...)
+		return append([]byte(`{"kind":"AdmissionReview","apiVersion":"`+reviewType.APIVersion+`","response":`), rest...)
 	}
-	var review struct {
-		metav1.TypeMeta
-		Response json.RawMessage `json:"response"`
-	}
-	if err := json.Unmarshal(body, &review); err != nil || review.Kind != "AdmissionReview" || len(review.Response) == 0 {
+	if gjson.GetBytes(body, "kind").Str != reviewType.Kind || !gjson.GetBytes(body, "response").IsObject() {
 		return internalError()
 	}
 	return body
@@ -71,7 +68,7 @@ func wellFormed(body []byte) []byte {
 
 func internalError() []byte {
 	review := admissionv1.AdmissionReview{
-		TypeMeta: metav1.TypeMeta{Kind: "AdmissionReview", APIVersion: admissionv1.SchemeGroupVersion.String()},
+		TypeMeta: reviewType,
 		Response: &admissionv1.AdmissionResponse{Result: &metav1.Status{
 			Status:  metav1.StatusFailure,
 			Code:    http.StatusInternalServerError,

@@ -21,14 +21,17 @@ type podHandler struct {
 	decoder admission.Decoder
 }
 
-// Handle implements admission.Handler.
+// Handle implements admission.Handler. req may have only the fields that readPodRequest sets.
 func (h *podHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
 	if req.Operation != admissionv1.Create || req.SubResource != "" {
 		return admission.Allowed("")
 	}
-	pod := &corev1.Pod{}
-	if err := h.decoder.Decode(req, pod); err != nil {
-		return admission.Errored(http.StatusBadRequest, fmt.Errorf("decode the Pod: %w", err))
+	pod, decoded := req.Object.Object.(*corev1.Pod)
+	if !decoded {
+		pod = &corev1.Pod{}
+		if err := h.decoder.Decode(req, pod); err != nil {
+			return admission.Errored(http.StatusBadRequest, fmt.Errorf("decode the Pod: %w", err))
+		}
 	}
 	if !mutating.IsMember(pod) {
 		return admission.Allowed("")

@@ -79,12 +79,18 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 	modelServing := admission.WithValidator[*workloadv1alpha1.ModelServing](scheme, &modelServingValidator{cluster, pods})
 	vllmService := admission.WithValidator[*aiinfrav1alpha1.VLLMService](scheme, &vllmServiceValidator{cluster, pods})
 	scale := &admission.Webhook{Handler: &scaleHandler{cluster, admission.NewDecoder(scheme)}}
-	pod := &admission.Webhook{Handler: &podHandler{cluster, admission.NewDecoder(scheme)}}
+	// The handler logs nothing, so it needs no logger for each request.
+	pod := &admission.Webhook{Handler: &podHandler{cluster, admission.NewDecoder(scheme)}, LogConstructor: func(base logr.Logger, req *admission.Request) logr.Logger {
+		if req != nil {
+			return base
+		}
+		return base.WithValues("path", PathPod)
+	}}
 
-	handlers := map[string]http.Handler{}
+	handlers := map[string]http.Handler{PathPod: podReviews{pod}}
 	for path, wh := range map[string]*admission.Webhook{
 		eviction.Path:    {Handler: evictions},
-		PathModelServing: modelServing, PathVLLMService: vllmService, PathScale: scale, PathPod: pod,
+		PathModelServing: modelServing, PathVLLMService: vllmService, PathScale: scale,
 		pathRoleReplicas: {Handler: &roleReplicasHandler{mgr.GetAPIReader(), admission.NewDecoder(scheme)}},
 	} {
 		wh.LogConstructor = logConstructor(path)

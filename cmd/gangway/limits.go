@@ -21,11 +21,16 @@ const programMemory = 48 << 20
 // gcPercent lets the heap grow by half of Go's default. Most of it is the cache, and passes leave little garbage.
 const gcPercent = 50
 
+// ballast is never touched, so it takes no memory. It lets the heap grow by half of its size more: with a small cache, the
+// collector would otherwise run after each few dozen Pods that are created.
+var ballast []byte //nolint:unused // The collector counts it.
+
 // limitMemory sets Go's memory limit from that of the container, unless GOMEMLIMIT does. It returns the bytes that the
 // process may use; 0 for no limit.
 func limitMemory() int64 {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
+		ballast = make([]byte, 8<<20)
 	}
 	// An error means that there is no limit, or that it cannot be known.
 	container, err := memlimit.FromCgroup()

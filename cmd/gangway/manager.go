@@ -176,7 +176,9 @@ func webhookServer(o options, certificates *certs.Certificates) (webhook.Server,
 	if err != nil {
 		return nil, command.Invalid("webhook-bind-address", o.webhookBindAddress, err.Error())
 	}
-	return webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){certificates.TLS}}), nil
+	// The API server uses HTTP/2 only for a webhook on its own machine, and there it costs more CPU time on both sides.
+	onlyHTTP1 := func(c *tls.Config) { c.NextProtos = []string{"http/1.1"} }
+	return webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){certificates.TLS, onlyHTTP1}}), nil
 }
 
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create

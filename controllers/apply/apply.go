@@ -148,25 +148,26 @@ func sum(parts []outcome) outcome {
 // the lowest ordinals are complete when not all objects can be created.
 func (r *run) sequences(ctx context.Context, work Work) outcome {
 	all := make([]outcome, len(work.Sequences))
-	active := make(chan struct{}, r.active)
-	var wg sync.WaitGroup
-	for i, sequence := range work.Sequences {
-		active <- struct{}{}
+	var mu sync.Mutex
+	started := 0
+	next := func() (i int, ok bool) {
+		mu.Lock()
+		defer mu.Unlock()
 		// The first sequence always runs, so frequent changes do not stop all progress.
-		if i > 0 && work.Outdated != nil && work.Outdated() {
-			all[i].Outdated = true
-			break
+		if started > 0 && started < len(all) && work.Outdated != nil && work.Outdated() {
+			all[started].Outdated, started = true, len(all)
 		}
+		started++
+		return started - 1, started <= len(all)
+	}
+	// Goroutines are reused, because each new one has to grow its stack several times for a request.
+	var wg sync.WaitGroup
+	for range min(r.active, len(all)) {
 		wg.Go(func() {
-			defer func() { <-active }()
-			all[i].done = true
-			for _, stage := range sequence.Stages {
-				if all[i].add(r.stage(ctx, i, stage)); !all[i].done {
-					return
+			for i, ok := next(); ok; i, ok = next() {
+				if all[i] = r.sequence(ctx, i, work.Sequences[i].Stages); work.Consume && all[i].done && len(all[i].Faults) == 0 {
+					work.Sequences[i].Stages = nil
 				}
-			}
-			if work.Consume && len(all[i].Faults) == 0 {
-				work.Sequences[i].Stages = nil
 			}
 		})
 	}
@@ -174,15 +175,24 @@ func (r *run) sequences(ctx context.Context, work Work) outcome {
 	return sum(all)
 }
 
+func (r *run) sequence(ctx context.Context, rank int, stages [][]action.Action) outcome {
+	all := outcome{done: true}
+	for i := 0; i < len(stages) && all.done; i++ {
+		all.add(r.stage(ctx, rank, stages[i]))
+	}
+	return all
+}
+
 // stage runs the actions of a stage in parallel. rank is the position of their sequence.
 func (r *run) stage(ctx context.Context, rank int, actions []action.Action) outcome {
-	if len(actions) == 1 {
-		return r.act(ctx, rank, actions[0])
-	}
 	all := make([]outcome, len(actions))
 	var wg sync.WaitGroup
 	for i, a := range actions {
-		wg.Go(func() { all[i] = r.act(ctx, rank, a) })
+		if act := func() { all[i] = r.act(ctx, rank, a) }; i < len(actions)-1 {
+			wg.Go(act)
+		} else {
+			act()
+		}
 	}
 	wg.Wait()
 	return sum(all)
