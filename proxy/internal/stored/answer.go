@@ -1,12 +1,10 @@
 package stored
 
 import (
-	"io"
 	"net/http"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/splice"
 )
 
 // ids translates those of a server for one client.
@@ -69,49 +67,31 @@ func (t *ids) knownPrefix(text string) string {
 }
 
 // translate replaces the ids in an answer while the client reads it.
-func (t *ids) translate(r *http.Response) {
-	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
-		return
-	}
-	if engine.Decompress(r); sse.Compressed(r.Header) {
-		return
-	}
-	a := &answer{ReadCloser: r.Body, scanner: scanner{ids: t, top: document}}
+func (t *ids) translate(r *http.Response) { splice.Answer(r, t) }
+
+// Member implements splice.Editor. An error can quote an id. Text of the model or of the client never has a role.
+func (*ids) Member(of splice.Role, name []byte) splice.Role {
 	switch {
-	case r.StatusCode >= http.StatusBadRequest:
-		// An error can have any format, and can quote the request.
-		a.scanner.top, a.scanner.holds = message, message
-	case sse.Announced(r.Header):
-		a.scanner.top = event
+	case of == splice.Event && string(name) == "response":
+		return splice.Document
+	case of == splice.Event && string(name) == "response_id", of == splice.Document && (string(name) == "id" || string(name) == "previous_response_id"):
+		return splice.Value
+	case string(name) == "error", string(name) == "message":
+		return splice.Message
 	}
-	r.Body, r.ContentLength = a, -1
-	for _, name := range [...]string{"Content-Length", "Content-Digest", "Content-Md5"} {
-		delete(r.Header, name)
-	}
+	return splice.Other
 }
 
-// answer is the body of a response with translated ids.
-type answer struct {
-	io.ReadCloser
-	scanner scanner
-	// pending is what did not fit into the buffer of the caller, and err follows it.
-	pending []byte
-	err     error
-}
+// eventNames are the ends of the names that have a role in an event. A search is faster if its first letter is rare.
+var eventNames = [][]byte{[]byte(`ponse"`), []byte(`ponse_id"`), []byte(`rror"`), []byte(`ge"`)}
 
-func (a *answer) Read(p []byte) (int, error) {
-	for len(a.pending) == 0 && a.err == nil && len(p) > 0 {
-		var n int
-		n, a.err = a.ReadCloser.Read(p)
-		var changed bool
-		if a.pending, changed = a.scanner.scan(p[:n], a.err != nil); !changed {
-			return n, a.err
-		}
+// Hints implements splice.Editor.
+func (*ids) Hints() [][]byte { return eventNames }
+
+// Edit implements splice.Editor.
+func (t *ids) Edit(role splice.Role, text string) string {
+	if role == splice.Value {
+		return t.seal(text)
 	}
-	n := copy(p, a.pending)
-	if a.pending = a.pending[n:]; len(a.pending) > 0 {
-		return n, nil
-	}
-	a.pending = nil // A stream waits most of the time, and needs no buffer then.
-	return n, a.err
+	return t.replaceIn(text)
 }

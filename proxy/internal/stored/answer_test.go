@@ -44,7 +44,7 @@ func TestOnlyIDsChange(t *testing.T) {
 		"a list":             {200, asJSON, `[{"id":"resp_1"},"id","resp_1"]`},
 		"deep values":        {200, asJSON, `{"a":[[[[[[{"id":"resp_1"}]]]]]],"previous_response_id_of_another_kind":"resp_1","id":"<2>"}`},
 		"a failed response":  {200, asJSON, `{"id":"<2>","error":{"code":"a","message":"<2> after <1>, not resp_12 or aresp_1"},"instructions":"resp_1"}`},
-		"a long id":          {200, asJSON, `{"id":"` + strings.Repeat("a", 2*maxHeld+100) + `","previous_response_id":"<1>"}`},
+		"a long id":          {200, asJSON, `{"id":"` + strings.Repeat("a", 128<<10+100) + `","previous_response_id":"<1>"}`},
 		"an error":           {404, asJSON, `{"detail":[{"input":{"previous_response_id":"<1>"},"msg":"\u0027<1>\u0027\n<1>. resp_1-a"}]}`},
 		"an error as a text": {500, "text/plain", `<1>: Unknown response_id: <1>`},
 		"a cut error":        {500, asJSON, `{"message":"<1>\u00`},
