@@ -4,14 +4,11 @@ import (
 	"encoding/json"
 	"maps"
 	"net/http"
-	"net/url"
 	"slices"
-	"strings"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
-
-const modelsPath = "/v1/models"
 
 // listedModel is a model in OpenAI's API. Clients require all of these fields.
 type listedModel struct {
@@ -21,14 +18,8 @@ type listedModel struct {
 	OwnedBy string `json:"owned_by"`
 }
 
-// asksForList reports whether a request is for the list of models, or for one of its entries.
-func (e *exchange) asksForList(r *http.Request) bool {
-	return (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.Header[routing.ModelHeader] == nil &&
-		(e.path == modelsPath || strings.HasPrefix(e.path, modelsPath+"/"))
-}
-
-// listModels answers with the models whose routes admit the request.
-func (e *exchange) listModels(r *http.Request) (*http.Response, error) {
+// listModels answers with the models whose routes admit the request, or with the wanted one of them.
+func (e *exchange) listModels(r *http.Request, wanted string) (*http.Response, error) {
 	admitted := slices.DeleteFunc(slices.Clone(e.host.models), func(m *routing.Model) bool { return m.Name == "" || e.refusal(m.Route, r) != nil })
 	models, forPage := e.modelsOfPage(r, admitted)
 	names := make([]string, len(models))
@@ -42,17 +33,17 @@ func (e *exchange) listModels(r *http.Request) (*http.Response, error) {
 		list[i] = listedModel{ID: name, Object: "model", OwnedBy: "gangway"}
 	}
 	var answer any = map[string]any{"object": "list", "data": list}
-	wanted, _ := url.PathUnescape(strings.TrimPrefix(e.path[len(modelsPath):], "/")) // The path is canonical.
-	switch i := slices.Index(names, wanted); {
-	case i >= 0:
+	if i := slices.Index(names, wanted); i >= 0 {
 		answer = list[i]
-	case wanted != "" && e.route != nil, len(names) == 0 && e.route != nil:
-		return e.config.handler(e.target)(e, r) // The default of the host knows its own names.
-	case wanted != "":
-		maps.Copy(e.responseHeaders(), forPage)
-		return e.refuseForHost(r, modelNotFound(wanted))
+	}
+	outcome := bymodel.List(names, wanted, e.route != nil)
+	if outcome == bymodel.ToDefault {
+		return e.config.handler(e.target)(e, r)
 	}
 	maps.Copy(e.responseHeaders(), forPage)
+	if outcome != bymodel.Listed {
+		return e.refuseForHost(r, refusalOf(outcome, wanted))
+	}
 	return e.answerForHost(r, func(e *exchange, _ *http.Request) (*http.Response, error) {
 		text, _ := json.Marshal(answer) // It has only strings and numbers.
 		return e.reply(http.StatusOK, http.Header{"Content-Type": {"application/json"}}, string(text)+"\n"), nil

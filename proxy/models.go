@@ -7,15 +7,10 @@ import (
 	"net/http"
 	"strings"
 
-	"golang.org/x/net/http/httpguts"
-
-	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
-
-// maxModelName is the longest value that an HTTPRoute can match.
-const maxModelName = 4096
 
 var errNoModel = &failure{status: http.StatusBadRequest, code: "missing_model", message: `the body of the request must have "model" as a string; GET /v1/models lists the names`}
 
@@ -39,15 +34,16 @@ func (e *exchange) findModels(routes *routing.Routes, r *http.Request) {
 	if e.grpc && (e.route == nil || e.cluster != nil && e.cluster.HTTP2()) {
 		return
 	}
-	if models, decides := routes.Models(r, e.path); decides || len(models) > 0 && e.route == nil && e.asksForList(r) {
+	models, decides := routes.Models(r, e.path)
+	if (bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: e.route != nil}).Applies(r, e.path) {
 		e.host = &modelHost{routes: routes, models: models}
 	}
 }
 
 // routeByModel matches a request again with the model of its body, and handles it.
 func (e *exchange) routeByModel(r *http.Request) (*http.Response, error) {
-	if e.asksForList(r) {
-		return e.listModels(r)
+	if entry, asks := bymodel.ListEntry(r, e.path); asks {
+		return e.listModels(r, entry)
 	}
 	// A stranger must not occupy the memory for bodies.
 	if err := e.stranger(r); err != nil && r.Body != nil {
@@ -61,32 +57,34 @@ func (e *exchange) routeByModel(r *http.Request) (*http.Response, error) {
 		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
 		name, err = claim.Model(e.host.models), notFound(claim.NotFound())
 	}
-	delete(r.Header, routing.ModelHeader)
-	if name != "" && len(name) <= maxModelName && httpguts.ValidHeaderFieldValue(name) {
-		e.host.name, r.Header[routing.ModelHeader] = name, []string{name}
+	if bymodel.Select(r, name) {
+		e.host.name = name
 	}
 	switch e.setRoute(e.host.routes.Match(r, e.path), r); {
 	case routing.IsPreflight(r):
 		return e.preflight(r)
 	case e.route != nil:
 		return e.config.handler(e.target)(e, r)
-	case err != nil:
-	case name != "":
-		err = modelNotFound(name)
-	case r.Body == nil && r.Method != http.MethodPost:
-		err = errNoRoute
-	default:
-		err = errNoModel
+	case err == nil:
+		err = refusalOf(bymodel.Unmatched(r, name), name)
 	}
 	return e.refuseForHost(r, err)
 }
 
-// readModel returns the model of a request. The client's header counts only if no server can read another one.
+func refusalOf(outcome bymodel.Outcome, name string) error {
+	switch outcome {
+	case bymodel.UnknownModel:
+		return modelNotFound(name)
+	case bymodel.MissingModel:
+		return errNoModel
+	}
+	return errNoRoute
+}
+
+// readModel returns the model of a request.
 func (e *exchange) readModel(r *http.Request) (string, error) {
-	sent := r.Header.Get(routing.ModelHeader)
 	if r.Body == nil {
-		// The Realtime API has it in the query. Two of them match no route.
-		return cmp.Or(strings.Join(r.URL.Query()["model"], ", "), sent), nil
+		return bymodel.Name(r, nil), nil
 	}
 	p, err := e.payload(r)
 	if err != nil {
@@ -96,10 +94,7 @@ func (e *exchange) readModel(r *http.Request) (string, error) {
 		// With curl's default, a server would read the body as a form.
 		r.Header.Set("Content-Type", "application/json")
 	}
-	if p.Raw(payload.Model) == nil {
-		return sent, nil
-	}
-	return p.Model, nil
+	return bymodel.Name(r, p), nil
 }
 
 // preflight handles the question of a browser that no CORS filter has allowed. Engines answer it themselves. The state

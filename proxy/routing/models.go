@@ -6,10 +6,12 @@ import (
 	"strings"
 
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 )
 
 // ModelHeader has the model of a request, as in the Inference Extension.
-const ModelHeader = "X-Gateway-Model-Name"
+const ModelHeader = bymodel.Header
 
 // Model is a Route that matches the ModelHeader.
 type Model struct {

@@ -198,6 +198,15 @@ type Edit struct {
 	Value  []byte
 }
 
+// ModelEdit returns the Edit that names another model.
+func (r *Request) ModelEdit(name string) Edit {
+	if r.Form {
+		return Edit{Model, []byte(name)}
+	}
+	quoted, _ := json.Marshal(name) // It is a string.
+	return Edit{Model, quoted}
+}
+
 // With returns a copy with the edits. All other bytes stay. An absent member is added to JSON, but not to a form.
 func (r *Request) With(edits ...Edit) *Request {
 	edited := *r

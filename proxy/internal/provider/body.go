@@ -1,7 +1,6 @@
 package provider
 
 import (
-	"encoding/json"
 	"maps"
 	"net/http"
 
@@ -21,8 +20,7 @@ func (c *Call) setJSON(p *payload.Request) (err error) {
 	config, operation := &c.client.Config, c.call.Name
 	data := p.Data
 	if !c.translated {
-		model, _ := json.Marshal(config.Model) // It is a string.
-		data = p.With(payload.Edit{Member: payload.Model, Value: model}).Data
+		data = p.With(p.ModelEdit(config.Model)).Data
 	}
 	data = parameters.Adapt(parameters.Dropped(config, operation).Apply(data), config.Format, operation)
 	if c.translated {

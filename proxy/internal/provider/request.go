@@ -82,7 +82,7 @@ func (c *Client) NewCall(of *engine.Call, r *http.Request, changes routing.Heade
 		err = &anthropic.FieldError{Field: "model", Rule: "is missing; add it to the form"}
 	default:
 		call.header["Content-Type"] = r.Header["Content-Type"]
-		call.data = p.With(payload.Edit{Member: payload.Model, Value: []byte(c.Model)}).Data
+		call.data = p.With(p.ModelEdit(c.Model)).Data
 	}
 	return call, err
 }

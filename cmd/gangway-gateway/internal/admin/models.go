@@ -1,14 +1,12 @@
 package admin
 
 import (
-	"cmp"
 	"net/http"
-	"net/url"
-	"slices"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -17,8 +15,8 @@ import (
 func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 	r := e.request
 	models, decides := routes.Models(r.Request, r.path)
-	hasDefault := routes.Match(r.Request, r.path) != nil
-	if len(models) == 0 || hasDefault && !decides {
+	host := bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: routes.Match(r.Request, r.path) != nil}
+	if !host.Applies(r.Request, r.path) {
 		return false
 	}
 	set := sets.New[string]()
@@ -26,37 +24,34 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 		set.Insert(m.Name)
 	}
 	names := sets.List(set.Delete(""))
-	notFound := func(name string) {
+	name, asksForList := bymodel.ListEntry(r.Request, r.path)
+	outcome := bymodel.List(names, name, host.Matches)
+	if !asksForList {
+		name = bymodel.Name(r.Request, r.body())
+		bymodel.Select(r.Request, name)
+		outcome = bymodel.Unmatched(r.Request, name)
+	}
+	switch {
+	case outcome == bymodel.Listed:
+		e.respond(http.StatusOK, "the data plane answers from the models that the client may use, of these: %s", enumerate(names))
+	case outcome == bymodel.UnknownModel:
 		e.respond(http.StatusNotFound, "the model %q does not exist; the host has %s", name, enumerate(names))
-	}
-	if wanted, asks := r.asksForList(); asks {
-		if wanted == "" && (len(names) > 0 || !hasDefault) || slices.Contains(names, wanted) {
-			e.respond(http.StatusOK, "the data plane answers from the models that the client may use, of these: %s", enumerate(names))
-			return true
-		}
-		notFound(wanted)
-		return false
-	}
-	hasBody, name := r.model != "" || r.Method == http.MethodPost, r.model
-	if !hasBody {
-		name = strings.Join(r.URL.Query()["model"], ", ")
-	}
-	switch name = cmp.Or(name, r.Header.Get(routing.ModelHeader)); {
-	case !decides:
-	case name != "":
-		r.Header.Set(routing.ModelHeader, name)
-		notFound(name)
-	case hasBody:
+	case outcome == bymodel.MissingModel:
 		e.respond(http.StatusBadRequest, "the request names no model; the host has %s", enumerate(names))
 	case routing.IsPreflight(r.Request):
 		e.respond(0, "the first model whose route allows the origin answers this preflight request, or else the server of the first model")
 	}
-	return false
+	return outcome == bymodel.Listed
 }
 
-// asksForList reports whether the request is for the list of models, and for which entry.
-func (r *request) asksForList() (entry string, asks bool) {
-	rest, found := strings.CutPrefix(r.path+"/", "/v1/models/")
-	entry, _ = url.PathUnescape(strings.TrimSuffix(rest, "/")) // The path is canonical.
-	return entry, found && (r.Method == http.MethodGet || r.Method == http.MethodHead) && r.Header[routing.ModelHeader] == nil
+// body returns that of a POST or of a request with a model, and nil for others.
+func (r *request) body() *payload.Request {
+	if r.model == "" && r.Method != http.MethodPost {
+		return nil
+	}
+	p, _ := payload.Scan([]byte("{}"), "") // It is JSON.
+	if r.model != "" {
+		p = p.With(p.ModelEdit(r.model))
+	}
+	return p
 }
