@@ -11,6 +11,7 @@ import (
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -126,6 +127,23 @@ func TestModelServingAndVLLMServiceWithOneHost(t *testing.T) {
 	r.waitForCondition(ms, "HostClaimed", metav1.ConditionTrue, "Claimed", "llm.example.com")
 	r.waitForCondition(ms, "RouteReady", metav1.ConditionFalse, "HostConflict", `VLLMService "b-service"`)
 	r.waitForCondition(v, "RouteReady", metav1.ConditionTrue, "RouteAccepted")
+}
+
+func TestANameStaysOnHostsThatOverlap(t *testing.T) {
+	t.Parallel()
+	for _, hosts := range [][2]string{{"llm.example.com", "llm.example.com"}, {"*.example.com", "a.llm.example.com"}, {"llm.example.com", "*.com"}} {
+		r := newRouteEnv(t)
+		earlier, holder := r.modelServing("a-earlier", hosts[0]), vllmService("b-holder", r.routedTo("llm", hosts[1]))
+		earlier.Spec.GatewayRef.Models, holder.Spec.GatewayRef.Models = &[]string{"own"}, &[]string{"qwen"}
+		r.create(r.gateway("llm"), earlier, holder)
+		r.accept(earlier)
+		r.accept(holder)
+		change(r, earlier, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.GatewayRef.Aliases = &[]string{"qwen"} })
+		r.waitForCondition(earlier, "RouteReady", metav1.ConditionFalse, "HostConflict", `VLLMService "b-holder"`)
+		r.waitForCondition(holder, "RouteReady", metav1.ConditionTrue, "RouteAccepted")
+		change(r, holder, func(v *aiinfrav1alpha1.VLLMService) { v.Spec.GatewayRef.Models = &[]string{"other"} })
+		r.waitForConditionWithin(soon, earlier, "RouteReady", metav1.ConditionFalse, "WaitingForGatewayController")
+	}
 }
 
 func TestServiceOfAnotherOwnerIsNotChanged(t *testing.T) {

@@ -24,6 +24,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/kube/claimants"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -86,7 +87,7 @@ func (r *routes) watch(b *builder.Builder, kind routed) *builder.Builder {
 		builder.WithPredicates(predicate.LabelChangedPredicate{})).
 		WatchesRawSource(r.caps.Changes(r.enqueueRouted(kind), Gateways, HTTPRoutes))
 	for _, claimant := range []routed{routedModelServings, routedVLLMServices} {
-		b = b.Watches(claimant.object, r.enqueueClaimants(kind)) // The status has the tenure of a claim.
+		b = b.Watches(claimant.object, r.enqueueClaimants(kind)) // The status has what a claim holds.
 	}
 	return b
 }
@@ -192,13 +193,18 @@ func (r *routes) forNamespace(kind routed) handler.MapFunc {
 	}
 }
 
-// claimants returns the objects of kind that claim the host of obj, including obj.
+// claimants returns the objects of kind whose hosts overlap with that of obj, including obj.
 func (r *routes) claimants(ctx context.Context, kind routed, obj client.Object) []reconcile.Request {
 	ref := gather.Ref(obj)
 	if ref == nil {
 		return nil
 	}
-	return requests(r.find(ctx, kind, nil, client.MatchingFields{gather.IndexClaim: ref.ClaimKey()}))
+	found, err := claimants.List(ctx, r.cache, gather.IndexClaim, ref.ClaimKey())
+	if err != nil {
+		// A list from the cache fails only for an index that is not registered.
+		ctrl.LoggerFrom(ctx).Error(err, "list the objects on the host of a changed object")
+	}
+	return requests(slices.DeleteFunc(found, func(o client.Object) bool { return reflect.TypeOf(o) != reflect.TypeOf(kind.object) }))
 }
 
 // enqueueClaimants enqueues the objects of kind when another object starts or stops to claim their host.

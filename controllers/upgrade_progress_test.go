@@ -50,6 +50,9 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 		}
 		for name, ms := range models {
 			before := withoutMessages(ms.Status)
+			if ms.Spec.GatewayRef != nil && before.Host == nil { // The upgrade records what the route serves.
+				before.Host = &workloadv1alpha1.HostStatus{Admitted: true, Models: []string{"*"}}
+			}
 			env.get(ms)
 			if diff := cmp.Diff(before, withoutMessages(ms.Status)); diff != "" {
 				t.Errorf("the status of %q (-recorded +now):\n%s", name, diff)

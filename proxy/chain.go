@@ -38,6 +38,7 @@ var links = []struct {
 	{name: filter.Wasm, wrap: withPlugins, local: true},
 	{name: filter.StoredResponses, wrap: withStoredResponses},
 	{wrap: withGate, local: true},
+	{wrap: withAlias},
 	{wrap: withInference},
 	{wrap: withTokenLimits},
 	{wrap: withHold},

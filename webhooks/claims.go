@@ -8,6 +8,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/claimants"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -22,7 +23,7 @@ func indexClaims(ctx context.Context, indexer client.FieldIndexer) error {
 			if !ok || in.Ref == nil {
 				return nil
 			}
-			return []string{in.Ref.ClaimKey()}
+			return claimants.IndexValues(in.Ref.ClaimKey())
 		})
 		if err != nil {
 			return fmt.Errorf("index the hosts of %T: %w", obj, err)
@@ -31,34 +32,18 @@ func indexClaims(ctx context.Context, indexer client.FieldIndexer) error {
 	return nil
 }
 
-// claims returns the claims of other objects to the same host and listener, ordered by kind. It ignores
-// objects that are being deleted.
+// claims returns the claims of other objects to hosts that overlap on the same listener.
 func (c *clusterReader) claims(ctx context.Context, in route.Input) ([]route.Claim, error) {
 	if in.Ref.Host == "" {
 		return nil, nil
 	}
-	same := client.MatchingFields{claimIndex: in.Ref.ClaimKey()}
-	var modelServings workloadv1alpha1.ModelServingList
-	if err := c.cached.List(ctx, &modelServings, same, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the ModelServings that claim %q: %w", in.Ref.Host, err)
-	}
-	var vllmServices aiinfrav1alpha1.VLLMServiceList
-	if err := c.cached.List(ctx, &vllmServices, same, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list the VLLMServices that claim %q: %w", in.Ref.Host, err)
-	}
+	objects, err := claimants.List(ctx, c.cached, claimIndex, in.Ref.ClaimKey())
 	var claims []route.Claim
-	add := func(obj client.Object) {
-		other, ok := route.For(obj)
-		itself := other.Owner.Kind == in.Owner.Kind && other.Owner.Namespace == in.Owner.Namespace && other.Owner.Name == in.Owner.Name
-		if ok && !itself && obj.GetDeletionTimestamp() == nil {
+	for _, obj := range objects {
+		other, _ := route.For(obj)
+		if itself := other.Owner.Kind == in.Owner.Kind && other.Owner.Namespace == in.Owner.Namespace && other.Owner.Name == in.Owner.Name; !itself {
 			claims = append(claims, other.Claim())
 		}
 	}
-	for i := range modelServings.Items {
-		add(&modelServings.Items[i])
-	}
-	for i := range vllmServices.Items {
-		add(&vllmServices.Items[i])
-	}
-	return claims, nil
+	return claims, err
 }

@@ -56,6 +56,11 @@ func (c *clusterReader) state(ctx context.Context, in route.Input) validating.Cl
 	if s.GatewayAPI != validating.Present {
 		return s
 	}
+	claims, err := c.claims(ctx, in)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Conflicting host claims not validated")
+	}
+	s.Claims = claims
 	if in.Ref.Namespace != in.Owner.Namespace && !c.permissions.isAllowed(ctx, "get", gatewaysResource, in.Ref.Namespace, in.Ref.Name) {
 		s.GatewayHidden = true
 		return s
@@ -65,11 +70,6 @@ func (c *clusterReader) state(ctx context.Context, in route.Input) validating.Cl
 		s.GatewayAPI = validating.Unknown
 		return s
 	}
-	claims, err := c.claims(ctx, in)
-	if err != nil {
-		ctrl.LoggerFrom(ctx).Error(err, "Conflicting host claims not validated")
-	}
-	s.Claims = claims
 	s.ControllerName = c.controllerName(ctx, s.Gateway)
 	return s
 }

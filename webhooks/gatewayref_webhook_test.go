@@ -239,6 +239,20 @@ func TestGatewayIsHiddenWithoutPermission(t *testing.T) {
 		}
 		return nil
 	})
+
+	// A conflict does not depend on the Gateway, and the status would report it anyway.
+	rival := routed(infra, infra, "http", "*.example.com")
+	rival.Name = "confidential"
+	if err := cluster.Client.Create(t.Context(), rival); err != nil {
+		t.Fatal(err)
+	}
+	gangwaytesting.Eventually(t, "the conflict is reported without details", func(context.Context) error {
+		got := response(denied, deniedWarnings, existing)
+		if !strings.Contains(got, "an object in another namespace") || strings.Contains(got, rival.Name) || strings.Contains(got, infra) || strings.Contains(got, "*.") {
+			return fmt.Errorf("response without permission: %s", got)
+		}
+		return nil
+	})
 }
 
 // TestObjectsOutsideWatchedNamespaces checks that the webhooks read objects that the manager's cache does not

@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/claimants"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -128,40 +129,28 @@ func (g *Routes) controllerName(ctx context.Context, gateway *gatewayv1.Gateway)
 	return class.Spec.ControllerName, nil
 }
 
-// claims returns the claims of other objects to the same listener and host. Terminating objects claim
+// claims returns the claims of other objects to hosts that overlap on the same listener. Terminating objects claim
 // nothing.
 func (g *Routes) claims(ctx context.Context, in route.Input) ([]route.Claim, error) {
+	objects, err := claimants.List(ctx, g.Cache, IndexClaim, in.Ref.ClaimKey())
+	if err != nil {
+		return nil, err
+	}
 	var claims []route.Claim
-	add := func(other route.Input, deleted bool) error {
-		if other.Owner.UID == in.Owner.UID || other.Ref == nil || deleted {
-			return nil
+	for _, obj := range objects {
+		other, _ := route.For(obj)
+		if other.Owner.UID == in.Owner.UID {
+			continue
 		}
-		labels, err := g.namespaceLabels(ctx, other.Owner.Namespace)
-		if err != nil {
-			return err
+		if other.NamespaceLabels, err = g.namespaceLabels(ctx, other.Owner.Namespace); err != nil {
+			return nil, err
 		}
-		other.NamespaceLabels = labels
+		key := client.ObjectKey{Namespace: other.Owner.Namespace, Name: names.HTTPRoute(other.Owner.Name)}
+		other.HTTPRoute = &gatewayv1.HTTPRoute{}
+		if err := g.Cache.Get(ctx, key, other.HTTPRoute, client.UnsafeDisableDeepCopy); client.IgnoreNotFound(err) != nil {
+			return nil, fmt.Errorf("get HTTPRoute %s: %w", key, err)
+		}
 		claims = append(claims, other.Claim())
-		return nil
-	}
-	same := client.MatchingFields{IndexClaim: in.Ref.ClaimKey()}
-	var servings workloadv1alpha1.ModelServingList
-	if err := g.Cache.List(ctx, &servings, same, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list ModelServings by host: %w", err)
-	}
-	for i := range servings.Items {
-		if err := add(route.ForModelServing(&servings.Items[i]), servings.Items[i].DeletionTimestamp != nil); err != nil {
-			return nil, err
-		}
-	}
-	var services aiinfrav1alpha1.VLLMServiceList
-	if err := g.Cache.List(ctx, &services, same, client.UnsafeDisableDeepCopy); err != nil {
-		return nil, fmt.Errorf("list VLLMServices by host: %w", err)
-	}
-	for i := range services.Items {
-		if err := add(route.ForVLLMService(&services.Items[i]), services.Items[i].DeletionTimestamp != nil); err != nil {
-			return nil, err
-		}
 	}
 	return claims, nil
 }

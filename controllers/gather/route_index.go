@@ -8,13 +8,15 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/claimants"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
 const (
 	// IndexGateway finds ModelServings and VLLMServices by the GatewayKey of their gatewayRef.
 	IndexGateway = "gangway.gatewayRef"
-	// IndexClaim finds ModelServings and VLLMServices by the ClaimKey of their gatewayRef: listener and host.
+	// IndexClaim finds ModelServings and VLLMServices by the ClaimKey of their gatewayRef: listener and host. Package
+	// claimants also finds those whose hosts overlap.
 	IndexClaim = "gangway.hostClaim"
 	// IndexPVC finds the VLLMServices of a namespace by their PersistentVolumeClaim.
 	IndexPVC = "gangway.pvc"
@@ -27,13 +29,13 @@ func GatewayKey(namespace, name string) string { return namespace + "/" + name }
 // PersistentVolumeClaims need.
 func IndexRoutes(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, obj := range []client.Object{&workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}} {
-		for name, key := range map[string]func(route.Ref) string{
-			IndexGateway: func(r route.Ref) string { return GatewayKey(r.Namespace, r.Name) },
-			IndexClaim:   route.Ref.ClaimKey,
+		for name, keys := range map[string]func(route.Ref) []string{
+			IndexGateway: func(r route.Ref) []string { return []string{GatewayKey(r.Namespace, r.Name)} },
+			IndexClaim:   func(r route.Ref) []string { return claimants.IndexValues(r.ClaimKey()) },
 		} {
 			index := func(obj client.Object) []string {
 				if ref := Ref(obj); ref != nil {
-					return []string{key(*ref)}
+					return keys(*ref)
 				}
 				return nil
 			}

@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 	"testing"
@@ -12,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func TestModelsOfTheSampleShareOneURL(t *testing.T) {
@@ -54,4 +56,66 @@ func TestModelsOfTheSampleShareOneURL(t *testing.T) {
 		}
 		return gangwaytesting.Equal(2, len(list.Data))
 	})
+}
+
+func TestAnAliasMovesWhileClientsUseIt(t *testing.T) {
+	t.Parallel()
+	requiresGangway(t)
+	requiresLlamaCpp(t)
+	ns := namespace(t, nil)
+	kubectl(t, "-n", ns, "apply", "-f", "config/samples/llama-cpp/gateway.yaml", "-f", "config/samples/one-url")
+	setAliases := func(model, aliases string) {
+		kubectl(t, "-n", ns, "patch", "ms/"+model, "--type=merge", "-p", "spec: {gatewayRef: {aliases: "+aliases+"}}")
+	}
+	setAliases("gemma", "[chat]")
+	kubectl(t, "-n", ns, "wait", "--for=condition=Ready", "ms/gemma", "ms/qwen", "--timeout=5m")
+	pods := func() string {
+		return kubectl(t, "-n", ns, "get", "pods", "-l", names.LabelModelServing, "-o", "jsonpath={..uid}{..restartCount}")
+	}
+	before := pods()
+
+	connections := httpClient(&gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"}}, nil)
+	api := openai.NewClient(option.WithBaseURL("http://models.example.local/v1"), option.WithHTTPClient(connections), option.WithMaxRetries(0))
+	chat := func(ctx context.Context) error {
+		stream := api.Chat.Completions.NewStreaming(ctx, openai.ChatCompletionNewParams{
+			Model: "chat", MaxTokens: openai.Int(1), Messages: []openai.ChatCompletionMessageParamUnion{openai.UserMessage("hi")},
+		})
+		defer stream.Close()
+		for stream.Next() {
+			if err := gangwaytesting.Equal("chat", stream.Current().Model); err != nil {
+				return err
+			}
+		}
+		return stream.Err()
+	}
+	// Each request has a new connection, so that all data planes get some.
+	chats := func(ctx context.Context) (err error) {
+		for i := 0; i < 20 && err == nil; i++ {
+			err = chat(ctx)
+		}
+		return err
+	}
+	gangwaytesting.Eventually(t, "all data planes serve the alias", chats)
+	moving, moved := context.WithCancel(t.Context())
+	defer moved()
+	result := make(chan error, 1)
+	go func() {
+		var err error
+		for err == nil && moving.Err() == nil {
+			err = chat(t.Context())
+		}
+		result <- errors.Join(err, chats(t.Context()))
+	}()
+
+	setAliases("qwen", "[chat]")
+	kubectl(t, "-n", ns, "wait", "--for=jsonpath={.status.host.standby[0]}=chat", "ms/qwen", "--timeout=1m")
+	setAliases("gemma", "null")
+	gangwaytesting.Eventually(t, "only the route of qwen has the alias", func(context.Context) error {
+		return gangwaytesting.Equal("gemma qwen chat", kubectl(t, "-n", ns, "get", "httproute", "gemma", "qwen", "-o", "jsonpath={..headers[0].value}"))
+	})
+	kubectl(t, "-n", ns, "wait", "--for=condition=Ready", "ms/gemma", "ms/qwen", "--timeout=1m")
+	moved()
+	if err := errors.Join(<-result, gangwaytesting.Equal(before, pods())); err != nil {
+		t.Error(err)
+	}
 }

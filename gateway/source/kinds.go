@@ -81,7 +81,7 @@ func newObjects(s *Source) objects {
 			return specChanged(before, now) || !equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		vllmServices: newKind(s, &aiinfrav1alpha1.VLLMService{}, "vllmservices.aiinfra.example.com", func(before, now *aiinfrav1alpha1.VLLMService) bool {
-			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now)
+			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp)
 		}),
 		secrets:    newReferenced(s, "Secret", &corev1.Secret{}, sameSecret),
 		configMaps: newReferenced(s, "ConfigMap", &corev1.ConfigMap{}, sameConfigMap),
@@ -101,7 +101,7 @@ func specChanged[T client.Object](before, now T) bool {
 
 func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
-	return specChanged(before, now) || differs(reach.AnnotationOperatorPaths) || differs(reach.AnnotationTransferParams) ||
+	return specChanged(before, now) || differs(reach.AnnotationOperatorPaths) || differs(reach.AnnotationTransferParams) || differs(reach.AnnotationAliases) ||
 		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
 }
 

@@ -153,6 +153,7 @@ func (x *translation) attach(p *parent, r *routeObject, ref *gatewayv1.ParentRef
 	if refusal.message != "" {
 		return []metav1.Condition{condition(metav1.ConditionFalse, refusal.reason, refusal.message), a.resolvedRefs}
 	}
+	outranked := shadowedByListener(a, listeners)
 	taken, limit := x.add(p.gateway, listeners, a)
 	if limit != "" {
 		return []metav1.Condition{condition(metav1.ConditionFalse, ReasonLimitExceeded, limit), a.resolvedRefs}
@@ -171,7 +172,7 @@ func (x *translation) attach(p *parent, r *routeObject, ref *gatewayv1.ParentRef
 	if a.invalid != nil {
 		conditions = append(conditions, *a.invalid)
 	}
-	return append(conditions, a.ignored...)
+	return slices.Concat(conditions, a.ignored, outranked)
 }
 
 // selectListeners returns the listeners that ref selects and that allow the route, or why there are none. Whether a

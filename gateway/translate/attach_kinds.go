@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -70,9 +71,5 @@ func hostnameOf(domain string) string {
 
 // domainsOf returns the domains that match a host name: itself, *.example.com, *.com and *.
 func domainsOf(host string) []string {
-	domains := []string{host, "*"}
-	for _, rest, found := strings.Cut(host, "."); found; _, rest, found = strings.Cut(rest, ".") {
-		domains = append(domains, "*."+rest)
-	}
-	return domains
+	return append([]string{host, "*"}, hostpattern.Wildcards(host)...)
 }

@@ -11,6 +11,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -86,6 +87,10 @@ type table struct {
 	changed sets.Set[string]
 	// kinds are those of all routes that were added.
 	kinds sets.Set[string]
+	// wildcards has the routes of models on the domains with a wildcard, by their precedence.
+	wildcards map[string][]rankedRoute
+	// shadows has the results of findShadows that are not empty, by domain.
+	shadows map[string]map[RouteName]string
 }
 
 // host has the routes of a host name.
@@ -103,6 +108,7 @@ type host struct {
 // newTable returns a table without routes for some of the listeners of the port.
 func (p port) newTable(chain ir.Chain, listeners ...*listener) *table {
 	t := &table{RouteTable: ir.RouteTable{Name: chain.Table, Hosts: []ir.Host{}}, chain: chain, listener: listeners[0], hosts: map[string]*host{}, changed: sets.New[string](), kinds: sets.New[string]()}
+	t.wildcards, t.shadows = map[string][]rankedRoute{}, map[string]map[RouteName]string{}
 	others := p
 	if own := listeners[0]; chain.Table != "" && own.hasTLS() && own.hostname != "" && p.sharesMisdirected() {
 		t.hosts["*"] = &host{permanent: true, routes: []rankedRoute{{Route: misdirected}}}
@@ -176,6 +182,7 @@ func (t *table) update() (changed bool) {
 	if len(t.changed) == 0 {
 		return false
 	}
+	t.updateWildcards()
 	hosts := make([]ir.Host, 0, len(t.Hosts)+len(t.changed))
 	for _, h := range t.Hosts {
 		if !t.changed.Has(h.Domain) {
@@ -183,9 +190,17 @@ func (t *table) update() (changed bool) {
 		}
 	}
 	for domain := range t.changed {
-		if h := t.hosts[domain]; h != nil {
-			hosts = append(hosts, ir.Host{Domain: domain, Routes: setRedirectPorts(h.sorted(), t.listener.Listener)})
+		delete(t.shadows, domain)
+		h := t.hosts[domain]
+		if h == nil {
+			continue
 		}
+		sortRoutes(h.routes)
+		routes := append(slices.Clip(h.routes), t.inherited(domain)...)
+		if shadows := findShadows(routes, len(h.routes)); shadows != nil {
+			t.shadows[domain] = shadows
+		}
+		hosts = append(hosts, ir.Host{Domain: domain, Routes: setRedirectPorts(h.withPolicies(routes), t.listener.Listener)})
 	}
 	slices.SortFunc(hosts, func(a, b ir.Host) int { return cmp.Compare(a.Domain, b.Domain) })
 	t.Hosts = hosts
@@ -193,13 +208,52 @@ func (t *table) update() (changed bool) {
 	return true
 }
 
-// sorted returns the routes by precedence, with their policies.
-func (h *host) sorted() []*ir.Route {
-	sortRoutes(h.routes)
-	routes := make([]*ir.Route, len(h.routes))
-	for i := range h.routes {
-		if routes[i] = h.routes[i].Route; h.routes[i].source != nil {
-			routes[i] = h.listener.withPolicies(&h.routes[i])
+// updateWildcards notes the models of the wildcards that have changed, and marks the hosts that inherit them.
+func (t *table) updateWildcards() {
+	for _, domain := range t.changed.UnsortedList() {
+		if !strings.HasPrefix(domain, "*.") {
+			continue
+		}
+		hadModels := len(t.wildcards[domain]) > 0
+		delete(t.wildcards, domain)
+		if h := t.hosts[domain]; h != nil {
+			sortRoutes(h.routes)
+			t.wildcards[domain] = slices.DeleteFunc(slices.Clone(h.routes), func(r rankedRoute) bool { return !r.ofModel })
+		}
+		if !hadModels && len(t.wildcards[domain]) == 0 {
+			continue
+		}
+		for other := range t.hosts {
+			if route.HostCovers(domain, other) {
+				t.changed.Insert(other)
+			}
+		}
+	}
+}
+
+// inherited returns the routes of the models on wider hosts of the same listener. Data planes look only at the narrowest host,
+// so without them any route on it would cut these models off.
+func (t *table) inherited(domain string) (routes []rankedRoute) {
+	h := t.hosts[domain]
+	if len(t.wildcards) == 0 || h.kind != kindHTTPRoute {
+		return nil
+	}
+	takesAll := func(r rankedRoute) bool { return r.ofModel && r.Match.Path == allPaths && len(r.Match.Headers) == 0 }
+	for _, wider := range hostpattern.Wildcards(domain) {
+		isReached := !slices.ContainsFunc(h.routes, takesAll) && !slices.ContainsFunc(routes, takesAll)
+		if models := t.wildcards[wider]; isReached && len(models) > 0 && t.hosts[wider].listener == h.listener {
+			routes = append(routes, models...)
+		}
+	}
+	return routes
+}
+
+// withPolicies returns the routes as the listener of the host serves them.
+func (h *host) withPolicies(ranked []rankedRoute) []*ir.Route {
+	routes := make([]*ir.Route, len(ranked))
+	for i := range ranked {
+		if routes[i] = ranked[i].Route; ranked[i].source != nil {
+			routes[i] = h.listener.withPolicies(&ranked[i])
 		}
 	}
 	return routes

@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -30,6 +31,22 @@ func (b *builder) model(of object) *route.Input {
 		return ptr.To(route.ForVLLMService(v))
 	}
 	return nil
+}
+
+// isRouteOfModel reports whether the manager keeps an HTTPRoute as a gatewayRef says. Anyone can write an owner reference,
+// and the manager leaves a model alone once it is being deleted.
+func (b *builder) isRouteOfModel(r metav1.Object) bool {
+	kind, name := owner.Model(r)
+	if kind == "" || r.GetName() != names.HTTPRoute(name) {
+		return false
+	}
+	return lookup(b, func(i *index) bool {
+		if ms := i.modelServings[nameOf(r)]; kind == workloadv1alpha1.ModelServingKind {
+			return ms != nil && ms.DeletionTimestamp == nil && metav1.IsControlledBy(r, ms)
+		}
+		v := i.vllmServices[nameOf(r)]
+		return v != nil && v.DeletionTimestamp == nil && metav1.IsControlledBy(r, v)
+	})
 }
 
 // scaleToZero returns zero unless the target is a model that can sleep.

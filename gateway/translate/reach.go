@@ -26,8 +26,17 @@ func (r *ruleReader) addReach() {
 	}
 	opensAll := r.annotated(reach.AnnotationOperatorPaths, reach.Open, "Closed")
 	removes := r.annotated(reach.AnnotationTransferParams, reach.Remove, "Forward")
-	for _, x := range r.routes {
+	aliases, err := reach.ParseAliases(r.route.GetAnnotations()[reach.AnnotationAliases])
+	if err != nil {
+		r.ignored.add("metadata.annotations[%s] has no effect; %v", reach.AnnotationAliases, err)
+	}
+	ofModel := r.isRouteOfModel(r.route)
+	for i, x := range r.routes {
+		r.routes[i].ofModel = ofModel
 		rules := reach.Rules{RemoveTransferParams: removes && len(x.Backends) > 0}
+		if name := modelOf(x.Route); name != "" && aliases[name] != "" && len(x.Backends) > 0 {
+			rules.Alias, rules.Model = name, aliases[name]
+		}
 		if opensAll {
 			rules.Open = reach.AllPaths
 		} else if r.reachesModel(x.Route) {

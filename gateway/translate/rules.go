@@ -46,6 +46,8 @@ type rankedRoute struct {
 	rule   int
 	// hostDefault marks the paths of a gatewayRef without models, and unlisted the 404 for the paths that one does not list.
 	hostDefault, unlisted bool
+	// ofModel says that the manager has made the source for a gatewayRef.
+	ofModel bool
 }
 
 // sortRoutes sorts by the precedence of the specification. Regular expressions, for which it has none, come between

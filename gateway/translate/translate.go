@@ -147,7 +147,9 @@ type translation struct {
 	limited bool
 	// conflicted are the routes that do not get all their requests or connections because of older ones.
 	conflicted map[RouteName]bool
-	result     *Result
+	// shadowed are the routes of models whose status says that another route gets their requests.
+	shadowed []RouteName
+	result   *Result
 }
 
 // Translate returns the Result of r. It depends on nothing else: a new Translator returns the same.
@@ -185,7 +187,7 @@ func (t *Translator) translate(r *Resources) *translation {
 	return x
 }
 
-// finish sets the Snapshots, and the status of Gateways and ListenerSets.
+// finish sets the Snapshots, the status of Gateways and ListenerSets, and what follows from the order of routes.
 func (x *translation) finish() {
 	x.result.Gateways = make(map[types.NamespacedName]*gatewayv1.GatewayStatus, len(x.gateways))
 	x.result.Snapshots = make(map[types.NamespacedName]*ir.Snapshot, len(x.gateways))
@@ -197,6 +199,7 @@ func (x *translation) finish() {
 		x.result.Gateways[name] = g.status(x.index.runsEnvoy(name))
 		x.result.Snapshots[name] = x.snapshot(g)
 	}
+	x.reportShadows()
 }
 
 // update changes the Result if r differs only in routes, policies, EndpointSlices and Pods, which change most often. It returns

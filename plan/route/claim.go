@@ -4,72 +4,153 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 // Claim returns what the object asks for. Ref must not be nil.
 func (in Input) Claim() Claim {
-	return Claim{Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels}
+	past := in.past
+	past.Routed = routedNames(in)
+	return Claim{Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels, past: &past}
 }
 
-// HostOwner returns the oldest of the claims to a host, which decides who else may use it. There must be one.
-func HostOwner(claims []Claim) Claim { return slices.MinFunc(claims, compareAge) }
+// pastOf returns what a status says of the host that the object asks for now.
+func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition) (past hosts.Past) {
+	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
+	switch {
+	case tenure.Joining:
+		return past
+	case record != nil:
+		past.Record = *record
+	case ready != nil:
+		// With these reasons, an HTTPRoute serves nothing.
+		past.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
+	}
+	past.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
+	return past
+}
+
+// routedNames returns the models that the object's HTTPRoute matches on its host.
+func routedNames(in Input) (names []string) {
+	r := in.HTTPRoute
+	if r == nil || !in.Owner.Owns(r) || !slices.Equal(r.Spec.Hostnames, []gatewayv1.Hostname{gatewayv1.Hostname(in.Ref.Host)}) ||
+		!slices.ContainsFunc(r.Spec.ParentRefs, func(p gatewayv1.ParentReference) bool { return isGatewayRef(p, in) }) {
+		return nil
+	}
+	for _, rule := range r.Spec.Rules {
+		for _, m := range rule.Matches {
+			name := hosts.Default
+			if len(m.Headers) > 0 {
+				name = m.Headers[0].Value
+			}
+			names = append(names, name)
+		}
+	}
+	return slices.Compact(names)
+}
+
+// HostOwner returns the claim that decides who else may use a host: the first of the namespace that came to it first.
+// There must be one.
+func HostOwner(claims []Claim) Claim {
+	standing := func(c Claim) int {
+		switch {
+		case c.past == nil || !c.past.Record.Admitted:
+			return 2
+		case len(c.past.Record.AdmittedBy) > 0:
+			return 1
+		}
+		return 0
+	}
+	return slices.MinFunc(claims, func(a, b Claim) int { return cmp.Or(cmp.Compare(standing(a), standing(b)), compareAge(a, b)) })
+}
 
 // Allows reports whether the owner of a host shares it with the objects of a namespace.
 func (c Claim) Allows(namespace string) bool {
 	return namespace == c.Owner.Namespace || slices.Contains(c.AllowedNamespaces, namespace) || slices.Contains(c.AllowedNamespaces, "*")
 }
 
-// conflict is why an object does not get all that it asks for.
-type conflict struct {
-	rival   Claim
-	message string
+func (c Claim) wants() []string {
+	if len(c.Models) == 0 {
+		return []string{hosts.Default}
+	}
+	return c.Models
 }
 
-func conflictWith(rival Claim, format string, args ...any) *conflict {
-	return &conflict{rival, fmt.Sprintf(format, args...)}
-}
-
-// share returns the models that older claims leave to in, and its first conflict. A name that is taken does
-// not withdraw the others, which may be in use.
-func share(in Input, listener *gatewayv1.Listener) (models []string, lost *conflict) {
-	older := olderClaims(in, listener)
-	if len(older) == 0 {
-		return in.Models, nil
-	}
-	host := fmt.Sprintf("host %q on listener %q of Gateway %s/%s", in.Ref.Host, in.Ref.SectionName, in.Ref.Namespace, in.Ref.Name)
-	owner := older[0]
-	older = slices.DeleteFunc(older, func(c Claim) bool { return !owner.Allows(c.Owner.Namespace) })
-	if i := slices.IndexFunc(older, func(c Claim) bool { return len(c.Models) == 0 }); i >= 0 && len(in.Models) == 0 {
-		return nil, conflictWith(older[i], "%s is already used by %s; use another host or listener", host, holder(in, older[i]))
-	}
-	if !owner.Allows(in.Owner.Namespace) {
-		return nil, conflictWith(owner, "%s belongs to %s; ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host or listener",
-			host, holder(in, owner), in.Owner.Namespace)
-	}
-	for _, name := range in.Models {
-		if i := slices.IndexFunc(older, func(c Claim) bool { return slices.Contains(c.Models, name) }); i < 0 {
-			models = append(models, name)
-		} else if lost == nil {
-			lost = conflictWith(older[i], "model %q of %s is already served by %s; use another name in gatewayRef.models", name, host, holder(in, older[i]))
-		}
-	}
-	return models, lost
-}
-
-// olderClaims returns the claims to the same host that are older than in's and that the listener allows, the
-// oldest first.
-func olderClaims(in Input, listener *gatewayv1.Listener) (older []Claim) {
-	own, key := in.Claim(), in.Ref.ClaimKey()
+// share returns what the object gets of its host, and the rival of its conflict.
+func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Claim) {
+	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {
-		if compareAge(c, own) < 0 && c.Ref.ClaimKey() == key &&
-			NamespaceNotAllowed(listener, c.Ref.Namespace, c.Owner.Namespace, c.NamespaceLabels) == "" {
-			older = append(older, c)
+		if competes(c, *in.Ref, listener) {
+			claims = append(claims, c)
 		}
 	}
-	slices.SortFunc(older, compareAge)
-	return older
+	slices.SortStableFunc(claims, compareAge)
+	// A caller that builds its own Claims says nothing of what they hold, so that only their order can count.
+	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
+	all := make([]hosts.Claim, len(claims))
+	for i := range claims {
+		c := &claims[i]
+		all[i] = hosts.Claim{
+			UID: c.Owner.UID, Namespace: c.Owner.Namespace, Host: strings.ToLower(hostpattern.Narrower(c.Ref.Host, cmp.Or(listenerHostname(listener), c.Ref.Host))),
+			Wants: c.wants(), Allows: c.Allows,
+		}
+		if hasPasts {
+			all[i].Past = *c.past
+		}
+	}
+	got = hosts.Divide(all, slices.IndexFunc(claims, func(c Claim) bool { return c.Owner == in.Owner }))
+	if got.Conflict != nil {
+		rival = &claims[got.Conflict.Rival]
+	}
+	return got, rival
+}
+
+// competes reports whether a claim can get requests that are for ref.
+func competes(c Claim, ref Ref, listener *gatewayv1.Listener) bool {
+	host := c.Ref.Host
+	c.Ref.Host = ref.Host
+	isAttached := host != "" && HostsIntersect(listenerHostname(listener), host) &&
+		NamespaceNotAllowed(listener, ref.Namespace, c.Owner.Namespace, c.NamespaceLabels) == ""
+	return c.Ref == ref && isAttached && HostsIntersect(host, ref.Host)
+}
+
+// keptRecord is status.host while the host cannot be divided, as without a Gateway. A missing Gateway frees no name.
+func keptRecord(in Input) hosts.Record {
+	record, wants := *in.past.Record.DeepCopy(), in.Claim().wants()
+	dropped := func(name string) bool { return !slices.Contains(wants, name) }
+	record.Models, record.Standby = slices.DeleteFunc(record.Models, dropped), slices.DeleteFunc(record.Standby, dropped)
+	return record
+}
+
+// conflictMessage describes a conflict, and the way out.
+func conflictMessage(in Input, c *hosts.Conflict, rival Claim) string {
+	host := fmt.Sprintf("host %q on listener %q of Gateway %s/%s", in.Ref.Host, in.Ref.SectionName, in.Ref.Namespace, in.Ref.Name)
+	other, field := holder(in, rival), "models"
+	if !strings.EqualFold(rival.Ref.Host, in.Ref.Host) {
+		other += ", whose host overlaps with it"
+	}
+	if in.aliases[c.Name] != "" {
+		field = "aliases"
+	}
+	switch {
+	case c.Kind == hosts.NotAllowed:
+		return fmt.Sprintf("%s belongs to %s; ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host or listener", host, other, in.Owner.Namespace)
+	case c.Kind == hosts.HidesModels:
+		return fmt.Sprintf("the default of %s would get requests for the models of %s; set gatewayRef.models, or use another host or listener", host, other)
+	case c.Name == hosts.Default:
+		return fmt.Sprintf("%s is already used by %s; use another host or listener", host, other)
+	case c.Kind == hosts.StandsBy:
+		return fmt.Sprintf("model %q of %s is already served by %s; remove it there to move it here, or use another name in gatewayRef.%s", c.Name, host, other, field)
+	}
+	return fmt.Sprintf("model %q of %s is already served by %s; use another name in gatewayRef.%s", c.Name, host, other, field)
 }
 
 // compareAge orders claims by their Tenure, then by the age, namespace, name and kind of their objects.

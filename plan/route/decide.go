@@ -9,10 +9,14 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 // retryAfter is when a missing Gateway or listener, or a name conflict, is checked again without an event.
 const retryAfter = time.Minute
+
+// handoverCheck is when an object looks again whether the successor of a name serves it. It gets no events of that HTTPRoute.
+const handoverCheck = 2 * time.Second
 
 // Reasons of the actions.
 const (
@@ -31,9 +35,12 @@ var solutions = map[Reason]string{
 // Decide returns the writes that the route needs, and the condition RouteReady.
 //
 // It reports the first problem in this order: an invalid gatewayRef, a name conflict, a problem of the
-// Gateway's spec, a host that an older object uses, and what the Gateway controller reports.
+// Gateway's spec, a host or name that another object holds, and what the Gateway controller reports.
 func Decide(in Input) Output {
 	out := decide(in)
+	if in.Ref != nil && hosts.RecordOf(out) == nil {
+		out.planned = hosts.Plan(keptRecord(in))
+	}
 	if in.Unwatched && out.RequeueAfter == 0 {
 		out.RequeueAfter = retryAfter
 	}
@@ -72,23 +79,38 @@ func decide(in Input) Output {
 	case IncompleteRef, ListenerProtocolNotHTTP:
 		return notReady(in, reason, message, 0, deleteRoute(in), service)
 	case NotAllowedByListener, HostnameMismatch:
-		put, _ := routeActions(in)
+		// The Gateway can accept the route at any moment, so it must have no names of others.
+		got, _ := share(in, resolution.Listener)
+		put, _ := sharedRouteActions(in, got)
 		return notReady(in, reason, message, 0, service, put)
 	}
 
-	var lost *conflict
-	if in.Models, lost = share(in, resolution.Listener); lost != nil && len(in.Models) == 0 {
-		return notReady(in, workloadv1alpha1.ReasonHostConflict, lost.message, 0, deleteRoute(in), service)
-	}
-	put, ready := routeActions(in)
-	if lost != nil {
-		return notReady(in, workloadv1alpha1.ReasonHostConflict, lost.message, 0, service, put)
+	got, rival := share(in, resolution.Listener)
+	put, ready := sharedRouteActions(in, got)
+	if rival != nil {
+		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
 	}
 	out := output(in, ready, 0, service, put)
+	if out.planned = hosts.Plan(got.Record); len(got.Leaving) > 0 {
+		out.RequeueAfter = handoverCheck
+	}
 	if ready.Status == metav1.ConditionTrue {
 		out.Address = url(in.Ref.Host, resolution.Listener)
 	}
 	return out
+}
+
+// sharedRouteActions is routeActions for the names that the object gets. One that is taken does not withdraw the others,
+// which may be in use.
+func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Condition) {
+	if len(got.Record.Models)+len(got.Leaving) == 0 {
+		return deleteRoute(in), metav1.Condition{}
+	}
+	if len(in.Models) > 0 {
+		in.Models = got.Record.Models
+		in.keepServing(got.Leaving)
+	}
+	return routeActions(in)
 }
 
 // notReady returns an Output with RouteReady False.

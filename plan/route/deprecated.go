@@ -54,10 +54,8 @@ func NotInstalled() Resolution { return notInstalled() }
 //
 // Deprecated: Use [Decide].
 func KeeperOf(in Input, listener *gatewayv1.Listener) *Claim {
-	if _, lost := share(in, listener); lost != nil {
-		return &lost.rival
-	}
-	return nil
+	_, rival := share(in, listener)
+	return rival
 }
 
 // Overlay adds Gangway's and the user's labels to those of an object.

@@ -49,10 +49,12 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 		ref = *ms.Spec.GatewayRef
 		in.Ref = newRef(ref.Namespace, ms.Namespace, ref.Name, ref.SectionName, ref.Host)
 		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Conditions)
+		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions)
 		if ptr.Deref(ms.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = ref.ScaleToZero
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
+		in.addAliases(ref.Aliases)
 		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == workloadv1alpha1.TransferParamsRemove
 		in.cors = ref.CORS
 		if t := ref.Timeouts; t != nil {
@@ -109,10 +111,12 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 	if ref := v.Spec.GatewayRef; ref != nil {
 		in.Ref = newRef(ref.Namespace, v.Namespace, ref.Name, ref.SectionName, ref.Host)
 		in.Tenure = tenureOf(&v.ObjectMeta, in.Ref, v.Status.Conditions)
+		in.past = pastOf(in.Tenure, (*workloadv1alpha1.HostStatus)(v.Status.Host), v.Status.Conditions)
 		if ptr.Deref(v.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = (*workloadv1alpha1.ScaleToZero)(ref.ScaleToZero)
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
+		in.addAliases(ref.Aliases)
 		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove
 		in.cors = (*workloadv1alpha1.GatewayCORS)(ref.CORS)
 		if t := ref.Timeouts; t != nil {

@@ -16,7 +16,9 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 // Ref is a gatewayRef with its namespace defaulted.
@@ -68,6 +70,9 @@ type Claim struct {
 	// NamespaceLabels are the labels of the owner's namespace. Claims from a namespace that the listener does
 	// not allow are ignored.
 	NamespaceLabels map[string]string
+
+	// past is nil unless the Claim is from Input.Claim.
+	past *hosts.Past
 }
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
@@ -77,8 +82,12 @@ type Input struct {
 	Ref     *Ref
 	Tenure  Tenure
 	Backend Backend
-	// Models are the names that the object serves on its host; none for the default of the host.
+	// Models are the names that the object asks for on its host, the aliases last; none for the default of the host.
 	Models []string
+	// aliases has those of the Models that are rewritten.
+	aliases reach.Aliases
+	// past is what the status says of the host.
+	past hosts.Past
 	// AllowedNamespaces may share the host, if the object is the first on it.
 	AllowedNamespaces []string
 	// paths are the prefixes that are forwarded; none for all but the operator paths.
@@ -111,7 +120,7 @@ type Input struct {
 	// controls them; nil when they do not exist.
 	HTTPRoute *gatewayv1.HTTPRoute
 	Service   *corev1.Service
-	// Claims are those of other objects with the same host on the same listener, in any order.
+	// Claims are those of other objects whose hosts overlap with this one on the same listener, in any order.
 	Claims []Claim
 }
 
@@ -127,7 +136,12 @@ type Output struct {
 	RouteName string
 	// RequeueAfter is when to plan again without an event; 0 means never.
 	RequeueAfter time.Duration
+
+	planned
 }
+
+// planned carries status.host to the planners of both kinds.
+type planned = hosts.Planned
 
 // Reason is how a gatewayRef resolves. Every value but Resolved is a reason of RouteReady.
 type Reason string

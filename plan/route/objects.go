@@ -80,6 +80,7 @@ func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 	}
 	in.Owner.SetMetadata(r, in.Labels, in.UserLabels)
 	setReach(r, in)
+	setAliases(r, in)
 	return r
 }
 
@@ -105,5 +106,6 @@ func httpRouteUpdate(in Input, current *gatewayv1.HTTPRoute) (updated *gatewayv1
 	updated.Spec = httpRouteSpec(in)
 	in.Owner.SetMetadata(updated, in.Labels, in.UserLabels)
 	setReach(updated, in)
+	setAliases(updated, in)
 	return updated, !equality.Semantic.DeepEqual(current, updated), !equality.Semantic.DeepEqual(current.Spec, updated.Spec)
 }

@@ -11,6 +11,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 )
 
 func waiting(message string) metav1.Condition {
@@ -67,6 +68,9 @@ func controllerStatus(p gatewayv1.RouteParentStatus, generation int64) metav1.Co
 		case c.Status != metav1.ConditionTrue:
 			return routeReady(metav1.ConditionFalse, s.reason, conditionMessage(p.ControllerName, c))
 		}
+	}
+	if c := meta.FindStatusCondition(p.Conditions, conditions.Shadowed); c != nil && c.Status == metav1.ConditionTrue {
+		return routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonRouteShadowed, c.Message)
 	}
 	return routeReady(metav1.ConditionTrue, workloadv1alpha1.ReasonRouteAccepted,
 		fmt.Sprintf("accepted by Gateway controller %q", p.ControllerName))

@@ -9,6 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 )
 
 // Results of Resolve.
@@ -175,15 +176,9 @@ func listenerHostname(l *gatewayv1.Listener) string {
 // HostsIntersect reports whether a host name can match both the listener's hostname (empty means all) and the
 // route's host.
 func HostsIntersect(listener, host string) bool {
-	return HostCovers(listener, host) || HostCovers(host, listener)
+	return hostpattern.Overlap(listener, host)
 }
 
 // HostCovers reports whether pattern matches all names that host matches. A leading "*." matches one or more labels,
 // never none (Gateway API, HTTPRouteSpec.hostnames). Empty matches all names.
-func HostCovers(pattern, host string) bool {
-	pattern, host = strings.ToLower(pattern), strings.ToLower(host)
-	if suffix, ok := strings.CutPrefix(pattern, "*"); ok && strings.HasPrefix(suffix, ".") && strings.HasSuffix(host, suffix) {
-		return true
-	}
-	return pattern == "" || pattern == host
-}
+func HostCovers(pattern, host string) bool { return hostpattern.Covers(pattern, host) }

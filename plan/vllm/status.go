@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -23,6 +24,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		LabelSelector:      labels.SelectorFromSet(selector(v)).String(),
 		HTTPRouteName:      routed.RouteName,
 		Address:            routed.Address,
+		Host:               (*v1alpha1.HostStatus)(hosts.RecordOf(routed)),
 	}
 	if d := s.Deployment; d != nil && s.Route.Owner.Owns(d) {
 		st.Replicas, st.ReadyReplicas = d.Status.Replicas, d.Status.ReadyReplicas

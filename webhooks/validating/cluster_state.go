@@ -50,7 +50,7 @@ type ClusterState struct {
 	ControllerName gatewayv1.GatewayController
 	// NamespaceLabels are the labels of the object's namespace.
 	NamespaceLabels map[string]string
-	// Claims are the other objects with the same host on the same listener.
+	// Claims are the other objects whose hosts overlap on the same listener. They are known also if the Gateway is hidden.
 	Claims []route.Claim
 }
 

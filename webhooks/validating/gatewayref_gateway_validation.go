@@ -59,7 +59,7 @@ var (
 	warnHostClaimed = newRule(Rule{
 		ID: "host-claimed", Effect: Warns, Field: "spec.gatewayRef.host",
 		Requirement: "another object has the same host on the same listener; the first on the host gets the traffic",
-		Example:     "two ModelServings with the same host",
+		Example:     "two ModelServings with the same host, or one with a wildcard that covers the other's",
 		Fix:         "use another host or listener, or share the host with gatewayRef.models",
 	})
 )
@@ -70,7 +70,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 		return nil, nil
 	}
 	in := route.ForModelServing(ms)
-	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, s)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, ms.Status.Host}, s)
 	exposed := exposure{paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == workloadv1alpha1.TransferParamsRemove}
 	if role, _ := findRole(ms, in.Backend.Selector[names.LabelRole]); role != nil {
 		exposed.servers = role.EntryTemplate.Spec.Containers
@@ -84,7 +84,7 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 		return nil, nil
 	}
 	in := route.ForVLLMService(v)
-	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, s)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, (*workloadv1alpha1.HostStatus)(v.Status.Host)}, s)
 	exposed := exposure{
 		paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove,
 		servers: []corev1.Container{{Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
@@ -94,7 +94,7 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 
 // validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields
 // themselves, the Gateway is not considered.
-func validateGateway(ref refFields, in route.Input, s ClusterState) (field.ErrorList, []Warning) {
+func validateGateway(ref refFields, in route.Input, models served, s ClusterState) (field.ErrorList, []Warning) {
 	path := field.NewPath("spec", "gatewayRef")
 	switch s.GatewayAPI {
 	case Absent:
@@ -102,14 +102,18 @@ func validateGateway(ref refFields, in route.Input, s ClusterState) (field.Error
 	case Unknown:
 		return nil, []Warning{warnGatewayUnchecked.warn(path, "see the condition RouteReady of the object")}
 	}
-	if s.GatewayHidden || len(validateRef(ref, path)) > 0 {
+	if len(validateRef(ref, path)) > 0 {
 		return nil, nil
+	}
+	conflicts := claimWarnings(in, models, s.Claims, path)
+	if s.GatewayHidden {
+		return nil, conflicts
 	}
 	r := route.Resolve(*in.Ref, s.Gateway, in.Owner.Namespace, s.NamespaceLabels)
 	errs, warnings := validateResolution(r, ref, s, path)
 	if len(errs) == 0 {
-		warnings = slices.Concat(warnings, claimWarnings(in, s.Claims, path), bodyRoutingWarnings(in, s, path), timeoutWarnings(in, s, path),
-			sleepWarnings(in, s, path))
+		warnings = slices.Concat(warnings, conflicts, bodyRoutingWarnings(in, s, path), aliasWarnings(models, s, path),
+			timeoutWarnings(in, s, path), sleepWarnings(in, s, path))
 	}
 	return errs, warnings
 }
@@ -162,24 +166,13 @@ func describeHosts(hostname string) string {
 	return fmt.Sprintf("%q", clip(hostname))
 }
 
-// claimants describes the objects with the same host. It contains no names of objects in other namespaces, which
-// the requester may not be allowed to read.
+// claimants describes the objects with the same host. It says nothing of objects in other namespaces, which the requester
+// may not be allowed to read.
 func claimants(claims []route.Claim, namespace string) string {
-	others := 0
-	name := ""
 	for _, c := range claims {
-		if c.Owner.Namespace != namespace {
-			others++
-		} else if name == "" {
-			name = fmt.Sprintf("%s %q", c.Owner.Kind, clip(c.Owner.Name))
+		if c.Owner.Namespace == namespace {
+			return fmt.Sprintf("%s %q", c.Owner.Kind, clip(c.Owner.Name))
 		}
 	}
-	switch {
-	case name != "":
-		return name
-	case others == 1:
-		return "an object in another namespace"
-	default:
-		return fmt.Sprintf("%d objects in other namespaces", others)
-	}
+	return "an object in another namespace"
 }

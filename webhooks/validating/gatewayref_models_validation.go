@@ -5,11 +5,14 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -21,6 +24,12 @@ var (
 		Example:     "models: [qwen-*]",
 		Fix:         "list the names that clients send",
 	})
+	ruleRefAliases = newRule(Rule{
+		ID: "gateway-aliases", Effect: Rejects, Field: "spec.gatewayRef.aliases",
+		Requirement: "an alias stands for the first entry of models, follows their rules, and counts towards their limit of 64",
+		Example:     "aliases: [chat] without models",
+		Fix:         "list the name that the server knows first in models, and each other name once",
+	})
 	ruleRefNamespaces = newRule(Rule{
 		ID: "gateway-allowed-namespaces", Effect: Rejects, Field: "spec.gatewayRef.allowedNamespaces",
 		Requirement: "each entry must be the name of a namespace, or \"*\" for all",
@@ -29,9 +38,9 @@ var (
 	})
 	warnModelClaimed = newRule(Rule{
 		ID: "model-claimed", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "another object has the same model on the same host; the first on the host gets its requests",
+		Requirement: "another object has the same model on the same host; the first to serve it keeps it",
 		Example:     "two ModelServings with the same host and models: [qwen]",
-		Fix:         "use another name, or change the other object",
+		Fix:         "use another name; to move a name, now remove it from the other object",
 	})
 	warnHostNotShared = newRule(Rule{
 		ID: "host-not-shared", Effect: Warns, Field: "spec.gatewayRef.host",
@@ -45,25 +54,65 @@ var (
 		Example:     "models on a Gateway of another implementation",
 		Fix:         "set up its body-based routing, or let clients send the header X-Gateway-Model-Name",
 	})
+	warnAliasNotRewritten = newRule(Rule{
+		ID: "gateway-aliases-not-rewritten", Effect: Warns, Field: "spec.gatewayRef.aliases",
+		Requirement: "the data plane of the Gateway does not change bodies, so that the server gets the alias as its model",
+		Example:     "aliases with a Gateway of Istio",
+		Fix:         "use Gangway's own Gateway and data plane, or teach the server the names and list them in models",
+	})
 	warnModelNotServed = newRule(Rule{
 		ID: "model-not-served", Effect: Warns, Field: "spec.gatewayRef.models",
 		Requirement: "vLLM answers 404 for a model that it does not know",
 		Example:     "modelName: qwen with models: [chat]",
-		Fix:         "use spec.modelName, or add the name to --served-model-name or --lora-modules in extraArgs",
+		Fix:         "use spec.modelName and list other names in aliases, or add the name to --served-model-name or --lora-modules in extraArgs",
 	})
 )
 
-func validateModels(in route.Input, path *field.Path) (errs field.ErrorList) {
-	for i := range limited(len(in.Models), &errs) {
-		switch name, at := in.Models[i], path.Child("models").Index(i); {
+// maxNames limits models and aliases together, which an HTTPRoute must have room for.
+const maxNames = 64
+
+// served has the names in a gatewayRef of either kind, and status.host.
+type served struct {
+	models, aliases *[]string
+	held            *workloadv1alpha1.HostStatus
+}
+
+func (s served) names() []string {
+	return slices.Concat(ptr.Deref(s.models, nil), ptr.Deref(s.aliases, nil))
+}
+
+// field returns the place of an entry of names, and its rule.
+func (s served) field(i int, path *field.Path) (*field.Path, *Rule) {
+	if models := len(ptr.Deref(s.models, nil)); i >= models {
+		return path.Child("aliases").Index(i - models), ruleRefAliases
+	}
+	return path.Child("models").Index(i), ruleRefModels
+}
+
+func validateModels(s served, path *field.Path) (errs field.ErrorList) {
+	all, aliases := s.names(), ptr.Deref(s.aliases, nil)
+	switch {
+	case len(aliases) == 0:
+	case len(aliases) == len(all):
+		errs = append(errs, ruleRefAliases.required(path.Child("models"), "list the name that the server knows"))
+	case len(all) > maxNames:
+		errs = append(errs, ruleRefAliases.invalid(path.Child("aliases"), len(aliases), "this makes %d names: remove %d", len(all), len(all)-maxNames))
+	}
+	for i := range limited(len(all), &errs) {
+		at, rule := s.field(i, path)
+		switch name := all[i]; {
 		case strings.Contains(name, "*"):
-			errs = append(errs, ruleRefModels.invalid(at, name, "list each name, or remove models to get the requests for all other models"))
+			errs = append(errs, rule.invalid(at, name, "list each name, or remove models to get the requests for all other models"))
 		case name == "" || strings.ContainsFunc(name, func(r rune) bool { return r <= ' ' || r > '~' }):
-			errs = append(errs, ruleRefModels.invalid(at, name, "use a name such as \"Qwen/Qwen3-8B\""))
-		case slices.Contains(in.Models[:i], name):
-			errs = append(errs, ruleRefModels.duplicate(at, name, "remove it"))
+			errs = append(errs, rule.invalid(at, name, "use a name such as \"Qwen/Qwen3-8B\""))
+		case slices.Contains(all[:i], name):
+			errs = append(errs, rule.duplicate(at, name, "remove it"))
 		}
 	}
+	return errs
+}
+
+func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.ErrorList) {
 	for i := range limited(len(in.AllowedNamespaces), &errs) {
 		if name := in.AllowedNamespaces[i]; name != "*" && len(validation.IsDNS1123Label(name)) > 0 {
 			errs = append(errs, ruleRefNamespaces.invalid(path.Child("allowedNamespaces").Index(i), name, "%s", ruleRefNamespaces.Fix))
@@ -72,34 +121,58 @@ func validateModels(in route.Input, path *field.Path) (errs field.ErrorList) {
 	return errs
 }
 
-// claimWarnings describes the conflicts with the other objects on the host.
-func claimWarnings(in route.Input, others []route.Claim, path *field.Path) (warnings []Warning) {
-	if len(others) == 0 {
+// claimWarnings describes the conflicts with the objects whose hosts overlap. What the object holds already is none.
+func claimWarnings(in route.Input, s served, others []route.Claim, path *field.Path) (warnings []Warning) {
+	var held []string
+	if s.held != nil && !in.Tenure.Joining {
+		held = s.held.Models
+	}
+	namespace, all := in.Owner.Namespace, s.names()
+	isNew := func(name string) bool { return !slices.Contains(held, name) }
+	if len(all) == 0 && !isNew("*") || len(all) > 0 && !slices.ContainsFunc(all, isNew) {
 		return nil
 	}
-	namespace := in.Owner.Namespace
-	defaults := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 })
-	if len(in.Models) == 0 && len(defaults) > 0 {
+	// A default also competes with the models of a wider host, whose requests it would get.
+	isWider := func(c route.Claim) bool { return slices.Contains(hostpattern.Wildcards(in.Ref.Host), c.Ref.Host) }
+	rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 && !isWider(c) })
+	if len(all) == 0 && len(rivals) > 0 {
 		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is the host of %s: use another host or listener, or set models",
-			clip(in.Ref.Host), claimants(defaults, namespace))}
+			clip(in.Ref.Host), claimants(rivals, namespace))}
 	}
-	owner := route.HostOwner(others)
-	if !in.Owner.Created.IsZero() { // An object that is not stored yet is the youngest.
-		owner = route.HostOwner([]route.Claim{owner, in.Claim()})
-	}
-	if !owner.Allows(namespace) {
+	if slices.ContainsFunc(hostOwners(in, others), func(owner route.Claim) bool { return !owner.Allows(namespace) }) {
 		return []Warning{warnHostNotShared.warn(path.Child("host"), "ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host", namespace)}
 	}
-	for i, name := range in.Models {
-		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
-			return !owner.Allows(c.Owner.Namespace) || !slices.Contains(c.Models, name)
-		})
-		if len(rivals) > 0 {
-			warnings = append(warnings, warnModelClaimed.warn(path.Child("models").Index(i), "%q is a model of %s: use another name",
+	for i, name := range all {
+		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return !slices.Contains(c.Models, name) })
+		if at, _ := s.field(i, path); len(rivals) > 0 && isNew(name) {
+			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: use another name",
 				clip(name), claimants(rivals, namespace)))
 		}
 	}
 	return warnings
+}
+
+// hostOwners returns the owner of each host that overlaps with that of the object.
+func hostOwners(in route.Input, others []route.Claim) (owners []route.Claim) {
+	all := slices.Clone(others)
+	if !in.Owner.Created.IsZero() { // An object that is not stored yet is the youngest.
+		all = append(all, in.Claim())
+	}
+	seen := sets.New[string]()
+	for _, other := range others {
+		if common := hostpattern.Narrower(other.Ref.Host, in.Ref.Host); !seen.Has(common) {
+			seen.Insert(common)
+			owners = append(owners, route.HostOwner(slices.DeleteFunc(slices.Clone(all), func(c route.Claim) bool { return !route.HostCovers(c.Ref.Host, common) })))
+		}
+	}
+	return owners
+}
+
+func aliasWarnings(models served, s ClusterState, path *field.Path) []Warning {
+	if len(ptr.Deref(models.aliases, nil)) == 0 || s.Gateway == nil || s.ControllerName == names.GatewayController && !runsEnvoy(s.Gateway) {
+		return nil
+	}
+	return []Warning{warnAliasNotRewritten.warn(path.Child("aliases"), "%s", warnAliasNotRewritten.Fix)}
 }
 
 func bodyRoutingWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
@@ -123,7 +196,7 @@ func servedModelWarnings(s *aiinfrav1alpha1.VLLMServiceSpec) (warnings []Warning
 	for i, name := range ptr.Deref(s.GatewayRef.Models, nil) {
 		if name != s.ModelName && !slices.Contains(words, name) {
 			warnings = append(warnings, warnModelNotServed.warn(field.NewPath("spec", "gatewayRef", "models").Index(i),
-				"use %[1]q, or add [--served-model-name, %[1]q, %[2]q] to spec.extraArgs", clip(s.ModelName), clip(name)))
+				"use %[1]q with aliases: [%[2]q], or add [--served-model-name, %[1]q, %[2]q] to spec.extraArgs", clip(s.ModelName), clip(name)))
 		}
 	}
 	return warnings

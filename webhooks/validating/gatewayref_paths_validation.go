@@ -26,7 +26,7 @@ var (
 	})
 	ruleRefPathCount = newRule(Rule{
 		ID: "gateway-path-count", Effect: Rejects, Field: "spec.gatewayRef.paths",
-		Requirement: "an HTTPRoute has from 1 to 128 matches, and needs one for each path of each model",
+		Requirement: "an HTTPRoute has from 1 to 128 matches, and needs one for each path of each model and alias",
 		Example:     "3 paths with 64 models",
 		Fix:         "list fewer and shorter prefixes, such as /v1",
 	})
@@ -36,17 +36,14 @@ var (
 // a path after they have removed the others.
 var plainPath = regexp.MustCompile(`^([-A-Za-z0-9/._~!$&'()+,;=:@]|%20|%[89A-F][0-9A-F])+$`)
 
-func validatePaths(paths, models *[]string, path *field.Path) (errs field.ErrorList) {
+func validatePaths(paths *[]string, models int, path *field.Path) (errs field.ErrorList) {
 	if paths == nil {
 		return nil
 	}
 	if len(*paths) == 0 {
 		return field.ErrorList{ruleRefPathCount.invalid(path, *paths, "list a prefix such as \"/v1\", or remove the field")}
 	}
-	count, each := len(*paths), 1
-	if models != nil {
-		each = max(1, len(*models))
-	}
+	count, each := len(*paths), max(1, models)
 	if count*each > maxMatches {
 		errs = append(errs, ruleRefPathCount.invalid(path, count, "this makes %d: list at most %d prefixes, such as \"/v1\" for all paths below it",
 			count*each, maxMatches/each))

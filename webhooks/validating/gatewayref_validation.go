@@ -82,8 +82,9 @@ func validateRef(ref refFields, path *field.Path) field.ErrorList {
 }
 
 // validateRouteOptions validates the optional fields that the gatewayRefs of both kinds have in common.
-func validateRouteOptions(in route.Input, path *field.Path) field.ErrorList {
-	return append(validateModels(in, path), validateTimeouts(in.Timeouts, path.Child("timeouts"))...)
+func validateRouteOptions(in route.Input, models served, paths *[]string, path *field.Path) field.ErrorList {
+	return slices.Concat(validateModels(models, path), validateAllowedNamespaces(in, path), validateTimeouts(in.Timeouts, path.Child("timeouts")),
+		validatePaths(paths, len(in.Models), path.Child("paths")))
 }
 
 // hostFix returns how to correct a host that is not a DNS name, or "" for a DNS name.

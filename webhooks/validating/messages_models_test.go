@@ -37,6 +37,11 @@ func withModels(models ...string) *workloadv1alpha1.ModelServing {
 	return ms
 }
 
+func withAliases(ms *workloadv1alpha1.ModelServing, aliases ...string) *workloadv1alpha1.ModelServing {
+	ms.Spec.GatewayRef.Aliases = &aliases
+	return ms
+}
+
 func withTimeouts(request, backendRequest string) *workloadv1alpha1.ModelServing {
 	ms := withModels()
 	ms.Spec.GatewayRef.Timeouts = &workloadv1alpha1.GatewayTimeouts{Request: request, BackendRequest: backendRequest}
@@ -49,7 +54,23 @@ func modelMessages() []messageCase {
 	invalid.Spec.GatewayRef.AllowedNamespaces = &[]string{"*", "team", "team-*"}
 	sleepy := withTimeouts("0s", "")
 	sleepy.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{}
+	many := make([]string, 63)
+	for i := range many {
+		many[i] = fmt.Sprint("alias-", i)
+	}
+	withPaths := withAliases(withModels("qwen"), many...)
+	withPaths.Spec.GatewayRef.Paths = &[]string{"/v1", "/v2", "/v3"}
+	hidden, wider := besideQwen("other", DefaultNamespace), besideQwen("other", DefaultNamespace)
+	hidden.Gateway, hidden.GatewayHidden = nil, true
+	wider.Claims[0].Ref.Host = "*.example.com"
 	return []messageCase{
+		createdIn("aliases without models", withAliases(withModels(), "chat"), own),
+		createdIn("invalid aliases", withAliases(withModels("qwen", "sql"), "sql", "chat", "chat", "a b", "gpt-*"), own),
+		createdIn("too many aliases", withAliases(withModels("qwen", "sql"), many...), own),
+		createdIn("too many paths for the aliases", withPaths, own),
+		createdIn("aliases on another implementation", withAliases(withModels("qwen"), "chat"), controlledBy("istio.io/gateway-controller")),
+		createdIn("an alias that is a model of another team, on a hidden Gateway", withAliases(withModels("llama"), "qwen"), hidden),
+		createdIn("a default below the models of a wildcard", withModels(), wider),
 		createdIn("scale to zero on another implementation", sleepy, controlledBy(envoyGateway)),
 		createdIn("invalid models and namespaces", invalid, own),
 		createdIn("a model of another object", withModels("llama", "qwen"), besideQwen(DefaultNamespace)),
@@ -70,7 +91,11 @@ func modelMessages() []messageCase {
 }
 
 func TestSharedHostsAndTimeoutsAreAccepted(t *testing.T) {
+	holder := withModels("qwen")
+	holder.Status.Host = &workloadv1alpha1.HostStatus{Admitted: true, Models: []string{"qwen"}}
 	for _, c := range []messageCase{
+		createdIn("a name that it holds, and that another lists", holder, besideQwen("other")),
+		createdIn("an alias", withAliases(withModels("llama", "sql"), "chat"), besideQwen(DefaultNamespace)),
 		createdIn("another name", withModels("meta-llama/Llama-3.1:8b"), besideQwen(DefaultNamespace)),
 		createdIn("the default", withModels(), besideQwen(DefaultNamespace)),
 		createdIn("an allowed namespace", withModels("llama"), besideQwen("other", DefaultNamespace)),

@@ -65,8 +65,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, templates []PodTemplate
 	if ref := ms.Spec.GatewayRef; ref != nil {
 		path := spec.Child("gatewayRef")
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, path)...)
-		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), path)...)
-		errs = append(errs, validatePaths(ref.Paths, ref.Models, path.Child("paths"))...)
+		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), served{models: ref.Models, aliases: ref.Aliases}, ref.Paths, path)...)
 		errs = append(errs, validateCORS(ref.CORS, path.Child("cors"))...)
 		errs = append(errs, validateRefTarget(ms, path)...)
 		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))...)

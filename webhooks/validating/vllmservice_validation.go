@@ -87,8 +87,7 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 	errs = append(errs, validateVLLMPod(s, spec)...)
 	if ref := s.GatewayRef; ref != nil {
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, spec.Child("gatewayRef"))...)
-		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), spec.Child("gatewayRef"))...)
-		errs = append(errs, validatePaths(ref.Paths, ref.Models, spec.Child("gatewayRef", "paths"))...)
+		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), served{models: ref.Models, aliases: ref.Aliases}, ref.Paths, spec.Child("gatewayRef"))...)
 		errs = append(errs, validateCORS((*workloadv1alpha1.GatewayCORS)(ref.CORS), spec.Child("gatewayRef", "cors"))...)
 	}
 	return append(errs, podTemplateErrors(templates, inVLLMService(&v.Spec), errs)...)

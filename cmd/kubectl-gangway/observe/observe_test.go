@@ -216,7 +216,7 @@ func gatherers(t *testing.T) (*gather.ModelServings, *gather.VLLMServices) {
 var equivalent = gocmp.Options{
 	cmpopts.IgnoreTypes(metav1.TypeMeta{}, []metav1.ManagedFieldsEntry{}),
 	cmpopts.EquateEmpty(),
-	gocmp.AllowUnexported(route.Input{}),
+	gocmp.AllowUnexported(route.Input{}, route.Claim{}),
 	byName[*corev1.Pod](), byName[*corev1.Service](), byName[*schedulingv1beta1.PodGroup](), byName[*appsv1.ControllerRevision](),
 	gocmp.Comparer(func(a, b *corev1.Node) bool { return a.Name == b.Name }),
 	gocmp.Comparer(func(a, b *corev1.PersistentVolumeClaim) bool {

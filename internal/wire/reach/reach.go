@@ -1,5 +1,5 @@
-// Package reach says what the clients of a route may reach on model servers. The manager and users set it with the matches and
-// annotations of an HTTPRoute, the control plane turns these into Rules, and the data plane and explain apply them.
+// Package reach says what the clients of a route may reach on model servers, and under which names. The manager and users set it
+// with the matches and annotations of an HTTPRoute, the control plane turns these into Rules, and the data plane and explain apply them.
 package reach
 
 import (
@@ -33,6 +33,9 @@ type Rules struct {
 	Unlisted bool `json:"unlisted,omitzero"`
 	// RemoveTransferParams removes from requests what makes an engine connect to another one.
 	RemoveTransferParams bool `json:"removeTransferParams,omitzero"`
+	// Alias is the name that the match has, if the servers get Model in its place.
+	Alias string `json:"alias,omitzero"`
+	Model string `json:"model,omitzero"`
 }
 
 // Encode returns what follows Filter and a slash in the ID of the reference.

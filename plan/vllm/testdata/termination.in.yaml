@@ -16,6 +16,8 @@ spec:
     paths: [/v1]
     transferParams: Remove
     models: [qwen]
+    aliases: [chat]
+    cors: {allowOrigins: ["https://chat.example.com"], allowMethods: [POST], allowHeaders: [Authorization], exposeHeaders: [X-Request-Id], allowCredentials: true, maxAge: 600}
     allowedNamespaces: [team-b]
     timeouts: {request: 10m, backendRequest: 5m}
     scaleToZero: {idleSeconds: 600, holdSeconds: 120, maxHeldRequests: 100}

@@ -135,6 +135,7 @@ apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
   annotations:
+    gangway.dev/model-aliases: '{"chat":"qwen"}'
     gangway.dev/transfer-params: Remove
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -164,11 +165,31 @@ spec:
       name: qwen
       port: 8000
       weight: 1
+    filters:
+    - cors:
+        allowCredentials: true
+        allowHeaders:
+        - Authorization
+        allowMethods:
+        - POST
+        allowOrigins:
+        - https://chat.example.com
+        exposeHeaders:
+        - X-Request-Id
+        maxAge: 600
+      type: CORS
     matches:
     - headers:
       - name: X-Gateway-Model-Name
         type: Exact
         value: qwen
+      path:
+        type: PathPrefix
+        value: /v1
+    - headers:
+      - name: X-Gateway-Model-Name
+        type: Exact
+        value: chat
       path:
         type: PathPrefix
         value: /v1

@@ -1,8 +1,11 @@
 package stored
 
 import (
+	"slices"
+
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -32,19 +35,37 @@ func (k *Key) Claim(method, path string, p *payload.Request) *Claim {
 	return &Claim{id: id, previous: o.Stores, at: at}
 }
 
-// Model returns the name under which the response was created, or "" for the default of the host.
+// Model returns the name under which the response was created, or "" for the default of the host. If that was an alias
+// which has moved to another backend since, it returns a name of the backend that has the response.
 func (c *Claim) Model(models []*routing.Model) string {
 	for _, m := range models {
-		if m.Name == "" || m.Route.Forward == nil {
+		if c.storedUnder(m.Name, m) {
+			return m.Name
+		}
+	}
+	for _, alias := range models {
+		if !isAlias(alias) {
 			continue
 		}
-		for _, d := range m.Route.Forward.Destinations() {
-			if backendHash(m.Name, d.Cluster) == c.at.backend {
-				return m.Name
-			}
+		if i := slices.IndexFunc(models, func(m *routing.Model) bool { return c.storedUnder(alias.Name, m) }); i >= 0 {
+			return models[i].Name
 		}
 	}
 	return c.at.model
+}
+
+// storedUnder reports whether a backend of a model has stored the response under a name.
+func (c *Claim) storedUnder(name string, m *routing.Model) bool {
+	return m.Name != "" && m.Route.Forward != nil && slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {
+		return backendHash(name, d.Cluster) == c.at.backend
+	})
+}
+
+func isAlias(m *routing.Model) bool {
+	return slices.ContainsFunc(m.Route.Filters, func(ref routing.FilterRef) bool {
+		rules, _ := reach.Decode(ref.ID)
+		return rules.Alias != ""
+	})
 }
 
 // NotFound returns the error for a Claim that leads to no route.

@@ -83,7 +83,11 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 		return b.Note == noteReserve && provider != nil && provider.Serves(r.Method, &operation)
 	})
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
-	if _, hasPolicies := rulesOf(source); hasPolicies {
+	rules, hasPolicies := rulesOf(source)
+	if rules.Alias != "" && !e.gateway.envoy {
+		e.Result += fmt.Sprintf(" with the model %q for the alias %q", rules.Model, rules.Alias)
+	}
+	if hasPolicies {
 		e.Result += " if the policies admit it"
 	}
 	switch {

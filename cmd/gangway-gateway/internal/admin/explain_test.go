@@ -36,6 +36,7 @@ func TestExplainModels(t *testing.T) {
 	explainAll(t, newServer(t, Options{}, modelsFile), "testdata/explain-models.txt",
 		"llm/v1/completions&model=qwen&header=X-Gateway-Model-Name:llama",
 		"llm/v1/realtime?model=llama",
+		"llm/v1/completions&model=chat",
 		"llm/v1/completions&model=other",
 		"llm/v1/completions&method=POST",
 		"llm/v1/completions&model=down",

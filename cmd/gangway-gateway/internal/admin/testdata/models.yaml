@@ -7,12 +7,12 @@ spec:
 ---
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
-metadata: {namespace: demo, name: models}
+metadata: {namespace: demo, name: models, annotations: {gangway.dev/model-aliases: '{"chat": "qwen"}'}}
 spec:
   parentRefs: [{name: llm}]
   rules:
   - name: qwen
-    matches: [{headers: [{name: X-Gateway-Model-Name, value: qwen}]}]
+    matches: [{headers: [{name: X-Gateway-Model-Name, value: qwen}]}, {headers: [{name: X-Gateway-Model-Name, value: chat}]}]
     backendRefs: [{name: a, port: 80}]
   - name: llama
     matches: [{headers: [{name: X-Gateway-Model-Name, value: llama}]}]

@@ -1,0 +1,165 @@
+package translate
+
+import (
+	"fmt"
+	"maps"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/inference"
+)
+
+// The manager divides a host among gatewayRefs, but not among the HTTPRoutes that users write. Those have the precedence of
+// the specification, and the status of a model's route says when one gets its requests.
+
+// The reasons of the condition Shadowed.
+const (
+	reasonOtherRoute    = "OtherRoute"
+	reasonOtherListener = "OtherListener"
+)
+
+func shadowed(r *routeObject, reason, message string) metav1.Condition {
+	return metav1.Condition{Type: conditions.Shadowed, Status: metav1.ConditionTrue, Reason: reason, Message: message, ObservedGeneration: r.GetGeneration()}
+}
+
+// shadowedByListener returns the condition of a model's route whose listener gets no request for its host, or none.
+func shadowedByListener(r *translatedRoute, listeners []*listener) []metav1.Condition {
+	isOutranked := func(l *listener) bool { return l.table != nil && len(l.domains(r.routeObject)) == 0 }
+	if len(r.routes) == 0 || !r.routes[0].ofModel || !slices.ContainsFunc(listeners, isOutranked) {
+		return nil
+	}
+	return []metav1.Condition{shadowed(r.routeObject, reasonOtherListener,
+		"a listener with a more specific hostname gets all requests for this host; name that one in gatewayRef.sectionName, or use another host")}
+}
+
+// findShadows returns a message for each model that loses requests to a user's route. The routes are those of a host by
+// their precedence, and the first own of them are not inherited.
+func findShadows(routes []rankedRoute, own int) (shadows map[RouteName]string) {
+	var users []*rankedRoute
+	for i := range routes {
+		r := &routes[i]
+		if r.source != nil && !r.ofModel {
+			users = append(users, r)
+		}
+		if !r.ofModel || r.unlisted {
+			continue
+		}
+		at := slices.IndexFunc(users, func(user *rankedRoute) bool { return user.shadows(r, i >= own) })
+		if at < 0 || shadows[r.source.name()] != "" {
+			continue
+		}
+		if shadows == nil {
+			shadows = map[RouteName]string{}
+		}
+		shadows[r.source.name()] = describeShadow(users[at], r)
+	}
+	return shadows
+}
+
+// shadows reports whether r, which has precedence, gets requests that would run a model. A team can still set some of its
+// own requests aside, by a header, a query or a narrower host, and can put its own route in front of its model.
+func (r *rankedRoute) shadows(model *rankedRoute, onNarrowerHost bool) bool {
+	conditional := onNarrowerHost || len(r.Match.Query) > 0
+	for _, h := range r.Match.Headers {
+		if h.Name != modelHeader {
+			conditional = true
+		} else if !matcher(h.Value)(modelOf(model.Route)) {
+			return false
+		}
+	}
+	setAside := conditional && r.source.GetNamespace() == model.source.GetNamespace()
+	reachesModel := slices.ContainsFunc(r.Backends, func(b ir.WeightedBackend) bool {
+		return b.Weight > 0 && strings.Contains(b.Backend, "/"+model.object+"/")
+	})
+	canPost := r.Match.Method == "" || r.Match.Method == http.MethodPost
+	return canPost && !setAside && !reachesModel && shareOperation(r.Match.Path, model.Match.Path)
+}
+
+// shareOperation reports whether a path that runs a model matches both. The second is a prefix.
+func shareOperation(user, model ir.Value) bool {
+	isUser, isModel := matcher(user), matcher(model)
+	runsModel := func(path string) bool {
+		if !isUser(path) || !isModel(path) {
+			return false
+		}
+		o := inference.Of(http.MethodPost, path)
+		return o.Known() && o.Work != inference.NoWork
+	}
+	return runsModel(user.Value) || runsModel(model.Value) || slices.ContainsFunc(operations, func(o inference.Operation) bool {
+		return runsModel("/v1/"+o.Name) || runsModel(strings.TrimSuffix(model.Value, "/")+"/"+o.Name)
+	})
+}
+
+var operations = inference.Operations()
+
+func matcher(v ir.Value) func(string) bool {
+	switch v.Kind {
+	case ir.Prefix:
+		return func(path string) bool { return strings.HasPrefix(path+"/", strings.TrimSuffix(v.Value, "/")+"/") }
+	case ir.Regex:
+		if re, err := regexp.Compile("^(?:" + v.Value + ")$"); err == nil {
+			return re.MatchString
+		}
+	}
+	return func(text string) bool { return text == v.Value }
+}
+
+// describeShadow names the other route only in the same namespace, whose readers may know it.
+func describeShadow(user, model *rankedRoute) string {
+	requests := "requests for this host"
+	if name := modelOf(model.Route); name != "" {
+		requests = fmt.Sprintf("requests for the model %.256q", name)
+	}
+	if user.source.GetNamespace() != model.source.GetNamespace() {
+		return "an HTTPRoute in another namespace has precedence, and gets " + requests + "; an administrator finds it with kubectl gangway gateway explain"
+	}
+	return fmt.Sprintf("HTTPRoute %q has precedence, and gets %s; delete it, or narrow its matches", user.source.GetName(), requests)
+}
+
+// reportShadows sets the condition on the routes that other routes shadow, and removes it from those that they did.
+func (x *translation) reportShadows() {
+	messages := map[RouteName]string{}
+	for _, name := range x.shadowed {
+		messages[name] = ""
+	}
+	x.shadowed = nil
+	for _, g := range x.gateways {
+		for _, t := range g.tables {
+			for _, domain := range slices.Sorted(maps.Keys(t.shadows)) {
+				maps.Copy(messages, t.shadows[domain])
+			}
+		}
+	}
+	isShared := true // with earlier Results
+	for name, message := range messages {
+		if message != "" {
+			x.shadowed = append(x.shadowed, name)
+		}
+		if parents, changed := x.withShadow(name, message); changed {
+			if isShared {
+				x.result.Routes, isShared = maps.Clone(x.result.Routes), false
+			}
+			x.result.Routes[name] = parents
+		}
+	}
+}
+
+// withShadow returns the status of a route with that message, or without the condition if it is empty.
+func (x *translation) withShadow(name RouteName, message string) (parents []gatewayv1.RouteParentStatus, changed bool) {
+	parents = slices.Clone(x.result.Routes[name])
+	for i, p := range parents {
+		next := slices.DeleteFunc(slices.Clone(p.Conditions), func(c metav1.Condition) bool { return c.Reason == reasonOtherRoute })
+		if message != "" {
+			next = append(next, shadowed(x.attached[name].routeObject, reasonOtherRoute, message))
+		}
+		parents[i].Conditions, changed = next, changed || !slices.Equal(next, p.Conditions)
+	}
+	return parents, changed
+}

@@ -1,0 +1,132 @@
+// Package hosts decides who may use a host, and who serves each name on it.
+//
+// A spec says only what an object wants, and its author can change that at any time. So each object has a record of what
+// it holds in its status, which tenants cannot write, and what is recorded stays with it. The order in which objects came
+// to the host decides only about what nobody holds. Hosts that overlap count as one, where they do.
+//
+// Each object is planned on its own, from the claims of all: first who is admitted (admission.go), then who gets each of
+// its names (names.go).
+package hosts
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// Default is the name that an object without models wants.
+const Default = "*"
+
+// Record is status.host.
+type Record = workloadv1alpha1.HostStatus
+
+// Claim is what one object wants and has.
+type Claim struct {
+	UID       types.UID
+	Namespace string
+	// Host is in lower case, and no wider than the hostname of the listener.
+	Host   string
+	Wants  []string
+	Allows func(namespace string) bool
+	Past
+}
+
+// Past is what earlier plans have left of a Claim.
+type Past struct {
+	// Record is zero before the first plan for this host.
+	Record Record
+	// Routed are the names in its HTTPRoute, which is written before the Record.
+	Routed []string
+	// Unrecorded: the status is from a release without records, so the HTTPRoute says what the object holds.
+	Unrecorded bool
+	// Refused: the status reports a conflict.
+	Refused bool
+}
+
+// Share is what one object gets.
+type Share struct {
+	Record Record
+	// Leaving are the names that it has given up, and serves until their successor in its namespace does.
+	Leaving []string
+	// Conflict is the first reason why it does not get all that it wants, or nil.
+	Conflict *Conflict
+}
+
+// Conflict is what keeps an object from a host or a name.
+type Conflict struct {
+	Kind ConflictKind
+	// Rival is an index of the claims.
+	Rival int
+	// Name is empty for NotAllowed.
+	Name string
+}
+
+// ConflictKind says what the rival has.
+type ConflictKind int
+
+const (
+	// NotAllowed: the rival owns the host, and does not allow the namespace.
+	NotAllowed ConflictKind = iota
+	// Taken: the rival has the name.
+	Taken
+	// StandsBy: the rival has the name, and the object is its successor.
+	StandsBy
+	// HidesModels: the rival has models on a wider host, whose requests a default on this one would get.
+	HidesModels
+)
+
+// claimant is a Claim during one decision. Its Record changes when it is admitted or evicted.
+type claimant struct {
+	Claim
+	rank int
+}
+
+// Divide returns the Share of claims[own]. The claims are those whose hosts overlap with its host, in the order of their
+// arrival.
+func Divide(claims []Claim, own int) Share {
+	all := make([]*claimant, len(claims))
+	for i := range claims {
+		all[i] = &claimant{claims[i], i}
+	}
+	h, self := admit(all), all[own]
+	refusal := h.refusal(self)
+	if !self.Record.Admitted {
+		// A second default would not get the host with a permission either.
+		if i := slices.IndexFunc(h.members, (*claimant).isDefault); i >= 0 && self.isDefault() {
+			return Share{Conflict: &Conflict{Taken, h.members[i].rank, Default}}
+		}
+		return Share{Conflict: refusal}
+	}
+	share := Share{Record: Record{Admitted: true, AdmittedBy: h.sponsors(self)}, Leaving: h.leaving(self)}
+	for _, name := range self.Wants {
+		conflict := refusal
+		if refusal == nil || self.titleTo(name) > wanted {
+			conflict = h.contest(self, name)
+		}
+		switch {
+		case conflict == nil:
+			share.Record.Models = append(share.Record.Models, name)
+		case conflict.Kind == StandsBy:
+			share.Record.Standby = append(share.Record.Standby, name)
+		}
+		if share.Conflict == nil {
+			share.Conflict = conflict
+		}
+	}
+	return share
+}
+
+func (c *claimant) isDefault() bool { return slices.Contains(c.Wants, Default) }
+
+// Planned is embedded in the output of package route, which cannot get further exported names.
+type Planned struct{ next *Record }
+
+// Plan returns a Planned with the next Record.
+func Plan(next Record) Planned { return Planned{&next} }
+
+func (p Planned) record() *Record { return p.next }
+
+// RecordOf returns status.host from the output of package route, or nil for an object without a gatewayRef.
+func RecordOf(output interface{ record() *Record }) *Record { return output.record() }

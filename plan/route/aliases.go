@@ -1,0 +1,44 @@
+package route
+
+import (
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// addAliases makes further names of the first model. It skips what admission rejects.
+func (in *Input) addAliases(aliases *[]string) {
+	if aliases == nil || len(in.Models) == 0 {
+		return
+	}
+	in.Models, in.aliases = slices.Clone(in.Models), reach.Aliases{}
+	for _, name := range *aliases {
+		if !slices.Contains(in.Models, name) {
+			in.Models, in.aliases[name] = append(in.Models, name), in.Models[0]
+		}
+	}
+}
+
+// keepServing adds names of the HTTPRoute that the spec has dropped. An alias keeps its model.
+func (in *Input) keepServing(names []string) {
+	if len(names) == 0 {
+		return
+	}
+	before, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is rewritten.
+	maps.DeleteFunc(before, func(alias, _ string) bool { return !slices.Contains(names, alias) })
+	maps.Copy(before, in.aliases)
+	in.Models, in.aliases = slices.Concat(in.Models, names), before
+}
+
+// setAliases records which of the names that the HTTPRoute matches are aliases.
+func setAliases(r *gatewayv1.HTTPRoute, in Input) {
+	matched := maps.Clone(in.aliases)
+	maps.DeleteFunc(matched, func(alias, _ string) bool { return !slices.Contains(in.Models, alias) })
+	if delete(r.Annotations, reach.AnnotationAliases); len(matched) > 0 {
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationAliases, matched.String())
+	}
+}
