@@ -165,7 +165,8 @@ func setupRoleScaling(mgr ctrl.Manager, opts Options, capabilities *Capabilities
 }
 
 func roleReplicasChanged(before, after *workloadv1alpha1.ModelServing) bool {
-	return before.UID != after.UID || before.Generation != after.Generation || !slices.Equal(before.Status.Roles, after.Status.Roles)
+	return before.UID != after.UID || before.Generation != after.Generation ||
+		before.Status.ServingReplicas != after.Status.ServingReplicas || !slices.Equal(before.Status.Roles, after.Status.Roles)
 }
 
 // enqueueScaled enqueues the ModelServing of an adapter.

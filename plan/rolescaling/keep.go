@@ -16,17 +16,19 @@ import (
 //
 // An update may set the number that the adapter asks for, and raise it to minRoleReplicas.
 func Keep(ms, old *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleScalingAdapter) (changes []Change, warnings []string) {
-	for _, d := range Compute(ms, adapters) {
-		// With Initial, the adapter has no number yet, and must not start from one that an apply has reset.
-		if d.Change == nil && d.Initial == nil {
-			continue
-		}
+	// The number that an adapter asks for depends on the one that the role has, and on the groups that serve.
+	stored := *ms
+	stored.Status, stored.Spec.Template.Roles = old.Status, old.Spec.Template.Roles
+	for _, d := range Compute(&stored, adapters) {
 		role := d.Adapter.Spec.Role
-		i, before := roleIndex(ms, role), roleIndex(old, role)
-		if before < 0 {
+		i := roleIndex(ms, role)
+		if i < 0 || d.Ready.Reason != gangwayv1alpha1.ReasonScaled {
 			continue
 		}
-		sent, kept := ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1), ptr.Deref(old.Spec.Template.Roles[before].Replicas, 1)
+		sent, kept := ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1), ptr.Deref(old.Spec.Template.Roles[roleIndex(old, role)].Replicas, 1)
+		if d.Change != nil && d.Change.To == sent {
+			continue
+		}
 		if gang := ms.Spec.Template.GangPolicy; gang != nil {
 			kept = max(kept, min(sent, gang.MinRoleReplicas[role]))
 		}

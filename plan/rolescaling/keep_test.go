@@ -41,3 +41,13 @@ func TestKeep(t *testing.T) {
 		}
 	}
 }
+
+// One apply adds a group, and has the number that the role gets once that serves.
+func TestKeepWhileAnAddedGroupLoads(t *testing.T) {
+	ms, old := twoRoles(3), twoRoles(2)
+	old.Status.ServingReplicas, ms.Spec.Template.Roles[1].Replicas = 2, ptr.To[int32](2)
+	changes, _ := rolescaling.Keep(ms, old, []gangwayv1alpha1.RoleScalingAdapter{adapter("a", "decode", ptr.To[int32](6))})
+	if len(changes) != 1 || changes[0].To != 3 {
+		t.Errorf("changes: %+v, want one to 3 replicas", changes)
+	}
+}

@@ -4,7 +4,8 @@
 // An autoscaler multiplies the number of Pods that a selector matches by their load. These are the entry Pods of all
 // ServingGroups, so an adapter counts role replicas in all ServingGroups together. The spec of a ModelServing has the
 // number for each ServingGroup. It is rounded up: with a lower number, the load would stay above the target of the
-// autoscaler.
+// autoscaler. It falls only as far as the groups that serve can make up for, so a group that still loads takes nothing
+// from the others.
 package rolescaling
 
 import (
@@ -101,16 +102,22 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 		d.ready(gangwayv1alpha1.ReasonScaledToZero, "ModelServing %q has no ServingGroup; role %q is scaled when it has one", ms.Name, spec.Role)
 		return
 	}
-	wanted := now
+	wanted, later := now, now
 	if spec.Replicas == nil {
 		d.Initial = ptr.To(int32(min(groups*int64(now), math.MaxInt32)))
 	} else {
-		wanted = int32((int64(*spec.Replicas) + groups - 1) / groups)
+		spread := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
+		serving := cmp.Or(int64(ms.Status.ServingReplicas), groups)
+		later = spread(groups)
+		wanted = max(later, min(now, spread(serving)))
 	}
 	if wanted != now {
 		d.Change = &Change{Role: spec.Role, Index: i, From: now, To: wanted}
 	}
 	d.ready(gangwayv1alpha1.ReasonScaled, "replicas of role %q in each ServingGroup: %d", spec.Role, wanted)
+	if later != wanted {
+		d.Ready.Message += fmt.Sprintf(", and %d when all %d ServingGroups serve", later, groups)
+	}
 }
 
 // Reject replaces the condition because the API server has rejected the change.

@@ -3,6 +3,7 @@ package rolescaling_test
 import (
 	"fmt"
 	"math"
+	"strings"
 	"testing"
 	"time"
 
@@ -170,5 +171,33 @@ func TestReject(t *testing.T) {
 	want := `a decode[1]:3->1 current=3 False UpdateRejected: role "decode" keeps 3 replicas in each ServingGroup instead of 1: minRoleReplicas is 2`
 	if got := describe(d); got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
+	}
+}
+
+// Two groups serve with 3 replicas of decode each.
+func TestOnlyServingGroupsTakeReplicasFromOthers(t *testing.T) {
+	for name, tt := range map[string]struct {
+		groups, serving, asked int32
+		want                   string
+	}{
+		"an added group loads":      {3, 2, 6, "3, and 2 when all 3 ServingGroups serve"},
+		"it serves":                 {3, 3, 6, "2"},
+		"one of four added serves":  {6, 3, 6, "2, and 1 when all 6 ServingGroups serve"},
+		"the autoscaler wants less": {4, 2, 4, "2, and 1 when all 4 ServingGroups serve"},
+		"the autoscaler wants more": {3, 2, 12, "4"},
+		"a group has failed":        {2, 1, 6, "3"},
+		"a surge serves":            {2, 3, 6, "3"},
+		"none serves":               {3, 0, 6, "2"},
+	} {
+		ms := twoRoles(tt.groups)
+		ms.Status.ServingReplicas = tt.serving
+		d := rolescaling.Compute(ms, []gangwayv1alpha1.RoleScalingAdapter{adapter("a", "decode", &tt.asked)})[0]
+		replicas := int32(3)
+		if d.Change != nil {
+			replicas = d.Change.To
+		}
+		if !strings.HasSuffix(d.Ready.Message, ": "+tt.want) || !strings.HasPrefix(tt.want, fmt.Sprint(replicas)) {
+			t.Errorf("%s: %s, want %s", name, describe(d), tt.want)
+		}
 	}
 }

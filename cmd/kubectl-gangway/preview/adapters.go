@@ -33,30 +33,41 @@ func (p *planner) followAdapters(ctx context.Context, result *applied) error {
 		return err
 	}
 	if result.before != nil && result.before.GetUID() == manifestUID {
-		if err := scaleRoles(result.before, all); err != nil {
+		if _, err := scaleRoles(result.before, 0, all); err != nil {
 			return err
 		}
 	}
-	if result.before != nil && result.unchecked {
-		ms, old, err := typed[workloadv1alpha1.ModelServing](*result)
-		if err != nil {
-			return err
+	ms, old, err := typed[workloadv1alpha1.ModelServing](*result)
+	if err != nil {
+		return err
+	}
+	serving := int32(0)
+	if old != nil {
+		if old.UID == manifestUID {
+			old.Status.ServingReplicas = ptr.Deref(old.Spec.Replicas, 1)
 		}
+		serving = old.Status.ServingReplicas
+	}
+	if old != nil && result.unchecked {
 		kept, warnings := rolescaling.Keep(ms, old, all)
 		result.warnings = append(result.warnings, warnings...)
 		if err := setReplicas(result.after, kept); err != nil {
 			return err
 		}
 	}
-	return scaleRoles(result.after, all)
+	later, err := scaleRoles(result.after, serving, all)
+	result.warnings = append(result.warnings, later...)
+	return err
 }
 
-// scaleRoles sets the numbers that the adapters ask for, except those that the validating webhook rejects.
-func scaleRoles(obj *unstructured.Unstructured, all []gangwayv1alpha1.RoleScalingAdapter) error {
+// scaleRoles sets the numbers that the adapters ask for, except those that the validating webhook rejects. It
+// describes the changes that wait for more groups to serve.
+func scaleRoles(obj *unstructured.Unstructured, serving int32, all []gangwayv1alpha1.RoleScalingAdapter) (later []string, err error) {
 	ms, _, err := typed[workloadv1alpha1.ModelServing](applied{after: obj})
 	if err != nil {
-		return err
+		return nil, err
 	}
+	ms.Status.ServingReplicas = serving
 	var accepted []rolescaling.Change
 	for _, d := range rolescaling.Compute(ms, all) {
 		if d.Change == nil {
@@ -68,7 +79,13 @@ func scaleRoles(obj *unstructured.Unstructured, all []gangwayv1alpha1.RoleScalin
 			ms, accepted = scaled, append(accepted, *d.Change)
 		}
 	}
-	return setReplicas(obj, accepted)
+	ms.Status.ServingReplicas = ptr.Deref(ms.Spec.Replicas, 1)
+	for _, d := range rolescaling.Compute(ms, all) {
+		if c := d.Change; c != nil && serving > 0 && serving < ms.Status.ServingReplicas && c.To < c.From {
+			later = append(later, fmt.Sprintf("when all ServingGroups serve, RoleScalingAdapter %q lowers the replicas of role %q in each from %d to %d", d.Adapter.Name, c.Role, c.From, c.To))
+		}
+	}
+	return later, setReplicas(obj, accepted)
 }
 
 // setReplicas changes the ModelServing that the changes were computed for.
