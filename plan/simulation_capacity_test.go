@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/utils/ptr"
 
@@ -91,7 +92,7 @@ func (sim *simulation) liveCapacity() capacity {
 }
 
 // expect checks a number in a script: "serving N" groups, or "ready|pods|requests|restarted N [TEXT]" Pods with a text in their name
-// or image.
+// or image, "updated N" groups in the status, "condition 0|1 TYPE REASON", or "events N TEXT" so far.
 func (sim *simulation) expect(f []string) {
 	got := 0
 	for _, p := range sim.ownedPods() {
@@ -101,8 +102,21 @@ func (sim *simulation) expect(f []string) {
 			got++
 		}
 	}
-	if f[0] == "serving" {
+	switch st := &sim.modelServing().Status; f[0] {
+	case "serving":
 		got = len(sim.liveCapacity().serving)
+	case "updated":
+		got = int(st.UpdatedReplicas)
+	case "condition":
+		if c := meta.FindStatusCondition(st.Conditions, f[2]); c != nil && c.Reason == f[3] {
+			got = 1
+		}
+	case "events":
+		for _, e := range sim.events {
+			if strings.Contains(e.Reason+" "+e.Message, strings.Join(f[2:], " ")) {
+				got++
+			}
+		}
 	}
 	if got != number(f[1]) {
 		sim.violate("expected %s, but there are %d", strings.Join(f, " "), got)

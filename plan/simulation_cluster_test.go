@@ -67,6 +67,7 @@ type simulation struct {
 	plannedFor *workloadv1alpha1.ModelServing
 	groups     map[int]*groupRecord
 	decisions  map[string]decision
+	events     []action.Event
 	violation  error
 	// clockStopped: run does not wait until the manager wants the next pass.
 	clockStopped bool

@@ -282,6 +282,7 @@ func (m *manager) doWrite(n int, fault string) {
 		if !m.writeStatus(final, fault) {
 			return
 		}
+		m.sim.events = append(m.sim.events, p.plan.Events...)
 	}
 	m.advance()
 }

@@ -40,6 +40,7 @@ import (
 //	sicken POD                  the Pod is not Ready from now on
 //	evict POD                   the webhook is asked for an eviction; a later "delete" carries it out
 //	expect serving N, expect ready|pods|requests|restarted N [TEXT]  check the number of groups, or of Pods with TEXT in name or image
+//	expect updated N, expect condition 0|1 TYPE REASON, expect events N TEXT  check the status and the Events
 //	start|ready|unready|restart|fail|crashloop|hang|unhang|terminated|delete POD
 //	cost POD N                  set the deletion cost
 //	label POD KEY VALUE         another client changes a label of Gangway; "-" deletes it

@@ -338,8 +338,12 @@ func (x *explanation) conditions() []Finding {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)
 	}
-	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress); c != nil && c.Reason == workloadv1alpha1.ReasonRolloutStalled {
+	switch c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress); {
+	case c == nil:
+	case c.Reason == workloadv1alpha1.ReasonRolloutStalled:
 		add(Finding{State: "rollout without progress", Why: []string{c.Message}, Advice: problems[c.Reason].advice})
+	case c.Reason == workloadv1alpha1.ReasonScaledToZero:
+		add(Finding{State: "rollout frozen at zero", Why: []string{c.Message}, Advice: "scale up, or change the template again to end this rollout"})
 	}
 	if c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady); c != nil &&
 		(c.Reason == workloadv1alpha1.ReasonVolcanoNotInstalled || c.Reason == workloadv1alpha1.ReasonPodGroupsNotServed) {

@@ -105,6 +105,22 @@ func TestModelServing(t *testing.T) {
 				  next: waits for the eviction from node node-0, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
 			`,
 		},
+		"a rollout is frozen at zero": {
+			ms: model(2, 1),
+			change: func(f *fixture.Fixture) {
+				f.SetImage("registry.example/llm:2")
+				f.Reconcile()
+				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "0")
+				f.Reconcile()
+				f.Reconcile()
+			},
+			want: `
+				ModelServing "ms" is Ready: spec.replicas is 0 and no Pods are left
+				ModelServing ms: rollout frozen at zero
+				  why: 0 of 0 ServingGroups have revision ms-HASH; the rollout continues when there are ServingGroups
+				  advice: scale up, or change the template again to end this rollout
+			`,
+		},
 		"an in-place update waits for the restart": {
 			ms: model(1, 1),
 			change: func(f *fixture.Fixture) {

@@ -43,6 +43,7 @@ func TestModelWakesAsItFellAsleep(t *testing.T) {
 	}{
 		"after a rollout":         {serving(2), true},
 		"with a canary":           {serving(3).Partition("2"), true},
+		"with a share":            {serving(4).Partition("50%"), true},
 		"with a canary of a role": {roleCanary, false},
 		"during a paused rollout": {serving(2).Paused(true), false},
 	} {

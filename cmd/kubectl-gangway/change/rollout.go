@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -28,7 +29,11 @@ func describeRollout(ms *workloadv1alpha1.ModelServing) string {
 		return fmt.Sprintf("the partition protects all %s from the rollout", count(replicas, "ServingGroup"))
 	}
 	text := "Gangway replaces " + count(replicas, "ServingGroup")
-	if limits.Partition > 0 {
+	switch {
+	case limits.Partition == 0:
+	case ms.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition.Type == intstr.String:
+		text = fmt.Sprintf("the partition keeps %s at the current revision, and Gangway replaces the others", count(limits.Partition, "ServingGroup"))
+	default:
 		text = fmt.Sprintf("Gangway replaces the ServingGroups from number %d, and the partition protects the others", limits.Partition)
 	}
 	switch unavailable := min(limits.MaxUnavailable, replicas-limits.Partition); unavailable {

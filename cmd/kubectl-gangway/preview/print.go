@@ -200,6 +200,8 @@ func whyOutdated(f *forecast.Forecast) string {
 		return "the partition keeps the others at an earlier revision"
 	case c.Reason == workloadv1alpha1.ReasonRolloutPaused:
 		return "the rollout is paused"
+	case c.Reason == workloadv1alpha1.ReasonScaledToZero:
+		return "the rollout waits for a role that is scaled to zero"
 	case len(f.WaitsFor) > 0:
 		return "the rollout waits for " + strings.Join(f.WaitsFor, " and ")
 	default:

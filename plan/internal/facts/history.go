@@ -4,6 +4,7 @@ import (
 	"maps"
 	"math"
 	"slices"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 
@@ -31,7 +32,7 @@ func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerR
 	if h.Update, h.IsNew, h.CollisionCount, err = revision.Resolve(ms, h.Objects); err != nil {
 		return h, err
 	}
-	if old := h.previousUpdate(); old != nil && old != h.Update && old.Revision == h.Update.Revision {
+	if old := h.named(h.Update.Name); old != nil && old != h.Update && old.Revision == h.Update.Revision {
 		was := revision.RecordedReplicas(old)
 		h.Rescaled = revision.RecordedReplicas(h.Update)
 		maps.DeleteFunc(h.Rescaled, func(role string, n int32) bool { had, known := was[role]; return !known || had == n })
@@ -42,18 +43,26 @@ func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerR
 // IsStored reports whether no revision has anything left to inherit.
 func (h *History) IsStored() bool { return slices.Equal(h.Stored, h.Objects) }
 
-// previousUpdate returns the update revision as the previous reconciliation left it; nil if it is new.
-func (h *History) previousUpdate() *appsv1.ControllerRevision {
-	if i := slices.IndexFunc(h.Objects, func(o *appsv1.ControllerRevision) bool { return o.Name == h.Update.Name }); i >= 0 {
+// named returns a revision as the previous reconciliation left it; nil if it is new.
+func (h *History) named(name string) *appsv1.ControllerRevision {
+	if i := slices.IndexFunc(h.Objects, func(o *appsv1.ControllerRevision) bool { return o.Name == name }); i >= 0 {
 		return h.Objects[i]
 	}
 	return nil
 }
 
+// Created returns when a ControllerRevision was created; zero if it does not exist.
+func (h *History) Created(name string) time.Time {
+	if o := h.named(name); o != nil {
+		return o.CreationTimestamp.Time
+	}
+	return time.Time{}
+}
+
 // PreviousReplicas returns how many replicas of a role the spec had in the previous reconciliation; math.MaxInt when that
 // is unknown.
 func (h *History) PreviousReplicas(role string) int {
-	if old := h.previousUpdate(); old != nil {
+	if old := h.named(h.Update.Name); old != nil {
 		if n, known := revision.RecordedReplicas(old)[role]; known {
 			return int(n)
 		}
@@ -81,14 +90,6 @@ func (m *Model) IsUpdated(r *state.Replica) bool {
 // Newer returns the later of two revisions, which may be nil.
 func Newer(a, b *state.Revision) *state.Revision {
 	if a == nil || b != nil && b.Number > a.Number {
-		return b
-	}
-	return a
-}
-
-// Older is the opposite of Newer.
-func Older(a, b *state.Revision) *state.Revision {
-	if a == nil || b != nil && b.Number < a.Number {
 		return b
 	}
 	return a

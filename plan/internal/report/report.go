@@ -41,8 +41,9 @@ func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {
 		Available:    o.StaysAvailable(g), Serving: o.Serves(g), Settled: g.Serving && o.IsSettled(g),
 		ToDelete: g.Gone, PendingRecovery: g.Recovery.Pending,
 	}
-	if g.Wanted && o.HasNoReplicas(o.Update) && g.Target() != o.Update {
-		out.Outdated = true // It has no Pods to show that.
+	if g.Wanted && o.HasNoReplicas(o.Update) {
+		// No Pods show its revision, so it counts as updated only while there is no other one.
+		out.Outdated = out.Outdated || g.Target() != o.Update || o.Trial.Fallback != nil
 	}
 	if g.Target() == nil {
 		out.PendingRecovery = fmt.Sprintf("its ControllerRevision %s does not exist or is invalid, so that no Pods can be created in the group; allow the rollout to replace the group (partition, paused)", out.RevisionName)

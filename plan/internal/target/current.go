@@ -5,7 +5,6 @@ import (
 	"iter"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -44,16 +43,27 @@ func (m *Model) findCurrent(role, name string) *state.Revision {
 				return named
 			case !g.outdated, matches(role, own, m.Update):
 			case r.Available && g.Serving:
-				working = facts.Older(working, own)
+				working = m.firstCreated(working, own)
 			default:
-				oldest = facts.Older(oldest, own)
+				oldest = m.firstCreated(oldest, own)
 			}
 		}
 	}
 	if hasRole(named, role) {
 		return cmp.Or(working, named)
 	}
-	return cmp.Or(facts.Older(oldest, working), m.Update)
+	return cmp.Or(m.firstCreated(oldest, working), m.Update)
+}
+
+// firstCreated returns the older of two revisions, which may be nil. Their numbers do not show that after a rollback.
+func (m *Model) firstCreated(a, b *state.Revision) *state.Revision {
+	if a == nil || b == nil || a == b {
+		return cmp.Or(a, b)
+	}
+	if cmp.Or(m.History.Created(a.Name).Compare(m.History.Created(b.Name)), cmp.Compare(a.Number, b.Number)) < 0 {
+		return a
+	}
+	return b
 }
 
 // NextCurrent returns the current revision of a role or, with "", of the groups for the new status; nil if it has none.

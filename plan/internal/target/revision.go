@@ -80,23 +80,30 @@ func (m *Model) aimStandIn(u, drained *Unit) {
 // protectShare protects the lowest units with the current revision. If these are too few, it adds units without Pods, last
 // those that had the update revision. It never takes the update revision from Pods.
 func protectShare[T member](m *Model, p *Pool, units []T, counts func(*Unit) bool) {
-	for _, u := range units {
-		u.unit().Protected = false
-	}
-	left, rolling := p.Limits.Partition, m.current[p.Role] != m.Update
-	for _, takes := range [...]func(*Unit) bool{
-		m.hasCurrent,
-		func(u *Unit) bool { return rolling && !u.pinned && !matches(p.Role, u.own, m.Update) },
-		func(u *Unit) bool { return rolling && !u.pinned },
-	} {
+	left, withdrawn := p.Limits.Partition, 0
+	protect := func(leave int, takes func(*Unit) bool) {
 		for _, e := range units {
-			if u := e.unit(); left > 0 && !u.Protected && !u.isExtra && counts(u) && takes(u) {
+			if u := e.unit(); left > leave && !u.Protected && !u.isExtra && counts(u) && takes(u) {
 				u.Protected = true
 				left--
 			}
 		}
 	}
-	p.LacksShare = rolling && left > 0
+	for _, e := range units {
+		u := e.unit()
+		if u.Protected = false; counts(u) && u.outdated && !m.hasCurrent(u) {
+			withdrawn++
+		}
+	}
+	protect(0, m.hasCurrent)
+	if m.current[p.Role] == m.Update {
+		return
+	}
+	// A surge only stands in for the units of a withdrawn revision, which fill the share when they are replaced.
+	leave := min(p.Surge, withdrawn)
+	protect(leave, func(u *Unit) bool { return !u.pinned && !matches(p.Role, u.own, m.Update) })
+	protect(leave, func(u *Unit) bool { return !u.pinned })
+	p.LacksShare = left > 0
 }
 
 // hasCurrent reports whether a unit has or had the current revision of a rollout. Outdated Pods of which that is not known
