@@ -7,9 +7,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// admitted returns the ranks of the tickets that the limiter has admitted since the last call, in the
+// wereAdmitted returns the ranks of the tickets that the limiter has admitted since the last call, in the
 // order of the tickets.
-func admitted(tickets []*ticket) []int {
+func wereAdmitted(tickets []*ticket) []int {
 	var ranks []int
 	for _, t := range tickets {
 		select {
@@ -30,7 +30,7 @@ func TestLimiterRaisesBoundAndAdmitsLowestRankFirst(t *testing.T) {
 		tickets = append(tickets, l.enqueue(rank))
 	}
 	var got [][]int
-	for inFlight := admitted(tickets); len(inFlight) > 0; inFlight = admitted(tickets) {
+	for inFlight := wereAdmitted(tickets); len(inFlight) > 0; inFlight = wereAdmitted(tickets) {
 		got = append(got, inFlight)
 		for range inFlight {
 			l.release(true)
@@ -48,7 +48,7 @@ func TestFailureDoesNotRaiseBound(t *testing.T) {
 	l := newLimiter(1, 4)
 	tickets := []*ticket{l.enqueue(0), l.enqueue(0), l.enqueue(0)}
 	for range tickets {
-		if got := admitted(tickets); len(got) != 1 {
+		if got := wereAdmitted(tickets); len(got) != 1 {
 			t.Fatalf("%d tickets are admitted in parallel, want 1", len(got))
 		}
 		l.release(false)

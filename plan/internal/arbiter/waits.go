@@ -165,7 +165,7 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			waits = append(waits, action.Wait{Reason: WaitEviction, RoleID: r.ID, For: []string{r.Relieves}})
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
-		case r.Protected && r.ActivePods > 0 && !o.Paused && r.Target() != o.Update:
+		case o.isKeptByPartition(r):
 			waits = append(waits, action.Wait{Reason: action.WaitPartition, RoleID: r.ID})
 		}
 	}
@@ -173,6 +173,10 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 		waits = append(waits, action.Wait{Reason: action.WaitQuota})
 	}
 	return waits
+}
+
+func (o *Outcome) isKeptByPartition(r *target.Replica) bool {
+	return r.Protected && r.ActivePods > 0 && !o.Paused && r.Target() != o.Update
 }
 
 func (g *Group) updateWaits(drain Drain) (waits []action.Wait) {

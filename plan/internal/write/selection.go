@@ -51,6 +51,15 @@ func (w *writer) servesAlone(r *state.Replica, rev *state.Revision) bool {
 	return w.o.Spec.GatewayRef != nil && r.Role == w.o.View.RequestRole && isAlone(rev) && isAlone(w.g.Target())
 }
 
+// awaitsReadiness reports whether a Pod that gets no requests yet has the label nevertheless.
+func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
+	if !w.servesAlone(r, w.o.Revisions.Get(p.Revision())) {
+		return false
+	}
+	_, restarts := p.RunsOldImage()
+	return !p.Updating || !restarts
+}
+
 // selectPods decides which Pods get requests. Groups are written in parallel, so Pods that still work lose their label only
 // after their successors have it.
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
@@ -142,6 +151,11 @@ func (w *writer) updateLabels() {
 	}
 }
 
+// stays reports whether a Pod is neither deleted nor about to get new images.
+func (w *writer) stays(r *state.Replica, p *state.Pod) bool {
+	return !p.Removing && !p.AwaitsImages && !w.g.Gone(r)
+}
+
 func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	id := children.Identity{
 		ModelServing: w.o.Name, Group: w.g.Name, Role: r.Role, RoleID: r.ID, Entry: p.Index == 0,
@@ -151,10 +165,8 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	if p.AwaitsImages {
 		id.Revision, id.RoleHash = "", "" // These labels change with the images.
 	}
-	serving, counted, stays := w.selection.serving[p], w.selection.counted[p], !p.Removing && !p.AwaitsImages && !w.g.Gone(r)
-	if _, restarts := p.RunsOldImage(); stays && !serving && !(p.Updating && restarts) {
-		serving = w.servesAlone(r, w.o.Revisions.Get(p.Revision()))
-	}
+	counted, stays := w.selection.counted[p], w.stays(r, p)
+	serving := w.selection.serving[p] || stays && w.awaitsReadiness(r, p)
 	switch {
 	case id.Entry && (serving != hasLabel(p, names.LabelServing) || stays && counted != hasLabel(p, names.LabelCounted)):
 		pod := id.Restore(p.Pod)
