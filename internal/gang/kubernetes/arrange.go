@@ -96,7 +96,9 @@ func (c *gangs) Arrange(g gang.Group) gang.Layout {
 		place.Waits = r.Template != nil && !r.Required && len(r.Active) == 0 && !requiredHaveNodes
 		all.count(g.Name, r, place)
 		place.Waits = place.Waits || place.Misplaced || place.Gang != "" && all.get(place.Gang).mustGoFirst()
-		layout.Places[r.ID] = place
+		if r.Template != nil || len(r.Active) > 0 {
+			layout.Places[r.ID] = place
+		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		c.addWrite(&layout, g.Name, name, all[name])

@@ -45,6 +45,8 @@ type cluster struct {
 	served  bool
 	// room is the number of Pods that fit.
 	room int
+	// stuck is the UID of a Pod that cannot stop.
+	stuck types.UID
 	// deletions are the reasons for which Pods were deleted.
 	deletions []string
 }
@@ -152,7 +154,7 @@ func (c *cluster) advance() {
 	c.objects = slices.DeleteFunc(slices.Clone(c.objects), func(o action.Object) bool {
 		switch o := o.(type) {
 		case *corev1.Pod:
-			return o.DeletionTimestamp != nil && (!isBound(o) || c.rand.IntN(3) > 0)
+			return o.DeletionTimestamp != nil && o.UID != c.stuck && (!isBound(o) || c.rand.IntN(3) > 0)
 		case *podGroup:
 			return o.DeletionTimestamp != nil && len(c.members(o.Name)) == 0
 		}
@@ -221,7 +223,7 @@ func (c *cluster) settle() {
 		if steps > 400 {
 			c.Fatalf("the plans do not end:\n%s", c.describe())
 		}
-		isTerminating := func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil }
+		isTerminating := func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil && p.UID != c.stuck }
 		if quiet++; c.reconcile() > 0 || slices.ContainsFunc(all[*corev1.Pod](c), isTerminating) {
 			quiet = 0
 		}

@@ -110,6 +110,25 @@ func TestDeletedPodGroupInUseHoldsUpNoRecovery(t *testing.T) {
 	c.expect(scheduled, required, optional)
 }
 
+// The scheduler counts a Pod that cannot stop, and its finalizer keeps the PodGroup.
+func TestPodThatCannotStop(t *testing.T) {
+	for policy, want := range map[workloadv1alpha1.RecoveryPolicy][]string{
+		"RoleRecreate":         {"m-0=4: a-0-0 b-0-1 b-1-0 b-1-1"},
+		"ServingGroupRecreate": {"m-0=3: b-0-1", "m-1=3: a-0-0 b-0-0 b-0-1"},
+	} {
+		ms := model().RecoveryPolicy(policy)
+		ms.Spec.Template.Roles[1].Replicas = ptr.To[int32](1)
+		c := newCluster(t, ms, 4)
+		c.settle()
+		c.stuck = c.pod("m-0-b-0-1").UID
+		c.delete(c.pod("m-0-b-0-1"))
+		c.expect(scheduled, want...)
+		if st := c.ms.Status; !meta.IsStatusConditionTrue(st.Conditions, workloadv1alpha1.ConditionReady) || len(st.Removals) > 0 {
+			t.Errorf("%s: something waits for the Pod: %+v", policy, st)
+		}
+	}
+}
+
 func TestRolloutChangesThePriority(t *testing.T) {
 	for _, strategy := range []workloadv1alpha1.RolloutStrategyType{workloadv1alpha1.ServingGroupRollingUpdate, workloadv1alpha1.RoleRollingUpdate} {
 		c := newCluster(t, model().Rollout(strategy), 5)

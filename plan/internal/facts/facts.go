@@ -61,6 +61,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	clock := &Clock{Now: now}
 	stuck := findStuck(&s, clock)
 	s.Revisions, s.Pods = history.Objects, stuck.without(s.Pods)
+	stuck.withoutGangs(&s)
 	progressing, gangs := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionProgressing), schedulers.Of(gang.Support(s.Gang))
 	m := &Model{
 		ModelServing: ms, View: memo.view(s, revisions), Clock: clock, Stuck: stuck,

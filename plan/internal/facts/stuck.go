@@ -8,6 +8,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/recovery"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -70,4 +72,17 @@ func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {
 		return pods
 	}
 	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil && slices.Contains(s.Pods, p) })
+}
+
+// withoutGangs leaves the deleted gangs that only these Pods keep out of a snapshot, which must be without the Pods.
+func (s *Stuck) withoutGangs(snapshot *state.Snapshot) {
+	if len(s.Pods) == 0 {
+		return
+	}
+	gangs := slices.DeleteFunc(schedulers.Gangs(snapshot.PodGroups, snapshot.Gang.Scheduler), func(o gang.Object) bool {
+		isMember := func(p *corev1.Pod) bool { return schedulers.APIOf(o).GangOf(p) == o.GetName() }
+		isKept := o.GetDeletionTimestamp() != nil && schedulers.StateOf(o).OutlivesDeletion
+		return isKept && slices.ContainsFunc(s.Pods, isMember) && !slices.ContainsFunc(snapshot.Pods, isMember)
+	})
+	snapshot.PodGroups, snapshot.Gang.Scheduler = schedulers.Store(gangs, snapshot.Gang.Scheduler)
 }

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -25,9 +26,9 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 	g.layout = &gang.Layout{}
 	for _, s := range m.Schedulers.All() {
 		if desired := m.gang(g, s); desired != nil {
-			g.addLayout(desired.Arrange(g.seenBy(s, true)))
+			g.addLayout(desired.Arrange(m.seenBy(g, s, true)))
 		} else if slices.ContainsFunc(g.Gangs, func(o gang.Object) bool { return s.IsGang(o) }) {
-			g.addLayout(s.Dissolve(m.ModelServing, g.seenBy(s, false)))
+			g.addLayout(s.Dissolve(m.ModelServing, m.seenBy(g, s, false)))
 		}
 	}
 	return g.layout
@@ -54,7 +55,7 @@ func (m *Model) Join(g *Group, r *Replica, pod *corev1.Pod) {
 }
 
 // seenBy describes a group to a scheduler. getsPods: new Pods with the name of that scheduler join its gangs.
-func (g *Group) seenBy(s gang.Scheduler, getsPods bool) gang.Group {
+func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 	describe := func(r *Replica, wanted bool) gang.Replica {
 		out := gang.Replica{ID: r.ID, Required: r.Priority == Required}
 		if wanted && getsPods && hasRole(r.target, r.Role) && r.target.Template.SchedulerName == s.SchedulerName() {
@@ -79,6 +80,11 @@ func (g *Group) seenBy(s gang.Scheduler, getsPods bool) gang.Group {
 			}
 			for _, r := range g.Surplus {
 				all = append(all, describe(r, false))
+			}
+			for _, pod := range m.Stuck.Pods { // The scheduler still counts them.
+				if pod.Labels[names.LabelGroup] == g.Name {
+					all = append(all, gang.Replica{ID: pod.Labels[names.LabelRoleID], Terminating: []*corev1.Pod{pod}})
+				}
 			}
 			return all
 		},
