@@ -88,6 +88,7 @@ func TestPodOnUnreachableNodeIsForceDeleted(t *testing.T) {
 	if err := env.client.Status().Update(context.Background(), node); err != nil {
 		t.Fatal(err)
 	}
+	env.catchUpWithNode()
 	env.advance(4*time.Minute, ms)
 	env.waitForCondition(ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonPodTerminating, "is stuck in Terminating", env.kubelet.Node)
 	env.expectKept(ms, before, "ms-0-decode")

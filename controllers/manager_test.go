@@ -99,6 +99,11 @@ func (env *managerEnv) cacheOptions() cache.Options {
 	env.Helper()
 	options := controllers.CacheOptions()
 	options.SyncPeriod = env.resync
+	transform := options.DefaultTransform
+	options.DefaultTransform = func(obj any) (any, error) {
+		env.clock.shiftDeletion(obj)
+		return transform(obj)
+	}
 	options.DefaultNamespaces = map[string]cache.Config{}
 	for _, ns := range env.namespaces {
 		options.DefaultNamespaces[ns] = cache.Config{}

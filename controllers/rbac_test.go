@@ -120,6 +120,7 @@ func TestManagerNeedsOnlyInstalledPermissions(t *testing.T) {
 	env.kubelet.Crash("ms-0-decode-0-0")
 	old := env.allPods(ms)["ms-0-decode-0-0"]
 	env.delete(&corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: env.kubelet.Node}})
+	env.catchUpWithNode()
 	env.pass(ms)
 	env.advance(time.Minute, ms)
 	env.waitForReplacement(old)

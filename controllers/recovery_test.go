@@ -286,6 +286,7 @@ func TestStalledRoleRecoveryRecreatesGroup(t *testing.T) {
 	t.Parallel()
 	env := newTestEnv(t)
 	ms := twoRoles(1).ProgressDeadlineSeconds(600).Obj()
+	ms.Spec.Template.Roles[1].EntryTemplate.Spec.TerminationGracePeriodSeconds = new(int64(3600)) // It is not stuck before that.
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
@@ -315,6 +316,7 @@ func TestPodOnDeletedNodeIsForceDeleted(t *testing.T) {
 	t.Parallel()
 	env := newTestEnv(t)
 	ms := twoRoles(1).Obj()
+	ms.Spec.Template.Roles[1].EntryTemplate.Spec.TerminationGracePeriodSeconds = new(int64(1200)) // It is not stuck before that.
 	env.create(ms)
 	env.waitForAvailable(ms, 1)
 	before := env.pods(ms)
@@ -332,6 +334,8 @@ func TestPodOnDeletedNodeIsForceDeleted(t *testing.T) {
 	if err := env.client.Delete(context.Background(), node); err != nil {
 		t.Fatal(err)
 	}
+	env.catchUpWithNode()
+	env.advance(11*time.Minute, ms)
 	env.waitForReplacement(before["ms-0-decode-0-0"])
 	env.waitForAvailable(ms, 1)
 	env.expectKept(ms, before, "ms-0-prefill")

@@ -7,6 +7,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -81,6 +82,17 @@ type testClock struct {
 	shift  atomic.Int64
 	passes atomic.Int64
 	frozen atomic.Pointer[time.Time]
+	// deletions has, by UID, the shift at which a Pod was first seen terminating.
+	deletions sync.Map
+}
+
+// shiftDeletion dates the deletion of a cached Pod by this clock. After an advance, its grace period would otherwise be
+// over at once.
+func (c *testClock) shiftDeletion(obj any) {
+	if pod, ok := obj.(*corev1.Pod); ok && pod.DeletionTimestamp != nil {
+		shift, _ := c.deletions.LoadOrStore(pod.UID, time.Duration(c.shift.Load()))
+		pod.DeletionTimestamp = &metav1.Time{Time: pod.DeletionTimestamp.Add(shift.(time.Duration))}
+	}
 }
 
 func (c *testClock) Now() time.Time {
@@ -103,6 +115,21 @@ func (env *testEnv) advance(d time.Duration, ms *workloadv1alpha1.ModelServing) 
 	env.catchUp(&corev1.Pod{})
 	env.clock.shift.Add(int64(d))
 	env.pass(ms)
+}
+
+// catchUpWithNode waits until the manager's cache has the node of the kubelet as it is, or lacks it, too.
+func (env *testEnv) catchUpWithNode() {
+	env.Helper()
+	gangwaytesting.Eventually(env, "the cache to show the node", func(ctx context.Context) error {
+		var live, cached corev1.Node
+		key := client.ObjectKey{Name: env.kubelet.Node}
+		env.must(client.IgnoreNotFound(env.client.Get(ctx, key, &live)))
+		env.must(client.IgnoreNotFound(env.manager.GetCache().Get(ctx, key, &cached)))
+		if cached.ResourceVersion != live.ResourceVersion {
+			return fmt.Errorf("it has version %q instead of %q", cached.ResourceVersion, live.ResourceVersion)
+		}
+		return nil
+	})
 }
 
 // create creates objects in the namespace of the test.

@@ -369,7 +369,7 @@ func (x *explanation) stuckPods() []Finding {
 	}
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods cannot stop", Why: []string{c.Message},
-		Advice: "they may hold GPUs, so Gangway does not force their deletion: restart the node, or remove the finalizer",
+		Advice: "they may hold GPUs, so Gangway does not force their deletion: repair or restart the node",
 	}}
 }
 

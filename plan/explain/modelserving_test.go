@@ -79,7 +79,7 @@ func TestModelServing(t *testing.T) {
 				ModelServing "ms" is not Ready: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
 				ModelServing ms: Pods cannot stop
 				  why: Pod "ms-0-a-0-0" is stuck in Terminating: the kubelet of node "node-0" has not stopped it; replacements get other names
-				  advice: they may hold GPUs, so Gangway does not force their deletion: restart the node, or remove the finalizer
+				  advice: they may hold GPUs, so Gangway does not force their deletion: repair or restart the node
 				ServingGroup ms-1: not available
 				  why: ServingGroup "ms-1": role replica a-0 is being recreated after a failure
 				  why: role replica a-0 was recreated 0s ago after a failure

@@ -35,7 +35,8 @@ type Stuck struct {
 func findStuck(s *state.Snapshot, clock *Clock) (stuck Stuck) {
 	var late []*corev1.Pod
 	for _, pod := range s.Pods {
-		if pod.DeletionTimestamp == nil {
+		// A grace period of 0 shows that the Pod has stopped, or was force deleted. Only a finalizer keeps it.
+		if pod.DeletionTimestamp == nil || ptr.Deref(pod.DeletionGracePeriodSeconds, 1) == 0 {
 			continue
 		}
 		if _, isForceDeleted := recovery.Stuck(pod, s.Nodes); !isForceDeleted && !clock.IsBefore(pod.DeletionTimestamp.Add(StopTime)) {

@@ -25,11 +25,7 @@ func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 	}
 	var causes []string
 	for _, p := range pods[:min(most, len(pods))] {
-		why := fmt.Sprintf("the kubelet of node %q has not stopped it", p.Spec.NodeName)
-		if len(p.Finalizers) > 0 {
-			why = "it still has the finalizers " + strings.Join(p.Finalizers, ", ")
-		}
-		causes = append(causes, fmt.Sprintf("Pod %q is stuck in Terminating: %s", p.Name, why))
+		causes = append(causes, fmt.Sprintf("Pod %q is stuck in Terminating: the kubelet of node %q has not stopped it", p.Name, p.Spec.NodeName))
 	}
 	if len(pods) > most {
 		causes = append(causes, fmt.Sprintf("%d more Pods are stuck", len(pods)-most))
