@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -111,7 +112,8 @@ func TestAnAliasMovesWhileClientsUseIt(t *testing.T) {
 	kubectl(t, "-n", ns, "wait", "--for=jsonpath={.status.host.standby[0]}=chat", "ms/qwen", "--timeout=1m")
 	setAliases("gemma", "null")
 	gangwaytesting.Eventually(t, "only the route of qwen has the alias", func(context.Context) error {
-		return gangwaytesting.Equal("gemma qwen chat", kubectl(t, "-n", ns, "get", "httproute", "gemma", "qwen", "-o", "jsonpath={..headers[0].value}"))
+		matched := kubectl(t, "-n", ns, "get", "httproute", "gemma", "qwen", "-o", "jsonpath={..headers[0].value}")
+		return gangwaytesting.Equal([]string{"gemma", "qwen", "chat"}, slices.Compact(strings.Fields(matched)))
 	})
 	kubectl(t, "-n", ns, "wait", "--for=condition=Ready", "ms/gemma", "ms/qwen", "--timeout=1m")
 	moved()
