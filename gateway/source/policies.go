@@ -1,6 +1,8 @@
 package source
 
 import (
+	"slices"
+
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -14,9 +16,13 @@ import (
 func newPolicies(s *Source) []*kind[client.Object] {
 	kinds := make([]*kind[client.Object], len(policies.Kinds))
 	for i, k := range policies.Kinds {
-		kinds[i] = newKind[client.Object](s, k.New(), k.CRD, specChanged)
+		kinds[i] = newKind[client.Object](s, k.New(), k.CRD, policyChanged)
 	}
 	return kinds
+}
+
+func policyChanged(before, now client.Object) bool {
+	return specChanged(before, now) || !slices.Equal(policies.GatewaysWithKeys(before), policies.GatewaysWithKeys(now))
 }
 
 // addPolicies is called after the routes were read, so that no route is translated without a policy that arrived before it.

@@ -102,3 +102,14 @@ func TestGatewayChangesOnlyTheParametersThatItsClassAllows(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheGatewaysInTheStatusOfKeysAreAChange(t *testing.T) {
+	before := &gangwayv1alpha1.TokenPolicy{Spec: gangwayv1alpha1.TokenPolicySpec{APIKeys: &gangwayv1alpha1.TokenPolicyKeys{}}}
+	served := before.DeepCopy()
+	served.Status.Ancestors = []gatewayv1.PolicyAncestorStatus{{AncestorRef: gatewayv1.ParentReference{Name: "llm"}}}
+	accepted := served.DeepCopy()
+	accepted.Status.Ancestors[0].Conditions = []metav1.Condition{{Type: "Accepted"}}
+	if gateway, condition := policyChanged(before, served), policyChanged(served, accepted); !gateway || condition {
+		t.Errorf("a new Gateway is a change: %t, and a new condition: %t", gateway, condition)
+	}
+}

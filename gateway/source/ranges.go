@@ -42,10 +42,15 @@ func (s *Source) addClusterRanges(r *translate.Resources) []netip.Prefix {
 	}
 	reported := reportedRanges(r, s.serviceCIDRs.objects(), s.nodes.objects())
 	all := slices.Clone(reported)
+	merged := map[string]string{} // The Gateways of a class share the work.
 	for _, values := range r.Parameters {
-		added := egress.ParseRanges(values[egress.ClusterParameter])
-		all = append(all, added...)
-		values[egress.ClusterParameter] = strings.Trim(fmt.Sprint(egress.Public(slices.Concat(reported, added))), "[]")
+		ofClass := values[egress.ClusterParameter]
+		if _, done := merged[ofClass]; !done {
+			added := egress.ParseRanges(ofClass)
+			all = append(all, added...)
+			merged[ofClass] = strings.Trim(fmt.Sprint(egress.Public(slices.Concat(reported, added))), "[]")
+		}
+		values[egress.ClusterParameter] = merged[ofClass]
 	}
 	return all
 }

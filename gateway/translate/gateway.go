@@ -39,6 +39,9 @@ type gateway struct {
 	// sorted are the served backends by name, or nil if they changed.
 	sorted  []backend
 	effects policyEffects
+	// rangesFilter was made from ranges, a value of the parameter clusterRanges.
+	ranges       string
+	rangesFilter ir.Filter
 }
 
 func (x *translation) newGateway(g *gatewayv1.Gateway) *gateway {

@@ -123,7 +123,10 @@ func (g *gateway) withClusterRanges(filters []ir.Filter, ranges string) []ir.Fil
 	if ranges == "" || !slices.ContainsFunc(filters, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
 		return filters
 	}
-	return g.withFilter(filters, newFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil))
+	if ranges != g.ranges { // There can be one for each node, and each change of an endpoint leads here.
+		g.ranges, g.rangesFilter = ranges, newFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil)
+	}
+	return g.withFilter(filters, g.rangesFilter)
 }
 
 // providerConfig relies on the CRD for valid durations.

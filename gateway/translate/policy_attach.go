@@ -74,15 +74,23 @@ func (x *translation) backendUsers() map[policyTarget][]*gateway {
 // attachPolicy returns the status of a policy: an entry for each target that no Gateway serves, then one for each Gateway.
 func (x *policyPass) attachPolicy(p *policy) []gatewayv1.PolicyAncestorStatus {
 	var ancestors []gatewayv1.PolicyAncestorStatus
-	problems := map[*gateway]policyProblem{}
+	problems, former := map[*gateway]policyProblem{}, map[*gateway]policyProblem{}
 	for i, ref := range p.refs {
 		gateways := x.gatewaysOf(ref.policyTarget)
 		if len(gateways) == 0 && !p.standard && !slices.Contains(p.refs[:i], ref) {
 			ancestors = append(ancestors, x.ancestor(p, ref.reference(), x.resultOf(p, types.NamespacedName{}), x.notServed(p, i)))
+			for _, g := range x.keepKeys(p) {
+				former[g] = x.notServed(p, i)
+			}
 		}
 		for _, g := range gateways {
 			problem := x.attachTarget(p, i, g)
 			problems[g] = cmp.Or(problems[g], problem)
+		}
+	}
+	for g, problem := range former {
+		if _, serves := problems[g]; !serves {
+			problems[g] = problem
 		}
 	}
 	for _, g := range slices.SortedFunc(maps.Keys(problems), func(a, b *gateway) int {
@@ -91,6 +99,18 @@ func (x *policyPass) attachPolicy(p *policy) []gatewayv1.PolicyAncestorStatus {
 		ancestors = append(ancestors, x.ancestor(p, gatewayReference(g.name), x.resultOf(p, g.name), problems[g]))
 	}
 	return ancestors
+}
+
+// keepKeys leaves the keys of a policy whose target is gone with the Gateways that had them, and returns those. Clients
+// still send them, and could reach another team. Other Gateways must not learn their hashes.
+func (x *policyPass) keepKeys(p *policy) (former []*gateway) {
+	for _, name := range policies.GatewaysWithKeys(p.Object) {
+		if g := x.gateways[name]; g != nil {
+			x.effects[g].filters = append(x.effects[g].filters, x.resultOf(p, name).filters...)
+			former = append(former, g)
+		}
+	}
+	return former
 }
 
 // attachTarget adds the effect on one target, and returns why the policy does not apply to it.

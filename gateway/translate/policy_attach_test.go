@@ -104,6 +104,51 @@ func TestPoliciesOfRoutes(t *testing.T) {
 	}
 }
 
+// Clients keep sending their keys after their model is deleted, and the default of the host can be another team's.
+func TestAGatewayKeepsTheKeysOfATargetThatIsGone(t *testing.T) {
+	r, p := largeCluster(2, 1), guard("a", "certificate", "HTTPRoute/route-0")
+	r.Secrets = readResources(t, "testdata/cluster.yaml").Secrets
+	knowsKeys := func() bool {
+		r.Policies = []metav1.Object{p}
+		result := New(Options{ControllerName: controllerName}).Translate(r)
+		p.Status.Ancestors = result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, nameOf(p)}]
+		return slices.ContainsFunc(result.Snapshots[largeGateway].Filters, func(f ir.Filter) bool { return f.Policy == "TokenPolicy/demo/a" })
+	}
+	served := knowsKeys()
+	r.HTTPRoutes = r.HTTPRoutes[1:]
+	if gone, later := knowsKeys(), knowsKeys(); !served || !gone || !later {
+		t.Errorf("the Gateway has the keys with the route: %t, without it: %t, and later: %t", served, gone, later)
+	}
+	if p.Status.Ancestors = nil; knowsKeys() {
+		t.Error("a Gateway gets the keys of a policy that it has never served")
+	}
+}
+
+// Nodes with public addresses come and go all the time.
+func TestAnotherRangeOfTheClusterTranslatesOnlyProviders(t *testing.T) {
+	r, translator := largeCluster(2, 1), New(Options{ControllerName: controllerName})
+	provider := &gangwayv1alpha1.AIService{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: "a"},
+		Spec:       gangwayv1alpha1.AIServiceSpec{Provider: "openai", Model: "m", Endpoint: "https://1.2.3.4"},
+	}
+	ref := &r.HTTPRoutes[0].Spec.Rules[0].BackendRefs[0]
+	ref.Group, ref.Kind, ref.Name = new(gatewayv1.Group("gangway.dev")), new(gatewayv1.Kind("AIService")), "a"
+	r.Policies = []metav1.Object{provider}
+	r.Parameters = map[types.NamespacedName]map[string]string{largeGateway: {}}
+	translator.Translate(r)
+	first := translator.last
+	for _, ranges := range []string{"1.2.3.5/32", "1.2.3.4/32", "1.2.3.6/32", "1.2.3.7/32", ""} {
+		r.Parameters = map[types.NamespacedName]map[string]string{largeGateway: {"clusterRanges": ranges}}
+		got, want := translator.Translate(r), New(Options{ControllerName: controllerName}).Translate(r)
+		if diff := cmp.Diff(want, got); diff != "" || translator.last != first {
+			t.Errorf("%q: a full translation: %t\n%s", ranges, translator.last != first, diff)
+		}
+		if refused := strings.Contains(fmt.Sprint(got.Policies), "belongs to the cluster"); refused != (ranges == "1.2.3.4/32") {
+			t.Errorf("%q: the provider is refused: %t", ranges, refused)
+		}
+	}
+}
+
 func TestAChangeAmongManyRoutesTranslatesOnlyItsTargets(t *testing.T) {
 	r, translator := largeCluster(5000, 100), New(Options{ControllerName: controllerName})
 	all := guard("all", "", "Gateway/gateway")

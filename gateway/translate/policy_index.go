@@ -82,12 +82,13 @@ type policyIndex struct {
 
 // samePolicies compares what setPolicies reads.
 func samePolicies(a, b *Resources) bool {
-	return same(a.Policies, b.Policies) && same(a.BackendTLSPolicies, b.BackendTLSPolicies) && maps.Equal(a.Plugins, b.Plugins)
+	return same(a.Policies, b.Policies) && same(a.BackendTLSPolicies, b.BackendTLSPolicies) && maps.Equal(a.Plugins, b.Plugins) &&
+		maps.EqualFunc(a.Parameters, b.Parameters, maps.Equal)
 }
 
 // setPolicies replaces the policies and what only they depend on. Listeners and endpoints must not depend on any of it.
 func (i *index) setPolicies(r *Resources) {
-	i.plugins = r.Plugins
+	i.plugins, i.parameters = r.Plugins, r.Parameters
 	objects := appendObjects(slices.Clone(r.Policies), r.BackendTLSPolicies)
 	i.policies = policyIndex{byTarget: make(map[policyTarget][]*policy, len(objects)), byName: make(map[PolicyName]metav1.Object, len(objects))}
 	for _, o := range objects {

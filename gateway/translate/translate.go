@@ -21,6 +21,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -202,15 +203,15 @@ func (x *translation) finish() {
 	x.reportShadows()
 }
 
-// update changes the Result if r differs only in routes, policies, EndpointSlices and Pods, which change most often. It returns
-// false if more has to be translated.
+// update changes the Result if r differs only in routes, policies, EndpointSlices, Pods and the ranges of the cluster, which
+// change most often. It returns false if more has to be translated.
 func (x *translation) update(r *Resources) bool {
 	last := x.resources
 	if x.limited || !same(last.Services, r.Services) || !same(last.Gateways, r.Gateways) ||
 		!same(last.GatewayClasses, r.GatewayClasses) || !same(last.ReferenceGrants, r.ReferenceGrants) ||
 		!same(last.Namespaces, r.Namespaces) || !same(last.Secrets, r.Secrets) ||
 		!same(last.ConfigMaps, r.ConfigMaps) || !same(last.ListenerSets, r.ListenerSets) || !same(last.ServiceImports, r.ServiceImports) ||
-		!maps.EqualFunc(last.Parameters, r.Parameters, maps.Equal) ||
+		!maps.EqualFunc(last.Parameters, r.Parameters, sameButRanges) ||
 		!same(last.ModelServings, r.ModelServings) || !same(last.VLLMServices, r.VLLMServices) ||
 		!same(last.InferencePools, r.InferencePools) || !same(last.Revisions, r.Revisions) {
 		return false
@@ -250,6 +251,14 @@ func (x *translation) update(r *Resources) bool {
 	}
 	x.finish()
 	return true
+}
+
+// sameButRanges compares parameters. The ranges of the cluster change with its nodes, and concern only policies.
+func sameButRanges(a, b map[string]string) bool {
+	a, b = maps.Clone(a), maps.Clone(b)
+	delete(a, egress.ClusterParameter)
+	delete(b, egress.ClusterParameter)
+	return maps.Equal(a, b)
 }
 
 // difference returns what only one of two lists has.

@@ -4,6 +4,8 @@ package policies
 import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
@@ -57,6 +59,20 @@ func Read(o any) (*Kind, Fields) {
 		}
 	}
 	return nil, Fields{}
+}
+
+// GatewaysWithKeys returns the Gateways that, by its status, have the API keys of a policy.
+func GatewaysWithKeys(o metav1.Object) (names []types.NamespacedName) {
+	p, ok := o.(*gangwayv1alpha1.TokenPolicy)
+	if !ok || p.Spec.APIKeys == nil {
+		return nil
+	}
+	for _, a := range p.Status.Ancestors {
+		if ref := a.AncestorRef; ptr.Deref(ref.Kind, "Gateway") == "Gateway" {
+			names = append(names, types.NamespacedName{Namespace: string(ptr.Deref(ref.Namespace, "")), Name: string(ref.Name)})
+		}
+	}
+	return names
 }
 
 // Register adds Gangway's kinds to a scheme that lacks them. A control plane that cannot read them would leave routes open.
