@@ -2,6 +2,7 @@ package route
 
 import (
 	"cmp"
+	"slices"
 
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -36,6 +37,15 @@ func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
 		filter.AllowCredentials, filter.ExposeHeaders = new(true), listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
 	}
 	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
+}
+
+// corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.
+func corsHint(in Input) string {
+	hasFilters := func(r gatewayv1.HTTPRouteRule) bool { return len(r.Filters) > 0 }
+	if in.cors == nil || in.HTTPRoute != nil && slices.ContainsFunc(in.HTTPRoute.Spec.Rules, hasFilters) {
+		return ""
+	}
+	return "; if this lasts, its CRD refuses gatewayRef.cors: install Gateway API 1.5 or later, or remove the field"
 }
 
 // listOr converts a list, or the defaults if it is empty.

@@ -2,6 +2,7 @@ package route
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -30,5 +31,16 @@ func TestEachRuleHasTheCORSFilter(t *testing.T) {
 	f := corsFilters(&workloadv1alpha1.GatewayCORS{AllowOrigins: origins, AllowCredentials: true})[0].CORS
 	if !*f.AllowCredentials || !slices.Contains(f.ExposeHeaders, "Retry-After") {
 		t.Errorf("with credentials, got %+v", f)
+	}
+}
+
+// Their API server refuses the whole HTTPRoute, with an error that names neither the field nor the way out.
+func TestCRDsWithoutTheFilterAreReported(t *testing.T) {
+	in := readyInput(func(in *Input) { in.cors = &workloadv1alpha1.GatewayCORS{AllowOrigins: []string{"*"}} })
+	for route, want := range map[*gatewayv1.HTTPRoute]bool{nil: true, in.HTTPRoute: true, HTTPRoute(in): false} {
+		in.HTTPRoute = route
+		if c := Decide(in).Condition; strings.Contains(c.Message, "Gateway API 1.5") != want {
+			t.Errorf("got %+v, want the hint: %t", c, want)
+		}
 	}
 }

@@ -184,14 +184,14 @@ func routeActions(in Input) ([]action.Action, metav1.Condition) {
 	switch {
 	case in.HTTPRoute == nil:
 		return []action.Action{{Verb: action.Create, Object: HTTPRoute(in), Reason: reasonRoute}},
-			waiting("the HTTPRoute is being created; no Gateway controller has reported its status yet")
+			waiting("the HTTPRoute is being created; no Gateway controller has reported its status yet" + corsHint(in))
 	case in.HTTPRoute.DeletionTimestamp != nil:
 		return nil, waiting("the previous HTTPRoute is still being deleted")
 	}
 	updated, changed, specChanged := httpRouteUpdate(in, in.HTTPRoute)
 	ready := gatewayStatus(in, in.HTTPRoute)
 	if specChanged {
-		ready = waiting("the HTTPRoute is being updated; no Gateway controller has reported the status of the update yet")
+		ready = waiting("the HTTPRoute is being updated; no Gateway controller has reported the status of the update yet" + corsHint(in))
 	}
 	if lacksTimeouts(in) {
 		ready = waiting("the HTTPRoute does not have gatewayRef.timeouts yet; if this lasts, its CRD drops them: install Gateway API 1.2 or later")
