@@ -145,8 +145,10 @@ func TestModelsWithoutCORSFollowTheirEngine(t *testing.T) {
 	closed.Match.Headers = s.Tables[0].Hosts[0].Routes[0].Match.Headers
 	s.Tables[0].Hosts[0].Routes = append(s.Tables[0].Hosts[0].Routes, closed)
 	b = newBed(t, s)
-	if got := seenByPage(t, b, myPage, "OPTIONS /v1/models", "", askToSendIt); got != "200 authorization,content-type" {
-		t.Errorf("the preflight for a list that is not among the paths gets %s", got)
+	for path, want := range map[string]string{"/v1/models": "200 authorization,content-type", "/v1/models/plain": "200 authorization,content-type", "/v1/modelsx": "hidden"} {
+		if got := seenByPage(t, b, myPage, "OPTIONS "+path, "", askToSendIt); got != want {
+			t.Errorf("the preflight for %s, which is not among the paths, gets %s", path, got)
+		}
 	}
 }
 

@@ -112,7 +112,7 @@ func (e *exchange) preflight(r *http.Request) (*http.Response, error) {
 		delete(r.Header, routing.ModelHeader)
 	}
 	// The data plane serves the list of models also where their paths leave it out.
-	if least >= refusesPage && e.path == "/v1/models" {
+	if least >= refusesPage && bymodel.InList(e.path) {
 		if allowed := e.askEngine(r, e.host.models); allowed != nil {
 			return e.reply(http.StatusOK, allowed, ""), nil
 		}

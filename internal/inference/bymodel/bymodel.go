@@ -17,6 +17,8 @@ import (
 // Header has the model of a request, as in the Inference Extension.
 const Header = "X-Gateway-Model-Name"
 
+const listPath = "/v1/models"
+
 // maxName is the longest value that an HTTPRoute can match.
 const maxName = 4096
 
@@ -52,13 +54,28 @@ func (h Host) Applies(r *http.Request, path string) bool {
 
 // ListEntry reports whether a request is for the list of models, and for which entry. With the Header, it is for a server.
 func ListEntry(r *http.Request, path string) (entry string, asks bool) {
-	rest, found := strings.CutPrefix(path, "/v1/models")
 	isRead := r.Method == http.MethodGet || r.Method == http.MethodHead
-	if !found || !isRead || rest != "" && rest[0] != '/' || r.Header[Header] != nil {
+	if !isRead || !InList(path) || r.Header[Header] != nil {
 		return "", false
 	}
-	entry, _ = url.PathUnescape(strings.TrimPrefix(rest, "/")) // The path is canonical.
+	entry, _ = url.PathUnescape(strings.TrimPrefix(path[len(listPath):], "/")) // The path is canonical.
 	return entry, true
+}
+
+// InList reports whether a path is that of the list of models, or of an entry.
+func InList(path string) bool { return path == listPath || strings.HasPrefix(path, listPath+"/") }
+
+// PreflightPasses reports whether a browser sends its request after an answer with these headers. A preflight names no
+// model, so the data plane answers it if it passes with the CORS filter of any.
+func PreflightPasses(r *http.Request, answer http.Header) bool {
+	for name := range strings.SplitSeq(r.Header.Get("Access-Control-Request-Headers"), ",") {
+		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Headers"], name) {
+			return false
+		}
+	}
+	method := r.Header.Get("Access-Control-Request-Method")
+	safelisted := slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, method)
+	return answer["Access-Control-Allow-Origin"] != nil && (safelisted || httpguts.HeaderValuesContainsToken(answer["Access-Control-Allow-Methods"], method))
 }
 
 // List returns the Outcome of a request for an entry of the list, or for all of it.

@@ -8,12 +8,9 @@ import (
 	"context"
 	"maps"
 	"net/http"
-	"slices"
-	"strings"
 	"time"
 
-	"golang.org/x/net/http/httpguts"
-
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -36,7 +33,7 @@ func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 			continue
 		}
 		h := http.Header{"Vary": {"Origin"}}
-		if route.CORS.Apply(r, h); !permits(h, r) {
+		if route.CORS.Apply(r, h); h[allowOrigin] == nil || routing.IsPreflight(r) && !bymodel.PreflightPasses(r, h) {
 			continue
 		}
 		if h[allowCredentials] != nil {
@@ -47,21 +44,6 @@ func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 		}
 	}
 	return allowed
-}
-
-// permits reports whether a browser goes on after a response with these headers.
-func permits(h http.Header, r *http.Request) bool {
-	if h[allowOrigin] == nil || !routing.IsPreflight(r) {
-		return h[allowOrigin] != nil
-	}
-	for name := range strings.SplitSeq(r.Header.Get(requestHeaders), ",") {
-		if name = strings.TrimSpace(name); name != "" && !httpguts.HeaderValuesContainsToken(h[allowHeaders], name) {
-			return false
-		}
-	}
-	method := r.Header.Get(requestMethod)
-	safelisted := slices.Contains([]string{http.MethodGet, http.MethodHead, http.MethodPost}, method)
-	return safelisted || httpguts.HeaderValuesContainsToken(h["Access-Control-Allow-Methods"], method)
 }
 
 // AskEngine returns the headers with which an engine would let the page of a request read its response, or nil. The

@@ -167,7 +167,7 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 func (e *explanation) match(routes *routing.Routes) {
 	r := e.request
 	e.respond(http.StatusNotFound, "no route matches the request")
-	if e.readModel(routes) {
+	if e.answerPreflight(routes) || e.readModel(routes) {
 		return
 	}
 	chosen := routes.Match(r.Request, r.path)

@@ -46,6 +46,27 @@ func TestExplainModels(t *testing.T) {
 	)
 }
 
+func TestExplainPreflights(t *testing.T) {
+	s := newServer(t, Options{}, "testdata/pages.yaml")
+	const byModel, byEngine = "200 the CORS filter of demo/model allows", "0 no CORS filter allows"
+	for _, tc := range []struct{ url, origin, headers, want string }{
+		{"llm/v1/completions", "mine", "authorization", byModel},
+		{"llm/v1/realtime?model=unknown", "mine", "", byModel},
+		{"llm/closed", "mine", "", byModel},
+		{"llm/v1/completions", "mine", "x-other", byEngine},
+		{"llm/v1/completions", "other", "", byEngine},
+		{"llm/default", "default", "", "200 the CORS filter of demo/default allows"},
+		{"llm/default", "mine", "", "200 the CORS filter of demo/default does not allow"},
+		{"llm/closed", "other", "", "404 no route"},
+	} {
+		e := get[adminapi.Explanation](t, s, "/v1/explain?method=OPTIONS&header=Access-Control-Request-Method:POST&url="+tc.url+
+			"&header=Origin:https://"+tc.origin+"&header=Access-Control-Request-Headers:"+tc.headers).Items[0]
+		if got := fmt.Sprint(e.Status, " ", e.Result); !strings.HasPrefix(got, tc.want) {
+			t.Errorf("%v: got %s", tc, got)
+		}
+	}
+}
+
 func TestExplainClosedPaths(t *testing.T) {
 	s := newServer(t, Options{}, "testdata/paths.yaml")
 	explainAll(t, s, "testdata/explain-paths.txt",
