@@ -169,15 +169,17 @@ e2e-kind: kind-up ## End-to-end tests on a kind cluster; optional: RUN=TestName,
 
 bench: need-assets ## Benchmarks of the planner, of Pod creation, of admission and of the Gateway's translation
 	go test -run='^$$' -bench=. -skip=DataPlanes -benchmem ./plan ./gateway ./gateway/translate
-	hack/bench-release.sh cf839e0 ./plan BenchmarkCompute
 	go test -run='^$$' -bench=DataPlanes -benchtime=11x ./gateway
 	go test -run='^$$' -bench=. -benchtime=2000x ./webhooks
 	go test -run='^$$' -bench=. -benchtime=1x -timeout=60m ./controllers ./cmd/gangway ./cmd/gangway-gateway
 
+LAST_RELEASE := 1fbed3a
 .PHONY: bench-manager
-bench-manager: need-assets build ## Compare the CPU time and memory of the manager with those of cf839e0
-	@release=$$(hack/build-release.sh cf839e0); \
-	go test -vet=off -run='^$$' -bench=Cost -benchtime=1x -timeout=60m ./cmd/gangway -release="$$release/gangway" -checkout=$(CURDIR)/bin/gangway
+bench-manager: need-assets build ## Compare the planner, the forecast and the manager with the last release; optional: PODS=1000 for only that size
+	hack/bench-release.sh $(LAST_RELEASE) ./plan BenchmarkCompute
+	hack/bench-release.sh $(LAST_RELEASE) ./plan/forecast BenchmarkCoordinatedRoles 1
+	@release=$$(hack/build-release.sh $(LAST_RELEASE)); \
+	go test -vet=off -run='^$$' -bench='Cost/pods=$(or $(PODS),.*)$$' -benchtime=1x -timeout=60m ./cmd/gangway -release="$$release/gangway" -checkout=$(CURDIR)/bin/gangway
 
 .PHONY: bench-proxy
 bench-proxy: export PATH := $(PATH):/usr/sbin

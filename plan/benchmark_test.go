@@ -1,6 +1,7 @@
 package plan_test
 
 import (
+	"runtime"
 	"testing"
 	"time"
 
@@ -18,10 +19,11 @@ import (
 func BenchmarkCompute(b *testing.B) {
 	s, now := newLargeSnapshot(b, 1000)
 	b.ReportAllocs()
+	runtime.GC() // The garbage of the setup does not count.
+	defer gangwaytesting.ReportCPU(b, gangwaytesting.CPUTime())
 	for b.Loop() {
 		plan.Compute(s, now)
 	}
-	b.ReportMetric(float64(b.Elapsed().Milliseconds())/float64(b.N), "ms/pass")
 }
 
 // BenchmarkComputeSmallGroups measures a pass for 10,000 Pods in groups of 2.

@@ -8,7 +8,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -159,11 +158,11 @@ func TestLargeObjectIsValidatedInTime(t *testing.T) {
 			if !json.Valid([]byte(tc.object)) {
 				t.Fatal("the object is not JSON")
 			}
-			before := cpuTime(t)
+			before := gangwaytesting.CPUTime()
 			resp := post(t, handlers(t)[PathModelServing], []byte(review("UPDATE", tc.object, strings.Replace(tc.object, `"metadata":{`, `"metadata":{"labels":{"a":"b"},`, 1))))
 			// Code whose time grows with the square of the size would need minutes. The limit is far above the usual time,
 			// because other work on the machine also makes the CPU slower.
-			if took := cpuTime(t) - before; took > 4*responseTimeout {
+			if took := gangwaytesting.CPUTime() - before; took > 4*responseTimeout {
 				t.Errorf("took %v", took)
 			} else {
 				t.Logf("took %v", took)
@@ -174,15 +173,6 @@ func TestLargeObjectIsValidatedInTime(t *testing.T) {
 			}
 		})
 	}
-}
-
-func cpuTime(t *testing.T) time.Duration {
-	t.Helper()
-	var used syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &used); err != nil {
-		t.Fatal(err)
-	}
-	return time.Duration(used.Utime.Nano() + used.Stime.Nano())
 }
 
 // seeds returns the first bodies for fuzz tests: well-formed requests for each operation, and invalid ones.

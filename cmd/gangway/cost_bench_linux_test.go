@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -12,9 +13,14 @@ import (
 	"time"
 
 	"github.com/go-logr/logr"
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
+	"github.com/gangway-serving/gangway/config"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -23,7 +29,8 @@ var (
 	checkoutProgram = flag.String("checkout", "", "the manager of this checkout, for BenchmarkCost")
 )
 
-// BenchmarkCost compares the CPU time and the memory of two managers for a model with groups of 2 Pods.
+// BenchmarkCost compares the CPU time and the memory of two managers for a model with groups of 2 Pods. Both have default
+// flags but for the leader election, and the API server calls their webhooks.
 func BenchmarkCost(b *testing.B) {
 	if *releaseProgram == "" || *checkoutProgram == "" {
 		b.Skip("there is no -release or -checkout; run make bench-manager")
@@ -33,7 +40,7 @@ func BenchmarkCost(b *testing.B) {
 		var release map[string]float64
 		b.Run(fmt.Sprintf("pods=%d/release", 2*groups), func(b *testing.B) { release = measureCost(b, groups, *releaseProgram) })
 		b.Run(fmt.Sprintf("pods=%d/checkout", 2*groups), func(b *testing.B) {
-			checkout := measureCost(b, groups, *checkoutProgram, "--complete-pods")
+			checkout := measureCost(b, groups, *checkoutProgram)
 			for unit, was := range release {
 				b.ReportMetric(checkout[unit]/was, "ratio-"+unit)
 			}
@@ -41,17 +48,44 @@ func BenchmarkCost(b *testing.B) {
 	}
 }
 
-func measureCost(b *testing.B, groups int32, program string, args ...string) map[string]float64 {
+// startInstalled runs a manager as an installation does, but on local addresses. It returns the ID of the process when the
+// API server calls the Pod webhook in ns.
+func startInstalled(b *testing.B, api *gangwaytesting.APIServer, program, ns string) int {
+	address := gangwaytesting.FreeAddress(b)
+	must(b, api.Client.Create(b.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}}))
+	configurations, err := config.WebhookConfigurations(namespace)
+	must(b, err)
+	redirect := func(target *admissionregistrationv1.WebhookClientConfig, timeoutSeconds *int32) {
+		target.Service, target.URL = nil, ptr.To("https://"+address+*target.Service.Path)
+		*timeoutSeconds = 30 // On a busy machine, the controller would skip the webhook.
+	}
+	validating, mutating := configurations[0].(*validatingConfiguration), configurations[1].(*mutatingConfiguration)
+	for i := range validating.Webhooks {
+		redirect(&validating.Webhooks[i].ClientConfig, validating.Webhooks[i].TimeoutSeconds)
+	}
+	for i := range mutating.Webhooks {
+		redirect(&mutating.Webhooks[i].ClientConfig, mutating.Webhooks[i].TimeoutSeconds)
+	}
+	must(b, errors.Join(api.Client.Create(b.Context(), validating), api.Client.Create(b.Context(), mutating)))
+
+	manager := exec.CommandContext(b.Context(), program,
+		"--kubeconfig="+api.KubeConfig(b, "system:serviceaccount:"+namespace+":gangway", "system:masters"),
+		"--leader-elect=false", // On a busy machine, it would lose the Lease and exit.
+		"--webhook-host=127.0.0.1", "--webhook-bind-address="+address,
+		"--health-probe-bind-address="+gangwaytesting.FreeAddress(b), "--metrics-bind-address="+gangwaytesting.FreeAddress(b))
+	manager.Env = []string{} // Without the GOGC of the tests.
+	must(b, manager.Start())
+	b.Cleanup(func() { _ = manager.Wait() })
+	awaitPodResponse(b, api.Client, ns, "must be controlled by its ModelServing")
+	return manager.Process.Pid
+}
+
+func measureCost(b *testing.B, groups int32, program string) map[string]float64 {
 	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
 	must(b, err)
 	b.Cleanup(func() { must(b, api.Stop()) })
 	ns := api.Namespace(b, nil)
-	manager := exec.CommandContext(b.Context(), program, append(args,
-		"--kubeconfig="+api.KubeConfig(b, "gangway", "system:masters"), "--namespace="+ns, "--leader-elect=false",
-		"--webhook-bind-address="+gangwaytesting.FreeAddress(b), "--health-probe-bind-address="+gangwaytesting.FreeAddress(b), "--metrics-bind-address=0")...)
-	manager.Env = []string{} // Without the GOGC of the tests.
-	must(b, manager.Start())
-	b.Cleanup(func() { _ = manager.Wait() })
+	pid := startInstalled(b, api, program, ns)
 	kubelet := gangwaytesting.StartKubelet(b, api, ns, time.Now)
 
 	ms := gangwaytesting.MakeModelServing("llm").Replicas(0).Role(gangwaytesting.MakeRole("main").Workers(1).Port(8000).Obj()).Obj()
@@ -64,7 +98,7 @@ func measureCost(b *testing.B, groups int32, program string, args ...string) map
 			}
 			return gangwaytesting.Equal([]any{ms.Generation, available}, []any{ms.Status.ObservedGeneration, ms.Status.AvailableReplicas})
 		})
-		return idleCPU(b, manager.Process.Pid)
+		return idleCPU(b, pid)
 	}
 	must(b, api.Client.Create(b.Context(), ms))
 	started := cpuAt(0)
@@ -78,8 +112,8 @@ func measureCost(b *testing.B, groups int32, program string, args ...string) map
 	}
 	cost := map[string]float64{
 		"apply-ms": available - started, "change-ms": (changed - available) / changes,
-		"peak-MiB": procSum(b, manager.Process.Pid, "status", `VmHWM:\s+(\d+)`) / 1024,
-		"rest-MiB": procSum(b, manager.Process.Pid, "status", `VmRSS:\s+(\d+)`) / 1024,
+		"peak-MiB": procSum(b, pid, "status", `VmHWM:\s+(\d+)`) / 1024,
+		"rest-MiB": procSum(b, pid, "status", `VmRSS:\s+(\d+)`) / 1024,
 	}
 	for unit, value := range cost {
 		b.ReportMetric(value, unit)

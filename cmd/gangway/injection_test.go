@@ -57,7 +57,7 @@ func startInjector(t testing.TB, args ...string) *injector {
 		must(t, client.IgnoreNotFound(server.Client.Delete(context.Background(), in.configuration)))
 		must(t, server.Client.DeleteAllOf(context.Background(), &workloadv1alpha1.ModelServing{}, client.InNamespace(in.ns)))
 	})
-	in.awaitResponse(t, "must be controlled by its ModelServing")
+	awaitPodResponse(t, server.Client, in.ns, "must be controlled by its ModelServing")
 	return in
 }
 
@@ -71,12 +71,12 @@ func must(t testing.TB, err error) {
 // accepted is the response for a Pod that no webhook rejects.
 const accepted = "<nil>"
 
-// awaitResponse waits until the API server uses a changed configuration, which shows in its response to a Pod without an owner.
-func (in *injector) awaitResponse(t testing.TB, want string) {
+// awaitPodResponse waits until the API server uses a changed configuration, which shows in its response to a Pod without an owner.
+func awaitPodResponse(t testing.TB, c client.Client, ns, want string) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the response "+want, func(ctx context.Context) error {
-		got := fmt.Sprint(server.Client.Create(ctx, &corev1.Pod{
-			ObjectMeta: metav1.ObjectMeta{Namespace: in.ns, Name: "probe", Labels: map[string]string{names.LabelModelServing: "a", names.LabelGroup: "a-0"}},
+		got := fmt.Sprint(c.Create(ctx, &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "probe", Labels: map[string]string{names.LabelModelServing: "a", names.LabelGroup: "a-0"}},
 			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "a", Image: "a"}}},
 		}, client.DryRunAll))
 		if !strings.Contains(got, want) {
@@ -90,7 +90,7 @@ func (in *injector) redirect(t *testing.T, target, response string) {
 	t.Helper()
 	patch := fmt.Appendf(nil, `[{"op": "replace", "path": "/webhooks/0/clientConfig/url", "value": "https://%s"}]`, target)
 	must(t, server.Client.Patch(t.Context(), in.configuration, client.RawPatch("application/json-patch+json", patch)))
-	in.awaitResponse(t, response)
+	awaitPodResponse(t, server.Client, in.ns, response)
 }
 
 // createModel creates a ModelServing of two Pods, and checks that the first version that is stored of each is complete.
@@ -189,7 +189,7 @@ func TestOnlyOneModelWaitsForAWebhookThatHangs(t *testing.T) {
 
 	// Another attempt would now report another reason.
 	must(t, server.Client.Delete(t.Context(), in.configuration))
-	in.awaitResponse(t, accepted)
+	awaitPodResponse(t, server.Client, in.ns, accepted)
 	in.expectSkipped(t, "second", address)
 }
 

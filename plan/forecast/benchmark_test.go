@@ -23,6 +23,7 @@ func BenchmarkRollout(b *testing.B) {
 // BenchmarkCoordinatedRoles forecasts a rollout in which maxSkew makes roles of 1,000 and 500 replicas take turns.
 func BenchmarkCoordinatedRoles(b *testing.B) {
 	in := roleRollout(b, "role decode 1000 0", "role prefill 500 0", "coordination 10%")
+	defer gangwaytesting.ReportCPU(b, gangwaytesting.CPUTime())
 	for b.Loop() {
 		if f, err := forecast.Run(in); err != nil || len(f.Recreated) != 1500 {
 			b.Fatalf("%d Pods recreated, error %v", len(f.Recreated), err)
