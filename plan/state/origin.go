@@ -30,7 +30,7 @@ func (m member) couldBeOf(r *Revision) bool {
 	return r.hasRoleHash(m.role, m.RoleHash()) || (m.Revision() == r.Hash && r.Workers(m.role) >= 0)
 }
 
-func (m member) setOrigin(r *Revision) { m.origin = &origin{r.Hash, r.Template.RoleHashes[m.role]} }
+func (m member) setOrigin(r *Revision) { m.origin = origin{r.Hash, r.Template.RoleHashes[m.role]} }
 
 // hasRoleHash reports whether the role's template in the revision has that hash.
 func (r *Revision) hasRoleHash(role, roleHash string) bool {

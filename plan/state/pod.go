@@ -27,7 +27,7 @@ type Pod struct {
 	Updating, AwaitsImages bool
 
 	// origin is set in a View. It differs from the labels of the Pod if these are wrong.
-	origin *origin
+	origin origin
 }
 
 // IsTerminating reports whether the Pod is terminating or Gangway is deleting it.
@@ -38,7 +38,7 @@ func (p *Pod) IsDeletedExternally() bool { return p.DeletionTimestamp != nil && 
 
 // Revision returns the hash of the revision that the Pod was created from.
 func (p *Pod) Revision() string {
-	if p.origin != nil {
+	if p.origin != (origin{}) {
 		return p.origin.revision
 	}
 	return p.Labels[names.LabelRevision]
@@ -46,7 +46,7 @@ func (p *Pod) Revision() string {
 
 // RoleHash returns the hash of the role's template that the Pod was created from.
 func (p *Pod) RoleHash() string {
-	if p.origin != nil {
+	if p.origin != (origin{}) {
 		return p.origin.roleHash
 	}
 	return p.Labels[names.LabelRoleTemplateHash]

@@ -2,6 +2,7 @@ package state
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -91,13 +92,17 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	ms := s.ModelServing
 	removals, updates := indexRemovals(ms.Status.Removals), updatesByGroup(ms.Status.InPlaceUpdates)
 
-	v.addObjects()
+	places := v.places()
 	slices.SortFunc(v.UnexpectedPods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
 	v.RequestRole = route.ForModelServing(ms).Backend.Selector[names.LabelRole]
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
 	set := schedulers.Of(gang.Support(s.Gang))
-	for _, g := range v.Groups {
+	// A large model does not fit into the cache of the CPU, so each group is finished before the next.
+	for _, ordinal := range slices.Sorted(maps.Keys(places)) {
+		g := &Group{Ordinal: ordinal, Name: names.Group(ms.Name, ordinal)}
+		v.Groups = append(v.Groups, g)
+		g.addObjects(places[ordinal])
 		g.gangs = set.OfGroup(g.Name, g.PodGroup)
 		for _, r := range g.Replicas {
 			r.markRemovals(removals)
