@@ -1,6 +1,7 @@
 package teams_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -166,6 +168,7 @@ func TestARouteThatTakesRequestsShowsInTheStatus(t *testing.T) {
 		"another path":         {"", wildcard, "b", llm, "matches: [{path: {value: /docs}}]", ""},
 		"only GET":             {"", llm, "b", llm, "matches: [{" + v1 + ", method: GET}]", ""},
 		"the team's own trial": {"", llm, "a", llm, "matches: [{" + v1 + ", headers: [{name: x-trial, value: 'yes'}]}]", ""},
+		"without a grant":      {"", llm, "b", llm, "matches: [{" + v1 + "}], backendRefs: [{namespace: a, name: m1, port: 8000}]", foreign},
 		"to the model itself":  {"", llm, "a", llm, "matches: [{" + v1 + "}], backendRefs: [{name: m1, port: 8000}]", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -199,4 +202,64 @@ func TestAListenerThatTakesRequestsShowsInTheStatus(t *testing.T) {
 	w.add("a/m1", wildcard, "")
 	w.wantRoute("a/m1", "RouteAccepted", "")
 	w.wantServed(llm, "qwen", "")
+}
+
+// One kubectl apply changes both objects, before the manager plans either.
+func TestANameMovesInOneStep(t *testing.T) {
+	for seed := range uint64(12) {
+		w := newWorld(t, seed, "")
+		for _, m := range [][2]string{
+			{"a/m1", "models: [old], aliases: [chat]" + invitesB}, {"b/m1", "models: [own, chat]"}, {"a/m2", "models: [new]"},
+		} {
+			w.now = w.now.Add(time.Hour)
+			w.add(m[0], llm, m[1])
+		}
+		w.apply("a/m2", llm, "models: [new], aliases: [chat]")
+		w.apply("a/m1", llm, "models: [old]"+invitesB)
+		w.afterPass = func() {
+			if got := w.send(request{llm, chat, "chat"}); got != (answer{"a/m1", "old"}) && got != (answer{"a/m2", "new"}) {
+				w.failf("chat goes to %v", got)
+			}
+		}
+		w.settle()
+		w.wantServed(llm, "chat", "a/m2")
+	}
+}
+
+// The manager cannot restore a route that a finalizer keeps, but its team can still change it.
+func TestARouteThatIsBeingDeletedCountsAsHandWritten(t *testing.T) {
+	w := newWorld(t, 0, "")
+	w.add("a/m1", llm, "models: [qwen]"+invitesB)
+	w.add("b/m1", llm, "models: [own], paths: [/v1]")
+	b := w.find("b/m1")
+	b.route, w.result = b.route.DeepCopy(), nil
+	b.route.Generation, b.route.DeletionTimestamp = b.route.Generation+1, new(metav1.NewTime(w.now))
+	b.route.Spec.Rules[0].Matches[0].Headers[0].Value = "qwen"
+	w.settle()
+	w.wantServed(llm, "qwen", "b/m1")
+	w.wantRoute("a/m1", "RouteShadowed", "another namespace")
+}
+
+func TestPatternsAreNotCompiledForEachModel(t *testing.T) {
+	allocations := func(names, patterns int) float64 {
+		list := func(n int, format string) string {
+			items := make([]string, n)
+			for i := range items {
+				items[i] = fmt.Sprintf(format, i)
+			}
+			return strings.Join(items, ", ")
+		}
+		w := newWorld(t, 0, "")
+		w.add("a/m1", llm, "models: ["+list(names, "model-%d")+"]")
+		w.written = append(w.written, parse[gatewayv1.HTTPRoute](t,
+			`{metadata: {namespace: b, name: own}, spec: {parentRefs: [{namespace: infra, name: llm}], hostnames: [%s], rules: [{matches: [%s]}]}}`,
+			llm, list(patterns, "{path: {type: RegularExpression, value: /docs-%d/.*}}")))
+		return testing.AllocsPerRun(1, func() {
+			w.translator, w.result = translate.New(translate.Options{ControllerName: controller}), nil
+			w.translated()
+		})
+	}
+	if both, apart := allocations(64, 64), allocations(64, 1)+allocations(1, 64); both > 2*apart {
+		t.Errorf("64 names and 64 patterns need %.0f allocations together, and %.0f apart", both, apart)
+	}
 }

@@ -34,10 +34,10 @@ func (b *builder) model(of object) *route.Input {
 }
 
 // isRouteOfModel reports whether the manager keeps an HTTPRoute as a gatewayRef says. Anyone can write an owner reference,
-// and the manager leaves a model alone once it is being deleted.
+// and the manager leaves a model or a route alone once it is being deleted.
 func (b *builder) isRouteOfModel(r metav1.Object) bool {
 	kind, name := owner.Model(r)
-	if kind == "" || r.GetName() != names.HTTPRoute(name) {
+	if kind == "" || r.GetName() != names.HTTPRoute(name) || r.GetDeletionTimestamp() != nil {
 		return false
 	}
 	return lookup(b, func(i *index) bool {

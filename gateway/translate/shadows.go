@@ -43,6 +43,7 @@ func shadowedByListener(r *translatedRoute, listeners []*listener) []metav1.Cond
 // their precedence, and the first own of them are not inherited.
 func findShadows(routes []rankedRoute, own int) (shadows map[RouteName]string) {
 	var users []*rankedRoute
+	known := &comparisons{patterns: map[string]*regexp.Regexp{}, shared: map[[2]ir.Value]bool{}}
 	for i := range routes {
 		r := &routes[i]
 		if r.source != nil && !r.ofModel {
@@ -51,7 +52,7 @@ func findShadows(routes []rankedRoute, own int) (shadows map[RouteName]string) {
 		if !r.ofModel || r.unlisted {
 			continue
 		}
-		at := slices.IndexFunc(users, func(user *rankedRoute) bool { return user.shadows(r, i >= own) })
+		at := slices.IndexFunc(users, func(user *rankedRoute) bool { return user.shadows(r, i >= own, known) })
 		if at < 0 || shadows[r.source.name()] != "" {
 			continue
 		}
@@ -65,12 +66,12 @@ func findShadows(routes []rankedRoute, own int) (shadows map[RouteName]string) {
 
 // shadows reports whether r, which has precedence, gets requests that would run a model. A team can still set some of its
 // own requests aside, by a header, a query or a narrower host, and can put its own route in front of its model.
-func (r *rankedRoute) shadows(model *rankedRoute, onNarrowerHost bool) bool {
+func (r *rankedRoute) shadows(model *rankedRoute, onNarrowerHost bool, known *comparisons) bool {
 	conditional := onNarrowerHost || len(r.Match.Query) > 0
 	for _, h := range r.Match.Headers {
 		if h.Name != modelHeader {
 			conditional = true
-		} else if !matcher(h.Value)(modelOf(model.Route)) {
+		} else if !known.matches(h.Value, modelOf(model.Route)) {
 			return false
 		}
 	}
@@ -79,36 +80,49 @@ func (r *rankedRoute) shadows(model *rankedRoute, onNarrowerHost bool) bool {
 		return b.Weight > 0 && strings.Contains(b.Backend, "/"+model.object+"/")
 	})
 	canPost := r.Match.Method == "" || r.Match.Method == http.MethodPost
-	return canPost && !setAside && !reachesModel && shareOperation(r.Match.Path, model.Match.Path)
+	return canPost && !setAside && !reachesModel && known.shareOperation(r.Match.Path, model.Match.Path)
+}
+
+// comparisons keeps what is costly to find out, since each route of a user is compared with each of a model.
+type comparisons struct {
+	patterns map[string]*regexp.Regexp
+	shared   map[[2]ir.Value]bool
 }
 
 // shareOperation reports whether a path that runs a model matches both. The second is a prefix.
-func shareOperation(user, model ir.Value) bool {
-	isUser, isModel := matcher(user), matcher(model)
+func (c *comparisons) shareOperation(user, model ir.Value) bool {
+	pair := [2]ir.Value{user, model}
+	if shared, known := c.shared[pair]; known {
+		return shared
+	}
 	runsModel := func(path string) bool {
-		if !isUser(path) || !isModel(path) {
+		if !c.matches(user, path) || !c.matches(model, path) {
 			return false
 		}
 		o := inference.Of(http.MethodPost, path)
 		return o.Known() && o.Work != inference.NoWork
 	}
-	return runsModel(user.Value) || runsModel(model.Value) || slices.ContainsFunc(operations, func(o inference.Operation) bool {
+	c.shared[pair] = runsModel(user.Value) || runsModel(model.Value) || slices.ContainsFunc(operations, func(o inference.Operation) bool {
 		return runsModel("/v1/"+o.Name) || runsModel(strings.TrimSuffix(model.Value, "/")+"/"+o.Name)
 	})
+	return c.shared[pair]
 }
 
 var operations = inference.Operations()
 
-func matcher(v ir.Value) func(string) bool {
+func (c *comparisons) matches(v ir.Value, text string) bool {
 	switch v.Kind {
 	case ir.Prefix:
-		return func(path string) bool { return strings.HasPrefix(path+"/", strings.TrimSuffix(v.Value, "/")+"/") }
+		return strings.HasPrefix(text+"/", strings.TrimSuffix(v.Value, "/")+"/")
 	case ir.Regex:
-		if re, err := regexp.Compile("^(?:" + v.Value + ")$"); err == nil {
-			return re.MatchString
+		re, known := c.patterns[v.Value]
+		if !known {
+			re, _ = regexp.Compile("^(?:" + v.Value + ")$") // An invalid one matches nothing.
+			c.patterns[v.Value] = re
 		}
+		return re != nil && re.MatchString(text)
 	}
-	return func(text string) bool { return text == v.Value }
+	return text == v.Value
 }
 
 // describeShadow names the other route only in the same namespace, whose readers may know it.

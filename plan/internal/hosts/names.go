@@ -72,11 +72,21 @@ func (h *host) bids(self *claimant, name string) (bids []bid) {
 		// A wider host can have lost against an object that is not among the claims, and would then block the name for ever.
 		lostElsewhere := m.Refused && m.isWiderThan(self)
 		if t := m.titleTo(name); t > wanted || t == wanted && !lostElsewhere && h.refusal(m) == nil {
+			if t == wanted && h.isLeaving(m.Namespace, name) {
+				t = standby // Both specs have changed at once.
+			}
 			bids = append(bids, bid{m, t})
 		}
 	}
 	slices.SortFunc(bids, func(a, b bid) int { return cmp.Or(cmp.Compare(b.title, a.title), cmp.Compare(a.rank, b.rank)) })
 	return bids
+}
+
+// isLeaving reports whether a member in the namespace has given up a name that its route still has.
+func (h *host) isLeaving(namespace, name string) bool {
+	return slices.ContainsFunc(h.members, func(m *claimant) bool {
+		return m.Namespace == namespace && slices.Contains(m.Routed, name) && !slices.Contains(m.Wants, name)
+	})
 }
 
 // obstacle returns why a bid loses after the stronger ones have won, or nil.
@@ -116,7 +126,11 @@ func (h *host) leaving(self *claimant) (names []string) {
 	}
 	for _, name := range self.Routed {
 		awaits := func(m *claimant) bool {
-			return m.Namespace == self.Namespace && m.titleTo(name) >= standby && slices.Contains(m.Wants, name) && !slices.Contains(m.Routed, name)
+			if m.Namespace != self.Namespace || !slices.Contains(m.Wants, name) || slices.Contains(m.Routed, name) {
+				return false
+			}
+			// A successor that was not planned yet has no title, and no conflict.
+			return m.titleTo(name) >= standby || !m.Refused && h.refusal(m) == nil
 		}
 		if name != Default && !slices.Contains(self.Wants, name) && slices.ContainsFunc(h.members, awaits) {
 			names = append(names, name)
