@@ -139,14 +139,22 @@ func claimWarnings(in route.Input, s served, others []route.Claim, path *field.P
 		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is the host of %s: use another host or listener, or set models",
 			clip(in.Ref.Host), claimants(rivals, namespace))}
 	}
-	if slices.ContainsFunc(hostOwners(in, others), func(owner route.Claim) bool { return !owner.Allows(namespace) }) {
+	owners := hostOwners(in, others)
+	if slices.ContainsFunc(owners, func(owner route.Claim) bool { return !owner.Allows(namespace) }) {
 		return []Warning{warnHostNotShared.warn(path.Child("host"), "ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host", namespace)}
 	}
+	// What a namespace lists without permission is no conflict, and no business of this one.
+	others = slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
+		return !slices.ContainsFunc(owners, func(owner route.Claim) bool { return owner.Allows(c.Owner.Namespace) })
+	})
 	for i, name := range all {
 		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return !slices.Contains(c.Models, name) })
 		if at, _ := s.field(i, path); len(rivals) > 0 && isNew(name) {
-			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: use another name",
-				clip(name), claimants(rivals, namespace)))
+			fix := "use another name"
+			if slices.ContainsFunc(rivals, func(c route.Claim) bool { return c.Owner.Namespace == namespace }) {
+				fix += ", or remove it there to move it here"
+			}
+			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: %s", clip(name), claimants(rivals, namespace), fix))
 		}
 	}
 	return warnings

@@ -93,7 +93,10 @@ func modelMessages() []messageCase {
 func TestSharedHostsAndTimeoutsAreAccepted(t *testing.T) {
 	holder := withModels("qwen")
 	holder.Status.Host = &workloadv1alpha1.HostStatus{Admitted: true, Models: []string{"qwen"}}
+	withStranger := besideQwen(DefaultNamespace)
+	withStranger.Claims = append(withStranger.Claims, route.Claim{Owner: route.Owner{Namespace: "stranger", Created: metav1.Now()}, Models: []string{"llama"}})
 	for _, c := range []messageCase{
+		createdIn("a name that a namespace without permission lists", withModels("llama"), withStranger),
 		createdIn("a name that it holds, and that another lists", holder, besideQwen("other")),
 		createdIn("an alias", withAliases(withModels("llama", "sql"), "chat"), besideQwen(DefaultNamespace)),
 		createdIn("another name", withModels("meta-llama/Llama-3.1:8b"), besideQwen(DefaultNamespace)),
