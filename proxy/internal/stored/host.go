@@ -1,6 +1,7 @@
 package stored
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -38,27 +39,30 @@ func (k *Key) Claim(method, path string, p *payload.Request) *Claim {
 // Model returns the name under which the response was created, or "" for the default of the host. If that was an alias
 // which has moved to another backend since, it returns a name of the backend that has the response.
 func (c *Claim) Model(models []*routing.Model) string {
+	// backends has one model of each: a host can have thousands of names, and anyone can send an id that matches none.
+	backends := map[string]string{}
 	for _, m := range models {
-		if c.storedUnder(m.Name, m) {
-			return m.Name
+		if m.Name == "" || m.Route.Forward == nil {
+			continue
+		}
+		for _, d := range m.Route.Forward.Destinations() {
+			if backendHash(m.Name, d.Cluster) == c.at.backend {
+				return m.Name
+			}
+			backends[d.Cluster] = cmp.Or(backends[d.Cluster], m.Name)
 		}
 	}
 	for _, alias := range models {
 		if !isAlias(alias) {
 			continue
 		}
-		if i := slices.IndexFunc(models, func(m *routing.Model) bool { return c.storedUnder(alias.Name, m) }); i >= 0 {
-			return models[i].Name
+		for cluster, name := range backends {
+			if backendHash(alias.Name, cluster) == c.at.backend {
+				return name
+			}
 		}
 	}
 	return c.at.model
-}
-
-// storedUnder reports whether a backend of a model has stored the response under a name.
-func (c *Claim) storedUnder(name string, m *routing.Model) bool {
-	return m.Name != "" && m.Route.Forward != nil && slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {
-		return backendHash(name, d.Cluster) == c.at.backend
-	})
 }
 
 func isAlias(m *routing.Model) bool {
