@@ -58,6 +58,7 @@ linters:
             - "${base-path}/internal/gang/**"
             - "${base-path}/webhooks/validating/**"
             - "${base-path}/webhooks/mutating/**"
+            - "!${base-path}/plan/forecast/forecasttest/**"
             - "!$test"
           allow:
             - $gostd
@@ -66,6 +67,7 @@ linters:
             - github.com/gangway-serving/gangway/internal/
             - github.com/gangway-serving/gangway/plan
             - github.com/gangway-serving/gangway/webhooks/internal/evictionstrategy
+            - golang.org/x/net/http/httpguts
             - gomodules.xyz/jsonpatch/v2
             - k8s.io/api/
             - k8s.io/apimachinery/

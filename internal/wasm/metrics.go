@@ -71,7 +71,7 @@ func (in *instance) defineMetric(a []uint64) status {
 // withMetric resolves the first of the two arguments of a host function.
 func withMetric(f func(*instance, *Metric, uint64) status) func(*instance, []uint64) status {
 	return func(in *instance, a []uint64) status {
-		if uint32(a[0]) == discardedMetric {
+		if id := uint32(a[0]); id == discardedMetric {
 			return f(in, &Metric{Type: Gauge}, a[1])
 		}
 		m, i := &in.plugin.metrics, uint32(a[0])-1

@@ -87,7 +87,7 @@ func (in *instance) getClock(a []uint64) status {
 }
 
 func (in *instance) getRandom(a []uint64) status {
-	if uint32(a[1]) > maxRandomBytes {
+	if size := uint32(a[1]); size > maxRandomBytes {
 		return errnoInvalid
 	}
 	b := make([]byte, uint32(a[1]))

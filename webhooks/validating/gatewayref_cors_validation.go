@@ -89,11 +89,12 @@ func originFix(entry string) string {
 
 func isOrigin(text string) bool {
 	match := corsOrigin.FindStringSubmatch(text)
-	if match == nil || match[1] == "" {
-		return match != nil
+	if match == nil {
+		return false
 	}
-	_, err := strconv.ParseUint(match[1], 10, 16)
-	return err == nil && match[1][0] != '0'
+	port := match[1]
+	_, err := strconv.ParseUint(port, 10, 16)
+	return port == "" || err == nil && port[0] != '0'
 }
 
 func methodFix(entry string) string {
