@@ -32,7 +32,7 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 	in := recovery.Input{
 		Policy: o.Spec.RecoveryPolicy, Grace: time.Duration(ptr.Deref(o.Spec.Template.RestartGracePeriodSeconds, 0)) * time.Second,
 		Deadline: o.Deadline, Now: o.Clock.Now, AllReadySince: status.AllAvailableSince(&o.Status),
-		Group: g.Name, Available: g.Available, Serving: g.Serving, Revision: o.Revisions.NameOf(g.Hash), Records: g.Recoveries,
+		Group: g.Name, Available: g.Available, Serving: g.Serving, Revision: o.Revisions.NameOf(o.HashToRecover(g.Group)), Records: g.Recoveries,
 	}
 	for r := range g.WantedReplicas() {
 		replica := recovery.Replica{

@@ -205,6 +205,17 @@ func (m *Model) limitUnprovenReplica(r *Replica) {
 	}
 }
 
+// HashToRecover returns the revision that a recovery records for a group. One that is only partly updated has none: all of
+// its replicas would come back updated, also those that a pause or a partition holds.
+func (m *Model) HashToRecover(g *Group) string {
+	for r := range g.WantedReplicas() {
+		if g.Hash == m.Update.Hash && !matches(r.Role, r.target, m.Update) {
+			return ""
+		}
+	}
+	return g.Hash
+}
+
 // IsRecreatedUnchanged reports whether a group that is deleted gets the same revision when it is created again: the update
 // revision or, with a pause or a partition, the current revision.
 func (m *Model) IsRecreatedUnchanged(g *Group) bool {
