@@ -8,7 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Progress is how far a coordinated role of a group has come. It leaves out optional replicas that do not fit.
+// Progress is how far a coordinated role of a group has come. It leaves out optional replicas that do not fit, and the
+// stand-ins beside drained ones.
 type Progress struct {
 	// Old is the number of replicas that still have to start their update, of total above the partition without the surge.
 	Old, total int
@@ -67,7 +68,7 @@ func (m *Model) coordinate(g *Group) {
 func (m *Model) measure(g *Group, role *Role) *Progress {
 	p := &Progress{}
 	for _, r := range role.Replicas {
-		if !m.DoesNotFit(r) {
+		if !m.DoesNotFit(r) && !r.isExtra {
 			p.count(r, !matches(role.Role, r.target, m.Update))
 		}
 	}

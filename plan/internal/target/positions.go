@@ -43,12 +43,21 @@ func (u *occupant) hasPod(is func(*state.Pod) bool) bool {
 }
 
 // yieldsTo reports whether the stand-in of a drained unit takes over. isEvicted: the unit has lost its Pods on the node.
-// A failed probe alone is no reason to delete it while the stand-in still loads.
+// Another failure is no reason to delete it while the stand-in still loads, or finds no nodes.
 func (u *occupant) yieldsTo(standIn *occupant, isEvicted bool) bool {
 	if u.serves {
 		return isEvicted && standIn.counts
 	}
-	return standIn.serves || u.hasPod((*state.Pod).IsTerminating)
+	return standIn.serves || isEvicted
+}
+
+// mayServe reports whether a stand-in serves, or has nodes and time left to start.
+func (m *Model) mayServe(u *occupant) bool {
+	isLate := func(p *state.Pod) bool {
+		return p.IsTerminating() || !m.Clock.IsBefore(p.CreationTimestamp.Add(m.Deadline))
+	}
+	isBlocked := func(r *state.Replica) bool { return r.Removing || m.WaitsForNodes(r) }
+	return u != nil && (u.serves || !u.hasPod(isLate) && !slices.ContainsFunc(u.replicas, isBlocked))
 }
 
 // seating maps the ordinals of a pool to positions. It is nil while they are the same.
@@ -59,6 +68,8 @@ type seating struct {
 	holders   map[int]int
 	// beside maps the ordinal of each stand-in that is added to its position to that of the drained unit.
 	beside map[int]int
+	// former maps the ordinal of each unit that this plan adds for a stuck one to the ordinal of that.
+	former map[int]int
 	// ousted are the ordinals of the units that have lost their position to another one.
 	ousted map[int]bool
 	// isStuck reports whether a Pod that cannot stop has a name of the unit with an ordinal.
@@ -135,7 +146,7 @@ func (m *Model) newSeating(pool poolName, occupants func() []*occupant) *seating
 	}
 	s := &seating{
 		seats: map[int]seat{}, occupants: map[int]*occupant{}, holders: map[int]int{}, beside: map[int]int{}, ousted: map[int]bool{},
-		isStuck: func(ordinal int) bool { return m.Stuck.Units[m.unitName(pool, ordinal)] },
+		former: map[int]int{}, isStuck: func(ordinal int) bool { return m.Stuck.Units[m.unitName(pool, ordinal)] },
 	}
 	maps.Copy(s.seats, m.seats[pool])
 	for _, u := range occupants() {
@@ -200,12 +211,18 @@ func byPosition[T member](units []T) []T {
 	return units
 }
 
-// maxSurge returns what the drains leave of maxSurge for a rollout.
-func (p *Pool) maxSurge() int {
-	if p.seating == nil {
-		return p.Limits.MaxSurge
+// maxSurge returns what the drains leave of maxSurge for a rollout. A stand-in that cannot start gives way, since the new
+// template may be the cure.
+func (m *Model) maxSurge(p *Pool) int {
+	left := p.Limits.MaxSurge
+	if s := p.seating; s != nil {
+		for ordinal := range s.beside {
+			if m.mayServe(s.occupants[ordinal]) {
+				left--
+			}
+		}
 	}
-	return max(0, p.Limits.MaxSurge-len(p.seating.beside))
+	return max(0, left)
 }
 
 // assign turns a change of the positions of a pool into one of its ordinals, and adds stand-ins as far as maxSurge allows.
@@ -224,6 +241,7 @@ func (m *Model) assign(p *Pool, pool poolName, c change) change {
 				continue
 			}
 			if ordinal, found := choose(position); found {
+				s.noteFormer(ordinal, position)
 				s.holders[position], s.seats[ordinal] = ordinal, seat{position: position}
 			}
 		}
@@ -252,6 +270,47 @@ func (s *seating) knownOrdinal(position int) (ordinal int, usable bool) {
 	return ordinal, !taken && s.occupants[ordinal] == nil && !s.isStuck(ordinal)
 }
 
+// noteFormer notes the stuck unit, if any, from which an ordinal takes over a position.
+func (s *seating) noteFormer(ordinal, position int) {
+	for _, former := range append(slices.Sorted(maps.Keys(s.seats)), position) {
+		if s.position(former) == position && s.isStuck(former) {
+			s.former[ordinal] = former
+			return
+		}
+	}
+}
+
+func (s *seating) formerOf(ordinal int) (former int, found bool) {
+	if s != nil {
+		former, found = s.former[ordinal]
+	}
+	return former, found
+}
+
+// inheritGroup gives the stand-in of a stuck group its past, so that a pause or a partition keeps its revision.
+func (m *Model) inheritGroup(g *Group) {
+	if former, found := m.Pool.seating.formerOf(g.Ordinal); found {
+		past := m.ReadGroup(cmp.Or(m.View.Group(former), &state.Group{Ordinal: former, Name: names.Group(m.Name, former)}))
+		g.Hash, g.Recoveries = past.Hash, slices.Clone(past.Recoveries)
+		for i := range g.Recoveries {
+			g.Recoveries[i].Group, g.Recoveries[i].ProgressingSince = g.Name, nil
+		}
+		g.standing = m.Strategy.groupStanding(m, g)
+	}
+}
+
+// inheritReplica does the same for a role replica.
+func (g *Group) inheritReplica(role *Role, ordinal int) {
+	former, found := role.seating.formerOf(ordinal)
+	isFormer := func(r workloadv1alpha1.RecoveryStatus) bool {
+		return found && r.RoleID == names.RoleReplica(role.Role, former)
+	}
+	if i := slices.IndexFunc(g.Recoveries, isFormer); i >= 0 {
+		g.Recoveries = slices.Clone(g.Recoveries)
+		g.Recoveries[i].RoleID, g.Recoveries[i].ProgressingSince = names.RoleReplica(role.Role, ordinal), nil
+	}
+}
+
 func (s *seating) freeOrdinal(int) (ordinal int, found bool) {
 	for ; ; ordinal++ {
 		if _, taken := s.seats[ordinal]; !taken && s.occupants[ordinal] == nil && !s.isStuck(ordinal) {
@@ -263,11 +322,16 @@ func (s *seating) freeOrdinal(int) (ordinal int, found bool) {
 // surgeForDrains puts a stand-in beside each unit whose eviction was refused, within what the rollout leaves of maxSurge.
 func (m *Model) surgeForDrains(p *Pool) {
 	s, room := p.seating, p.Limits.MaxSurge-p.Surge
-	for _, ordinal := range slices.Sorted(maps.Keys(s.beside)) {
-		if !s.holds(s.beside[ordinal]) || room <= 0 {
-			delete(s.beside, ordinal)
-		} else {
-			room--
+	standIns := slices.Sorted(maps.Keys(s.beside))
+	for _, mayServe := range [...]bool{true, false} {
+		for _, ordinal := range standIns {
+			switch drained, isBeside := s.beside[ordinal]; {
+			case !isBeside || m.mayServe(s.occupants[ordinal]) != mayServe:
+			case s.holds(drained) && room > 0:
+				room--
+			default:
+				delete(s.beside, ordinal)
+			}
 		}
 	}
 	// A role replica cannot help where an eviction costs the whole group.

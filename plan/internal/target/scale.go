@@ -107,7 +107,7 @@ func (m *Model) scaleGroups() {
 	existing := slices.DeleteFunc(byPosition(m.Groups), func(g *Group) bool { return !g.HasPods() })
 	due, used := facts.Count(existing, func(g *Group) bool { return g.Due }), int(m.Status.SurgeReplicas)
 	if m.Pool.Wanted > 0 {
-		m.Pool.Surge = m.surge(used, m.Pool.maxSurge(), due, func() bool { return used == 0 || m.areSettled(existing, used) })
+		m.Pool.Surge = m.surge(used, m.maxSurge(m.Pool), due, func() bool { return used == 0 || m.areSettled(existing, used) })
 	}
 	c := m.assign(m.Pool, poolName{}, resize(m, m.Pool, existing, used))
 	for _, ordinal := range c.add {
@@ -119,6 +119,7 @@ func (m *Model) scaleGroups() {
 	for _, g := range m.Groups {
 		if g.Wanted = c.wants(g.Ordinal, g.HasPods()); !g.HasPods() {
 			m.Pool.place(&g.Unit, g.Ordinal)
+			m.inheritGroup(g)
 		}
 	}
 	extras := m.Pool.Surge
@@ -257,6 +258,7 @@ func (m *Model) scaleRole(g *Group, role *Role) {
 		return unwanted
 	})
 	for _, ordinal := range c.add {
+		g.inheritReplica(role, ordinal)
 		if g.Replica(role.Role, ordinal) == nil {
 			added := &state.Replica{Group: g.Observed, Role: role.Role, Ordinal: ordinal, ID: names.RoleReplica(role.Role, ordinal)}
 			role.Replicas = append(role.Replicas, m.initReplica(&Replica{}, added, g, role))
@@ -287,7 +289,7 @@ func (m *Model) resizeRole(g *Group, role *Role) change {
 	if role.Wanted = wanted; ofOldSpec {
 		role.Wanted = max(wanted, existing)
 	}
-	if most := min(role.maxSurge(), role.Wanted); most > 0 && (used > 0 || g.Outdated) {
+	if most := min(m.maxSurge(&role.Pool), role.Wanted); most > 0 && (used > 0 || g.Outdated) {
 		role.Surge = m.roleSurge(role, holders, used, most)
 	}
 	if existing == role.Wanted+role.Surge && role.Surge <= used {
