@@ -178,7 +178,8 @@ func webhookServer(o options, certificates *certs.Certificates) (webhook.Server,
 	}
 	// The API server uses HTTP/2 only for a webhook on its own machine, and there it costs more CPU time on both sides.
 	onlyHTTP1 := func(c *tls.Config) { c.NextProtos = []string{"http/1.1"} }
-	return webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){certificates.TLS, onlyHTTP1}}), nil
+	server := webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){certificates.TLS, onlyHTTP1}})
+	return &drainingServer{Server: server}, nil
 }
 
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
