@@ -151,9 +151,16 @@ func (all slots) count(group string, r *gang.Replica, place gang.Place) {
 		}
 		if s := all[name]; s != nil && isOwnOrMain(group, r, name) {
 			s.wanted = s.wanted || stays || s.observed != nil
-			s.minCount += countScheduled([]*corev1.Pod{pod})
+			if pod.Spec.NodeName != "" && !hasEnded(pod) {
+				s.minCount++
+			}
 		}
 	}
+}
+
+// hasEnded reports whether a Pod is in a phase that the scheduler does not watch.
+func hasEnded(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
 }
 
 func isOwnOrMain(group string, r *gang.Replica, name string) bool {

@@ -33,8 +33,8 @@ type podGroup = schedulingv1beta1.PodGroup
 
 const noRoom = "0/1 nodes are available: 1 Insufficient cpu"
 
-// cluster runs the planner against the rules of Kubernetes 1.37 for PodGroups: a flat count that includes terminating Pods,
-// one priority, the finalizer and the immutable fields. It never changes an object in place.
+// cluster runs the planner against the rules of Kubernetes 1.37 for PodGroups: a flat count that includes terminating Pods
+// but not failed ones, one priority, the finalizer and the immutable fields. It never changes an object in place.
 type cluster struct {
 	*testing.T
 	rand    *rand.Rand
@@ -111,10 +111,13 @@ func (c *cluster) write(a action.Action) {
 	c.Helper()
 	i := c.index(a.Object)
 	if (i < 0) != (a.Verb == action.Create) {
-		c.Fatalf("the API server refuses to %s %T %s", a.Verb, a.Object, a.Object.GetName())
+		c.Fatalf("the API server refuses to %s %T %s:\n%s", a.Verb, a.Object, a.Object.GetName(), c.describe())
 	}
 	if pg, ok := a.Object.(*podGroup); ok && (pg.Spec.SchedulingPolicy.Gang.MinCount < 1 || i >= 0 && pg.Spec.PriorityClassName != c.objects[i].(*podGroup).Spec.PriorityClassName) {
 		c.Fatalf("PodGroup %s is invalid: %+v", pg.Name, pg.Spec)
+	}
+	if pod, ok := a.Object.(*corev1.Pod); ok && pod.Spec.SchedulingGroup != nil && len(pod.Spec.EvictionResponders) > 0 {
+		c.Fatalf("Pod %s is invalid: it has a schedulingGroup and evictionResponders", pod.Name)
 	}
 	switch a.Verb {
 	case action.Create:
@@ -195,7 +198,7 @@ func (c *cluster) place(pods []*corev1.Pod, minCount int) (bound []*corev1.Pod) 
 
 // schedule also checks the promise: no part of a role replica gets nodes, and no group starts without a required role.
 func (c *cluster) schedule(pg *podGroup) {
-	members := c.members(pg.Name)
+	members := slices.DeleteFunc(c.members(pg.Name), func(p *corev1.Pod) bool { return p.Status.Phase == corev1.PodFailed })
 	if slices.ContainsFunc(members, func(p *corev1.Pod) bool { return p.Spec.PriorityClassName != pg.Spec.PriorityClassName }) {
 		return
 	}

@@ -94,14 +94,22 @@ func (s Scheduler) Ignored(ms *workloadv1alpha1.ModelServing) (findings []gang.F
 
 // whyNotInGang returns why the Pods of a role cannot join a PodGroup of Gangway, and the field of the role; "" if they can.
 func whyNotInGang(role *workloadv1alpha1.Role) (field, why string) {
-	const ownGroup = "the Pods of this role are not in the gang of their ServingGroup, because a template names a PodGroup; remove the field"
+	const (
+		outside    = "the Pods of this role are not in the gang of their ServingGroup, because "
+		ownGroup   = outside + "a template names a PodGroup; remove the field"
+		responders = outside + "Kubernetes allows no evictionResponders in a PodGroup; remove the field"
+	)
 	switch {
 	case role.EntryTemplate.Spec.SchedulingGroup != nil:
 		return ".entryTemplate.spec.schedulingGroup", ownGroup
+	case len(role.EntryTemplate.Spec.EvictionResponders) > 0:
+		return ".entryTemplate.spec.evictionResponders", responders
 	case role.WorkerReplicas <= 0 || role.WorkerTemplate == nil:
 		return "", ""
 	case role.WorkerTemplate.Spec.SchedulingGroup != nil:
 		return ".workerTemplate.spec.schedulingGroup", ownGroup
+	case len(role.WorkerTemplate.Spec.EvictionResponders) > 0:
+		return ".workerTemplate.spec.evictionResponders", responders
 	case role.WorkerTemplate.Spec.PriorityClassName != classOf(role):
 		return ".workerTemplate.spec.priorityClassName",
 			"a PodGroup has one priority, so the Pods of this role are scheduled one by one; use the class of the entryTemplate"

@@ -129,6 +129,29 @@ func TestPodThatCannotStop(t *testing.T) {
 	}
 }
 
+func TestDeletedPodGroupThatAStuckPodKeepsTakesItsStandIn(t *testing.T) {
+	c := newCluster(t, model().MinRoleReplicas("b", 0), 6)
+	c.settle()
+	c.stuck = c.pod("m-0-a-0-0").UID
+	c.delete(all[*podGroup](c)[0])
+	c.delete(c.pod("m-0-a-0-0"))
+	c.expect(scheduled, "m-0=2: a-0-0 a-1-0", "m-0-b-0=2: b-0-0 b-0-1", optional)
+	c.stuck = ""
+	c.expect(scheduled, "m-0=1: a-1-0", "m-0-b-0=2: b-0-0 b-0-1", optional)
+}
+
+func TestEndedPodThatAFinalizerKeepsHoldsUpNoRecovery(t *testing.T) {
+	c := newCluster(t, model().MinRoleReplicas("b", 2), 5)
+	c.settle()
+	ended := c.pod("m-0-b-1-0").DeepCopy()
+	ended.Status.Phase, ended.Finalizers, c.stuck = corev1.PodFailed, []string{"example.com/logs"}, ended.UID
+	c.delete(ended)
+	c.edit(func(s *spec) { s.Template.Roles[1].Replicas = ptr.To[int32](1) })
+	c.settle()
+	c.delete(c.pod("m-0-a-0-0"))
+	c.expect(scheduled, "m-0=3: a-0-0 b-0-0 b-0-1 b-1-0")
+}
+
 func TestRolloutChangesThePriority(t *testing.T) {
 	for _, strategy := range []workloadv1alpha1.RolloutStrategyType{workloadv1alpha1.ServingGroupRollingUpdate, workloadv1alpha1.RoleRollingUpdate} {
 		c := newCluster(t, model().Rollout(strategy), 5)
@@ -146,6 +169,9 @@ func TestPodsThatCannotShareAPodGroupStillRun(t *testing.T) {
 	setClass(&ms.Spec.Template.Roles[1], "high")
 	newCluster(t, ms.Clone(), 5).expect(scheduled, "m-0=1: a-0-0", "m-0-b-0=2: b-0-0 b-0-1", optional)
 	ms.Spec.Template.Roles[1].WorkerTemplate.Spec.PriorityClassName = ""
+	newCluster(t, ms, 5).expect(scheduled, "m-0=1: a-0-0", "none: b-0-0 b-0-1 b-1-0 b-1-1")
+	ms = model()
+	ms.Spec.Template.Roles[1].WorkerTemplate.Spec.EvictionResponders = []corev1.EvictionResponder{{Name: "example.com/migrate"}}
 	newCluster(t, ms, 5).expect(scheduled, "m-0=1: a-0-0", "none: b-0-0 b-0-1 b-1-0 b-1-1")
 }
 

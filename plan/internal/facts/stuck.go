@@ -75,15 +75,17 @@ func (s *Stuck) without(pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil && slices.Contains(s.Pods, p) })
 }
 
-// withoutGangs leaves the deleted gangs that only these Pods keep out of a snapshot, which must be without the Pods.
+// withoutGangs leaves the deleted gangs that these Pods keep out of a snapshot, which must be without the Pods. A group that
+// has other Pods keeps its name, and so must still see its gangs.
 func (s *Stuck) withoutGangs(snapshot *state.Snapshot) {
 	if len(s.Pods) == 0 {
 		return
 	}
 	gangs := slices.DeleteFunc(schedulers.Gangs(snapshot.PodGroups, snapshot.Gang.Scheduler), func(o gang.Object) bool {
 		isMember := func(p *corev1.Pod) bool { return schedulers.APIOf(o).GangOf(p) == o.GetName() }
+		isInGroup := func(p *corev1.Pod) bool { return p.Labels[names.LabelGroup] == o.GetLabels()[names.LabelGroup] }
 		isKept := o.GetDeletionTimestamp() != nil && schedulers.StateOf(o).OutlivesDeletion
-		return isKept && slices.ContainsFunc(s.Pods, isMember) && !slices.ContainsFunc(snapshot.Pods, isMember)
+		return isKept && slices.ContainsFunc(s.Pods, isMember) && !slices.ContainsFunc(snapshot.Pods, isInGroup)
 	})
 	snapshot.PodGroups, snapshot.Gang.Scheduler = schedulers.Store(gangs, snapshot.Gang.Scheduler)
 }

@@ -75,16 +75,17 @@ func (m *Model) seenBy(g *Group, s gang.Scheduler, getsPods bool) gang.Group {
 		Ordinal: g.Ordinal, Name: g.Name, Emptying: g.ActivePods == 0 && g.TerminatingPods > 0,
 		Objects: slices.DeleteFunc(slices.Clone(g.Gangs), func(o gang.Object) bool { return !s.IsGang(o) }),
 		Replicas: func() (all []gang.Replica) {
+			// Pods that cannot stop stay members: the scheduler counts them, and nothing may wait for their gangs to go.
+			for _, pod := range m.Stuck.Pods {
+				if pod.Labels[names.LabelGroup] == g.Name {
+					all = append(all, gang.Replica{ID: pod.Labels[names.LabelRoleID], Active: []*corev1.Pod{pod}})
+				}
+			}
 			for r := range g.WantedReplicas() {
 				all = append(all, describe(r, true))
 			}
 			for _, r := range g.Surplus {
 				all = append(all, describe(r, false))
-			}
-			for _, pod := range m.Stuck.Pods { // The scheduler still counts them.
-				if pod.Labels[names.LabelGroup] == g.Name {
-					all = append(all, gang.Replica{ID: pod.Labels[names.LabelRoleID], Terminating: []*corev1.Pod{pod}})
-				}
 			}
 			return all
 		},

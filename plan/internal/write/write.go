@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -88,7 +89,8 @@ func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
 		}
 	}
 	isUpToDate := g.Available && g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods && g.Record.MinRoleReplicas == nil
-	return isUpToDate && !g.LosesReplicas() && len(g.Surplus)+len(o.PodDeletions(g)) == 0 && g.IsUntroubled()
+	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // Its gangs count them, and the Memo would not see them go.
+	return isUpToDate && !hasStuckPods && !g.LosesReplicas() && len(g.Surplus)+len(o.PodDeletions(g)) == 0 && g.IsUntroubled()
 }
 
 // writer collects the writes for one group.
