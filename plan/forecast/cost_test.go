@@ -4,6 +4,10 @@ import (
 	"fmt"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/forecast"
 )
@@ -25,5 +29,18 @@ func TestLongRolloutsNeedFewPlans(t *testing.T) {
 		if _, err := forecast.RunEachPlan(in, plans); err == nil {
 			t.Errorf("%s: %d plans are enough without the shortcut", name, plans)
 		}
+	}
+}
+
+func TestRolloutWithTheGangsOfKubernetesNeedsFewPlans(t *testing.T) {
+	in := settled(t, serving(0).Obj())
+	in.Snapshot.Gang.Scheduler = schedulers.WithKubernetes(gang.Support(in.Snapshot.Gang))
+	in = settle(t, apply(in, func(w *wrapper) {
+		w.Replicas(30).SchedulerName(corev1.DefaultSchedulerName).MinRoleReplicas("decode", 1)
+	}))
+	in = apply(in, setImage(newImage))
+	expectStepsOfThePlanner(t, "30 groups", in)
+	if _, err := forecast.RunWithin(in, 120); err != nil {
+		t.Error(err)
 	}
 }
