@@ -7,6 +7,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -76,6 +77,32 @@ func TestLostPodOfAProtectedGroupComesBackAsItWas(t *testing.T) {
 		if diff := cmp.Diff([]any{gangwaytesting.DefaultImage, want, 0, "", "node-0"}, got); diff != "" {
 			t.Errorf("%s (-want +got):\n%s", kind, diff)
 		}
+	}
+}
+
+// The API server adds the values of matchLabelKeys to the selectors of a new Pod, and rejects one that already has them.
+func TestRestoredRevisionHasTheSelectorsOfItsTemplate(t *testing.T) {
+	place := func(s *corev1.PodSpec, merged ...metav1.LabelSelectorRequirement) {
+		own := metav1.LabelSelectorRequirement{Key: names.LabelEntry, Operator: metav1.LabelSelectorOpExists}
+		selector := &metav1.LabelSelector{MatchExpressions: append([]metav1.LabelSelectorRequirement{own}, merged...)}
+		term := corev1.PodAffinityTerm{LabelSelector: selector, MatchLabelKeys: []string{names.LabelRole}}
+		s.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{{LabelSelector: selector, MatchLabelKeys: term.MatchLabelKeys}}
+		s.Affinity = &corev1.Affinity{
+			PodAffinity:     &corev1.PodAffinity{PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{PodAffinityTerm: term}}},
+			PodAntiAffinity: &corev1.PodAntiAffinity{RequiredDuringSchedulingIgnoredDuringExecution: []corev1.PodAffinityTerm{term}},
+		}
+	}
+	f := leftByKthena(t, workloadv1alpha1.ServingGroupRollingUpdate, "2", func(p *corev1.Pod) {
+		place(&p.Spec, metav1.LabelSelectorRequirement{Key: names.LabelRole, Operator: metav1.LabelSelectorOpIn, Values: []string{p.Labels[names.LabelRole]}})
+	})
+	f.settle()
+	f.removePods("ms-0-a-0-0", "ms-0-a-0-1")
+	f.settle()
+	var want corev1.PodSpec
+	place(&want)
+	got := f.pod("ms-0-a-0-0").Spec
+	if diff := cmp.Diff([]any{want.Affinity, want.TopologySpreadConstraints}, []any{got.Affinity, got.TopologySpreadConstraints}); diff != "" {
+		t.Errorf("(-want +got):\n%s", diff)
 	}
 }
 

@@ -21,7 +21,8 @@ var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy}
 // existing handles a create that finds an object of the same name. An object of the same owner is the wanted
 // one: the cache is stale, or the object lost a label that the cache selects by, and existing restores its
 // labels. A Pod that lost its label counts as deleted, because the rest of its role replica was recreated, so
-// it is reported and not changed. A ControllerRevision with other content is a hash collision.
+// it is reported and not changed. A ControllerRevision with other content is a hash collision, unless the wanted
+// one has the number 0: that was rebuilt from Pods, because the cache does not show the original.
 func (r *run) existing(ctx context.Context, a action.Action) (current client.Object, wrote bool, fault *fault) {
 	gvk := r.gvk(a.Object)
 	current = reflect.New(reflect.TypeOf(a.Object).Elem()).Interface().(client.Object)
@@ -32,7 +33,7 @@ func (r *run) existing(ctx context.Context, a action.Action) (current client.Obj
 	if fault := checkOwner(a, gvk.Kind, current, r.owner); fault != nil {
 		return nil, false, fault
 	}
-	if wanted, ok := a.Object.(*appsv1.ControllerRevision); ok && !revision.Equal(current.(*appsv1.ControllerRevision), wanted) {
+	if wanted, ok := a.Object.(*appsv1.ControllerRevision); ok && wanted.Revision != 0 && !revision.Equal(current.(*appsv1.ControllerRevision), wanted) {
 		return nil, false, collision(a, gvk.Kind)
 	}
 	hidden := checkLabels(a, gvk.Kind, current)

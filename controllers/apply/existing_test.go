@@ -96,6 +96,18 @@ func TestRevisionNameIsTaken(t *testing.T) {
 	}
 }
 
+// The planner rebuilds a revision that the cache does not show. If it has only lost its labels, the original is better.
+func TestRebuiltRevisionYieldsToTheOriginal(t *testing.T) {
+	b := newFixture(t)
+	original, rebuilt := b.revision(), b.revision()
+	original.Labels, rebuilt.Revision, rebuilt.Data.Raw = nil, 0, []byte(`{"roles":[]}`)
+	b.must(b.client.Create(context.Background(), original))
+	faults := b.do(sequence(create(rebuilt)))
+	if now, _ := exists(b, original); len(faults) > 0 || !cmp.Equal(now.Labels, rebuilt.Labels) || !revision.Equal(now, original) {
+		t.Errorf("faults %q, and the revision is %+v", faults, now)
+	}
+}
+
 func TestFailedOptionalActionBlocksNothing(t *testing.T) {
 	b := newFixture(t)
 	rev := b.revision()

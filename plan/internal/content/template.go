@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -19,6 +21,7 @@ import (
 func Template(pod, like *corev1.Pod, group string) *workloadv1alpha1.PodTemplateSpec {
 	spec := pod.Spec.DeepCopy()
 	removeAssigned(spec, &like.Spec, group)
+	removeMergedLabels(spec, pod.Labels)
 	RemoveReservedEnv(spec)
 	sameName := func(a, b corev1.Container) bool { return a.Name == b.Name }
 	sameContainers := slices.EqualFunc(spec.Containers, like.Spec.Containers, sameName) && slices.EqualFunc(spec.InitContainers, like.Spec.InitContainers, sameName)
@@ -50,6 +53,30 @@ func removeAssigned(spec, like *corev1.PodSpec, group string) {
 	eachContainer(spec, func(c *corev1.Container) {
 		c.VolumeMounts = slices.DeleteFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.HasPrefix(m.Name, tokenVolume) })
 	})
+}
+
+// removeMergedLabels removes what the API server has added to selectors for matchLabelKeys and mismatchLabelKeys. It adds
+// that to each new Pod, and rejects one that then has a key twice.
+func removeMergedLabels(spec *corev1.PodSpec, labels map[string]string) {
+	remove := func(selector *metav1.LabelSelector, keys []string) {
+		if selector != nil {
+			selector.MatchExpressions = slices.DeleteFunc(selector.MatchExpressions, func(r metav1.LabelSelectorRequirement) bool {
+				return slices.Contains(keys, r.Key) && slices.Equal(r.Values, []string{labels[r.Key]})
+			})
+		}
+	}
+	for _, c := range spec.TopologySpreadConstraints {
+		remove(c.LabelSelector, c.MatchLabelKeys)
+	}
+	affinity := ptr.Deref(spec.Affinity, corev1.Affinity{})
+	near, apart := ptr.Deref(affinity.PodAffinity, corev1.PodAffinity{}), ptr.Deref(affinity.PodAntiAffinity, corev1.PodAntiAffinity{})
+	terms := slices.Concat(near.RequiredDuringSchedulingIgnoredDuringExecution, apart.RequiredDuringSchedulingIgnoredDuringExecution)
+	for _, t := range slices.Concat(near.PreferredDuringSchedulingIgnoredDuringExecution, apart.PreferredDuringSchedulingIgnoredDuringExecution) {
+		terms = append(terms, t.PodAffinityTerm)
+	}
+	for _, t := range terms {
+		remove(t.LabelSelector, slices.Concat(t.MatchLabelKeys, t.MismatchLabelKeys))
+	}
 }
 
 func eachContainer(spec *corev1.PodSpec, visit func(*corev1.Container)) {
