@@ -7,7 +7,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 

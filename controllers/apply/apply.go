@@ -22,7 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/recorder"
 
 	"github.com/gangway-serving/gangway/controllers/metrics"
-	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -269,6 +269,7 @@ func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (m
 	err := r.send(ctx, obj)
 	switch {
 	case err == nil:
+		r.reportLostGang(a.Object, obj)
 		return obj, true, nil
 	case !apierrors.IsAlreadyExists(err):
 		return nil, false, failed(a, err)

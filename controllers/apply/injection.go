@@ -15,6 +15,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/metrics"
+	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/injection"
 	"github.com/gangway-serving/gangway/plan/action"
 )
@@ -104,4 +106,15 @@ func (r *run) sendComplete(ctx context.Context, pod *corev1.Pod, reason skip) er
 	ctrl.LoggerFrom(ctx).Info("transition", "reason", event.Reason, "message", event.Message, "warning", true)
 	r.Emit(r.owner, string(action.Create), event)
 	return nil
+}
+
+// reportLostGang warns of a Pod that was stored outside its PodGroup, which no update can repair. Webhooks of other projects
+// that were built with old API types drop the field.
+func (r *run) reportLostGang(planned, stored action.Object) {
+	pod, isPod := planned.(*corev1.Pod)
+	if !isPod || pod.Spec.SchedulingGroup == nil || kubernetes.API.GangOf(pod) == kubernetes.API.GangOf(stored.(*corev1.Pod)) {
+		return
+	}
+	defeat := &admitted.Defeat{Kind: "Pod", Name: pod.Name, Field: "spec.schedulingGroup"}
+	r.Emit(r.owner, string(action.Create), action.Event{Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonOverwritten, Message: defeat.Error()})
 }

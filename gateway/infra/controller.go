@@ -35,7 +35,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
-	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 	"github.com/gangway-serving/gangway/plan/names"
 )

@@ -6,7 +6,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/kube/admitted"
+	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 

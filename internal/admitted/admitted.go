@@ -18,8 +18,10 @@ import (
 )
 
 const (
-	// keepFor is how long the changes of an object are kept after their last use. It is longer than a resync.
+	// keepFor is how long the changes of an object are kept after their last use, less renewAfter. It is longer than a resync.
 	keepFor = 24 * time.Hour
+	// renewAfter limits how often a use renews them, because the cache keeps a record of each renewal until that expires.
+	renewAfter = time.Hour
 	// retryAfter is when a defeated write is tried again, to find out whether the policy is gone.
 	retryAfter = time.Minute
 )
@@ -37,6 +39,7 @@ type Memory struct{ writes *cache.Expiring }
 type write struct {
 	changes changes
 	defeat  error
+	renewed time.Time
 }
 
 // NewMemory returns an empty Memory.
@@ -49,7 +52,7 @@ func (m *Memory) Record(sent, stored Object) error {
 	if err := errors.Join(errSent, errStored); err != nil {
 		return err
 	}
-	w := write{changes: compare(a, b)}
+	w := write{changes: compare(a, b), renewed: time.Now()}
 	if len(w.changes) == 0 {
 		m.writes.Delete(stored.GetUID())
 		return nil
@@ -64,7 +67,8 @@ func (m *Memory) Record(sent, stored Object) error {
 
 func (m *Memory) last(obj Object) (w write, known bool) {
 	entry, known := m.writes.Get(obj.GetUID())
-	if w, _ = entry.(write); known && w.defeat == nil {
+	if w, _ = entry.(write); known && w.defeat == nil && time.Since(w.renewed) > renewAfter {
+		w.renewed = time.Now()
 		m.writes.Set(obj.GetUID(), w, keepFor)
 	}
 	return w, known
