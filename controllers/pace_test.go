@@ -14,7 +14,7 @@ import (
 func TestPauseGrowsWithTheModel(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		p, key := &pace{}, types.NamespacedName{Name: "llm"}
-		for pods, want := range map[int]time.Duration{10: settle, 1000: 500 * time.Millisecond, 10000: time.Second} {
+		for pods, want := range map[int]time.Duration{10: settle, 500: 500 * time.Millisecond, 10000: time.Second} {
 			if p.passed(key, pods); p.delay(key) != want {
 				t.Errorf("%d Pods: delay %s, want %s", pods, p.delay(key), want)
 			}
