@@ -5,11 +5,15 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/gangway-serving/gangway/internal/gang"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 )
 
-// Object is any API object: a metav1.Object and a runtime.Object.
-type Object = gang.Object
+// Object is any API object.
+type Object interface {
+	metav1.Object
+	runtime.Object
+}
 
 // KindOf returns the kind of an object. Typed objects that were read from a cache have it only as their Go type.
 func KindOf(o Object) string {

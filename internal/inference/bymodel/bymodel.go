@@ -30,9 +30,11 @@ const (
 	Listed Outcome = iota
 	// ToDefault: the default of the host answers, which knows its own names.
 	ToDefault
-	// UnknownModel, MissingModel and NoRoute are refusals.
+	// UnknownModel: the request names one that the host does not have.
 	UnknownModel
+	// MissingModel: the request needs a model, and names none.
 	MissingModel
+	// NoRoute: the request is not one for a model.
 	NoRoute
 )
 

@@ -16,8 +16,9 @@ type Role uint8
 const (
 	// Other values pass as they are, with all that they contain.
 	Other Role = iota
-	// Event is the data of a server-sent event, and Document an object whose members have roles too.
+	// Event is the data of a server-sent event.
 	Event
+	// Document is an object whose members have roles too.
 	Document
 	// Value is a string that is replaced as a whole.
 	Value

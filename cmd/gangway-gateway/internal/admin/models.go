@@ -32,12 +32,12 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 		bymodel.Select(r.Request, name)
 		outcome = bymodel.Unmatched(r.Request, name)
 	}
-	switch {
-	case outcome == bymodel.Listed:
+	switch outcome {
+	case bymodel.Listed:
 		e.respond(http.StatusOK, "the data plane answers from the models that the client may use, of these: %s", enumerate(names))
-	case outcome == bymodel.UnknownModel:
+	case bymodel.UnknownModel:
 		e.respond(http.StatusNotFound, "the model %q does not exist; the host has %s", name, enumerate(names))
-	case outcome == bymodel.MissingModel:
+	case bymodel.MissingModel:
 		e.respond(http.StatusBadRequest, "the request names no model; the host has %s", enumerate(names))
 	}
 	return outcome == bymodel.Listed
