@@ -138,7 +138,9 @@ func (sim *simulation) accept(p *pass, pool unitPool, running []string) {
 	ms, accepted := p.snapshot.ModelServing, sim.releases.accepted
 	isNewRole := pool.role != "" && !slices.ContainsFunc(ms.Status.Roles, func(r workloadv1alpha1.RoleStatus) bool { return r.Name == pool.role })
 	wasStored := slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return r.Name == ms.Status.UpdateRevision })
-	isFirst := !wasStored && len(p.snapshot.Pods) == 0 || isNewRole
+	// A model whose first Pods were deleted before it got a status has no version to keep.
+	hasPods := slices.ContainsFunc(p.snapshot.Pods, func(pod *corev1.Pod) bool { return pod.DeletionTimestamp == nil || ms.Status.UpdateRevision != "" })
+	isFirst := !wasStored && !hasPods || isNewRole
 	hasOthers := slices.ContainsFunc(running, func(v string) bool { return v != pool.version })
 	isReleased := !isPaused(&ms.Spec) && (pool.partition == 0 || !pool.isShare && len(running) > 0) && !hasOthers
 	if isFirst || isReleased && sim.releases.doubtful[pool.role] != pool.version {
@@ -157,6 +159,9 @@ func (sim *simulation) checkGain(p *pass, pool unitPool, unit member, after map[
 		if other.set == unit.set && version == pool.version {
 			n++
 		}
+	}
+	if !slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return r.Name != p.plan.Status.UpdateRevision }) {
+		return // Another client has deleted all other versions. checkHistory shows that the planner does not.
 	}
 	for version, accepted := range sim.releases.accepted {
 		if accepted && sim.hasNoPods(ms, version) {

@@ -30,7 +30,7 @@ var ballast []byte //nolint:unused // The collector counts it.
 func limitMemory() int64 {
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
-		ballast = make([]byte, 8<<20)
+		ballast = make([]byte, 4<<20)
 	}
 	// An error means that there is no limit, or that it cannot be known.
 	container, err := memlimit.FromCgroup()
