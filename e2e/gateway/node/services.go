@@ -52,15 +52,11 @@ type services struct {
 	slices    discoverylisters.EndpointSliceLister
 
 	mu        sync.Mutex
-	listeners map[types.UID]*listeners
+	listeners map[types.UID]listeners
 }
 
-// listeners are those of a Service.
-type listeners struct {
-	// sockets identify the addresses and ports.
-	sockets string
-	open    []io.Closer
-}
+// listeners are those of a Service, by their address and port.
+type listeners map[string]io.Closer
 
 // serveServices returns when all existing Services have listeners. hosts is a file in the format of /etc/hosts.
 func serveServices(ctx context.Context, k8s kubernetes.Interface, apiServer, hosts string, out io.Writer) (*services, error) {
@@ -73,7 +69,7 @@ func serveServices(ctx context.Context, k8s kubernetes.Interface, apiServer, hos
 	s := &services{
 		k8s: k8s, apiServer: u.Host, hosts: hosts, out: out, cancel: cancel, shutdown: factory.Shutdown,
 		services: factory.Core().V1().Services().Lister(), slices: factory.Discovery().V1().EndpointSlices().Lister(),
-		listeners: map[types.UID]*listeners{},
+		listeners: map[types.UID]listeners{},
 	}
 	handler, err := factory.Core().V1().Services().Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{
 		AddFunc:    func(o any) { s.observe(ctx, o.(*corev1.Service)) },
@@ -120,10 +116,8 @@ func (s *services) close() {
 func (s *services) stop(uid types.UID) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if old := s.listeners[uid]; old != nil {
-		for _, l := range old.open {
-			_ = l.Close() // Nobody uses it any more.
-		}
+	for _, l := range s.listeners[uid] {
+		_ = l.Close() // Nobody uses it any more.
 	}
 	delete(s.listeners, uid)
 }
@@ -162,7 +156,7 @@ func ingressOf(service *corev1.Service) []corev1.LoadBalancerIngress {
 	return []corev1.LoadBalancerIngress{{IP: requested}}
 }
 
-// listen opens listeners at all addresses of a Service, unless they are open.
+// listen opens listeners at all addresses of a Service. As with kube-proxy, a change of one port does not disturb the others.
 func (s *services) listen(ctx context.Context, service *corev1.Service, ingress []corev1.LoadBalancerIngress) {
 	addresses := []string{service.Spec.ClusterIP}
 	for _, i := range ingress {
@@ -170,28 +164,31 @@ func (s *services) listen(ctx context.Context, service *corev1.Service, ingress 
 			addresses = append(addresses, i.IP)
 		}
 	}
-	sockets := fmt.Sprint(addresses, service.Spec.Ports)
-	s.mu.Lock()
-	old := s.listeners[service.UID]
-	s.mu.Unlock()
-	if old != nil && old.sockets == sockets {
-		return
-	}
-	s.stop(service.UID)
-	current := &listeners{sockets: sockets}
+	wanted := map[string]func() (io.Closer, error){}
 	for _, address := range addresses {
 		for _, port := range service.Spec.Ports {
-			l, err := s.open(ctx, service, address, port)
-			if err != nil {
-				s.log("Service %s/%s: %v", service.Namespace, service.Name, err)
-				continue
-			}
-			current.open = append(current.open, l)
+			wanted[address+port.String()] = func() (io.Closer, error) { return s.open(ctx, service, address, port) }
 		}
 	}
 	s.mu.Lock()
+	defer s.mu.Unlock()
+	current := listeners{}
+	for socket, l := range s.listeners[service.UID] {
+		if wanted[socket] == nil {
+			_ = l.Close() // Nobody uses it any more.
+			continue
+		}
+		current[socket] = l
+		delete(wanted, socket)
+	}
+	for socket, open := range wanted {
+		if l, err := open(); err != nil {
+			s.log("Service %s/%s: %v", service.Namespace, service.Name, err)
+		} else {
+			current[socket] = l
+		}
+	}
 	s.listeners[service.UID] = current
-	s.mu.Unlock()
 }
 
 // open forwards an address and port of a Service to its endpoints.
