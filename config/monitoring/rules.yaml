@@ -77,7 +77,7 @@ groups:
       summary: The controller {{ $labels.controller }} of Gangway has had errors for 20 minutes
       description: The affected objects are not up to date.
   - alert: GangwayWriteFailures
-    expr: sum by (kind, fault) (increase(gangway_write_failures_total{fault!~"Changed|HashCollision|Transient"}[10m])) > 0
+    expr: sum by (kind, fault) (increase(gangway_write_failures_total{fault!~"Changed|HashCollision|Overwritten|Transient"}[10m])) > 0
     for: 15m
     labels:
       severity: warning

@@ -15,6 +15,7 @@ tests:
   - {series: 'controller_runtime_webhook_latency_seconds_sum{job="g",instance="a",webhook="/validate"}', values: "0+1x120"}
   - {series: 'controller_runtime_webhook_latency_seconds_count{job="g",instance="a",webhook="/validate"}', values: "0+60x120"}
   - {series: 'gangway_write_failures_total{kind="Pod",fault="Transient"}', values: "0+1x120"}
+  - {series: 'gangway_write_failures_total{kind="Service",fault="Overwritten"}', values: "0+1x120"}
   - {series: 'gangway_modelserving_groups_desired{namespace="ns",name="ms"}', values: "2x120"}
   - {series: 'gangway_modelserving_groups_available{namespace="ns",name="ms"}', values: "2x120"}
   - {series: 'gangway_modelserving_groups_updated{namespace="ns",name="ms"}', values: "2x120"}
