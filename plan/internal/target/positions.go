@@ -319,9 +319,8 @@ func (s *seating) freeOrdinal(int) (ordinal int, found bool) {
 	}
 }
 
-// surgeForDrains puts a stand-in beside each unit whose eviction was refused, within what the rollout leaves of maxSurge.
-func (m *Model) surgeForDrains(p *Pool) {
-	s, room := p.seating, p.Limits.MaxSurge-p.Surge
+// keepStandIns keeps as many of those beside a drained unit as there is room for, and returns the room that is left.
+func (m *Model) keepStandIns(s *seating, room int) int {
 	standIns := slices.Sorted(maps.Keys(s.beside))
 	for _, mayServe := range [...]bool{true, false} {
 		for _, ordinal := range standIns {
@@ -334,6 +333,13 @@ func (m *Model) surgeForDrains(p *Pool) {
 			}
 		}
 	}
+	return room
+}
+
+// surgeForDrains puts a stand-in beside each unit whose eviction was refused, within what the rollout leaves of maxSurge.
+func (m *Model) surgeForDrains(p *Pool) {
+	s := p.seating
+	room := m.keepStandIns(s, p.Limits.MaxSurge-p.Surge)
 	// A role replica cannot help where an eviction costs the whole group.
 	if m.Refusal != nil || p.Role != "" && m.RecreatesGroups() {
 		return
