@@ -211,15 +211,20 @@ func (i *modelRequest) settle(t usage.Tokens) {
 func (i *modelRequest) end() {
 	i.settle(usage.Tokens{})
 	e := i.exchange
-	err := e.err
+	e.server.metrics.models.observeDuration(i.series, e.errorType(), e.record.age())
+	e.server.metrics.models.close(i.series)
 	if failure := e.streamFailure(); failure != nil {
 		// The message is not logged, since it can quote the prompt.
 		e.err = fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
-	} else if i.complete {
-		err = nil // Clients leave as soon as they have the last event.
 	}
-	e.server.metrics.models.observeDuration(i.series, errorType(e.countedStatus(), err), e.record.age())
-	e.server.metrics.models.close(i.series)
+}
+
+// errorType says how a request has failed, for metrics and traces. It is empty for a success.
+func (e *exchange) errorType() string {
+	if i := e.inference; i != nil && i.complete {
+		return errorType(e.countedStatus(), nil) // Clients leave as soon as they have the last event.
+	}
+	return errorType(e.countedStatus(), e.err)
 }
 
 // streamFailure returns the error event of the response, or nil.

@@ -24,21 +24,18 @@ func (e *exchange) requestedModel(r *http.Request) string {
 
 // traced returns what the span of a request says of it.
 func (e *exchange) traced() spans.Result {
-	l, status, err := &e.record, e.countedStatus(), e.err
+	l := &e.record
 	r := spans.Result{
 		Method: l.Method, Scheme: e.origin.scheme, Host: routing.Hostname(l.Host), Path: l.Path, Client: l.Client, UserAgent: l.UserAgent,
 		RequestID: l.RequestID, Route: l.Route, Backend: l.Cluster, APIClient: l.APIClient,
 		Status: l.Status, InputTokens: l.InputTokens, OutputTokens: l.OutputTokens, CachedTokens: l.CachedTokens,
 	}
-	if i := e.inference; i != nil && i.complete {
-		err = nil // Clients leave as soon as they have the last event.
-	}
 	if i := e.inference; i != nil && !i.firstToken.IsZero() {
 		r.FirstToken = i.firstToken.Sub(l.Time).Seconds()
 	}
-	r.ErrorType = errorType(status, err)
-	r.Failed = status >= http.StatusInternalServerError || r.ErrorType == errorIncomplete
-	if f, ok := errors.AsType[*failure](err); ok {
+	r.ErrorType = e.errorType()
+	r.Failed = e.countedStatus() >= http.StatusInternalServerError || r.ErrorType == errorIncomplete
+	if f, ok := errors.AsType[*failure](e.err); ok && r.ErrorType != "" {
 		r.ErrorType = f.code
 	}
 	return r
