@@ -209,7 +209,7 @@ func (sim *simulation) write(a action.Action) response {
 		case current == nil:
 			return response{action.Transient, fmt.Sprintf("%s %q not found", k, name)}
 		case current.GetResourceVersion() != a.Object.GetResourceVersion():
-			return response{action.Transient, fmt.Sprintf("%s %q: the object has been modified", k, name)}
+			return response{action.Transient, fmt.Sprintf("%s %q: %s", k, name, conflictMessage)}
 		}
 		if a.Reason == action.ReasonInPlace {
 			pod := sim.changeImages(current.(*corev1.Pod), a.Object.(*corev1.Pod))
@@ -235,6 +235,9 @@ func (sim *simulation) write(a action.Action) response {
 	}
 	return success
 }
+
+// conflictMessage ends the response to an update of an object that has changed.
+const conflictMessage = "the object has been modified"
 
 // checkUpdate checks that an update changes only fields that the API server allows to change.
 func (sim *simulation) checkUpdate(current, updated action.Object) {

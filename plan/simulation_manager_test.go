@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -183,7 +184,7 @@ func (m *manager) advance() {
 			p.phase, p.next = before, 0
 			m.sim.observeFailures(p)
 		case before:
-			failed := len(p.faults) > 0 && !p.plan.Before[p.next-1].Optional
+			failed := len(p.faults) > 0 && !p.goesOnAfter(p.plan.Before[p.next-1])
 			if p.next < len(p.plan.Before) && !failed {
 				return
 			}
@@ -263,7 +264,7 @@ func (m *manager) doWrite(n int, fault string) {
 		l := p.sequences[at[0]]
 		a := l.left[at[1]]
 		l.left = slices.Delete(slices.Clone(l.left), at[1], at[1]+1)
-		if !m.execute(a, fault) && !a.Optional {
+		if !m.execute(a, fault) && !p.goesOnAfter(a) {
 			l.failed = true
 		}
 		if p.quota {
@@ -285,6 +286,13 @@ func (m *manager) doWrite(n int, fault string) {
 		m.sim.events = append(m.sim.events, p.plan.Events...)
 	}
 	m.advance()
+}
+
+// goesOnAfter reports whether the actions that follow a failed one are carried out.
+func (p *pass) goesOnAfter(a action.Action) bool {
+	return a.Optional && !slices.ContainsFunc(p.faults, func(f action.Fault) bool {
+		return f.Action.Object == a.Object && strings.HasSuffix(f.Message, conflictMessage)
+	})
 }
 
 // dropCreates drops the other creations of the pass after a quota has rejected one.

@@ -216,7 +216,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 			r.creates.stop()
 		}
 		metrics.RecordWriteFailure(fault.Fault, gvk.Kind)
-		return outcome{Result: Result{Faults: []action.Fault{fault.Fault}}, done: overwritten || a.Optional}
+		return outcome{Result: Result{Faults: []action.Fault{fault.Fault}}, done: overwritten || a.Optional && !fault.stale}
 	}
 	if wrote {
 		metrics.RecordWrite(a, gvk.Kind)

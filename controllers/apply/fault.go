@@ -55,6 +55,8 @@ type fault struct {
 	stopsCreates bool
 	// otherOwner: an object of another owner has the name.
 	otherOwner bool
+	// stale: the object has changed since the plan read it, so what the plan concluded from it may be wrong.
+	stale bool
 }
 
 // failed returns the fault for an error. An exceeded quota, a rejection by admission and an API server
@@ -64,6 +66,7 @@ func failed(a action.Action, err error) *fault {
 	return &fault{
 		Fault:        action.Fault{Action: a, Kind: kind, Message: err.Error()},
 		stopsCreates: kind != admitted.Defeated && !apierrors.IsConflict(err) && !apierrors.IsNotFound(err),
+		stale:        apierrors.IsConflict(err),
 	}
 }
 

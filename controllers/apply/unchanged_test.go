@@ -8,6 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func TestChangedPodIsNotDeleted(t *testing.T) {
@@ -36,5 +37,30 @@ func TestChangedPodIsNotDeleted(t *testing.T) {
 	}
 	if _, ok := exists(b, pod); ok {
 		t.Error("the Pod was not deleted")
+	}
+}
+
+// The plan saw a Pod that was not Ready, and leaves it no time for requests. By now it has some.
+func TestPodThatBecameReadyIsNotDeletedWithItsLabel(t *testing.T) {
+	t.Parallel()
+	b := newFixture(t)
+	pod := b.pod(0, 0)
+	pod.Labels[names.LabelServing] = names.EntryValue
+	b.must(b.client.Create(t.Context(), pod))
+	ready := pod.DeepCopy()
+	ready.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}
+	b.must(b.client.Status().Update(t.Context(), ready))
+
+	unlabeled := pod.DeepCopy()
+	delete(unlabeled.Labels, names.LabelServing)
+	faults := b.do(sequence(
+		[]action.Action{{Verb: action.Update, Object: unlabeled, Optional: true}},
+		[]action.Action{{Verb: action.Delete, Object: pod, GracePeriodSeconds: 1}},
+	))
+	if len(faults) != 1 || !strings.HasPrefix(faults[0], "Transient Update") {
+		t.Errorf("faults %v, want the conflict of the update", faults)
+	}
+	if now, ok := exists(b, pod); !ok || now.DeletionTimestamp != nil {
+		t.Error("the Pod was deleted")
 	}
 }

@@ -61,7 +61,8 @@ type Action struct {
 	IfUnchanged bool
 	// GracePeriodSeconds replaces the grace period of a Pod in a Delete; 0 keeps it.
 	GracePeriodSeconds int64
-	// Optional: the actions that follow are carried out even when this one fails.
+	// Optional: the actions that follow are carried out even when this one fails, unless its object has changed since it
+	// was observed.
 	Optional bool
 }
 

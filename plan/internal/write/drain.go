@@ -31,7 +31,8 @@ func (w *writer) deleteUnits() {
 				continue
 			}
 			a := action.Action{Verb: action.Delete, Object: p.Pod, Reason: reason, IfUnchanged: w.g.IsPrecondition(p)}
-			// Where no request is left, Gangway's hook would only delay the replacement.
+			// Where no request is left, Gangway's hook would only delay the replacement. If the Pod becomes Ready meanwhile,
+			// the removal of its label fails with a conflict, which stops the deletion.
 			if p.Annotations[names.AnnotationDrainHook] != "" && (failed || w.isIdleAtItsTurn(r, p)) {
 				a.GracePeriodSeconds = 1
 			}
