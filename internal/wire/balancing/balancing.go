@@ -38,6 +38,9 @@ type Settings struct {
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`
+
+	// PrefillDecode comes from the gatewayRef of a ModelServing, not from a policy.
+	PrefillDecode *PrefillDecode `json:"prefillDecode,omitzero"`
 }
 
 // Session keeps a client on one server.
