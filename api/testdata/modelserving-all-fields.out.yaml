@@ -21,6 +21,11 @@ spec:
     paths:
     - /v1
     port: 8001
+    prefillDecode:
+      decodeRole: prefill
+      minPromptBytes: 1024
+      prefillRole: decode
+      protocol: vLLM
     role: prefill
     scaleToZero:
       holdSeconds: 120

@@ -92,7 +92,13 @@ type GatewayReference struct {
 	// +optional
 	Timeouts *GatewayTimeouts `json:"timeouts,omitempty"`
 
-	// Role whose entry Pods receive the traffic. Default: the first role.
+	// PrefillDecode sends each request to a prefill and a decode replica of one ServingGroup. It needs Gangway's own
+	// Gateway: others send requests to the decode role alone.
+	// Since: Gangway 0.3.0.
+	// +optional
+	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
+
+	// Role whose entry Pods receive the traffic. Default: the first role; with prefillDecode, the decode role.
 	// +optional
 	// +kubebuilder:example=prefill
 	// +kubebuilder:validation:MaxLength=12

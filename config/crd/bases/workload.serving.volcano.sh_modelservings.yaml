@@ -239,9 +239,47 @@ spec:
                     maximum: 65535
                     minimum: 1
                     type: integer
+                  prefillDecode:
+                    description: 'PrefillDecode sends each request to a prefill and
+                      a decode replica of one ServingGroup. It needs Gangway''s own
+                      Gateway: others send requests to the decode role alone. Since:
+                      Gangway 0.3.0.'
+                    properties:
+                      decodeRole:
+                        description: 'DecodeRole generates the response. Default:
+                          decode. Limits: up to 12 characters. Example: decode'
+                        example: decode
+                        maxLength: 12
+                        type: string
+                      minPromptBytes:
+                        description: 'MinPromptBytes sends shorter prompts to the
+                          decode role alone. Only for vLLM. Default: 0. Limits: 0
+                          or more. Example: 1024'
+                        example: 1024
+                        format: int32
+                        minimum: 0
+                        type: integer
+                      prefillRole:
+                        description: 'PrefillRole computes the prompt. It is called
+                          on the port of the decode role if its entry template has
+                          that port or none, and otherwise on its first one. Default:
+                          prefill. Limits: up to 12 characters. Example: prefill'
+                        example: prefill
+                        maxLength: 12
+                        type: string
+                      protocol:
+                        description: 'Protocol is that of the engine: vLLM or SGLang.
+                          Required. Example: vLLM'
+                        enum:
+                        - vLLM
+                        - SGLang
+                        example: vLLM
+                        type: string
+                    type: object
                   role:
                     description: 'Role whose entry Pods receive the traffic. Default:
-                      the first role. Limits: up to 12 characters. Example: prefill'
+                      the first role; with prefillDecode, the decode role. Limits:
+                      up to 12 characters. Example: prefill'
                     example: prefill
                     maxLength: 12
                     type: string
