@@ -13,7 +13,9 @@ spec:
       exposeHeaders:
       - Retry-After
       maxAge: 600
+    drainSeconds: 60
     host: '*.models.example.com'
+    maxDrainSeconds: 1800
     models:
     - qwen
     name: llm-gateway

@@ -119,6 +119,14 @@ type GatewayReference struct {
 	// +kubebuilder:example=120
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
+	// MaxDrainSeconds is how long a planned deletion or in-place update waits at most while Gangway's own Gateway
+	// reports open requests. It includes drainSeconds. A change restarts nothing. 0 turns the wait off.
+	// Since: Gangway 0.3.0.
+	// Default: 600, or 0 if drainSeconds is 0.
+	// +optional
+	// +kubebuilder:example=1800
+	MaxDrainSeconds *int32 `json:"maxDrainSeconds,omitempty"`
+
 	// ScaleToZero deletes all Pods of an idle model, and creates them again for the next request. It needs Gangway's own
 	// Gateway. spec.replicas does not change.
 	// Since: Gangway 0.2.0.

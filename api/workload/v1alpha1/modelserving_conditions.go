@@ -151,6 +151,7 @@ const (
 	EventRecoveryEscalated = "RecoveryEscalated"
 	EventRolloutStarted    = "RolloutStarted"
 	EventRolloutCompleted  = "RolloutCompleted"
+	EventDrainTimeout      = "DrainTimeout"
 
 	EventInPlaceUpdateStarted   = "InPlaceUpdateStarted"
 	EventInPlaceUpdateCompleted = "InPlaceUpdateCompleted"

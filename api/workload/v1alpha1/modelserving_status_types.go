@@ -87,6 +87,13 @@ type ModelServingStatus struct {
 	// +listType=atomic
 	InPlaceUpdates []InPlaceUpdateStatus `json:"inPlaceUpdates,omitempty"`
 
+	// OpenRequests lists the entry Pods that get no more requests, and for whose open ones a deletion or an in-place
+	// update waits.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +listType=atomic
+	OpenRequests []OpenRequestsStatus `json:"openRequests,omitempty"`
+
 	// Evictions lists the evictions that Gangway has admitted and whose Pods still exist. Rollouts and other evictions
 	// do not count on these Pods.
 	// Since: Gangway 0.2.0.
@@ -220,6 +227,21 @@ type RemovalStatus struct {
 	Reason string `json:"reason,omitempty"`
 }
 
+// OpenRequestsStatus is what Gangway's own Gateway has last reported of an entry Pod that is being drained.
+type OpenRequestsStatus struct {
+	// Group is the name of the ServingGroup.
+	Group string `json:"group"`
+
+	// Pod is the name of the Pod.
+	Pod string `json:"pod"`
+
+	// Count is the number of open requests and unread hand-overs.
+	Count int32 `json:"count"`
+
+	// Deadline is when gatewayRef.maxDrainSeconds ends the wait.
+	Deadline metav1.Time `json:"deadline"`
+}
+
 // InPlaceUpdateStatus records a step of a rollout that keeps the Pods. It is written before the first one is changed.
 type InPlaceUpdateStatus struct {
 	// Group is the name of the ServingGroup.
@@ -232,7 +254,7 @@ type InPlaceUpdateStatus struct {
 	// Revision is the name of the ControllerRevision with the new images.
 	Revision string `json:"revision"`
 
-	// Time is when the step started.
+	// Time is when the step started or, if it has waited for open requests, when those ended.
 	Time metav1.Time `json:"time"`
 
 	// TimedOut is true once rolloutStrategy.progressDeadlineSeconds have passed.

@@ -191,6 +191,15 @@ spec:
                     example: llm.example.com
                     maxLength: 253
                     type: string
+                  maxDrainSeconds:
+                    description: 'MaxDrainSeconds is how long a planned deletion or
+                      in-place update waits at most while Gangway''s own Gateway reports
+                      open requests. It includes drainSeconds. A change restarts nothing.
+                      0 turns the wait off. Since: Gangway 0.3.0. Default: 600, or
+                      0 if drainSeconds is 0. Example: 1800'
+                    example: 1800
+                    format: int32
+                    type: integer
                   models:
                     description: 'Models are the values of "model" in the requests
                       that this object gets. Its servers must accept these names.
@@ -8831,7 +8840,8 @@ spec:
                       type: array
                       x-kubernetes-list-type: atomic
                     time:
-                      description: Time is when the step started.
+                      description: Time is when the step started or, if it has waited
+                        for open requests, when those ended.
                       format: date-time
                       type: string
                     timedOut:
@@ -8855,6 +8865,38 @@ spec:
                   this status is based on.
                 format: int64
                 type: integer
+              openRequests:
+                description: 'OpenRequests lists the entry Pods that get no more requests,
+                  and for whose open ones a deletion or an in-place update waits.
+                  Since: Gangway 0.3.0.'
+                items:
+                  description: OpenRequestsStatus is what Gangway's own Gateway has
+                    last reported of an entry Pod that is being drained.
+                  properties:
+                    count:
+                      description: Count is the number of open requests and unread
+                        hand-overs.
+                      format: int32
+                      type: integer
+                    deadline:
+                      description: Deadline is when gatewayRef.maxDrainSeconds ends
+                        the wait.
+                      format: date-time
+                      type: string
+                    group:
+                      description: Group is the name of the ServingGroup.
+                      type: string
+                    pod:
+                      description: Pod is the name of the Pod.
+                      type: string
+                  required:
+                  - count
+                  - deadline
+                  - group
+                  - pod
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               pluginsRecorded:
                 description: 'PluginsRecorded is true once the ControllerRevisions
                   record spec.plugins. Until then, those of Kthena and of earlier
