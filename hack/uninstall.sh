@@ -30,6 +30,6 @@ cat <<END
 All ModelServings and VLLMServices still exist, and their Pods continue to run. Without Gangway, failed Pods of
 ModelServings are not replaced. To delete the models, their Pods and what else remains of Gangway:
   kubectl delete modelservings,vllmservices --all --all-namespaces
-  kubectl delete crd modelservings.workload.serving.volcano.sh vllmservices.aiinfra.example.com rolescalingadapters.gangway.dev tokenpolicies.gangway.dev aiservices.gangway.dev wasmplugins.gangway.dev backendlbpolicies.gangway.dev
+  kubectl delete crd modelservings.workload.serving.volcano.sh vllmservices.aiinfra.example.com modelautoscalers.gangway.dev rolescalingadapters.gangway.dev tokenpolicies.gangway.dev aiservices.gangway.dev wasmplugins.gangway.dev backendlbpolicies.gangway.dev
   kubectl delete namespace $namespace    # if it contains nothing else
 END

@@ -5,6 +5,7 @@ resources:
 - bases/aiinfra.example.com_vllmservices.yaml
 - bases/gangway.dev_aiservices.yaml
 - bases/gangway.dev_backendlbpolicies.yaml
+- bases/gangway.dev_modelautoscalers.yaml
 - bases/gangway.dev_rolescalingadapters.yaml
 - bases/gangway.dev_tokenpolicies.yaml
 - bases/gangway.dev_wasmplugins.yaml

@@ -31,6 +31,7 @@ func addKnownTypes(scheme *runtime.Scheme) error {
 	scheme.AddKnownTypes(GroupVersion, &WasmPlugin{}, &WasmPluginList{})
 	scheme.AddKnownTypes(GroupVersion, &AIService{}, &AIServiceList{})
 	scheme.AddKnownTypes(GroupVersion, &RoleScalingAdapter{}, &RoleScalingAdapterList{})
+	scheme.AddKnownTypes(GroupVersion, &ModelAutoscaler{}, &ModelAutoscalerList{})
 	scheme.AddKnownTypes(GroupVersion, &TokenPolicy{}, &TokenPolicyList{})
 	scheme.AddKnownTypes(GroupVersion, &BackendLBPolicy{}, &BackendLBPolicyList{})
 	metav1.AddToGroupVersion(scheme, GroupVersion)
