@@ -5,6 +5,7 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -74,6 +75,7 @@ func withHold(t target, next handler) handler {
 
 func (e *exchange) hold(r *http.Request, request *hold.Request) error {
 	defer e.waiting("cold_start")()
+	defer e.server.limits.load.Of(e.destination.Cluster).Wait(demand.Main)()
 	// net/http notices that a client has left only after the body. One that is too large waits in its connection.
 	if content := body.Of(r); content != nil && !e.toGRPC() {
 		if err := content.Load(); err != nil && (r.ContentLength < 0 || !errors.Is(err, body.ErrTooLarge)) {

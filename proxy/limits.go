@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // The values of the label reason of gangway_proxy_refused_total.
@@ -40,6 +41,7 @@ type limits struct {
 	conns   connSet
 	// sleepers can use half of the memory for bodies, so that other routes keep working.
 	sleepers *hold.Models
+	load     *load.Counts
 	// requests are the open ones. They have the same limit as connections, of which each can have many with HTTP/2.
 	requests atomic.Int64
 

@@ -72,10 +72,11 @@ func New(o Options) *Proxy {
 		}
 	}
 	o = o.WithDefaults()
-	l := newLimits(&o)
+	l, ofClusters := newLimits(&o), upstream.NewMetrics(o.Registry)
+	l.load = ofClusters.Load
 	return &Proxy{
 		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
-		metrics: newMetrics(o.Registry, l), upstream: upstream.NewMetrics(o.Registry), tokenPolicies: newTokenPolicies(&o),
+		metrics: newMetrics(o.Registry, l), upstream: ofClusters, tokenPolicies: newTokenPolicies(&o),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
 		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(),
 	}

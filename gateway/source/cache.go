@@ -33,7 +33,7 @@ func strip(o any) (any, error) {
 			object.Endpoints[i] = discoveryv1.Endpoint{Addresses: e.Addresses, Conditions: e.Conditions}
 		}
 	case *corev1.Pod:
-		object.Annotations, object.OwnerReferences, object.Spec = nil, nil, groupSize(object)
+		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, names.AnnotationServedUntil), nil, groupSize(object)
 		object.Status = corev1.PodStatus{Phase: object.Status.Phase, PodIPs: object.Status.PodIPs, Conditions: readyCondition(object)}
 	case *workloadv1alpha1.ModelServing:
 		object.Status = workloadv1alpha1.ModelServingStatus{

@@ -62,7 +62,7 @@ func newPods(s *Source, mgr ctrl.Manager, name, namespace, selector string) (*ki
 
 func podChanged(before, now *corev1.Pod) bool {
 	return (before.DeletionTimestamp == nil) != (now.DeletionTimestamp == nil) || !maps.Equal(before.Labels, now.Labels) ||
-		!equality.Semantic.DeepEqual(before.Status, now.Status)
+		!maps.Equal(before.Annotations, now.Annotations) || !equality.Semantic.DeepEqual(before.Status, now.Status)
 }
 
 // podGone reports whether a Pod does not get new requests any more.

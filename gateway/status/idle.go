@@ -23,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -98,7 +99,7 @@ func (w *Writer) reconcileIdle(ctx context.Context, request reconcile.Request) (
 	if owner == nil || i < 0 {
 		return result, nil
 	}
-	model, entry, changed := models.Key(owner.Kind, route.Namespace, owner.Name), &route.Status.Parents[i], false
+	model, entry, changed := demand.Key(owner.Kind, route.Namespace, owner.Name), &route.Status.Parents[i], false
 	own := types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
 	if m := (*all)[model]; slices.Contains(m.gateways, own) {
 		c, err := w.judge(ctx, model, m, meta.IsStatusConditionTrue(entry.Conditions, names.ConditionIdle))

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // minWeight is that of a server at the beginning of its slow start.
@@ -35,6 +37,7 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	}
 	s.state.active++
 	c.active++
+	c.load.Open(demand.Main, s.Address)
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {
 		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -29,6 +30,7 @@ type Cluster struct {
 	servers   []server
 	metrics   *Metrics
 	balancer  balancer
+	load      *load.Backend
 	*shared
 }
 
@@ -69,6 +71,9 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	}
 	for name, c := range last {
 		c.stopChecks(clusters[name])
+		if clusters[name] == nil {
+			c.load.Remove()
+		}
 		if clusters[name] == nil || clusters[name].transport != c.transport {
 			c.transport.CloseIdleConnections()
 			for _, s := range c.servers {
@@ -79,12 +84,24 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	for name, c := range clusters {
 		if c != last[name] {
 			c.startChecks()
+			c.load.SetServers(c.routed())
 		}
 	}
 	if m != nil {
+		m.Load.Prune()
 		m.clusters.Store(new(slices.Collect(maps.Values(clusters))))
 	}
 	return clusters
+}
+
+// routed returns the addresses that get new requests.
+func (c *Cluster) routed() (addresses []string) {
+	for _, s := range c.servers {
+		if !s.Draining {
+			addresses = append(addresses, s.Address)
+		}
+	}
+	return addresses
 }
 
 // HTTP2 reports whether the servers get requests with HTTP/2.
@@ -94,7 +111,7 @@ func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 func (c *Cluster) Model() bool { return c.settings.Model }
 
 func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *Cluster, m *Metrics) *Cluster {
-	c := &Cluster{settings: settings, endpoints: endpoints, metrics: m}
+	c := &Cluster{settings: settings, endpoints: endpoints, metrics: m, load: m.counts().Of(settings.Name)}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time

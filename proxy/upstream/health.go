@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 )
 
@@ -189,6 +190,7 @@ func (l *lease) release() {
 	l.released = true
 	l.state.active--
 	l.cluster.active--
+	l.cluster.load.Close(demand.Main, l.Address)
 	if l.probe && l.state.inEngine { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()
 	}

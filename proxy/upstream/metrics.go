@@ -5,6 +5,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // Metrics are those of all Clusters.
@@ -12,7 +14,11 @@ type Metrics struct {
 	connectionFailures, ejections, resends prometheus.Counter
 	// clusters are those in force.
 	clusters atomic.Pointer[[]*Cluster]
+	counted
 }
+
+// counted has the requests of the Clusters.
+type counted = load.Counted
 
 // NewMetrics returns Metrics, and registers them if registry is not nil.
 func NewMetrics(registry prometheus.Registerer) *Metrics {
@@ -24,6 +30,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		ejections:          counter("upstream_ejections_total", "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row."),
 		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
 	}
+	m.Load = &load.Counts{}
 	m.clusters.Store(new([]*Cluster))
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that were ejected and have not answered a request since, or that fail their health check.",
@@ -34,4 +41,12 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		return n
 	})
 	return m
+}
+
+// counts also works without Metrics.
+func (m *Metrics) counts() *load.Counts {
+	if m == nil {
+		return &load.Counts{}
+	}
+	return m.Load
 }

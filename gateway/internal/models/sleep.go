@@ -12,9 +12,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Key names a model in the reports of data planes.
-func Key(kind, namespace, name string) string { return kind + "/" + namespace + "/" + name }
-
 // RouteOf returns the HTTPRoute that the gatewayRef of a model makes.
 func RouteOf(key string) types.NamespacedName {
 	parts := strings.Split(key, "/")
@@ -29,7 +26,7 @@ func ScaleToZero(object any) demand.Settings {
 		return demand.Settings{}
 	}
 	return demand.Settings{
-		Model:   Key(o.Kind, o.Namespace, o.Name),
+		Model:   demand.Key(o.Kind, o.Namespace, o.Name),
 		Idle:    time.Duration(cmp.Or(s.IdleSeconds, 900)) * time.Second,
 		Hold:    time.Duration(cmp.Or(s.HoldSeconds, 300)) * time.Second,
 		MaxHeld: int(cmp.Or(s.MaxHeldRequests, 1000)),

@@ -1,7 +1,15 @@
-// Package demand has what the control plane and the data planes tell each other about models that scale to zero.
+// Package demand has what the control plane and the data planes tell each other about the requests for models: which are
+// idle, and the load of each.
+//
+// Once in each Interval, a data plane sends a Report and gets Advice. Its replica of the control plane writes the Report to
+// the data plane's Lease if it has changed, which a Smoother makes rare. All replicas read all Leases, so each can compute
+// the Sum for a model, and tell a data plane what the others need.
 package demand
 
 import "time"
+
+// Key names a model in the reports of data planes.
+func Key(kind, namespace, name string) string { return kind + "/" + namespace + "/" + name }
 
 // Settings are those of a backend. They are zero if its model never sleeps.
 type Settings struct {

@@ -1,0 +1,62 @@
+package demand
+
+import "time"
+
+// Interval is the time between two Reports of a data plane.
+const Interval = time.Second
+
+// Role says which servers of a model a request needs.
+type Role int
+
+const (
+	// Main is the role that gets the requests of the route: with prefill and decode, it is decode.
+	Main Role = iota
+	// Prefill gets the first of two calls.
+	Prefill
+	// Roles is their number.
+	Roles
+)
+
+// Requests are those of one role.
+type Requests struct {
+	// Open requests are at a server.
+	Open int `json:"open,omitempty"`
+	// Waiting requests wait for a slot, or for the model to wake. Those that wait for a limit of their client do not count.
+	Waiting int `json:"waiting,omitempty"`
+	// Finished is how many requests left the servers in a second, in about the 10 seconds before Open or Waiting last changed.
+	Finished float64 `json:"finished,omitempty"`
+}
+
+// All returns the number of requests that the role would have with enough servers.
+func (r Requests) All() int { return r.Open + r.Waiting }
+
+// Load is that of a backend or a model.
+type Load struct {
+	// Requests are smoothed.
+	Requests [Roles]Requests `json:"requests,omitzero"`
+	// Draining has the open requests and unread hand-overs of the Pods that are being drained, by the key of the drain. Zero
+	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
+	Draining map[string]int `json:"draining,omitempty"`
+	// Hung are the servers that accept connections, and have failed their check for its replaceAfter. A data plane names
+	// their addresses, and the control plane their Pods. They are sorted.
+	Hung []string `json:"hung,omitempty"`
+}
+
+// IsZero reports whether there is nothing to report.
+func (l *Load) IsZero() bool {
+	return l.Requests == [Roles]Requests{} && len(l.Draining)+len(l.Hung) == 0
+}
+
+// Report is the load of a data plane, without what is zero. It sends it by backend, and its Lease has it by model.
+type Report map[string]Load
+
+// Advice is the answer to a Report, by backend.
+type Advice map[string]BackendAdvice
+
+// BackendAdvice is what a data plane cannot see itself.
+type BackendAdvice struct {
+	// Others are the requests of each other data plane that has some, in ascending order. See Share.
+	Others [Roles][]int `json:"others,omitzero"`
+	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
+	Draining map[string][]string `json:"draining,omitempty"`
+}

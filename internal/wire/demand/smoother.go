@@ -1,0 +1,57 @@
+package demand
+
+import "math"
+
+const (
+	// patience is how many Intervals a level waits for a difference that is as large as the noise.
+	patience = 4
+	// rateSamples is about how many samples the rate of finished requests remembers.
+	rateSamples = 10
+)
+
+// Sample is what happened to the requests of a role in one Interval.
+type Sample struct {
+	// Open and Waiting are means over time, and Finished is a rate: requests in a second.
+	Open, Waiting, Finished float64
+}
+
+// Smoother turns samples, which change all the time, into Requests that change rarely: each change is a write to the API
+// server. The zero value is ready for use.
+type Smoother struct {
+	open, waiting level
+	finished      float64
+	reported      Requests
+}
+
+// Add takes the next Sample, and returns what to report.
+func (s *Smoother) Add(sample Sample) Requests {
+	s.finished += (sample.Finished - s.finished) / rateSamples
+	next := Requests{Open: s.open.add(sample.Open), Waiting: s.waiting.add(sample.Waiting)}
+	if next.Open != s.reported.Open || next.Waiting != s.reported.Waiting {
+		if s.reported = next; next.All() > 0 {
+			s.reported.Finished = math.Round(100*s.finished) / 100
+		}
+	}
+	return s.reported
+}
+
+// level adds up how far its samples are beyond a tolerance, and follows them when that sum is more than chance explains (a
+// CUSUM test). So it follows a step from 24 to 96 with the first sample, and one from 24 to 30 with the sixth.
+type level struct {
+	value int
+	// above and below are the sums for both directions.
+	above, below float64
+}
+
+// tolerance is how far the truth can stay from the value of a level.
+func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
+
+func (s *level) add(sample float64) int {
+	difference, slack := sample-float64(s.value), tolerance(s.value)
+	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
+	// The number of requests of independent clients varies by its square root.
+	if noise := math.Sqrt(float64(max(1, s.value))); max(s.above, s.below) >= patience*noise {
+		*s = level{value: int(math.Round(sample))}
+	}
+	return s.value
+}

@@ -1,0 +1,89 @@
+package demand
+
+import (
+	"cmp"
+	"context"
+	"slices"
+)
+
+// Plane is a running data plane of a Gateway that routes to a model.
+type Plane struct {
+	// Name is NAMESPACE/POD.
+	Name string
+	// Report is by model. It is nil if it is missing or old, and then Missing says why, as in "is not connected".
+	Report  Report
+	Missing string
+}
+
+// Total is the load of a model in all data planes. Its Draining has a zero, and its Hung a Pod, only if all of them say so.
+type Total struct {
+	Load
+	// Missing says whose requests are not counted; it is empty if the Total is complete. Nothing may be taken away from a
+	// model because of an incomplete one.
+	Missing string
+}
+
+// Source knows the load of models.
+type Source interface {
+	// Total returns that of the model with this Key.
+	Total(ctx context.Context, model string) (Total, error)
+}
+
+// Sum returns the Total of a model.
+func Sum(planes []Plane, model string) Total {
+	if len(planes) == 0 {
+		return Total{Missing: "no data plane runs"}
+	}
+	var missing string
+	loads := make([]Load, len(planes))
+	for i, p := range planes {
+		if loads[i] = p.Report[model]; p.Report == nil {
+			missing = cmp.Or(missing, "data plane "+p.Name+" "+p.Missing)
+		}
+	}
+	total := Total{Load: Add(loads), Missing: missing}
+	total.Hung = slices.DeleteFunc(total.Hung, func(pod string) bool {
+		return slices.ContainsFunc(loads, func(l Load) bool { return !slices.Contains(l.Hung, pod) })
+	})
+	return total
+}
+
+// Add returns the sum of loads. A drain has ended only if it has in all of them; a server hangs if it does in one.
+func Add(loads []Load) Load {
+	var sum Load
+	left, answers := map[string]int{}, map[string]int{}
+	for _, l := range loads {
+		for role, r := range l.Requests {
+			sum.Requests[role].Open += r.Open
+			sum.Requests[role].Waiting += r.Waiting
+			sum.Requests[role].Finished += r.Finished
+		}
+		for drain, n := range l.Draining {
+			left[drain] += n
+			answers[drain]++
+		}
+		sum.Hung = append(sum.Hung, l.Hung...)
+	}
+	for drain, n := range left {
+		if n == 0 && answers[drain] < len(loads) {
+			delete(left, drain)
+		}
+	}
+	if len(left) > 0 {
+		sum.Draining = left
+	}
+	slices.Sort(sum.Hung)
+	sum.Hung = slices.Compact(sum.Hung)
+	return sum
+}
+
+// Others returns what Share needs: the requests for a role in all data planes but one. A missing report counts as none.
+func Others(planes []Plane, own, model string, role Role) (requests []int) {
+	for _, p := range planes {
+		if n := p.Report[model].Requests[role].All(); n > 0 && p.Name != own {
+			requests = append(requests, n)
+		}
+	}
+	slices.Sort(requests)
+	return requests
+}
