@@ -28,6 +28,11 @@ func TestBackendLBPolicyValidation(t *testing.T) {
 		"healthCheck: {path: health}":                                                                         "must be a path",
 		"healthCheck: {path: /, interval: 1ms}":                                                               "at least 100ms",
 		"healthCheck: {path: /, interval: soon}":                                                              "positive duration",
+		"queue: {requestsPerServer: 8, reservedPercent: 25, reservedForPriority: 0}":                          "",
+		"queue: {maxWaiting: 5}":                                                                              "spec.queue.requestsPerServer",
+		"queue: {requestsPerServer: 8, timeout: 0s}":                                                          "positive duration",
+		"queue: {requestsPerServer: 8, reservedPercent: 100}":                                                 "spec.queue.reservedPercent",
+		"queue: {requestsPerServer: 8, reservedForPriority: 5}":                                               "needs reservedPercent",
 		"connection: {idleTimeout: 0s}":                                                                       "positive duration",
 	} {
 		policy := read(t, "../config/samples/policies/backendlbpolicy.yaml")

@@ -44,7 +44,7 @@ func (b *builder) balancingPolicy(p *gangwayv1alpha1.BackendLBPolicy, gateway ty
 		if byBackend[target.Name] == nil {
 			own := settings
 			if target.Protocol == ir.TCP || target.Protocol == ir.UDP {
-				own.HealthCheck, own.Session = balancing.HealthCheck{}, balancing.Session{}
+				own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
 			} else if s := p.Spec.SessionPersistence; s != nil {
 				own.Session, _ = session(s, p, target.Name) // It is valid.
 			}
@@ -90,6 +90,14 @@ func balancingSettings(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Sett
 	if t := spec.Timeouts; t != nil {
 		s.Timeouts = balancing.Timeouts{FirstToken: durationOr(t.FirstToken, 0), BetweenTokens: durationOr(t.BetweenTokens, 0)}
 	}
+	if q := spec.Queue; q != nil {
+		s.Queue = balancing.Queue{
+			RequestsPerServer: int(q.RequestsPerServer), MaxWaiting: cmp.Or(int(q.MaxWaiting), 2000), Timeout: durationOr(q.Timeout, 5*time.Minute),
+		}
+		if q.ReservedPercent > 0 {
+			s.Queue.ReservedPercent, s.Queue.ReservedFor = int(q.ReservedPercent), int(ptr.Deref(q.ReservedForPriority, 1))
+		}
+	}
 	return s
 }
 
@@ -112,6 +120,8 @@ func beyondEnvoy(s *balancing.Settings) string {
 		return "spec.sessionPersistence.absoluteTimeout without a Permanent cookie"
 	case s.Timeouts != balancing.Timeouts{}:
 		return "spec.timeouts"
+	case s.Queue != balancing.Queue{}:
+		return "spec.queue"
 	default:
 		return ""
 	}

@@ -4,8 +4,12 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
+	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -16,13 +20,15 @@ import (
 
 // Reasons of the condition ResolvedRefs of a TokenPolicy.
 const (
-	reasonKeysNotFound = "SecretNotFound"
-	reasonInvalidKeys  = "InvalidKeys"
+	reasonKeysNotFound  = "SecretNotFound"
+	reasonInvalidKeys   = "InvalidKeys"
+	reasonUnknownClient = "UnknownClient"
 )
 
 func (b *builder) tokenPolicy(p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policyResult {
 	config := tokenConfig(&p.Spec)
-	result := policyResult{guard: config.APIKeys || config.OnLimit != tokenpolicy.Warn, authenticates: config.APIKeys}
+	refuses := config.OnLimit != tokenpolicy.Warn && (config.Limits() || config.LimitsOpenRequests())
+	result := policyResult{guard: config.APIKeys || refuses, authenticates: config.APIKeys}
 	var hashes []byte
 	if config.APIKeys {
 		var keys tokenpolicy.Keys
@@ -30,11 +36,17 @@ func (b *builder) tokenPolicy(p *gangwayv1alpha1.TokenPolicy, gateway types.Name
 			result.invalid = policyProblem{gatewayv1.PolicyReasonInvalid, result.unresolved.message}
 			return result
 		}
+		if !result.unresolved.found() {
+			result.unresolved = unknownClient(p, keys)
+		}
 		hashes, _ = json.Marshal(keys) // They are strings.
 	}
 	result.filters = []ir.Filter{newFilter(tokenpolicy.Filter, config, hashes)}
 	if config.Limits() {
 		result.note = b.describeCounters(&config, gateway)
+	}
+	if config.LimitsOpenRequests() {
+		result.note = strings.TrimSpace(result.note + " maxOpenRequests holds for each data plane.")
 	}
 	return result
 }
@@ -43,6 +55,10 @@ func tokenConfig(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 	c := tokenpolicy.Config{
 		APIKeys: s.APIKeys != nil, TokensPerMinute: s.TokensPerMinute, TokensPerHour: s.TokensPerHour, RequestsPerMinute: s.RequestsPerMinute,
 		Burst: s.Burst, Scope: cmp.Or(s.Scope, tokenpolicy.ScopeAPIKey), OnLimit: cmp.Or(s.OnLimit, tokenpolicy.Reject),
+		Terms: tokenpolicy.Terms{Priority: s.Priority, MaxOpenRequests: s.MaxOpenRequests}, Clients: map[string]tokenpolicy.Terms{},
+	}
+	for _, client := range s.Clients {
+		c.Clients[client.Name] = tokenpolicy.Terms{Priority: client.Priority, MaxOpenRequests: client.MaxOpenRequests}
 	}
 	if c.LimitsTokens() {
 		c.ReservedOutputTokens = cmp.Or(s.ReservedOutputTokens, 4096)
@@ -70,6 +86,18 @@ func (b *builder) apiKeys(p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, pol
 		return keys, policyProblem{reasonInvalidKeys, subject + " is empty, so all requests get status 401; add an entry CLIENT=KEY"}
 	}
 	return keys, policyProblem{}
+}
+
+// unknownClient finds a misspelled name, whose client would silently get the terms of the rest.
+func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) policyProblem {
+	known := sets.New(slices.Collect(maps.Values(keys))...)
+	for i, client := range p.Spec.Clients {
+		if !known.Has(client.Name) {
+			return policyProblem{reasonUnknownClient, fmt.Sprintf("spec.clients[%d].name: the Secret %s/%s has no entry %q; add it there, or correct the name",
+				i, p.Namespace, p.Spec.APIKeys.Secret, client.Name)}
+		}
+	}
+	return policyProblem{}
 }
 
 func (b *builder) describeCounters(c *tokenpolicy.Config, gateway types.NamespacedName) string {

@@ -83,6 +83,50 @@ type BackendLBPolicySpec struct {
 	// Timeouts limit how long a stream of a model waits for its server. Since: Gangway 0.3.0.
 	// +optional
 	Timeouts *TokenTimeouts `json:"timeouts,omitempty"`
+
+	// Queue lets requests wait in the data plane while the servers are full, where they are ordered by priority and client.
+	// Without it, they wait in the engine in the order of arrival. Since: Gangway 0.3.0.
+	// +optional
+	Queue *BackendQueue `json:"queue,omitempty"`
+}
+
+// BackendQueue limits the requests that run a model on each server, and lets the others wait.
+//
+// +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set that, or remove this field",fieldPath=".reservedForPriority"
+type BackendQueue struct {
+	// RequestsPerServer is the number of requests that an engine runs at once, such as --max-num-seqs of vLLM or --parallel of
+	// llama.cpp. The data planes divide these slots.
+	// +kubebuilder:validation:Minimum=1
+	// +kubebuilder:validation:Maximum=100000
+	// +kubebuilder:example=32
+	RequestsPerServer int32 `json:"requestsPerServer"`
+
+	// MaxWaiting is the number of requests that can wait in each data plane. Past it, the client with the most waiting
+	// requests in the lowest priority gets status 429 for its newest one.
+	// +optional
+	// +kubebuilder:default=2000
+	// +kubebuilder:validation:Minimum=1
+	MaxWaiting int32 `json:"maxWaiting,omitempty"`
+
+	// Timeout is the time after which a request that still waits gets status 429.
+	// +optional
+	// +kubebuilder:default="5m"
+	Timeout PositiveDuration `json:"timeout,omitempty"`
+
+	// ReservedPercent is the share of the slots that requests below reservedForPriority cannot use, even while they are free.
+	// Those keep at least one slot in each data plane.
+	// +optional
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=99
+	// +kubebuilder:example=25
+	ReservedPercent int32 `json:"reservedPercent,omitempty"`
+
+	// ReservedForPriority is the lowest priority that can use the reserved slots. Clients have the priority 0 unless a
+	// TokenPolicy gives them another. Default: 1.
+	// +optional
+	// +kubebuilder:validation:Minimum=-1000
+	// +kubebuilder:validation:Maximum=1000
+	ReservedForPriority *int32 `json:"reservedForPriority,omitempty"`
 }
 
 // TokenTimeouts limit how long a stream of a model waits for its server. They count against the server, and are off by

@@ -47,7 +47,8 @@ type TokenPolicyList struct {
 
 // TokenPolicySpec is the desired state of a TokenPolicy.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute)",message="has no effect: set apiKeys, tokensPerMinute, tokensPerHour or requestsPerMinute"
+// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients)",message="has no effect: set apiKeys, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests or clients"
+// +kubebuilder:validation:XValidation:rule="!has(self.clients) || self.scope != 'model' || self.clients.all(c, !has(c.maxOpenRequests))",message="cannot have maxOpenRequests with scope: model, where all clients share a counter: remove it, or use another scope",fieldPath=".clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute)",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
 // +kubebuilder:validation:XValidation:rule="!has(self.queue) || self.onLimit == 'queue'",message="needs onLimit: queue: set that, or remove this field",fieldPath=".queue"
 type TokenPolicySpec struct {
@@ -105,6 +106,49 @@ type TokenPolicySpec struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	ReservedOutputTokens int32 `json:"reservedOutputTokens,omitempty"`
+
+	// Priority orders the requests that wait for a model: a greater one goes first. If several policies of a route give a
+	// client one, the lowest applies. Without any it is 0. Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:validation:Minimum=-1000
+	// +kubebuilder:validation:Maximum=1000
+	Priority *int32 `json:"priority,omitempty"`
+
+	// MaxOpenRequests limits the requests that run a model or wait for it, for each counter of the scope and in each data
+	// plane. OnLimit says what happens to further ones. Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	MaxOpenRequests int32 `json:"maxOpenRequests,omitempty"`
+
+	// Clients have another priority or maxOpenRequests than the rest. Since: Gangway 0.3.0.
+	// +optional
+	// +listType=map
+	// +listMapKey=name
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=1000
+	Clients []TokenPolicyClient `json:"clients,omitempty"`
+}
+
+// TokenPolicyClient replaces settings of its policy for one client.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.priority) || has(self.maxOpenRequests)",message="has no effect: set priority or maxOpenRequests"
+type TokenPolicyClient struct {
+	// Name is that of an entry in the Secret of apiKeys, or without apiKeys in that of the nearest policy above this one.
+	// +kubebuilder:example=batch
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:validation:Pattern=`^[-._a-zA-Z0-9]+$`
+	Name string `json:"name"`
+
+	// Priority replaces that of the policy.
+	// +optional
+	// +kubebuilder:validation:Minimum=-1000
+	// +kubebuilder:validation:Maximum=1000
+	Priority *int32 `json:"priority,omitempty"`
+
+	// MaxOpenRequests replaces that of the policy.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	MaxOpenRequests int32 `json:"maxOpenRequests,omitempty"`
 }
 
 // TokenPolicyKeys says where the API keys are.

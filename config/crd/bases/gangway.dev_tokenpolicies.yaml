@@ -90,6 +90,54 @@ spec:
                 - message: must be a factor from 0.01 to 60, such as 1.5, not a number
                     of tokens
                   rule: self >= 0.01 && self <= 60.0
+              clients:
+                description: 'Clients have another priority or maxOpenRequests than
+                  the rest. Since: Gangway 0.3.0. Limits: 1 to 1000 items.'
+                items:
+                  description: TokenPolicyClient replaces settings of its policy for
+                    one client.
+                  properties:
+                    maxOpenRequests:
+                      description: 'MaxOpenRequests replaces that of the policy. Limits:
+                        1 or more.'
+                      format: int32
+                      minimum: 1
+                      type: integer
+                    name:
+                      description: 'Name is that of an entry in the Secret of apiKeys,
+                        or without apiKeys in that of the nearest policy above this
+                        one. Limits: up to 253 characters. Example: batch'
+                      example: batch
+                      maxLength: 253
+                      pattern: ^[-._a-zA-Z0-9]+$
+                      type: string
+                    priority:
+                      description: 'Priority replaces that of the policy. Limits:
+                        -1000 to 1000.'
+                      format: int32
+                      maximum: 1000
+                      minimum: -1000
+                      type: integer
+                  required:
+                  - name
+                  type: object
+                  x-kubernetes-validations:
+                  - message: 'has no effect: set priority or maxOpenRequests'
+                    rule: has(self.priority) || has(self.maxOpenRequests)
+                maxItems: 1000
+                minItems: 1
+                type: array
+                x-kubernetes-list-map-keys:
+                - name
+                x-kubernetes-list-type: map
+              maxOpenRequests:
+                description: 'MaxOpenRequests limits the requests that run a model
+                  or wait for it, for each counter of the scope and in each data plane.
+                  OnLimit says what happens to further ones. Since: Gangway 0.3.0.
+                  Limits: 1 or more.'
+                format: int32
+                minimum: 1
+                type: integer
               onLimit:
                 default: reject
                 description: 'OnLimit says what happens to a request past a limit:
@@ -99,6 +147,15 @@ spec:
                 - queue
                 - warn
                 type: string
+              priority:
+                description: 'Priority orders the requests that wait for a model:
+                  a greater one goes first. If several policies of a route give a
+                  client one, the lowest applies. Without any it is 0. Since: Gangway
+                  0.3.0. Limits: -1000 to 1000.'
+                format: int32
+                maximum: 1000
+                minimum: -1000
+                type: integer
               queue:
                 description: Queue limits the requests that wait. The others get status
                   429.
@@ -221,10 +278,16 @@ spec:
             - targetRefs
             type: object
             x-kubernetes-validations:
-            - message: 'has no effect: set apiKeys, tokensPerMinute, tokensPerHour
-                or requestsPerMinute'
+            - message: 'has no effect: set apiKeys, tokensPerMinute, tokensPerHour,
+                requestsPerMinute, priority, maxOpenRequests or clients'
               rule: has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour)
-                || has(self.requestsPerMinute)
+                || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests)
+                || has(self.clients)
+            - fieldPath: .clients
+              message: 'cannot have maxOpenRequests with scope: model, where all clients
+                share a counter: remove it, or use another scope'
+              rule: '!has(self.clients) || self.scope != ''model'' || self.clients.all(c,
+                !has(c.maxOpenRequests))'
             - fieldPath: .burst
               message: 'needs tokensPerMinute or requestsPerMinute: set one, or remove
                 this field'

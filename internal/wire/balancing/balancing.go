@@ -35,6 +35,7 @@ type Settings struct {
 	HealthCheck HealthCheck `json:"healthCheck,omitzero"`
 	Outliers    Outliers    `json:"outliers,omitzero"`
 	Timeouts    Timeouts    `json:"timeouts,omitzero"`
+	Queue       Queue       `json:"queue,omitzero"`
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`
@@ -68,6 +69,16 @@ type HealthCheck struct {
 type Timeouts struct {
 	FirstToken    time.Duration `json:"firstToken,omitzero"`
 	BetweenTokens time.Duration `json:"betweenTokens,omitzero"`
+}
+
+// Queue lets requests wait while the servers are full.
+type Queue struct {
+	RequestsPerServer int           `json:"requestsPerServer"`
+	MaxWaiting        int           `json:"maxWaiting"`
+	Timeout           time.Duration `json:"timeout"`
+	// ReservedPercent of the slots are only for priorities from ReservedFor on.
+	ReservedPercent int `json:"reservedPercent,omitzero"`
+	ReservedFor     int `json:"reservedFor,omitzero"`
 }
 
 // Outliers says when a server that fails requests is ejected.

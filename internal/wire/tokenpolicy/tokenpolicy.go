@@ -2,6 +2,7 @@
 package tokenpolicy
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
@@ -39,12 +40,39 @@ type Config struct {
 	QueueLength          int32   `json:"queueLength,omitempty"`
 	QueueSeconds         int32   `json:"queueSeconds,omitempty"`
 	ReservedOutputTokens int32   `json:"reservedOutputTokens,omitempty"`
+
+	// Terms are those of the clients that are not in Clients.
+	Terms
+	Clients map[string]Terms `json:"clients,omitempty"`
+}
+
+// Terms can differ between the clients of a policy.
+type Terms struct {
+	// Priority is nil if the policy leaves it to others.
+	Priority        *int32 `json:"priority,omitempty"`
+	MaxOpenRequests int32  `json:"maxOpenRequests,omitempty"`
+}
+
+// TermsOf returns those of a client.
+func (c *Config) TermsOf(client string) Terms {
+	own := c.Clients[client]
+	return Terms{cmp.Or(own.Priority, c.Priority), cmp.Or(own.MaxOpenRequests, c.MaxOpenRequests)}
+}
+
+// LimitsOpenRequests reports whether any client has such a limit.
+func (c *Config) LimitsOpenRequests() bool {
+	for _, own := range c.Clients {
+		if own.MaxOpenRequests > 0 {
+			return true
+		}
+	}
+	return c.MaxOpenRequests > 0
 }
 
 // LimitsTokens reports whether there is a limit of tokens.
 func (c *Config) LimitsTokens() bool { return c.TokensPerMinute > 0 || c.TokensPerHour > 0 }
 
-// Limits reports whether there is any limit.
+// Limits reports whether there is a limit of tokens or requests for a period.
 func (c *Config) Limits() bool { return c.LimitsTokens() || c.RequestsPerMinute > 0 }
 
 // Keys has the name of a client for the Hash of each API key.

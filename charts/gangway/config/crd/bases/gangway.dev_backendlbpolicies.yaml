@@ -268,6 +268,68 @@ spec:
                     minimum: 0
                     type: integer
                 type: object
+              queue:
+                description: 'Queue lets requests wait in the data plane while the
+                  servers are full, where they are ordered by priority and client.
+                  Without it, they wait in the engine in the order of arrival. Since:
+                  Gangway 0.3.0.'
+                properties:
+                  maxWaiting:
+                    default: 2000
+                    description: 'MaxWaiting is the number of requests that can wait
+                      in each data plane. Past it, the client with the most waiting
+                      requests in the lowest priority gets status 429 for its newest
+                      one. Default: 2000. Limits: 1 or more.'
+                    format: int32
+                    minimum: 1
+                    type: integer
+                  requestsPerServer:
+                    description: 'RequestsPerServer is the number of requests that
+                      an engine runs at once, such as --max-num-seqs of vLLM or --parallel
+                      of llama.cpp. The data planes divide these slots. Limits: 1
+                      to 100000. Example: 32'
+                    example: 32
+                    format: int32
+                    maximum: 100000
+                    minimum: 1
+                    type: integer
+                  reservedForPriority:
+                    description: 'ReservedForPriority is the lowest priority that
+                      can use the reserved slots. Clients have the priority 0 unless
+                      a TokenPolicy gives them another. Default: 1. Limits: -1000
+                      to 1000.'
+                    format: int32
+                    maximum: 1000
+                    minimum: -1000
+                    type: integer
+                  reservedPercent:
+                    description: 'ReservedPercent is the share of the slots that requests
+                      below reservedForPriority cannot use, even while they are free.
+                      Those keep at least one slot in each data plane. Limits: 0 to
+                      99. Example: 25'
+                    example: 25
+                    format: int32
+                    maximum: 99
+                    minimum: 0
+                    type: integer
+                  timeout:
+                    default: 5m
+                    description: 'Timeout is the time after which a request that still
+                      waits gets status 429. Default: 5m. Limits: up to 28 characters.'
+                    maxLength: 28
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a positive duration such as 500ms, 10s or 1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        > duration('0s')
+                required:
+                - requestsPerServer
+                type: object
+                x-kubernetes-validations:
+                - fieldPath: .reservedForPriority
+                  message: 'needs reservedPercent: set that, or remove this field'
+                  rule: '!has(self.reservedForPriority) || has(self.reservedPercent)
+                    && self.reservedPercent > 0'
               sessionPersistence:
                 description: SessionPersistence sends the requests of a session to
                   one server, as the field of a route's rule does. That one has precedence.
