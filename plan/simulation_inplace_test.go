@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -109,8 +110,13 @@ func (sim *simulation) recordUpdates(p *pass) {
 func (sim *simulation) checkContent(p *corev1.Pod) {
 	t, _ := sim.template(originalLabel(p, names.LabelRevision))
 	g, role, replica, index, _ := names.ParsePod(modelServingName, p.Name)
-	want := children.Pod(sim.modelServing(), t.Template, "", children.PodID{Group: g, Role: role, Replica: replica, Index: index}).Spec.Containers[0]
-	if got := p.Spec.Containers[0]; got.Image != want.Image || !slices.Equal(got.Env, want.Env) {
+	// The variable of prefillDecode is not part of the revision.
+	ms := sim.modelServing().DeepCopy()
+	ms.Spec.GatewayRef = nil
+	want := children.Pod(ms, t.Template, "", children.PodID{Group: g, Role: role, Replica: replica, Index: index}).Spec.Containers[0]
+	got := p.Spec.Containers[0]
+	got.Env = slices.DeleteFunc(slices.Clone(got.Env), func(v corev1.EnvVar) bool { return v.Name == prefilldecode.EnvSideChannelHost })
+	if got.Image != want.Image || !slices.Equal(got.Env, want.Env) {
 		sim.violate("after convergence, Pod %s has %s and %v instead of %s and %v", p.Name, got.Image, got.Env, want.Image, want.Env)
 	}
 }

@@ -94,7 +94,7 @@ func (m *manager) startPass() {
 	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, observed: ms, createdPodGroups: map[string]bool{}}
 	p.availability = m.sim.observeAvailability(p)
 	for _, pod := range p.snapshot.Pods {
-		if m.sim.getsRequests(pod) {
+		if m.sim.getsRequests(pod) || getsPrompts(pod) {
 			m.sim.lastRequest[pod.UID] = m.sim.timestamp().Time
 		}
 	}

@@ -153,6 +153,7 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 	if sim.groups[groupOf(pod)].failed || !d.availability[unitOf(pod)] {
 		return
 	}
+	sim.checkHandOvers(pod, a)
 	hooked := pod.Spec.Containers[0].Lifecycle != nil
 	if ms.Spec.GatewayRef != nil && !hooked && sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)) {
 		sim.violate("requests cut: Pod %s is deleted (%s) without time to finish them", pod.Name, a.Reason)
@@ -197,6 +198,7 @@ func (sim *simulation) checkAtRest() {
 	if ms.Spec.GatewayRef != nil && !slices.Equal(got, preferred) {
 		sim.violate("requests go to %v instead of %v", got, preferred)
 	}
+	sim.checkPrefillAtRest()
 	if int(ms.Status.ServingReplicas) != len(c.serving) {
 		sim.violate("status.servingReplicas is %d, but %d groups serve", ms.Status.ServingReplicas, len(c.serving))
 	}

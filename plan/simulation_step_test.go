@@ -55,7 +55,7 @@ import (
 //	set image ROLE TAG, set replicas N, set roleReplicas ROLE N, set workers ROLE N, set minimum ROLE N,
 //	set partition|maxUnavailable|maxSurge V, set rolePartition|roleMaxUnavailable ROLE V,
 //	set paused BOOL, set recovery POLICY, set grace S, set role NAME REPLICAS WORKERS, set norole NAME,
-//	set route DRAINSECONDS, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
+//	set route DRAINSECONDS, set prefill ROLE, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
 //	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
 //	drain, uncordon, stick, end: see standInStep
 func (sim *simulation) step(line string) {

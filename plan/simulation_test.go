@@ -86,6 +86,8 @@ func runSeed(seed uint64) ([]string, error) {
 		script[0], next, length = g.autoscaledHeader(script[0]), g.autoscaledStep, autoscaledSteps
 	case seed%3 == 0:
 		script[0], next, length = g.busyHeader(script[0]), g.busyStep, busySteps
+	case seed%7 == 2:
+		script[0], next, length = g.prefillHeader(script[0]), g.busyStep, busySteps
 	}
 	if seed%4 == 0 || *allOptions {
 		next = g.withOptions(next)

@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
 // ParseSpec returns a ModelServing with these settings, for example
@@ -74,6 +75,10 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
 			Name: "gateway", SectionName: "http", Host: "llm.example.com", DrainSeconds: ptr.To(int32(parseInt(f[1]))),
 		}
+	case "prefill":
+		if ref := ms.Spec.GatewayRef; ref != nil && at(f[1]).Name != "" && f[1] != roles[0].Name {
+			ref.PrefillDecode = &workloadv1alpha1.PrefillDecode{Protocol: workloadv1alpha1.ProtocolVLLM, PrefillRole: f[1], DecodeRole: roles[0].Name}
+		}
 	case "partition":
 		rolling().Partition = value(1)
 	case "maxUnavailable":
@@ -131,6 +136,9 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 			ms.Spec.Template.Roles = append(ms.Spec.Template.Roles, r.Obj())
 		}
 	case "norole":
+		if pair := prefilldecode.Of(ms); f[1] == pair.PrefillRole || f[1] == pair.DecodeRole {
+			return // Admission refuses that.
+		}
 		var kept []workloadv1alpha1.Role
 		for _, r := range roles {
 			if r.Name != f[1] {

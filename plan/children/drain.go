@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -26,16 +27,24 @@ func DrainSeconds(ms *workloadv1alpha1.ModelServing) int64 {
 // or else the first one.
 func Drains(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	port := route.ForModelServing(ms).Backend.Port
+	if isPrefill(ms, pod.Labels[names.LabelRole]) {
+		port = prefilldecode.Port(&pod.Spec, port)
+	}
 	server := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == port })
 	})
 	return len(pod.Spec.Containers) > 0 && hasPreStop(&pod.Spec.Containers[max(0, server)])
 }
 
+func isPrefill(ms *workloadv1alpha1.ModelServing, role string) bool {
+	return role != "" && role == prefilldecode.Of(ms).PrefillRole
+}
+
 func hasPreStop(c *corev1.Container) bool { return c.Lifecycle != nil && c.Lifecycle.PreStop != nil }
 
 // addDrainHook delays SIGTERM, after which engines do not complete their streams. Gangway deletes the other Pods of a group after
 // those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all get the hook.
+// The workers of a prefill server always do: they hold parts of its hand-overs, and a decode engine can crash if these vanish.
 func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	seconds := DrainSeconds(ms)
 	if seconds == 0 {
@@ -43,7 +52,7 @@ func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) 
 	}
 	getsRequests := id.Index == 0 && id.Role == route.ForModelServing(ms).Backend.Selector[names.LabelRole]
 	protected := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
-	if !getsRequests && !protected || Drains(ms, pod) {
+	if !getsRequests && !protected && !isPrefill(ms, id.Role) || Drains(ms, pod) {
 		return
 	}
 	// The container with the port may be a proxy in front of the engine.

@@ -87,6 +87,7 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 			containers[i].Env = withEnv(env, containers[i].Env)
 		}
 	}
+	addSideChannel(ms, pod, id)
 	addDrainHook(ms, pod, id)
 	keepExitLogs(ms, pod, id)
 	return pod

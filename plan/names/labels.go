@@ -34,6 +34,7 @@ const (
 // Labels that Gangway adds to and removes from running entry Pods. Their value is "true".
 const (
 	// LabelServing marks the Pods that get requests, in models with a gatewayRef. The Service of the route selects it.
+	// On the prefill servers of gatewayRef.prefillDecode, its value is "prefill".
 	LabelServing = "gangway.dev/serving"
 	// LabelCounted marks one Pod of each ServingGroup for autoscalers, while not all groups have a role replica 0.
 	LabelCounted = "gangway.dev/counted"

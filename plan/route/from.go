@@ -1,6 +1,7 @@
 package route
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"strconv"
@@ -10,6 +11,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -47,6 +49,7 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 	ref := workloadv1alpha1.GatewayReference{}
 	if ms.Spec.GatewayRef != nil {
 		ref = *ms.Spec.GatewayRef
+		ref.Role = cmp.Or(ref.Role, prefilldecode.Of(ms).DecodeRole)
 		in.Ref = newRef(ref.Namespace, ms.Namespace, ref.Name, ref.SectionName, ref.Host)
 		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Conditions)
 		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions)

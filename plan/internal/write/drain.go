@@ -16,6 +16,8 @@ import (
 // Pods are deleted, or get new images, in the order in which a request passes them, so that open requests can finish: the
 // entry Pods that get requests, then the entry Pods of the roles behind them, and each worker after its entry. A Pod waits
 // until those before it no longer exist or their grace period is over. The status has all of them from the start.
+//
+// A prefill server gets requests itself, and drains as they do. It still comes after the decode servers, which read from it.
 
 // deleteUnits deletes the Pods whose turn it is, and notes what the others wait for.
 func (w *writer) deleteUnits() {
@@ -60,7 +62,7 @@ func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, 
 		return front
 	case p.Index > 0 && w.isDraining(r):
 		return r.Entry().Name
-	case w.selection.serving[p], !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(p):
+	case w.selection.serving[p] != "", !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(p):
 		// Without a hook, the Pod must finish its requests before it is deleted.
 		return p.Name
 	}
@@ -79,7 +81,7 @@ func (w *writer) changeImages() {
 		case !p.AwaitsImages || w.g.Gone(r):
 		case front != "" && !w.o.View.IsFront(r):
 			w.Images[r.ID] = front
-		case p.Index > 0 && w.isDraining(r), hasLabel(p, names.LabelServing), w.mayHaveRequests(p):
+		case p.Index > 0 && w.isDraining(r), isSelected(p), w.mayHaveRequests(p):
 			w.Images[r.ID] = r.Pods[0].Name
 		default:
 			pod := p.WithImagesOf(w.o.Revisions.Get(p.Revision()), r.Role, w.o.Clock.Now)
@@ -101,7 +103,7 @@ func (w *writer) drainingFront() (first string) {
 // hasLeftService reports whether an entry Pod that stays has just lost its label, because the group no longer serves.
 func (w *writer) hasLeftService(r *state.Replica) bool {
 	p := r.Entry()
-	return p != nil && !p.IsTerminating() && !w.selection.serving[p] && !w.hasFailed(r) && w.mayHaveRequests(p)
+	return p != nil && !p.IsTerminating() && w.selection.serving[p] == "" && !w.hasFailed(r) && w.mayHaveRequests(p)
 }
 
 // isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.

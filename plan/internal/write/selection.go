@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -21,8 +22,10 @@ import (
 
 // Selection holds the entry Pods that should have the labels by which others select them.
 type Selection struct {
-	// serving get requests. counted stand for their groups; nil while replica 0 of each group does.
-	serving, counted map[*state.Pod]bool
+	// serving get requests, and have this value of names.LabelServing.
+	serving map[*state.Pod]string
+	// counted stand for their groups; nil while replica 0 of each group does.
+	counted map[*state.Pod]bool
 	// joining: some of the serving Pods do not have their label yet. renamed: some have an earlier name of the role.
 	joining, renamed bool
 }
@@ -38,8 +41,13 @@ func (s *Selection) equalFor(g *arbiter.Group, other *Selection) bool {
 
 func hasLabel(p *state.Pod, label string) bool { return p.Labels[label] == names.EntryValue }
 
-// getsRequests reports whether a Pod has the label, and was ever in its Service for that.
-func getsRequests(p *state.Pod) bool { return hasLabel(p, names.LabelServing) && p.HasBeenReady() }
+// isSelected reports whether a Pod has the label for requests, from the Service or as a prefill server.
+func isSelected(p *state.Pod) bool {
+	return hasLabel(p, names.LabelServing) || p.Labels[names.LabelServing] == prefilldecode.Serving
+}
+
+// getsRequests reports whether a Pod has the label, and was ever in use for that.
+func getsRequests(p *state.Pod) bool { return isSelected(p) && p.HasBeenReady() }
 
 // servesAlone reports whether a Pod of a revision can answer requests as soon as it is Ready. It then has the label even
 // while it is not: load balancers give a readiness gate only to Pods that a Service selects at their creation, and open it
@@ -68,32 +76,63 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 		return s
 	}
 	targets := slices.DeleteFunc(o.RequestTargets(), func(r *state.Replica) bool { return isWaking(o, r) })
-	s.serving = make(map[*state.Pod]bool, len(targets))
-	labeled := 0
-	for _, r := range targets {
-		s.renamed = s.renamed || r.Role != o.View.RequestRole
-		if s.serving[r.Entry()] = true; hasLabel(r.Entry(), names.LabelServing) {
-			labeled++
-		}
+	s.serving = make(map[*state.Pod]string, len(targets))
+	s.renamed = slices.ContainsFunc(targets, func(r *state.Replica) bool { return r.Role != o.View.RequestRole })
+	vacant := map[string]bool{
+		names.EntryValue:      s.add(targets, names.EntryValue),
+		prefilldecode.Serving: s.add(prefillTargets(o, targets), prefilldecode.Serving),
 	}
-	if s.joining = labeled < len(targets); s.joining {
+	if s.joining {
 		for _, g := range o.Groups {
 			w := writer{o: o, g: g, selection: &s, earlier: earlier}
-			w.keepPredecessors(labeled == 0)
+			w.keepPredecessors(vacant)
 		}
 	}
 	return s
 }
 
-// keepPredecessors leaves the label on the working Pods that are about to go or, if no successor has it yet, on all.
-func (w *writer) keepPredecessors(all bool) {
-	for _, r := range w.g.Replicas {
-		p := r.Entry()
-		if p == nil || !state.IsReady(p.Pod) || !hasLabel(p, names.LabelServing) {
+// add selects role replicas with a value of the label. It reports whether there are some, and none of them has it yet.
+func (s *Selection) add(targets []*state.Replica, value string) bool {
+	labeled := 0
+	for _, r := range targets {
+		if s.serving[r.Entry()] = value; r.Entry().Labels[names.LabelServing] == value {
+			labeled++
+		}
+	}
+	s.joining = s.joining || labeled < len(targets)
+	return labeled == 0 && len(targets) > 0
+}
+
+// prefillTargets returns the whole prefill replicas of the groups whose decode servers get requests.
+func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*state.Replica) {
+	// The view follows this role through a rollout that renames it, as it does with the one that gets requests.
+	prefill := *o.View
+	if prefill.RequestRole = prefilldecode.Of(o.ModelServing).PrefillRole; prefill.RequestRole == "" {
+		return nil
+	}
+	for i, d := range decode {
+		if i > 0 && d.Group == decode[i-1].Group {
 			continue
 		}
-		if (all || p.AwaitsImages || w.reason(r, p) != "") && !w.hasFailed(r) {
-			w.selection.serving[p] = true
+		g := o.Group(d.Group.Ordinal)
+		for _, r := range d.Group.Replicas {
+			if r.IsWhole(g.Gone) && prefill.IsFront(r) && !o.View.IsFront(r) {
+				targets = append(targets, r)
+			}
+		}
+	}
+	return targets
+}
+
+// keepPredecessors leaves the label on the working Pods that are about to go or, if no successor has their value of it yet, on all.
+func (w *writer) keepPredecessors(vacant map[string]bool) {
+	for _, r := range w.g.Replicas {
+		p := r.Entry()
+		if p == nil || !state.IsReady(p.Pod) || !isSelected(p) || w.selection.serving[p] == names.EntryValue {
+			continue
+		}
+		if value := p.Labels[names.LabelServing]; (vacant[value] || p.AwaitsImages || w.reason(r, p) != "") && !w.hasFailed(r) {
+			w.selection.serving[p] = value
 		}
 	}
 }
@@ -166,21 +205,33 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 		id.Revision, id.RoleHash = "", "" // These labels change with the images.
 	}
 	counted, stays := w.selection.counted[p], w.stays(r, p)
-	serving := w.selection.serving[p] || stays && w.awaitsReadiness(r, p)
+	serving := w.selection.serving[p]
+	if stays && w.awaitsReadiness(r, p) {
+		serving = names.EntryValue
+	}
 	switch {
-	case id.Entry && (serving != hasLabel(p, names.LabelServing) || stays && counted != hasLabel(p, names.LabelCounted)):
+	case id.Entry && (serving != p.Labels[names.LabelServing] || stays && counted != hasLabel(p, names.LabelCounted)):
 		pod := id.Restore(p.Pod)
-		if serving {
-			delete(pod.Annotations, names.AnnotationServedUntil)
-		} else if getsRequests(p) {
-			metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationServedUntil, w.o.Clock.Now.UTC().Format(time.RFC3339))
-		}
-		setLabel(pod, names.LabelServing, serving)
 		setLabel(pod, names.LabelCounted, counted)
-		w.labels = append(w.labels, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonSelect, Optional: true})
+		w.writeSelection(p, pod, serving)
 	case stays && !id.Matches(p.Pod) && !w.isDeleting(p.Pod):
 		w.pods[target.Required] = append(w.pods[target.Required], action.Action{Verb: action.Update, Object: id.Restore(p.Pod), Reason: reasonDrift})
 	}
+}
+
+// writeSelection updates a Pod to a copy of it with a value of names.LabelServing; "" for none.
+func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
+	if delete(pod.Labels, names.LabelServing); serving != "" {
+		pod.Labels[names.LabelServing] = serving
+		delete(pod.Annotations, names.AnnotationServedUntil)
+	} else if getsRequests(p) {
+		metav1.SetMetaDataAnnotation(&pod.ObjectMeta, names.AnnotationServedUntil, w.o.Clock.Now.UTC().Format(time.RFC3339))
+	}
+	stage := &w.labels
+	if serving == prefilldecode.Serving {
+		stage = &w.prefillLabels // The first decode server of a model that wakes gets all held requests at once.
+	}
+	*stage = append(*stage, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonSelect, Optional: true})
 }
 
 func setLabel(pod *corev1.Pod, key string, set bool) {

@@ -101,8 +101,8 @@ type writer struct {
 	earlier   removals
 	*Group
 
-	preconditions, labels, deletes, gang, services, last []action.Action
-	pods                                                 [target.Optional + 1][]action.Action
+	preconditions, prefillLabels, labels, deletes, gang, services, last []action.Action
+	pods                                                                [target.Optional + 1][]action.Action
 }
 
 // stages puts labels and deletions first, then the PodGroup, the headless Services and the Pods by priority. The PodGroup
@@ -118,7 +118,7 @@ func (w *writer) stages() [][]action.Action {
 	}
 	w.changeImages()
 	w.updateLabels()
-	return action.Stages(w.preconditions, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
+	return action.Stages(w.preconditions, w.prefillLabels, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
 }
 
 func (w *writer) delete(o action.Object, reason string) {
