@@ -46,6 +46,8 @@ type backend struct {
 	pods podPorts
 	// modelServing is set if the other Pods of a ModelServing decide which of the pods get requests.
 	modelServing types.NamespacedName
+	// disaggregated: the modelServing has gatewayRef.prefillDecode for this port.
+	disaggregated bool
 }
 
 // fault is a reason of a condition, with its message.
@@ -90,7 +92,11 @@ func (b *builder) backend(from object, ref *gatewayv1.BackendObjectReference) (b
 	}
 	result, problem := read(from.kind, to, ref.Port)
 	if result.Model {
-		result.ScaleToZero = b.scaleToZero(cmp.Or(result.owner, policyTarget{kind: to.kind, name: types.NamespacedName{Namespace: to.namespace, Name: to.name}}))
+		model := cmp.Or(result.owner, policyTarget{kind: to.kind, name: types.NamespacedName{Namespace: to.namespace, Name: to.name}})
+		result.ScaleToZero = b.scaleToZero(model)
+		if b.disaggregates(model, &result, ref.Port) {
+			result.modelServing, result.disaggregated = model.name, true
+		}
 	}
 	return result, problem
 }

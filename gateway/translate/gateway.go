@@ -124,8 +124,12 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 		if envoy { // It can neither hold nor report requests.
 			s.Backends[len(s.Backends)-1].ScaleToZero = demand.Settings{}
 		}
-		s.Endpoints = append(s.Endpoints, x.endpointsOfBackend(of))
+		servers := x.endpointsOfBackend(of)
+		s.Endpoints = append(s.Endpoints, servers.Endpoints)
 		g.effects.applyTo(&s, &of)
+		if last := &s.Backends[len(s.Backends)-1]; servers.roles != nil && !envoy {
+			last.Balancing = withPrefillDecode(last.Balancing, servers.roles)
+		}
 	}
 	s.Filters = g.effects.filters
 	if !envoy {

@@ -100,14 +100,17 @@ func (b *builder) servingPods(of backend) []*corev1.Pod {
 		// Only the manager knows whether a group is still waking.
 		return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return pod.Labels[names.LabelServing] != names.EntryValue })
 	}
-	all := b.podsOf(podPorts{namespace: name.Namespace, selector: names.LabelModelServing + "=" + name.Name})
-	targets, err := models.Targets(b.modelServing(name), b.revisions(name), all)
+	targets, err := models.Targets(b.modelServing(name), b.revisions(name), b.podsOfModelServing(name))
 	if err != nil || len(targets) == 0 {
 		// The manager reports a broken revision. It must not become an outage.
 		return pods
 	}
 	// Terminating Pods stay as draining servers, as in EndpointSlices.
 	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return !targets.Has(pod.Name) && pod.DeletionTimestamp == nil })
+}
+
+func (b *builder) podsOfModelServing(name types.NamespacedName) []*corev1.Pod {
+	return b.podsOf(podPorts{namespace: name.Namespace, selector: names.LabelModelServing + "=" + name.Name})
 }
 
 // dependsOn reports whether a Pod can change the endpoints of a backend.

@@ -23,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // Resources are the objects of a cluster, in any order. Neither objects nor lists may be changed after a translation: an
@@ -124,7 +125,7 @@ type RouteName struct {
 type Translator struct {
 	options       Options
 	rules         memo[metav1.Object, *translatedRoute]
-	endpoints     memo[backend, ir.Endpoints]
+	endpoints     memo[backend, members]
 	certificates  memo[*corev1.Secret, string]
 	policyResults memo[policyOnGateway, *policyResult]
 	last          *translation
@@ -221,7 +222,7 @@ func (x *translation) update(r *Resources) bool {
 	removedPods, addedPods := difference(last.Pods, r.Pods)
 	x.index.changePods(removedPods, addedPods)
 	if pods := slices.Concat(removedPods, addedPods); len(services)+len(pods) > 0 {
-		maps.DeleteFunc(x.endpoints.results, func(of backend, _ *memoized[ir.Endpoints]) bool {
+		maps.DeleteFunc(x.endpoints.results, func(of backend, _ *memoized[members]) bool {
 			return services.Has(of.service) || slices.ContainsFunc(pods, of.dependsOn)
 		})
 		for _, g := range x.gateways {
@@ -283,8 +284,21 @@ func same[T comparable](a, b []T) bool {
 	return len(removed)+len(added) == 0
 }
 
-func (x *translation) endpointsOfBackend(of backend) ir.Endpoints {
-	return x.endpoints.get(x.index, of, func(b *builder) ir.Endpoints { return b.endpoints(of) })
+// members are the servers of a backend.
+type members struct {
+	ir.Endpoints
+	// roles is nil without gatewayRef.prefillDecode. With it, the Endpoints are the decode servers.
+	roles *balancing.PrefillDecode
+}
+
+func (x *translation) endpointsOfBackend(of backend) members {
+	return x.endpoints.get(x.index, of, func(b *builder) members {
+		result := members{Endpoints: b.endpoints(of)}
+		if of.disaggregated {
+			result.roles = b.prefillDecode(of.modelServing)
+		}
+		return result
+	})
 }
 
 // beyond reports whether a number exceeds a limit.

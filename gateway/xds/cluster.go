@@ -25,7 +25,14 @@ type upstream struct {
 
 func compareUpstreams(a, b *upstream) int { return cmp.Compare(a.Name, b.Name) }
 
-func equalUpstreams(a, b *upstream) bool { return *a == *b }
+// equalUpstreams compares the settings by value: with prefill and decode, each Snapshot has its own copy.
+func equalUpstreams(a, b *upstream) bool {
+	same := *a
+	if a.Balancing != nil && b.Balancing != nil && *a.Balancing == *b.Balancing {
+		same.Balancing = b.Balancing
+	}
+	return same == *b
+}
 
 func upstreams(s *ir.Snapshot) []upstream {
 	all := make([]upstream, len(s.Backends))

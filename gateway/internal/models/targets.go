@@ -10,30 +10,25 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Targets returns the names of the entry Pods that get requests, by the rule of the planner. It does not read the label that
 // the planner sets on them: models without a gatewayRef do not have it, and it is outdated while the manager is down.
 func Targets(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod) (sets.Set[string], error) {
-	update, _, _, err := revision.Resolve(ms, revisions)
-	if err != nil {
-		return nil, err
-	}
-	decoded, err := state.NewRevisions(ms.Name, revisions, update)
+	decoded, err := decode(ms, revisions)
 	if err != nil {
 		return nil, err
 	}
 	targets := sets.New[string]()
-	for _, replica := range state.NewView(state.Snapshot{ModelServing: ms, Revisions: revisions, Pods: newest(pods)}, decoded).RequestTargets(nil) {
+	for _, replica := range state.NewView(state.Snapshot{ModelServing: ms, Revisions: revisions, Pods: Newest(pods)}, decoded).RequestTargets(nil) {
 		targets.Insert(replica.Entry().Name)
 	}
 	return targets, nil
 }
 
-// newest returns each Pod once. One that is also in an InferencePool comes from several watches.
-func newest(pods []*corev1.Pod) []*corev1.Pod {
+// Newest returns each Pod once. One that is also in an InferencePool comes from several watches.
+func Newest(pods []*corev1.Pod) []*corev1.Pod {
 	byName := make(map[string]*corev1.Pod, len(pods))
 	for _, pod := range pods {
 		other := byName[pod.Name]
