@@ -6,6 +6,8 @@ import (
 	"io"
 	"sync"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 )
 
 // AccessLog writes a line of JSON for each request, each forwarded connection and each UDP session. Requests do not wait for it: if the writer is blocked, lines are
@@ -47,7 +49,8 @@ type record struct {
 	Route    string `json:"route,omitempty"`
 	Cluster  string `json:"cluster,omitempty"`
 	// Endpoint is the server of the last of the Attempts.
-	Endpoint  string `json:"endpoint,omitempty"`
+	Endpoint string `json:"endpoint,omitempty"`
+	pair.Record
 	Attempts  int    `json:"attempts,omitempty"`
 	UserAgent string `json:"userAgent,omitempty"`
 	// APIClient is the name of its API key, and Limit that of a TokenPolicy which it has exceeded.

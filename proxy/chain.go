@@ -50,6 +50,7 @@ var links = []struct {
 	{wrap: withRewrite},
 	{name: filter.EndpointPicker, wrap: withEndpointPicker},
 	{wrap: withPrompt},
+	{wrap: withPair},
 	{name: filter.Mirror, wrap: unlessPinned(withMirrors)},
 	{name: filter.Retry, wrap: withRetries},
 	{name: filter.Provider, wrap: withProvider},

@@ -12,6 +12,9 @@ import (
 // withGate follows the plugins, which can change the path. It precedes all that counts a request, wakes a model or sends a copy.
 func withGate(t target, next handler) handler {
 	g := gate.Gate{Rules: t.rules(), Engine: t.destination != nil && t.isEngine(t.destination.Cluster)}
+	if t.destination != nil && t.prefillDecode(t.destination.Cluster) != nil {
+		g.RemoveTransferParams = true // Here they are the data plane's.
+	}
 	if !g.Needed() {
 		return next
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/routing"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -36,6 +37,9 @@ func sleepingBackends(t *routing.Table) map[string]hold.Backend {
 }
 
 func hasReadyServer(t *routing.Table, c *routing.Cluster) bool {
+	if roles := c.Balancing.PrefillDecode; roles != nil {
+		return pair.CanServe(roles)
+	}
 	endpoints := t.Endpoints[c.Service]
 	return endpoints != nil && slices.ContainsFunc(endpoints.Servers, func(s routing.Server) bool { return !s.Draining })
 }

@@ -10,6 +10,8 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 )
 
@@ -19,6 +21,7 @@ var tokenTypes = [...]string{"input", "output", "cached"}
 type modelMetrics struct {
 	tokens, firstToken, perToken, duration *prometheus.HistogramVec
 	requests, waiting                      *prometheus.GaugeVec
+	roles                                  *pair.Metrics
 
 	mu     sync.Mutex
 	series map[modelLabels]*modelSeries
@@ -32,6 +35,8 @@ type modelSeries struct {
 	firstToken, perToken prometheus.Observer
 	successes            prometheus.Observer
 	requests, waiting    prometheus.Gauge
+	// roles makes its series at the first call, since most models have no prefill and decode.
+	roles func() *pair.Series
 	// open and lastEnd require the lock of the modelMetrics.
 	open    int
 	lastEnd time.Time
@@ -55,6 +60,7 @@ func newModelMetrics(factory promauto.Factory) *modelMetrics {
 			"by error: none, 429, 499 if the client left, 4xx, 5xx, or incomplete.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
 		requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, with those that wait."),
 		waiting:  gauge("gangway_proxy_model_waiting_requests", "Number of requests to a model that the data plane holds back."),
+		roles:    pair.NewMetrics(factory),
 		series:   map[modelLabels]*modelSeries{},
 	}
 }
@@ -99,6 +105,7 @@ func (m *modelMetrics) newSeries(l modelLabels) *modelSeries {
 		modelLabels: l, successes: m.duration.WithLabelValues(l.model, l.route, ""),
 		firstToken: m.firstToken.WithLabelValues(l.model, l.route), perToken: m.perToken.WithLabelValues(l.model, l.route),
 		requests: m.requests.WithLabelValues(l.model, l.route), waiting: m.waiting.WithLabelValues(l.model, l.route),
+		roles: sync.OnceValue(func() *pair.Series { return m.roles.Series(l.model, l.route) }),
 	}
 	for i, name := range tokenTypes {
 		s.tokens[i] = m.tokens.WithLabelValues(l.model, l.route, name)
@@ -113,9 +120,9 @@ func (m *modelMetrics) dropIdle() {
 			continue
 		}
 		delete(m.series, l)
-		for _, v := range [...]*prometheus.MetricVec{
+		for _, v := range append(m.roles.Vectors(),
 			m.tokens.MetricVec, m.firstToken.MetricVec, m.perToken.MetricVec, m.duration.MetricVec, m.requests.MetricVec, m.waiting.MetricVec,
-		} {
+		) {
 			v.DeletePartialMatch(prometheus.Labels{"model": l.model, "route": l.route})
 		}
 	}
@@ -147,12 +154,8 @@ const errorIncomplete = "incomplete"
 
 func errorType(status int, err error) string {
 	switch {
-	case status == http.StatusTooManyRequests:
-		return "429"
-	case status >= http.StatusInternalServerError:
-		return "5xx"
 	case status >= http.StatusBadRequest:
-		return "4xx"
+		return engine.ErrorType(status)
 	case errors.Is(err, errDisconnected):
 		return "499"
 	case err != nil:

@@ -7,6 +7,7 @@ package inference
 import (
 	"net/http"
 	"net/url"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -38,6 +39,12 @@ type Operation struct {
 	Prompt []payload.Member
 	// Limits are the places of the greatest number of tokens for an answer. Servers differ in which of them wins.
 	Limits []Place
+	// Batch has the members that can be a list of prompts, each with its own answer. The first that is present counts.
+	Batch []payload.Member
+	// Choices says that the member n asks for several answers to each prompt.
+	Choices bool
+	// HandsOver says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
+	HandsOver bool
 	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
 	UsageOnRequest bool
 	// bareRefusals says that an error event with nothing but a message is about a bad request, as in older versions of SGLang.
@@ -70,11 +77,19 @@ var (
 	// llama.cpp reads all three on each of its paths.
 	limits = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
 
-	completion = Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, UsageOnRequest: true, AtProviders: true}
+	chat = Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: true, HandsOver: true,
+		UsageOnRequest: true, AtProviders: true,
+	}
+	completion = Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: true, HandsOver: true,
+		UsageOnRequest: true, AtProviders: true, Batch: []payload.Member{payload.Prompt},
+	}
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
 	generation = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
 		Limits:       []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
+		Batch:        []payload.Member{payload.Text, payload.InputIDs},
 		bareRefusals: true,
 	}
 	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
@@ -88,15 +103,16 @@ var operations = []struct {
 	names string
 	Operation
 }{
-	{Chat + " completions", completion},
-	{Responses, Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, AtProviders: true, Stores: true}},
+	{Chat, chat},
+	{"completions", completion},
+	{Responses, Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, HandsOver: true, AtProviders: true, Stores: true}},
 	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, AtProviders: true, Stores: true}},
 	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, AtProviders: true, Stores: true}},
 	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, AtProviders: true}},
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
 	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},
 
-	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, AtProviders: true}},
+	{Messages, Operation{Dialect: Anthropic, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, HandsOver: true, AtProviders: true}},
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
@@ -198,3 +214,15 @@ func isRoot(prefix string) bool {
 
 // Known reports whether the path is one of an engine or a provider.
 func (o *Operation) Known() bool { return o.Name != "" }
+
+// Answers returns how many answers a request asks for, and whether an engine takes it for a batch, which can have only one.
+func (o *Operation) Answers(p *payload.Request) (answers int64, batch bool) {
+	var prompts, choices int64
+	if i := slices.IndexFunc(o.Batch, p.Has); i >= 0 {
+		prompts = p.Batch(o.Batch[i])
+	}
+	if o.Choices {
+		choices, _ = p.Int(payload.N)
+	}
+	return max(1, prompts) * max(1, choices), prompts > 0 || choices > 1
+}

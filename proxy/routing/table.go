@@ -15,6 +15,7 @@ import (
 	listenerv3 "github.com/envoyproxy/go-control-plane/envoy/config/listener/v3"
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 	tlsv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
+	"google.golang.org/protobuf/proto"
 )
 
 // Resources are the configuration of a data plane. The resources must not be changed after Compile.
@@ -65,7 +66,12 @@ func Compile(r *Resources, last *Table) (*Table, error) {
 		lastClusters = nil
 	}
 	t.clusters, errs[1] = compileAll("Cluster", r.Clusters, (*clusterv3.Cluster).GetName, lastClusters, func(source *clusterv3.Cluster) (*Cluster, error) {
-		return t.compileCluster(source, last.clusters[source.GetName()].value)
+		c, err := t.compileCluster(source, last.clusters[source.GetName()].value)
+		// With other settings for TLS, connections and the health of servers would be lost, at each change of a prefill or decode server.
+		if old := lastClusters[source.GetName()]; err == nil && old.value != nil && c != old.value && proto.Equal(old.source.GetTransportSocket(), source.GetTransportSocket()) {
+			c.TLS = old.value.TLS
+		}
+		return c, err
 	})
 	t.endpoints, errs[2] = compileAll("ClusterLoadAssignment", r.Endpoints, (*endpointv3.ClusterLoadAssignment).GetClusterName, last.endpoints, compileEndpoints)
 	t.routes, errs[3] = compileAllRoutes(r, last.routes)

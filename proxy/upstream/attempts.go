@@ -7,10 +7,12 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
@@ -41,6 +43,9 @@ type Attempts struct {
 	last    string
 	// again is the ID of a server that gets the request before all others, or 0.
 	again uint64
+	// pair is nil unless the model has prefill and decode. triedPrefill are the prefill servers that have failed the request.
+	pair         *pair.Request
+	triedPrefill []*state
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -55,20 +60,32 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	if call := engine.Of(r.Context()); call != nil && call.Corrected && len(a.tried) > 0 {
 		call.Corrected, a.tried, a.again = false, a.tried[:len(a.tried)-1], affinity.Hash(a.last)
 	}
+	if a.pair = nil; c.prefill != nil {
+		a.pair = pair.Of(r.Context())
+	}
 	if address := affinity.Pinned(r.Context()); address != "" {
 		a.pin(address)
-	} else if len(a.tried) >= len(c.servers) {
-		a.tried = nil
+	} else if a.hasTriedAll() {
+		a.tried, a.triedPrefill = nil, nil
 	}
 	repeat := c.repetition(r, content)
 	var failure error
 	for detours := 0; ; {
 		l, err := c.pick(a)
 		if err != nil {
+			if a.pair.NeedsPair() && len(c.servers) > 0 && !errors.Is(err, ErrOverloaded) {
+				a.pair.NoPair()
+			}
 			return nil, cmp.Or(failure, err)
 		}
-		a.tried, a.again = append(a.tried, l.state), 0
-		response, err := a.try(r, content, l, repeat.harmless)
+		var response *http.Response
+		if a.again = 0; l.prefill != nil {
+			response, l, err = a.tryPair(r, l, repeat.harmless)
+		} else {
+			a.pair.NoPair()
+			a.tried = append(a.tried, l.state)
+			response, err = a.tryInRole(r, content, l, repeat.harmless)
+		}
 		switch _, unsent := errors.AsType[*connectError](err); {
 		case r.Context().Err() != nil, !unsent && !repeat.elsewhere(l, response, err), !content.Repeatable():
 			return response, err
@@ -86,6 +103,14 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	}
 }
 
+func (a *Attempts) hasTriedAll() bool {
+	if a.pair.NeedsPair() && len(a.tried)+len(a.triedPrefill) > 0 {
+		found, _ := a.cluster.hasPair(a)
+		return !found
+	}
+	return len(a.tried) >= len(a.cluster.servers)
+}
+
 // pin leaves a request only the server at an address, whatever its health: all others count as tried. As with a session,
 // the balancer is not asked.
 func (a *Attempts) pin(address string) {
@@ -101,6 +126,7 @@ func (a *Attempts) pin(address string) {
 func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
 	c, call := a.cluster, engine.Of(r.Context())
 	span := spans.StartAttempt(r.Context(), l.Address)
+	span.SetRole(c.role)
 	r = span.Propagate(r)
 	var attempt *engine.Attempt
 	if call != nil {
@@ -162,5 +188,6 @@ func (r repetition) elsewhere(l *lease, response *http.Response, err error) bool
 		return r.known || r.harmless // The client has nothing of this answer.
 	}
 	// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.
-	return r.model && r.harmless && err == nil && response.StatusCode == http.StatusServiceUnavailable
+	harmless := r.harmless || l.cluster.role == balancing.Prefill
+	return r.model && harmless && err == nil && response.StatusCode == http.StatusServiceUnavailable
 }

@@ -5,8 +5,6 @@ import (
 	"math"
 	"slices"
 	"time"
-
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // minWeight is that of a server at the beginning of its slow start.
@@ -20,8 +18,13 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	if limit := c.settings.Balancing.MaxInflight; limit > 0 && c.active >= limit {
 		return nil, ErrOverloaded
 	}
+	if c.prefill != nil && request.pair.WantsPair() {
+		if l := c.pickPair(request, now); l != nil {
+			return l, nil
+		}
+	}
 	candidates := c.candidates(request.tried, now)
-	if len(candidates) == 0 {
+	if len(candidates) == 0 || request.pair.NeedsPair() {
 		return nil, ErrNoServer
 	}
 	s := withID(candidates, cmp.Or(request.again, request.SessionServer))
@@ -29,20 +32,30 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 		s = c.firstOf(request.Preferred, request.tried, now)
 	}
 	if s == nil {
-		chosen := c.balancer.choose(request, candidates)
-		s = chosen.server
-		c.turns++
-		// A server with less weight sits out some rounds.
-		s.state.turn = c.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
+		s = c.choose(c.balancer, request, candidates)
 	}
+	return c.lease(s, now), nil
+}
+
+// choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.
+func (c *Cluster) choose(b balancer, request *Attempts, candidates []candidate) *server {
+	chosen := b.choose(request, candidates)
+	c.turns++
+	// A server with less weight sits out some rounds.
+	chosen.state.turn = c.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
+	return chosen.server
+}
+
+// lease counts a request at a server. The caller holds the mutex.
+func (c *Cluster) lease(s *server, now time.Time) *lease {
 	s.state.active++
 	c.active++
-	c.load.Open(demand.Main, s.Address)
+	c.load.Open(c.countedAs(), s.Address)
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {
 		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))
 	}
-	return l, nil
+	return l
 }
 
 // withID returns nil if no candidate has the ID.
@@ -65,6 +78,10 @@ func (c *Cluster) Continues(sessionServer uint64) bool {
 // hasAlternative reports whether a request has a healthy server left to try. The others may not suit a request for which an
 // endpoint picker has named some.
 func (c *Cluster) hasAlternative(request *Attempts) bool {
+	if request.pair.NeedsPair() {
+		_, isHealthy := c.hasPair(request)
+		return isHealthy
+	}
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -107,7 +124,8 @@ func (c *Cluster) candidates(tried []*state, now time.Time) []candidate {
 		if window > 0 {
 			weight = min(1, max(minWeight, float64(now.Sub(s.state.since))/float64(window)))
 		}
-		list = append(list, candidate{s, s.state.load(now), weight})
+		load := s.state.load(now)
+		list = append(list, candidate{s, float64(load), weight, load > s.state.active})
 	}
 	c.scratch = list
 	return list

@@ -18,9 +18,11 @@ type balancer interface {
 type candidate struct {
 	*server
 	// load is the number of its open requests and recent failures.
-	load int
+	load float64
 	// weight is 1, and less during a slow start.
 	weight float64
+	// failing says that it has such failures.
+	failing bool
 }
 
 func newBalancer(settings *routing.Cluster) balancer {
@@ -46,7 +48,7 @@ func (leastRequest) choose(_ *Attempts, candidates []candidate) *candidate {
 	best := &candidates[0]
 	for i := range candidates {
 		c := &candidates[i]
-		if own, least := float64(c.load)*best.weight, float64(best.load)*c.weight; own < least || own == least && c.state.turn < best.state.turn {
+		if own, least := c.load*best.weight, best.load*c.weight; own < least || own == least && c.state.turn < best.state.turn {
 			best = c
 		}
 	}

@@ -30,7 +30,10 @@ type Cluster struct {
 	servers   []server
 	metrics   *Metrics
 	balancer  balancer
-	load      *load.Backend
+	// role is empty unless the model has prefill and decode. Then the Cluster of decode has the other one in prefill.
+	role    string
+	prefill *Cluster
+	load    *load.Backend
 	*shared
 }
 
@@ -56,6 +59,7 @@ type server struct {
 	state *state
 	// id is the hash of the address.
 	id uint64
+	partner
 }
 
 // Clusters returns the clusters of a Table by name. Those of last keep their connections and what is known of their
@@ -69,33 +73,39 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 		clusters[name] = c
 	}
+	all, last := withPrefill(clusters), withPrefill(last)
 	for name, c := range last {
-		c.stopChecks(clusters[name])
-		if clusters[name] == nil {
+		c.stopChecks(all[name])
+		if clusters[c.settings.Name] == nil {
 			c.load.Remove()
 		}
-		if clusters[name] == nil || clusters[name].transport != c.transport {
+		if all[name] == nil || all[name].transport != c.transport {
 			c.transport.CloseIdleConnections()
 			for _, s := range c.servers {
 				s.state.pool.CloseIdle()
 			}
 		}
 	}
-	for name, c := range clusters {
+	for name, c := range all {
 		if c != last[name] {
 			c.startChecks()
+		}
+		if c != last[name] && c.role != balancing.Prefill {
 			c.load.SetServers(c.routed())
 		}
 	}
 	if m != nil {
 		m.Load.Prune()
-		m.clusters.Store(new(slices.Collect(maps.Values(clusters))))
+		m.clusters.Store(new(slices.Collect(maps.Values(all))))
 	}
 	return clusters
 }
 
-// routed returns the addresses that get new requests.
+// routed returns the addresses that get new requests, of both roles.
 func (c *Cluster) routed() (addresses []string) {
+	if c.prefill != nil {
+		addresses = c.prefill.routed()
+	}
 	for _, s := range c.servers {
 		if !s.Draining {
 			addresses = append(addresses, s.Address)
@@ -110,8 +120,29 @@ func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 // Model reports whether the servers are those of a model.
 func (c *Cluster) Model() bool { return c.settings.Model }
 
-func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *Cluster, m *Metrics) *Cluster {
-	c := &Cluster{settings: settings, endpoints: endpoints, metrics: m, load: m.counts().Of(settings.Name)}
+func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *Cluster, m *Metrics) (c *Cluster) {
+	if roles := settings.Balancing.PrefillDecode; roles != nil {
+		var lastPrefill *Cluster
+		if last != nil {
+			lastPrefill = last.prefill
+		}
+		c = newVersion(settings, serversOf(roles.Servers, balancing.Decode), last, m)
+		c.prefill = newVersion(settings, serversOf(roles.Servers, balancing.Prefill), lastPrefill, m)
+		c.role, c.prefill.role = balancing.Decode, balancing.Prefill
+	} else {
+		var servers []server
+		for _, s := range cmp.Or(endpoints, &routing.Endpoints{}).Servers {
+			servers = append(servers, server{Server: s})
+		}
+		c = newVersion(settings, servers, last, m)
+	}
+	c.endpoints = endpoints
+	return c
+}
+
+// newVersion gives the servers their states, from last as far as that can be.
+func newVersion(settings *routing.Cluster, servers []server, last *Cluster, m *Metrics) *Cluster {
+	c := &Cluster{settings: settings, servers: servers, metrics: m, load: m.counts().Of(settings.Name)}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time
@@ -132,13 +163,12 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 	if c.balancer == nil {
 		c.balancer = newBalancer(settings)
 	}
-	if endpoints != nil {
-		for _, s := range endpoints.Servers {
-			if states[s.Address] == nil {
-				states[s.Address] = newState(newPool(settings, s.Address), since)
-			}
-			c.servers = append(c.servers, server{s, states[s.Address], affinity.Hash(s.Address)})
+	for i := range servers {
+		s := &servers[i]
+		if states[s.Address] == nil {
+			states[s.Address] = newState(newPool(settings, s.Address), since)
 		}
+		s.state, s.id = states[s.Address], affinity.Hash(s.Address)
 	}
 	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers))
 	return c

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 )
 
@@ -106,6 +105,9 @@ type lease struct {
 	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
 	awaitsEngine bool
 	heard        time.Duration
+	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
+	prefill *lease
+	output  func()
 }
 
 // answered readmits the server. An older request does not show that it has recovered, and headers not that an engine works.
@@ -190,7 +192,7 @@ func (l *lease) release() {
 	l.released = true
 	l.state.active--
 	l.cluster.active--
-	l.cluster.load.Close(demand.Main, l.Address)
+	l.cluster.load.Close(l.cluster.countedAs(), l.Address)
 	if l.probe && l.state.inEngine { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()
 	}

@@ -16,7 +16,7 @@ import (
 func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
 	unsent, _ := errors.AsType[*connectError](err)
 	switch {
-	case request.Err() != nil:
+	case request.Err() != nil, engine.Interrupted(ctx) != nil:
 	case errors.Is(context.Cause(ctx), context.DeadlineExceeded):
 		l.Stalled()
 	case ctx.Err() != nil:
@@ -119,7 +119,7 @@ type responseBody struct {
 func (b *responseBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
 	switch {
-	case err == nil, b.lease.judged:
+	case err == nil, b.lease.judged, engine.Interrupted(b.ctx) != nil:
 	case errors.Is(err, io.EOF):
 		b.lease.succeeded()
 	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.

@@ -20,7 +20,7 @@ func (b *prefixAware) choose(request *Attempts, candidates []candidate) *candida
 	}
 	b.servers = b.servers[:0]
 	for _, c := range candidates {
-		b.servers = append(b.servers, prefix.Server{ID: c.id, Load: float64(c.load), Weight: c.weight, Failing: c.load > c.state.active})
+		b.servers = append(b.servers, prefix.Server{ID: c.id, Load: c.load, Weight: c.weight, Failing: c.failing})
 	}
 	return &candidates[b.picker.Pick(request.Prompt, b.servers)]
 }
@@ -28,5 +28,5 @@ func (b *prefixAware) choose(request *Attempts, candidates []candidate) *candida
 // UsesPrompts reports whether Attempts.Prompt makes a difference.
 func (c *Cluster) UsesPrompts() bool {
 	_, aware := c.balancer.(*prefixAware)
-	return aware && len(c.servers) > 1
+	return aware && (len(c.servers) > 1 || c.prefill != nil && len(c.prefill.servers) > 1)
 }

@@ -15,6 +15,10 @@ const (
 
 // Worked implements engine.Observer.
 func (l *lease) Worked() {
+	if l.output != nil {
+		l.output()
+		l.output = nil
+	}
 	if !l.awaitsEngine {
 		return
 	}

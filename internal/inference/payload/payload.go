@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/tidwall/gjson"
 )
 
 // MaxDepth is how deep objects and arrays can be nested.
@@ -59,6 +61,12 @@ const (
 	SamplingParams
 	Parameters
 	Options
+	Echo
+	PromptLogprobs
+	PromptEmbeds
+	UseBeamSearch
+	Truncation
+	TruncatePromptTokens
 )
 
 var names = [...]string{
@@ -67,13 +75,15 @@ var names = [...]string{
 	BestOf: "best_of", User: "user", SafetyIdentifier: "safety_identifier", PromptCacheKey: "prompt_cache_key",
 	Tools: "tools", System: "system", Instructions: "instructions", Messages: "messages", Prompt: "prompt", Input: "input",
 	Background: "background", Text: "text", InputIDs: "input_ids", Inputs: "inputs", SamplingParams: "sampling_params",
-	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id",
+	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id", Echo: "echo",
+	PromptLogprobs: "prompt_logprobs", PromptEmbeds: "prompt_embeds", UseBeamSearch: "use_beam_search", Truncation: "truncation",
+	TruncatePromptTokens: "truncate_prompt_tokens",
 }
 
 func (m Member) String() string { return names[m] }
 
-// generic reports whether other APIs can have a member of this name in any case. It only refines an estimate.
-func (m Member) generic() bool { return Text <= m && m <= Options }
+// generic reports whether other APIs can have a member of this name in any case. No route or limit depends on it.
+func (m Member) generic() bool { return Text <= m }
 
 // Span is the range of a value in Request.Data. It is zero for a member that is absent.
 type Span struct{ Start, End int }
@@ -147,6 +157,22 @@ func (r *Request) Raw(m Member) []byte {
 		return r.Data[s.Start:s.End:s.End]
 	}
 	return nil
+}
+
+// Has reports whether a member is present and not null.
+func (r *Request) Has(m Member) bool { return r.Raw(m) != nil && string(r.Raw(m)) != "null" }
+
+// Batch returns the number of prompts in a member that is a list of them, else 0. A list of numbers is the tokens of one prompt.
+func (r *Request) Batch(m Member) (prompts int64) {
+	if raw := r.Raw(m); bytes.HasPrefix(raw, []byte("[")) {
+		for _, item := range gjson.ParseBytes(raw).ForEach {
+			if item.Type == gjson.Number {
+				break
+			}
+			prompts++
+		}
+	}
+	return prompts
 }
 
 // Elements returns where in Raw the first objects of an array end, such as the messages of a chat.

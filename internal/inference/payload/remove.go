@@ -27,6 +27,27 @@ func (r *Request) Without(unwanted, nested func(name string) bool) *Request {
 	return &edited
 }
 
+// Replace returns the parts of JSON that lacks the unwanted members of the top level, and ends with further ones, such as
+// `"a":1,"b":2`. The parts share the memory of Data. Without a function, it does not have to scan.
+func (r *Request) Replace(unwanted func(name string) bool, members []byte) (parts [][]byte) {
+	search := removal{data: r.Data, unwanted: unwanted, nested: func(string) bool { return false }}
+	if unwanted != nil {
+		search.object(bytes.IndexByte(r.Data, '{'), 1)
+	}
+	end, done, empty := bytes.LastIndexByte(r.Data, '}'), 0, true
+	for _, s := range append(search.spans, Span{end, end}) {
+		part := r.Data[done:s.Start]
+		if text := bytes.TrimSpace(part); len(text) > 0 {
+			empty = text[len(text)-1] == '{'
+		}
+		parts, done = append(parts, part), s.End
+	}
+	if !empty {
+		parts = append(parts, []byte(","))
+	}
+	return append(parts, members, r.Data[end:])
+}
+
 // removal finds what must go from JSON that Scan has accepted.
 type removal struct {
 	data             []byte

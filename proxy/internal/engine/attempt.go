@@ -18,6 +18,22 @@ import (
 // ErrNoEvent says that a stream has ended before it began.
 var ErrNoEvent = errors.New("the stream has ended before its first event")
 
+// Interruption is the cause with which the data plane ends an attempt that says nothing about the health of its server.
+type Interruption struct {
+	// Failure ends a stream that has begun. It is nil if nobody waits for that.
+	Failure *inference.Failure
+}
+
+func (*Interruption) Error() string { return "the data plane has ended the call" }
+
+func (*Interruption) Unwrap() error { return context.Canceled }
+
+// Interrupted returns the Interruption that has ended a context, or nil.
+func Interrupted(ctx context.Context) *Interruption {
+	i, _ := errors.AsType[*Interruption](context.Cause(ctx))
+	return i
+}
+
 // Observer is told what a response shows of its server.
 type Observer interface {
 	// Worked is called for bytes that the engine has made, unlike those that its API server can send alone.
@@ -64,7 +80,7 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 	// The context ends with that of the request.
 	a.ctx, a.clock.cancel = context.WithCancelCause(a.ctx)
 	if timeouts.FirstToken > 0 {
-		a.first = &TimeoutError{"firstToken", timeouts.FirstToken}
+		a.first = NoFirstToken(timeouts.FirstToken)
 	}
 	if timeouts.BetweenTokens > 0 {
 		a.between = &TimeoutError{"betweenTokens", timeouts.BetweenTokens}
@@ -154,6 +170,10 @@ func (a *Attempt) Read(p []byte) (int, error) {
 	case !errors.Is(err, io.EOF):
 		if timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx)); expired {
 			a.stall(timeout)
+			return n, nil
+		}
+		if i := Interrupted(a.ctx); i != nil && i.Failure != nil && a.events {
+			a.end(*i.Failure)
 			return n, nil
 		}
 	case a.awaited:

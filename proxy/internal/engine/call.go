@@ -8,6 +8,7 @@ package engine
 
 import (
 	"context"
+	"net/http"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -40,6 +41,19 @@ func (c *Call) ReadBody(p *payload.Request) {
 
 // AwaitsEngine is false if the API server answers alone, as it does for a job that it only queues.
 func (c *Call) AwaitsEngine() bool { return c.Work != inference.NoWork && (!c.Background || c.Streams) }
+
+// ErrorType returns the label of metrics for a status, which is empty for a success.
+func ErrorType(status int) string {
+	switch {
+	case status == http.StatusTooManyRequests:
+		return "429"
+	case status >= http.StatusInternalServerError:
+		return "5xx"
+	case status >= http.StatusBadRequest:
+		return "4xx"
+	}
+	return ""
+}
 
 type callKey struct{}
 

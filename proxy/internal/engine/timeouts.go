@@ -12,6 +12,9 @@ type TimeoutError struct {
 	limit time.Duration
 }
 
+// NoFirstToken returns the error for timeouts.firstToken.
+func NoFirstToken(limit time.Duration) *TimeoutError { return &TimeoutError{"firstToken", limit} }
+
 func (e *TimeoutError) Error() string {
 	return fmt.Sprintf("timeouts.%s of the BackendLBPolicy (%s) has expired", e.field, e.limit)
 }

@@ -8,6 +8,7 @@ import (
 	"net/http"
 	"strconv"
 
+	"go.opentelemetry.io/otel/attribute"
 	"go.opentelemetry.io/otel/codes"
 	"go.opentelemetry.io/otel/propagation"
 	semconv "go.opentelemetry.io/otel/semconv/v1.41.0"
@@ -36,6 +37,13 @@ func StartAttempt(ctx context.Context, address string) *Attempt {
 	}
 	span.SetAttributes(semconv.ServerAddress(address))
 	return &Attempt{ctx, span}
+}
+
+// SetRole names the role of the server, if its model has prefill and decode.
+func (a *Attempt) SetRole(role string) {
+	if a != nil && role != "" {
+		a.span.SetAttributes(attribute.String("gangway.role", role))
+	}
 }
 
 // Propagate returns a request with which a server continues the trace.

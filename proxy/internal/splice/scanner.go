@@ -12,7 +12,7 @@ const (
 	maxName = 24
 )
 
-// scanner edits JSON objects that pass in parts of any size. It holds back only a Value or a Message until
+// scanner edits JSON objects that pass in parts of any size. It holds back only a Value, a Message or an Object until
 // its end, so that an answer of any size needs no buffer, and no event waits for a later one.
 type scanner struct {
 	editor Editor
@@ -31,6 +31,8 @@ type scanner struct {
 	// holds is the role of the text in held, or Other.
 	holds Role
 	held  []byte
+	// outside is the depth at which an Object that is held has ended.
+	outside int
 	// afterLine says that the last byte has ended a line.
 	afterLine bool
 }
@@ -45,7 +47,12 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	changed = s.holds != Other
 	for i := 0; i < len(p) && s.top != Message; i++ {
 		if !s.inString {
-			if s.between(p[i]); s.holds != Other {
+			inObject := s.holds == Object
+			switch s.between(p[i]); {
+			case inObject && s.depth <= s.outside:
+				s.held = append(s.held, p[done:i]...)
+				out, done = s.endObject(out, p[i] == '}'), i
+			case !inObject && s.holds != Other:
 				out, done, changed = append(out, p[done:i+1]...), i+1, true
 			}
 			continue
@@ -57,9 +64,9 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 		if i = end; end == len(p) {
 			break
 		}
-		if s.holds != Other {
+		if s.holds != Other && s.holds != Object {
 			s.held = append(s.held, p[done:end]...)
-			out, done = s.release(out), end
+			out, done, s.holds = s.release(out), end, Other
 		}
 		s.endString(p[end])
 	}
@@ -69,7 +76,11 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	if s.holds == Other {
 		return append(out, p[done:]...), true
 	}
-	if s.held = append(s.held, p[done:]...); last || len(s.held) > maxHeld {
+	switch s.held = append(s.held, p[done:]...); {
+	case !last && len(s.held) <= maxHeld:
+	case s.holds == Object:
+		out = s.endObject(out, false)
+	default:
 		out = s.release(out)
 		s.holds = Message // The rest of a Value that is too long is only text.
 	}
@@ -112,6 +123,9 @@ func (s *scanner) enter(isObject bool) {
 	if s.depth == 0 {
 		r = s.top
 	}
+	if r == Object && isObject {
+		s.holds, s.outside = Object, s.depth
+	}
 	if r == Value || !isObject && r != Message {
 		r = Other
 	}
@@ -152,10 +166,19 @@ func (s *scanner) stringEnd(p []byte) int {
 }
 
 func (s *scanner) endString(c byte) {
-	s.inString, s.escaped, s.holds, s.afterLine = false, false, Other, c == '\n'
+	s.inString, s.escaped, s.afterLine = false, false, c == '\n'
 	if s.wantsName {
 		s.next, s.wantsName = s.editor.Member(s.parent(), s.name), false
 	}
+}
+
+// endObject appends the held members of an Object, with their edit if they are all.
+func (s *scanner) endObject(out []byte, complete bool) []byte {
+	if complete {
+		out = s.release(out)
+	}
+	out, s.held, s.holds = append(out, s.held...), nil, Other
+	return out
 }
 
 // release appends the edit of the held text.

@@ -1,4 +1,4 @@
-// Package splice replaces some strings in the JSON of an answer while the client reads it. All other bytes stay, and it
+// Package splice replaces some values in the JSON of an answer while the client reads it. All other bytes stay, and it
 // needs no buffer for the answer.
 package splice
 
@@ -24,6 +24,8 @@ const (
 	Value
 	// Message is free text, or an object or array of it. A long one is edited in parts.
 	Message
+	// Object is a small object whose members are replaced as a whole. One that is too long or incomplete gets no edit.
+	Object
 )
 
 // Editor says which strings change, and how.
@@ -32,7 +34,8 @@ type Editor interface {
 	Member(of Role, name []byte) Role
 	// Hints are texts of which an event has at least one if it needs an edit.
 	Hints() [][]byte
-	// Edit returns what replaces a Value or a Message. Both texts have the escapes of JSON, and no quotes.
+	// Edit returns what replaces a Value or a Message. Both texts have the escapes of JSON, and no quotes. For an Object,
+	// they are what is between its braces.
 	Edit(role Role, text string) string
 }
 

@@ -49,7 +49,7 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	}
 	n, _ := p.Int(payload.N)
 	bestOf, _ := p.Int(payload.BestOf)
-	batch := max(prompts(p.Raw(payload.Prompt)), prompts(p.Raw(payload.Text)), prompts(p.Raw(payload.InputIDs)))
+	batch := max(1, p.Batch(payload.Prompt), p.Batch(payload.Text), p.Batch(payload.InputIDs))
 	e.choices = min(max(1, n, bestOf)*batch, maxCount)
 	for _, place := range o.Limits {
 		limit, ok := limitAt(place, p)
@@ -71,17 +71,6 @@ func limitAt(place inference.Place, p *payload.Request) (limit int64, ok bool) {
 	}
 	value := gjson.GetBytes(p.Raw(place.Member), place.Inner)
 	return int64(max(0, min(value.Num, maxCount))), value.Type == gjson.Number
-}
-
-// prompts returns the size of a batch. A list of numbers is the tokens of one prompt.
-func prompts(prompt []byte) (n int64) {
-	if bytes.HasPrefix(prompt, []byte("[")) {
-		gjson.ParseBytes(prompt).ForEach(func(_, item gjson.Result) bool {
-			n++
-			return item.Type != gjson.Number
-		})
-	}
-	return max(1, n)
 }
 
 // splitMedia returns the size of a body without its images and sounds, and their number.

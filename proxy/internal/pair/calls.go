@@ -1,0 +1,65 @@
+package pair
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"math"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+)
+
+// overdraft is for the bodies of calls when the budget is used up. A second call must not fail for that, and a request has only
+// one such copy of a body that the budget has admitted.
+var overdraft = body.Budget{Each: math.MaxInt64, Total: math.MaxInt64}
+
+// copyOf returns the body of a call.
+func copyOf(budget *body.Budget, parts [][]byte) *body.Body {
+	content, err := body.Concat(budget, parts...)
+	if err != nil {
+		content, _ = body.Concat(&overdraft, parts...) // It has no limit.
+	}
+	return content
+}
+
+// cancelAfter ends a call that is still open after some time.
+func cancelAfter(ctx context.Context, limit time.Duration, cancel context.CancelCauseFunc) {
+	timer := time.AfterFunc(limit, func() { cancel(nil) })
+	context.AfterFunc(ctx, func() { timer.Stop() })
+}
+
+// detach returns the context of a call that can outlive the request. It keeps the trace.
+func detach(ctx context.Context, call *engine.Call) (context.Context, context.CancelCauseFunc) {
+	return context.WithCancelCause(engine.With(context.WithoutCancel(ctx), call))
+}
+
+// withBody returns a copy of a request.
+func withBody(ctx context.Context, r *http.Request, content *body.Body) *http.Request {
+	r = r.WithContext(ctx)
+	data, _ := content.Borrow()
+	r.Body, r.ContentLength, r.TransferEncoding = content, int64(len(data)), nil
+	return r
+}
+
+// keep ends the response of a call that has failed, and returns a copy in memory.
+func keep(r *http.Response) Result {
+	status := r.StatusCode
+	if r = engine.Keep(r); r == nil {
+		return Result{Err: fmt.Errorf("the prefill server responded with status %d and a body that is too long or incomplete", status), Role: balancing.Prefill}
+	}
+	return Result{Response: r, Role: balancing.Prefill}
+}
+
+func succeeded(r *http.Response, err error) bool { return err == nil && r.StatusCode/100 == 2 }
+
+// closer is a body that does something else for Close.
+type closer struct {
+	io.Reader
+	close func() error
+}
+
+func (c *closer) Close() error { return c.close() }

@@ -1,0 +1,201 @@
+package pair
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"io"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
+)
+
+// maxAnswer is enough for the ids of the blocks of several million tokens.
+const maxAnswer = 4 << 20
+
+const (
+	// orphanTime limits a call that no client waits for.
+	orphanTime = 2 * time.Minute
+	// streamGrace is how long decode has for its first token after the client has left.
+	streamGrace = 30 * time.Second
+	// answerGrace is how long decode is assumed to need for a hand-over. An answer without a stream does not show it.
+	answerGrace = 5 * time.Second
+)
+
+// handOver is the blocks that a prefill server of vLLM keeps for one attempt, until a decode engine has read them.
+//
+// Neither call is aborted while they may be kept. An abort that meets the last step of prefill leaves the blocks to a timeout,
+// and crashes vLLM 0.10. One that reaches decode before its engine has the request leaves them too.
+type handOver struct {
+	to        Pair
+	request   *http.Request
+	operation inference.Operation
+	// content holds the memory of payload.
+	payload *payload.Request
+	content *body.Body
+	budget  *body.Budget
+	series  *Series
+
+	// params is nil unless prefill has handed something over. Then done lets its Pod go.
+	params []byte
+	done   func()
+	usage  prefillUsage
+}
+
+// prefill makes the first call. It returns nil if the server has answered, whatever it has said.
+func (h *handOver) prefill(ctx context.Context) (failure *Result) {
+	content := copyOf(h.budget, oneToken(&h.operation, h.payload, []byte(askForHandOver), ""))
+	response, err := h.to.Prefill(withBody(ctx, h.request, content))
+	if content.Close(); err != nil {
+		return &Result{Err: err, Role: balancing.Prefill}
+	}
+	if response.StatusCode/100 != 2 {
+		return new(keep(response))
+	}
+	defer response.Body.Close()
+	answer := body.New(io.LimitReader(response.Body, maxAnswer), min(response.ContentLength, maxAnswer), h.budget)
+	defer answer.Close()
+	if err := answer.Load(); answer.Err() != nil {
+		return &Result{Err: answer.Err(), Role: balancing.Prefill}
+	} else if data, _ := answer.Borrow(); err == nil && json.Valid(data) {
+		h.read(data)
+	}
+	return nil
+}
+
+// read takes what it needs from the answer of prefill.
+func (h *handOver) read(answer []byte) {
+	params := gjson.GetBytes(answer, "kv_transfer_params")
+	if params.IsObject() && params.Get("*").Exists() {
+		h.params, h.done, h.usage = []byte(params.Raw), sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
+	}
+}
+
+// end frees the body of the client, after which no further call can be made.
+func (h *handOver) end() {
+	h.content.Close()
+	h.payload, h.request = nil, nil
+}
+
+// release frees the blocks that no client needs any more. vLLM has no request for that, so decode reads them for one token.
+func (h *handOver) release() {
+	defer h.end()
+	if h.params == nil {
+		return
+	}
+	defer h.done()
+	ctx, cancel := detach(h.request.Context(), &engine.Call{Operation: h.operation})
+	defer cancel(nil)
+	cancelAfter(ctx, orphanTime, cancel)
+	// Should the blocks be gone, whatever is read in their place must not enter decode's cache as that of this prompt.
+	content := copyOf(h.budget, oneToken(&h.operation, h.payload, h.params, rand.Text()))
+	defer content.Close()
+	response, err := h.to.Aside(withBody(ctx, h.request, content))
+	if !succeeded(response, err) {
+		h.series.stranded.Inc()
+	}
+	if err == nil {
+		_, _ = io.CopyN(io.Discard, response.Body, maxAnswer) // Only then can the connection be used again.
+		_ = response.Body.Close()
+	}
+}
+
+// decode makes the second call, and ends the hand-over.
+func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
+	client := h.request.Context()
+	ctx, cancel := detach(client, call)
+	// over is closed when an abort can do no more harm.
+	over := make(chan struct{})
+	closeOver := sync.OnceFunc(func() { close(over) })
+	wasRead := func() { closeOver(); h.done() }
+	h.cancelLate(client, call.Streams, over, cancel)
+
+	content := copyOf(h.budget, h.payload.Replace(nil, transferMember(h.params)))
+	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
+	content.Close()
+
+	refused := err == nil && (response.StatusCode/100 == 4 && response.StatusCode != http.StatusTooManyRequests || call.Failure != nil && call.Failure.ByClient())
+	switch failed := !succeeded(response, err) || call.Failure != nil; {
+	case refused && !isClosed(over) && !mayReleaseItself(h.params):
+		closeOver()
+		go h.release()
+		return response, nil
+	case failed && !refused && !isClosed(over) && client.Err() == nil:
+		h.series.stranded.Inc()
+		fallthrough
+	case failed, !sse.Is(response.Header):
+		wasRead()
+	default:
+		response.Body = closeLate(response.Body, over, wasRead, cancel)
+	}
+	if h.end(); !succeeded(response, err) {
+		return response, err
+	}
+	if client.Err() != nil {
+		_ = response.Body.Close() // Nobody reads it.
+		return nil, context.Cause(client)
+	}
+	h.usage.insert(response)
+	return response, nil
+}
+
+// mayReleaseItself reports whether a hand-over is that of a later vLLM. Its decode server can tell prefill when it
+// refuses a request, so the blocks can already belong to another one.
+func mayReleaseItself(params []byte) bool {
+	return gjson.GetBytes(params, "remote_request_id").Exists()
+}
+
+// cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.
+func (h *handOver) cancelLate(client context.Context, streams bool, over <-chan struct{}, cancel context.CancelCauseFunc) {
+	servers, start := h.to.Servers, time.Now()
+	context.AfterFunc(client, func() {
+		if cause := context.Cause(client); isClosed(over) || !errors.Is(cause, context.Canceled) {
+			cancel(cause)
+			return
+		}
+		servers.GiveUp(client, balancing.Decode)
+		grace := answerGrace - time.Since(start)
+		if streams {
+			grace = streamGrace
+		}
+		select {
+		case <-over:
+		case <-time.After(grace):
+		}
+		cancel(&engine.Interruption{})
+	})
+}
+
+// closeLate returns the body of a stream that is read up to its first token before it is closed.
+func closeLate(stream io.ReadCloser, over <-chan struct{}, wasRead func(), cancel context.CancelCauseFunc) io.ReadCloser {
+	return &closer{stream, func() error {
+		if !isClosed(over) {
+			defer time.AfterFunc(streamGrace, func() { cancel(&engine.Interruption{}) }).Stop()
+			for buffer := make([]byte, 512); !isClosed(over); {
+				if _, err := stream.Read(buffer); err != nil {
+					wasRead()
+				}
+			}
+		}
+		return stream.Close()
+	}}
+}
+
+func isClosed(c <-chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}

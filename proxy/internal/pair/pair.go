@@ -1,0 +1,200 @@
+// Package pair sends a request to two servers: prefill computes the cache of the prompt, and decode reads it and generates
+// the answer. The engines move the cache themselves. The data plane tells them where to find each other, in members of the
+// body, and each kind of engine has its own protocol for that.
+//
+// The difficulty is the state that lies between the two calls. It occupies a GPU, and an engine that is left alone with it
+// waits for minutes, or crashes. So a call can outlive the request of its client. Such a call shares nothing with that
+// request: it has its own context, engine.Call and reader of the body.
+package pair
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+)
+
+// protocol is how the servers of one kind of engine hand over the cache.
+type protocol interface {
+	// decodesAlone reports whether a decode server can also compute a prompt.
+	decodesAlone() bool
+	// plan returns why a request goes to decode alone, or "" for one that goes to a pair. Its errors are Refusals.
+	plan(x *Request) (Outcome, error)
+	// send makes the calls of one attempt, and says whose result it returns.
+	send(x *Request, r *http.Request, to Pair) Result
+}
+
+var protocols = map[string]protocol{balancing.VLLM: vLLM{}, balancing.SGLang: sgLang{}}
+
+// Outcome says which way a request has taken.
+type Outcome string
+
+// The outcomes. Only with the first does decode get the cache from prefill.
+const (
+	Transferred Outcome = "transferred"
+	// NoHandOver says that prefill has answered, and decode had to compute the prompt again.
+	NoHandOver  Outcome = "no_hand_over"
+	NoPrefill   Outcome = "no_prefill"
+	ShortPrompt Outcome = "short_prompt"
+	// Unsuited requests generate nothing, or ask for something that a pair cannot do.
+	Unsuited Outcome = "unsuited"
+)
+
+// Refusal says why neither a pair nor decode alone can serve a request.
+type Refusal struct{ inference.Failure }
+
+func (r *Refusal) Error() string { return r.Message }
+
+// Pair is the two servers of one attempt.
+type Pair struct {
+	Servers
+	// PrefillAddress is HOST:PORT, and BootstrapPort where SGLang's decode servers meet that server.
+	PrefillAddress string
+	BootstrapPort  int
+	// FirstToken limits the wait for each call of a stream. 0: no limit.
+	FirstToken time.Duration
+}
+
+// Servers makes the calls, and judges the servers by them. The caller closes the body of a request.
+type Servers interface {
+	// Prefill must be called once. It can outlive the attempt.
+	Prefill(r *http.Request) (*http.Response, error)
+	// Decode makes the call for the client. output is called when the engine has made something, and can be nil.
+	Decode(r *http.Request, output func()) (*http.Response, error)
+	// Aside calls any decode server that can read the cache of the prefill server. It can outlive the attempt.
+	Aside(r *http.Request) (*http.Response, error)
+	// GiveUp notes that nobody waits any longer for a call that goes on, with the cause in the context.
+	GiveUp(ctx context.Context, role string)
+	// HandOver keeps the prefill server from being deleted, until done is called once.
+	HandOver() (done func())
+}
+
+// Result is what the client gets of an attempt.
+type Result struct {
+	Response *http.Response
+	Err      error
+	// Role is that of the server which has responded or failed.
+	Role string
+}
+
+// Request is one to a model with the roles prefill and decode.
+type Request struct {
+	// payload can be nil. content holds its memory.
+	call     *engine.Call
+	payload  *payload.Request
+	content  *body.Body
+	settings *balancing.PrefillDecode
+	protocol protocol
+	budget   *body.Budget
+	series   *Series
+	// alone is the result of the plan.
+	alone Outcome
+
+	// Record describes the last attempt.
+	Record Record
+}
+
+// Record is for the access log.
+type Record struct {
+	// Outcome is empty if prefill has failed, or if no server was left.
+	Outcome Outcome `json:"prefillDecode,omitempty"`
+	// Prefill is the address of that server.
+	Prefill string `json:"prefillEndpoint,omitempty"`
+	// PrefillDuration is the time in seconds that the request has waited before its second call.
+	PrefillDuration float64 `json:"prefillDuration,omitempty"`
+}
+
+// Model is what the requests to one model have in common.
+type Model struct {
+	Settings *balancing.PrefillDecode
+	// Budget is that for bodies.
+	Budget *body.Budget
+	Series *Series
+}
+
+// Begin plans a request that has an engine.Call in its context. p is its body without the client's transfer parameters,
+// or nil. The caller passes the request on with Context, and calls End when it has its response.
+func (m Model) Begin(r *http.Request, p *payload.Request) (x *Request, err error) {
+	x = &Request{
+		call: engine.Of(r.Context()), payload: p, settings: m.Settings, protocol: protocols[m.Settings.Protocol],
+		budget: m.Budget, series: m.Series, alone: Unsuited,
+	}
+	// A later control plane can name another protocol. Then this data plane does what those of older releases do.
+	if x.protocol == nil || p == nil || p.Form || x.call.Work != inference.Generates {
+		return x, nil
+	}
+	x.call.ReadBody(p)
+	if x.alone, err = x.protocol.plan(x); err != nil {
+		return nil, err
+	}
+	x.content = body.Of(r).Clone()
+	return x, nil
+}
+
+// End counts the request, and frees its body, which a stream would keep for long.
+func (x *Request) End() {
+	if x.Record.Outcome != "" {
+		x.series.outcomes.WithLabelValues(string(x.Record.Outcome)).Inc()
+	}
+	if x.content != nil {
+		x.content.Close()
+	}
+	x.payload, x.content = nil, nil
+}
+
+type requestKey struct{}
+
+// Context returns one that carries the Request.
+func (x *Request) Context(parent context.Context) context.Context {
+	return context.WithValue(parent, requestKey{}, x)
+}
+
+// Of returns the Request of a context, or nil.
+func Of(ctx context.Context) *Request {
+	x, _ := ctx.Value(requestKey{}).(*Request)
+	return x
+}
+
+// WantsPair reports whether the request should go to two servers. x can be nil.
+func (x *Request) WantsPair() bool { return x != nil && x.alone == "" }
+
+// NeedsPair reports whether decode alone cannot serve the request. x can be nil.
+func (x *Request) NeedsPair() bool { return x.WantsPair() && !x.protocol.decodesAlone() }
+
+// CanServe reports whether a model has the ready servers that a request needs.
+func CanServe(settings *balancing.PrefillDecode) bool {
+	p, hasPrefill := protocols[settings.Protocol], map[string]bool{}
+	for _, s := range settings.Servers {
+		hasPrefill[s.Group] = hasPrefill[s.Group] || s.Role == balancing.Prefill && !s.Draining
+	}
+	return slices.ContainsFunc(settings.Servers, func(s balancing.Server) bool {
+		return s.Role == balancing.Decode && !s.Draining && (p == nil || p.decodesAlone() || hasPrefill[s.Group])
+	})
+}
+
+// NoPair notes that an attempt has no prefill server. x can be nil.
+func (x *Request) NoPair() {
+	if x != nil {
+		x.Record = Record{Outcome: cmp.Or(x.alone, NoPrefill)}
+	}
+}
+
+// Send makes one attempt with a pair.
+func (x *Request) Send(r *http.Request, to Pair) Result {
+	x.Record = Record{Prefill: to.PrefillAddress}
+	r = r.Clone(r.Context()) // A call can still be sending the headers when the chain goes on.
+	r.Header.Set("Accept-Encoding", "identity")
+	r.Header.Del("Content-Digest")
+	r.Header.Del("Content-Md5")
+	return x.protocol.send(x, r, to)
+}
+
+// Series returns the metrics of the model.
+func (x *Request) Series() *Series { return x.series }

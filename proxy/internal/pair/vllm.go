@@ -1,0 +1,135 @@
+package pair
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+)
+
+const (
+	requestIDHeader = "X-Request-Id"
+	// askForHandOver has the empty members too, because some connectors read them without a check.
+	askForHandOver = `{"do_remote_decode":true,"do_remote_prefill":false,"remote_engine_id":null,"remote_block_ids":null,"remote_host":null,"remote_port":null}`
+)
+
+// vLLM asks prefill for one token. Its answer has a hand-over, which decode gets together with the request of the client.
+type vLLM struct{}
+
+func (vLLM) decodesAlone() bool { return true }
+
+func (vLLM) plan(x *Request) (Outcome, error) {
+	o, p := &x.call.Operation, x.payload
+	answers, _ := o.Answers(p)
+	bestOf, _ := p.Int(payload.BestOf)
+	// The first of several sequences would free the blocks.
+	several := answers > 1 || bestOf > 1 || p.Bool(payload.UseBeamSearch) || p.Has(payload.PromptEmbeds)
+	// Only the server that computes a prompt has its probabilities.
+	scoresPrompt := p.Has(payload.PromptLogprobs) || p.Bool(payload.Echo)
+	// Only decode has the earlier responses, and how much is cut from a prompt can depend on the limit for its answer.
+	promptsDiffer := o.Stores && p.Text(payload.PreviousResponseID) != "" || p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
+	switch {
+	case !o.HandsOver, several, scoresPrompt, promptsDiffer, x.call.Background:
+		return Unsuited, nil
+	case promptSize(o, p) < x.settings.MinPromptBytes:
+		return ShortPrompt, nil
+	}
+	return "", nil
+}
+
+func promptSize(o *inference.Operation, p *payload.Request) int {
+	size := len(p.Raw(payload.Tools)) + len(p.Raw(payload.System)) + len(p.Raw(payload.Instructions))
+	for _, m := range o.Prompt {
+		size += len(p.Raw(m))
+	}
+	return size
+}
+
+func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
+	// vLLM 0.10 frees blocks by this id, and crashes if two requests have the same. Its start finds them in the logs.
+	id := fmt.Sprintf("%.64s-%016x", r.Header.Get(requestIDHeader), rand.Uint64())
+	r.Header.Set(requestIDHeader, id)
+	h := &handOver{to: to, request: r, operation: x.call.Operation, payload: x.payload, content: x.content.Clone(), budget: x.budget, series: x.series}
+
+	start := time.Now()
+	result := awaitPrefill(h, x.call.Streams)
+	x.Record.PrefillDuration = time.Since(start).Round(time.Microsecond).Seconds()
+	switch {
+	case result != nil:
+	case h.params == nil:
+		h.end()
+		x.Record.Outcome, result = NoHandOver, &Result{Role: balancing.Decode}
+		result.Response, result.Err = to.Decode(r, nil)
+	default:
+		x.Record.Outcome, result = Transferred, &Result{Role: balancing.Decode}
+		result.Response, result.Err = h.decode(x.call)
+	}
+	if result.Err == nil && result.Response.Header.Get(requestIDHeader) == id {
+		result.Response.Header.Del(requestIDHeader) // The client gets its own.
+	}
+	return *result
+}
+
+// awaitPrefill returns nil if the second call should follow. Otherwise it sees to the end of the hand-over.
+func awaitPrefill(h *handOver, streams bool) *Result {
+	waiting := h.request.Context()
+	if limit := h.to.FirstToken; streams && limit > 0 {
+		var stop context.CancelFunc
+		waiting, stop = context.WithTimeoutCause(waiting, limit, engine.NoFirstToken(limit))
+		defer stop()
+	}
+	ctx, cancel := detach(waiting, &engine.Call{Operation: h.operation})
+	results := make(chan *Result)
+	go func() {
+		defer cancel(nil)
+		failure := h.prefill(ctx)
+		select {
+		case results <- failure:
+		case <-waiting.Done():
+			h.release()
+		}
+	}()
+	select {
+	case failure := <-results:
+		if failure == nil && waiting.Err() == nil {
+			return nil
+		}
+		go h.release()
+		return cmp.Or(failure, &Result{Err: context.Cause(waiting), Role: balancing.Prefill})
+	case <-waiting.Done():
+		h.to.GiveUp(waiting, balancing.Prefill)
+		cancelAfter(ctx, orphanTime, cancel)
+		return &Result{Err: context.Cause(waiting), Role: balancing.Prefill}
+	}
+}
+
+// oneToken returns the parts of a request for one token, with the transfer parameters. With a salt, its prompt shares no
+// blocks with that of another request.
+func oneToken(o *inference.Operation, p *payload.Request, params []byte, salt string) [][]byte {
+	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
+	set := func(name, value string) {
+		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
+	}
+	for i, limit := range o.Limits {
+		if i == 0 || p.Raw(limit.Member) != nil { // vLLM logs a warning for each member that it does not know.
+			set(limit.Member.String(), "1")
+		}
+	}
+	if o.Stores {
+		set("store", "false")
+	}
+	if salt != "" {
+		set("cache_salt", `"`+salt+`"`)
+	}
+	return p.Replace(func(name string) bool { return slices.Contains(unwanted, name) }, members)
+}
+
+func transferMember(params []byte) []byte { return append([]byte(`"kv_transfer_params":`), params...) }

@@ -1,0 +1,43 @@
+package proxy
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
+)
+
+// prefillDecode returns nil unless the cluster is that of a model with these roles.
+func (t target) prefillDecode(cluster string) *balancing.PrefillDecode {
+	if c := t.table.Clusters[cluster]; c != nil {
+		return c.Balancing.PrefillDecode
+	}
+	return nil
+}
+
+// withPair lets the attempts send a request to a prefill and a decode server. It follows all links that change the body.
+func withPair(t target, next handler) handler {
+	settings := t.prefillDecode(t.destination.Cluster)
+	if settings == nil {
+		return next
+	}
+	return func(e *exchange, r *http.Request) (*http.Response, error) {
+		if e.inference == nil {
+			return next(e, r)
+		}
+		p, err := (&outgoing{e, r}).Payload()
+		if err != nil {
+			return nil, err
+		}
+		model := pair.Model{Settings: settings, Budget: &e.server.limits.bodies, Series: e.inference.series.roles()}
+		request, err := model.Begin(r, p)
+		if refusal, ok := errors.AsType[*pair.Refusal](err); ok {
+			return nil, &failure{status: refusal.Status, code: refusal.Code, message: refusal.Message}
+		}
+		defer request.End()
+		response, err := next(e, r.WithContext(request.Context(r.Context())))
+		e.record.Record = request.Record
+		return response, err
+	}
+}

@@ -1,0 +1,402 @@
+package proxy
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// nixl is vLLM with its NixlConnector. What would crash an engine or give a wrong answer fails the test.
+type nixl struct {
+	t *testing.T
+	// current says that it has ids of its own, and frees the blocks of a request that it refuses. Otherwise it is 0.10.
+	current bool
+	// cached is the number of tokens that prefill finds.
+	cached int
+
+	mu   sync.Mutex
+	held map[string]*roleCall
+}
+
+func newNIXL(t *testing.T) *nixl { return &nixl{t: t, cached: 64, held: map[string]*roleCall{}} }
+
+func (*nixl) protocol() string { return balancing.VLLM }
+
+func (n *nixl) unfinished() string {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	for _, c := range n.held {
+		return "the blocks of " + c.body
+	}
+	return ""
+}
+
+// expire is the timeout of prefill.
+func (n *nixl) expire() {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	clear(n.held)
+}
+
+func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	id, params := c.request.URL.Path+c.request.Header.Get(requestIDHeader), c.get("kv_transfer_params")
+	limit := c.get("max_completion_tokens").Int() + c.get("max_tokens").Int() + c.get("max_output_tokens").Int()
+	invalid := limit > 1000 || c.get("min_tokens").Int() > limit || c.get("stream_options").Exists() && !c.get("stream").Bool() || c.get("temperature").Num < 0
+	switch {
+	case params.Exists() && c.request.Context().Err() != nil:
+		n.t.Errorf("%s has got an abort together with %s", c.server, c.body)
+	case invalid:
+		if n.current {
+			delete(n.held, id)
+		}
+		answerWith(http.StatusBadRequest, clientError)(w, c.request)
+	case params.Get("do_remote_decode").Bool():
+		if n.held[id] != nil || limit == 0 || limit > 2 || c.get("stream").Bool() || c.Role != balancing.Prefill {
+			n.t.Errorf("%s cannot hand over %s with the id %s", c.server, c.body, id)
+		}
+		n.held[id] = c
+		roleAnswer(w, c, n.cached, `,"kv_transfer_params":`+n.params(id))
+	case params.Exists():
+		from, prompt := n.held[id], "[tools,messages,prompt,input]"
+		if from == nil || params.Raw != n.params(id) || from.Group != c.Group || from.get(prompt).Raw != c.get(prompt).Raw || c.get("n").Int() > 1 {
+			n.t.Errorf("%s reads other blocks than those of %s", c.server, c.body)
+		}
+		delete(n.held, id)
+		roleAnswer(w, c, 99, `,"kv_transfer_params":null`)
+	default:
+		roleAnswer(w, c, 16, "")
+	}
+}
+
+func (n *nixl) params(id string) string {
+	if n.current {
+		return fmt.Sprintf(`{"do_remote_prefill":true,"remote_request_id":%q,"remote_block_ids":[[7,8]]}`, id)
+	}
+	return `{ "remote_port":5557.0, "do_remote_prefill":true, "remote_block_ids":[7,8] }`
+}
+
+func TestVLLMHandsOverEachOperation(t *testing.T) {
+	engine := newNIXL(t)
+	b := newRoles(t, engine, "pa1 da1")
+	ids := map[string]bool{}
+	for path, start := range pairedOperations {
+		for _, stream := range []string{"", `,"stream":true`} {
+			if stream != "" && strings.HasSuffix(path, "completions") {
+				stream += `,"stream_options":{"include_usage":true}`
+			}
+			for _, cached := range []int{64, 0} {
+				engine.mu.Lock()
+				engine.cached = cached
+				engine.mu.Unlock()
+				answer := b.post(http.StatusOK, path, start+stream+"}", "X-Request-Id: mine")
+				calls := b.take("pd")
+				if want := start + stream + `,"kv_transfer_params":` + engine.params("") + "}"; calls[1].body != want {
+					t.Errorf("decode got %s, want %s", calls[1].body, want)
+				}
+				id := calls[0].request.Header.Get(requestIDHeader)
+				if ids[id] || !strings.HasPrefix(id, "mine-") || path == "responses" && calls[0].get("store").Raw != "false" {
+					t.Errorf("prefill got %s with the id %s, after %v", calls[0].body, id, ids)
+				}
+				ids[id] = true
+				if !strings.Contains(answer, fmt.Sprintf(`_tokens":%d}`, cached)) || strings.Contains(answer, "99") {
+					t.Errorf("%s: prefill has found %d tokens, and the client got %s", path, cached, answer)
+				}
+				l := b.logged(t, http.StatusOK, "")
+				got := fmt.Sprintln(l.Prefill, l.Endpoint, l.Outcome, l.Attempts, l.InputTokens, l.OutputTokens, l.CachedTokens, l.PrefillDuration > 0)
+				if want := fmt.Sprintln(b.addresses["pa1"], b.addresses["da1"], "transferred 1 100 1", cached, true); got != want {
+					t.Errorf("%s%s: the log has %s, want %s", path, stream, got, want)
+				}
+			}
+		}
+	}
+	b.expectOutcome("transferred", 16)
+	for _, role := range []string{balancing.Prefill, balancing.Decode} {
+		b.expectMetric(t, "gangway_proxy_role_request_duration_seconds", `_count{error_type="",model="llm",role="`+role+`",route="all"} 16`)
+		b.expectMetric(t, "gangway_proxy_role_open_requests", `role="`+role+`",route="all"} 0`)
+	}
+}
+
+func TestRequestsThatGoToDecodeAlone(t *testing.T) {
+	b := newRoles(t, newNIXL(t), "pa1 da1", func(s *ir.Snapshot) { s.Backends[0].Balancing.PrefillDecode.MinPromptBytes = 10 })
+	const prompt = `"prompt":"long enough"`
+	alone := []string{
+		`completions {"prompt":"short"}`, `completions {"prompt":["first","second"]}`, `completions {"prompt":[[1,2,3],[4,5,6]]}`,
+		`responses {"input":"long enough","previous_response_id":"resp_1"}`, `responses {"input":"long enough","background":true}`,
+		`responses {"input":"long enough","truncation":"auto"}`, `embeddings {"input":"long enough"}`,
+		"messages/count_tokens " + pairedChat, "invocations " + pairedChat, "own/path " + pairedChat,
+	}
+	for _, member := range strings.Fields(`"n":2 "n":"2" "best_of":2 "use_beam_search":true "echo":true "prompt_logprobs":0 "prompt_embeds":"x" "truncate_prompt_tokens":-1`) {
+		alone = append(alone, "completions {"+prompt+","+member+"}")
+	}
+	for _, request := range alone {
+		path, body, _ := strings.Cut(request, " ")
+		if answer := b.post(http.StatusOK, path, body); b.take("d")[0].body != body || !strings.Contains(answer, `_tokens":16}`) {
+			t.Errorf("%s was changed, or its answer %s", request, answer)
+		}
+	}
+	b.expectOutcome("short_prompt", 1)
+	b.expectOutcome("unsuited", len(alone)-1)
+	b.expectAnswers(t, map[string]string{"GET /v1/models": "^200"})
+	b.take("d")
+	b.post(http.StatusOK, "completions", `{"prompt":["long enough"],"n":1,"echo":false,"prompt_logprobs":null}`)
+	b.take("pd")
+}
+
+func TestNoServerOfAPairGetsTheTransferParamsOfAClient(t *testing.T) {
+	const foreign = `"kv_transfer_params":{"remote_host":"elsewhere"},"bootstrap_h\u006fst":"elsewhere","vllm_xargs":{"kv_transfer_params":"elsewhere"}`
+	for engine, want := range map[roleEngine]string{newNIXL(t): "pddd", newBootstrap(t): "ppddd"} {
+		b := newRoles(t, engine, "pa1 da1")
+		b.post(http.StatusOK, "chat/completions", pairedChatWith(foreign))
+		b.post(http.StatusOK, "chat/completions", zip(pairedChatWith(foreign+`,"n":2`)), "Content-Encoding: gzip")
+		b.post(http.StatusOK, "tokenize", pairedChatWith(foreign))
+		b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(foreign+`,"temperature":NaN`))
+		for _, c := range b.take(want) {
+			if strings.Contains(c.body, "elsewhere") {
+				t.Errorf("%s got %s", c.server, c.body)
+			}
+		}
+	}
+}
+
+func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
+	b := newRoles(t, newNIXL(t), "pa1 da1")
+	const params = `"kv_transfer_params":{"do_remote_prefill":true}`
+	answers := []http.HandlerFunc{
+		func(w http.ResponseWriter, _ *http.Request) { // It has no end.
+			_, err := io.WriteString(w, "{"+params+`,"text":"`)
+			for text := strings.Repeat("x", 32<<10); err == nil; {
+				_, err = io.WriteString(w, text)
+			}
+		},
+		streaming(answered),
+	}
+	for _, text := range []string{
+		"", "<html>", `{}`, `{"kv_transfer_params":null}`, `{"kv_transfer_params":{ }}`, `{"kv_transfer_params":"x"}`, `{"a":{` + params + `}}`, "{" + params,
+		`{"kv_transfer_params":{"a":"\x"}}`, "{" + params + `,"a":` + strings.Repeat("[", 500_000), "{" + params + `,"a":"` + strings.Repeat("x", 5<<20) + `"}`,
+	} {
+		answers = append(answers, answerWith(http.StatusOK, text))
+	}
+	for i, h := range answers {
+		b.failFirst(balancing.Prefill, h)
+		if answer := b.post(http.StatusOK, "chat/completions", pairedChat); b.take("pd")[1].body != pairedChat || !strings.Contains(answer, `"cached_tokens":16`) {
+			t.Errorf("after answer %d of prefill, decode got a hand-over, or the client %s", i, answer)
+		}
+	}
+	b.expectOutcome("no_hand_over", len(answers))
+	b.post(http.StatusOK, "chat/completions", pairedChat)
+	b.expectOutcome("transferred", 1)
+}
+
+func TestARefusedRequestStrandsNoBlocks(t *testing.T) {
+	for current, want := range map[bool]string{false: "pdd", true: "pd"} {
+		engine := newNIXL(t)
+		engine.current = current
+		b := newRoles(t, engine, "pa1 da1")
+		for _, members := range []string{`"max_tokens":5000`, `"max_tokens":5,"min_tokens":6`, `"stream_options":{}`} {
+			b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(members))
+			if calls := b.take(want); !current && calls[2].get("cache_salt").Str == "" {
+				t.Errorf("the blocks are read without a salt: %s", calls[2].body)
+			}
+		}
+		if answer := b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(`"temperature":-1`)); answer != clientError {
+			t.Errorf("the client got %s in place of the error of prefill", answer)
+		}
+		b.take("p")
+		b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 0")
+	}
+}
+
+func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
+	for name, c := range map[string]struct{ role, request, calls string }{
+		"during prefill":            {balancing.Prefill, pairedChatWith(`"max_tokens":500`), "pd"},
+		"before the first event":    {balancing.Decode, streamedChat, "pd"},
+		"after the opening":         {"opening", streamedChat, "pd"},
+		"before an unstreamed text": {balancing.Decode, pairedChat, "pd"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newRoles(t, newNIXL(t), "pa1 da1")
+			arrived, left := make(chan struct{}), make(chan struct{})
+			b.intercept(func(w http.ResponseWriter, call *roleCall) bool {
+				opens := c.role == "opening" && call.Role == balancing.Decode
+				if opens {
+					streaming(eventOf(`{"type":"response.created"}`))(w, call.request)
+				}
+				if opens || call.Role == c.role {
+					close(arrived)
+					<-left
+					select { // An abort would come within this time.
+					case <-call.request.Context().Done():
+					case <-time.After(200 * time.Millisecond):
+					}
+				}
+				return false
+			})
+			client := b.begin(t, "80", chatText(c.request))
+			if <-arrived; c.role == "opening" {
+				expectStatus(t, client, http.StatusOK)
+			}
+			if _ = client.Close(); c.role == balancing.Prefill {
+				b.logged(t, statusDisconnected, errDisconnected.Error())
+			}
+			close(left)
+			if calls := b.take(c.calls); c.role == balancing.Prefill && calls[1].get("max_tokens").Int() != 1 {
+				t.Errorf("decode generates for nobody: %s", calls[1].body)
+			}
+			b.expectMetric(t, "gangway_proxy_role_open_requests", `role="decode",route="all"} 0`)
+		})
+	}
+}
+
+func TestAClientThatLeavesAfterTheHandOverEndsDecode(t *testing.T) {
+	engine := newNIXL(t)
+	b := newRoles(t, engine, "pa1 da1")
+	b.failFirst(balancing.Decode, freezing(tokenEvent))
+	client := b.begin(t, "80", chatText(streamedChat))
+	expectStatus(t, client, http.StatusOK)
+	b.expectMetric(t, "gangway_proxy_role_open_requests", `role="decode",route="all"} 1`)
+	b.awaitFreeBudget(t)
+	_ = client.Close()
+	b.expectMetric(t, "gangway_proxy_role_open_requests", `role="decode",route="all"} 0`)
+	engine.expire()
+}
+
+func TestARetryBeginsWithPrefill(t *testing.T) {
+	retry := func(s *ir.Snapshot) {
+		s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 1, Statuses: []int{500}}
+	}
+	for name, c := range map[string]struct {
+		role    string
+		failure http.HandlerFunc
+		servers string
+		calls   string
+	}{
+		"decode is full":              {balancing.Decode, answerWith(503, fullQueue), "pa1 da1 da2", "pdpd"},
+		"decode fails":                {balancing.Decode, answerWith(500, engineError), "pa1 da1", "pdpd"},
+		"decode's stream fails":       {balancing.Decode, streaming(eventOf(engineError)), "pa1 da1", "pdpd"},
+		"prefill is full":             {balancing.Prefill, answerWith(429, fullQueue), "pa1 pa2 da1", "ppd"},
+		"prefill's engine has died":   {balancing.Prefill, answerWith(400, deadEngine), "pa1 pb1 da1 db1", "ppd"},
+		"the only prefill is loading": {balancing.Prefill, answerWith(503, "loading"), "pa1 da1", "pd"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			engine := newNIXL(t)
+			b := newRoles(t, engine, c.servers, retry)
+			b.failFirst(c.role, c.failure)
+			b.post(http.StatusOK, "chat/completions", streamedChat)
+			calls := b.take(c.calls)
+			if last := calls[len(calls)-1]; last.request.Header.Get(requestIDHeader) == calls[0].request.Header.Get(requestIDHeader) {
+				t.Error("both attempts have one id")
+			}
+			if l := b.logged(t, http.StatusOK, ""); l.Attempts != 2 || l.InputTokens != 100 {
+				t.Errorf("the log has %+v", l)
+			}
+			b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", fmt.Sprint("} ", strings.Count(c.calls, "d")-1))
+			engine.expire()
+		})
+	}
+}
+
+func TestVLLMServersThatAcceptNoConnections(t *testing.T) {
+	for servers, want := range map[string]string{"pa1 da1- da2- da3": "pd", "pa1- pa2- pa3 da1": "pd", "pa1- da1": "d", "da1 pb1": "d"} {
+		b := newRoles(t, newNIXL(t), servers)
+		for range 3 {
+			b.post(http.StatusOK, "responses", `{"input":"hi"}`)
+			b.take(want)
+		}
+		b.expectOutcome(map[string]string{"pd": "transferred", "d": "no_prefill"}[want], 3)
+	}
+}
+
+func TestAFrozenPrefillServerIsAvoided(t *testing.T) {
+	// freeze returns the function that lets the server of the first call go on.
+	freeze := func(b *roles) (thaw func()) {
+		thawed, frozen := make(chan struct{}), make(chan string, 1)
+		b.intercept(func(_ http.ResponseWriter, c *roleCall) bool {
+			select {
+			case frozen <- c.server:
+				<-thawed
+			default:
+			}
+			return false
+		})
+		return func() { close(thawed) }
+	}
+	t.Run("after its client has given up", func(t *testing.T) {
+		b := newRoles(t, newNIXL(t), "pa1 pa2 da1 da2")
+		thaw, client := freeze(b), b.begin(t, "80", chatText(pairedChat))
+		frozen := b.take("p")[0].server
+		_ = client.SetReadDeadline(time.Now().Add(time.Second))
+		_, _ = io.ReadAll(client)
+		_ = client.Close()
+		b.expectEjected(t, 1)
+		for range 4 {
+			if b.post(http.StatusOK, "chat/completions", pairedChat); b.take("pd")[0].server == frozen {
+				t.Error("the frozen server got a request")
+			}
+		}
+		thaw()
+		b.expectEjected(t, 0)
+		b.take("d")
+	})
+	t.Run("after timeouts.firstToken", func(t *testing.T) {
+		t.Parallel()
+		b := newRoles(t, newNIXL(t), "pa1 pa2 da1", withTimeouts(balancing.Timeouts{FirstToken: shortTimeout}))
+		thaw := freeze(b)
+		b.post(http.StatusOK, "chat/completions", streamedChat)
+		b.take("ppd")
+		b.expectEjected(t, 1)
+		thaw()
+		b.take("d")
+	})
+	t.Run("and its client gets the timeout of the route", func(t *testing.T) {
+		b := newRoles(t, newNIXL(t), "pa1 da1", func(s *ir.Snapshot) { s.Tables[0].Hosts[0].Routes[0].RequestTimeout = time.Second })
+		thaw := freeze(b)
+		b.post(http.StatusGatewayTimeout, "chat/completions", pairedChat)
+		b.take("p")
+		thaw()
+		b.take("d")
+	})
+}
+
+func TestAPrefillServerIsDrainedWhenItsHandOverIsRead(t *testing.T) {
+	var s *ir.Snapshot
+	b := newRoles(t, newNIXL(t), "pa1 da1", func(own *ir.Snapshot) { s = own })
+	read, end := make(chan struct{}), make(chan struct{})
+	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
+		if c.Role == balancing.Decode {
+			<-read
+			streaming(tokenEvent)(w, c.request)
+			<-end
+		}
+		return false
+	})
+	client := b.begin(t, "80", chatText(streamedChat))
+	b.take("pd")
+	// All servers have one IP address. So the drain has the stream of decode too.
+	b.settings.Servers = nil
+	b.apply(t, s)
+	b.limits.load.Advise(demand.Advice{"llm": {Draining: map[string][]string{"pod": {"127.0.0.1"}}}})
+	awaitLeft := func(want int) {
+		t.Helper()
+		gangwaytesting.Eventually(t, "the drain is reported", func(context.Context) error {
+			return gangwaytesting.Equal(map[string]int{"pod": want}, b.limits.load.Sample()["llm"].Draining)
+		})
+	}
+	awaitLeft(2)
+	close(read)
+	awaitLeft(1)
+	close(end)
+	_, _ = io.Copy(io.Discard, expectStatus(t, client, http.StatusOK).Body)
+	awaitLeft(0)
+}

@@ -1,0 +1,166 @@
+package upstream
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// A model with prefill and decode has a Cluster for each role, so that health, ejections and checks count within a role. That of
+// decode is the one that routes name. A request that goes to both gets two servers of one pool.
+
+// partner is what a server needs to be one of a pair.
+type partner struct {
+	// pool numbers the servers that can read each other's cache.
+	pool          int
+	bootstrapPort int
+}
+
+// serversOf returns the servers of a role, without their states.
+func serversOf(all []balancing.Server, role string) (servers []server) {
+	type key struct{ group, revision string }
+	prefills, matched := map[key]bool{}, map[string]bool{}
+	for _, s := range all {
+		if s.Role == balancing.Prefill && !s.Draining {
+			prefills[key{s.Group, s.Revision}] = true
+		}
+	}
+	for _, s := range all {
+		if s.Role == balancing.Decode && !s.Draining && prefills[key{s.Group, s.Revision}] {
+			matched[s.Group] = true
+		}
+	}
+	pools := map[key]int{}
+	for _, s := range all {
+		// Health plays no part: a server that fails for a moment is no reason to mix revisions.
+		k := key{group: s.Group}
+		if matched[s.Group] {
+			k.revision = s.Revision
+		}
+		if _, known := pools[k]; !known {
+			pools[k] = len(pools)
+		}
+		if s.Role == role {
+			servers = append(servers, server{Server: routing.Server{Address: s.Address, Draining: s.Draining}, partner: partner{pools[k], s.BootstrapPort}})
+		}
+	}
+	return servers
+}
+
+// withPrefill returns the clusters together with those of their prefill servers.
+func withPrefill(clusters map[string]*Cluster) map[string]*Cluster {
+	all := maps.Clone(clusters)
+	for name, c := range clusters {
+		if c.prefill != nil {
+			all[name+" "+balancing.Prefill] = c.prefill
+		}
+	}
+	return all
+}
+
+func (c *Cluster) countedAs() demand.Role {
+	if c.role == balancing.Prefill {
+		return demand.Prefill
+	}
+	return demand.Main
+}
+
+// pickPair returns the lease of a decode server with that of its prefill server, or nil. The caller holds the mutex.
+func (c *Cluster) pickPair(request *Attempts, now time.Time) *lease {
+	c.prefill.mu.Lock()
+	defer c.prefill.mu.Unlock()
+	prefill, decode := c.pairCandidates(request, now)
+	if len(prefill) == 0 {
+		return nil
+	}
+	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), now)
+	decode = slices.DeleteFunc(decode, func(d candidate) bool { return d.pool != first.pool })
+	second := c.lease(c.choose(leastRequest{}, request, decode), now)
+	second.prefill = first
+	return second
+}
+
+// pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
+// both mutexes.
+func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, decode []candidate) {
+	for skipped := slices.Clip(request.tried); ; {
+		if decode = c.candidates(skipped, now); len(decode) == 0 {
+			return nil, nil
+		}
+		session := cmp.Or(request.again, request.SessionServer)
+		if i := slices.IndexFunc(decode, func(d candidate) bool { return d.id == session }); i >= 0 {
+			decode = decode[i : i+1]
+		}
+		prefill = c.prefill.partnersOf(decode, request.triedPrefill, now)
+		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
+		switch needed := request.pair.NeedsPair(); {
+		case len(prefill) > 0 && (needed || prefill[0].rank(now) == 0):
+			return prefill, decode
+		case !needed:
+			return nil, nil
+		}
+		for _, d := range decode {
+			skipped = append(skipped, d.state)
+		}
+	}
+}
+
+// partnersOf returns the candidates that have a pool with one of the decode servers. Their load includes the mean of those:
+// the choice of a prefill server is also that of its group.
+func (c *Cluster) partnersOf(decode []candidate, tried []*state, now time.Time) []candidate {
+	pools := make([]struct {
+		servers, working int
+		load             float64
+	}, len(c.settings.Balancing.PrefillDecode.Servers))
+	for _, d := range decode {
+		p := &pools[d.pool]
+		if p.servers, p.load = p.servers+1, p.load+d.load; !d.failing {
+			p.working++
+		}
+	}
+	skipped := slices.Clip(tried)
+	for _, s := range c.servers {
+		if pools[s.pool].servers == 0 {
+			skipped = append(skipped, s.state)
+		}
+	}
+	prefill := c.candidates(skipped, now)
+	for i := range prefill {
+		s, p := &prefill[i], pools[prefill[i].pool]
+		s.load, s.failing = s.load+p.load/float64(p.servers), s.failing || p.working == 0
+	}
+	return prefill
+}
+
+// hasPair reports whether a request has an untried pair left, and whether both of its servers are healthy.
+func (c *Cluster) hasPair(request *Attempts) (found, isHealthy bool) {
+	now := time.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.prefill.mu.Lock()
+	defer c.prefill.mu.Unlock()
+	prefill, decode := c.pairCandidates(request, now)
+	found = len(prefill) > 0
+	return found, found && prefill[0].state.avoidedFor(now) == healthy && decode[0].state.avoidedFor(now) == healthy
+}
+
+// pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
+func (c *Cluster) pickPartner(pool int, tried []*state) *lease {
+	now, skipped := time.Now(), slices.Clip(tried)
+	for _, s := range c.servers {
+		if s.pool != pool {
+			skipped = append(skipped, s.state)
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if decode := c.candidates(skipped, now); len(decode) > 0 {
+		return c.lease(c.choose(leastRequest{}, nil, decode), now)
+	}
+	return nil
+}
