@@ -33,6 +33,10 @@ func TestBackendLBPolicyValidation(t *testing.T) {
 		"queue: {requestsPerServer: 8, timeout: 0s}":                                                          "positive duration",
 		"queue: {requestsPerServer: 8, reservedPercent: 100}":                                                 "spec.queue.reservedPercent",
 		"queue: {requestsPerServer: 8, reservedForPriority: 5}":                                               "needs reservedPercent",
+		"healthCheck: {generate: true, replaceAfter: 5m, model: m, apiKeySecret: key}":                        "",
+		"healthCheck: {generate: false}":                                                                      "spec.healthCheck.path",
+		"healthCheck: {path: /, replaceAfter: 5m}":                                                            "spec.healthCheck.generate",
+		"healthCheck: {generate: true, replaceAfter: 0s}":                                                     "positive duration",
 		"connection: {idleTimeout: 0s}":                                                                       "positive duration",
 	} {
 		policy := read(t, "../config/samples/policies/backendlbpolicy.yaml")

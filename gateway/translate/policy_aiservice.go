@@ -174,19 +174,26 @@ func (b *builder) credential(namespace string, auth *gangwayv1alpha1.AIServiceAu
 	if host := secret.Labels[label]; host != "true" && (endpoint.Scheme != "https" || !strings.EqualFold(host, endpoint.Hostname())) {
 		return "", fmt.Sprintf("spec.auth.secret: the label %s of Secret %s allows only https://%s; change the endpoint or the label", label, auth.Secret, host)
 	}
-	// Editors add a line ending, and some a byte order mark.
-	credential = strings.TrimSpace(strings.TrimPrefix(string(secret.Data[auth.Key]), "\uFEFF"))
-	switch {
-	case credential == "":
-		problem = "is missing or empty; add it, or name another key"
-	case len(credential) > maxCredential, strings.ContainsFunc(credential, func(r rune) bool { return r < ' ' || r == 0x7f }):
-		problem = "must be one line of at most 16 KiB in UTF-8; store only the credential"
+	switch credential, problem = readCredential(secret.Data[auth.Key]); {
+	case problem != "":
 	case auth.Type == "Basic" && !strings.Contains(credential, ":"):
 		problem = "must have the form USER:PASSWORD with the type Basic; store it so, without base64"
 	default:
 		return credential, ""
 	}
 	return "", fmt.Sprintf("spec.auth.key: %q in Secret %s %s", auth.Key, auth.Secret, problem)
+}
+
+// readCredential returns a value of a Secret as a header can have it, or what is wrong with it.
+func readCredential(value []byte) (credential, problem string) {
+	// Editors add a line ending, and some a byte order mark.
+	switch credential = strings.TrimSpace(strings.TrimPrefix(string(value), "\uFEFF")); {
+	case credential == "":
+		return "", "is missing or empty; add it"
+	case len(credential) > maxCredential, strings.ContainsFunc(credential, func(r rune) bool { return r < ' ' || r == 0x7f }):
+		return "", "must be one line of at most 16 KiB in UTF-8; store only the credential"
+	}
+	return credential, ""
 }
 
 func credentialHeader(auth *gangwayv1alpha1.AIServiceAuth, format, credential string) (name, value string) {

@@ -38,6 +38,12 @@ func (b *builder) balancingPolicy(p *gangwayv1alpha1.BackendLBPolicy, gateway ty
 			result.note = envoySessions
 		}
 	}
+	if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
+		result.filters, result.unresolved = b.checkKey(p.Namespace, h.APIKeySecret)
+	}
+	if settings.HealthCheck.ReplaceAfter > 0 {
+		result.note = b.describeUnreplaced(p)
+	}
 	// Backends are compared by pointer.
 	byBackend := map[string]*balancing.Settings{}
 	result.backend = func(target *ir.Backend, _ *ir.Endpoints) {
@@ -76,6 +82,7 @@ func balancingSettings(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Sett
 		s.HealthCheck = balancing.HealthCheck{
 			Path: h.Path, Interval: durationOr(h.Interval, 10*time.Second), Timeout: durationOr(h.Timeout, 5*time.Second),
 			HealthyThreshold: cmp.Or(int(h.HealthyThreshold), 1), UnhealthyThreshold: cmp.Or(int(h.UnhealthyThreshold), 3),
+			Generate: h.Generate, Model: h.Model, ReplaceAfter: durationOr(h.ReplaceAfter, 0),
 		}
 	}
 	if o, d := spec.OutlierDetection, balancing.DefaultOutliers; o != nil {
@@ -122,6 +129,8 @@ func beyondEnvoy(s *balancing.Settings) string {
 		return "spec.timeouts"
 	case s.Queue != balancing.Queue{}:
 		return "spec.queue"
+	case s.HealthCheck.Generate:
+		return "spec.healthCheck.generate"
 	default:
 		return ""
 	}

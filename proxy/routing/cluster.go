@@ -94,7 +94,7 @@ func (t *Table) compileCluster(source *clusterv3.Cluster, last *Cluster) (*Clust
 	if err := readSettings(source.GetMetadata(), "scaleToZero", &c.ScaleToZero); err != nil {
 		return nil, err
 	}
-	if check := c.Balancing.HealthCheck; check.Path != "" && check.Interval <= 0 {
+	if check := c.Balancing.HealthCheck; (check.Path != "" || check.Generate) && check.Interval <= 0 {
 		return nil, fmt.Errorf("metadata balancing: healthCheck.interval is %s; use a positive one", check.Interval)
 	}
 	c.ConnectTimeout, c.IdleTimeout = cmp.Or(c.Balancing.ConnectTimeout, c.ConnectTimeout), cmp.Or(c.Balancing.IdleTimeout, c.IdleTimeout)

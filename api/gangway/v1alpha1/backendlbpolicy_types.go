@@ -8,6 +8,9 @@ import (
 // BackendLBPolicyKind is the kind of BackendLBPolicy in references.
 const BackendLBPolicyKind = "BackendLBPolicy"
 
+// LabelHealthCheck, with the value "true", allows the BackendLBPolicies of a namespace to send a Secret to their servers.
+const LabelHealthCheck = "gangway.dev/health-check"
+
 // BackendLBPolicy says how Gangway's own Gateway selects the servers of a backend, and when it avoids one.
 // Since: Gangway 0.2.0.
 //
@@ -199,13 +202,42 @@ type CircuitBreaker struct {
 	MaxInflightRequests int32 `json:"maxInflightRequests"`
 }
 
-// BackendHealthCheck is an HTTP GET that passes with a status of 2xx.
+// BackendHealthCheck is an HTTP GET, a request for one token, or both.
+//
+// +kubebuilder:validation:XValidation:rule="has(self.path) || has(self.generate) && self.generate",message="is required unless generate is true: set one of them",fieldPath=".path"
+// +kubebuilder:validation:XValidation:rule="has(self.generate) && self.generate || !has(self.replaceAfter) && !has(self.model) && !has(self.apiKeySecret)",message="must be true for replaceAfter, model and apiKeySecret: set it, or remove them",fieldPath=".generate"
 type BackendHealthCheck struct {
-	// Path can have a query.
+	// Path is that of a GET that passes with a status of 2xx. It can have a query.
+	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule="self.matches('^/([-A-Za-z0-9/._~!$&()*+,;=:@?]|%[0-9a-fA-F]{2})*$')",message="must be a path such as /health: encode other characters with %"
 	// +kubebuilder:example="/health"
-	Path string `json:"path"`
+	Path string `json:"path,omitempty"`
+
+	// Generate asks an engine that has produced nothing for an interval for one token. A server is avoided after two such
+	// checks have failed, and until it produces something. Since: Gangway 0.3.0.
+	// +optional
+	Generate bool `json:"generate,omitempty"`
+
+	// Model is the name in that request. Default: the first one in the server's /v1/models. Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:validation:MaxLength=256
+	// +kubebuilder:example="qwen"
+	Model string `json:"model,omitempty"`
+
+	// APIKeySecret is for engines with an API key of their own. It names a Secret in the same namespace with the key apiKey
+	// and the label gangway.dev/health-check=true. Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:validation:MaxLength=253
+	// +kubebuilder:example="qwen-key"
+	APIKeySecret string `json:"apiKeySecret,omitempty"`
+
+	// ReplaceAfter is the time after which a server is replaced that accepts connections and fails the check of generate
+	// for all data planes. It applies to a ModelServing or VLLMService with a gatewayRef. Default: never.
+	// Since: Gangway 0.3.0.
+	// +optional
+	// +kubebuilder:example="5m"
+	ReplaceAfter PositiveDuration `json:"replaceAfter,omitempty"`
 
 	// Interval is the time between two checks of a server.
 	// +optional
@@ -218,13 +250,13 @@ type BackendHealthCheck struct {
 	// +kubebuilder:default="5s"
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
-	// UnhealthyThreshold is the number of failed checks in a row after which a server is avoided.
+	// UnhealthyThreshold is the number of failed checks of the path in a row after which a server is avoided.
 	// +optional
 	// +kubebuilder:default=3
 	// +kubebuilder:validation:Minimum=1
 	UnhealthyThreshold int32 `json:"unhealthyThreshold,omitempty"`
 
-	// HealthyThreshold is the number of passed checks in a row after which it is used again.
+	// HealthyThreshold is the number of passed checks of the path in a row after which it is used again.
 	// +optional
 	// +kubebuilder:default=1
 	// +kubebuilder:validation:Minimum=1

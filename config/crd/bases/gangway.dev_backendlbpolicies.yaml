@@ -102,11 +102,25 @@ spec:
                 description: HealthCheck makes each data plane send HTTP requests
                   to each server.
                 properties:
+                  apiKeySecret:
+                    description: 'APIKeySecret is for engines with an API key of their
+                      own. It names a Secret in the same namespace with the key apiKey
+                      and the label gangway.dev/health-check=true. Since: Gangway
+                      0.3.0. Limits: up to 253 characters. Example: qwen-key'
+                    example: qwen-key
+                    maxLength: 253
+                    type: string
+                  generate:
+                    description: 'Generate asks an engine that has produced nothing
+                      for an interval for one token. A server is avoided after two
+                      such checks have failed, and until it produces something. Since:
+                      Gangway 0.3.0.'
+                    type: boolean
                   healthyThreshold:
                     default: 1
                     description: 'HealthyThreshold is the number of passed checks
-                      in a row after which it is used again. Default: 1. Limits: 1
-                      or more.'
+                      of the path in a row after which it is used again. Default:
+                      1. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
@@ -123,8 +137,16 @@ spec:
                     - message: must be a positive duration such as 500ms, 10s or 1h30m
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
+                  model:
+                    description: 'Model is the name in that request. Default: the
+                      first one in the server''s /v1/models. Since: Gangway 0.3.0.
+                      Limits: up to 256 characters. Example: qwen'
+                    example: qwen
+                    maxLength: 256
+                    type: string
                   path:
-                    description: 'Path can have a query. Limits: up to 1024 characters.
+                    description: 'Path is that of a GET that passes with a status
+                      of 2xx. It can have a query. Limits: up to 1024 characters.
                       Example: /health'
                     example: /health
                     maxLength: 1024
@@ -133,6 +155,19 @@ spec:
                     - message: 'must be a path such as /health: encode other characters
                         with %'
                       rule: self.matches('^/([-A-Za-z0-9/._~!$&()*+,;=:@?]|%[0-9a-fA-F]{2})*$')
+                  replaceAfter:
+                    description: 'ReplaceAfter is the time after which a server is
+                      replaced that accepts connections and fails the check of generate
+                      for all data planes. It applies to a ModelServing or VLLMService
+                      with a gatewayRef. Default: never. Since: Gangway 0.3.0. Limits:
+                      up to 28 characters. Example: 5m'
+                    example: 5m
+                    maxLength: 28
+                    type: string
+                    x-kubernetes-validations:
+                    - message: must be a positive duration such as 500ms, 10s or 1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        > duration('0s')
                   timeout:
                     default: 5s
                     description: 'Timeout is the time after which a check has failed.
@@ -146,14 +181,21 @@ spec:
                   unhealthyThreshold:
                     default: 3
                     description: 'UnhealthyThreshold is the number of failed checks
-                      in a row after which a server is avoided. Default: 3. Limits:
-                      1 or more.'
+                      of the path in a row after which a server is avoided. Default:
+                      3. Limits: 1 or more.'
                     format: int32
                     minimum: 1
                     type: integer
-                required:
-                - path
                 type: object
+                x-kubernetes-validations:
+                - fieldPath: .path
+                  message: 'is required unless generate is true: set one of them'
+                  rule: has(self.path) || has(self.generate) && self.generate
+                - fieldPath: .generate
+                  message: 'must be true for replaceAfter, model and apiKeySecret:
+                    set it, or remove them'
+                  rule: has(self.generate) && self.generate || !has(self.replaceAfter)
+                    && !has(self.model) && !has(self.apiKeySecret)
               loadBalancing:
                 description: LoadBalancing selects the server of a request.
                 properties:

@@ -9,7 +9,11 @@ import (
 // Kinds are all kinds of policies.
 var Kinds = []*Kind{
 	kind(gangwayv1alpha1.BackendLBPolicyKind, "backendlbpolicies.gangway.dev", func(p *gangwayv1alpha1.BackendLBPolicy) Fields {
-		return Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}
+		f := Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}
+		if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
+			f.Secrets = []string{h.APIKeySecret}
+		}
+		return f
 	}),
 	kind(gangwayv1alpha1.AIServiceKind, "aiservices.gangway.dev", func(s *gangwayv1alpha1.AIService) Fields {
 		f := Fields{Self: true, Status: &s.Status}

@@ -23,6 +23,9 @@ const (
 // ResponsesFilter is the name of the filter whose secret is the seed for the ids of stored responses.
 const ResponsesFilter = "stored-responses"
 
+// CheckKeyFilter is the name of the filter whose secret is the API key for health checks.
+const CheckKeyFilter = "health-check-key"
+
 // Settings say how the servers of a backend are used. A zero field has the default, or turns its feature off.
 type Settings struct {
 	Type       string        `json:"type,omitzero"`
@@ -56,13 +59,17 @@ type Session struct {
 	Seed string `json:"seed,omitzero"`
 }
 
-// HealthCheck is an HTTP request to each server.
+// HealthCheck is a GET of Path, unless that is empty, and with Generate a request for one token.
 type HealthCheck struct {
 	Path               string        `json:"path"`
 	Interval           time.Duration `json:"interval"`
 	Timeout            time.Duration `json:"timeout"`
 	HealthyThreshold   int           `json:"healthyThreshold"`
 	UnhealthyThreshold int           `json:"unhealthyThreshold"`
+
+	Generate     bool          `json:"generate,omitzero"`
+	Model        string        `json:"model,omitzero"`
+	ReplaceAfter time.Duration `json:"replaceAfter,omitzero"`
 }
 
 // Timeouts limit how long a stream waits for its server.

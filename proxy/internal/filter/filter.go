@@ -25,7 +25,7 @@ var Known = []string{CORS, TokenPolicy, Wasm, StoredResponses, Timeout, Endpoint
 // Features returns the client features of xDS that announce the filters.
 func Features() []string {
 	const prefix = "gangway.dev/filter/"
-	features := []string{prefix + egress.ClusterFilter} // It is no step of a request.
+	features := []string{prefix + egress.ClusterFilter, prefix + balancing.CheckKeyFilter} // They are no steps of a request.
 	for _, name := range Known {
 		features = append(features, prefix+name)
 	}
