@@ -52,6 +52,9 @@ func (c *Cluster) lease(s *server, now time.Time) *lease {
 	c.active++
 	c.load.Open(c.countedAs(), s.Address)
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
+	if l.owed = s.state.owed != nil; l.owed {
+		s.state.owed[l] = now
+	}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {
 		l.probe, s.state.nextProbe = true, now.Add(c.probeInterval(s.state.ejectedFor))
 	}

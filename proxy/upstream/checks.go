@@ -8,14 +8,20 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
 
 // maxCheckBody is how much of the response to a health check is read.
 const maxCheckBody = 64 << 10
 
+func (c *Cluster) hasChecks() bool {
+	check := &c.settings.Balancing.HealthCheck
+	return check.Path != "" || check.Generate
+}
+
 // stopChecks ends the health checks that the next version of the Cluster, which can be nil, does not continue.
 func (c *Cluster) stopChecks(next *Cluster) {
-	if c == next || c.settings.Balancing.HealthCheck.Path == "" {
+	if c == next || !c.hasChecks() {
 		return
 	}
 	continued := map[*state]bool{}
@@ -23,6 +29,8 @@ func (c *Cluster) stopChecks(next *Cluster) {
 		for _, s := range next.servers {
 			continued[s.state] = true
 		}
+	} else {
+		c.checkProven.Store(false)
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -30,39 +38,56 @@ func (c *Cluster) stopChecks(next *Cluster) {
 		if !continued[s.state] && s.state.stopCheck != nil {
 			s.state.stopCheck()
 			s.state.stopCheck, s.state.unhealthy = nil, false
+			s.state.verdict, s.state.owed = tokencheck.Verdict{}, nil
+			c.load.SetHung(s.Address, false)
 		}
 	}
 }
 
 // startChecks begins the health checks of the servers that have none. Until one fails, Kubernetes' readiness is believed.
 func (c *Cluster) startChecks() {
-	if c.settings.Balancing.HealthCheck.Path == "" {
+	if !c.hasChecks() {
 		return
 	}
 	// A check must not keep the list of servers of its version in memory.
-	checker := &Cluster{settings: c.settings, shared: c.shared}
+	checker := &Cluster{settings: c.settings, shared: c.shared, load: c.load}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, s := range c.servers {
-		if s.state.stopCheck == nil {
-			var ctx context.Context
-			ctx, s.state.stopCheck = context.WithCancel(context.Background())
-			go checker.runChecks(ctx, &s)
+		if s.state.stopCheck != nil {
+			continue
+		}
+		var ctx context.Context
+		ctx, s.state.stopCheck = context.WithCancel(context.Background())
+		if c.settings.Balancing.HealthCheck.Path != "" {
+			go checker.checkPath(ctx, &s)
+		}
+		if c.settings.Balancing.HealthCheck.Generate {
+			s.state.verdict, s.state.owed = tokencheck.Verdict{Result: tokencheck.Working}, map[*lease]time.Time{}
+			go checker.checkEngine(ctx, &s)
 		}
 	}
 }
 
-func (c *Cluster) runChecks(ctx context.Context, s *server) {
+// awaitCheck waits until the next check is due, and reports false if there is none.
+func (c *Cluster) awaitCheck(ctx context.Context, first bool) bool {
+	wait := c.settings.Balancing.HealthCheck.Interval
+	if first {
+		wait = rand.N(wait) // Data planes do not all check at the same moment.
+	}
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(wait):
+		return true
+	}
+}
+
+func (c *Cluster) checkPath(ctx context.Context, s *server) {
 	settings := c.settings.Balancing.HealthCheck
 	// contrary is the number of results in a row that contradict the state.
 	contrary := 0
-	// Data planes do not all check at the same moment.
-	for wait := rand.N(settings.Interval); ; wait = settings.Interval {
-		select {
-		case <-ctx.Done():
-			return
-		case <-time.After(wait):
-		}
+	for first := true; c.awaitCheck(ctx, first); first = false {
 		passed, threshold := c.passes(ctx, s), settings.UnhealthyThreshold
 		if passed {
 			threshold = settings.HealthyThreshold
@@ -85,19 +110,24 @@ func (c *Cluster) passes(ctx context.Context, s *server) bool {
 	if err != nil {
 		return false
 	}
-	if tls := c.settings.TLS; tls != nil && tls.ServerName != "" {
-		r.Host = tls.ServerName
-	}
-	r.Header.Set("User-Agent", "gangway-health-check")
-	if !c.HTTP2() {
-		// llama.cpp has a thread wait on each open connection.
-		r.Header.Set("Connection", "close")
-	}
-	response, err := c.Attempts().send(r, nil, s, http1.None)
+	response, err := c.sendCheck(r, s)
 	if err != nil {
 		return false
 	}
 	defer response.Body.Close()
 	_, err = io.Copy(io.Discard, io.LimitReader(response.Body, maxCheckBody))
 	return err == nil && response.StatusCode/100 == 2
+}
+
+// sendCheck takes no lease, so a check is no load, and keeps no model awake.
+func (c *Cluster) sendCheck(r *http.Request, s *server) (*http.Response, error) {
+	if r.Host = s.Address; c.settings.TLS != nil && c.settings.TLS.ServerName != "" {
+		r.Host = c.settings.TLS.ServerName
+	}
+	r.Header.Set("User-Agent", "gangway-health-check")
+	if !c.HTTP2() {
+		// llama.cpp has a thread wait on each open connection.
+		r.Header.Set("Connection", "close")
+	}
+	return c.Attempts().send(r, nil, s, http1.None)
 }

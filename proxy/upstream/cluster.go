@@ -9,6 +9,7 @@ import (
 	"net/http"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -40,6 +41,10 @@ type Cluster struct {
 // shared is what the versions of a Cluster have in common while its connections can be kept.
 type shared struct {
 	transport *http.Transport
+	// filter is that of the latest version, or nil. It can change without the Cluster.
+	filter atomic.Pointer[routing.Filter]
+	// checkProven is tokencheck.Check.Proven.
+	checkProven atomic.Bool
 
 	// mu also guards the states of the servers.
 	mu sync.Mutex
@@ -87,6 +92,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 	}
 	for name, c := range all {
+		c.filter.Store(t.Filters[c.settings.Filter])
 		if c != last[name] {
 			c.startChecks()
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
 
 const (
@@ -66,6 +67,9 @@ type state struct {
 	// unhealthy says that it fails its health check, which stopCheck ends.
 	unhealthy bool
 	stopCheck func()
+	// verdict is that of healthCheck.generate. Only with that check, owed has the start of each request without output.
+	verdict tokencheck.Verdict
+	owed    map[*lease]time.Time
 }
 
 func newState(pool *http1.Pool, since time.Time) *state {
@@ -78,12 +82,16 @@ func (s *state) avoidedFor(now time.Time) fault {
 	f := healthy
 	if s.unhealthy {
 		f = unavailable
+	} else if s.verdict.Result.IsFailure() {
+		f = silent
 	}
 	if s.ejectedFor > f && now.Before(s.nextProbe) {
 		return s.ejectedFor
 	}
 	return f
 }
+
+func (s *state) failsCheck() bool { return s.unhealthy || s.verdict.Result.IsFailure() }
 
 func (s *state) load(now time.Time) int {
 	if s.streak > 0 && now.Sub(s.lastFailure) < penaltyTime {
@@ -108,6 +116,8 @@ type lease struct {
 	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
 	prefill *lease
 	output  func()
+	// owed says that the state has it among those without output.
+	owed bool
 }
 
 // answered readmits the server. An older request does not show that it has recovered, and headers not that an engine works.
@@ -191,6 +201,7 @@ func (l *lease) release() {
 	}
 	l.released = true
 	l.state.active--
+	delete(l.state.owed, l)
 	l.cluster.active--
 	l.cluster.load.Close(l.cluster.countedAs(), l.Address)
 	if l.probe && l.state.inEngine { // It has not reached the engine, so the next request is the probe.
@@ -216,7 +227,7 @@ func (s *shared) canSpare(candidate *server) bool {
 // sessions can leave a server without any.
 func (s *shared) available(server *state) bool {
 	expired := server.ejectedFor.doubtful() && time.Since(server.nextProbe) > s.outliers.MaxEjection()
-	return (server.ejectedFor == healthy || expired) && !server.unhealthy
+	return (server.ejectedFor == healthy || expired) && !server.failsCheck()
 }
 
 // setServers replaces the servers, and readmits those that cannot be spared any more.
@@ -236,7 +247,7 @@ func (s *shared) ejected() (n int) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	for _, server := range s.latest {
-		if server.state.ejectedFor != healthy || server.state.unhealthy {
+		if server.state.ejectedFor != healthy || server.state.failsCheck() {
 			n++
 		}
 	}

@@ -32,6 +32,9 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	}
 	m.Load = &load.Counts{}
 	m.clusters.Store(new([]*Cluster))
+	if registry != nil {
+		registry.MustRegister(checkCollector{m})
+	}
 	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
 		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that were ejected and have not answered a request since, or that fail their health check.",
 	}, func() (n float64) {

@@ -24,9 +24,11 @@ func (l *lease) Worked() {
 	}
 	l.heard = time.Since(l.state.created)
 	before := time.Duration(l.state.heard.Swap(int64(l.heard)))
-	if mayBeSilent := l.heard-before >= minPatience/2; mayBeSilent {
+	if mayBeSilent := l.heard-before >= minPatience/2; mayBeSilent || l.owed {
 		l.cluster.mu.Lock()
 		defer l.cluster.mu.Unlock()
+		l.owed = false
+		delete(l.state.owed, l)
 		if s := l.state; s.ejectedFor == silent {
 			s.ejectedFor, s.streak = healthy, 0
 		}

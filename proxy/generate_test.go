@@ -1,0 +1,76 @@
+package proxy
+
+import (
+	"fmt"
+	"io"
+	"net/http"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// keyedEngine has an API key, and while it is frozen answers only GETs.
+type keyedEngine struct {
+	frozen atomic.Bool
+	// chats counts the requests of clients.
+	chats atomic.Int32
+}
+
+func (e *keyedEngine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	isCheck := r.UserAgent() == "gangway-health-check"
+	if !isCheck {
+		e.chats.Add(1)
+	}
+	switch body, _ := io.ReadAll(r.Body); {
+	case isCheck && r.Header.Get("Authorization") != "Bearer secret":
+		w.WriteHeader(http.StatusUnauthorized)
+	case r.Method == http.MethodGet:
+		_, _ = io.WriteString(w, `{"data":[{"id":"chat"}]}`)
+	case isCheck && string(body) != `{"max_tokens":1,"model":"chat","prompt":"Hi"}`:
+		w.WriteHeader(http.StatusBadRequest)
+	case e.frozen.Load():
+		<-r.Context().Done()
+	default:
+		streaming(answered)(w, r)
+	}
+}
+
+func TestAnEngineThatFailsToGenerateGetsNoRequests(t *testing.T) {
+	sick, well := &keyedEngine{}, &keyedEngine{}
+	servers := []ir.Endpoint{backend(t, sick), backend(t, well)}
+	snapshot := func(key string) *ir.Snapshot {
+		s := modelWith(balancing.RoundRobin, servers)
+		s.Backends[0].Balancing.HealthCheck = balancing.HealthCheck{Generate: true, Interval: 10 * time.Millisecond, Timeout: 300 * time.Millisecond, ReplaceAfter: time.Millisecond}
+		s.Filters = []ir.Filter{{Name: balancing.CheckKeyFilter, Policy: "BackendLBPolicy/demo/llm", Secret: []byte(key)}}
+		s.Backends[0].Filter = s.Filters[0].ID()
+		return s
+	}
+	b := &engines{registry: prometheus.NewRegistry()}
+	b.observed = newObserved(t, snapshot("wrong"), func(o *Options) { o.Registry = b.registry })
+	expect := func(server int, result, code string) {
+		t.Helper()
+		b.expectMetric(t, "gangway_proxy_upstream_generate_check", fmt.Sprintf(`code=%q,result=%q,server="%s:%d"} 1`, code, result, servers[server].Address, servers[server].Port))
+	}
+	sick.frozen.Store(true)
+	expect(0, "refused", "401")
+	b.expectEjected(t, 0)
+
+	b.apply(t, snapshot("secret"))
+	expect(0, "hung", "")
+	expect(1, "working", "")
+	for range 6 {
+		_, _ = io.Copy(io.Discard, b.startChat(t, streamedChat).Body)
+	}
+	if n := sick.chats.Load(); n != 0 {
+		t.Errorf("the frozen engine got %d requests", n)
+	}
+
+	sick.frozen.Store(false)
+	expect(0, "working", "")
+	b.expectEjected(t, 0)
+}

@@ -1,0 +1,125 @@
+package tokencheck
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"encoding/json"
+	"io"
+	"maps"
+	"net/http"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+)
+
+// maxBody is how much of a response is read. The metrics of an engine with many ranks are the largest.
+const maxBody = 4 << 20
+
+// forms are the smallest requests that run a model. A server answers only those that suit its model.
+var forms = []struct {
+	path string
+	body map[string]any
+}{
+	{"/v1/completions", map[string]any{"prompt": "Hi", "max_tokens": 1}},
+	{"/v1/chat/completions", map[string]any{"messages": []map[string]string{{"role": "user", "content": "Hi"}}, "max_tokens": 1}},
+	{"/v1/embeddings", map[string]any{"input": "Hi"}},
+	{"/v1/rerank", map[string]any{"query": "Hi", "documents": []string{"Hi"}}},
+}
+
+// requestToken has no time limit.
+func (c *Check) requestToken(ctx context.Context) Verdict {
+	status, models, err := c.exchange(ctx, "/v1/models", nil)
+	if err != nil {
+		return Verdict{Result: Unavailable}
+	}
+	// vLLM lists its adapters after the model.
+	first := gjson.GetBytes(models, "data.0")
+	if c.judgesItself.Store(first.Get("owned_by").Str == "sglang"); c.judgesItself.Load() {
+		return c.askSGLang(ctx)
+	}
+	if status == http.StatusUnauthorized {
+		return Verdict{Refused, status}
+	}
+	return c.tryForms(ctx, cmp.Or(c.Settings.Model, first.Get("id").Str))
+}
+
+// askSGLang lets SGLang generate the token itself. Its prefill and decode servers answer no ordinary request alone.
+func (c *Check) askSGLang(ctx context.Context) Verdict {
+	status, body, err := c.exchange(ctx, "/health_generate", nil)
+	if err == nil && status == http.StatusServiceUnavailable {
+		return Verdict{Silent, status} // It has waited for its scheduler in vain.
+	}
+	return c.judge(status, body, err)
+}
+
+// tryForms begins with the one that was answered last.
+func (c *Check) tryForms(ctx context.Context, model string) (first Verdict) {
+	start := int(c.form.Load())
+	for i := range forms {
+		index := (start + i) % len(forms)
+		request := maps.Clone(forms[index].body)
+		if model != "" {
+			request["model"] = model
+		}
+		body, _ := json.Marshal(request) //nolint:errchkjson // It has only strings and numbers.
+		v := c.judge(c.exchange(ctx, forms[index].path, body))
+		switch {
+		case v.Result == Working:
+			c.form.Store(int32(index))
+			return v
+		case v.Result == Busy, v.Result == Unavailable:
+			return v
+		case i == 0, v.Result == Silent:
+			first = v
+		}
+	}
+	return first
+}
+
+func (c *Check) judge(status int, body []byte, err error) Verdict {
+	if err != nil {
+		return Verdict{Result: Unavailable}
+	}
+	f := inference.ReadError(status, string(body))
+	if status/100 == 2 {
+		// vLLM 0.10 refuses an API that its model lacks with status 200.
+		if _, f = new(inference.Operation).ReadEvent("", body); f == nil {
+			c.Proven.Store(true)
+			return Verdict{Result: Working}
+		}
+	}
+	switch {
+	case f.Full():
+		return Verdict{Busy, f.Status}
+	case f.EngineEnded(), f.Status == http.StatusInternalServerError && c.Proven.Load():
+		return Verdict{Silent, f.Status}
+	case f.Status > http.StatusNotImplemented:
+		return Verdict{Unavailable, f.Status}
+	default:
+		return Verdict{Refused, f.Status}
+	}
+}
+
+// exchange sends a POST, or without a body a GET.
+func (c *Check) exchange(ctx context.Context, path string, body []byte) (status int, response []byte, err error) {
+	method, content := http.MethodGet, io.Reader(nil)
+	if body != nil {
+		method, content = http.MethodPost, bytes.NewReader(body)
+	}
+	r, err := http.NewRequestWithContext(ctx, method, path, content)
+	if err != nil {
+		return 0, nil, err
+	}
+	if body != nil {
+		r.Header.Set("Content-Type", "application/json")
+	}
+	answer, err := c.Server.Send(r)
+	if err != nil {
+		return 0, nil, err
+	}
+	defer answer.Body.Close()
+	response, err = io.ReadAll(io.LimitReader(answer.Body, maxBody))
+	return answer.StatusCode, response, err
+}
