@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/prometheus/common/expfmt"
 	"github.com/prometheus/common/model"
@@ -18,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // docs/metrics.md has a table of the metrics of data planes. Run this test with -update to write it.
@@ -27,6 +29,7 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 	c, listener, closing := newControlPlane(t), gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t)
 	c.change = func(s *ir.Snapshot) {
 		s.Filters = []ir.Filter{{Name: aiservice.Filter, Policy: "AIService/ai/unused", Config: []byte("{}")}}
+		s.Backends[0].Balancing = &balancing.Settings{HealthCheck: balancing.HealthCheck{Generate: true, Interval: time.Hour}}
 		guardChat(s)
 	}
 	c.publish(t, listener, backend.Listener.Addr(), closing)

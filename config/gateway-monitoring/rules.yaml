@@ -73,6 +73,22 @@ groups:
     annotations:
       summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} keeps ejecting servers
       description: They are Ready but fail, and the others have their load.
+  - alert: GangwayEngineSilent
+    expr: max by (namespace, gateway, backend, server) (gangway_proxy_upstream_generate_check{result=~"silent|hung"})
+    for: 10m
+    labels:
+      severity: warning
+    annotations:
+      summary: Server {{ $labels.server }} of {{ $labels.backend }} produces no tokens
+      description: It gets no requests, holds its GPUs, and has not been replaced.
+  - alert: GangwayEngineCheckRefused
+    expr: max by (namespace, gateway, backend, code) (gangway_proxy_upstream_generate_check{result="refused"})
+    for: 15m
+    labels:
+      severity: warning
+    annotations:
+      summary: The servers of {{ $labels.backend }} refuse their health check with status {{ $labels.code }}
+      description: An engine that hangs would not be found.
   - alert: GangwayGatewayNearConnectionLimit
     expr: max by (namespace, gateway) (gangway_proxy_client_connections / gangway_proxy_client_connections_limit) > 0.8
     for: 10m

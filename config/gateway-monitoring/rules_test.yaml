@@ -107,6 +107,28 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayGatewayServersEjected",alertstate="firing",severity="warning",namespace="ai",gateway="llm"}', value: 1}
 
+- name: GangwayEngineSilent
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_upstream_generate_check{namespace="ai",gateway="llm",backend="b",server="a",result="silent"}', values: "1x15 stale"}
+  - {series: 'gangway_proxy_upstream_generate_check{namespace="ai",gateway="llm",backend="b",server="a",result="hung"}', values: "_x16 1x15"}
+  - {series: 'gangway_proxy_upstream_generate_check{namespace="ai",gateway="llm",backend="b",server="full",result="busy"}', values: "1x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayEngineSilent"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayEngineSilent",alertstate="firing",severity="warning",namespace="ai",gateway="llm",backend="b",server="a"}', value: 1}
+
+- name: GangwayEngineCheckRefused
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_upstream_generate_check{namespace="ai",gateway="llm",backend="b",server="a",result="refused",code="401"}', values: "1x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayEngineCheckRefused"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayEngineCheckRefused",alertstate="firing",severity="warning",namespace="ai",gateway="llm",backend="b",code="401"}', value: 1}
+
 - name: GangwayGatewayNearConnectionLimit
   interval: 1m
   input_series:

@@ -186,8 +186,18 @@ type Other struct {
 type Traffic struct {
 	Gateway string  `json:"gateway"`
 	Models  []Model `json:"models"`
+	// Checks are those of healthCheck.generate that fail for some data plane.
+	Checks []Check `json:"checks,omitempty"`
 	// Problems name the data planes whose numbers are missing.
 	Problems []string `json:"problems,omitempty"`
+}
+
+// Check is the result of a server's check: refused, unavailable, silent or hung. Code is the status of its response, if any.
+type Check struct {
+	Backend string `json:"backend"`
+	Server  string `json:"server"`
+	Result  string `json:"result"`
+	Code    string `json:"code,omitempty"`
 }
 
 // Model is the traffic of a model on all of its routes.

@@ -12,6 +12,8 @@ import (
 
 	dto "github.com/prometheus/client_model/go"
 	"github.com/prometheus/common/expfmt"
+
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
 // The metrics of gangway-proxy.
@@ -22,6 +24,7 @@ const (
 	duration     = "gen_ai_server_request_duration_seconds"
 	openRequests = "gangway_proxy_model_open_requests"
 	waiting      = "gangway_proxy_model_waiting_requests"
+	checks       = "gangway_proxy_upstream_generate_check"
 )
 
 const maxBytes = 32 << 20
@@ -42,6 +45,8 @@ type series struct{ metric, model, route, kind string }
 type sample struct {
 	time   time.Time
 	series map[series]histogram
+	// checks are those that have not passed.
+	checks []adminapi.Check
 }
 
 func scrape(ctx context.Context, address string) (sample, error) {
@@ -67,7 +72,7 @@ func scrape(ctx context.Context, address string) (sample, error) {
 }
 
 func decode(text io.Reader, now time.Time) (sample, error) {
-	s := sample{now, map[series]histogram{}}
+	s := sample{time: now, series: map[series]histogram{}}
 	decoder := expfmt.NewDecoder(text, expfmt.NewFormat(expfmt.TypeTextPlain))
 	for {
 		family := &dto.MetricFamily{}
@@ -80,10 +85,22 @@ func decode(text io.Reader, now time.Time) (sample, error) {
 			return sample{}, errors.New("it runs Envoy, which does not measure models")
 		}
 		for _, m := range family.GetMetric() {
-			if name := seriesOf(family.GetName(), m); name.model != "" {
+			if family.GetName() == checks {
+				s.addCheck(m)
+			} else if name := seriesOf(family.GetName(), m); name.model != "" {
 				s.series[name] = valueOf(m)
 			}
 		}
+	}
+}
+
+func (s *sample) addCheck(m *dto.Metric) {
+	labels := map[string]string{}
+	for _, l := range m.GetLabel() {
+		labels[l.GetName()] = l.GetValue()
+	}
+	if result := labels["result"]; result != "working" && result != "busy" {
+		s.checks = append(s.checks, adminapi.Check{Backend: labels["backend"], Server: labels["server"], Result: result, Code: labels["code"]})
 	}
 }
 

@@ -14,8 +14,9 @@ import (
 
 // Sum adds up the rates of several data planes. It is safe for concurrent use.
 type Sum struct {
-	mu    sync.Mutex
-	rates map[series]histogram
+	mu     sync.Mutex
+	rates  map[series]histogram
+	checks []adminapi.Check
 }
 
 // Measure adds what the data plane with the metrics at host:port handles from now until the end of the window.
@@ -42,6 +43,7 @@ func (s *Sum) add(first, last sample) {
 	if s.rates == nil {
 		s.rates = map[series]histogram{}
 	}
+	s.checks = append(s.checks, last.checks...)
 	for name, value := range last.series {
 		factor := 1.0
 		if name.metric != openRequests && name.metric != waiting {
@@ -88,6 +90,20 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 		})
 	}
 	return models
+}
+
+// Checks returns the checks that fail for some data plane, sorted. With a namespace, only those of its backends count.
+func (s *Sum) Checks(namespace string) []adminapi.Check {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	checks := slices.DeleteFunc(slices.Clone(s.checks), func(c adminapi.Check) bool {
+		_, name, _ := strings.Cut(c.Backend, "/")
+		return namespace != "" && !strings.HasPrefix(name, namespace+"/")
+	})
+	slices.SortFunc(checks, func(a, b adminapi.Check) int {
+		return slices.Compare([]string{a.Backend, a.Server, a.Result, a.Code}, []string{b.Backend, b.Server, b.Result, b.Code})
+	})
+	return slices.Compact(checks)
 }
 
 // histogram has cumulative counts by their finite upper bounds. A gauge has only a sum.

@@ -78,3 +78,25 @@ func TestOtherMetricsAreAnError(t *testing.T) {
 		}
 	}
 }
+
+func TestFailedChecksAreListedOnce(t *testing.T) {
+	var text strings.Builder
+	for _, labels := range [][]any{{"ai", "a", "working", ""}, {"ai", "b", "busy", "429"}, {"ai", "c", "silent", ""}, {"other", "d", "refused", "401"}} {
+		fmt.Fprintf(&text, checks+`{backend="ModelServing/%s/qwen/80",server=%q,result=%q,code=%q} 1`+"\n", labels...)
+	}
+	last, err := decode(strings.NewReader(text.String()), time.Unix(1, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sum := &Sum{}
+	sum.add(sample{}, last)
+	sum.add(sample{}, last)
+	for namespace, want := range map[string]string{
+		"":   "[{ModelServing/ai/qwen/80 c silent } {ModelServing/other/qwen/80 d refused 401}]",
+		"ai": "[{ModelServing/ai/qwen/80 c silent }]",
+	} {
+		if got := fmt.Sprint(sum.Checks(namespace)); got != want {
+			t.Errorf("namespace %q: %s, want %s", namespace, got, want)
+		}
+	}
+}

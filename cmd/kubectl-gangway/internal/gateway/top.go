@@ -64,6 +64,9 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		for _, p := range g.Problems {
 			fmt.Fprintf(o.ErrOut, "Warning: Gateway %s: %s\n", g.Gateway, plain(p))
 		}
+		for _, c := range g.Checks {
+			fmt.Fprintf(o.ErrOut, "Warning: Gateway %s: %s\n", g.Gateway, plain(describeCheck(c)))
+		}
 		slices.SortStableFunc(g.Models, func(a, b adminapi.Model) int {
 			return cmp.Or(cmp.Compare(b.Open, a.Open), cmp.Compare(b.RequestsPerSecond, a.RequestsPerSecond))
 		})
@@ -80,6 +83,21 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		fmt.Fprintln(o.ErrOut, "No data plane reports requests to a model.")
 	}
 	table.Write(o.Out, 0)
+}
+
+var checkResults = map[string]string{
+	"refused":     "refuses its health check, so a hang would not be found; look at healthCheck.apiKeySecret and model",
+	"unavailable": "is unavailable, and is avoided",
+	"silent":      "produces no tokens, and is avoided",
+	"hung":        "has produced no token for healthCheck.replaceAfter, and is replaced if all data planes agree",
+}
+
+func describeCheck(c adminapi.Check) string {
+	text := fmt.Sprintf("server %s of %s %s", c.Server, c.Backend, cmp.Or(checkResults[c.Result], "is "+c.Result))
+	if c.Code != "" {
+		text += " (status " + c.Code + ")"
+	}
+	return text
 }
 
 func percent(part, whole float64) string {
