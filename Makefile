@@ -196,7 +196,7 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 .PHONY: bench-picking bench-first-token
 bench-picking: ## Cache hits, load and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
 	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/upstream -prompts='$(abspath $(TRACE))'
-	go test -vet=off -run='^$$' -bench=LongPrompts -benchtime=1x ./cmd/gangway-proxy
+	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
 bench-first-token: llama-server ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go run ./e2e/internal/gguf/cmd/random-model >bin/random.gguf

@@ -1,8 +1,10 @@
 package proxy
 
 import (
+	"cmp"
 	"context"
 	"io"
+	"math"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
@@ -55,9 +57,10 @@ func (e *exchange) mirror(m *routing.Mirror, r *http.Request) {
 		return
 	}
 	// The copy continues after the response to the client, until the listener is removed or its own time-out.
-	ctx, cancel := e.server.context, context.CancelFunc(func() {})
-	if timeout := e.route.Forward.Timeout; timeout > 0 {
-		ctx, cancel = context.WithTimeout(ctx, timeout)
+	ctx, cancel := context.WithTimeout(e.server.context, cmp.Or(e.route.Forward.Timeout, math.MaxInt64))
+	send := cluster.RoundTrip
+	if settings := e.config.table.Clusters[m.Cluster].Balancing.PrefillDecode; settings != nil {
+		send = e.mirrorToPair(m.Cluster, settings)
 	}
 	c := r.Clone(ctx)
 	c.Host, c.Body = m.Host(r.Host), http.NoBody
@@ -67,7 +70,7 @@ func (e *exchange) mirror(m *routing.Mirror, r *http.Request) {
 	go func() {
 		defer func() { <-copies }()
 		defer cancel()
-		response, err := cluster.RoundTrip(c)
+		response, err := send(c)
 		_ = c.Body.Close()
 		if err == nil {
 			_, _ = io.Copy(io.Discard, response.Body)

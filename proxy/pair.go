@@ -30,8 +30,7 @@ func withPair(t target, next handler) handler {
 		if err != nil {
 			return nil, err
 		}
-		model := pair.Model{Settings: settings, Budget: &e.server.limits.bodies, Series: e.inference.series.roles()}
-		request, err := model.Begin(r, p)
+		request, err := e.server.pairedModel(settings, e.inference.series).Begin(r, p)
 		if refusal, ok := errors.AsType[*pair.Refusal](err); ok {
 			return nil, &failure{status: refusal.Status, code: refusal.Code, message: refusal.Message}
 		}
@@ -39,5 +38,19 @@ func withPair(t target, next handler) handler {
 		response, err := next(e, r.WithContext(request.Context(r.Context())))
 		e.record.Record = request.Record
 		return response, err
+	}
+}
+
+func (s *server) pairedModel(settings *balancing.PrefillDecode, series *modelSeries) pair.Model {
+	return pair.Model{Settings: settings, Budget: &s.limits.bodies, Series: series.roles(), Go: s.background}
+}
+
+// mirrorToPair returns what sends a copy to a model with prefill and decode.
+func (e *exchange) mirrorToPair(name string, settings *balancing.PrefillDecode) func(*http.Request) (*http.Response, error) {
+	s, cluster, route := e.server, e.config.clusters[name], e.route.Name
+	return func(r *http.Request) (*http.Response, error) {
+		series := s.metrics.models.open(name, route)
+		defer s.metrics.models.close(series)
+		return s.pairedModel(settings, series).Mirror(r, cluster)
 	}
 }

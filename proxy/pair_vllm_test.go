@@ -350,6 +350,7 @@ func TestAFrozenPrefillServerIsAvoided(t *testing.T) {
 		b.take("d")
 	})
 	t.Run("after timeouts.firstToken", func(t *testing.T) {
+		gangwaytesting.Variant(t)
 		t.Parallel()
 		b := newRoles(t, newNIXL(t), "pa1 pa2 da1", withTimeouts(balancing.Timeouts{FirstToken: shortTimeout}))
 		thaw := freeze(b)
@@ -370,8 +371,7 @@ func TestAFrozenPrefillServerIsAvoided(t *testing.T) {
 }
 
 func TestAPrefillServerIsDrainedWhenItsHandOverIsRead(t *testing.T) {
-	var s *ir.Snapshot
-	b := newRoles(t, newNIXL(t), "pa1 da1", func(own *ir.Snapshot) { s = own })
+	b := newRoles(t, newNIXL(t), "pa1 da1")
 	read, end := make(chan struct{}), make(chan struct{})
 	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
 		if c.Role == balancing.Decode {
@@ -385,7 +385,7 @@ func TestAPrefillServerIsDrainedWhenItsHandOverIsRead(t *testing.T) {
 	b.take("pd")
 	// All servers have one IP address. So the drain has the stream of decode too.
 	b.settings.Servers = nil
-	b.apply(t, s)
+	b.apply(t, b.snapshot)
 	b.limits.load.Advise(demand.Advice{"llm": {Draining: map[string][]string{"pod": {"127.0.0.1"}}}})
 	awaitLeft := func(want int) {
 		t.Helper()

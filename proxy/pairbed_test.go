@@ -35,6 +35,7 @@ func (c *roleCall) get(path string) gjson.Result { return gjson.Get(c.body, path
 type roles struct {
 	*engines
 	t        *testing.T
+	snapshot *ir.Snapshot
 	settings *balancing.PrefillDecode
 	// addresses are those of the servers by name.
 	addresses map[string]string
@@ -82,7 +83,9 @@ func newRoles(t *testing.T, engine roleEngine, names string, changes ...func(*ir
 	for _, change := range changes {
 		change(s)
 	}
-	b.observed = newObserved(t, s, func(o *Options) { o.Registry = b.registry })
+	b.observed, b.snapshot = newObserved(t, &ir.Snapshot{}, func(o *Options) { o.Registry = b.registry }), s
+	b.providers.Dial = dialProvider
+	b.apply(t, s)
 	t.Cleanup(func() { awaitIdle(t, engine) })
 	return b
 }

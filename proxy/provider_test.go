@@ -55,14 +55,16 @@ func anthropicFormat(c *aiservice.Config) { c.Format = aiservice.Anthropic }
 func newProviderBed(t *testing.T, s *ir.Snapshot) *observed {
 	t.Helper()
 	b := newObserved(t, &ir.Snapshot{})
-	b.providers.Dial = func(ctx context.Context, address string) (net.Conn, error) {
-		if _, port, _ := net.SplitHostPort(address); port != "443" {
-			return (&net.Dialer{}).DialContext(ctx, "tcp", "127.0.0.1:"+port)
-		}
-		return nil, &net.OpError{Op: "dial", Err: egress.ErrRefused}
-	}
+	b.providers.Dial = dialProvider
 	b.apply(t, s)
 	return b
+}
+
+func dialProvider(ctx context.Context, address string) (net.Conn, error) {
+	if _, port, _ := net.SplitHostPort(address); port != "443" {
+		return (&net.Dialer{}).DialContext(ctx, "tcp", "127.0.0.1:"+port)
+	}
+	return nil, &net.OpError{Op: "dial", Err: egress.ErrRefused}
 }
 
 func (b *observed) startChat(t *testing.T, question string, headers ...string) *http.Response {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -31,6 +32,8 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 		s.Filters = []ir.Filter{{Name: aiservice.Filter, Policy: "AIService/ai/unused", Config: []byte("{}")}}
 		s.Backends[0].Balancing = &balancing.Settings{HealthCheck: balancing.HealthCheck{Generate: true, Interval: time.Hour}}
 		guardChat(s)
+		address := backend.Listener.Addr().String()
+		disaggregate(s, balancing.VLLM, []string{address}, []string{address})
 	}
 	c.publish(t, listener, backend.Listener.Addr(), closing)
 	p := start(t, c.address)
@@ -90,4 +93,16 @@ func TestMetricsReferenceIsUpToDate(t *testing.T) {
 	}
 	text := gangwaytesting.ReplaceMetricsTable(t, string(page), "## Metrics of data planes", served, meanings)
 	gangwaytesting.Golden(t, file, []byte(text))
+}
+
+// disaggregate makes the backend one group with prefill and decode servers at the addresses.
+func disaggregate(s *ir.Snapshot, protocol string, prefill, decode []string) {
+	roles := &balancing.PrefillDecode{Protocol: protocol}
+	for role, addresses := range map[string][]string{balancing.Prefill: prefill, balancing.Decode: decode} {
+		for _, address := range addresses {
+			roles.Servers = append(roles.Servers, balancing.Server{Address: address, Role: role})
+		}
+	}
+	s.Backends[0].Balancing = cmp.Or(s.Backends[0].Balancing, &balancing.Settings{})
+	s.Backends[0].Balancing.PrefillDecode = roles
 }

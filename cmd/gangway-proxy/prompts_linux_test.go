@@ -12,6 +12,30 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
+type longPrompt struct {
+	name, text string
+	size       int
+	stream     bool
+}
+
+var (
+	prose       = strings.Repeat("A gangway leads from the quay to the deck of a ship. ", 9) + `\"Mind the gap.\"\n`
+	longPrompts = []longPrompt{
+		{"100KB", prose, 100e3, false},
+		{"100KB/stream", prose, 100e3, true},
+		{"100KB/quoted", `{\"name\": \"a gangway\", \"length\": 12}\n`, 100e3, false},
+		{"1MB", prose, 1e6, false},
+		{"10MB", prose, 10e6, false},
+		{"32MB", prose, 32e6, false},
+	}
+)
+
+func (p longPrompt) body() string {
+	const messages = 20
+	message := `,{"role":"user","content":"` + strings.Repeat(p.text, p.size/messages/len(p.text)) + `"}`
+	return fmt.Sprintf(`{"messages":[%s],"stream":%t,"model":"llm"}`, strings.Repeat(message, messages)[1:], p.stream)
+}
+
 // BenchmarkLongPrompts compares the CPU time of a data plane that routes by model and picks by prefix with that of one
 // that only forwards.
 func BenchmarkLongPrompts(b *testing.B) {
@@ -29,22 +53,9 @@ func BenchmarkLongPrompts(b *testing.B) {
 		routeByModel(s)
 		s.Endpoints[0].Addresses = servers
 	})
-	prose := strings.Repeat("A gangway leads from the quay to the deck of a ship. ", 9) + `\"Mind the gap.\"\n`
-	for _, load := range []struct {
-		name, text string
-		size       int
-		stream     bool
-	}{
-		{"100KB", prose, 100e3, false},
-		{"100KB/stream", prose, 100e3, true},
-		{"100KB/quoted", `{\"name\": \"a gangway\", \"length\": 12}\n`, 100e3, false},
-		{"1MB", prose, 1e6, false},
-		{"10MB", prose, 10e6, false},
-		{"32MB", prose, 32e6, false},
-	} {
-		const messages, clients = 20, 4
-		message := `,{"role":"user","content":"` + strings.Repeat(load.text, load.size/messages/len(load.text)) + `"}`
-		body := fmt.Sprintf(`{"messages":[%s],"stream":%t,"model":"llm"}`, strings.Repeat(message, messages)[1:], load.stream)
+	for _, load := range longPrompts {
+		const clients = 4
+		body := load.body()
 		b.Run(load.name, func(b *testing.B) {
 			measure := func(c *contender) float64 {
 				return c.cpuPer(b, clients, max(1, 15e6/load.size), func(c *client, n int) error {

@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -51,7 +52,9 @@ type shared struct {
 	// latest and outliers are the servers and the settings of the latest version.
 	latest   []server
 	outliers balancing.Outliers
-	turns    int64
+	// dispensable says that they are prefill servers without which decode can work, so even the last one can be ejected.
+	dispensable bool
+	turns       int64
 	// active is the number of open requests, also to servers that were removed.
 	active  int
 	scratch []candidate
@@ -132,23 +135,22 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		if last != nil {
 			lastPrefill = last.prefill
 		}
-		c = newVersion(settings, serversOf(roles.Servers, balancing.Decode), last, m)
-		c.prefill = newVersion(settings, serversOf(roles.Servers, balancing.Prefill), lastPrefill, m)
-		c.role, c.prefill.role = balancing.Decode, balancing.Prefill
+		c = newVersion(settings, balancing.Decode, serversOf(roles.Servers, balancing.Decode), last, m)
+		c.prefill = newVersion(settings, balancing.Prefill, serversOf(roles.Servers, balancing.Prefill), lastPrefill, m)
 	} else {
 		var servers []server
 		for _, s := range cmp.Or(endpoints, &routing.Endpoints{}).Servers {
 			servers = append(servers, server{Server: s})
 		}
-		c = newVersion(settings, servers, last, m)
+		c = newVersion(settings, "", servers, last, m)
 	}
 	c.endpoints = endpoints
 	return c
 }
 
 // newVersion gives the servers their states, from last as far as that can be.
-func newVersion(settings *routing.Cluster, servers []server, last *Cluster, m *Metrics) *Cluster {
-	c := &Cluster{settings: settings, servers: servers, metrics: m, load: m.counts().Of(settings.Name)}
+func newVersion(settings *routing.Cluster, role string, servers []server, last *Cluster, m *Metrics) *Cluster {
+	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.counts().Of(settings.Name)}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time
@@ -176,7 +178,8 @@ func newVersion(settings *routing.Cluster, servers []server, last *Cluster, m *M
 		}
 		s.state, s.id = states[s.Address], affinity.Hash(s.Address)
 	}
-	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers))
+	dispensable := role == balancing.Prefill && pair.DecodesAlone(settings.Balancing.PrefillDecode)
+	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers), dispensable)
 	return c
 }
 

@@ -211,6 +211,9 @@ func (l *lease) release() {
 
 // canSpare reports whether enough servers remain without this one. Bad requests fail everywhere, and must not eject all.
 func (s *shared) canSpare(candidate *server) bool {
+	if s.dispensable && candidate.state.streak >= s.outliers.Failures {
+		return true
+	}
 	all, remaining := 0, 0
 	for _, other := range s.latest {
 		if other.Draining == candidate.Draining {
@@ -231,10 +234,10 @@ func (s *shared) available(server *state) bool {
 }
 
 // setServers replaces the servers, and readmits those that cannot be spared any more.
-func (s *shared) setServers(servers []server, outliers balancing.Outliers) {
+func (s *shared) setServers(servers []server, outliers balancing.Outliers, dispensable bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.latest, s.outliers = servers, outliers
+	s.latest, s.outliers, s.dispensable = servers, outliers, dispensable
 	for i := range servers {
 		if server := &servers[i]; server.state.ejectedFor.doubtful() && !s.canSpare(server) {
 			server.state.ejectedFor = healthy

@@ -108,5 +108,5 @@ func (a *Attempts) tryInRole(r *http.Request, content *body.Body, l *lease, harm
 	if a.pair == nil {
 		return a.try(r, content, l, harmless)
 	}
-	return a.pair.Series().Measure(r.Context(), l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
+	return a.pair.Series.Measure(r.Context(), l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
 }

@@ -54,6 +54,25 @@ func (c *cache) use(blocks []int) (hits int) {
 // its number of requests ÷ the mean.
 type replayed struct{ hits, load, requests float64 }
 
+type running struct {
+	*lease
+	end float64
+}
+
+// stillRunning releases the others.
+func stillRunning(open []running, now float64) []running {
+	return slices.DeleteFunc(open, func(r running) bool {
+		if r.end <= now {
+			r.release()
+		}
+		return r.released
+	})
+}
+
+func (c call) prefillTime(cached int) float64 {
+	return float64((len(c.Blocks)-cached)*blockTokens) * prefillMilliseconds
+}
+
 // replay sends each call through one of two data planes.
 func replay(t testing.TB, calls []call, servers int, balancer string, chat bool) replayed {
 	var addresses []routing.Server
@@ -62,10 +81,6 @@ func replay(t testing.TB, calls []call, servers int, balancer string, chat bool)
 		addresses, caches = append(addresses, routing.Server{Address: fmt.Sprintf("127.0.0.%d:8000", i+1)}), append(caches, newCache(cacheBlocks))
 	}
 	settings := routing.Cluster{Model: true, Balancing: balancing.Settings{Type: balancer}}
-	type running struct {
-		*lease
-		end float64
-	}
 	var (
 		planes         = []*Cluster{cluster(settings, nil, addresses...), cluster(settings, nil, addresses...)}
 		random         = rand.New(rand.NewPCG(3, 4))
@@ -76,12 +91,7 @@ func replay(t testing.TB, calls []call, servers int, balancer string, chat bool)
 		hits, possible int
 	)
 	for _, c := range calls {
-		open = slices.DeleteFunc(open, func(r running) bool {
-			if r.end <= c.Millisecond {
-				r.release()
-			}
-			return r.released
-		})
+		open = stillRunning(open, c.Millisecond)
 		plane := planes[random.IntN(len(planes))]
 		request := plane.Attempts()
 		if plane.UsesPrompts() {
@@ -99,7 +109,7 @@ func replay(t testing.TB, calls []call, servers int, balancer string, chat bool)
 		i := slices.Index(addresses, l.Server)
 		found := caches[i].use(c.Blocks)
 		hits, possible = hits+found, possible+single.use(c.Blocks)
-		duration := float64((len(c.Blocks)-found)*blockTokens)*prefillMilliseconds + float64(c.Output)*decodeMilliseconds
+		duration := c.prefillTime(found) + float64(c.Output)*decodeMilliseconds
 		busy[i] += duration
 		requests[i]++
 		open = append(open, running{l, c.Millisecond + duration})
@@ -128,22 +138,25 @@ func TestPrefixAwarePickingFindsCachesAndBoundsLoad(t *testing.T) {
 // BenchmarkReplay reports the worse result of sending the prompts as chats and as plain texts.
 func BenchmarkReplay(b *testing.B) {
 	for _, servers := range []int{8, 64} {
-		run := func(name string, source func(*testing.B) []call) {
-			b.Run(fmt.Sprint(servers, "/", name), func(b *testing.B) {
-				calls := source(b)
-				chats, texts := replay(b, calls, servers, "", true), replay(b, calls, servers, "", false)
-				b.ReportMetric(min(chats.hits, texts.hits), "hits")
-				b.ReportMetric(replay(b, calls, servers, balancing.LeastRequest, false).hits, "hits-least-request")
-				b.ReportMetric(max(chats.load, texts.load), "peak-load")
-				b.ReportMetric(max(chats.requests, texts.requests), "peak-requests")
-				b.ReportMetric(0, "ns/op")
-			})
-		}
-		if *traceFile != "" {
-			run("trace", func(b *testing.B) []call { return readTrace(b, *traceFile, servers) })
-		}
-		for _, shape := range shapes {
-			run(shape.name, func(*testing.B) []call { return generate(shape.user, servers, 600) })
-		}
+		forEachTraffic(b, servers, func(b *testing.B, calls []call) {
+			reportWorse(b, replay(b, calls, servers, "", true), replay(b, calls, servers, "", false))
+			b.ReportMetric(replay(b, calls, servers, balancing.LeastRequest, false).hits, "hits-least-request")
+		})
 	}
+}
+
+func forEachTraffic(b *testing.B, servers int, run func(*testing.B, []call)) {
+	if *traceFile != "" {
+		b.Run(fmt.Sprint(servers, "/trace"), func(b *testing.B) { run(b, readTrace(b, *traceFile, servers)) })
+	}
+	for _, shape := range shapes {
+		b.Run(fmt.Sprint(servers, "/", shape.name), func(b *testing.B) { run(b, generate(shape.user, servers, 600)) })
+	}
+}
+
+func reportWorse(b *testing.B, chats, texts replayed) {
+	b.ReportMetric(min(chats.hits, texts.hits), "hits")
+	b.ReportMetric(max(chats.load, texts.load), "peak-load")
+	b.ReportMetric(max(chats.requests, texts.requests), "peak-requests")
+	b.ReportMetric(0, "ns/op")
 }

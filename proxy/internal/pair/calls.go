@@ -6,6 +6,8 @@ import (
 	"io"
 	"math"
 	"net/http"
+	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -13,8 +15,37 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 )
 
-// overdraft is for the bodies of calls when the budget is used up. A second call must not fail for that, and a request has only
-// one such copy of a body that the budget has admitted.
+// background has the goroutines of one request.
+type background struct {
+	start   func(func())
+	running atomic.Int32
+	ended   sync.WaitGroup
+}
+
+func (b *background) run(f func()) {
+	b.running.Add(1)
+	b.ended.Add(1)
+	b.start(func() {
+		defer b.ended.Done()
+		defer b.running.Add(-1)
+		f()
+	})
+}
+
+// after calls f when none is left. No other may begin later.
+func (b *background) after(f func()) {
+	if b.running.Load() == 0 {
+		f()
+		return
+	}
+	go func() {
+		b.ended.Wait()
+		f()
+	}()
+}
+
+// overdraft is for what must not fail between the calls because the budget is used up. At any time, a request takes about as
+// much of it as the budget has granted for its body.
 var overdraft = body.Budget{Each: math.MaxInt64, Total: math.MaxInt64}
 
 // copyOf returns the body of a call.

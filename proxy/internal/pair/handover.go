@@ -45,6 +45,7 @@ type handOver struct {
 	content *body.Body
 	budget  *body.Budget
 	series  *Series
+	calls   *background
 
 	// params is nil unless prefill has handed something over. Then done lets its Pod go.
 	params []byte
@@ -63,11 +64,16 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 		return new(keep(response))
 	}
 	defer response.Body.Close()
-	answer := body.New(io.LimitReader(response.Body, maxAnswer), min(response.ContentLength, maxAnswer), h.budget)
+	budget := h.budget
+	if usual := response.ContentLength >= 0 && response.ContentLength <= int64(len(h.payload.Data))+body.Small; usual {
+		budget = &overdraft
+	}
+	answer := body.New(io.LimitReader(response.Body, maxAnswer), min(response.ContentLength, maxAnswer), budget)
 	defer answer.Close()
-	if err := answer.Load(); answer.Err() != nil {
+	if answer.Load() != nil && answer.Err() != nil {
 		return &Result{Err: answer.Err(), Role: balancing.Prefill}
-	} else if data, _ := answer.Borrow(); err == nil && json.Valid(data) {
+	}
+	if data, complete := answer.Borrow(); complete && json.Valid(data) {
 		h.read(data)
 	}
 	return nil
@@ -124,22 +130,23 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
 	content.Close()
 
-	refused := err == nil && (response.StatusCode/100 == 4 && response.StatusCode != http.StatusTooManyRequests || call.Failure != nil && call.Failure.ByClient())
-	switch failed := !succeeded(response, err) || call.Failure != nil; {
-	case refused && !isClosed(over) && !mayReleaseItself(h.params):
-		closeOver()
-		go h.release()
-		return response, nil
-	case failed && !refused && !isClosed(over) && client.Err() == nil:
-		h.series.stranded.Inc()
-		fallthrough
-	case failed, !sse.Is(response.Header):
-		wasRead()
-	default:
-		response.Body = closeLate(response.Body, over, wasRead, cancel)
+	if failure := failureOf(call, response, err); failure != nil && !isClosed(over) {
+		if closeOver(); failure.ByClient() && !mayReleaseItself(h.params) {
+			h.calls.run(h.release)
+			return response, err
+		}
+		if !failure.ByClient() && client.Err() == nil {
+			h.series.stranded.Inc()
+		}
+		h.done()
 	}
 	if h.end(); !succeeded(response, err) {
 		return response, err
+	}
+	if sse.Is(response.Header) {
+		response.Body = closeLate(response.Body, over, wasRead, cancel)
+	} else {
+		wasRead()
 	}
 	if client.Err() != nil {
 		_ = response.Body.Close() // Nobody reads it.
@@ -147,6 +154,17 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	}
 	h.usage.insert(response)
 	return response, nil
+}
+
+// failureOf returns nil unless a call has failed, with its status or with its first event.
+func failureOf(call *engine.Call, r *http.Response, err error) *inference.Failure {
+	switch {
+	case err != nil:
+		return &inference.Failure{Status: http.StatusBadGateway}
+	case r.StatusCode/100 != 2:
+		return &inference.Failure{Status: r.StatusCode}
+	}
+	return call.Failure
 }
 
 // mayReleaseItself reports whether a hand-over is that of a later vLLM. Its decode server can tell prefill when it

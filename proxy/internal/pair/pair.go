@@ -86,14 +86,14 @@ type Result struct {
 
 // Request is one to a model with the roles prefill and decode.
 type Request struct {
-	// payload can be nil. content holds its memory.
-	call     *engine.Call
-	payload  *payload.Request
-	content  *body.Body
-	settings *balancing.PrefillDecode
+	Model
 	protocol protocol
-	budget   *body.Budget
-	series   *Series
+	call     *engine.Call
+	// payload can be nil. content holds its memory.
+	payload *payload.Request
+	content *body.Body
+	// calls are those that can outlive it.
+	calls background
 	// alone is the result of the plan.
 	alone Outcome
 
@@ -117,15 +117,15 @@ type Model struct {
 	// Budget is that for bodies.
 	Budget *body.Budget
 	Series *Series
+	// Go runs a function in a goroutine for which the data plane waits before it stops.
+	Go func(func())
 }
 
 // Begin plans a request that has an engine.Call in its context. p is its body without the client's transfer parameters,
 // or nil. The caller passes the request on with Context, and calls End when it has its response.
 func (m Model) Begin(r *http.Request, p *payload.Request) (x *Request, err error) {
-	x = &Request{
-		call: engine.Of(r.Context()), payload: p, settings: m.Settings, protocol: protocols[m.Settings.Protocol],
-		budget: m.Budget, series: m.Series, alone: Unsuited,
-	}
+	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: engine.Of(r.Context()), payload: p, alone: Unsuited}
+	x.calls.start = m.Go
 	// A later control plane can name another protocol. Then this data plane does what those of older releases do.
 	if x.protocol == nil || p == nil || p.Form || x.call.Work != inference.Generates {
 		return x, nil
@@ -141,7 +141,7 @@ func (m Model) Begin(r *http.Request, p *payload.Request) (x *Request, err error
 // End counts the request, and frees its body, which a stream would keep for long.
 func (x *Request) End() {
 	if x.Record.Outcome != "" {
-		x.series.outcomes.WithLabelValues(string(x.Record.Outcome)).Inc()
+		x.Series.outcomes.WithLabelValues(string(x.Record.Outcome)).Inc()
 	}
 	if x.content != nil {
 		x.content.Close()
@@ -166,16 +166,22 @@ func Of(ctx context.Context) *Request {
 func (x *Request) WantsPair() bool { return x != nil && x.alone == "" }
 
 // NeedsPair reports whether decode alone cannot serve the request. x can be nil.
-func (x *Request) NeedsPair() bool { return x.WantsPair() && !x.protocol.decodesAlone() }
+func (x *Request) NeedsPair() bool { return x.WantsPair() && !DecodesAlone(x.Settings) }
+
+// DecodesAlone reports whether a model can do without its prefill servers.
+func DecodesAlone(settings *balancing.PrefillDecode) bool {
+	p := protocols[settings.Protocol]
+	return p == nil || p.decodesAlone()
+}
 
 // CanServe reports whether a model has the ready servers that a request needs.
 func CanServe(settings *balancing.PrefillDecode) bool {
-	p, hasPrefill := protocols[settings.Protocol], map[string]bool{}
+	hasPrefill := map[string]bool{}
 	for _, s := range settings.Servers {
 		hasPrefill[s.Group] = hasPrefill[s.Group] || s.Role == balancing.Prefill && !s.Draining
 	}
 	return slices.ContainsFunc(settings.Servers, func(s balancing.Server) bool {
-		return s.Role == balancing.Decode && !s.Draining && (p == nil || p.decodesAlone() || hasPrefill[s.Group])
+		return s.Role == balancing.Decode && !s.Draining && (hasPrefill[s.Group] || DecodesAlone(settings))
 	})
 }
 
@@ -196,5 +202,11 @@ func (x *Request) Send(r *http.Request, to Pair) Result {
 	return x.protocol.send(x, r, to)
 }
 
-// Series returns the metrics of the model.
-func (x *Request) Series() *Series { return x.series }
+// AfterCalls calls f when the servers work no more on the request, which can be later than its end. x can be nil.
+func (x *Request) AfterCalls(f func()) {
+	if x == nil {
+		f()
+	} else {
+		x.calls.after(f)
+	}
+}

@@ -54,7 +54,7 @@ func refuse(code, message string) error {
 }
 
 func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
-	content := copyOf(x.budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to)))
+	content := copyOf(x.Budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to)))
 	defer content.Close()
 	ctx, cancelDecode := context.WithCancelCause(r.Context()) // It ends with the request.
 	ofPrefill := &engine.Call{Operation: x.call.Operation, Background: x.call.Background}
@@ -63,16 +63,16 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	// transferred says that decode has generated something, and needs prefill no more.
 	var transferred atomic.Bool
 	var prefillResult Result
-	ended := make(chan struct{})
-	go func(r *http.Request) {
+	ended, toPrefill := make(chan struct{}), withBody(prefillCtx, r, content.Clone())
+	x.calls.run(func() {
 		defer close(ended)
 		defer cancelPrefill(nil)
-		result, failure := readPrefill(r, to, ofPrefill)
+		result, failure := readPrefill(toPrefill, to, ofPrefill)
 		if failure != nil && prefillCtx.Err() == nil && !transferred.Load() {
 			prefillResult = result
 			cancelDecode(&engine.Interruption{Failure: failure})
 		}
-	}(withBody(prefillCtx, r, content.Clone()))
+	})
 
 	response, err := to.Decode(withBody(ctx, r, content), func() { transferred.Store(true) })
 	if engine.Interrupted(ctx) != nil {

@@ -39,7 +39,7 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	switch {
 	case !o.HandsOver, several, scoresPrompt, promptsDiffer, x.call.Background:
 		return Unsuited, nil
-	case promptSize(o, p) < x.settings.MinPromptBytes:
+	case promptSize(o, p) < x.Settings.MinPromptBytes:
 		return ShortPrompt, nil
 	}
 	return "", nil
@@ -57,7 +57,7 @@ func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
 	// vLLM 0.10 frees blocks by this id, and crashes if two requests have the same. Its start finds them in the logs.
 	id := fmt.Sprintf("%.64s-%016x", r.Header.Get(requestIDHeader), rand.Uint64())
 	r.Header.Set(requestIDHeader, id)
-	h := &handOver{to: to, request: r, operation: x.call.Operation, payload: x.payload, content: x.content.Clone(), budget: x.budget, series: x.series}
+	h := &handOver{to: to, request: r, operation: x.call.Operation, payload: x.payload, content: x.content.Clone(), budget: x.Budget, series: x.Series, calls: &x.calls}
 
 	start := time.Now()
 	result := awaitPrefill(h, x.call.Streams)
@@ -88,7 +88,7 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 	}
 	ctx, cancel := detach(waiting, &engine.Call{Operation: h.operation})
 	results := make(chan *Result)
-	go func() {
+	h.calls.run(func() {
 		defer cancel(nil)
 		failure := h.prefill(ctx)
 		select {
@@ -96,13 +96,13 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 		case <-waiting.Done():
 			h.release()
 		}
-	}()
+	})
 	select {
 	case failure := <-results:
 		if failure == nil && waiting.Err() == nil {
 			return nil
 		}
-		go h.release()
+		h.calls.run(h.release)
 		return cmp.Or(failure, &Result{Err: context.Cause(waiting), Role: balancing.Prefill})
 	case <-waiting.Done():
 		h.to.GiveUp(waiting, balancing.Prefill)

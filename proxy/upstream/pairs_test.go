@@ -1,0 +1,174 @@
+package upstream
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// paired returns a Cluster whose servers have names such as "pa1" for addresses: p or d for the role, the group, the revision, and
+// anything. One that ends with "-" is draining.
+func paired(protocol string, last *Cluster, names ...string) *Cluster {
+	roles := &balancing.PrefillDecode{Protocol: protocol}
+	for _, name := range names {
+		role := map[byte]string{'p': balancing.Prefill, 'd': balancing.Decode}[name[0]]
+		roles.Servers = append(roles.Servers, balancing.Server{Address: name, Role: role, Group: name[1:2], Revision: name[2:3], Draining: strings.HasSuffix(name, "-")})
+	}
+	return cluster(routing.Cluster{Model: true, Balancing: balancing.Settings{PrefillDecode: roles}}, last)
+}
+
+var pairSeries = pair.NewMetrics(promauto.With(nil)).Series("llm", "llm")
+
+// chatFor returns the Attempts of a chat.
+func chatFor(t testing.TB, c *Cluster, text []byte) *Attempts {
+	t.Helper()
+	p, err := payload.Scan(text, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, c.Attempts()
+	r := (&http.Request{Body: body.New(http.NoBody, 0, &body.Budget{})}).WithContext(engine.With(t.Context(), call))
+	if a.pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(r, p); err != nil {
+		t.Fatal(err)
+	}
+	a.Prompt = prefix.Of(&call.Operation, nil, p)
+	return a
+}
+
+// picks counts the pairs of 24 requests that stay open.
+func picks(t *testing.T, c *Cluster, session string) map[string]int {
+	t.Helper()
+	counts := map[string]int{}
+	for range 24 {
+		a := chatFor(t, c, []byte("{}"))
+		a.SessionServer = affinity.Hash(session)
+		switch l, err := c.pick(a); {
+		case err != nil:
+			counts["none"]++
+		case l.prefill == nil:
+			counts[l.Address]++
+		default:
+			counts[l.prefill.Address+"+"+l.Address]++
+			l.prefill.release()
+		}
+	}
+	return counts
+}
+
+func TestWhichServersAreAPair(t *testing.T) {
+	for name, c := range map[string]struct{ servers, session, vLLM, sgLang string }{
+		"one group each":                  {servers: "pa1 da1 pb1 db1", vLLM: "pa1+da1 pb1+db1"},
+		"one revision":                    {servers: "pa1 pa2 da1 da2 da3", vLLM: "pa1+da1 pa2+da2"},
+		"two if a group has no such pair": {servers: "pa2 da1 pb1 db1", vLLM: "pa2+da1 pb1+db1"},
+		"or only one that drains":         {servers: "pa1- pa2 da1", vLLM: "pa2+da1"},
+		"groups that lack a role":         {servers: "pa1 db1 pc1 dc1", vLLM: "pc1+dc1"},
+		"no group with both":              {servers: "pa1 db1", vLLM: "db1", sgLang: "none"},
+		"no decode":                       {servers: "pa1", vLLM: "none"},
+		"prefill drains":                  {servers: "pa1- da1", vLLM: "da1", sgLang: "pa1-+da1"},
+		"decode drains":                   {servers: "pa1 da1- pb1 db1", vLLM: "pb1+db1"},
+		"the only pair drains":            {servers: "pa1 da1- db1", vLLM: "db1", sgLang: "pa1+da1-"},
+		"a session":                       {servers: "pa1 da1 da1x pb1 db1", session: "da1x", vLLM: "pa1+da1x"},
+		"a session without prefill":       {servers: "da1 pb1 db1", session: "da1", vLLM: "da1", sgLang: "pb1+db1"},
+	} {
+		if c.sgLang == "" {
+			c.sgLang = c.vLLM
+		}
+		for protocol, want := range map[string]string{balancing.VLLM: c.vLLM, balancing.SGLang: c.sgLang} {
+			counts := picks(t, paired(protocol, nil, strings.Fields(c.servers)...), c.session)
+			if got := strings.Join(slices.Sorted(maps.Keys(counts)), " "); got != want {
+				t.Errorf("%s, %s: got %s, want %s", name, protocol, got, want)
+			}
+		}
+	}
+}
+
+func TestDecodeServersOfUnequalGroupsGetEqualLoad(t *testing.T) {
+	counts := picks(t, paired(balancing.VLLM, nil, "pa1", "da1", "pb1", "db1x", "db1y", "db1z"), "")
+	if want := map[string]int{"pa1+da1": 6, "pb1+db1x": 6, "pb1+db1y": 6, "pb1+db1z": 6}; !maps.Equal(counts, want) {
+		t.Errorf("got %v, want %v", counts, want)
+	}
+}
+
+func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
+	for protocol, want := range map[string]string{balancing.VLLM: "da1", balancing.SGLang: "pa1+da1"} {
+		c := paired(protocol, nil, "pa1", "da1")
+		for range balancing.DefaultOutliers.Failures {
+			l, _ := c.pick(chatFor(t, c, []byte("{}")))
+			if l.prefill == nil {
+				t.Fatal("one client that gives up has ejected the server")
+			}
+			l.prefill.failed(silent)
+		}
+		// The next version of the Cluster knows it too.
+		if counts := picks(t, paired(protocol, c, "pa1", "da1", "pb1"), ""); counts[want] != 24 {
+			t.Errorf("%s: got %v, want %s", protocol, counts, want)
+		}
+	}
+}
+
+// replayPairs is replay for groups that have some servers of each role. The hits are those of prefill, the rest is of decode.
+func replayPairs(t testing.TB, calls []call, groups, each int, chat bool) replayed {
+	var names []string
+	caches, busy, requests := map[string]*cache{}, map[string]float64{}, map[string]float64{}
+	for i := range groups * each {
+		name := fmt.Sprintf("%c1:%d", 'a'+i/each, i)
+		names, caches["p"+name], busy["d"+name], requests["d"+name] = append(names, "p"+name, "d"+name), newCache(cacheBlocks), 0, 0
+	}
+	var (
+		planes         = []*Cluster{paired(balancing.VLLM, nil, names...), paired(balancing.VLLM, nil, names...)}
+		random         = rand.New(rand.NewPCG(3, 4))
+		single         = newCache(groups * each * cacheBlocks)
+		open           []running
+		text           []byte
+		hits, possible int
+	)
+	for _, c := range calls {
+		open, text = stillRunning(open, c.Millisecond), c.appendBody(text[:0], chat)
+		plane := planes[random.IntN(len(planes))]
+		l, err := plane.pick(chatFor(t, plane, text))
+		if err != nil {
+			t.Fatal(err)
+		}
+		found := caches[l.prefill.Address].use(c.Blocks)
+		hits, possible = hits+found, possible+single.use(c.Blocks)
+		handOver, duration := c.Millisecond+c.prefillTime(found), float64(c.Output)*decodeMilliseconds
+		busy[l.Address] += duration
+		requests[l.Address]++
+		open = append(open, running{l.prefill, handOver}, running{l, handOver + duration})
+	}
+	return replayed{float64(hits) / float64(max(possible, 1)), peak(slices.Collect(maps.Values(busy))), peak(slices.Collect(maps.Values(requests)))}
+}
+
+func TestPairsFindCachesAndBoundLoad(t *testing.T) {
+	for _, shape := range shapes {
+		r := replayPairs(t, generate(shape.user, 4, 300), 2, 2, true)
+		if r.hits < 0.9 && shape.name != "no sharing" || r.load > 1.25 {
+			t.Errorf("%s: %+v", shape.name, r)
+		}
+	}
+}
+
+// BenchmarkReplayPairs is BenchmarkReplay for 4 groups with 1 or 2 servers of each role.
+func BenchmarkReplayPairs(b *testing.B) {
+	for each := 1; each <= 2; each++ {
+		forEachTraffic(b, 4*each, func(b *testing.B, calls []call) {
+			reportWorse(b, replayPairs(b, calls, 4, each, true), replayPairs(b, calls, 4, each, false))
+		})
+	}
+}
