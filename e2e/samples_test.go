@@ -53,9 +53,10 @@ func TestSamplesBecomeReady(t *testing.T) {
 func TestInvalidSamplesAreRejected(t *testing.T) {
 	applyPrerequisites(t)
 	fields := map[string][]string{
-		"modelserving.yaml":  {"spec.gatewayRef.host", "spec.gatewayRef.sectionName", "minRoleReplicas[prefil]", "minRoleReplicas[decode]", "workerTemplate"},
-		"unknown-field.yaml": {`unknown field "spec.replicsa"`},
-		"vllmservice.yaml":   {"spec.gatewayRef.host", "spec.modelPath", "spec.engineArgs.gpuMemoryUtilization", "spec.resources"},
+		"modelserving.yaml":   {"spec.gatewayRef.host", "spec.gatewayRef.sectionName", "minRoleReplicas[prefil]", "minRoleReplicas[decode]", "workerTemplate"},
+		"prefill-decode.yaml": {"prefillDecode.protocol", "prefillDecode.prefillRole", "spec.gatewayRef.role"},
+		"unknown-field.yaml":  {`unknown field "spec.replicsa"`},
+		"vllmservice.yaml":    {"spec.gatewayRef.host", "spec.modelPath", "spec.engineArgs.gpuMemoryUtilization", "spec.resources"},
 	}
 	for _, path := range samples(t, "invalid") {
 		t.Run(filepath.Base(path), func(t *testing.T) {

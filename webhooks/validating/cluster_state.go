@@ -58,3 +58,8 @@ type ClusterState struct {
 func runsEnvoy(g *gatewayv1.Gateway) bool {
 	return g != nil && meta.IsStatusConditionTrue(g.Status.Conditions, names.ConditionEnvoy)
 }
+
+// hasForeignDataPlane reports whether the Gateway is known to run another data plane than Gangway's own.
+func (s *ClusterState) hasForeignDataPlane() bool {
+	return s.ControllerName != "" && s.ControllerName != names.GatewayController || runsEnvoy(s.Gateway)
+}

@@ -75,7 +75,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 	if role, _ := findRole(ms, in.Backend.Selector[names.LabelRole]); role != nil {
 		exposed.servers = role.EntryTemplate.Spec.Containers
 	}
-	return errs, append(warnings, exposed.warnings(s)...)
+	return errs, slices.Concat(warnings, exposed.warnings(s), prefillDecodeWarnings(ms, s))
 }
 
 func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {

@@ -51,7 +51,7 @@ type exposure struct {
 func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 	path := field.NewPath("spec", "gatewayRef")
 	otherController := s.ControllerName != "" && s.ControllerName != names.GatewayController
-	foreign := otherController || runsEnvoy(s.Gateway)
+	foreign := s.hasForeignDataPlane()
 	if e.removesTransferParams && foreign {
 		warnings = append(warnings, warnTransferParams.warn(path.Child("transferParams"), "%s", warnTransferParams.Fix))
 	}

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	"cmp"
 	"net"
 	"net/netip"
 	"slices"
@@ -13,6 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -156,11 +158,11 @@ func validateRefTarget(ms *workloadv1alpha1.ModelServing, path *field.Path) fiel
 	if len(roles) == 0 {
 		return nil // validateRoles reports this error.
 	}
-	name := ref.Role
-	if name == "" {
-		name = roles[0]
-	}
+	name := cmp.Or(prefilldecode.Of(ms).DecodeRole, ref.Role, roles[0])
 	role, i := findRole(ms, name)
+	if role == nil && ref.PrefillDecode != nil {
+		return nil // validatePrefillDecode reports this error.
+	}
 	if role == nil {
 		return field.ErrorList{ruleRefRole.notFound(path.Child("role"), name, "remove it for %q, or correct it: %s", clip(roles[0]), chooseRole(name, roles))}
 	}

@@ -28,6 +28,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, modelMessages()...)
 	cases = append(cases, corsMessages()...)
 	cases = append(cases, pathMessages()...)
+	cases = append(cases, prefillMessages()...)
 	cases = append(cases, vllmServiceMessages()...)
 
 	var b strings.Builder

@@ -40,6 +40,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 		refErrs = nil
 	}
 	errs = append(errs, refErrs...)
+	warnings = append(warnings, sideChannelWarnings(ms, old)...)
 	warnings = append(warnings, modelServingWarnings(ms, s)...)
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inPodTemplate, errs)...)
 	return errs, append(warnings, refWarnings...)
@@ -67,6 +68,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, templates []PodTemplate
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, path)...)
 		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), served{models: ref.Models, aliases: ref.Aliases}, ref.Paths, path)...)
 		errs = append(errs, validateCORS(ref.CORS, path.Child("cors"))...)
+		errs = append(errs, validatePrefillDecode(ms)...)
 		errs = append(errs, validateRefTarget(ms, path)...)
 		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))...)
 	}

@@ -1,0 +1,154 @@
+package validating
+
+import (
+	"regexp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+)
+
+var (
+	rulePrefillProtocol = newRule(Rule{
+		ID: "prefill-protocol", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.protocol",
+		Requirement: "prefillDecode must name the protocol of the engine",
+		Example:     "prefillDecode: {}",
+		Fix:         "use vLLM or SGLang",
+	})
+	rulePrefillRoles = newRule(Rule{
+		ID: "prefill-roles", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.{prefillRole,decodeRole}",
+		Requirement: "prefillRole and decodeRole, by default prefill and decode, must be two different roles",
+		Example:     "prefillRole: prefil",
+		Fix:         "use the names that the message lists",
+	})
+	rulePrefillFront = newRule(Rule{
+		ID: "prefill-front-role", Effect: Rejects, Field: "spec.gatewayRef.role",
+		Requirement: "with prefillDecode, the role that gets the traffic must be the decode role",
+		Example:     "role: prefill",
+		Fix:         "remove role",
+	})
+	rulePrefillMinPrompt = newRule(Rule{
+		ID: "prefill-min-prompt", Effect: Rejects, Field: "spec.gatewayRef.prefillDecode.minPromptBytes",
+		Requirement: "a decode server of SGLang cannot serve a prompt alone",
+		Example:     "minPromptBytes with protocol: SGLang",
+		Fix:         "remove minPromptBytes",
+	})
+	warnNoConnector = newRule(Rule{
+		ID: "prefill-connector", Effect: Warns, Field: "spec.template.roles.entryTemplate",
+		Requirement: "the arguments do not show that the engine hands requests over",
+		Example:     "prefillDecode with a vLLM without --kv-transfer-config",
+		Fix:         "add the flag that the message names",
+	})
+	warnBootstrapPort = newRule(Rule{
+		ID: "prefill-bootstrap-port", Effect: Warns, Field: "spec.template.roles.entryTemplate",
+		Requirement: "Gangway cannot read the bootstrap port of SGLang, and uses the default",
+		Example:     "--disaggregation-bootstrap-port=$(PORT)",
+		Fix:         "write the number in the flag, or in the annotation " + prefilldecode.AnnotationBootstrapPort,
+	})
+	warnNoSideChannel = newRule(Rule{
+		ID: "prefill-running-pods", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
+		Requirement: "only new Pods get " + prefilldecode.EnvSideChannelHost + ", and decode servers cannot read from a prefill Pod without it",
+		Example:     "prefillDecode is added to a model that runs with a connector",
+		Fix:         "first roll out the variable with the value of status.podIP",
+	})
+	warnDecodeAlone = newRule(Rule{
+		ID: "prefill-gateway", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
+		Requirement: "only Gangway's own data plane calls both roles, and this Gateway sends requests to the decode role alone",
+		Example:     "prefillDecode with a Gateway of Istio",
+		Fix:         "use Gangway's own Gateway and data plane, or a router in place of prefillDecode",
+	})
+)
+
+var prefillDecodePath = field.NewPath("spec", "gatewayRef", "prefillDecode")
+
+func validatePrefillDecode(ms *workloadv1alpha1.ModelServing) (errs field.ErrorList) {
+	ref, settings, path := ms.Spec.GatewayRef, prefilldecode.Of(ms), prefillDecodePath
+	if ref.PrefillDecode == nil {
+		return nil
+	}
+	if settings.Protocol == "" {
+		errs = append(errs, rulePrefillProtocol.required(path.Child("protocol"), "%s", rulePrefillProtocol.Fix))
+	}
+	if settings.Protocol == workloadv1alpha1.ProtocolSGLang && settings.MinPromptBytes > 0 {
+		errs = append(errs, rulePrefillMinPrompt.invalid(path.Child("minPromptBytes"), settings.MinPromptBytes, "%s", rulePrefillMinPrompt.Fix))
+	}
+	if ref.Role != "" && ref.Role != settings.DecodeRole {
+		errs = append(errs, rulePrefillFront.invalid(field.NewPath("spec", "gatewayRef", "role"), ref.Role, "remove it for %q", clip(settings.DecodeRole)))
+	}
+	roles := roleNames(ms)
+	for _, role := range [...]struct{ field, name string }{{"prefillRole", settings.PrefillRole}, {"decodeRole", settings.DecodeRole}} {
+		if len(roles) > 0 && !slices.Contains(roles, role.name) {
+			errs = append(errs, rulePrefillRoles.notFound(path.Child(role.field), role.name, "add that role, or set the field: %s", chooseRole(role.name, roles)))
+		}
+	}
+	if settings.PrefillRole == settings.DecodeRole {
+		errs = append(errs, rulePrefillRoles.invalid(path.Child("prefillRole"), settings.PrefillRole, "it is also the decode role: use another one, or remove prefillDecode"))
+	}
+	return errs
+}
+
+// A command can be a script for a shell, so flags are searched in its text. A file with flags may have any of them.
+var (
+	connectorFlag = regexp.MustCompile(`(^|\s)--kv[-_]transfer[-_]config($|[\s=.])`)
+	prefillMode   = regexp.MustCompile(`(^|\s)--disaggregation-mode[\s=\\"']+prefill\b`)
+	decodeMode    = regexp.MustCompile(`(^|\s)--disaggregation-mode[\s=\\"']+decode\b`)
+	configFlag    = regexp.MustCompile(`(^|\s)--config[\s=]`)
+)
+
+func mayHaveFlag(role *workloadv1alpha1.Role, flag *regexp.Regexp) bool {
+	return slices.ContainsFunc(role.EntryTemplate.Spec.Containers, func(c corev1.Container) bool {
+		command := commandOf(&c)
+		return flag.MatchString(command) || configFlag.MatchString(command)
+	})
+}
+
+func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (warnings []Warning) {
+	settings := prefilldecode.Of(ms)
+	if settings.Protocol == "" || len(validatePrefillDecode(ms)) > 0 {
+		return nil
+	}
+	if s.hasForeignDataPlane() {
+		warnings = append(warnings, warnDecodeAlone.warn(prefillDecodePath, "%s", warnDecodeAlone.Fix))
+	}
+	for i := range ms.Spec.Template.Roles {
+		role, path := &ms.Spec.Template.Roles[i], field.NewPath("spec", "template", "roles").Index(i).Child("entryTemplate")
+		needs := func(flag *regexp.Regexp, example string) {
+			if !mayHaveFlag(role, flag) {
+				warnings = append(warnings, warnNoConnector.warn(path, "add %s", example))
+			}
+		}
+		switch isVLLM := settings.Protocol == workloadv1alpha1.ProtocolVLLM; {
+		case role.Name == settings.PrefillRole && isVLLM:
+			needs(connectorFlag, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_producer"}`)
+		case role.Name == settings.DecodeRole && isVLLM:
+			needs(connectorFlag, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_consumer"}`)
+		case role.Name == settings.DecodeRole:
+			needs(decodeMode, "--disaggregation-mode=decode")
+		case role.Name == settings.PrefillRole:
+			needs(prefillMode, "--disaggregation-mode=prefill")
+			if port, unreadable := prefilldecode.BootstrapPort(&role.EntryTemplate); unreadable != "" {
+				warnings = append(warnings, warnBootstrapPort.warn(path, "that is %d, not %q: %s", port, clip(unreadable), warnBootstrapPort.Fix))
+			}
+		}
+	}
+	return warnings
+}
+
+// sideChannelWarnings warns if an update puts running prefill Pods to use whose hand-overs name localhost.
+func sideChannelWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
+	now, before := prefilldecode.Of(ms), prefilldecode.Of(old)
+	hadVariable := before.Protocol == workloadv1alpha1.ProtocolVLLM && (now.PrefillRole == before.PrefillRole || now.PrefillRole == before.DecodeRole)
+	running, _ := findRole(old, now.PrefillRole)
+	if now.Protocol != workloadv1alpha1.ProtocolVLLM || hadVariable || running == nil || !mayHaveFlag(running, connectorFlag) {
+		return nil
+	}
+	for i := range running.EntryTemplate.Spec.Containers {
+		if _, set := variable(&running.EntryTemplate.Spec.Containers[i], prefilldecode.EnvSideChannelHost); set {
+			return nil
+		}
+	}
+	return []Warning{warnNoSideChannel.warn(prefillDecodePath, "%s", warnNoSideChannel.Fix)}
+}
