@@ -93,9 +93,20 @@ type Backend struct {
 	Servers  []string `json:"servers,omitempty"`
 	// Draining servers get new requests only if there is no other.
 	Draining []string `json:"draining,omitempty"`
+	// PrefillDecode is set for a model with these roles. Then the Servers are those of decode.
+	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
 	// WakesOnRequest says that its model scales to zero.
 	WakesOnRequest bool     `json:"wakesOnRequest,omitempty"`
 	Problems       []string `json:"problems,omitempty"`
+}
+
+// PrefillDecode describes gatewayRef.prefillDecode.
+type PrefillDecode struct {
+	Protocol       string `json:"protocol"`
+	MinPromptBytes int    `json:"minPromptBytes,omitempty"`
+	// Prefill are the servers of that role, and Groups is the number of ServingGroups that have both roles.
+	Prefill []string `json:"prefill,omitempty"`
+	Groups  int      `json:"groups"`
 }
 
 // The states of a Node.
@@ -215,6 +226,21 @@ type Model struct {
 	// These are nil if nothing was measured.
 	TimeToFirstToken   *Latency `json:"timeToFirstToken,omitempty"`
 	TimePerOutputToken *Latency `json:"timePerOutputToken,omitempty"`
+	// Roles is nil unless the model had requests with gatewayRef.prefillDecode.
+	Roles *Roles `json:"roles,omitempty"`
+}
+
+// Roles is the traffic of the prefill and decode servers of a model.
+type Roles struct {
+	PrefillOpen int `json:"prefillOpen"`
+	DecodeOpen  int `json:"decodeOpen"`
+	// PrefillTime is that of a call. It is nil if nothing was measured.
+	PrefillTime *Latency `json:"prefillTime,omitempty"`
+	// RequestsPerSecond are those that reached decode. It computes the prompts of all but the transferred ones.
+	RequestsPerSecond    float64 `json:"requestsPerSecond"`
+	TransferredPerSecond float64 `json:"transferredPerSecond"`
+	NoHandOverPerSecond  float64 `json:"noHandOverPerSecond"`
+	NoPrefillPerSecond   float64 `json:"noPrefillPerSecond"`
 }
 
 // Latency is in seconds. P95 is estimated from the buckets of a histogram.

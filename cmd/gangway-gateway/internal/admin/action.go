@@ -73,8 +73,8 @@ func (e *explanation) act(route *routing.Route, source *ir.Route) {
 func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	e.Filters = describeFilters(source)
 	r := e.request
-	served, total := e.addBackends(source.Backends)
 	operation := inference.Of(r.Method, f.Path.Apply(r.path))
+	served, total := e.addBackends(source.Backends, &operation)
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
 		e.Operation = describeOperation(&operation)
 	}
@@ -120,7 +120,7 @@ func describeOperation(o *inference.Operation) string {
 const noteReserve = "fallback"
 
 // addBackends returns the weight of the backends that have servers, and that of all.
-func (e *explanation) addBackends(backends []ir.WeightedBackend) (served, total uint32) {
+func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *inference.Operation) (served, total uint32) {
 	for _, b := range backends {
 		share := adminapi.Share{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
 		if b.Backend == "" {
@@ -135,7 +135,11 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend) (served, total 
 		if b.Picker != nil {
 			share.Note = "the endpoint picker " + b.Picker.Backend + " selects the server"
 		}
-		if total += b.Weight; len(share.Problems) == 0 || len(share.Draining) > 0 {
+		serves := len(share.Problems) == 0 || len(share.Draining) > 0
+		if share.PrefillDecode != nil && len(share.Servers) > 0 {
+			share.Note, serves = describeCalls(share.PrefillDecode, operation)
+		}
+		if total += b.Weight; serves {
 			served += b.Weight
 		}
 		e.Backends = append(e.Backends, share)

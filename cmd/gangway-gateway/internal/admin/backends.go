@@ -26,6 +26,9 @@ func (g *gateway) addBackends() {
 				b.Servers = append(b.Servers, address)
 			}
 		}
+		if s := source.Balancing; s != nil && s.PrefillDecode != nil {
+			setRoles(&b, s.PrefillDecode)
+		}
 		if config := providers[source.Filter]; config != nil {
 			g.providers[b.Name] = config
 			// The path and the query can have a credential.
@@ -36,6 +39,8 @@ func (g *gateway) addBackends() {
 		b.WakesOnRequest = source.ScaleToZero.Model != ""
 		if len(b.Servers) == 0 && !b.WakesOnRequest {
 			b.Problems = []string{"no server is ready"}
+		} else if len(b.Servers) > 0 && b.PrefillDecode != nil && b.PrefillDecode.Groups == 0 {
+			b.Problems = []string{"no prefill server is ready"}
 		}
 		g.backends[b.Name] = b
 	}

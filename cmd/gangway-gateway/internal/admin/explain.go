@@ -159,7 +159,7 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 		}
 	}
 	e.Result = "the connection is forwarded without a look at the request"
-	if served, _ := e.addBackends(backends); served == 0 {
+	if served, _ := e.addBackends(backends, nil); served == 0 {
 		e.Result = "the connection is closed: the listener has no certificate, no route for the host, or no server"
 	}
 }

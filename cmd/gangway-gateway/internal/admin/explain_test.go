@@ -5,6 +5,7 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
+	"os"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -44,6 +45,32 @@ func TestExplainModels(t *testing.T) {
 		"llm/tokenize&model=down",
 		"llm/v1/messages&model=down",
 	)
+}
+
+func TestExplainPrefillAndDecode(t *testing.T) {
+	text, err := os.ReadFile(translations + "prefill-and-decode.in.yaml")
+	must(t, err)
+	noPrefill := []string{"serving: prefill", "other: label"}
+	for _, tc := range []struct {
+		changes       []string
+		request, want string
+	}{
+		{nil, "POST&url=llm/v1/completions", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill, then decode of its group; decode alone for a prompt of less than 1024 bytes"},
+		{nil, "POST&url=llm/tokenize", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode alone, because the operation does not generate"},
+		{nil, "POST&url=llm/generate", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] decode alone, because the engine has no hand-over for the operation"},
+		{noPrefill, "POST&url=llm/v1/messages", "0 [] [10.0.0.2:8000] [no prefill server is ready] decode alone"},
+		{[]string{"vLLM", "SGLang"}, "POST&url=llm/v1/responses", "0 [10.0.0.1:8100] [10.0.0.2:8000] [] prefill and decode of one group at once"},
+		{append(noPrefill, "vLLM", "SGLang"), "POST&url=llm/v1/completions", "503 [] [10.0.0.2:8000] [no prefill server is ready] decode cannot serve alone with SGLang"},
+		{[]string{`serving: "true"`, "other: label"}, "POST&url=llm/v1/completions", "0 [] [] [] the request wakes the model, and waits for it"},
+	} {
+		file := filepath.Join(t.TempDir(), "objects.yaml")
+		must(t, os.WriteFile(file, []byte(strings.NewReplacer(tc.changes...).Replace(string(text))), 0o600))
+		e := get[adminapi.Explanation](t, newServer(t, Options{}, file), "/v1/explain?method="+tc.request).Items[0]
+		b := e.Backends[0]
+		if got := fmt.Sprintf("%d %v %v %v %s", e.Status, b.PrefillDecode.Prefill, b.Servers, b.Problems, b.Note); got != tc.want {
+			t.Errorf("%v, %s:\n got %s\nwant %s", tc.changes, tc.request, got, tc.want)
+		}
+	}
 }
 
 func TestExplainPreflights(t *testing.T) {

@@ -65,6 +65,7 @@ var public = sets.New(strings.Fields(`
 	Endpoints.Backend Endpoint.Address Secret.Name
 	Filter.Name Filter.Policy FilterRef.Name FilterRef.Policy Route.Closed Backend.Filter
 	Settings.Type Settings.HashKey Settings.HashHeader Session.Name Settings.Model
+	PrefillDecode.Protocol Server.Address Server.Role Server.Group Server.Revision
 `)...)
 
 // credential matches the names of headers and query parameters by which routes check a credential.

@@ -25,6 +25,9 @@ const (
 	openRequests = "gangway_proxy_model_open_requests"
 	waiting      = "gangway_proxy_model_waiting_requests"
 	checks       = "gangway_proxy_upstream_generate_check"
+	roleOpen     = "gangway_proxy_role_open_requests"
+	roleDuration = "gangway_proxy_role_request_duration_seconds"
+	outcomes     = "gangway_proxy_prefill_decode_requests_total"
 )
 
 const maxBytes = 32 << 20
@@ -38,8 +41,8 @@ var (
 	scrapes = make(chan struct{}, 8)
 )
 
-// series names a time series. kind is the type of its tokens or errors.
-type series struct{ metric, model, route, kind string }
+// series names a time series. kind is the type of its tokens or errors, or its outcome.
+type series struct{ metric, model, route, role, kind string }
 
 // sample has the metrics of models of one data plane at one time.
 type sample struct {
@@ -112,7 +115,9 @@ func seriesOf(metric string, m *dto.Metric) series {
 			name.model = l.GetValue()
 		case "route":
 			name.route = l.GetValue()
-		case "gen_ai_token_type", "error_type":
+		case "role":
+			name.role = l.GetValue()
+		case "gen_ai_token_type", "error_type", "outcome":
 			name.kind = l.GetValue()
 		}
 	}
@@ -121,7 +126,7 @@ func seriesOf(metric string, m *dto.Metric) series {
 
 func valueOf(m *dto.Metric) histogram {
 	source := m.GetHistogram()
-	h := histogram{count: float64(source.GetSampleCount()), sum: source.GetSampleSum() + m.GetGauge().GetValue(), buckets: map[float64]float64{}}
+	h := histogram{count: float64(source.GetSampleCount()), sum: source.GetSampleSum() + m.GetGauge().GetValue() + m.GetCounter().GetValue(), buckets: map[float64]float64{}}
 	for _, b := range source.GetBucket() {
 		if !math.IsInf(b.GetUpperBound(), 0) {
 			h.buckets[b.GetUpperBound()] = float64(b.GetCumulativeCount())

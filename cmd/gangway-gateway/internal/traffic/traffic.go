@@ -2,6 +2,7 @@
 package traffic
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -10,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 // Sum adds up the rates of several data planes. It is safe for concurrent use.
@@ -46,7 +48,7 @@ func (s *Sum) add(first, last sample) {
 	s.checks = append(s.checks, last.checks...)
 	for name, value := range last.series {
 		factor := 1.0
-		if name.metric != openRequests && name.metric != waiting {
+		if name.metric != openRequests && name.metric != waiting && name.metric != roleOpen {
 			factor /= last.time.Sub(first.time).Seconds()
 			// After a restart, it counts from 0.
 			if before := first.series[name]; before.count <= value.count && before.sum <= value.sum {
@@ -70,7 +72,7 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 		if byModel[name.model] == nil {
 			byModel[name.model] = map[[2]string]histogram{}
 		}
-		for _, key := range [][2]string{{name.metric, name.kind}, {name.metric, all}} {
+		for _, key := range [][2]string{{name.metric, cmp.Or(name.role, name.kind)}, {name.metric, all}} {
 			byModel[name.model][key] = byModel[name.model][key].plus(value, 1)
 		}
 	}
@@ -88,6 +90,17 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 			TimeToFirstToken:      of(firstToken, all).latency(),
 			TimePerOutputToken:    of(perToken, all).latency(),
 		})
+		// A data plane keeps the series of a model whose roles are gone.
+		if of(roleOpen, all).sum+of(outcomes, all).sum > 0 {
+			models[len(models)-1].Roles = &adminapi.Roles{
+				PrefillOpen: int(of(roleOpen, balancing.Prefill).sum), DecodeOpen: int(of(roleOpen, balancing.Decode).sum),
+				PrefillTime:          of(roleDuration, balancing.Prefill).latency(),
+				RequestsPerSecond:    of(outcomes, all).sum,
+				TransferredPerSecond: of(outcomes, "transferred").sum,
+				NoHandOverPerSecond:  of(outcomes, "no_hand_over").sum,
+				NoPrefillPerSecond:   of(outcomes, "no_prefill").sum,
+			}
+		}
 	}
 	return models
 }
@@ -106,7 +119,7 @@ func (s *Sum) Checks(namespace string) []adminapi.Check {
 	return slices.Compact(checks)
 }
 
-// histogram has cumulative counts by their finite upper bounds. A gauge has only a sum.
+// histogram has cumulative counts by their finite upper bounds. A gauge or counter has only a sum.
 type histogram struct {
 	count, sum float64
 	buckets    map[float64]float64

@@ -63,6 +63,38 @@ func TestRatesOfDataPlanesAddUp(t *testing.T) {
 	}
 }
 
+func TestRolesOfAModel(t *testing.T) {
+	after := func(seconds int) sample {
+		text := fmt.Sprintf("# TYPE %s gauge\n# TYPE %s histogram\n# TYPE %s counter\n", roleOpen, roleDuration, outcomes)
+		add := func(name, labels string, value int) {
+			text += fmt.Sprintf("%s{model=\"ai/qwen\",%s} %d\n", name, labels, value)
+		}
+		add(roleOpen, `role="prefill"`, 2)
+		add(roleOpen, `role="decode"`, 9)
+		for labels, each := range map[string]int{`role="prefill",error_type=""`: 1, `role="prefill",error_type="5xx"`: 3, `role="decode",error_type=""`: 20} {
+			add(roleDuration+"_count", labels, seconds)
+			add(roleDuration+"_sum", labels, each*seconds)
+		}
+		for outcome, rate := range map[string]int{"transferred": 4, "no_hand_over": 3, "no_prefill": 2, "short_prompt": 1} {
+			add(outcomes, fmt.Sprintf("outcome=%q", outcome), rate*seconds)
+		}
+		s, err := decode(strings.NewReader(text), time.Unix(int64(seconds), 0))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	sum := &Sum{}
+	sum.add(after(10), after(15))
+	want := &adminapi.Roles{
+		PrefillOpen: 2, DecodeOpen: 9, PrefillTime: &adminapi.Latency{Mean: 2},
+		RequestsPerSecond: 10, TransferredPerSecond: 4, NoHandOverPerSecond: 3, NoPrefillPerSecond: 2,
+	}
+	if diff := cmp.Diff(want, sum.Models("")[0].Roles, cmpopts.EquateApprox(1e-9, 0)); diff != "" {
+		t.Error(diff)
+	}
+}
+
 func TestIdleModelHasNoLatency(t *testing.T) {
 	sum := &Sum{}
 	sum.add(sampleOf(t, 0, "a/chat", 7), sampleOf(t, 3, "a/chat", 7))

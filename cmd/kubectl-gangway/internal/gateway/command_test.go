@@ -44,12 +44,15 @@ var responses = map[string]any{
 		Gateway: "ai/llm", Listener: &adminapi.Listener{Name: "http", Protocol: "HTTP", Port: 80}, Host: "a",
 		Route:    &adminapi.Match{Kind: "HTTPRoute", Name: "ai/a", Conditions: []string{"path prefix /v1"}},
 		Policies: []adminapi.Policy{{Kind: "TokenPolicy", Name: "ai/keys", Targets: []string{"Gateway/ai/llm"}}},
-		Backends: []adminapi.Share{{Backend: adminapi.Backend{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}}},
-		Status:   503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
+		Backends: []adminapi.Share{{Backend: adminapi.Backend{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}}, {Backend: adminapi.Backend{
+			Name: "Service/ai/b/80", Servers: []string{"10.0.0.2:80"}, PrefillDecode: &adminapi.PrefillDecode{Prefill: []string{"10.0.0.1:80"}},
+		}}},
+		Status: 503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
 	}),
 	"/v1/top?window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Problems: []string{"b is missing"}, Models: []adminapi.Model{{Name: "ai/idle"}, {
 		Name: "ai/qwen", Open: 12, RequestsPerSecond: 4, ErrorsPerSecond: 0.2, InputTokensPerSecond: 8000, CachedTokensPerSecond: 6000, OutputTokensPerSecond: 900,
 		TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125},
+		Roles: &adminapi.Roles{PrefillOpen: 2, DecodeOpen: 10, PrefillTime: &adminapi.Latency{Mean: 0.18}, RequestsPerSecond: 4, TransferredPerSecond: 3, NoHandOverPerSecond: 1},
 	}}}),
 }
 

@@ -124,8 +124,14 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 			text += " (" + b.Note + ")"
 		}
 		line("Backend:", text, b.Problems...)
+		servers := "Servers:"
+		if roles := b.PrefillDecode; roles != nil {
+			if servers = "Decode:"; len(roles.Prefill) > 0 {
+				line("Prefill:", cli.Shorten(roles.Prefill, 8))
+			}
+		}
 		if len(b.Servers) > 0 {
-			line("Servers:", cli.Shorten(b.Servers, 8))
+			line(servers, cli.Shorten(b.Servers, 8))
 		}
 		if len(b.Draining) > 0 {
 			line("Draining:", cli.Shorten(b.Draining, 8))

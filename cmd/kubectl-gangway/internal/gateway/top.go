@@ -83,6 +83,26 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		fmt.Fprintln(o.ErrOut, "No data plane reports requests to a model.")
 	}
 	table.Write(o.Out, 0)
+	printRoles(o, gateways)
+}
+
+// printRoles prints a second table for the models with prefill and decode.
+func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
+	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "PREFILL OPEN", "DECODE OPEN", "PREFILL TIME", "TRANSFERRED", "NO HAND-OVER", "NO PREFILL")}
+	for _, g := range gateways {
+		for _, m := range g.Models {
+			if r := m.Roles; r != nil {
+				mean, _ := latency(r.PrefillTime)
+				share := func(part float64) string { return percent(part, r.RequestsPerSecond) }
+				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
+					share(r.TransferredPerSecond), share(r.NoHandOverPerSecond), share(r.NoPrefillPerSecond))...)
+			}
+		}
+	}
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out)
+		table.Write(o.Out, 0)
+	}
 }
 
 var checkResults = map[string]string{

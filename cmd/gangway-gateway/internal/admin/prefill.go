@@ -1,0 +1,52 @@
+package admin
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// setRoles gives a backend the servers that data planes use for prefill and decode, in the place of its endpoints.
+func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
+	b.Servers, b.Draining = nil, nil
+	b.PrefillDecode = &adminapi.PrefillDecode{Protocol: settings.Protocol, MinPromptBytes: settings.MinPromptBytes}
+	groups := sets.New[string]()
+	for _, s := range settings.Servers {
+		if s.Role == balancing.Prefill {
+			groups.Insert(s.Group)
+		}
+		switch {
+		case s.Draining:
+			b.Draining = append(b.Draining, s.Address)
+		case s.Role == balancing.Prefill:
+			b.PrefillDecode.Prefill = append(b.PrefillDecode.Prefill, s.Address)
+		default:
+			b.Servers = append(b.Servers, s.Address)
+		}
+	}
+	b.PrefillDecode.Groups = groups.Len()
+}
+
+// describeCalls says which roles of a backend get an operation. It is not served if the data plane refuses it.
+func describeCalls(roles *adminapi.PrefillDecode, operation *inference.Operation) (text string, served bool) {
+	switch isSGLang := roles.Protocol == balancing.SGLang; {
+	case operation.Work != inference.Generates:
+		return "decode alone, because the operation does not generate", true
+	case isSGLang && operation.Prompt == nil, !isSGLang && !operation.HandsOver:
+		return "decode alone, because the engine has no hand-over for the operation", true
+	case roles.Groups == 0 && isSGLang:
+		return "decode cannot serve alone with SGLang", false
+	case roles.Groups == 0:
+		return "decode alone", true
+	case isSGLang:
+		return "prefill and decode of one group at once", true
+	case roles.MinPromptBytes > 0:
+		return fmt.Sprintf("prefill, then decode of its group; decode alone for a prompt of less than %d bytes", roles.MinPromptBytes), true
+	default:
+		return "prefill, then decode of its group", true
+	}
+}
