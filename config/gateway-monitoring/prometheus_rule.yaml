@@ -95,6 +95,17 @@ spec:
       annotations:
         summary: The servers of {{ $labels.backend }} refuse their health check with status {{ $labels.code }}
         description: An engine that hangs would not be found.
+    - alert: GangwayGatewayNoHandOver
+      # Single answers have none for good reasons, such as an end at the first token.
+      expr: |
+        sum by (namespace, gateway, model) (rate(gangway_proxy_prefill_decode_requests_total{outcome="no_hand_over"}[5m]))
+        / sum by (namespace, gateway, model) (rate(gangway_proxy_prefill_decode_requests_total{outcome=~"no_hand_over|transferred"}[5m])) > 0.1
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: "{{ $value | humanizePercentage }} of the prefill answers of model {{ $labels.model }} have no hand-over"
+        description: The decode servers compute these prompts again.
     - alert: GangwayGatewayNearConnectionLimit
       expr: max by (namespace, gateway) (gangway_proxy_client_connections / gangway_proxy_client_connections_limit) > 0.8
       for: 10m

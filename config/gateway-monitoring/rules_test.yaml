@@ -129,6 +129,20 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayEngineCheckRefused",alertstate="firing",severity="warning",namespace="ai",gateway="llm",backend="b",code="401"}', value: 1}
 
+- name: GangwayGatewayNoHandOver
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_prefill_decode_requests_total{namespace="ai",gateway="llm",model="ai/wrong",outcome="no_hand_over"}', values: "0+2x30"}
+  - {series: 'gangway_proxy_prefill_decode_requests_total{namespace="ai",gateway="llm",model="ai/wrong",outcome="transferred"}', values: "0+8x30"}
+  - {series: 'gangway_proxy_prefill_decode_requests_total{namespace="ai",gateway="llm",model="ai/wrong",outcome="short_prompt"}', values: "0+90x30"}
+  - {series: 'gangway_proxy_prefill_decode_requests_total{namespace="ai",gateway="llm",model="ai/right",outcome="no_hand_over"}', values: "0+1x30"}
+  - {series: 'gangway_proxy_prefill_decode_requests_total{namespace="ai",gateway="llm",model="ai/right",outcome="transferred"}', values: "0+99x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayGatewayNoHandOver"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayGatewayNoHandOver",alertstate="firing",severity="warning",namespace="ai",gateway="llm",model="ai/wrong"}', value: 1}
+
 - name: GangwayGatewayNearConnectionLimit
   interval: 1m
   input_series:
