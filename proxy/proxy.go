@@ -11,6 +11,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
@@ -21,6 +23,7 @@ import (
 
 // Proxy has a server for each Listener.
 type Proxy struct {
+	counted
 	options   Options
 	limits    *limits
 	pickers   *picker.Clients
@@ -45,6 +48,9 @@ type Proxy struct {
 	// latest has the backends in force, also for the servers of listeners that were removed.
 	latest atomic.Pointer[config]
 }
+
+// counted lets the program report the load.
+type counted = hidden.Field[*load.Counts]
 
 // socket is an open address.
 type socket interface {
@@ -73,13 +79,15 @@ func New(o Options) *Proxy {
 	}
 	o = o.WithDefaults()
 	l, ofClusters := newLimits(&o), upstream.NewMetrics(o.Registry)
-	l.load = ofClusters.Load
-	return &Proxy{
+	l.load = hidden.Of(ofClusters)
+	p := &Proxy{
 		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
 		metrics: newMetrics(o.Registry, l), upstream: ofClusters, tokenPolicies: newTokenPolicies(&o),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
 		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(),
 	}
+	hidden.Set(p, l.load)
+	return p
 }
 
 // Apply replaces the configuration. If it returns an error, the last one remains in force. Open requests and

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -19,6 +20,9 @@ import (
 	"github.com/gangway-serving/gangway/gateway/status"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
 // addComponents adds everything that the manager runs.
@@ -42,6 +46,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the status: %w", err)
 	}
+	loads := hidden.Of(writer)
 	api, err := adminserver.SetupWithManager(mgr, adminOptions(o, gate, certificates), metrics.Registry)
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)
@@ -53,13 +58,19 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		SettleMax:   o.SettleMax.Duration,
 		Store:       configurations,
 		OnResult:    writer.Publish,
-		OnPublish:   api.Publish,
+		OnPublish: func(r *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
+			loads.Publish(r, result)
+			api.Publish(r, result, published)
+		},
 	}, metrics.Registry)
 	if err != nil {
 		return fmt.Errorf("set up the source: %w", err)
 	}
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}
-	server.Observer = dataPlanes
+	server.Observer = struct {
+		discovery.Observer
+		exchange.Advisor
+	}{dataPlanes, loads}
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("add the xDS server: %w", err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
@@ -66,6 +67,7 @@ func runProxy(ctx context.Context, o options) error {
 		logger.Info("Stops when the open requests are complete", "timeout", o.drainTimeout.String())
 		p.Close()
 	}()
+	go hidden.Of(p).Report(connected, connection, o.node, logger)
 	client.Run(connected)
 	logger.Info("Stopped")
 	return nil

@@ -10,6 +10,7 @@ import (
 	"google.golang.org/grpc/keepalive"
 
 	"github.com/gangway-serving/gangway/gateway/xds/report"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
 // GRPC returns a gRPC server for ADS and for reports. The configuration must verify the certificates of clients. Without one, only
@@ -31,5 +32,6 @@ func (s *Server) GRPC(config *tls.Config) *grpc.Server {
 	server := grpc.NewServer(options...)
 	discoveryv3.RegisterAggregatedDiscoveryServiceServer(server, s)
 	report.Register(server, s.handleReports)
+	exchange.Register(server, s.handleLoad)
 	return server
 }

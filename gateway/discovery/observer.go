@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+
+	"github.com/gangway-serving/gangway/internal/hidden"
 )
 
 // maxReason is the maximum length of an error in a Report. The API server limits the conditions that contain it.
@@ -24,6 +26,7 @@ type Report struct {
 	Healthy *bool `json:"healthy,omitempty"`
 	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
 	Demand map[string]string `json:"demand,omitempty"`
+	load
 }
 
 // Observer gets the state of all connected data planes. Its methods must return at once.
@@ -43,6 +46,7 @@ func (d *dataPlane) observe(change func()) {
 		return
 	}
 	r := Report{Node: d.node, Version: d.inForce, Errors: maps.Clone(d.refusals)}
+	hidden.Set(&r, d.load)
 	if d.own != nil {
 		r.Healthy, r.Demand = &d.own.Healthy, d.own.Demand
 		var listeners []string

@@ -20,26 +20,28 @@ func (s *Server) handleReports(stream report.Server) error {
 	if s.stopped.Err() != nil {
 		return s.refuse("", context.Cause(s.stopped))
 	}
-	ended := make(chan error, 1)
-	go func() {
+	return s.untilStopped(func() error {
 		for {
 			m, err := stream.Recv()
 			if errors.Is(err, io.EOF) {
-				ended <- stream.SendAndClose(&emptypb.Empty{})
-				return
+				return stream.SendAndClose(&emptypb.Empty{})
 			}
 			if err == nil {
 				err = s.handleReport(stream.Context(), m)
 			} else if end := disconnected(err); end.reason == clientDisconnect {
-				ended <- end
-				return
+				return end
 			}
 			if err != nil {
-				ended <- s.refuse(m.GetNode().GetId(), err)
-				return
+				return s.refuse(m.GetNode().GetId(), err)
 			}
 		}
-	}()
+	})
+}
+
+// untilStopped returns the result of a function that reads a stream, or earlier if the Server stops.
+func (s *Server) untilStopped(read func() error) error {
+	ended := make(chan error, 1)
+	go func() { ended <- read() }()
 	select {
 	case err := <-ended:
 		return err
@@ -58,19 +60,27 @@ func (s *Server) refuse(node string, err error) error {
 }
 
 func (s *Server) handleReport(ctx context.Context, m *statusv3.ClientConfig) error {
-	if _, err := identify(ctx, m.GetNode().GetId()); err != nil {
+	d, err := s.reporter(ctx, m.GetNode().GetId())
+	if err != nil {
 		return err
 	}
 	r, err := report.Decode(m)
 	if err != nil {
 		return invalid("%s", err)
 	}
-	s.mu.Lock()
-	d := s.nodes[r.Node]
-	s.mu.Unlock()
-	if d == nil {
-		return &termination{unknownNode, codes.FailedPrecondition, "node " + r.Node + " has no ADS stream to this replica; open one first"}
-	}
 	d.observe(func() { d.own = r })
 	return nil
+}
+
+// reporter returns the data plane with a name, if the client may report for it.
+func (s *Server) reporter(ctx context.Context, node string) (*dataPlane, error) {
+	if _, err := identify(ctx, node); err != nil {
+		return nil, err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if d := s.nodes[node]; d != nil {
+		return d, nil
+	}
+	return nil, &termination{unknownNode, codes.FailedPrecondition, "node " + node + " has no ADS stream to this replica; open one first"}
 }

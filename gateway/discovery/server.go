@@ -15,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/xds/report"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 const (
@@ -119,10 +120,12 @@ type dataPlane struct {
 	published time.Time
 
 	// These are what the Observer gets, see observe.
-	inForce  string
-	refusals map[string]string
-	own      *report.Report
-	observed Report
+	inForce    string
+	refusals   map[string]string
+	own        *report.Report
+	load       demand.Stored
+	loadExpiry *time.Timer
+	observed   Report
 }
 
 // run always returns an error, which says why the stream ended.

@@ -11,6 +11,8 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 const (
@@ -20,13 +22,22 @@ const (
 	staleAfter = 300 * time.Second
 )
 
+// stored is the value of the Annotation.
+type stored struct {
+	discovery.Report
+	demand.Stored
+}
+
 // Read returns the Report of a Lease, and the time until which it is used. Zero: there is no such limit, because the data
 // plane is connected.
 func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
-	r := &discovery.Report{Node: lease.Namespace + "/" + lease.Labels[gatewayv1.GatewayNameLabelKey] + "/" + lease.Name}
-	if err := json.Unmarshal([]byte(lease.Annotations[Annotation]), r); err != nil {
+	s := &stored{}
+	if err := json.Unmarshal([]byte(lease.Annotations[Annotation]), s); err != nil {
 		return nil, time.Time{}, fmt.Errorf("annotation %s of Lease %s/%s: %w", Annotation, lease.Namespace, lease.Name, err)
 	}
+	r := &s.Report
+	r.Node = lease.Namespace + "/" + lease.Labels[gatewayv1.GatewayNameLabelKey] + "/" + lease.Name
+	hidden.Set(r, s.Stored)
 	if ptr.Deref(lease.Spec.HolderIdentity, "") != "" || lease.Spec.RenewTime == nil {
 		return r, time.Time{}, nil
 	}
@@ -45,7 +56,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	default:
 		holder = ""
 	}
-	last := discovery.Report{}
+	last := stored{}
 	if text := lease.Annotations[Annotation]; text != "" {
 		// An invalid annotation is replaced.
 		_ = json.Unmarshal([]byte(text), &last)
@@ -54,7 +65,9 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		// The data plane has what it had on the connection before.
 		r.Version = last.Version
 	}
-	text, err := json.Marshal(r)
+	load := hidden.Of(&r)
+	load.CanReport = load.CanReport || last.CanReport
+	text, err := json.Marshal(stored{r, load})
 	if err != nil {
 		return err
 	}

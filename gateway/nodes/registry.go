@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"reflect"
 	"strings"
 	"sync"
 	"time"
@@ -35,6 +36,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/hidden"
 )
 
 const writers = 4
@@ -111,7 +113,8 @@ func (r *Registry) Report(report discovery.Report) {
 	r.change(report.Node, func(n *node) {
 		refused := len(report.Errors) > 0 && !maps.Equal(report.Errors, n.Errors)
 		unhealthy := !ptr.Deref(report.Healthy, true) && ptr.Deref(n.Healthy, true)
-		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || !maps.Equal(report.Demand, n.Demand)
+		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(hidden.Of(&report), hidden.Of(n))
+		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || otherDemand
 	})
 }
 

@@ -36,13 +36,14 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 			WatchesMetadata(&apiextensionsv1.CustomResourceDefinition{}, handler.EnqueueRequestsFromMapFunc(w.classesOfCRD)).
 			Complete(reconcile.Func(w.reconcileClass)),
 		newController(scope.GatewayStatus, "Gateway", &gatewayv1.Gateway{}).WatchesRawSource(&w.gateways).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofDataPlane)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofDataPlane, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Service{}, ofDataPlane)).
 			Complete(reconcile.Func(w.reconcileGateway)),
 		newController(scope.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.sleepers).
-			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
-			Complete(reconcile.Func(w.reconcileIdle)),
+			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
+			Complete(reconcile.Func(w.reconcileModel)),
 	}
 	for _, kind := range w.shared {
 		s := scope.PolicyStatus

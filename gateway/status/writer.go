@@ -27,9 +27,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/gateway/internal/fleet"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -47,6 +50,8 @@ type Options struct {
 
 // Writer writes the last published translation.
 type Writer struct {
+	viewer
+	loads   *fleet.View
 	options Options
 	client  client.Client
 	live    client.Reader
@@ -110,13 +115,20 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create the cache of data planes: %w", err)
 	}
-	if err := mgr.Add(dataPlanes); err != nil {
+	if err := mgr.Add(onAllReplicas{dataPlanes.Start}); err != nil {
 		return nil, err
 	}
 	w := &Writer{
 		options: o, client: mgr.GetClient(), live: mgr.GetAPIReader(), dataPlanes: dataPlanes, shared: sharedKinds(), checked: lru.New(maxChecked),
 		counting: map[types.NamespacedName]*counting{}, infrastructure: map[types.NamespacedName]infrastructure{},
 	}
+	var replicas client.Reader
+	if o.ReplicasArePods {
+		replicas = w.live
+	}
+	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.sleepers.add(models.RouteOf(model)) })
+	hidden.Set(w, w.loads)
+	w.sleepers.planes = &w.loads.Planes
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}

@@ -104,7 +104,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 	}
 	if m != nil {
-		m.Load.Prune()
+		m.requests().Prune()
 		m.clusters.Store(new(slices.Collect(maps.Values(all))))
 	}
 	return clusters
@@ -150,7 +150,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 
 // newVersion gives the servers their states, from last as far as that can be.
 func newVersion(settings *routing.Cluster, role string, servers []server, last *Cluster, m *Metrics) *Cluster {
-	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.counts().Of(settings.Name)}
+	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.requests().Of(settings.Name)}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time

@@ -6,6 +6,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
@@ -18,7 +19,7 @@ type Metrics struct {
 }
 
 // counted has the requests of the Clusters.
-type counted = load.Counted
+type counted = hidden.Field[*load.Counts]
 
 // NewMetrics returns Metrics, and registers them if registry is not nil.
 func NewMetrics(registry prometheus.Registerer) *Metrics {
@@ -30,7 +31,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		ejections:          counter("upstream_ejections_total", "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row."),
 		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
 	}
-	m.Load = &load.Counts{}
+	hidden.Set(m, &load.Counts{})
 	m.clusters.Store(new([]*Cluster))
 	if registry != nil {
 		registry.MustRegister(checkCollector{m})
@@ -46,10 +47,10 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	return m
 }
 
-// counts also works without Metrics.
-func (m *Metrics) counts() *load.Counts {
+// requests also works without Metrics.
+func (m *Metrics) requests() *load.Counts {
 	if m == nil {
 		return &load.Counts{}
 	}
-	return m.Load
+	return hidden.Of(m)
 }

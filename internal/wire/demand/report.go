@@ -50,6 +50,14 @@ func (l *Load) IsZero() bool {
 // Report is the load of a data plane, without what is zero. It sends it by backend, and its Lease has it by model.
 type Report map[string]Load
 
+// Stored is what the Lease of a data plane has.
+type Stored struct {
+	// ByModel is nil unless the data plane has reported lately.
+	ByModel Report `json:"load,omitzero"`
+	// CanReport says that it has ever done so. Envoy and releases before 0.3.0 never do.
+	CanReport bool `json:"reportsLoad,omitempty"`
+}
+
 // Advice is the answer to a Report, by backend.
 type Advice map[string]BackendAdvice
 

@@ -3,6 +3,7 @@ package demand
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 )
 
@@ -10,9 +11,12 @@ import (
 type Plane struct {
 	// Name is NAMESPACE/POD.
 	Name string
-	// Report is by model. It is nil if it is missing or old, and then Missing says why, as in "is not connected".
-	Report  Report
+	// Report is by model.
+	Report Report
+	// Missing says why the Report is nil or may be old, as in "is not connected". Then only its requests count.
 	Missing string
+	// CanReport is as in Stored.
+	CanReport bool
 }
 
 // Total is the load of a model in all data planes. Its Draining has a zero, and its Hung a Pod, only if all of them say so.
@@ -37,14 +41,20 @@ func Sum(planes []Plane, model string) Total {
 	var missing string
 	loads := make([]Load, len(planes))
 	for i, p := range planes {
-		if loads[i] = p.Report[model]; p.Report == nil {
+		if loads[i] = p.Report[model]; p.Missing != "" {
 			missing = cmp.Or(missing, "data plane "+p.Name+" "+p.Missing)
 		}
 	}
 	total := Total{Load: Add(loads), Missing: missing}
-	total.Hung = slices.DeleteFunc(total.Hung, func(pod string) bool {
-		return slices.ContainsFunc(loads, func(l Load) bool { return !slices.Contains(l.Hung, pod) })
-	})
+	if missing != "" {
+		maps.DeleteFunc(total.Draining, func(_ string, n int) bool { return n == 0 })
+	}
+	total.Hung = nil
+	for _, pod := range loads[0].Hung {
+		if missing == "" && !slices.ContainsFunc(loads, func(l Load) bool { return !slices.Contains(l.Hung, pod) }) {
+			total.Hung = append(total.Hung, pod)
+		}
+	}
 	return total
 }
 

@@ -35,10 +35,9 @@ type Report struct {
 	Hung []string `json:"hung,omitempty"`
 	// Missing names a data plane that does not report, so that no drain can be confirmed. It is set only during one.
 	Missing string `json:"missing,omitempty"`
-	// MissingSince is set with Missing.
+	// MissingSince is set with Missing if a report may still come. An older release never sends one.
 	MissingSince time.Time `json:"missingSince,omitzero"`
-	// Time is set during a drain. Until all have ended it is renewed after Renewal, so that an old Report can be told from a
-	// long request.
+	// Time is set while a Pod has requests or hangs. It is renewed after Renewal, so that an old Report can be recognized.
 	Time time.Time `json:"time,omitzero"`
 }
 

@@ -27,7 +27,6 @@ type Backend struct {
 	// draining is as in demand.BackendAdvice.
 	draining map[string][]string
 	drains   map[string]*drain
-	onShare  func()
 }
 
 // Open counts a request at a server, until Close is called with the same arguments.
@@ -104,22 +103,11 @@ func (b *Backend) Share(role demand.Role, slots int) int {
 	return demand.Share(slots, b.others.Load()[role])
 }
 
-// OnShare sets the function that is called after the result of Share may have changed.
-func (b *Backend) OnShare(f func()) {
+func (b *Backend) advise(a demand.BackendAdvice) {
+	b.others.Store(&a.Others)
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	b.onShare = f
-}
-
-func (b *Backend) advise(a demand.BackendAdvice) {
-	last := b.others.Swap(&a.Others)
-	b.mu.Lock()
 	b.draining = a.Draining
-	notify := b.onShare
-	b.mu.Unlock()
-	if notify != nil && !slices.EqualFunc(last[:], a.Others[:], slices.Equal) {
-		notify()
-	}
 }
 
 // sample returns the load since the last call.

@@ -9,9 +9,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Counted carries Counts between the released packages of the data plane.
-type Counted struct{ Load *Counts }
-
 // Counts has a Backend for each cluster. The zero value is ready for use.
 type Counts struct {
 	mu       sync.Mutex

@@ -1,0 +1,75 @@
+package discovery
+
+import (
+	"context"
+	"errors"
+	"io"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+)
+
+// loadLifetime is how long the load of a data plane counts without a further report. A frozen one keeps its connection.
+const loadLifetime = 10 * demand.Interval
+
+// load is a part of the Report.
+type load = hidden.Field[demand.Stored]
+
+// handleLoad answers the reports of load of a data plane, if the Observer is also an exchange.Advisor.
+func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {
+	advisor, ok := s.Observer.(exchange.Advisor)
+	if !ok {
+		return status.Error(codes.Unimplemented, "this control plane takes no reports of load")
+	}
+	return s.untilStopped(func() error {
+		for {
+			var m exchange.Message
+			if err := stream.Receive(&m); errors.Is(err, io.EOF) || ctx.Err() != nil {
+				return nil
+			} else if err != nil {
+				return s.refuse("", err)
+			}
+			advice, err := s.answerLoad(ctx, advisor, &m)
+			if err == nil {
+				err = stream.Send(advice)
+			}
+			if err != nil {
+				return err
+			}
+		}
+	})
+}
+
+func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *exchange.Message) (demand.Advice, error) {
+	d, err := s.reporter(ctx, m.Node)
+	if status.Code(err) == codes.FailedPrecondition {
+		return nil, err // That is no fault: the data plane does not wait for its ADS stream, and tries again.
+	}
+	if err != nil {
+		return nil, s.refuse(m.Node, err)
+	}
+	if err := m.Validate(); err != nil {
+		return nil, s.refuse(m.Node, invalid("%s", err))
+	}
+	byModel, advice, err := advisor.Advise(ctx, m)
+	if err == nil {
+		d.setLoad(byModel)
+	}
+	return advice, err
+}
+
+// setLoad keeps a report for the loadLifetime.
+func (d *dataPlane) setLoad(report demand.Report) {
+	d.observe(func() {
+		d.load = demand.Stored{ByModel: report, CanReport: true}
+		if d.loadExpiry == nil {
+			d.loadExpiry = time.AfterFunc(loadLifetime, func() { d.observe(func() { d.load.ByModel = nil }) })
+		}
+		d.loadExpiry.Reset(loadLifetime)
+	})
+}

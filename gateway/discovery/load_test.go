@@ -1,0 +1,58 @@
+package discovery
+
+import (
+	"context"
+	"net"
+	"testing"
+	"time"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/peer"
+	"google.golang.org/grpc/status"
+
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+)
+
+// loadJournal notes the load in each Report, and accepts all of it.
+type loadJournal struct{ journal }
+
+func (j *loadJournal) Report(r Report) {
+	stored := hidden.Of(&r)
+	j.add("%d backends, missing=%t", len(stored.ByModel), stored.ByModel == nil)
+}
+
+func (*loadJournal) Advise(_ context.Context, m *exchange.Message) (demand.Report, demand.Advice, error) {
+	return m.Report, demand.Advice{}, nil
+}
+
+func TestLoadIsPassedOnWhenItChangesAndExpires(t *testing.T) {
+	variants(t, func(t *testing.T, f *fixture, connect func() player) {
+		j := &loadJournal{}
+		f.Observer = j
+		f.publish("a")
+		accept(all(connect()))
+		j.read()
+		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
+		send := func(name string, open int) error {
+			m := &exchange.Message{Node: name, Report: demand.Report{"llm": {Requests: [demand.Roles]demand.Requests{{Open: open}}}}}
+			_, err := f.answerLoad(local, j, m)
+			return err
+		}
+		for range 30 {
+			if err := send(node.GetId(), 5); err != nil {
+				t.Fatal(err)
+			}
+			time.Sleep(demand.Interval)
+		}
+		expect(t, "a steady load", j.read(), "1 backends, missing=false")
+		for want, err := range map[codes.Code]error{codes.InvalidArgument: send(node.GetId(), -1), codes.FailedPrecondition: send("ai/llm/other", 1)} {
+			if status.Code(err) != want {
+				t.Errorf("got %v, want %s", err, want)
+			}
+		}
+		time.Sleep(loadLifetime)
+		expect(t, "a silent data plane", j.read(), "0 backends, missing=true")
+	})
+}

@@ -1,0 +1,251 @@
+package fleet
+
+import (
+	"encoding/json"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const (
+	qwen    = "ModelServing/ai/qwen"
+	service = "Service/ai/qwen/8000"
+	direct  = "ModelServing/ai/qwen/8000"
+)
+
+var llm = types.NamespacedName{Namespace: "ai", Name: "llm"}
+
+// bed has the Gateways llm and second, which route to the model qwen, and foreign, which does not. llm has the data planes a and b.
+type bed struct {
+	*testing.T
+	*View
+	client client.Client
+	pods   []*corev1.Pod
+	last   *servers.Report
+}
+
+func run(t *testing.T, test func(*bed)) {
+	synctest.Test(t, func(t *testing.T) {
+		b := &bed{T: t, client: fake.NewFakeClient(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
+		b.View = New(b.client, b.client, "system", func(string) {})
+		b.pods = []*corev1.Pod{server("qwen-0", "10.0.0.1"), server("qwen-1", "10.0.0.2")}
+		b.publish()
+		b.Lead()
+		time.Sleep(ReconnectTime)
+		b.start("llm", "a")
+		b.start("llm", "b")
+		test(b)
+	})
+}
+
+func readyPod(name string, labels map[string]string) *corev1.Pod {
+	return &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: types.UID(name + "-uid"), Labels: labels},
+		Status:     corev1.PodStatus{Phase: corev1.PodRunning, Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}},
+	}
+}
+
+func server(name, ip string) *corev1.Pod {
+	pod := readyPod(name, map[string]string{names.LabelModelServing: "qwen", names.LabelEntry: names.EntryValue})
+	pod.Status.PodIPs = []corev1.PodIP{{IP: ip}}
+	return pod
+}
+
+func (b *bed) must(err error) {
+	b.Helper()
+	if err != nil {
+		b.Fatal(err)
+	}
+}
+
+func (b *bed) expect(what string, want, got any) {
+	b.Helper()
+	if diff := cmp.Diff(want, got); diff != "" {
+		b.Errorf("%s (-want +got):\n%s", what, diff)
+	}
+}
+
+func (b *bed) publish() {
+	queue := &balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 8}}
+	result := &translate.Result{Snapshots: map[types.NamespacedName]*ir.Snapshot{}, Gateways: map[types.NamespacedName]*gatewayv1.GatewayStatus{}}
+	for name, backends := range map[string][]ir.Backend{
+		"llm":     {{Name: service, Model: true, Balancing: queue}},
+		"second":  {{Name: service, Model: true, Balancing: queue}, {Name: direct, Model: true}, {Name: direct + "/TCP", Model: true, Protocol: ir.TCP}},
+		"foreign": {{Name: "Service/ai/web/80"}},
+	} {
+		key := types.NamespacedName{Namespace: "ai", Name: name}
+		result.Snapshots[key], result.Gateways[key] = &ir.Snapshot{Backends: backends}, &gatewayv1.GatewayStatus{}
+	}
+	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
+	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
+	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods}, result)
+}
+
+// start adds a data plane without requests.
+func (b *bed) start(gateway, name string) {
+	pod := readyPod(name, map[string]string{names.LabelGateway: gateway, names.LabelManagedBy: names.ManagedByGangway})
+	pod.Finalizers = []string{"example.com/lost-node"}
+	b.must(b.client.Create(b.Context(), pod))
+	b.must(b.client.Create(b.Context(), &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: pod.UID}}))
+	b.report(gateway, name, nil)
+}
+
+func (b *bed) write(name, holder, state string) {
+	lease := &coordinationv1.Lease{}
+	b.must(b.client.Get(b.Context(), types.NamespacedName{Namespace: "ai", Name: name}, lease))
+	lease.Annotations, lease.Spec.HolderIdentity, lease.Spec.RenewTime = map[string]string{nodes.Annotation: state}, &holder, new(metav1.NowMicro())
+	b.must(b.client.Update(b.Context(), lease))
+}
+
+func (b *bed) report(gateway, name string, r demand.Report) demand.Advice {
+	byModel, advice, err := b.Advise(b.Context(), &exchange.Message{Node: "ai/" + gateway + "/" + name, Report: r})
+	b.must(err)
+	state, err := json.Marshal(demand.Stored{ByModel: byModel, CanReport: true})
+	b.must(err)
+	b.write(name, "replica", string(state))
+	return advice
+}
+
+func (b *bed) total() demand.Total {
+	total, err := b.Total(b.Context(), qwen)
+	b.must(err)
+	return total
+}
+
+func (b *bed) servers() *servers.Report {
+	var err error
+	b.last, _, err = b.Servers(b.Context(), qwen, llm, b.last)
+	b.must(err)
+	return b.last
+}
+
+// drain begins one of the first Pod.
+func (b *bed) drain(since string) (key string) {
+	b.pods[0].Annotations = map[string]string{servers.AnnotationServedUntil: since}
+	b.publish()
+	return servers.DrainKey(b.pods[0])
+}
+
+func open(n int) demand.Load { return demand.Load{Requests: [demand.Roles]demand.Requests{{Open: n}}} }
+
+func TestOnlyGatewaysThatRouteToAModelReportOnIt(t *testing.T) {
+	run(t, func(b *bed) {
+		b.start("second", "c")
+		b.start("foreign", "d")
+		b.report("llm", "a", demand.Report{service: open(1), direct: open(1000), qwen: open(1000)})
+		b.report("second", "c", demand.Report{service: open(2), direct: open(4), direct + "/TCP": open(1000)})
+		b.expect("advice for a stranger", demand.Advice{}, b.report("foreign", "d", demand.Report{service: open(1000)}))
+		b.expect("total", demand.Total{Load: open(7)}, b.total())
+		b.expect("others of b", []int{1, 6}, b.report("llm", "b", demand.Report{service: open(3)})[service].Others[demand.Main])
+		b.expect("others of c", []int{1, 3}, b.report("second", "c", nil)[service].Others[demand.Main])
+	})
+}
+
+func TestMissingReportsAreNamed(t *testing.T) {
+	const busy = `{"load":{"` + qwen + `":{"requests":[{"open":5},{}]}},"reportsLoad":true}`
+	for name, tc := range map[string]struct {
+		fault   func(*bed)
+		missing string
+		open    int
+	}{
+		"none":            {func(*bed) {}, "", 6},
+		"release 0.2.0":   {func(b *bed) { b.write("b", "replica", `{"version":"1","healthy":true,"demand":{"`+qwen+`":"Idle"}}`) }, "before 0.3.0", 1},
+		"killed":          {func(b *bed) { b.write("b", "", busy) }, "ai/b is not connected", 1},
+		"frozen":          {func(b *bed) { b.write("b", "replica", `{"reportsLoad":true}`) }, "ai/b has stopped reporting", 1},
+		"lost replica":    {func(b *bed) { b.write("b", "lost", busy) }, "ai/b is not connected", 1},
+		"invalid Lease":   {func(b *bed) { b.write("b", "replica", "?") }, "ai/b is not connected", 1},
+		"new leader":      {func(b *bed) { b.Lead() }, "to the new leader", 6},
+		"leader for long": {func(b *bed) { b.Lead(); time.Sleep(ReconnectTime) }, "", 6},
+		"lost node": {func(b *bed) {
+			pod := readyPod("b", nil)
+			b.must(b.client.Status().Patch(b.Context(), pod, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":null}}`))))
+		}, "ai/b is not ready", 1},
+		"deleted long ago": {func(b *bed) { b.must(b.client.Delete(b.Context(), readyPod("b", nil))); time.Sleep(time.Minute) }, "", 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run(t, func(b *bed) {
+				b.report("llm", "a", demand.Report{service: open(1)})
+				b.write("b", "replica", busy)
+				tc.fault(b)
+				got := b.total()
+				if got.Requests[demand.Main].Open != tc.open || !strings.Contains(got.Missing, tc.missing) || (got.Missing == "") != (tc.missing == "") {
+					b.Errorf("got %+v, want %d open requests and %q", got, tc.open, tc.missing)
+				}
+			})
+		})
+	}
+}
+
+func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
+	run(t, func(b *bed) {
+		b.expect("at rest", &servers.Report{}, b.servers())
+		key := b.drain("first")
+		left := func(n int) demand.Report { return demand.Report{service: {Draining: map[string]int{key: n}}} }
+		b.expect("question", map[string][]string{key: {"10.0.0.1"}}, b.report("llm", "a", nil)[service].Draining)
+		b.report("llm", "a", left(0))
+		b.expect("one answer", &servers.Report{}, b.servers())
+
+		b.report("llm", "b", left(3))
+		busy := &servers.Report{Draining: map[string]int{key: 3}, Time: time.Now()}
+		b.expect("open requests", busy, b.servers())
+		time.Sleep(servers.Renewal - time.Second)
+		b.expect("no write yet", busy, b.servers())
+		time.Sleep(time.Second)
+		b.expect("renewed", time.Now(), b.servers().Time)
+
+		b.write("b", "", `{"reportsLoad":true}`)
+		gone := &servers.Report{Missing: "data plane ai/b is not connected to the control plane", MissingSince: time.Now()}
+		b.expect("disconnected", gone, b.servers())
+		time.Sleep(time.Minute)
+		b.expect("still disconnected", gone, b.servers())
+		b.write("b", "replica", `{}`)
+		b.expect("nothing is awaited from an older release", time.Time{}, b.servers().MissingSince)
+
+		b.report("llm", "b", left(0))
+		ended := &servers.Report{Draining: map[string]int{key: 0}}
+		b.expect("ended", ended, b.servers())
+		b.write("b", "", `{}`)
+		b.expect("it stays ended", ended, b.servers())
+		b.report("llm", "b", left(0))
+		b.drain("second")
+		b.expect("the next drain of that Pod", &servers.Report{}, b.servers())
+	})
+}
+
+func TestAPodHangsOnlyForAllDataPlanes(t *testing.T) {
+	run(t, func(b *bed) {
+		hung := demand.Report{service: {Hung: []string{"10.0.0.2:8000", "10.9.9.9:8000", "?"}}}
+		b.report("llm", "a", hung)
+		b.expect("for one", &servers.Report{}, b.servers())
+		b.report("llm", "b", hung)
+		b.expect("for all", &servers.Report{Hung: []string{"qwen-1/qwen-1-uid"}, Time: time.Now()}, b.servers())
+		b.Lead()
+		b.expect("for a new leader", &servers.Report{}, b.servers())
+		time.Sleep(ReconnectTime)
+
+		b.pods[0].Status.PodIPs = b.pods[1].Status.PodIPs
+		b.publish()
+		b.report("llm", "a", hung)
+		b.expect("at an address of two Pods", &servers.Report{}, b.servers())
+	})
+}

@@ -1,0 +1,183 @@
+package fleet
+
+import (
+	"cmp"
+	"maps"
+	"net"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// These keep a condition below its 32 KiB, and a Lease below its 256 KiB. Further Pods get their turn as those are deleted.
+const (
+	maxDrainsOfModel = 200
+	maxDrains        = 1000
+	maxHungOfModel   = 40
+)
+
+// index has what a translation says about models. It does not change.
+type index struct {
+	// models are by demand.Key. A backend with a queue that belongs to no model stands for itself, under its own name.
+	models map[string]*model
+	// routed has the models of each Gateway.
+	routed map[types.NamespacedName]map[string]*routedModel
+	envoy  map[types.NamespacedName]bool
+}
+
+type model struct {
+	// gateways route to it. They are sorted.
+	gateways []types.NamespacedName
+	// isObject is false for a backend that stands for itself.
+	isObject bool
+	// pods are those that can get requests.
+	pods []*corev1.Pod
+	// draining is as in demand.BackendAdvice.
+	draining map[string][]string
+}
+
+// routedModel is a model in one Gateway.
+type routedModel struct {
+	backends []string
+	hasQueue bool
+}
+
+func newIndex(r *translate.Resources, result *translate.Result) *index {
+	x := &index{models: map[string]*model{}, routed: map[types.NamespacedName]map[string]*routedModel{}, envoy: map[types.NamespacedName]bool{}}
+	owners := map[types.NamespacedName]string{}
+	for _, s := range r.Services {
+		if kind, name := owner.Model(s); kind != "" {
+			owners[types.NamespacedName{Namespace: s.Namespace, Name: s.Name}] = demand.Key(kind, s.Namespace, name)
+		}
+	}
+	for _, gateway := range slices.SortedFunc(maps.Keys(result.Snapshots), func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) }) {
+		x.envoy[gateway] = meta.IsStatusConditionTrue(result.Gateways[gateway].Conditions, names.ConditionEnvoy)
+		x.routed[gateway] = map[string]*routedModel{}
+		for i := range result.Snapshots[gateway].Backends {
+			b := &result.Snapshots[gateway].Backends[i]
+			x.addBackend(gateway, b, modelOf(b, owners))
+		}
+	}
+	x.addPods(r.Pods)
+	return x
+}
+
+// modelOf returns the model whose requests a backend gets, or nothing. Connections are not requests.
+func modelOf(b *ir.Backend, owners map[types.NamespacedName]string) string {
+	if !b.Model || b.Protocol == ir.TCP || b.Protocol == ir.UDP {
+		return ""
+	}
+	switch parts := strings.Split(b.Name, "/"); parts[0] {
+	case workloadv1alpha1.ModelServingKind, aiinfrav1alpha1.VLLMServiceKind:
+		return demand.Key(parts[0], parts[1], parts[2])
+	case "Service":
+		return owners[types.NamespacedName{Namespace: parts[1], Name: parts[2]}]
+	default:
+		return ""
+	}
+}
+
+func (x *index) addBackend(gateway types.NamespacedName, b *ir.Backend, of string) {
+	hasQueue := b.Balancing != nil && b.Balancing.Queue.RequestsPerServer > 0
+	if of == "" && !hasQueue {
+		return
+	}
+	key := cmp.Or(of, b.Name)
+	if x.models[key] == nil {
+		x.models[key] = &model{isObject: of != ""}
+	}
+	routed := x.routed[gateway][key]
+	if routed == nil {
+		routed = &routedModel{}
+		x.routed[gateway][key], x.models[key].gateways = routed, append(x.models[key].gateways, gateway)
+	}
+	routed.backends, routed.hasQueue = append(routed.backends, b.Name), routed.hasQueue || hasQueue
+}
+
+func (x *index) addPods(pods []*corev1.Pod) {
+	var draining []*corev1.Pod
+	for _, pod := range pods {
+		if m := x.models[servedBy(pod)]; m != nil {
+			if m.pods = append(m.pods, pod); servers.DrainKey(pod) != "" && pod.DeletionTimestamp == nil {
+				draining = append(draining, pod)
+			}
+		}
+	}
+	// All replicas of the control plane must select the same ones.
+	slices.SortFunc(draining, func(a, b *corev1.Pod) int { return cmp.Compare(a.UID, b.UID) })
+	room := maxDrains
+	for _, pod := range draining {
+		if m := x.models[servedBy(pod)]; room > 0 && len(m.draining) < maxDrainsOfModel {
+			if room--; m.draining == nil {
+				m.draining = map[string][]string{}
+			}
+			m.draining[servers.DrainKey(pod)] = ipsOf(pod)
+		}
+	}
+}
+
+// servedBy returns the model that a Pod can get requests for, or nothing.
+func servedBy(pod *corev1.Pod) string {
+	if name := pod.Labels[names.LabelVLLMService]; name != "" {
+		return demand.Key(aiinfrav1alpha1.VLLMServiceKind, pod.Namespace, name)
+	}
+	if pod.Labels[names.LabelEntry] == names.EntryValue {
+		return demand.Key(workloadv1alpha1.ModelServingKind, pod.Namespace, pod.Labels[names.LabelModelServing])
+	}
+	return ""
+}
+
+func ipsOf(pod *corev1.Pod) (ips []string) {
+	for _, ip := range pod.Status.PodIPs {
+		ips = append(ips, ip.IP)
+	}
+	return ips
+}
+
+// podAt returns the servers.Key of the ready Pod with the address of a server. It is empty if Pods share the network of a node,
+// because the wrong one must not be replaced.
+func (m *model) podAt(address string) (key string) {
+	ip, _, _ := net.SplitHostPort(address) // An invalid address matches no Pod.
+	for _, pod := range m.pods {
+		if !isReady(pod) || !slices.Contains(ipsOf(pod), ip) {
+			continue
+		}
+		if key != "" && key != servers.Key(pod) {
+			return ""
+		}
+		key = servers.Key(pod)
+	}
+	return key
+}
+
+// accept returns the load of the model in the report of a data plane, without the Pods of other models.
+func (m *model) accept(report demand.Report, backends []string) demand.Load {
+	loads := make([]demand.Load, len(backends))
+	for i, name := range backends {
+		loads[i] = report[name]
+	}
+	l := demand.Add(loads)
+	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
+	var hung []string
+	for _, address := range l.Hung {
+		if pod := m.podAt(address); pod != "" {
+			hung = append(hung, pod)
+		}
+	}
+	slices.Sort(hung)
+	l.Hung = slices.Compact(hung)
+	l.Hung = l.Hung[:min(len(l.Hung), maxHungOfModel)]
+	return l
+}

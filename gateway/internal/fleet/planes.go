@@ -1,0 +1,147 @@
+package fleet
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const (
+	// ReconnectTime is how long a new leader doubts older Leases: all replicas may have been down.
+	ReconnectTime = 15 * time.Second
+	// replicaTime is how long the answer is kept that a replica of the control plane exists.
+	replicaTime = 5 * time.Second
+)
+
+// Planes reads the data planes and their Leases.
+type Planes struct {
+	// Cache has the Pods and Leases of data planes.
+	Cache client.Reader
+	// Live has the Pods of the control plane in Namespace. It is nil if the holders of Leases are not Pods.
+	Live      client.Reader
+	Namespace string
+
+	leadsSince atomic.Pointer[time.Time]
+	// reports has a *parsed by the name of its Lease, and replicas the names of those that exist.
+	reports, replicas *cache.Expiring
+}
+
+// Plane is a running Pod of a Gateway.
+type Plane struct {
+	// Name is NAMESPACE/POD.
+	Name string
+	// Report is the last one, or empty. Do not change it.
+	*discovery.Report
+	// Replica is that of the control plane to which it is connected, or empty.
+	Replica string
+	// Doubted says that the Report may be from before a restart of the control plane.
+	Doubted bool
+
+	pod  *corev1.Pod
+	load demand.Stored
+}
+
+type parsed struct {
+	resourceVersion string
+	report          *discovery.Report
+}
+
+// Lead notes that this replica has become the leader.
+func (p *Planes) Lead() { p.leadsSince.Store(new(time.Now())) }
+
+// Doubts returns for how long Leases can still be Doubted.
+func (p *Planes) Doubts() time.Duration {
+	return ReconnectTime - time.Since(ptr.Deref(p.leadsSince.Load(), time.Now()))
+}
+
+// Of returns the data planes of Gateways, sorted by name. They include terminating ones, which can still have streams.
+func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all []Plane, err error) {
+	for _, gateway := range gateways {
+		pods := &corev1.PodList{}
+		selector := client.MatchingLabels{gatewayv1.GatewayNameLabelKey: gateway.Name, names.LabelManagedBy: names.ManagedByGangway}
+		if err := p.Cache.List(ctx, pods, client.InNamespace(gateway.Namespace), selector, client.UnsafeDisableDeepCopy); err != nil {
+			return nil, err
+		}
+		for i := range pods.Items {
+			pod, lease := &pods.Items[i], &coordinationv1.Lease{}
+			if pod.Status.Phase != corev1.PodRunning {
+				continue
+			}
+			name := client.ObjectKeyFromObject(pod)
+			if err := p.Cache.Get(ctx, name, lease); client.IgnoreNotFound(err) != nil {
+				return nil, err
+			}
+			plane := Plane{Name: name.String(), Report: &discovery.Report{}, pod: pod}
+			if report := p.Read(lease); report != nil {
+				plane.Report, plane.Replica, plane.Doubted = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.doubts(lease)
+				plane.load = hidden.Of(report)
+			}
+			all = append(all, plane)
+		}
+	}
+	slices.SortFunc(all, func(a, b Plane) int { return cmp.Compare(a.Name, b.Name) })
+	return all, nil
+}
+
+// Read returns nil for an invalid Lease. Each data plane has those of all others read in each second, so the results are kept.
+func (p *Planes) Read(lease *coordinationv1.Lease) *discovery.Report {
+	if last, ok := p.reports.Get(lease.UID); ok && last.(parsed).resourceVersion == lease.ResourceVersion {
+		return last.(parsed).report
+	}
+	report, _, _ := nodes.Read(lease) // The admin API shows the error.
+	p.reports.Set(lease.UID, parsed{lease.ResourceVersion, report}, time.Minute)
+	return report
+}
+
+func (p *Planes) doubts(lease *coordinationv1.Lease) bool {
+	since, written := p.leadsSince.Load(), lease.Spec.RenewTime
+	isNew := since != nil && written != nil && written.After(*since)
+	return p.Doubts() > 0 && !isNew
+}
+
+// CheckReplicas disconnects the data planes whose replica does not exist. One that is lost with its node does not release
+// its Leases.
+func (p *Planes) CheckReplicas(ctx context.Context, planes []Plane) error {
+	for i := range planes {
+		replica := planes[i].Replica
+		if replica == "" || p.Live == nil {
+			continue
+		}
+		exists, known := p.replicas.Get(replica)
+		if !known {
+			err := p.Live.Get(ctx, types.NamespacedName{Namespace: p.Namespace, Name: replica}, &corev1.Pod{})
+			if client.IgnoreNotFound(err) != nil {
+				return err
+			}
+			exists = !apierrors.IsNotFound(err)
+			p.replicas.Set(replica, exists, replicaTime)
+		}
+		if !exists.(bool) {
+			planes[i].Replica = ""
+		}
+	}
+	return nil
+}
+
+func isReady(pod *corev1.Pod) bool {
+	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}

@@ -1,0 +1,68 @@
+package fleet
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+// Servers returns what to tell the manager about the Pods of a model, whose own route has this Gateway; nil if that has no data
+// planes of Gangway's. last is what it was told before, or nil. While isWatched is true, the result can change without an event.
+func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName, last *servers.Report) (_ *servers.Report, isWatched bool, _ error) {
+	x := v.index.Load()
+	if x == nil {
+		return last, false, nil // The first translation starts another pass.
+	}
+	if x.routed[own][key] == nil || x.envoy[own] {
+		return nil, false, nil
+	}
+	planes, err := v.Of(ctx, x.models[key].gateways...)
+	drains := x.models[key].draining
+	isWatched = len(drains) > 0 || slices.ContainsFunc(planes, func(p Plane) bool { return len(p.load.ByModel[key].Hung) > 0 })
+	if err == nil && isWatched {
+		err = v.CheckReplicas(ctx, planes)
+	}
+	if last == nil {
+		last = &servers.Report{}
+	}
+	return nextReport(last, reports(planes), key, drains, time.Now().UTC().Truncate(time.Second)), isWatched, err
+}
+
+// nextReport is equal to the last one unless the manager has to learn something.
+func nextReport(last *servers.Report, planes []demand.Plane, model string, drains map[string][]string, now time.Time) *servers.Report {
+	total := demand.Sum(planes, model)
+	next := &servers.Report{Hung: total.Hung}
+	isOpen, hasRequests := false, false
+	for key := range drains {
+		n, known := total.Draining[key]
+		if before, was := last.Draining[key]; !known && was && before == 0 {
+			known = true // A data plane that has started or lost its connection since then has not used the Pod.
+		}
+		if known {
+			if next.Draining == nil {
+				next.Draining = map[string]int{}
+			}
+			next.Draining[key] = n
+		}
+		isOpen, hasRequests = isOpen || !known || n > 0, hasRequests || n > 0
+	}
+	if isOpen {
+		next.Missing = total.Missing
+	}
+	if isOpen && slices.ContainsFunc(planes, func(p demand.Plane) bool { return p.Missing != "" && p.CanReport }) {
+		if next.MissingSince = last.MissingSince; next.MissingSince.IsZero() {
+			next.MissingSince = now
+		}
+	}
+	if hasRequests || len(next.Hung) > 0 {
+		if next.Time = last.Time; now.Sub(last.Time) >= servers.Renewal {
+			next.Time = now
+		}
+	}
+	return next
+}

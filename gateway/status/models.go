@@ -1,0 +1,127 @@
+package status
+
+import (
+	"cmp"
+	"context"
+	"reflect"
+	"slices"
+	"strings"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/fleet"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/nodes"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// The leader tells the manager what data planes have reported to any replica: which models can sleep, and which Pods are
+// drained or hang. It does so in conditions of each model's own HTTPRoute, so it needs no permission to change models.
+
+// +kubebuilder:rbac:groups="",resources=pods,verbs=get;list;watch
+
+// viewer lets the program use the load of models.
+type viewer = hidden.Field[*fleet.View]
+
+// routesOfLease returns the HTTPRoutes of the models whose Pods a data plane reports on.
+func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (requests []reconcile.Request) {
+	if report := w.loads.Read(lease); report != nil {
+		for model, l := range hidden.Of(report).ByModel {
+			if isModel := strings.Count(model, "/") == 2; isModel && len(l.Draining)+len(l.Hung) > 0 {
+				requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(model)})
+			}
+		}
+	}
+	return requests
+}
+
+// beyondLoad lets the changes of a Lease pass that concern more than the load. The others are frequent, and must not start a
+// pass for every model.
+var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
+	state := func(o client.Object) []any {
+		lease := o.(*coordinationv1.Lease)
+		report, until, err := nodes.Read(lease)
+		if err == nil {
+			hidden.Set(report, demand.Stored{})
+		}
+		return []any{report, until, lease.Spec.HolderIdentity}
+	}
+	return !reflect.DeepEqual(state(e.ObjectOld), state(e.ObjectNew))
+}}
+
+func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) (result reconcile.Result, err error) {
+	all, route := w.sleepers.byModel.Load(), &gatewayv1.HTTPRoute{}
+	if all == nil {
+		return reconcile.Result{RequeueAfter: time.Second}, nil
+	}
+	if err := w.client.Get(ctx, request.NamespacedName, route); err != nil {
+		return result, client.IgnoreNotFound(err)
+	}
+	owner := metav1.GetControllerOfNoCopy(route)
+	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
+	if owner == nil || i < 0 {
+		return result, nil
+	}
+	model, entry := demand.Key(owner.Kind, route.Namespace, owner.Name), &route.Status.Parents[i]
+	own := types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
+	var idle, pods *metav1.Condition
+	if m := (*all)[model]; slices.Contains(m.gateways, own) {
+		c, err := w.judge(ctx, model, m, meta.IsStatusConditionTrue(entry.Conditions, names.ConditionIdle))
+		if idle = &c; err != nil {
+			return result, err
+		}
+		if left := w.loads.Doubts() + time.Second; left > 0 {
+			result.RequeueAfter = left
+		}
+	}
+	report, isWatched, err := w.loads.Servers(ctx, model, own, servers.Read(route, owner.UID))
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	if report != nil {
+		pods = new(report.Condition())
+	}
+	if isWatched {
+		result.RequeueAfter = demand.Interval
+	}
+	idleChanged := setCondition(entry, names.ConditionIdle, idle, route.Generation)
+	if podsChanged := setCondition(entry, servers.ConditionType, pods, route.Generation); idleChanged || podsChanged {
+		if _, err := w.update(ctx, route); err != nil {
+			return reconcile.Result{}, err
+		}
+	}
+	return result, nil
+}
+
+// setCondition removes the condition if c is nil.
+func setCondition(entry *gatewayv1.RouteParentStatus, conditionType string, c *metav1.Condition, generation int64) (changed bool) {
+	if c == nil {
+		return meta.RemoveStatusCondition(&entry.Conditions, conditionType)
+	}
+	c.ObservedGeneration = generation
+	return meta.SetStatusCondition(&entry.Conditions, *c)
+}
+
+// onAllReplicas starts a cache without waiting to be the leader.
+type onAllReplicas struct {
+	start func(context.Context) error
+}
+
+// Start implements manager.Runnable.
+func (r onAllReplicas) Start(ctx context.Context) error { return r.start(ctx) }
+
+// NeedLeaderElection implements manager.LeaderElectionRunnable.
+func (onAllReplicas) NeedLeaderElection() bool { return false }
