@@ -60,7 +60,8 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	targets := target.Decide(observed, strategy)
 	running := findRunning(targets) // An in-place update that starts below would hide them.
 	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
-	writes, records, history := write.Sequences(outcome, last), write.Record(outcome), write.Revisions(outcome)
+	writes := write.Sequences(outcome, last)
+	records, history := write.Record(outcome, &writes), write.Revisions(outcome)
 
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status

@@ -40,6 +40,7 @@ type simulation struct {
 	gpus int
 	// lastRequest is when a pass last saw that a Pod got requests.
 	lastRequest map[types.UID]time.Time
+	gateway     ownGateway
 	// mostScheduled is the highest number of replicas with nodes so far, by "group/role".
 	mostScheduled map[string]int32
 	// specHashes caches the hashes of the roles of each spec.

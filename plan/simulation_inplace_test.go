@@ -11,6 +11,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -77,6 +78,9 @@ func (sim *simulation) changeImages(old, updated *corev1.Pod) *corev1.Pod {
 		if entry != nil && awaitsImages(&ms.Status, entry) && slices.ContainsFunc(sim.manager.pass.snapshot.Pods, func(p *corev1.Pod) bool { return p.UID == entry.UID && isReady(p) }) {
 			sim.violate("drain order: Pod %s is updated before its entry", pod.Name)
 		}
+	}
+	if ms.UID == sim.modelServing().UID && !sim.groups[groupOf(old)].failed && runsOtherImage(pod) {
+		sim.checkRequests(old, action.ReasonInPlace)
 	}
 	return pod
 }

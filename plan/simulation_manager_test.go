@@ -11,6 +11,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -60,6 +62,8 @@ type pass struct {
 	// createdPodGroups are the PodGroups that this pass created.
 	createdPodGroups map[string]bool
 	createdPods      []*corev1.Pod
+	// report is that of the Gateway in the snapshot; nil for none.
+	report *servers.Report
 }
 
 type sequenceState struct {
@@ -91,7 +95,7 @@ func (m *manager) startPass() {
 		return
 	}
 	m.passes++
-	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, observed: ms, createdPodGroups: map[string]bool{}}
+	p := &pass{snapshot: m.snapshot(ms), startedAt: m.sim.now, observed: ms, createdPodGroups: map[string]bool{}, report: m.sim.gateway.report}
 	p.availability = m.sim.observeAvailability(p)
 	for _, pod := range p.snapshot.Pods {
 		if m.sim.getsRequests(pod) || getsPrompts(pod) {
@@ -127,6 +131,9 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	}
 	s.Route = route.ForModelServing(ms)
 	s.Route.Service, _ = m.sim.stores[services].cached[names.Service(ms.Name)].(*corev1.Service)
+	if report := m.sim.gateway.report; report != nil && ms.Spec.GatewayRef != nil {
+		s.Route.HTTPRoute = gangwaytesting.ReportedRoute(ms, report)
+	}
 	if s.Gang.PodGroups {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}

@@ -154,6 +154,8 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 		return
 	}
 	sim.checkHandOvers(pod, a)
+	sim.checkRequests(pod, a.Reason)
+	sim.checkHook(pod, a)
 	hooked := pod.Spec.Containers[0].Lifecycle != nil
 	if ms.Spec.GatewayRef != nil && !hooked && sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)) {
 		sim.violate("requests cut: Pod %s is deleted (%s) without time to finish them", pod.Name, a.Reason)

@@ -35,6 +35,7 @@ func (sim *simulation) run(heal, check func()) {
 	idle := 0
 	for range maxRounds {
 		heal()
+		sim.reportRequests()
 		sim.updateRecords("fault")
 		busy := false
 		if sim.manager.isDue() || sim.manager.pass != nil {

@@ -111,6 +111,7 @@ func (sim *simulation) step(line string) {
 			panic(err)
 		}
 		sim.now = sim.now.Add(d)
+		sim.reportRequests()
 	case "quota":
 		sim.quota = number(f[1])
 		sim.manager.trigger() // It retries with a back-off.
@@ -146,7 +147,7 @@ func (sim *simulation) step(line string) {
 			ms.Generation++
 		})
 	default:
-		if !sim.standInStep(f) {
+		if !sim.standInStep(f) && !sim.gatewayStep(f) {
 			sim.podStep(f)
 		}
 	}

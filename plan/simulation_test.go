@@ -92,6 +92,9 @@ func runSeed(seed uint64) ([]string, error) {
 	if seed%4 == 0 || *allOptions {
 		next = g.withOptions(next)
 	}
+	if seed%2 == 1 {
+		next = withOwnGateway(seed, next)
+	}
 	sim := newSimulation(makeModelServing(script[0]))
 	err := runGuarded(sim, func() {
 		for len(script) <= length && sim.violation == nil {

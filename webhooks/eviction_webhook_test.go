@@ -131,6 +131,24 @@ func TestEvictionsLeaveMinAvailable(t *testing.T) {
 	m.must(m.evict("m-0-r-0-0", nil)) // Its group is already disrupted.
 }
 
+func TestEvictionDoesNotEndAWaitForRequests(t *testing.T) {
+	m := runModel(t, 2, 3, `{"minAvailable": 0}`)
+	waitUntil := func(deadline time.Time) {
+		st := m.status()
+		st.Removals = []workloadv1alpha1.RemovalStatus{{Group: "m-0", RoleID: "r-1", CreatedUntil: metav1.Now()}}
+		st.OpenRequests = []workloadv1alpha1.OpenRequestsStatus{{Group: "m-0", Pod: "m-0-r-0-0", Count: 2, Deadline: metav1.NewTime(deadline)}}
+		m.must(m.cluster.Client.Status().Update(t.Context(), m.ms))
+	}
+	waitUntil(time.Now().Add(time.Hour))
+	for _, pod := range []string{"m-0-r-0-0", "m-0-r-0-1", "m-0-r-1-0"} {
+		m.expectRefused(pod, `Pod "m-0-r-0-0" is finishing its open requests (2)`)
+	}
+	m.must(m.evict("m-0-r-2-0", nil))
+	m.must(m.evict("m-1-r-1-0", nil))
+	waitUntil(time.Now().Add(-time.Second))
+	m.must(m.evict("m-0-r-0-0", nil))
+}
+
 func TestEvictionsLeaveRoleMinAvailableInEachGroup(t *testing.T) {
 	m := runModel(t, 2, 2, `{"protectionLevel": "Role", "roleMinAvailable": {"r": 1}}`)
 	m.must(m.evict("m-0-r-0-0", nil))

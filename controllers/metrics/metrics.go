@@ -11,6 +11,7 @@ import (
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/controllers/internal/drains"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -54,6 +55,11 @@ var (
 		Help: "Unix time since when the scheduler cannot place a gang. There is no series if no gang is pending.",
 	}, byModelServing)
 
+	drainingRequests = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: prefix + "modelserving_draining_requests",
+		Help: "Number of open requests for which deletions and in-place updates wait.",
+	}, byModelServing)
+
 	recoveries = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "recoveries_total",
 		Help: "Number of ServingGroups and role replicas that were recreated after a failure, by recovery policy.",
@@ -84,7 +90,7 @@ var (
 
 func init() {
 	crmetrics.Registry.MustRegister(groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
-		gangPendingSince, recoveries, writes, writeFailures, planDuration, passDuration)
+		gangPendingSince, drainingRequests, drains.Timeouts, recoveries, writes, writeFailures, planDuration, passDuration)
 	// increase() does not count the first recovery of a series that starts with it.
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverServingGroup} {
 		recoveries.WithLabelValues(string(policy))
@@ -127,6 +133,13 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 	groupsServing.WithLabelValues(values...).Set(float64(status.ServingReplicas))
 	groupsUpdated.WithLabelValues(values...).Set(float64(status.UpdatedReplicas))
 
+	open := 0.0
+	for _, o := range status.OpenRequests {
+		open += float64(o.Count)
+	}
+	drainingRequests.WithLabelValues(values...).Set(open)
+	drains.Timeouts.WithLabelValues(values...) // So that increase() counts the first one.
+
 	rolling := 0.0
 	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
 		rolling = 1
@@ -159,10 +172,11 @@ func RecordRecoveries(ms *workloadv1alpha1.ModelServing, before, after []workloa
 // DeleteModelServing deletes the series of a ModelServing.
 func DeleteModelServing(name types.NamespacedName) {
 	for _, gauge := range []*prometheus.GaugeVec{
-		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, gangPendingSince,
+		groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress, gangPendingSince, drainingRequests,
 	} {
 		gauge.DeleteLabelValues(name.Namespace, name.Name)
 	}
+	drains.Timeouts.DeleteLabelValues(name.Namespace, name.Name)
 }
 
 // waitsForQueue reports whether Pods or a rollout wait for a queue. A closed queue alone leaves a model Ready.

@@ -30,6 +30,7 @@ func TestSeriesAreDeletedWithTheModelServing(t *testing.T) {
 	ms := gangwaytesting.MakeModelServing("ms").Replicas(4).Obj()
 	status := &workloadv1alpha1.ModelServingStatus{
 		AvailableReplicas: 3, UpdatedReplicas: 2,
+		OpenRequests: []workloadv1alpha1.OpenRequestsStatus{{Count: 2}, {Count: 3}},
 		Conditions: []metav1.Condition{
 			{Type: workloadv1alpha1.ConditionUpdateInProgress, Status: metav1.ConditionTrue},
 			{
@@ -41,9 +42,16 @@ func TestSeriesAreDeletedWithTheModelServing(t *testing.T) {
 	names := []string{
 		"gangway_modelserving_groups_desired", "gangway_modelserving_groups_available", "gangway_modelserving_groups_updated",
 		"gangway_modelserving_groups_wanted", "gangway_modelserving_rollout_in_progress", "gangway_modelserving_gang_pending_since_timestamp_seconds",
+		"gangway_modelserving_draining_requests", "gangway_modelserving_drain_timeouts_total",
 	}
 	metrics.ReportStatus(ms, status)
 	collected(t, `
+# HELP gangway_modelserving_drain_timeouts_total Number of Pods that still had open requests at the end of maxDrainSeconds.
+# TYPE gangway_modelserving_drain_timeouts_total counter
+gangway_modelserving_drain_timeouts_total{name="ms",namespace="default"} 0
+# HELP gangway_modelserving_draining_requests Number of open requests for which deletions and in-place updates wait.
+# TYPE gangway_modelserving_draining_requests gauge
+gangway_modelserving_draining_requests{name="ms",namespace="default"} 5
 # HELP gangway_modelserving_gang_pending_since_timestamp_seconds Unix time since when the scheduler cannot place a gang. There is no series if no gang is pending.
 # TYPE gangway_modelserving_gang_pending_since_timestamp_seconds gauge
 gangway_modelserving_gang_pending_since_timestamp_seconds{name="ms",namespace="default"} 1.8e+09

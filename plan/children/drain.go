@@ -8,19 +8,15 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-const defaultDrainSeconds = 30
-
 // DrainSeconds returns how long open requests have to finish; 0 for a model without a gatewayRef.
 func DrainSeconds(ms *workloadv1alpha1.ModelServing) int64 {
-	if ms.Spec.GatewayRef == nil {
-		return 0
-	}
-	return int64(max(0, ptr.Deref(ms.Spec.GatewayRef.DrainSeconds, defaultDrainSeconds)))
+	return int64(drain.Seconds(ms.Spec.GatewayRef))
 }
 
 // Drains reports whether the server of a Pod has a preStop hook. The server is the container with the port of the route,

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -172,7 +173,7 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	case !g.Wanted:
 		f.State = "being deleted"
 		f.Why = []string{x.whyUnwanted(g)}
-		if pods := podNames(g, (*state.Pod).IsTerminating); len(pods) > 0 {
+		if pods := podNames(g, (*state.Pod).IsTerminating); len(pods) > 0 && !facts.IsAwaited(x.plan.Status.OpenRequests, g.Name) {
 			f.Next = append(f.Next, Step{WaitsFor: "the containers of " + list(pods) + " to stop"})
 		}
 		isForReplacement := func(w action.Wait) bool { return w.Reason == action.WaitTerminating }

@@ -16,7 +16,9 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/explain"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // model returns a ModelServing with groups of one Pod for each replica of role a.
@@ -87,6 +89,23 @@ func TestModelServing(t *testing.T) {
 				ServingGroup ms-0: being deleted
 				  why: a stand-in has replaced it, or is no longer needed
 				  next: | deletes 1 PodGroup, because a stand-in has replaced it, or is no longer needed
+			`,
+		},
+		"a scale-down waits for requests": {
+			ms: model(2, 1),
+			change: func(f *fixture.Fixture) {
+				gangwaytesting.ChangeSpec(f.ModelServing, "route", "30")
+				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "1")
+				f.Pod("ms-0-a-0-0").Labels[names.LabelServing] = names.EntryValue
+				entry := f.Pod("ms-1-a-0-0").Obj()
+				metav1.SetMetaDataAnnotation(&entry.ObjectMeta, servers.AnnotationServedUntil, f.Now.Add(-2*time.Minute).Format(time.RFC3339))
+				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{Time: f.Now, Draining: map[string]int{servers.DrainKey(entry): 3}})
+			},
+			want: `
+				ModelServing "ms" is Ready: 1 of 1 ServingGroups are available
+				ServingGroup ms-1: being deleted
+				  why: spec.replicas is 1
+				  next: waits for 3 open requests on ms-1-a-0-0 to finish, for at most 8m more (gatewayRef.maxDrainSeconds) | deletes the remaining Pods
 			`,
 		},
 		"a drain surges": {

@@ -1,15 +1,19 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
 // steps returns what Gangway does at the end of the waits of a group.
@@ -33,6 +37,9 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 			waitsFor = x.rolloutWaitsFor(w)
 		}
 		s := Step{Action: expand(words.action, list(units), waitsFor), WaitsFor: expand(words.waitsFor, list(units), waitsFor)}
+		if w.Reason == action.WaitDrain || w.Reason == action.WaitImages {
+			s.WaitsFor = cmp.Or(x.openRequests(w.For), s.WaitsFor)
+		}
 		if !w.Until.IsZero() {
 			s.At = ptr.To(metav1.NewTime(w.Until))
 		}
@@ -42,6 +49,24 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 		out = append(out, s)
 	}
 	return out
+}
+
+// openRequests names the requests that the Gateway reports on some Pods; "" for none.
+func (x *explanation) openRequests(pods []string) string {
+	var all []string
+	var last time.Time
+	for _, o := range x.plan.Status.OpenRequests {
+		if !slices.Contains(pods, o.Pod) {
+			continue
+		}
+		if all = append(all, facts.DescribeRequests(o.Count)+" on "+o.Pod); o.Deadline.After(last) {
+			last = o.Deadline.Time
+		}
+	}
+	if len(all) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s to finish, for at most %s more (gatewayRef.maxDrainSeconds)", list(all), duration.HumanDuration(last.Sub(x.Now)))
 }
 
 func expand(words, unitName, waitsFor string) string {

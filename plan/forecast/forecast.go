@@ -10,6 +10,7 @@
 //     progressDeadlineSeconds, stay as they are until the planner deletes them.
 //   - A queue that is closed or missing stays so, and its new Pods get no nodes.
 //   - Gateway controllers accept the HTTPRoute.
+//   - Requests end within gatewayRef.drainSeconds.
 package forecast
 
 import (
@@ -165,7 +166,7 @@ func run(in Input, limit int, repeat bool) (Forecast, error) {
 func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
-	p := plan.Compute(snapshot, s.now)
+	p := plan.Compute(withoutNewWaits(snapshot), s.now)
 	writes, faults := s.carryOut(p)
 	status, _ := p.StatusAfter(snapshot, faults, s.now)
 	recorded = s.record(snapshot.ModelServing, p, writes, &status, s.now)
@@ -184,6 +185,16 @@ func (s *simulation) plan() (recorded, done bool) {
 		s.now = s.now.Add(p.RequeueAfter)
 	}
 	return recorded, false
+}
+
+// withoutNewWaits keeps drains from waiting for reports of open requests, which nobody writes here. Waits that were observed
+// end when their report is old.
+func withoutNewWaits(s state.Snapshot) state.Snapshot {
+	if ms := *s.ModelServing; ms.Spec.GatewayRef != nil && len(ms.Status.OpenRequests) == 0 {
+		ms.Spec.GatewayRef = new(*ms.Spec.GatewayRef)
+		ms.Spec.GatewayRef.MaxDrainSeconds, s.ModelServing = new(int32(0)), &ms
+	}
+	return s
 }
 
 // setStatus stores the status and reports whether it has changed.

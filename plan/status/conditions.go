@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -92,6 +93,8 @@ func (r *report) updateInProgress() metav1.Condition {
 		reason, note = refusal.Reason, "; the rollout waits: "+refusal.Message
 	case r.stalled:
 		reason, note = workloadv1alpha1.ReasonRolloutStalled, fmt.Sprintf("; no progress for %s", r.ProgressDeadline)
+	case len(r.st.OpenRequests) > 0:
+		note = fmt.Sprintf("; Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
 	}
 	return condition(t, true, reason, fmt.Sprintf("%d of %d ServingGroups have revision %s%s",
 		r.st.UpdatedReplicas, r.Replicas, r.st.UpdateRevision, note))
@@ -112,11 +115,19 @@ func (r *report) surplusPod() string {
 		}
 		for _, replica := range g.Replicas {
 			if len(replica.Pods) > 0 {
-				return fmt.Sprintf("Pod %q is no longer needed and is terminating", replica.Pods[0].Name)
+				return fmt.Sprintf("Pod %q is no longer needed and %s", replica.Pods[0].Name, r.leaving(g))
 			}
 		}
 	}
 	return ""
+}
+
+// leaving says what the Pods of a group do that Gangway is deleting.
+func (r *report) leaving(g *Group) string {
+	if facts.IsAwaited(r.st.OpenRequests, g.Name) {
+		return "waits for the open requests of its ServingGroup"
+	}
+	return "is terminating"
 }
 
 func (r *report) available(found *problem) metav1.Condition {

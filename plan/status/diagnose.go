@@ -237,13 +237,13 @@ func recovering(_ *report, g *Group) *problem {
 	}
 }
 
-func terminating(_ *report, g *Group) *problem {
-	for _, r := range g.Replicas {
-		for _, p := range r.Pods {
+func terminating(r *report, g *Group) *problem {
+	for _, replica := range g.Replicas {
+		for _, p := range replica.Pods {
 			if p.IsTerminating() {
 				return &problem{
 					reason: workloadv1alpha1.ReasonPodTerminating, transient: true,
-					message: fmt.Sprintf("Pod %q is terminating; its replacement needs the same name", p.Name),
+					message: fmt.Sprintf("Pod %q %s; its replacement needs the same name", p.Name, r.leaving(g)),
 				}
 			}
 		}

@@ -119,6 +119,14 @@ func modelServingMessages() []messageCase {
 		created("a negative drain time", with(func(w *ModelServingWrapper) {
 			w.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{Name: "llm", SectionName: "http", Host: "llm.example.com", DrainSeconds: ptr.To[int32](-1)}
 		})),
+		created("a limit below the drain time", with(func(w *ModelServingWrapper) {
+			w.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{Name: "llm", SectionName: "http", Host: "llm.example.com", MaxDrainSeconds: ptr.To[int32](10)}
+		})),
+		created("a negative limit of a drain", with(func(w *ModelServingWrapper) {
+			w.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
+				Name: "llm", SectionName: "http", Host: "llm.example.com", DrainSeconds: ptr.To[int32](0), MaxDrainSeconds: ptr.To[int32](-1),
+			}
+		})),
 		created("unknown and malformed plugins", with(func(w *ModelServingWrapper) {
 			w.Spec.Plugins = []workloadv1alpha1.PluginSpec{
 				{Name: "gang"},

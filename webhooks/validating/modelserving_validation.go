@@ -70,7 +70,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, templates []PodTemplate
 		errs = append(errs, validateCORS(ref.CORS, path.Child("cors"))...)
 		errs = append(errs, validatePrefillDecode(ms)...)
 		errs = append(errs, validateRefTarget(ms, path)...)
-		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))...)
+		errs = append(errs, validateDrain(ref, path)...)
 	}
 	return append(errs, podTemplateErrors(templates, inPodTemplate, errs)...)
 }

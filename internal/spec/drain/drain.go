@@ -1,4 +1,4 @@
-// Package drain recognizes the nodes that are being drained.
+// Package drain recognizes the nodes that are being drained, and reads how long the drain of a Pod takes.
 package drain
 
 import (

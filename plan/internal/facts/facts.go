@@ -11,6 +11,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -39,6 +41,11 @@ type Model struct {
 	Paused bool
 	// Deadline is progressDeadlineSeconds.
 	Deadline time.Duration
+
+	// Servers is what Gangway's own Gateway reports of the Pods; nil behind any other.
+	Servers *servers.Report
+	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
+	DrainLimit time.Duration
 
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
@@ -71,6 +78,10 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		Paused:        rollout.IsPaused(&ms.Spec),
 		Deadline:      time.Duration(ptr.Deref(ms.Spec.Template.ProgressDeadlineSeconds, 1800)) * time.Second,
 		recoveries:    map[string][]workloadv1alpha1.RecoveryStatus{}, memo: memo,
+	}
+	m.Servers = servers.Read(s.Route.HTTPRoute, ms.UID)
+	if m.Servers != nil {
+		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)
 	}
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
@@ -105,7 +116,11 @@ func (m *Model) UpdateDeadline(u *workloadv1alpha1.InPlaceUpdateStatus) time.Tim
 	if s := m.Spec.RolloutStrategy; s != nil && ptr.Deref(s.ProgressDeadlineSeconds, 0) > 0 {
 		seconds = *s.ProgressDeadlineSeconds
 	}
-	return u.Time.Add(time.Duration(seconds) * time.Second)
+	start := u.Time
+	if IsAwaited(m.Status.OpenRequests, u.Group) && !u.TimedOut {
+		start.Time = m.Clock.Now // It has not begun, and gets a new time when it does.
+	}
+	return start.Add(time.Duration(seconds) * time.Second)
 }
 
 // Clock is the time of a plan. It notes the earliest time at which an answer changes, so that no deadline is missed.

@@ -55,7 +55,7 @@ func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 		return since, false
 	}
 	lacks, noRoom := lacksNodes(o, g)
-	if r := g.Replacement; r != nil && lacks && len(r.ScheduledReplicas) > 0 && o.Clock.IsBefore(r.Time.Add(o.Deadline)) {
+	if r := g.Replacement; r != nil && lacks && len(r.ScheduledReplicas) > 0 && o.Clock.IsBefore(r.Time.Add(o.DrainLimit+o.Deadline)) {
 		return r.Time.Time, true
 	}
 	if !lacks || noRoom {

@@ -4,6 +4,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -20,7 +21,7 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 		ModelServing: o.ModelServing, Now: o.Clock.Now,
 		Update: o.Update, CurrentRevision: current.Name, CollisionCount: o.History.CollisionCount,
 		Replicas: o.Pool.Wanted, Asleep: o.Sleep, Paused: o.Paused,
-		ProgressDeadline: o.Deadline, CountByLabel: w.Selection.CountsByLabel(),
+		ProgressDeadline: progressDeadline(o), CountByLabel: w.Selection.CountsByLabel(),
 		GangInstalled: o.View.Gang.PodGroups, Scheduler: &o.Schedulers,
 		Route: w.Route.Condition, Address: w.Route.Address, Coordination: coordinationCondition(o),
 		HostClaimed: route.HostClaimed(o.View.Route, o.Generation, o.Clock.Now),
@@ -31,6 +32,15 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 		in.Groups[i].Creates = w.Groups[i].Creates
 	}
 	return in
+}
+
+// progressDeadline allows for a wait for open requests, during which no Pod shows any progress.
+func progressDeadline(o *arbiter.Outcome) time.Duration {
+	isReplaced := func(r workloadv1alpha1.RemovalStatus) bool { return r.Reason == arbiter.ReasonRollout }
+	if len(o.Status.OpenRequests) > 0 || slices.ContainsFunc(o.Status.Removals, isReplaced) {
+		return o.DrainLimit + o.Deadline
+	}
+	return o.Deadline
 }
 
 func describeGroup(o *arbiter.Outcome, g *arbiter.Group) status.Group {

@@ -33,11 +33,7 @@ func (w *writer) deleteUnits() {
 				continue
 			}
 			a := action.Action{Verb: action.Delete, Object: p.Pod, Reason: reason, IfUnchanged: w.g.IsPrecondition(p)}
-			// Where no request is left, Gangway's hook would only delay the replacement. If the Pod becomes Ready meanwhile,
-			// the removal of its label fails with a conflict, which stops the deletion.
-			if p.Annotations[names.AnnotationDrainHook] != "" && (failed || w.isIdleAtItsTurn(r, p)) {
-				a.GracePeriodSeconds = 1
-			}
+			a.GracePeriodSeconds = w.gracePeriod(r, p, failed)
 			if a.IfUnchanged {
 				w.preconditions = append(w.preconditions, a)
 			} else if awaited := w.deletionWaitsFor(r, p, front, failed); awaited != "" {
@@ -46,6 +42,19 @@ func (w *writer) deleteUnits() {
 				w.deletes = append(w.deletes, a)
 			}
 		}
+	}
+}
+
+// gracePeriod cuts Gangway's hook short where no request is left, because it would only delay the replacement. If the Pod
+// becomes Ready meanwhile, the removal of its label fails with a conflict, which stops the deletion.
+func (w *writer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
+	switch {
+	case p.Annotations[names.AnnotationDrainHook] == "":
+		return 0
+	case failed || w.isIdleAtItsTurn(r, p):
+		return 1
+	default:
+		return w.restOfHook(r, p)
 	}
 }
 
@@ -62,7 +71,9 @@ func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, 
 		return front
 	case p.Index > 0 && w.isDraining(r):
 		return r.Entry().Name
-	case w.selection.serving[p] != "", !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(p):
+	case w.judge(r, p) == awaited:
+		return p.Name
+	case w.selection.serving[p] != "", !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(r, p):
 		// Without a hook, the Pod must finish its requests before it is deleted.
 		return p.Name
 	}
@@ -81,7 +92,7 @@ func (w *writer) changeImages() {
 		case !p.AwaitsImages || w.g.Gone(r):
 		case front != "" && !w.o.View.IsFront(r):
 			w.Images[r.ID] = front
-		case p.Index > 0 && w.isDraining(r), isSelected(p), w.mayHaveRequests(p):
+		case p.Index > 0 && w.isDraining(r), isSelected(p), w.mayHaveRequests(r, p):
 			w.Images[r.ID] = r.Pods[0].Name
 		default:
 			pod := p.WithImagesOf(w.o.Revisions.Get(p.Revision()), r.Role, w.o.Clock.Now)
@@ -103,7 +114,7 @@ func (w *writer) drainingFront() (first string) {
 // hasLeftService reports whether an entry Pod that stays has just lost its label, because the group no longer serves.
 func (w *writer) hasLeftService(r *state.Replica) bool {
 	p := r.Entry()
-	return p != nil && !p.IsTerminating() && w.selection.serving[p] == "" && !w.hasFailed(r) && w.mayHaveRequests(p)
+	return p != nil && !p.IsTerminating() && w.selection.serving[p] == "" && !w.hasFailed(r) && w.mayHaveRequests(r, p)
 }
 
 // isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.
@@ -116,7 +127,7 @@ func (w *writer) isDraining(r *state.Replica) bool {
 	case w.reason(r, p) != "":
 		return true
 	case p.AwaitsImages:
-		return w.mayHaveRequests(p) || w.o.Clock.IsBefore(w.o.UpdateDeadline(r.Update))
+		return w.mayHaveRequests(r, p) || w.o.Clock.IsBefore(w.o.UpdateDeadline(r.Update))
 	case p.Updating:
 		until, runs := p.RunsOldImage()
 		return runs && w.o.Clock.IsBefore(until)
@@ -143,11 +154,21 @@ func (w *writer) hasFailed(r *state.Replica) bool {
 	})
 }
 
-// mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago.
-func (w *writer) mayHaveRequests(p *state.Pod) bool {
-	last, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil])
+// mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago, or the Gateway may still have some.
+func (w *writer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
+	last, hasServed := w.servedUntil(p)
+	return hasServed && w.o.Clock.IsBefore(last.Add(w.drainTime())) || w.judge(r, p) == awaited
+}
+
+// servedUntil returns when a Pod last got requests.
+func (w *writer) servedUntil(p *state.Pod) (last time.Time, hasServed bool) {
 	if getsRequests(p) {
-		last, err = w.o.Clock.Now, nil
+		return w.o.Clock.Now, true
 	}
-	return err == nil && w.o.Clock.IsBefore(last.Add(time.Duration(children.DrainSeconds(w.o.ModelServing))*time.Second))
+	last, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil])
+	return last, err == nil
+}
+
+func (w *writer) drainTime() time.Duration {
+	return time.Duration(children.DrainSeconds(w.o.ModelServing)) * time.Second
 }

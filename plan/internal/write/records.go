@@ -3,9 +3,11 @@ package write
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -20,17 +22,21 @@ type Records struct {
 	Status workloadv1alpha1.ModelServingStatus
 	// Changed: they must be written before the sequences run.
 	Changed bool
-	// Events report in-place updates.
+	// Events report in-place updates, and drains that have reached their limit.
 	Events []action.Event
 }
 
 // Record returns the records of the rulings.
-func Record(o *arbiter.Outcome) Records {
+func Record(o *arbiter.Outcome, w *Writes) Records {
 	var r Records
 	old, st := &o.Status, &r.Status
 	earlier, current := indexRemovals(old.Removals), removals{}
-	for _, g := range o.Groups {
+	for i, g := range o.Groups {
 		st.Recoveries = append(st.Recoveries, g.Recovery.Records...)
+		st.OpenRequests, r.Events = append(st.OpenRequests, w.Groups[i].OpenRequests...), append(r.Events, w.Groups[i].Events...)
+		for _, key := range w.Groups[i].takenBack {
+			delete(earlier, key)
+		}
 		if len(earlier) > 0 {
 			current.keepUnfinished(g, earlier)
 		}
@@ -125,6 +131,9 @@ func (r *Records) continueUpdate(o *arbiter.Outcome, g *arbiter.Group, old *work
 	}
 	if len(u.RoleIDs) == 0 {
 		return
+	}
+	if waitEnds := facts.IsAwaited(o.Status.OpenRequests, g.Name) && !facts.IsAwaited(r.Status.OpenRequests, g.Name); waitEnds && !old.TimedOut {
+		u.Time = metav1.NewTime(o.Clock.Now.Truncate(time.Second)) // The wait for requests does not count towards the deadline.
 	}
 	if u.TimedOut = !o.Clock.IsBefore(deadline); u.TimedOut && !old.TimedOut {
 		r.reportUpdate(o, &u, corev1.EventTypeWarning, workloadv1alpha1.EventInPlaceUpdateTimeout,

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"slices"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -43,6 +44,12 @@ type Group struct {
 	Creates int
 	// Rests: it needs no write as long as its objects and the Selection stay the same.
 	Rests bool
+	// OpenRequests are those that it waits for. Events report the ones that it no longer does.
+	OpenRequests []workloadv1alpha1.OpenRequestsStatus
+	Events       []action.Event
+
+	// takenBack are its removals that end without a deletion.
+	takenBack []removalKey
 }
 
 // Sequences returns the writes for the groups and the route. last is the Selection of the plan for which the Memo was filled;
@@ -117,6 +124,8 @@ func (w *writer) stages() [][]action.Action {
 		w.deleteRest()
 	}
 	w.changeImages()
+	w.noteRequests()
+	w.takeBack()
 	w.updateLabels()
 	return action.Stages(w.preconditions, w.prefillLabels, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
 }

@@ -29,6 +29,9 @@ const (
 
 // spend checks the evictionStrategy, and adds the eviction to ms.Status if it takes from the budget.
 func (h *handler) spend(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) (answer, error) {
+	if why := awaitedRequests(ms, pod, now); why != "" {
+		return answer{result: resultRefused, message: why}, nil
+	}
 	strategy, _ := evictionstrategy.Parse(ms)
 	if !strategy.Protects() || pod.DeletionTimestamp != nil {
 		return answer{result: resultAllowed}, nil

@@ -1,0 +1,20 @@
+package gangwaytesting
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// ReportedRoute returns as much of the HTTPRoute of a model as it takes to carry a report of Gangway's own Gateway.
+func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *servers.Report) *gatewayv1.HTTPRoute {
+	route := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{
+		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
+	}}
+	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
+	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.Condition()}}}
+	return route
+}

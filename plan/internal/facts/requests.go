@@ -1,0 +1,21 @@
+package facts
+
+import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// IsAwaited reports whether a group has an entry in status.openRequests.
+func IsAwaited(all []workloadv1alpha1.OpenRequestsStatus, group string) bool {
+	return slices.ContainsFunc(all, func(o workloadv1alpha1.OpenRequestsStatus) bool { return o.Group == group })
+}
+
+// DescribeRequests returns "1 open request", "2 open requests" and so on.
+func DescribeRequests(n int32) string {
+	if n == 1 {
+		return "1 open request"
+	}
+	return fmt.Sprintf("%d open requests", n)
+}

@@ -1,0 +1,148 @@
+package plan_test
+
+import (
+	"math/rand/v2"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Behind Gangway's own Gateway, requests take any time, and the promise holds for them up to a limit. The data planes
+// send requests to a Pod until they have confirmed its drain, and the control plane can fall silent.
+
+const (
+	// maxDrainTime is the default of gatewayRef.maxDrainSeconds.
+	maxDrainTime = 10 * time.Minute
+	// shortGap is the longest silence of the control plane that must cut no request.
+	shortGap = 40 * time.Second
+)
+
+// ownGateway is the zero value until the step "gateway".
+type ownGateway struct {
+	report *servers.Report
+	silent bool
+	// streams has the end of the last request of each Pod.
+	streams map[types.UID]time.Time
+}
+
+// withOwnGateway adds the steps of a Gateway to those of a cluster.
+func withOwnGateway(seed uint64, next func(*simulation) string) func(*simulation) string {
+	r := rand.New(rand.NewPCG(seed, 5))
+	return func(sim *simulation) string {
+		all := sim.ownedPods()
+		switch n := r.IntN(100); {
+		case len(all) == 0 || sim.modelServing().Spec.GatewayRef == nil || n >= 40:
+			return next(sim)
+		case sim.gateway.report == nil:
+			return "gateway"
+		case n < 25:
+			return "streams " + []string{"10s", "2m", "5m", "1h"}[r.IntN(4)]
+		case n < 38:
+			return "report"
+		default:
+			return "silence"
+		}
+	}
+}
+
+// gatewayStep reports false for the steps of others.
+func (sim *simulation) gatewayStep(f []string) bool {
+	g := &sim.gateway
+	switch f[0] {
+	case "gateway":
+		// The promise begins once the manager can know of the Gateway.
+		if sim.manager.pass != nil {
+			sim.finishPass()
+		}
+		*g = ownGateway{report: &servers.Report{}, streams: map[types.UID]time.Time{}}
+	case "streams":
+		sim.openStreams(f[1])
+	case "report":
+		g.silent = false
+		sim.reportRequests()
+	case "silence":
+		g.silent = true
+	default:
+		return false
+	}
+	return true
+}
+
+func (sim *simulation) openStreams(duration string) {
+	d, err := time.ParseDuration(duration)
+	if err != nil {
+		panic(err)
+	}
+	g := &sim.gateway
+	for _, p := range sim.ownedPods() {
+		_, confirmed := g.report.Left(p)
+		lags := isReady(p) && servers.DrainKey(p) != "" && !confirmed
+		if g.report != nil && (sim.getsRequests(p) || getsPrompts(p) || lags) && sim.now.Add(d).After(g.streams[p.UID]) {
+			g.streams[p.UID] = sim.now.Add(d)
+		}
+	}
+}
+
+// reportRequests does what the control plane does.
+func (sim *simulation) reportRequests() {
+	g := &sim.gateway
+	if g.report == nil || g.silent {
+		return
+	}
+	report := &servers.Report{Draining: map[string]int{}, Time: sim.now}
+	for _, p := range sim.ownedPods() {
+		if key := servers.DrainKey(p); key != "" {
+			if report.Draining[key] = 0; sim.now.Before(g.streams[p.UID]) {
+				report.Draining[key] = 1
+			}
+		}
+	}
+	if !semanticallyEqual(report.Draining, g.report.Draining) {
+		sim.manager.trigger()
+	}
+	g.report = report
+}
+
+// drainBegan returns when a Pod lost its label; now if it has not.
+func (sim *simulation) drainBegan(p *corev1.Pod) time.Time {
+	if since, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil]); err == nil {
+		return since
+	}
+	return sim.now
+}
+
+// checkRequests checks that the deletion or the update of a Pod cuts no request that passes it.
+func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
+	g, p := &sim.gateway, sim.manager.pass
+	ms := p.snapshot.ModelServing
+	if p.report == nil || reason == "Recovery" {
+		return
+	}
+	for _, entry := range sim.ownedPods() {
+		isBehind := groupOf(entry) == groupOf(pod) && isFront(ms, entry) && originalLabel(entry, names.LabelRole) != originalLabel(pod, names.LabelRole)
+		passes := unitOf(entry) == unitOf(pod) || isBehind && isStopping(&p.plan.Status, entry)
+		since := sim.drainBegan(entry)
+		isHeard := sim.now.Sub(since) <= shortGap || sim.now.Sub(p.report.Time) <= shortGap
+		isOwed := isReady(entry) && isHeard && sim.now.Sub(since) < maxDrainTime
+		if passes && isOwed && sim.now.Before(g.streams[entry.UID]) {
+			sim.violate("requests cut: Pod %s is stopped (%s) while %s has an open one", pod.Name, reason, entry.Name)
+		}
+	}
+}
+
+// checkHook checks that the hook of an entry Pod without requests neither adds to the wait, nor ends before drainSeconds.
+func (sim *simulation) checkHook(pod *corev1.Pod, a action.Action) {
+	p := sim.manager.pass
+	if open, known := p.report.Left(pod); !known || open > 0 || a.Reason == "Recovery" || pod.Annotations[names.AnnotationDrainHook] == "" {
+		return
+	}
+	left := max(time.Second, sim.drainBegan(pod).Add(drainTime).Sub(p.startedAt))
+	if grace := time.Duration(a.GracePeriodSeconds) * time.Second; isFront(p.snapshot.ModelServing, pod) && (grace < left || grace >= left+time.Second) {
+		sim.violate("wrong hook: Pod %s has %s left of its drain, and is deleted (%s) with %s", pod.Name, left, a.Reason, grace)
+	}
+}

@@ -1,0 +1,25 @@
+package validating
+
+import (
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
+)
+
+var ruleMaxDrain = newRule(Rule{
+	ID: "max-drain", Effect: Rejects, Field: "gatewayRef.maxDrainSeconds",
+	Requirement: "must be 0, or at least drainSeconds",
+	Example:     "maxDrainSeconds: 10 with the default drainSeconds of 30",
+	Fix:         "raise it, lower drainSeconds, or use 0 to drain only for drainSeconds",
+})
+
+func validateDrain(ref *workloadv1alpha1.GatewayReference, path *field.Path) field.ErrorList {
+	errs := notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))
+	if most, least := ptr.Deref(ref.MaxDrainSeconds, 0), drain.Seconds(ref); most != 0 && most < least {
+		errs = append(errs, ruleMaxDrain.invalid(path.Child("maxDrainSeconds"), most,
+			"drainSeconds is %d, so raise this or lower that, or use 0 to drain only for drainSeconds", least))
+	}
+	return errs
+}
