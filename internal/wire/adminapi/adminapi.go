@@ -199,8 +199,16 @@ type Traffic struct {
 	Models  []Model `json:"models"`
 	// Checks are those of healthCheck.generate that fail for some data plane.
 	Checks []Check `json:"checks,omitempty"`
+	Drains []Drain `json:"drains,omitempty"`
 	// Problems name the data planes whose numbers are missing.
 	Problems []string `json:"problems,omitempty"`
+}
+
+// Drain is a Pod that gets no more requests, and still has open ones.
+type Drain struct {
+	Model string `json:"model"`
+	Pod   string `json:"pod"`
+	Open  int    `json:"open"`
 }
 
 // Check is the result of a server's check: refused, unavailable, silent or hung. Code is the status of its response, if any.

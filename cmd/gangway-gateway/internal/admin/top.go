@@ -39,7 +39,9 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 		}
 		all.Go(func() {
 			sum, problems := measure(q.Context(), nodes[g], window)
-			rows[i] = row{gateway: g, item: adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Checks: sum.Checks(namespace), Problems: problems}}
+			item := adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Checks: sum.Checks(namespace), Problems: problems}
+			s.addDrains(q.Context(), &item, namespace)
+			rows[i] = row{gateway: g, item: item}
 		})
 	}
 	all.Wait()

@@ -84,6 +84,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	}
 	table.Write(o.Out, 0)
 	printRoles(o, gateways)
+	printDrains(o, gateways)
 }
 
 // printRoles prints a second table for the models with prefill and decode.
@@ -97,6 +98,19 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
 					share(r.TransferredPerSecond), share(r.NoHandOverPerSecond), share(r.NoPrefillPerSecond))...)
 			}
+		}
+	}
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out)
+		table.Write(o.Out, 0)
+	}
+}
+
+func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
+	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "DRAINING POD", "OPEN")}
+	for _, g := range gateways {
+		for _, d := range g.Drains {
+			table.Add(cli.Cells(plain(d.Model), g.Gateway, plain(d.Pod), strconv.Itoa(d.Open))...)
 		}
 	}
 	if len(table) > 1 {
