@@ -5,9 +5,11 @@ import (
 	"testing"
 
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
+	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"github.com/envoyproxy/go-control-plane/pkg/resource/v3"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 func TestOnlyDataPlanesWithAFilterGetItsRoutesAndCredentials(t *testing.T) {
@@ -38,5 +40,24 @@ func TestOnlyDataPlanesWithAFilterGetItsRoutesAndCredentials(t *testing.T) {
 		if !slices.Equal(statuses, want) || len(sets[resource.SecretType].Resources) != secrets || sets[resource.EndpointType].Get("a") == nil {
 			t.Errorf("%q: the routes respond with %v, want %v, %d Secrets and the endpoints", feature, statuses, want, secrets)
 		}
+	}
+}
+
+func TestClusterChangesWithItsPrefillServers(t *testing.T) {
+	var last *Resources
+	clusterWith := func(roles *balancing.PrefillDecode) *discoveryv3.Resource {
+		var err error
+		if last, err = last.Update(&ir.Snapshot{Backends: []ir.Backend{{Name: "a", Balancing: &balancing.Settings{PrefillDecode: roles}}}}); err != nil {
+			t.Fatal(err)
+		}
+		return last.Sets[resource.ClusterType].Get("a")
+	}
+	roles := &balancing.PrefillDecode{}
+	first := clusterWith(roles)
+	if clusterWith(roles) != first {
+		t.Error("it is encoded again for a copy of its settings")
+	}
+	if clusterWith(&balancing.PrefillDecode{Servers: []balancing.Server{{Role: balancing.Prefill}}}).GetVersion() == first.GetVersion() {
+		t.Error("a new server does not change it")
 	}
 }
