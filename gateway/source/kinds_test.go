@@ -9,9 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // Each translation reads all objects of a kind in one place. Everything else uses a name or an index, so that it does not
@@ -89,5 +93,14 @@ func TestWithdrawnListeners(t *testing.T) {
 		if got := listenerRemoved(both, test.now); got != test.want {
 			t.Errorf("%s: %t, want %t", name, got, test.want)
 		}
+	}
+}
+
+func TestPodIsWithdrawnWithItsLabel(t *testing.T) {
+	unlabeled := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}}}}
+	labeled := unlabeled.DeepCopy()
+	labeled.Labels = map[string]string{names.LabelServing: prefilldecode.Serving}
+	if !podGone(labeled, unlabeled) || podGone(unlabeled, labeled) || podGone(unlabeled, unlabeled) {
+		t.Error("only the loss of the label is urgent")
 	}
 }

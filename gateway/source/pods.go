@@ -67,7 +67,12 @@ func podChanged(before, now *corev1.Pod) bool {
 
 // podGone reports whether a Pod does not get new requests any more.
 func podGone(before, now *corev1.Pod) bool {
-	return podServes(before) && (now == nil || !podServes(now))
+	return podServes(before) && (now == nil || !podServes(now) || losesLabel(before, now))
+}
+
+// losesLabel reports whether the manager begins to drain a Pod. No EndpointSlice shows that for a prefill server.
+func losesLabel(before, now *corev1.Pod) bool {
+	return before.Labels[names.LabelServing] != "" && now.Labels[names.LabelServing] == ""
 }
 
 func podServes(pod *corev1.Pod) bool {
