@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -129,5 +130,17 @@ func TestPrefillReplicaWithAnEvictedWorkerDrains(t *testing.T) {
 	p := f.expectWrites("ms-1/0: Update Pod ms-1-a-1-0 (Select)", "ms-1/1: Delete Pod ms-1-a-1-0 (Recovery)")
 	if seconds := p.Sequences[0].Stages[1][0].GracePeriodSeconds; seconds != 0 {
 		t.Errorf("its hook is cut to %d s", seconds)
+	}
+}
+
+func TestRenamedPrefillRoleKeepsItsRequestsInTheOldGroups(t *testing.T) {
+	f := newRoutedFixture(t, disaggregate)
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.Template.Roles[0].Name, ms.Spec.GatewayRef.PrefillDecode.PrefillRole = "c", "c"
+	})
+	f.storeStatus(f.compute())
+	got := writes(f.compute())
+	if !slices.Contains(got, "ms-1/0: Update Pod ms-1-a-0-0 (Select)") || slices.ContainsFunc(got, func(w string) bool { return strings.HasPrefix(w, "ms-0/") }) {
+		t.Errorf("only the group that is replaced is to lose its prefill server: %q", got)
 	}
 }

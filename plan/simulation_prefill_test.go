@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -52,4 +53,44 @@ func (sim *simulation) checkPrefillAtRest() {
 			sim.violate("prefill servers: Pod %s gets prompts: %t, want %t", p.Name, got, want)
 		}
 	}
+}
+
+// TestNodeDrainsLeaveAPair drains each node in turn under a single group, which moves to stand-ins.
+func TestNodeDrainsLeaveAPair(t *testing.T) {
+	for level, surge := range map[string][]string{
+		"group": {"set maxUnavailable 0", "set maxSurge 1"},
+		"role":  {"set roleMaxSurge a 1", "set roleMaxSurge b 1"},
+	} {
+		sim := newSimulation(makeModelServing("cluster type=" + level + " recovery=RoleRecreate replicas=1 roles=a:1:0,b:1:1 route=30 prefill=b"))
+		for _, step := range append(surge, "run") {
+			sim.step(step)
+		}
+		first := sim.ownedPods()
+		for node := range nodeCount {
+			for range 8 {
+				for _, step := range []string{fmt.Sprintf("drain node-%d %ss", node, level), "rounds 1", "rounds 1", "tick 25s", "rounds 1"} {
+					sim.step(step)
+					if !sim.hasPair() {
+						t.Fatalf("by %s: no pair is left after %q", level, step)
+					}
+				}
+			}
+			sim.step(fmt.Sprint("uncordon node-", node))
+		}
+		if sim.converge(); sim.violation != nil {
+			t.Errorf("by %s: %v", level, sim.violation)
+		}
+		for _, old := range first {
+			if p := sim.pod(old.Name); p != nil && p.UID == old.UID {
+				t.Errorf("by %s: Pod %s has not moved", level, p.Name)
+			}
+		}
+	}
+}
+
+func (sim *simulation) hasPair() bool {
+	all := slices.DeleteFunc(slices.Clone(sim.ownedPods()), func(p *corev1.Pod) bool { return p.DeletionTimestamp != nil })
+	return slices.ContainsFunc(all, func(prefill *corev1.Pod) bool {
+		return getsPrompts(prefill) && slices.ContainsFunc(all, func(p *corev1.Pod) bool { return groupOf(p) == groupOf(prefill) && sim.getsRequests(p) })
+	})
 }
