@@ -193,14 +193,22 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
 
-.PHONY: bench-picking bench-first-token
+.PHONY: bench-picking bench-first-token bench-queue bin/random.gguf
 bench-picking: ## Cache hits, load and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
 	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/upstream -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
-bench-first-token: llama-server ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf
-	go run ./e2e/internal/gguf/cmd/random-model >bin/random.gguf
+bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
+
+bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
+	go test -vet=off -v -run='TestTheQueue|TestFlooders' ./proxy/upstream -prompts='$(abspath $(TRACE))'
+	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/queue
+	go test -vet=off -run='^$$' -bench=Queue -benchtime=1x ./cmd/gangway-proxy
+	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
+
+bin/random.gguf:
+	go run ./e2e/internal/gguf/cmd/random-model >$@
 
 SOAK ?= 10m
 soak: ## Run simulated clusters with new seeds for SOAK (10m), and at least 10,000

@@ -42,6 +42,8 @@ type record struct {
 	Duration float64 `json:"duration"`
 	// FirstByte is the time in seconds until the body of the response of a server began.
 	FirstByte float64 `json:"timeToFirstByte,omitempty"`
+	// QueueDuration is the time in seconds for which it has waited for a slot, or for its model to wake.
+	QueueDuration float64 `json:"queueDuration,omitempty"`
 	// Bytes is the size of the body of the response, or of all data for the client.
 	Bytes int64 `json:"bytes"`
 	// Received is the size of all data of the client of a connection.

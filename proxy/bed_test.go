@@ -90,7 +90,12 @@ func newBed(t testing.TB, s *ir.Snapshot, options ...func(*Options)) *bed {
 	b.Proxy = New(o)
 	t.Cleanup(func() {
 		b.Close()
-		gangwaytesting.Eventually(t, "no headers, bodies and connections are counted any more", func(context.Context) error {
+		gangwaytesting.Eventually(t, "no slots, headers, bodies and connections are counted any more", func(context.Context) error {
+			for cluster, usage := range b.limits.queues.Usage() {
+				if usage.Used+usage.Waiting > 0 {
+					return fmt.Errorf("%s has %+v", cluster, usage)
+				}
+			}
 			return gangwaytesting.Equal([3]int64{}, [3]int64{b.limits.conns.headers.used.Load(), b.limits.bodies.Used(), int64(b.limits.conns.count())})
 		})
 	})

@@ -130,21 +130,21 @@ func (h *handshake) Write(b []byte) (int, error) {
 	return h.Conn.Write(b)
 }
 
-// queue is a net.Listener for connections that were accepted already.
-type queue struct {
+// acceptQueue is a net.Listener for connections that were accepted already.
+type acceptQueue struct {
 	address net.Addr
 	waiting chan net.Conn
 	closed  chan struct{}
 	close   func()
 }
 
-func newQueue(address net.Addr) *queue {
-	q := &queue{address: address, waiting: make(chan net.Conn), closed: make(chan struct{})}
+func newAcceptQueue(address net.Addr) *acceptQueue {
+	q := &acceptQueue{address: address, waiting: make(chan net.Conn), closed: make(chan struct{})}
 	q.close = sync.OnceFunc(func() { close(q.closed) })
 	return q
 }
 
-func (q *queue) add(c net.Conn) {
+func (q *acceptQueue) add(c net.Conn) {
 	select {
 	case q.waiting <- c:
 	case <-q.closed:
@@ -153,7 +153,7 @@ func (q *queue) add(c net.Conn) {
 }
 
 // Accept implements net.Listener.
-func (q *queue) Accept() (net.Conn, error) {
+func (q *acceptQueue) Accept() (net.Conn, error) {
 	select {
 	case c := <-q.waiting:
 		return c, nil
@@ -163,10 +163,10 @@ func (q *queue) Accept() (net.Conn, error) {
 }
 
 // Close implements net.Listener.
-func (q *queue) Close() error {
+func (q *acceptQueue) Close() error {
 	q.close()
 	return nil
 }
 
 // Addr implements net.Listener.
-func (q *queue) Addr() net.Addr { return q.address }
+func (q *acceptQueue) Addr() net.Addr { return q.address }

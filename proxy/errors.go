@@ -93,7 +93,11 @@ func (e *exchange) fail(err error) *http.Response {
 	default:
 		f = errNoResponse
 	}
-	return e.errorResponse(f)
+	response := e.errorResponse(f)
+	if r, refused := errors.AsType[queueRefusal](err); refused {
+		response.Header.Set("Retry-After", r.retryAfter())
+	}
+	return response
 }
 
 // errorResponse returns a failure in the form that the client understands.

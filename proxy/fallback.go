@@ -45,7 +45,7 @@ func withFallback(t target, next handler) handler {
 		}
 		body.Of(r).Keep()
 		response, err := e.tryWith(next, r)
-		if !backendFailed(response, err) || !canRepeat(r) {
+		if !backendFailed(response, err) || !canRepeat(r) || stopsWaiting(err) {
 			return response, err
 		}
 		return e.fallBack(r, reserves, response, err)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"net/http"
 	"sync/atomic"
+	"time"
 
 	"golang.org/x/net/http/httpguts"
 
@@ -23,8 +24,10 @@ type exchange struct {
 	upload *upload
 	scan   scan
 	// ctx has the cause if the request was ended.
-	ctx    context.Context
-	origin origin
+	ctx context.Context
+	// timeout is nil unless the route has one.
+	timeout *time.Timer
+	origin  origin
 	// grpc, json and anthropic say which errors the client understands.
 	grpc, json, anthropic bool
 

@@ -49,8 +49,9 @@ func (e *exchange) call(r *http.Request) *engine.Call {
 
 // withInference follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
 func withInference(t target, next handler) handler {
+	queued := hasQueue(t.table.Clusters[t.destination.Cluster])
 	return func(e *exchange, r *http.Request) (*http.Response, error) {
-		if e.toGRPC() || !e.toModel() && !slices.ContainsFunc(e.accounts, account.readsBodies) {
+		if e.toGRPC() || !e.toModel() && !queued && !slices.ContainsFunc(e.accounts, account.readsBodies) {
 			return next(e, r)
 		}
 		operation := e.operation(r.Method)
@@ -100,7 +101,8 @@ func (e *exchange) toModel() bool { return e.cluster != nil && e.cluster.Model()
 func (e *exchange) toGRPC() bool { return e.grpc && e.cluster != nil && e.cluster.HTTP2() }
 
 func (a account) readsBodies() bool {
-	return a.LimitsTokens() || a.Limits() && (a.Scope == tokenpolicy.ScopeModel || a.Scope == tokenpolicy.ScopeUser)
+	limited := a.Limits() || a.TermsOf(a.client).MaxOpenRequests > 0
+	return a.LimitsTokens() || limited && (a.Scope == tokenpolicy.ScopeModel || a.Scope == tokenpolicy.ScopeUser)
 }
 
 // prepare estimates a request, and makes its server report the usage. Only a limit that is enforced refuses a body.

@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 // The values of the label reason of gangway_proxy_refused_total.
@@ -20,10 +21,15 @@ const (
 	limitSlowClient     = "slow_client"
 	limitProxyProtocol  = "proxy_protocol"
 	limitHold           = "sleeping_model"
+	limitQueueFull      = "queue_full"
+	limitQueueTimeout   = "queue_timeout"
 	limitCircuitBreaker = "circuit_breaker"
 )
 
-var allLimits = []string{limitHeaderSize, limitBodySize, limitBodyBudget, limitConnections, limitRequests, limitSlowClient, limitProxyProtocol, limitCircuitBreaker, limitHold}
+var allLimits = []string{
+	limitHeaderSize, limitBodySize, limitBodyBudget, limitConnections, limitRequests, limitSlowClient, limitProxyProtocol, limitCircuitBreaker, limitHold,
+	limitQueueFull, limitQueueTimeout,
+}
 
 var (
 	errNoMemory   = &failure{http.StatusServiceUnavailable, "overloaded", "the gateway has no memory left for the body of the request; try again", limitBodyBudget}
@@ -39,7 +45,8 @@ type limits struct {
 	maxBody int64
 	bodies  body.Budget
 	conns   connSet
-	// sleepers can use half of the memory for bodies, so that other routes keep working.
+	// queues can use half of the memory for bodies, so that other routes keep working.
+	queues   *queue.Queues
 	sleepers *hold.Models
 	load     *load.Counts
 	// requests are the open ones. They have the same limit as connections, of which each can have many with HTTP/2.
@@ -63,7 +70,8 @@ func newLimits(o *Options) *limits {
 		maxBody:   o.MaxBodySize,
 		bodies:    body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
 		conns:     connSet{limit: o.MaxConnections, minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
-		sleepers:  hold.New(o.BodyBufferBudget / 2),
+		sleepers:  hold.New(),
+		queues:    queue.New(o.BodyBufferBudget / 2),
 
 		headersTooLarge: &failure{http.StatusRequestHeaderFieldsTooLarge, "headers_too_large", headers, limitHeaderSize},
 		bodyTooLarge:    tooLarge(o.MaxBodySize),

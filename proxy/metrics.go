@@ -58,7 +58,7 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 	m.models = newModelMetrics(factory)
 	m.watchLimits(factory, l)
 	if registry != nil {
-		registry.MustRegister(m.requests)
+		registry.MustRegister(m.requests, queueCollector{l.queues})
 	}
 	return m
 }

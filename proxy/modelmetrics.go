@@ -20,6 +20,7 @@ var tokenTypes = [...]string{"input", "output", "cached"}
 // modelMetrics follow OpenTelemetry's conventions for generative AI. No label comes from a request.
 type modelMetrics struct {
 	tokens, firstToken, perToken, duration *prometheus.HistogramVec
+	queueWait                              *prometheus.HistogramVec
 	requests, waiting                      *prometheus.GaugeVec
 	roles                                  *pair.Metrics
 
@@ -58,6 +59,8 @@ func newModelMetrics(factory promauto.Factory) *modelMetrics {
 			[]float64{0.001, 0.005, 0.01, 0.015, 0.025, 0.05, 0.075, 0.1, 0.15, 0.2, 0.3, 0.5, 1, 2.5}),
 		duration: histogram("gen_ai_server_request_duration_seconds", "Time from the headers of a request to a model until the end of its response, "+
 			"by error: none, 429, 499 if the client left, 4xx, 5xx, or incomplete.", prometheus.ExponentialBuckets(0.01, 2, 17), "error_type"),
+		queueWait: histogram("gangway_proxy_queue_wait_seconds", "Time for which a request has waited for a slot or for its model to wake, by priority.",
+			prometheus.ExponentialBuckets(0.01, 3, 11), "priority"),
 		requests: gauge("gangway_proxy_model_open_requests", "Number of open requests to a model, with those that wait."),
 		waiting:  gauge("gangway_proxy_model_waiting_requests", "Number of requests to a model that the data plane holds back."),
 		roles:    pair.NewMetrics(factory),
@@ -122,6 +125,7 @@ func (m *modelMetrics) dropIdle() {
 		delete(m.series, l)
 		for _, v := range append(m.roles.Vectors(),
 			m.tokens.MetricVec, m.firstToken.MetricVec, m.perToken.MetricVec, m.duration.MetricVec, m.requests.MetricVec, m.waiting.MetricVec,
+			m.queueWait.MetricVec,
 		) {
 			v.DeletePartialMatch(prometheus.Labels{"model": l.model, "route": l.route})
 		}

@@ -113,8 +113,9 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	p.providers.Configure(table)
 	p.table, p.clusters = table, upstream.Clusters(table, p.clusters, p.upstream)
 	p.latest.Store(&config{table: table, clusters: p.clusters})
-	p.open()
 	p.limits.sleepers.Configure(sleepingBackends(table))
+	p.limits.queues.Configure(p.queuedBackends())
+	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {
 			delete(p.servers, address)
@@ -202,7 +203,7 @@ func (p *Proxy) Close() {
 	p.stopping = true
 	p.mu.Unlock()
 	// Those that wait until the end get an answer before their connection is closed.
-	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.sleepers.Stop)
+	refusal := time.AfterFunc(p.options.DrainTimeout-min(p.options.DrainTimeout/2, time.Second), p.limits.queues.Stop)
 	p.draining.Wait()
 	refusal.Stop()
 	p.mu.Lock()

@@ -42,7 +42,7 @@ type server struct {
 	latest   *atomic.Pointer[config]
 	listener net.Listener
 	// handshaken are connections for HTTP whose handshake is complete.
-	handshaken *queue
+	handshaken *acceptQueue
 	tls        *tls.Config
 	http       http.Server
 	// requests are the open requests, and the connections that are forwarded.
@@ -81,7 +81,7 @@ type config struct {
 func newServer(l net.Listener, p *Proxy) *server {
 	o := &p.options
 	s := &server{
-		listener: l, handshaken: newQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
+		listener: l, handshaken: newAcceptQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
 		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
 		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest, tracer: p.tracer,
 	}

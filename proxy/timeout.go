@@ -30,7 +30,7 @@ func withTimeout(t target, next handler) handler {
 		// The context ends with that of the request.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(f.Timeout, func() { cancel(expired) })
-		e.ctx = ctx
+		e.ctx, e.timeout = ctx, timer
 		e.atEnd(func() { timer.Stop() })
 		response, err := next(e, r.WithContext(ctx))
 		if err == nil && response.StatusCode == http.StatusSwitchingProtocols {
@@ -38,4 +38,12 @@ func withTimeout(t target, next handler) handler {
 		}
 		return response, err
 	}
+}
+
+// pauseTimeout stops the timeout of the route, which begins anew at resume. A wait has a limit of its own.
+func (e *exchange) pauseTimeout() (resume func()) {
+	if e.timeout == nil || !e.timeout.Stop() {
+		return func() {}
+	}
+	return func() { e.timeout.Reset(e.route.Forward.Timeout) }
 }

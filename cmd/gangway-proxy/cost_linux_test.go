@@ -150,9 +150,14 @@ func disconnect(all []*client) {
 	}
 }
 
+func (c *client) send(query string) error {
+	_, err := fmt.Fprintf(c, "POST /v1/chat/completions%s HTTP/1.1\r\nHost: llm.example.com\r\nUser-Agent: bench\r\n"+
+		"Content-Type: application/json\r\nContent-Length: %d\r\n%s\r\n%s", query, len(c.body), c.headers, c.body)
+	return err
+}
+
 func (c *client) post(query string) (io.Reader, error) {
-	if _, err := fmt.Fprintf(c, "POST /v1/chat/completions%s HTTP/1.1\r\nHost: llm.example.com\r\nUser-Agent: bench\r\n"+
-		"Content-Type: application/json\r\nContent-Length: %d\r\n%s\r\n%s", query, len(c.body), c.headers, c.body); err != nil {
+	if err := c.send(query); err != nil {
 		return nil, err
 	}
 	r, err := http.ReadResponse(c.responses, nil)

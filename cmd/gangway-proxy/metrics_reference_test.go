@@ -25,15 +25,16 @@ import (
 
 // docs/metrics.md has a table of the metrics of data planes. Run this test with -update to write it.
 func TestMetricsReferenceIsUpToDate(t *testing.T) {
-	backend := httptest.NewServer(http.NotFoundHandler())
+	backend, prefill := httptest.NewServer(http.NotFoundHandler()), httptest.NewServer(http.NotFoundHandler())
+	t.Cleanup(prefill.Close)
 	t.Cleanup(backend.Close)
 	c, listener, closing := newControlPlane(t), gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t)
 	c.change = func(s *ir.Snapshot) {
 		s.Filters = []ir.Filter{{Name: aiservice.Filter, Policy: "AIService/ai/unused", Config: []byte("{}")}}
 		s.Backends[0].Balancing = &balancing.Settings{HealthCheck: balancing.HealthCheck{Generate: true, Interval: time.Hour}}
+		s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 8, MaxWaiting: 1, Timeout: time.Hour}
 		guardChat(s)
-		address := backend.Listener.Addr().String()
-		disaggregate(s, balancing.VLLM, []string{address}, []string{address})
+		disaggregate(s, balancing.VLLM, []string{prefill.Listener.Addr().String()}, []string{backend.Listener.Addr().String()})
 	}
 	c.publish(t, listener, backend.Listener.Addr(), closing)
 	p := start(t, c.address)

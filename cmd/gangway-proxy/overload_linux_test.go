@@ -22,12 +22,7 @@ func BenchmarkCostOfOverload(b *testing.B) {
 	const limitMiB, openStreams, uploaders, uploadsEach = 256, 1200, 32, 20
 	backend := httptest.NewServer(http.HandlerFunc(respond))
 	b.Cleanup(backend.Close)
-	launch := launcher(b, backend.Listener.Addr())
-	// These are the settings in a container with that limit.
-	var o proxy.Options
-	resources{memory: limitMiB << 20, files: math.MaxInt32}.fit(&o)
-	b.Setenv("GOMEMLIMIT", fmt.Sprint(limitMiB/4*3, "MiB"))
-	c := launch("limited", routeByModel, fmt.Sprint("--body-buffer-budget=", o.BodyBufferBudget), fmt.Sprint("--max-connections=", o.MaxConnections))
+	c := launcher(b, backend.Listener.Addr())("limited", routeByModel, limitMemory(b, limitMiB)...)
 	all := c.connect(b, 1+openStreams)
 	defer disconnect(all)
 	for _, client := range all[1:] {
@@ -74,6 +69,14 @@ func BenchmarkCostOfOverload(b *testing.B) {
 	b.ReportMetric(peak, "MiB-peak")
 	b.ReportMetric(float64(refused.Load())/(uploaders*uploadsEach), "refused/upload")
 	b.ReportMetric(0, "ns/op")
+}
+
+// limitMemory gives the next data planes the settings of a container with a limit, and returns their flags.
+func limitMemory(b *testing.B, limitMiB int64) []string {
+	var o proxy.Options
+	resources{memory: limitMiB << 20, files: math.MaxInt32}.fit(&o)
+	b.Setenv("GOMEMLIMIT", fmt.Sprint(limitMiB/4*3, "MiB"))
+	return []string{fmt.Sprint("--body-buffer-budget=", o.BodyBufferBudget), fmt.Sprint("--max-connections=", o.MaxConnections)}
 }
 
 // upload sends the prompt with padding, and returns the status of the response.

@@ -34,7 +34,7 @@ func strip(o any) (any, error) {
 		}
 	case *corev1.Pod:
 		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, names.AnnotationServedUntil), nil, groupSize(object)
-		object.Status = corev1.PodStatus{Phase: object.Status.Phase, PodIPs: object.Status.PodIPs, Conditions: readyCondition(object)}
+		object.Status = corev1.PodStatus{Phase: object.Status.Phase, PodIPs: object.Status.PodIPs, Conditions: podConditions(object)}
 	case *workloadv1alpha1.ModelServing:
 		object.Status = workloadv1alpha1.ModelServingStatus{
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
@@ -57,13 +57,17 @@ func only(all map[string]string, key string) map[string]string {
 	return nil
 }
 
-func readyCondition(pod *corev1.Pod) []corev1.PodCondition {
+// podConditions returns whether a Pod is Ready, and whether the scheduler has found no room for it.
+func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	for _, c := range pod.Status.Conditions {
-		if c.Type == corev1.PodReady {
-			return []corev1.PodCondition{{Type: c.Type, Status: c.Status}}
+		switch {
+		case c.Type == corev1.PodReady:
+			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status})
+		case models.SaysUnschedulable(c):
+			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status, Reason: c.Reason})
 		}
 	}
-	return nil
+	return kept
 }
 
 // groupSize returns the variable with the number of Pods in a role replica. It counts if the revision of the Pod is lost.

@@ -126,6 +126,9 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 		}
 		servers := x.endpointsOfBackend(of)
 		s.Endpoints = append(s.Endpoints, servers.Endpoints)
+		if z := &s.Backends[len(s.Backends)-1].ScaleToZero; z.Model != "" {
+			z.Unschedulable = x.index.cannotWake(z.Model, servers.Addresses)
+		}
 		g.effects.applyTo(&s, &of)
 		if last := &s.Backends[len(s.Backends)-1]; servers.roles != nil && !envoy {
 			last.Balancing = withPrefillDecode(last.Balancing, servers.roles)

@@ -2,6 +2,7 @@ package translate
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -60,6 +61,18 @@ func (b *builder) scaleToZero(model policyTarget) demand.Settings {
 		}
 		return demand.Settings{}
 	})
+}
+
+// cannotWake reports whether a model that scales to zero has no server because its Pods cannot be scheduled.
+func (i *index) cannotWake(key string, servers []ir.Endpoint) bool {
+	if slices.ContainsFunc(servers, func(s ir.Endpoint) bool { return !s.Draining }) {
+		return false
+	}
+	name, label := models.NameOf(key), names.LabelVLLMService
+	if strings.HasPrefix(key, workloadv1alpha1.ModelServingKind+"/") {
+		label = names.LabelModelServing
+	}
+	return models.AreUnschedulable(i.pods[podLabel{name.Namespace, label, name.Name}])
 }
 
 // modelBackend returns a port of the entry Pods of a ModelServing or VLLMService. They need no Service.

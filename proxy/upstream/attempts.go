@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
 
@@ -68,6 +69,10 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	} else if a.hasTriedAll() {
 		a.tried, a.triedPrefill = nil, nil
 	}
+	ticket := queue.Of(r.Context())
+	if isFirst := a.count == 0 && a.again == 0; isFirst && c.prefill == nil {
+		a.again = ticket.Server()
+	}
 	repeat := c.repetition(r, content)
 	var failure error
 	for detours := 0; ; {
@@ -78,6 +83,7 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 			}
 			return nil, cmp.Or(failure, err)
 		}
+		ticket.MoveTo(l.id)
 		var response *http.Response
 		if a.again = 0; l.prefill != nil {
 			response, l, err = a.tryPair(r, l, repeat.harmless)

@@ -12,10 +12,12 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -36,6 +38,7 @@ type Cluster struct {
 	role    string
 	prefill *Cluster
 	load    *load.Backend
+	queued
 	*shared
 }
 
@@ -145,6 +148,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		c = newVersion(settings, "", servers, last, m)
 	}
 	c.endpoints = endpoints
+	hidden.Set[queue.Servers](c, queueServers{c})
 	return c
 }
 
@@ -184,7 +188,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 }
 
 func sameConnections(a, b routing.Cluster) bool {
-	a.Balancing = b.Balancing
+	a.Balancing, a.ScaleToZero = b.Balancing, b.ScaleToZero
 	return a == b
 }
 

@@ -2,9 +2,12 @@ package models
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"strings"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -14,8 +17,14 @@ import (
 
 // RouteOf returns the HTTPRoute that the gatewayRef of a model makes.
 func RouteOf(key string) types.NamespacedName {
+	model := NameOf(key)
+	return types.NamespacedName{Namespace: model.Namespace, Name: names.HTTPRoute(model.Name)}
+}
+
+// NameOf returns the model of a demand.Key.
+func NameOf(key string) types.NamespacedName {
 	parts := strings.Split(key, "/")
-	return types.NamespacedName{Namespace: parts[1], Name: names.HTTPRoute(parts[2])}
+	return types.NamespacedName{Namespace: parts[1], Name: parts[2]}
 }
 
 // ScaleToZero returns the settings of a ModelServing or VLLMService with their defaults, or zero if it never sleeps.
@@ -31,4 +40,20 @@ func ScaleToZero(object any) demand.Settings {
 		Hold:    time.Duration(cmp.Or(s.HoldSeconds, 300)) * time.Second,
 		MaxHeld: int(cmp.Or(s.MaxHeldRequests, 1000)),
 	}
+}
+
+// SaysUnschedulable reports whether a condition of a Pod is the refusal of a scheduler.
+func SaysUnschedulable(c corev1.PodCondition) bool {
+	return c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse && c.Reason == corev1.PodReasonUnschedulable
+}
+
+// AreUnschedulable reports whether none of the replicas of a model with these Pods can start.
+func AreUnschedulable(pods []*corev1.Pod) bool {
+	refused := map[string]bool{}
+	for _, pod := range pods {
+		if replica := cmp.Or(pod.Labels[names.LabelGroup], pod.Name); pod.DeletionTimestamp == nil {
+			refused[replica] = refused[replica] || slices.ContainsFunc(pod.Status.Conditions, SaysUnschedulable)
+		}
+	}
+	return len(refused) > 0 && !slices.Contains(slices.Collect(maps.Values(refused)), false)
 }

@@ -18,6 +18,8 @@ type Settings struct {
 	Idle    time.Duration `json:"idle"`
 	Hold    time.Duration `json:"hold"`
 	MaxHeld int           `json:"maxHeld"`
+	// Unschedulable says that the model has no server, and that the scheduler has found no room for one.
+	Unschedulable bool `json:"unschedulable,omitzero"`
 }
 
 // The states that a data plane reports for a model. They are stored in Leases.

@@ -1,8 +1,6 @@
 package hold
 
 import (
-	"context"
-	"errors"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -28,79 +26,44 @@ func (all *Models) staysFor(t *testing.T, state string, want time.Duration) {
 	}
 }
 
-func (all *Models) send(ctx context.Context, size int64) error {
-	r, wait := all.Begin("cluster")
+// request is open for some time, and returns for how long the servers were not to be trusted.
+func (all *Models) request(open time.Duration) time.Duration {
+	r := all.Begin("cluster")
 	defer r.End()
-	if wait {
-		return r.Wait(ctx, size)
-	}
-	return nil
-}
-
-func (all *Models) expect(t *testing.T, size int64, after time.Duration, want error) {
-	t.Helper()
-	start := time.Now()
-	if err := all.send(t.Context(), size); !errors.Is(err, want) || time.Since(start) != after {
-		t.Errorf("got %v after %s, want %v after %s", err, time.Since(start), want, after)
-	}
+	defer time.Sleep(open)
+	return max(0, time.Until(r.Trusted))
 }
 
 func TestDemand(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		all := New(100)
+		all := New()
 		all.setReady(false)
 		time.AfterFunc(10*idle, func() { all.setReady(true) })
 		all.staysFor(t, demand.Unknown, 11*idle)
 
-		stream, _ := all.Begin("cluster")
+		stream := all.Begin("cluster")
 		time.AfterFunc(time.Hour, stream.End)
 		all.staysFor(t, demand.Active, time.Hour+idle)
 
 		// The model loads for longer than its request waits, or never starts.
 		all.setReady(false)
-		all.expect(t, 0, holdTime, ErrTimeout)
+		all.request(holdTime)
 		time.AfterFunc(10*idle, func() { all.setReady(true) })
 		all.staysFor(t, demand.Active, 11*idle)
 		all.setReady(false)
-		all.expect(t, 0, holdTime, ErrTimeout)
+		all.request(holdTime)
 		all.staysFor(t, demand.Active, loadTime)
 	})
 }
 
 func TestRequestAsTheModelFallsAsleep(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		all := New(100)
+		all := New()
 		all.setReady(true)
-		all.expect(t, 0, 0, nil)
+		before := all.request(0)
 		all.staysFor(t, demand.Active, idle)
-		all.expect(t, 0, settleTime, nil)
-		all.expect(t, 0, 0, nil)
-
-		all.staysFor(t, demand.Active, idle)
-		time.AfterFunc(settleTime/2, func() { all.setReady(false) })
-		time.AfterFunc(2*time.Minute, func() { all.setReady(true) })
-		all.expect(t, 0, 2*time.Minute, nil)
-	})
-}
-
-func TestLimits(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		all := New(100)
-		all.setReady(false)
-		ctx, leave := context.WithCancel(t.Context())
-		go func() { _ = all.send(ctx, 60) }()
-		synctest.Wait()
-		all.expect(t, 41, 0, ErrFull)
-		go func() { _ = all.send(ctx, 0) }()
-		synctest.Wait()
-		all.expect(t, 0, 0, ErrFull)
-
-		leave()
-		synctest.Wait()
-		time.AfterFunc(time.Second, func() { all.Configure(nil) })
-		all.expect(t, 100, time.Second, nil)
-		all.setReady(false)
-		time.AfterFunc(time.Second, all.Stop)
-		all.expect(t, 100, time.Second, ErrStopped)
+		if got, want := [...]time.Duration{before, all.request(settleTime), all.request(0)}, [...]time.Duration{0, settleTime, 0}; got != want {
+			t.Errorf("requests wait for %v, want %v", got, want)
+		}
 	})
 }

@@ -1,4 +1,4 @@
-// Package hold tracks the demand for models that scale to zero, and lets their requests wait for a server.
+// Package hold tracks the demand for models that scale to zero. Their requests wait in package queue.
 package hold
 
 import (
@@ -22,32 +22,26 @@ type Backend struct {
 type Models struct {
 	changed chan struct{}
 
-	mu        sync.Mutex
-	backends  map[string]Backend
-	models    map[string]*model
-	freeBytes int64
-	stopped   bool
+	mu       sync.Mutex
+	backends map[string]Backend
+	models   map[string]*model
 }
 
 type model struct {
 	// Backend is Ready if one of the model's is.
 	Backend
-	state      string
-	open, held int
+	state string
+	open  int
 	// since is when the idle time began, or without hasServed the loadTime.
 	since     time.Time
 	hasServed bool
 	timer     *time.Timer
 	// trusted is when its servers are known to stay.
 	trusted time.Time
-	// updated is closed and replaced when held requests have to look again.
-	updated chan struct{}
 }
 
-// New returns Models whose held requests have at most this many bytes.
-func New(maxBytes int64) *Models {
-	return &Models{changed: make(chan struct{}, 1), freeBytes: maxBytes}
-}
+// New returns Models without backends.
+func New() *Models { return &Models{changed: make(chan struct{}, 1)} }
 
 // Changed has an element after Demand has changed.
 func (all *Models) Changed() <-chan struct{} { return all.changed }
@@ -72,16 +66,11 @@ func (all *Models) Configure(backends map[string]Backend) {
 		b.Ready = b.Ready || merged[b.Model].Ready
 		merged[b.Model] = b
 	}
-	for name, b := range all.backends {
-		if backends[name] != b {
-			all.models[b.Model].update()
-		}
-	}
 	models := make(map[string]*model, len(merged))
 	for name, b := range merged {
 		m := all.models[name]
 		if m == nil {
-			m = &model{state: demand.Unknown, since: time.Now(), updated: make(chan struct{})}
+			m = &model{state: demand.Unknown, since: time.Now()}
 			m.timer = time.AfterFunc(0, func() { all.expire(m) })
 		}
 		if m.Ready != b.Ready {
@@ -96,21 +85,6 @@ func (all *Models) Configure(backends map[string]Backend) {
 		}
 	}
 	all.backends, all.models = backends, models
-}
-
-// Stop refuses the requests that wait: the data plane is about to end.
-func (all *Models) Stop() {
-	all.mu.Lock()
-	defer all.mu.Unlock()
-	all.stopped = true
-	for _, m := range all.models {
-		m.update()
-	}
-}
-
-func (m *model) update() {
-	close(m.updated)
-	m.updated = make(chan struct{})
 }
 
 func (m *model) timeLeft() time.Duration {
