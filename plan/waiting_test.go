@@ -121,3 +121,12 @@ func TestMalformedEvictionStrategyStopsNoRollout(t *testing.T) {
 		f.expectWrites(createRevision, "ms-1/0: Update Pod ms-1-a-0-0 (Select)", "ms-1/1: Delete Pod ms-1-a-0-0 (Rollout)")
 	}
 }
+
+func TestUnscheduledGroupIsRemovedBeforeOneThatLoads(t *testing.T) {
+	f := newReadyFixture(t, gangwaytesting.MakeModelServing("ms").Replicas(3).SchedulerName("default-scheduler").Role(gangwaytesting.MakeRole("a").Obj()))
+	unscheduled, loading := f.pod("ms-1-a-0-0"), f.pod("ms-2-a-0-0")
+	unscheduled.Spec.NodeName, unscheduled.Status = "", corev1.PodStatus{Phase: corev1.PodPending}
+	loading.Status = corev1.PodStatus{Phase: corev1.PodPending}
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = ptr.To[int32](2) })
+	f.expectWrites("ms-1/0: Delete Pod ms-1-a-0-0 (ScaleDown)")
+}

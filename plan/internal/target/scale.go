@@ -132,8 +132,8 @@ func (m *Model) scaleGroups() {
 
 func (g *Group) scaleUnit() scale.Unit {
 	u := scale.Unit{Ordinal: g.Position, Terminating: g.ActivePods == 0, Available: g.Available, Down: !g.Serving}
-	if !g.Available {
-		u.Size = g.CountWhole(nil)
+	if !g.Available && g.HoldsNodes() {
+		u.Size = 1 + g.CountWhole(nil) // A group that loads is worth more than one that waits for nodes.
 	}
 	for _, r := range g.Replicas {
 		u.Cost += r.Cost
