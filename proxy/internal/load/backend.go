@@ -115,8 +115,8 @@ func (b *Backend) sample(now time.Time) demand.Load {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	l := demand.Load{Hung: slices.Sorted(maps.Keys(b.hung)), Draining: b.sampleDrains()}
-	for role := range l.Requests {
-		l.Requests[role] = b.roles[role].sample(now)
+	for role, s := range divide(b.roles[demand.Main].sample(now), b.roles[demand.Prefill].sample(now)) {
+		l.Requests[role] = b.roles[role].smoother.Add(s)
 	}
 	return l
 }

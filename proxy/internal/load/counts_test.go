@@ -16,7 +16,7 @@ func TestRequestsCountForTheirTimeAndRole(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var c Counts
 		b := c.Of("llm")
-		for range 20 {
+		for range 40 {
 			b.Wait(demand.Main)
 			b.Open(demand.Main, first)
 		}
@@ -29,7 +29,7 @@ func TestRequestsCountForTheirTimeAndRole(t *testing.T) {
 		}
 		time.Sleep(demand.Interval * 9 / 10)
 		c.Of("idle")
-		want := demand.Report{"llm": {Requests: [demand.Roles]demand.Requests{{Open: 20, Waiting: 20}, {Open: 10, Finished: 10}}}}
+		want := demand.Report{"llm": {Requests: [demand.Roles]demand.Requests{{Open: 30, Waiting: 30}, {Open: 10, Waiting: 10, Finished: 10}}}}
 		if diff := cmp.Diff(want, c.Sample()); diff != "" {
 			t.Errorf("(-want +got):\n%s", diff)
 		}

@@ -15,12 +15,23 @@ type requests struct {
 	smoother demand.Smoother
 }
 
-// sample returns what to report.
-func (r *requests) sample(now time.Time) demand.Requests {
+// sample returns what has happened since the last call.
+func (r *requests) sample(now time.Time) demand.Sample {
 	elapsed := max(now.Sub(r.sampled), time.Nanosecond).Seconds()
 	s := demand.Sample{Open: r.open.take(now) / elapsed, Waiting: r.waiting.take(now) / elapsed, Finished: float64(r.finished) / elapsed}
 	r.finished, r.sampled = 0, now
-	return r.smoother.Add(s)
+	return s
+}
+
+// divide gives each role its own load. A request has its place on a decode server from before its first call, so the main
+// role has counted the first calls too. Waiting requests wait for the roles as much as these keep the slots.
+func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
+	if prefill.Open > 0 {
+		part := prefill.Open / max(main.Open, prefill.Open)
+		prefill.Waiting += part * main.Waiting
+		main.Open, main.Waiting = (1-part)*main.Open, (1-part)*main.Waiting
+	}
+	return [...]demand.Sample{demand.Main: main, demand.Prefill: prefill}
 }
 
 // gauge is a number of requests. Its samples are means over time, so that short requests count for what they cost.
