@@ -1,0 +1,185 @@
+package autoscale
+
+import (
+	"math/rand/v2"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// model follows the decisions at once. Its replicas serve when the test says so.
+type model struct {
+	Policy
+	Observation
+	memory Memory
+	last   Decision
+}
+
+func newModel(replicas int) *model {
+	return &model{
+		Policy:      Policy{Min: 1, Max: 1000, Target: 24, Delay: 5 * time.Minute},
+		Observation: Observation{Time: time.Unix(1, 0), Complete: true, Replicas: replicas, Serving: replicas},
+		memory:      Fresh(),
+	}
+}
+
+// run decides once a second for a time, and returns the replicas.
+func (m *model) run(d time.Duration, r demand.Requests) int {
+	for range d / time.Second {
+		m.Time, m.Requests = m.Time.Add(time.Second), r
+		m.last, m.memory = Decide(m.Policy, m.memory, m.Observation)
+		m.Replicas = m.last.Replicas
+		m.Serving = min(m.Serving, m.Replicas)
+	}
+	return m.Replicas
+}
+
+func open(n int) demand.Requests { return demand.Requests{Open: n} }
+
+func expect(t *testing.T, what string, got, want int) {
+	t.Helper()
+	if got != want {
+		t.Errorf("%s: %d replicas, want %d", what, got, want)
+	}
+}
+
+func TestFormula(t *testing.T) {
+	for requests, want := range map[demand.Requests]int{{}: 2, {Open: 72}: 3, {Open: 73}: 4, {Open: 64, Waiting: 33}: 5, {Open: 5000}: 8} {
+		m := newModel(1)
+		m.Min, m.Max = 2, 8
+		if got := m.run(time.Second, requests); got != want || m.last.AboveMax != (want == 8) {
+			t.Errorf("%+v: %+v, want %d replicas", requests, m.last, want)
+		}
+	}
+}
+
+// The first case of the package comment.
+func TestBatchJob(t *testing.T) {
+	m := newModel(1)
+	expect(t, "with the job", m.run(time.Second, demand.Requests{Open: 32, Waiting: 208}), 10)
+	expect(t, "while they load", m.run(10*time.Minute, demand.Requests{Open: 32, Waiting: 208, Finished: 3.2}), 10)
+	var got []int
+	for range 5 {
+		got = append(got, m.run(5*time.Minute-5*time.Second, open(0)), m.run(6*time.Second, open(0)))
+	}
+	if diff := cmp.Diff([]int{10, 5, 5, 3, 3, 2, 2, 1, 1, 1}, got); diff != "" {
+		t.Errorf("replicas before and after each Delay (-want +got):\n%s", diff)
+	}
+}
+
+// The second case of the package comment.
+func TestRequestsThatPileUpAddNoReplicas(t *testing.T) {
+	m := newModel(2)
+	m.run(time.Minute, demand.Requests{Open: 48, Finished: 4.8})
+	at := func(requests int) demand.Requests {
+		return demand.Requests{Open: min(64, requests), Waiting: max(0, requests-64), Finished: 6.4}
+	}
+	for second := 1; second <= 300; second++ {
+		if got := m.run(time.Second, at(48+128*second/10)); second == 10 {
+			expect(t, "after 10 s", got, 8)
+		}
+	}
+	expect(t, "after 5 minutes", m.Replicas, 12)
+
+	m.Serving = 12
+	for left := 3888; left > 192; left -= 192 {
+		m.run(10*time.Second, demand.Requests{Open: min(384, left), Waiting: max(0, left-384), Finished: 38.4})
+	}
+	expect(t, "while the backlog shrinks", m.Replicas, 12)
+}
+
+func TestSmallRiseMustLast(t *testing.T) {
+	m := newModel(3)
+	m.run(time.Minute, open(60))
+	expect(t, "for a moment", m.run(25*time.Second, open(80)), 3)
+	m.run(time.Second, open(60))
+	expect(t, "for half a minute", m.run(31*time.Second, open(73)), 4)
+}
+
+func TestReplicasStayBetweenBursts(t *testing.T) {
+	m := newModel(1)
+	var got []int
+	for range 4 {
+		m.Serving = m.run(20*time.Second, open(96))
+		got = append(got, m.run(8*time.Minute, open(10)))
+	}
+	if got = append(got, m.run(8*time.Minute, open(10))); !slices.Equal(got, []int{2, 4, 4, 4, 2}) {
+		t.Errorf("replicas before each burst, and after a longer calm: %v", got)
+	}
+}
+
+func TestBacklogThatStaysIsLoad(t *testing.T) {
+	m, flood := newModel(2), demand.Requests{Open: 64, Waiting: 176, Finished: 600}
+	m.memory = Memory{}
+	expect(t, "a new leader", m.run(5*time.Second, flood), 2)
+	for range 3 {
+		m.Serving = m.run(15*time.Second, flood)
+	}
+	expect(t, "in the end", m.Replicas, 10)
+}
+
+func TestWakingModelDoesNotGrowToItsMaximum(t *testing.T) {
+	m := newModel(1)
+	m.Serving = 0
+	for second := range 300 {
+		m.run(time.Second, demand.Requests{Waiting: 4 * second})
+	}
+	expect(t, "for 4 requests a second", m.Replicas, 3)
+}
+
+func TestOnlyAKnownCalmRemovesReplicas(t *testing.T) {
+	for name, interrupt := range map[string]func(*model){
+		"new leader":     func(m *model) { m.memory = Memory{} },
+		"pause":          func(m *model) { m.Time = m.Time.Add(time.Hour) },
+		"one busy time":  func(m *model) { m.run(time.Second, open(8*24)) },
+		"missing report": func(m *model) { m.Complete = false; m.run(time.Hour, open(0)); m.Complete = true },
+		"scaled by hand": func(m *model) { m.Replicas = 7; m.run(time.Second, open(0)); m.Replicas = 8 },
+	} {
+		m := newModel(8)
+		m.run(4*time.Minute, open(0))
+		interrupt(m)
+		expect(t, name, m.run(5*time.Minute-time.Second, open(0)), 8)
+		expect(t, name+", later", m.run(5*time.Second, open(0)), 4)
+	}
+}
+
+func TestMissingReportStillAllowsGrowth(t *testing.T) {
+	m := newModel(1)
+	m.Complete = false
+	m.run(time.Minute, open(0))
+	expect(t, "with half of the requests", m.run(15*time.Second, open(48)), 2)
+}
+
+func TestNothingIsAddedWithoutRoom(t *testing.T) {
+	m := newModel(4)
+	m.Serving, m.NoRoom = 2, true
+	expect(t, "under load", m.run(time.Hour, open(500)), 4)
+	expect(t, "when it has fallen", m.run(5*time.Minute+time.Second, open(30)), 2)
+}
+
+func TestRandomLoadsKeepTheRules(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	for range 30 {
+		m := newModel(1 + random.IntN(20))
+		m.Max, m.Delay = 20, time.Minute
+		var needs, sizes []int
+		for second := range 1000 {
+			if random.IntN(40) == 0 {
+				m.Requests = demand.Requests{Open: random.IntN(1 << random.IntN(10)), Waiting: random.IntN(2), Finished: random.Float64() * 9}
+				m.Complete, m.NoRoom, m.Serving = random.IntN(5) > 0, random.IntN(5) == 0, random.IntN(m.Replicas+1)
+			}
+			before, need := m.Replicas, m.replicasFor(m.All())
+			if needs, sizes = append(needs, need), append(sizes, before); !m.Complete {
+				needs[second] = before
+			}
+			got, calm := m.run(time.Second, m.Requests), max(0, second-60)
+			if got > before && (m.NoRoom || got > need) || got < before && (got < slices.Max(needs[calm:]) || 2*got < slices.Max(sizes[calm:])) {
+				t.Fatalf("second %d: from %d to %d replicas with %+v", second, before, got, m.Observation)
+			}
+		}
+	}
+}

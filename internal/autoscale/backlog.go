@@ -1,0 +1,82 @@
+package autoscale
+
+import (
+	"math"
+	"time"
+)
+
+const (
+	// reserve is the factor by which growth counts for more than it needs. The surplus works off the backlog.
+	reserve = 1.5
+	// assumedDuration is the time in seconds that a request takes as long as no server has shown it.
+	assumedDuration = 10.0
+	// A backlog is stuck if it has not shrunk for a third of its age although all replicas serve, within these limits.
+	minPatience, maxPatience = 10 * time.Second, 2 * time.Minute
+)
+
+// backlog follows the requests from a surge until the serving replicas are enough for them. It is zero at other times.
+type backlog struct {
+	began time.Time
+	// first were the requests at that time, and trusted those of them that count. What has come since then is growth.
+	first, trusted int
+	// served is the time in seconds for which some replica has served, and busy that of all requests at the servers.
+	served, busy float64
+	finished     float64
+	// lowest is the least number of requests since all replicas serve, and progressed the time of that or of the last loading.
+	lowest     int
+	progressed time.Time
+}
+
+func (b backlog) exists() bool { return !b.began.IsZero() }
+
+// chance returns by how much a number of requests can rise although the load is steady. That of independent clients varies by
+// its square root, and the reports are rounded.
+func chance(requests int) int {
+	return min(max(int(3*math.Sqrt(float64(requests))), requests/5), requests/2)
+}
+
+// follow returns the backlog after one more Observation.
+func (b backlog) follow(p Policy, last, o Observation) backlog {
+	begin := func(trusted int) backlog {
+		return backlog{began: o.Time, first: o.All(), trusted: trusted, lowest: o.All(), progressed: o.Time}
+	}
+	asked, served, isNew := o.Replicas*p.Target, o.Serving*p.Target, !b.exists()
+	switch {
+	case o.All() <= served, isNew && o.All() <= served+chance(served):
+		return backlog{}
+	case !last.Complete && (isNew || o.Complete):
+		return begin(asked) // These requests may have piled up unseen.
+	case isNew:
+		return begin(o.All())
+	case o.Serving < o.Replicas || o.All() < b.lowest:
+		b.lowest, b.progressed = o.All(), o.Time
+	case o.Time.Sub(b.progressed) >= min(max(o.Time.Sub(b.began)/3, minPatience), maxPatience):
+		// The estimate was too low, or clients send their next request when the last has ended. Either way it is load.
+		return begin(max(2*asked, b.counted(o)))
+	}
+	if o.Serving > 0 {
+		// Without a queue in the Gateway, the open requests include those that wait in the engines.
+		running, elapsed := served, o.Time.Sub(last.Time).Seconds()
+		if o.Waiting > 0 {
+			running = o.Open
+		}
+		b.served += elapsed
+		b.busy += float64(running) * elapsed
+		b.finished += o.Finished * elapsed
+	}
+	return b
+}
+
+// counted returns the requests that may add replicas.
+func (b backlog) counted(o Observation) int {
+	// By Little's law, the duration of a request is the time of all requests at the servers ÷ those that have finished.
+	duration := max(b.served, assumedDuration)
+	if b.finished > 0 {
+		duration = min(duration, b.busy/b.finished)
+	}
+	growth := float64(max(0, o.All()-b.first))
+	if age := o.Time.Sub(b.began).Seconds(); age > reserve*duration {
+		growth *= reserve * duration / age
+	}
+	return min(o.All(), b.trusted+int(growth))
+}
