@@ -15,9 +15,9 @@ func TestModelAutoscalerValidation(t *testing.T) {
 	namespace := server.Namespace(t, nil)
 	for spec, want := range map[string]string{
 		"{}":                  "",
-		"minReplicas: 8":      "",
+		"minReplicas: 2":      "",
 		"minReplicas: null":   "",
-		"minReplicas: 9":      "8 is less than minReplicas, which is 9",
+		"minReplicas: 9":      "2 is less than minReplicas, which is 9",
 		"minReplicas: 0":      "set gatewayRef.scaleToZero",
 		"targetRequests: 0":   "spec.targetRequests",
 		"scaleDownDelay: 1h":  "",

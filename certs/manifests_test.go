@@ -137,7 +137,7 @@ func TestWebhookManifests(t *testing.T) {
 	equal(t, "namespaces", map[string]*metav1.LabelSelector{
 		"eviction.gangway.dev":     exempt,
 		"modelserving.gangway.dev": exempt, "modelserving-scale.gangway.dev": exempt, "vllmservice.gangway.dev": exempt, "pod.gangway.dev": exempt,
-		"role-replicas.gangway.dev": exempt,
+		"role-replicas.gangway.dev": exempt, "replicas.gangway.dev": exempt,
 	}, selectors)
 	for _, config := range append(clientConfigs(&validating), clientConfigs(&mutating)...) {
 		equal(t, "Service", installed.Namespace+"/"+installed.ServiceName, config.Service.Namespace+"/"+config.Service.Name)

@@ -21,7 +21,8 @@ func TestConditionsReasonsAndEventsAreDocumented(t *testing.T) {
 	}
 	for source, pages := range map[string][]string{
 		"api/workload/v1alpha1/modelserving_conditions.go":      {"status.md", "routing.md"},
-		"api/gangway/v1alpha1/rolescalingadapter_conditions.go": {"guides/autoscaling.md"},
+		"api/gangway/v1alpha1/rolescalingadapter_conditions.go": {"autoscaling.md"},
+		"api/gangway/v1alpha1/modelautoscaler_conditions.go":    {"autoscaling.md"},
 	} {
 		text := ""
 		for _, page := range pages {

@@ -4,11 +4,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 
 	"gomodules.xyz/jsonpatch/v2"
 	admissionv1 "k8s.io/api/admission/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
 
@@ -45,11 +43,6 @@ func (h *roleReplicasHandler) Handle(ctx context.Context, req admission.Request)
 	for _, c := range changes {
 		patch = append(patch, jsonpatch.NewOperation("add", fmt.Sprintf("/spec/template/roles/%d/replicas", c.Index), c.To))
 	}
-	// If the controller owned the number, a server-side apply of a manifest that has one would fail with a conflict.
-	if i := slices.IndexFunc(ms.ManagedFields, func(e metav1.ManagedFieldsEntry) bool {
-		return e.Manager == adapters.FieldManager && e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == ""
-	}); i >= 0 {
-		patch = append(patch, jsonpatch.NewOperation("remove", fmt.Sprintf("/metadata/managedFields/%d", i), nil))
-	}
+	patch = append(patch, disown(ms.ManagedFields, adapters.FieldManager, "")...)
 	return admission.Patched("", patch...).WithWarnings(warnings...)
 }

@@ -12,6 +12,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
+	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/autoscaler"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/infra"
@@ -47,6 +48,9 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		return fmt.Errorf("set up the status: %w", err)
 	}
 	loads := hidden.Of(writer)
+	if err := autoscaler.SetupWithManager(mgr, loads, metrics.Registry); err != nil {
+		return fmt.Errorf("set up the autoscaler: %w", err)
+	}
 	api, err := adminserver.SetupWithManager(mgr, adminOptions(o, gate, certificates), metrics.Registry)
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)

@@ -42,6 +42,13 @@ rules:
   - list
   - watch
 - apiGroups:
+  - aiinfra.example.com
+  resources:
+  - vllmservices/scale
+  verbs:
+  - get
+  - update
+- apiGroups:
   - apiextensions.k8s.io
   resources:
   - customresourcedefinitions
@@ -79,6 +86,13 @@ rules:
   - subjectaccessreviews
   verbs:
   - create
+- apiGroups:
+  - autoscaling
+  resources:
+  - horizontalpodautoscalers
+  verbs:
+  - list
+  - watch
 - apiGroups:
   - coordination.k8s.io
   resources:
@@ -122,6 +136,27 @@ rules:
   - tokenpolicies/status
   - wasmplugins/status
   verbs:
+  - update
+- apiGroups:
+  - gangway.dev
+  resources:
+  - modelautoscalers
+  - rolescalingadapters
+  verbs:
+  - list
+  - watch
+- apiGroups:
+  - gangway.dev
+  resources:
+  - modelautoscalers/status
+  verbs:
+  - patch
+- apiGroups:
+  - gangway.dev
+  resources:
+  - rolescalingadapters/scale
+  verbs:
+  - get
   - update
 - apiGroups:
   - gateway.networking.k8s.io
@@ -207,6 +242,13 @@ rules:
   verbs:
   - list
   - watch
+- apiGroups:
+  - workload.serving.volcano.sh
+  resources:
+  - modelservings/scale
+  verbs:
+  - get
+  - update
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

@@ -127,6 +127,12 @@ rules:
 - apiGroups:
   - gangway.dev
   resources:
+  - modelautoscalers
+  verbs:
+  - list
+- apiGroups:
+  - gangway.dev
+  resources:
   - rolescalingadapters
   verbs:
   - list

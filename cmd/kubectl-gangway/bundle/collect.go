@@ -50,6 +50,7 @@ var related = []kind{
 	kindOf("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
 	kindOf("policy", "v1", "PodDisruptionBudget", "poddisruptionbudgets"),
 	kindOf("autoscaling", "v2", "HorizontalPodAutoscaler", "horizontalpodautoscalers"),
+	kindOf("gangway.dev", "v1alpha1", "ModelAutoscaler", "modelautoscalers"),
 	kindOf("gateway.networking.k8s.io", "v1", "Gateway", "gateways"),
 }
 

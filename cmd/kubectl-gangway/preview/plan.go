@@ -87,6 +87,9 @@ func (p *planner) plan(ctx context.Context, local *unstructured.Unstructured) (O
 	if err != nil {
 		return o, err
 	}
+	if err := p.followAutoscalers(ctx, &result); err != nil {
+		return o, err
+	}
 	if err := p.followAdapters(ctx, &result); err != nil {
 		return o, err
 	}

@@ -81,7 +81,8 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 		} else {
 			a.Answer = explain.VLLMService(*m.VLLMService, m.Observed)
 		}
-		return a, nil
+		err := a.addAutoscalers(ctx, c, m)
+		return a, err
 	}
 	pod := strings.TrimPrefix(strings.TrimPrefix(args[1], "pods/"), "pod/")
 	var known bool

@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -152,8 +153,35 @@ func TestMissingPermissionsAreNamed(t *testing.T) {
 	if !strings.Contains(out, "ServingGroup sample-0: not available") || code != 0 {
 		t.Errorf("exit code %d, stdout:\n%s", code, out)
 	}
-	const want = "note: the answer may be incomplete, because you may not read events, leases (cluster scope), namespaces\n"
+	const want = "note: the answer may be incomplete, because you may not read events, leases (cluster scope), namespaces, modelautoscalers\n"
 	if diff := cmp.Diff(want, errOut); diff != "" {
 		t.Errorf("stderr (-want +got):\n%s", diff)
+	}
+}
+
+func TestWhyNamesTheAutoscalersOfTheModel(t *testing.T) {
+	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
+	autoscaler := func(name string) *gangwayv1alpha1.ModelAutoscaler {
+		ref := gangwayv1alpha1.ScaleTargetRef{APIVersion: "gangway.dev/v1alpha1", Kind: "RoleScalingAdapter", Name: name}
+		return &gangwayv1alpha1.ModelAutoscaler{
+			ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.ModelAutoscalerSpec{ScaleTargetRef: ref, MaxReplicas: 8, TargetRequests: 4},
+		}
+	}
+	own := autoscaler("prefill")
+	create(t, s.namespace, newModel(), own, autoscaler("unrelated"), &gangwayv1alpha1.RoleScalingAdapter{
+		ObjectMeta: metav1.ObjectMeta{Name: "prefill"}, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "sample", Role: "prefill"},
+	})
+	own.Status.Requests, own.Status.DesiredReplicas = 11, 3
+	own.Status.Conditions[0].Reason, own.Status.Conditions[0].Message = "Unschedulable", "no room"
+	if err := server.Client.Status().Update(t.Context(), own); err != nil {
+		t.Fatal(err)
+	}
+	const want = `
+ModelAutoscaler prefill: sets the replicas of role prefill to 3, between 1 and 8
+  Why:     open and waiting requests when its status last changed: 11
+  Why:     Unschedulable: no room
+`
+	if out, _, _ := s.run("ms/sample"); !strings.HasSuffix(out, want) {
+		t.Errorf("got:\n%s\nwant at the end:%s", out, want)
 	}
 }

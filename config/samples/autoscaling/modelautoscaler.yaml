@@ -1,11 +1,12 @@
-# Scales the model qwen by its requests. It needs the Gateway of Gangway:
-#   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/one-url -f config/samples/autoscaling
+# Scales the ModelServing in config/samples/llama-cpp by its requests. It needs Gangway's own Gateway.
+#
+#   kubectl apply -f config/samples/llama-cpp -f config/samples/autoscaling
 apiVersion: gangway.dev/v1alpha1
 kind: ModelAutoscaler
 metadata:
-  name: qwen
+  name: chat
 spec:
-  scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: qwen}
+  scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: chat}
   minReplicas: 1
-  maxReplicas: 8
-  targetRequests: 24   # open and waiting requests for each replica
+  maxReplicas: 2
+  targetRequests: 6 # A ServingGroup has two servers, which run 4 requests each.

@@ -234,6 +234,8 @@ type Model struct {
 	// These are nil if nothing was measured.
 	TimeToFirstToken   *Latency `json:"timeToFirstToken,omitempty"`
 	TimePerOutputToken *Latency `json:"timePerOutputToken,omitempty"`
+	// Autoscalers are those that set the replicas of the model or of its roles.
+	Autoscalers []Autoscaler `json:"autoscalers,omitempty"`
 	// Roles is nil unless the model had requests with gatewayRef.prefillDecode.
 	Roles *Roles `json:"roles,omitempty"`
 }
@@ -249,6 +251,15 @@ type Roles struct {
 	TransferredPerSecond float64 `json:"transferredPerSecond"`
 	NoHandOverPerSecond  float64 `json:"noHandOverPerSecond"`
 	NoPrefillPerSecond   float64 `json:"noPrefillPerSecond"`
+}
+
+// Autoscaler is the status of a ModelAutoscaler.
+type Autoscaler struct {
+	Name    string `json:"name"`
+	Role    string `json:"role,omitempty"`
+	Serving int    `json:"serving"`
+	Desired int    `json:"desired"`
+	Reason  string `json:"reason"`
 }
 
 // Latency is in seconds. P95 is estimated from the buckets of a histogram.

@@ -197,3 +197,45 @@ webhooks:
     resources: [modelservings]
     operations: [UPDATE]
     scope: Namespaced
+- name: replicas.gangway.dev
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service:
+      name: gangway-webhook
+      namespace: gangway-system
+      path: /mutate-replicas
+      port: 443
+  # Gangway 0.2.0 does not serve this path during an upgrade. Without the webhook, the autoscaler adds the replicas again.
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 5
+  reinvocationPolicy: IfNeeded
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-system, gangway-system]
+  matchConditions:
+  - name: not-being-deleted
+    expression: "!has(object.metadata.deletionTimestamp)"
+  - name: changes-replicas
+    expression: "has(oldObject.spec.replicas) && (!has(object.spec.replicas) || object.spec.replicas != oldObject.spec.replicas)"
+  - name: not-scaled-by-others
+    expression: "object.kind != 'Scale' || has(request.options.fieldManager) && request.options.fieldManager == 'gangway-autoscaler'"
+  rules:
+  - apiGroups: [workload.serving.volcano.sh]
+    apiVersions: [v1alpha1]
+    resources: [modelservings, modelservings/scale]
+    operations: [UPDATE]
+    scope: Namespaced
+  - apiGroups: [aiinfra.example.com]
+    apiVersions: [v1alpha1]
+    resources: [vllmservices, vllmservices/scale]
+    operations: [UPDATE]
+    scope: Namespaced
+  - apiGroups: [gangway.dev]
+    apiVersions: [v1alpha1]
+    resources: [rolescalingadapters, rolescalingadapters/scale]
+    operations: [UPDATE]
+    scope: Namespaced

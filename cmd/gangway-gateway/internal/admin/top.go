@@ -10,8 +10,12 @@ import (
 	"sync"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/traffic"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
@@ -41,11 +45,33 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 			sum, problems := measure(q.Context(), nodes[g], window)
 			item := adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Checks: sum.Checks(namespace), Problems: problems}
 			s.addDrains(q.Context(), &item, namespace)
+			if err := s.addAutoscalers(q.Context(), item.Models); err != nil {
+				item.Problems = append(item.Problems, "the replicas are missing: "+err.Error())
+			}
 			rows[i] = row{gateway: g, item: item}
 		})
 	}
 	all.Wait()
 	return rows, nil
+}
+
+// addAutoscalers adds the ModelAutoscalers that set the replicas of models.
+func (s *Server) addAutoscalers(ctx context.Context, models []adminapi.Model) error {
+	if len(models) == 0 {
+		return nil
+	}
+	all, err := autoscalers.Read(ctx, s.options.Live, "")
+	for i := range all.Items {
+		a, subject := &all.Items[i], all.SubjectOf(&all.Items[i])
+		ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)
+		m := slices.IndexFunc(models, func(m adminapi.Model) bool { return m.Name == subject.Namespace+"/"+subject.Name })
+		if m >= 0 && ready != nil && a.Status.DesiredReplicas > 0 {
+			models[m].Autoscalers = append(models[m].Autoscalers, adminapi.Autoscaler{
+				Name: a.Name, Role: subject.Role, Serving: int(a.Status.ServingReplicas), Desired: int(a.Status.DesiredReplicas), Reason: ready.Reason,
+			})
+		}
+	}
+	return err
 }
 
 func measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *traffic.Sum, problems []string) {

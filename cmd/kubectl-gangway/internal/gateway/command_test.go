@@ -52,7 +52,8 @@ var responses = map[string]any{
 	"/v1/top?window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Drains: []adminapi.Drain{{Model: "ai/qwen", Pod: "qwen-1-a-0-0", Open: 3}}, Problems: []string{"b is missing"}, Models: []adminapi.Model{{Name: "ai/idle"}, {
 		Name: "ai/qwen", Open: 12, RequestsPerSecond: 4, ErrorsPerSecond: 0.2, InputTokensPerSecond: 8000, CachedTokensPerSecond: 6000, OutputTokensPerSecond: 900,
 		TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125},
-		Roles: &adminapi.Roles{PrefillOpen: 2, DecodeOpen: 10, PrefillTime: &adminapi.Latency{Mean: 0.18}, RequestsPerSecond: 4, TransferredPerSecond: 3, NoHandOverPerSecond: 1},
+		Roles:       &adminapi.Roles{PrefillOpen: 2, DecodeOpen: 10, PrefillTime: &adminapi.Latency{Mean: 0.18}, RequestsPerSecond: 4, TransferredPerSecond: 3, NoHandOverPerSecond: 1},
+		Autoscalers: []adminapi.Autoscaler{{Name: "qwen-decode", Role: "decode", Serving: 2, Desired: 3, Reason: "ReplicasLoading"}},
 	}}}),
 }
 

@@ -85,6 +85,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	table.Write(o.Out, 0)
 	printRoles(o, gateways)
 	printDrains(o, gateways)
+	printAutoscalers(o, gateways)
 }
 
 // printRoles prints a second table for the models with prefill and decode.
@@ -100,10 +101,7 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 		}
 	}
-	if len(table) > 1 {
-		fmt.Fprintln(o.Out)
-		table.Write(o.Out, 0)
-	}
+	printFurther(o, table)
 }
 
 func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
@@ -113,10 +111,24 @@ func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
 			table.Add(cli.Cells(plain(d.Model), g.Gateway, plain(d.Pod), strconv.Itoa(d.Open))...)
 		}
 	}
-	if len(table) > 1 {
-		fmt.Fprintln(o.Out)
-		table.Write(o.Out, 0)
+	printFurther(o, table)
+}
+
+// printAutoscalers prints nothing if no model has one.
+func printAutoscalers(o *cli.Options, gateways []adminapi.Traffic) {
+	table, printed := cli.Table{cli.Cells("MODEL", "AUTOSCALER", "ROLE", "SERVING", "DESIRED", "REASON")}, map[string]bool{}
+	for _, g := range gateways {
+		for _, m := range g.Models {
+			if printed[m.Name] {
+				continue
+			}
+			printed[m.Name] = true
+			for _, a := range m.Autoscalers {
+				table.Add(cli.Cells(plain(m.Name), a.Name, plain(cmp.Or(a.Role, "-")), strconv.Itoa(a.Serving), strconv.Itoa(a.Desired), a.Reason)...)
+			}
+		}
 	}
+	printFurther(o, table)
 }
 
 var checkResults = map[string]string{
@@ -132,6 +144,14 @@ func describeCheck(c adminapi.Check) string {
 		text += " (status " + c.Code + ")"
 	}
 	return text
+}
+
+// printFurther prints a table below the first one, if it has rows.
+func printFurther(o *cli.Options, table cli.Table) {
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out)
+		table.Write(o.Out, 0)
+	}
 }
 
 func percent(part, whole float64) string {

@@ -1,0 +1,45 @@
+package autoscaler
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+)
+
+// metrics have the label autoscaler, which is NAMESPACE/NAME. Only the leader has values.
+type metrics struct {
+	requests, desired, serving, ready *prometheus.GaugeVec
+}
+
+func newMetrics(registry prometheus.Registerer) *metrics {
+	gauge := func(name, help string) *prometheus.GaugeVec {
+		return promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{Name: "gangway_gateway_autoscaler_" + name, Help: help}, []string{"autoscaler"})
+	}
+	return &metrics{
+		requests: gauge("requests", "Open and waiting requests that a ModelAutoscaler sees."),
+		desired:  gauge("desired_replicas", "Replicas that a ModelAutoscaler asks for."),
+		serving:  gauge("serving_replicas", "Replicas of its target that serve."),
+		ready:    gauge("ready", "1 if a ModelAutoscaler can follow the load, else 0."),
+	}
+}
+
+func (m *metrics) record(a *gangwayv1alpha1.ModelAutoscaler, p pass) {
+	name, ready := client.ObjectKeyFromObject(a).String(), 0.0
+	if meta.IsStatusConditionTrue(a.Status.Conditions, gangwayv1alpha1.ConditionReady) {
+		ready = 1
+	}
+	m.requests.WithLabelValues(name).Set(float64(p.seen.All()))
+	m.desired.WithLabelValues(name).Set(float64(p.decision.Replicas))
+	m.serving.WithLabelValues(name).Set(float64(p.serving))
+	m.ready.WithLabelValues(name).Set(ready)
+}
+
+func (m *metrics) forget(name types.NamespacedName) {
+	for _, gauge := range []*prometheus.GaugeVec{m.requests, m.desired, m.serving, m.ready} {
+		gauge.DeleteLabelValues(name.String())
+	}
+}

@@ -1,0 +1,74 @@
+package autoscaler
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const (
+	// gangTime is how long a refusal of the scheduler is ignored: it also refuses a gang whose last Pods are being created.
+	gangTime = 5 * time.Second
+	// schedulerTimeout is how long the scheduler may say nothing about a Pod.
+	schedulerTimeout = 30 * time.Second
+)
+
+// refusals are the reasons of a model's conditions that say that its Pods are not created or not admitted, as with a quota.
+var refusals = []string{
+	workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, aiinfrav1alpha1.ReasonReplicaFailure,
+}
+
+// findNoRoom returns a state if some replicas of a target cannot start.
+func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (*state, error) {
+	selector := client.MatchingLabels{names.LabelModelServing: t.subject.Name}
+	if t.subject.Kind == aiinfrav1alpha1.VLLMServiceKind {
+		selector = client.MatchingLabels{names.LabelVLLMService: t.subject.Name}
+	} else if t.subject.Role != "" {
+		selector[names.LabelRole] = t.subject.Role
+	}
+	var unscheduled corev1.PodList
+	if err := from.List(ctx, &unscheduled, client.InNamespace(t.subject.Namespace), selector); err != nil {
+		return nil, fmt.Errorf("list the Pods without a node: %w", err)
+	}
+	var causes []string
+	for i := range unscheduled.Items {
+		if pod := &unscheduled.Items[i]; whyUnscheduled(pod, now) != "" {
+			causes = append(causes, fmt.Sprintf("Pod %q has no node: %s", pod.Name, whyUnscheduled(pod, now)))
+		}
+	}
+	for _, c := range t.conditions {
+		if c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(refusals, c.Reason) {
+			causes = append(causes, c.Message)
+		}
+	}
+	if len(causes) == 0 {
+		return nil, nil
+	}
+	return failing(gangwayv1alpha1.ReasonUnschedulable, "adds no replicas until there is room for those that it has asked for: %s", slices.Min(causes)), nil
+}
+
+// whyUnscheduled returns nothing for a Pod that may still get its node in the normal time.
+func whyUnscheduled(pod *corev1.Pod, now time.Time) string {
+	age := now.Sub(pod.CreationTimestamp.Time)
+	if pod.DeletionTimestamp != nil || age < gangTime {
+		return ""
+	}
+	for _, c := range pod.Status.Conditions {
+		if c.Type == corev1.PodScheduled && c.Message != "" {
+			return c.Message
+		}
+	}
+	if age < schedulerTimeout {
+		return ""
+	}
+	return "no scheduler has processed it"
+}

@@ -1,0 +1,102 @@
+package autoscaler
+
+import (
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// state is the condition Ready. Its message never has the number of requests, which changes all the time.
+type state struct {
+	status          metav1.ConditionStatus
+	reason, message string
+}
+
+func following(reason, format string, args ...any) *state {
+	// The API server refuses Events with longer messages, and those of schedulers can be.
+	const limit = 1024
+	message := fmt.Sprintf(format, args...)
+	if len(message) > limit {
+		message = strings.ToValidUTF8(message[:limit-len("...")], "") + "..."
+	}
+	return &state{metav1.ConditionTrue, reason, message}
+}
+
+func failing(reason, format string, args ...any) *state {
+	s := following(reason, format, args...)
+	s.status = metav1.ConditionFalse
+	return s
+}
+
+// state returns the first of the things that a user should know.
+func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
+	switch d := p.decision; {
+	case p.inactive != nil:
+		return p.inactive
+	case p.rejection != nil:
+		return failing(gangwayv1alpha1.ReasonUpdateRejected, "cannot change the replicas from %d to %d: %s", p.replicas, d.Replicas, p.rejection)
+	case p.noRoom != nil:
+		return p.noRoom
+	case p.missing != "":
+		return failing(gangwayv1alpha1.ReasonReportsMissing, "removes no replicas, because requests may not be counted: %s", p.missing)
+	case meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep):
+		return following(gangwayv1alpha1.ReasonAsleep, "the model sleeps, and wakes with the desired replicas")
+	case d.AboveMax:
+		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests for each replica: raise maxReplicas",
+			spec.ScaleDownDelay, spec.TargetRequests)
+	case p.serving < d.Replicas:
+		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
+			p.serving, d.Replicas)
+	case d.Falling:
+		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", d.Delay)
+	default:
+		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", d.Replicas*int(spec.TargetRequests), spec.TargetRequests)
+	}
+}
+
+// status returns the stored status unless it has news. A number of requests is news only if the stored one is far off.
+func (p pass) status(a *gangwayv1alpha1.ModelAutoscaler, now metav1.Time) gangwayv1alpha1.ModelAutoscalerStatus {
+	status, ready := *a.Status.DeepCopy(), p.state(&a.Spec)
+	status.ObservedGeneration, status.DesiredReplicas, status.ServingReplicas = a.Generation, toInt32(p.decision.Replicas), toInt32(p.serving)
+	if p.scaled {
+		status.LastScaleTime = &now
+	}
+	meta.SetStatusCondition(&status.Conditions, metav1.Condition{
+		Type: gangwayv1alpha1.ConditionReady, Status: ready.status, Reason: ready.reason, Message: ready.message,
+		ObservedGeneration: a.Generation, LastTransitionTime: now,
+	})
+	stored := int(status.Requests)
+	if isFarOff := stored > 2*p.decision.Peak || p.seen.All() > 2*stored+1; isFarOff || !equality.Semantic.DeepEqual(status, a.Status) {
+		status.Requests = toInt32(p.seen.All())
+	}
+	return status
+}
+
+type event struct{ kind, reason, message string }
+
+// events returns those of a pass. before is the condition Ready that was stored.
+func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Condition) (all []event) {
+	if p.scaled {
+		ref, reason := a.Spec.ScaleTargetRef, gangwayv1alpha1.EventScaledUp
+		if p.decision.Replicas < p.replicas {
+			reason = gangwayv1alpha1.EventScaledDown
+		}
+		message := fmt.Sprintf("changed the replicas of %s %q from %d to %d, with %d open and %d waiting requests and a target of %d for each",
+			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, a.Spec.TargetRequests)
+		if piled := p.decision.Piled; piled > 0 {
+			message += fmt.Sprintf("; %d have piled up and add no replicas", piled)
+		}
+		all = append(all, event{corev1.EventTypeNormal, reason, message})
+	}
+	if now := p.state(&a.Spec); now.status == metav1.ConditionFalse && (before == nil || before.Reason != now.reason) {
+		all = append(all, event{corev1.EventTypeWarning, now.reason, now.message})
+	}
+	return all
+}

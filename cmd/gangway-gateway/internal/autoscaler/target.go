@@ -1,0 +1,119 @@
+package autoscaler
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// target is what an autoscaler needs to know of the object that it scales, whatever its kind.
+type target struct {
+	object  client.Object
+	subject autoscalers.Subject
+	// only is set for the prefill or the decode role, which follow their own requests.
+	only              *demand.Role
+	replicas, serving int
+	// least is the lowest number that the model accepts.
+	least int
+	// conditions are those of the model.
+	conditions []metav1.Condition
+	// inactive says why the autoscaler must do nothing, and noRoom why it must add nothing.
+	inactive, noRoom *state
+}
+
+// requests returns the part of the model's load that the target carries.
+func (t target) requests(load demand.Load) demand.Requests {
+	if t.only != nil {
+		return load.Requests[*t.only]
+	}
+	// A request is in one role at a time, and finishes in the main one.
+	all, prefill := load.Requests[demand.Main], load.Requests[demand.Prefill]
+	all.Open, all.Waiting = all.Open+prefill.Open, all.Waiting+prefill.Waiting
+	return all
+}
+
+// readTarget reads only objects in the namespace of the autoscaler.
+func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.ModelAutoscaler, now time.Time) (target, error) {
+	all, err := autoscalers.Read(ctx, from, a.Namespace)
+	if err != nil {
+		return target{}, err
+	}
+	t := target{subject: all.SubjectOf(a)}
+	if t.inactive, err = findRival(ctx, from, all, a); err != nil || t.inactive != nil {
+		return t, err
+	}
+	get := func(kind, name string, into client.Object) bool {
+		if err = from.Get(ctx, client.ObjectKey{Namespace: a.Namespace, Name: name}, into); err != nil && !autoscalers.IsAbsent(err) {
+			err = fmt.Errorf("get %s %q: %w", kind, name, err)
+		} else if err != nil || into.GetDeletionTimestamp() != nil {
+			err, t.inactive = nil, failing(gangwayv1alpha1.ReasonTargetNotFound, "%s %q does not exist in this namespace: create it, or delete this ModelAutoscaler", kind, name)
+		}
+		return err == nil && t.inactive == nil
+	}
+	ms, service, adapter := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}, &gangwayv1alpha1.RoleScalingAdapter{}
+	switch ref := a.Spec.ScaleTargetRef; {
+	case ref.Kind == workloadv1alpha1.ModelServingKind && get(ref.Kind, ref.Name, ms):
+		t.object, t.conditions = ms, ms.Status.Conditions
+		t.replicas, t.serving = int(ptr.Deref(ms.Spec.Replicas, 1)), int(ms.Status.ServingReplicas)
+	case ref.Kind == aiinfrav1alpha1.VLLMServiceKind && get(ref.Kind, ref.Name, service):
+		t.object, t.conditions = service, service.Status.Conditions
+		t.replicas, t.serving = int(ptr.Deref(service.Spec.Replicas, 1)), int(service.Status.ReadyReplicas)
+	case ref.Kind == gangwayv1alpha1.RoleScalingAdapterKind && get(ref.Kind, ref.Name, adapter) && get(workloadv1alpha1.ModelServingKind, adapter.Spec.ModelServing, ms):
+		t = roleTarget(adapter, ms)
+	}
+	switch {
+	case err != nil || t.inactive != nil:
+	case t.replicas == 0:
+		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which turns autoscaling off: scale it to 1 or more")
+	case t.noRoom == nil && t.serving < t.replicas:
+		t.noRoom, err = findNoRoom(ctx, from, t, now)
+	}
+	return t, err
+}
+
+func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha1.ModelServing) target {
+	role, groups := adapter.Spec.Role, int(ptr.Deref(ms.Spec.Replicas, 1))
+	t := target{
+		object: adapter, subject: autoscalers.Subject{Namespace: ms.Namespace, Kind: workloadv1alpha1.ModelServingKind, Name: ms.Name, Role: role},
+		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), conditions: ms.Status.Conditions,
+	}
+	for _, r := range ms.Status.Roles {
+		if r.Name == role {
+			t.serving = int(r.ReadyReplicas)
+		}
+	}
+	if gang := ms.Spec.Template.GangPolicy; gang != nil {
+		t.least = groups * int(gang.MinRoleReplicas[role])
+	}
+	switch roles := prefilldecode.Of(ms); role {
+	case roles.PrefillRole:
+		t.only = new(demand.Prefill)
+	case roles.DecodeRole:
+		t.only = new(demand.Main)
+	}
+	const says = "RoleScalingAdapter %q says: %s"
+	switch ready := meta.FindStatusCondition(adapter.Status.Conditions, gangwayv1alpha1.ConditionReady); {
+	case ready == nil:
+		t.inactive = failing(gangwayv1alpha1.ReasonTargetNotFound, "the manager has not processed RoleScalingAdapter %q yet", adapter.Name)
+	case ready.Reason == gangwayv1alpha1.ReasonScaled:
+	case ready.Reason == gangwayv1alpha1.ReasonUpdateRejected:
+		t.noRoom = failing(ready.Reason, says, adapter.Name, ready.Message)
+	case ready.Reason == gangwayv1alpha1.ReasonScaledToZero:
+		t.inactive = failing(ready.Reason, says, adapter.Name, ready.Message)
+	default:
+		t.inactive = failing(gangwayv1alpha1.ReasonTargetNotFound, says, adapter.Name, ready.Message)
+	}
+	return t
+}

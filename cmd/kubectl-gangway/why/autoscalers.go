@@ -1,0 +1,55 @@
+package why
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+// addAutoscalers explains why a model and its roles have their numbers of replicas. Only the control plane has the load, so
+// this repeats the status of the ModelAutoscalers.
+func (a *Answer) addAutoscalers(ctx context.Context, c client.Reader, m observe.Model) error {
+	var model autoscalers.Subject
+	if s := m.ModelServing; s != nil {
+		model = autoscalers.Subject{Namespace: s.ModelServing.Namespace, Kind: workloadv1alpha1.ModelServingKind, Name: s.ModelServing.Name}
+	} else {
+		service := m.VLLMService.VLLMService
+		model = autoscalers.Subject{Namespace: service.Namespace, Kind: aiinfrav1alpha1.VLLMServiceKind, Name: service.Name}
+	}
+	all, err := autoscalers.Read(ctx, c, model.Namespace)
+	if apierrors.IsForbidden(err) {
+		a.Missing = append(a.Missing, err.Error())
+		return nil
+	}
+	for i := range all.Items {
+		if subject := all.SubjectOf(&all.Items[i]); subject.Overlaps(model) {
+			a.Findings = append(a.Findings, autoscalerFinding(&all.Items[i], subject.Role))
+		}
+	}
+	return err
+}
+
+func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string) explain.Finding {
+	f := explain.Finding{Subject: "ModelAutoscaler", Names: []string{a.Name}, State: "does nothing"}
+	if role != "" {
+		role = " of role " + role
+	}
+	if status := a.Status; status.DesiredReplicas > 0 {
+		f.State = fmt.Sprintf("sets the replicas%s to %d, between %d and %d", role, status.DesiredReplicas, *a.Spec.MinReplicas, a.Spec.MaxReplicas)
+		f.Why = []string{fmt.Sprintf("open and waiting requests when its status last changed: %d", status.Requests)}
+	}
+	if ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady); ready != nil {
+		f.Why = append(f.Why, ready.Reason+": "+ready.Message)
+	}
+	return f
+}

@@ -1,0 +1,91 @@
+// Package autoscalers finds ModelAutoscalers, and what they scale.
+package autoscalers
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// FieldManager is the name under which the autoscaler writes replicas. config/webhook contains it, too.
+const FieldManager = "gangway-autoscaler"
+
+// Subject is a model, or one of its roles.
+type Subject struct{ Namespace, Kind, Name, Role string }
+
+// Overlaps reports whether two autoscalers would answer the same load. More ServingGroups are also more replicas of each role.
+func (s Subject) Overlaps(other Subject) bool {
+	if s.Role == "" || other.Role == "" {
+		s.Role, other.Role = "", ""
+	}
+	return s == other
+}
+
+// Set has ModelAutoscalers, and the RoleScalingAdapters that they can refer to.
+type Set struct {
+	Items    []gangwayv1alpha1.ModelAutoscaler
+	adapters []gangwayv1alpha1.RoleScalingAdapter
+}
+
+// Read returns those of a namespace, or of all for "". A cluster without their CRD has none.
+func Read(ctx context.Context, from client.Reader, namespace string) (Set, error) {
+	var all gangwayv1alpha1.ModelAutoscalerList
+	var adapters gangwayv1alpha1.RoleScalingAdapterList
+	if err := from.List(ctx, &all, client.InNamespace(namespace)); err != nil && !IsAbsent(err) {
+		return Set{}, fmt.Errorf("list the ModelAutoscalers: %w", err)
+	}
+	if len(all.Items) == 0 {
+		return Set{}, nil
+	}
+	if err := from.List(ctx, &adapters, client.InNamespace(namespace)); err != nil && !IsAbsent(err) {
+		return Set{}, fmt.Errorf("list the RoleScalingAdapters: %w", err)
+	}
+	isDeleted := func(a gangwayv1alpha1.ModelAutoscaler) bool { return a.DeletionTimestamp != nil }
+	return Set{slices.DeleteFunc(all.Items, isDeleted), adapters.Items}, nil
+}
+
+// IsAbsent reports whether an error says that an object or its kind does not exist.
+func IsAbsent(err error) bool { return meta.IsNoMatchError(err) || apierrors.IsNotFound(err) }
+
+// Resolve returns what an autoscaler of an object scales. An adapter that does not exist stands for itself.
+func (s Set) Resolve(namespace, kind, name string) Subject {
+	for i := range s.adapters {
+		if a := &s.adapters[i]; kind == gangwayv1alpha1.RoleScalingAdapterKind && a.Namespace == namespace && a.Name == name {
+			return Subject{namespace, workloadv1alpha1.ModelServingKind, a.Spec.ModelServing, a.Spec.Role}
+		}
+	}
+	return Subject{Namespace: namespace, Kind: kind, Name: name}
+}
+
+// SubjectOf returns what a ModelAutoscaler scales.
+func (s Set) SubjectOf(a *gangwayv1alpha1.ModelAutoscaler) Subject {
+	return s.Resolve(a.Namespace, a.Spec.ScaleTargetRef.Kind, a.Spec.ScaleTargetRef.Name)
+}
+
+// Keep returns the replicas that an object of the Set's namespace must keep in an update, and a warning. It returns 0 if the
+// update may go ahead: no autoscaler sets the number, or the update does not change it.
+func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warning string) {
+	kept, _, _ := unstructured.NestedInt64(old.Object, "spec", "replicas")
+	sent, _, _ := unstructured.NestedInt64(updated.Object, "spec", "replicas")
+	if kept == 0 || kept == sent {
+		return 0, ""
+	}
+	for i := range s.Items {
+		a, ref := &s.Items[i], s.Items[i].Spec.ScaleTargetRef
+		isTarget := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind) == old.GroupVersionKind() && ref.Name == old.GetName()
+		if isTarget && a.Status.DesiredReplicas > 0 {
+			return kept, fmt.Sprintf("spec.replicas: stays %d, because ModelAutoscaler %q sets it; "+
+				"change minReplicas or maxReplicas of the autoscaler, delete it, or use kubectl scale", kept, a.Name)
+		}
+	}
+	return 0, ""
+}

@@ -1,0 +1,60 @@
+package webhooks
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"gomodules.xyz/jsonpatch/v2"
+	admissionv1 "k8s.io/api/admission/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+)
+
+// +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers,verbs=list
+
+// pathReplicas is the path of replicasHandler.
+const pathReplicas = "/mutate-replicas"
+
+// replicasHandler keeps spec.replicas of the target of a ModelAutoscaler when the target is updated. Only its scale
+// subresource changes the number.
+type replicasHandler struct {
+	live client.Reader
+}
+
+// Handle implements admission.Handler.
+func (h *replicasHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
+	updated, old := &unstructured.Unstructured{}, &unstructured.Unstructured{}
+	if req.Operation != admissionv1.Update || errors.Join(updated.UnmarshalJSON(req.Object.Raw), old.UnmarshalJSON(req.OldObject.Raw)) != nil {
+		return admission.Allowed("")
+	}
+	if req.SubResource != "" {
+		return admission.Patched("", disown(updated.GetManagedFields(), autoscalers.FieldManager, req.SubResource)...)
+	}
+	all, err := autoscalers.Read(ctx, h.live, req.Namespace)
+	if err != nil {
+		return admission.Allowed("").WithWarnings("spec.replicas: is changed without regard to ModelAutoscalers: " + err.Error())
+	}
+	kept, warning := all.Keep(updated, old)
+	if kept == 0 {
+		return admission.Allowed("")
+	}
+	return admission.Patched("", jsonpatch.NewOperation("add", "/spec/replicas", kept)).WithWarnings(warning)
+}
+
+// disown returns the patch that takes from one of Gangway's controllers the fields that it has updated. If it owned a number
+// of replicas, a server-side apply of a manifest that has one would fail with a conflict.
+func disown(entries []metav1.ManagedFieldsEntry, manager, subresource string) []jsonpatch.JsonPatchOperation {
+	i := slices.IndexFunc(entries, func(e metav1.ManagedFieldsEntry) bool {
+		return e.Manager == manager && e.Operation == metav1.ManagedFieldsOperationUpdate && e.Subresource == subresource
+	})
+	if i < 0 {
+		return nil
+	}
+	return []jsonpatch.JsonPatchOperation{jsonpatch.NewOperation("remove", fmt.Sprintf("/metadata/managedFields/%d", i), nil)}
+}
