@@ -218,6 +218,11 @@ func TestADrainEndsWhenAllDataPlanesConfirmIt(t *testing.T) {
 		b.expect("disconnected", gone, b.servers())
 		time.Sleep(time.Minute)
 		b.expect("still disconnected", gone, b.servers())
+		b.report("llm", "b", nil)
+		back := &servers.Report{Time: time.Now()}
+		b.expect("connected again", back, b.servers())
+		time.Sleep(time.Minute)
+		b.expect("still no answer", back, b.servers())
 		b.write("b", "replica", `{}`)
 		b.expect("nothing is awaited from an older release", time.Time{}, b.servers().MissingSince)
 

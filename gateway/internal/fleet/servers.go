@@ -59,10 +59,13 @@ func nextReport(last *servers.Report, planes []demand.Plane, model string, drain
 			next.MissingSince = now
 		}
 	}
-	if hasRequests || len(next.Hung) > 0 {
-		if next.Time = last.Time; now.Sub(last.Time) >= servers.Renewal {
-			next.Time = now
-		}
+	// A data plane that has connected again may not have been asked about a drain yet. That is no old report.
+	awaitsAnswer := isOpen && next.Missing == ""
+	switch isRenewed := hasRequests || len(next.Hung) > 0; {
+	case isRenewed && now.Sub(last.Time) >= servers.Renewal, awaitsAnswer && !last.MissingSince.IsZero():
+		next.Time = now
+	case isRenewed, awaitsAnswer:
+		next.Time = last.Time
 	}
 	return next
 }
