@@ -131,6 +131,13 @@ func (sim *simulation) recordRemovals(p *pass, removals []workloadv1alpha1.Remov
 		}
 		sim.decisions[key] = d
 	}
+	for _, open := range p.plan.Status.OpenRequests {
+		// A group that is taken back after a scale-down keeps its gang, and is completed in it.
+		if _, goes := sim.decisions[open.Group+"/"]; !goes && old[open.Group+"/"].reason == "ScaleDown" {
+			g, _ := names.GroupOrdinal(modelServingName, open.Group)
+			sim.groups[g].lastPodGroup = ""
+		}
+	}
 }
 
 // decisionFor returns the decision behind the deletion of a Pod, of this pass or of an earlier one.

@@ -92,7 +92,10 @@ func runSeed(seed uint64) ([]string, error) {
 	if seed%4 == 0 || *allOptions {
 		next = g.withOptions(next)
 	}
-	if seed%2 == 1 {
+	if seed%20 == 1 {
+		script[0] += " route=30" // An autoscaler scales up while drains wait.
+	}
+	if seed%2 == 1 || seed%8 == 4 {
 		next = withOwnGateway(seed, next)
 	}
 	sim := newSimulation(makeModelServing(script[0]))

@@ -137,8 +137,8 @@ func (w *writer) lastCount(p *state.Pod) int {
 	return 0
 }
 
-// takeBack notes the units that were scaled down, are wanted again and have lost no Pod yet. Otherwise their replacements
-// would wait for the open requests, and then load the model.
+// takeBack notes the units that were scaled down and are wanted again, if the role replicas that they have left are intact.
+// Otherwise their replacements would wait for the open requests, and then load the model.
 func (w *writer) takeBack() {
 	if len(w.OpenRequests) == 0 || len(w.deletes) > 0 || w.g.LosesReplicas() || !w.g.Wanted {
 		return
