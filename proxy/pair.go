@@ -2,11 +2,18 @@ package proxy
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/upstream"
 )
+
+var errNoPair = &failure{
+	status: http.StatusServiceUnavailable, code: "no_server",
+	message: "no ServingGroup of the model has both a prefill and a decode server that accept connections; try again",
+}
 
 // prefillDecode returns nil unless the cluster is that of a model with these roles.
 func (t target) prefillDecode(cluster string) *balancing.PrefillDecode {
@@ -36,7 +43,9 @@ func withPair(t target, next handler) handler {
 		}
 		defer request.End()
 		response, err := next(e, r.WithContext(request.Context(r.Context())))
-		e.record.Record = request.Record
+		if e.record.Record = request.Record; request.NeedsPair() && errors.Is(err, upstream.ErrNoServer) && request.Record.Outcome == pair.NoPrefill {
+			err = fmt.Errorf("%w: %w", errNoPair, err)
+		}
 		return response, err
 	}
 }

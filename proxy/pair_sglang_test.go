@@ -148,7 +148,7 @@ func TestSGLangMeetsForEachOperation(t *testing.T) {
 func TestRequestsThatSGLangCannotServe(t *testing.T) {
 	b := newRoles(t, newBootstrap(t), "da1 pb1")
 	for request, want := range map[string]string{
-		"chat/completions " + pairedChat:                     `503 .*no_server`,
+		"chat/completions " + pairedChat:                     `503 .*no_server.*both a prefill and a decode`,
 		"chat/completions " + pairedChatWith(`"n":1000000`):  `400 .*too_many_answers`,
 		`responses {"input":"a","previous_response_id":"r"}`: `400 .*previous_response_not_found`,
 		"tokenize " + pairedChat:                             `200`,

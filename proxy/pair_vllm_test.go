@@ -136,6 +136,8 @@ func TestRequestsThatGoToDecodeAlone(t *testing.T) {
 		`responses {"input":"long enough","previous_response_id":"resp_1"}`, `responses {"input":"long enough","background":true}`,
 		`responses {"input":"long enough","truncation":"auto"}`, `embeddings {"input":"long enough"}`,
 		"messages/count_tokens " + pairedChat, "invocations " + pairedChat, "own/path " + pairedChat,
+		"chat/completions " + pairedChatWith(`"tool_choice":"required"`), "messages " + pairedChatWith(`"tool_choice":{"type":"any"}`),
+		"chat/completions " + pairedChatWith(`"tool_choice":{"function":{"name":"f"}}`),
 	}
 	for _, member := range strings.Fields(`"n":2 "n":"2" "best_of":2 "use_beam_search":true "echo":true "prompt_logprobs":0 "prompt_embeds":"x" "truncate_prompt_tokens":-1`) {
 		alone = append(alone, "completions {"+prompt+","+member+"}")
@@ -151,7 +153,8 @@ func TestRequestsThatGoToDecodeAlone(t *testing.T) {
 	b.expectAnswers(t, map[string]string{"GET /v1/models": "^200"})
 	b.take("d")
 	b.post(http.StatusOK, "completions", `{"prompt":["long enough"],"n":1,"echo":false,"prompt_logprobs":null}`)
-	b.take("pd")
+	b.post(http.StatusOK, "messages", pairedChatWith(`"tool_choice":{"type":"auto"}`))
+	b.take("pdpd")
 }
 
 func TestNoServerOfAPairGetsTheTransferParamsOfAClient(t *testing.T) {

@@ -67,6 +67,7 @@ const (
 	UseBeamSearch
 	Truncation
 	TruncatePromptTokens
+	ToolChoice
 )
 
 var names = [...]string{
@@ -77,7 +78,7 @@ var names = [...]string{
 	Background: "background", Text: "text", InputIDs: "input_ids", Inputs: "inputs", SamplingParams: "sampling_params",
 	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id", Echo: "echo",
 	PromptLogprobs: "prompt_logprobs", PromptEmbeds: "prompt_embeds", UseBeamSearch: "use_beam_search", Truncation: "truncation",
-	TruncatePromptTokens: "truncate_prompt_tokens",
+	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice",
 }
 
 func (m Member) String() string { return names[m] }

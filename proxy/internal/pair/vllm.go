@@ -9,6 +9,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -37,12 +39,20 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	// Only decode has the earlier responses, and how much is cut from a prompt can depend on the limit for its answer.
 	promptsDiffer := o.Stores && p.Text(payload.PreviousResponseID) != "" || p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
 	switch {
-	case !o.HandsOver, several, scoresPrompt, promptsDiffer, x.call.Background:
+	case !o.HandsOver, several, scoresPrompt, promptsDiffer, forcesTool(p), x.call.Background:
 		return Unsuited, nil
 	case promptSize(o, p) < x.Settings.MinPromptBytes:
 		return ShortPrompt, nil
 	}
 	return "", nil
+}
+
+// forcesTool reports whether the answer must be the call of a tool. Prefill would take its one token for that, and fail with the
+// blocks still kept.
+func forcesTool(p *payload.Request) bool {
+	choice := gjson.ParseBytes(p.Raw(payload.ToolChoice))
+	kind := cmp.Or(choice.Str, choice.Get("type").Str)
+	return p.Has(payload.ToolChoice) && kind != "auto" && kind != "none"
 }
 
 func promptSize(o *inference.Operation, p *payload.Request) int {
