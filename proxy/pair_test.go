@@ -205,3 +205,23 @@ func TestADataPlaneThatStopsEndsItsHandOvers(t *testing.T) {
 	}
 	close(computed)
 }
+
+func TestPrefillKeepsTheSlotOfAClientThatHasLeft(t *testing.T) {
+	b := newRoles(t, newNIXL(t), "pa1 da1", func(s *ir.Snapshot) {
+		s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 1, MaxWaiting: 1, Timeout: time.Hour}
+	})
+	computed := make(chan struct{})
+	b.intercept(func(http.ResponseWriter, *roleCall) bool {
+		<-computed
+		return false
+	})
+	first := b.begin(t, "80", chatText(pairedChat))
+	b.take("p")
+	_ = first.Close()
+	b.logged(t, statusDisconnected, errDisconnected.Error())
+	second := b.begin(t, "80", chatText(pairedChat))
+	awaitMetric(t, "the second request waits", b.metrics.models.waiting, 1)
+	close(computed)
+	expectStatus(t, second, http.StatusOK)
+	b.take("dpd")
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -87,7 +88,10 @@ func withQueue(t target, next handler) handler {
 			return next(e, r)
 		}
 		ticket := limits.queues.Enter(name, request)
-		e.atEnd(ticket.Leave)
+		// Prefill goes on when its client leaves. Without the slot, impatient clients could give it any amount of work.
+		calls := pair.Of(r.Context())
+		leave := func() { calls.AfterCalls(ticket.Leave) }
+		e.atEnd(leave)
 		if !ticket.Admitted() {
 			if err := e.awaitTurn(r, ticket, c); err != nil {
 				return nil, err
@@ -99,7 +103,7 @@ func withQueue(t target, next handler) handler {
 		response, err := next(e, r.WithContext(queue.With(r.Context(), ticket)))
 		// The engine is done with an answer that has a length. Neither a slow client nor a reserve may keep its slot.
 		if engineWorks := err == nil && response.StatusCode/100 == 2 && response.ContentLength < 0; !engineWorks {
-			ticket.Leave()
+			leave()
 		}
 		return response, err
 	}
