@@ -31,6 +31,7 @@ func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 	for spec, want := range map[string]string{
 		"loadBalancing: {type: PrefixAware}":                     "does not support spec.loadBalancing.type",
 		"timeouts: {firstToken: 1s}":                             "does not support spec.timeouts",
+		"queue: {requestsPerServer: 1}":                          "does not support spec.queue",
 		"loadBalancing: {type: Random, slowStart: {window: 1m}}": "does not support spec.loadBalancing.slowStart",
 		"sessionPersistence: {absoluteTimeout: 1h}":              "does not support spec.sessionPersistence.absoluteTimeout",
 		"sessionPersistence: {}":                                 envoySessions,

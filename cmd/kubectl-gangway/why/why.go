@@ -81,6 +81,9 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 		} else {
 			a.Answer = explain.VLLMService(*m.VLLMService, m.Observed)
 		}
+		if err := a.addQueues(ctx, c, m); err != nil {
+			return a, err
+		}
 		err := a.addAutoscalers(ctx, c, m)
 		return a, err
 	}

@@ -33,6 +33,7 @@ spec:
   targetRefs: [{group: aiinfra.example.com, kind: VLLMService, name: llm}, {group: "", kind: Service, name: missing}]
   loadBalancing: {type: ConsistentHash, consistentHash: {keyType: Header, headerName: X-User}}
   sessionPersistence: {}
+  queue: {requestsPerServer: 4, reservedPercent: 25}
 ---
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
@@ -44,6 +45,7 @@ spec:
   healthCheck: {path: /health, interval: 1s, timeout: 2s, healthyThreshold: 4, unhealthyThreshold: 5}
   outlierDetection: {consecutive5xx: 6, interval: 7s, baseEjectionTime: 8s, maxEjectionPercent: 0}
   timeouts: {firstToken: 10s, betweenTokens: 11s}
+  queue: {requestsPerServer: 12, maxWaiting: 13, timeout: 14s, reservedPercent: 15, reservedForPriority: 0}
   connection: {connectTimeout: 3s, idleTimeout: 9s}
 ---
 apiVersion: gangway.dev/v1alpha1

@@ -20,6 +20,12 @@ gateways:
       - balancing:
           hashHeader: x-user
           hashKey: Header
+          queue:
+            maxWaiting: 2000
+            requestsPerServer: 4
+            reservedFor: 1
+            reservedPercent: 25
+            timeout: 300000000000
           session:
             name: gangway-session-c40af511
             seed: uid
@@ -42,6 +48,11 @@ gateways:
             failures: 6
             interval: 7000000000
             maxPercent: 0
+          queue:
+            maxWaiting: 13
+            requestsPerServer: 12
+            reservedPercent: 15
+            timeout: 14000000000
           slowStart: 60000000000
           timeouts:
             betweenTokens: 11000000000
@@ -53,6 +64,12 @@ gateways:
       - balancing:
           hashHeader: x-user
           hashKey: Header
+          queue:
+            maxWaiting: 2000
+            requestsPerServer: 4
+            reservedFor: 1
+            reservedPercent: 25
+            timeout: 300000000000
           session:
             name: gangway-session-dca3264f
             seed: uid

@@ -25,6 +25,8 @@ metadata: {namespace: demo, name: keys, creationTimestamp: "2026-01-01T00:00:00Z
 spec:
   targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: gateway}]
   apiKeys: {secret: keys}
+  priority: 0
+  clients: [{name: alice, priority: -1, maxOpenRequests: 2}, {name: typo, priority: 1}]
 ---
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy

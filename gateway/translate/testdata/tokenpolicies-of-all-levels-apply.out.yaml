@@ -27,7 +27,14 @@ gateways:
       filters:
       - config:
           apiKeys: true
+          clients:
+            alice:
+              maxOpenRequests: 2
+              priority: -1
+            typo:
+              priority: 1
           onLimit: reject
+          priority: 0
           scope: apiKey
         name: token-policy
         policy: TokenPolicy/demo/keys
@@ -87,8 +94,10 @@ gateways:
 policies:
   TokenPolicy demo/keys:
     demo/gateway:
-    - 'Accepted=True Accepted: The TokenPolicy is accepted'
-    - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests holds
+      for each data plane.'
+    - 'ResolvedRefs=False UnknownClient: spec.clients[1].name: the Secret demo/keys
+      has no entry "typo"; add it there, or correct the name'
   TokenPolicy demo/listener:
     demo/gateway:
     - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data

@@ -95,6 +95,8 @@ type Backend struct {
 	Draining []string `json:"draining,omitempty"`
 	// PrefillDecode is set for a model with these roles. Then the Servers are those of decode.
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
+	// RequestsPerServer is that of its queue, or 0.
+	RequestsPerServer int `json:"requestsPerServer,omitempty"`
 	// WakesOnRequest says that its model scales to zero.
 	WakesOnRequest bool     `json:"wakesOnRequest,omitempty"`
 	Problems       []string `json:"problems,omitempty"`
@@ -236,6 +238,8 @@ type Model struct {
 	TimePerOutputToken *Latency `json:"timePerOutputToken,omitempty"`
 	// Autoscalers are those that set the replicas of the model or of its roles.
 	Autoscalers []Autoscaler `json:"autoscalers,omitempty"`
+	// Queue is nil unless the model has one.
+	Queue *Queue `json:"queue,omitempty"`
 	// Roles is nil unless the model had requests with gatewayRef.prefillDecode.
 	Roles *Roles `json:"roles,omitempty"`
 }
@@ -260,6 +264,13 @@ type Autoscaler struct {
 	Serving int    `json:"serving"`
 	Desired int    `json:"desired"`
 	Reason  string `json:"reason"`
+}
+
+// Queue is the state of the queue of a model.
+type Queue struct {
+	UsedSlots int `json:"usedSlots"`
+	// Wait is nil unless a request has left the queue. It includes those that did not have to wait.
+	Wait *Latency `json:"wait,omitempty"`
 }
 
 // Latency is in seconds. P95 is estimated from the buckets of a histogram.

@@ -139,6 +139,10 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 		if share.PrefillDecode != nil && len(share.Servers) > 0 {
 			share.Note, serves = describeCalls(share.PrefillDecode, operation)
 		}
+		if share.RequestsPerServer > 0 && operation.Work != inference.NoWork {
+			queue := fmt.Sprintf("the request waits in the queue while each server runs %d", share.RequestsPerServer)
+			share.Note = strings.TrimPrefix(share.Note+"; "+queue, "; ")
+		}
 		if total += b.Weight; serves {
 			served += b.Weight
 		}

@@ -36,6 +36,9 @@ func (g *gateway) addBackends() {
 				b.Servers, b.TLS = []string{u.Host}, u.Scheme == "https"
 			}
 		}
+		if source.Balancing != nil {
+			b.RequestsPerServer = source.Balancing.Queue.RequestsPerServer
+		}
 		b.WakesOnRequest = source.ScaleToZero.Model != ""
 		if len(b.Servers) == 0 && !b.WakesOnRequest {
 			b.Problems = []string{"no server is ready"}

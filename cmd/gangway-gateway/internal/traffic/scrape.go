@@ -24,6 +24,8 @@ const (
 	duration     = "gen_ai_server_request_duration_seconds"
 	openRequests = "gangway_proxy_model_open_requests"
 	waiting      = "gangway_proxy_model_waiting_requests"
+	usedSlots    = "gangway_proxy_queue_used_slots"
+	queueWait    = "gangway_proxy_queue_wait_seconds"
 	checks       = "gangway_proxy_upstream_generate_check"
 	roleOpen     = "gangway_proxy_role_open_requests"
 	roleDuration = "gangway_proxy_role_request_duration_seconds"

@@ -48,7 +48,7 @@ func (s *Sum) add(first, last sample) {
 	s.checks = append(s.checks, last.checks...)
 	for name, value := range last.series {
 		factor := 1.0
-		if name.metric != openRequests && name.metric != waiting && name.metric != roleOpen {
+		if isGauge := slices.Contains([]string{openRequests, waiting, roleOpen, usedSlots}, name.metric); !isGauge {
 			factor /= last.time.Sub(first.time).Seconds()
 			// After a restart, it counts from 0.
 			if before := first.series[name]; before.count <= value.count && before.sum <= value.sum {
@@ -90,6 +90,9 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 			TimeToFirstToken:      of(firstToken, all).latency(),
 			TimePerOutputToken:    of(perToken, all).latency(),
 		})
+		if used, hasQueue := byModel[name][[2]string{usedSlots, all}]; hasQueue {
+			models[len(models)-1].Queue = &adminapi.Queue{UsedSlots: int(used.sum), Wait: of(queueWait, all).latency()}
+		}
 		// A data plane keeps the series of a model whose roles are gone.
 		if of(roleOpen, all).sum+of(outcomes, all).sum > 0 {
 			models[len(models)-1].Roles = &adminapi.Roles{

@@ -132,3 +132,23 @@ func TestFailedChecksAreListedOnce(t *testing.T) {
 		}
 	}
 }
+
+func TestQueuesOfDataPlanesAddUp(t *testing.T) {
+	sum := &Sum{}
+	s, err := decode(strings.NewReader(fmt.Sprintf(`# TYPE %[1]s gauge
+%[1]s{model="ai/qwen"} 3
+# TYPE %[2]s histogram
+%[2]s_bucket{model="ai/qwen",priority="0",le="4"} 2
+%[2]s_count{model="ai/qwen",priority="0"} 2
+%[2]s_sum{model="ai/qwen",priority="0"} 6
+`, usedSlots, queueWait)), time.Unix(5, 0))
+	if err != nil {
+		t.Fatal(err)
+	}
+	sum.add(sample{time: time.Unix(0, 0)}, s)
+	sum.add(sample{time: time.Unix(0, 0)}, s)
+	want := []adminapi.Model{{Name: "ai/qwen", Queue: &adminapi.Queue{UsedSlots: 6, Wait: &adminapi.Latency{Mean: 3, P95: 3.8}}}}
+	if diff := cmp.Diff(want, sum.Models(""), cmpopts.EquateApprox(1e-9, 0)); diff != "" {
+		t.Error(diff)
+	}
+}

@@ -54,6 +54,7 @@ var responses = map[string]any{
 		TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125},
 		Roles:       &adminapi.Roles{PrefillOpen: 2, DecodeOpen: 10, PrefillTime: &adminapi.Latency{Mean: 0.18}, RequestsPerSecond: 4, TransferredPerSecond: 3, NoHandOverPerSecond: 1},
 		Autoscalers: []adminapi.Autoscaler{{Name: "qwen-decode", Role: "decode", Serving: 2, Desired: 3, Reason: "ReplicasLoading"}},
+		Queue:       &adminapi.Queue{UsedSlots: 8, Wait: &adminapi.Latency{Mean: 0.1, P95: 1.2}},
 	}}}),
 }
 

@@ -83,9 +83,31 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		fmt.Fprintln(o.ErrOut, "No data plane reports requests to a model.")
 	}
 	table.Write(o.Out, 0)
+	printQueues(o, gateways)
 	printRoles(o, gateways)
 	printDrains(o, gateways)
 	printAutoscalers(o, gateways)
+}
+
+func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
+	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "USED SLOTS", "QUEUE WAIT", "QUEUE WAIT P95")}
+	for _, g := range gateways {
+		for _, m := range g.Models {
+			if q := m.Queue; q != nil {
+				mean, p95 := latency(q.Wait)
+				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(q.UsedSlots), mean, p95)...)
+			}
+		}
+	}
+	printFurther(o, table)
+}
+
+// printFurther prints a table below the first one, unless it has only its heading.
+func printFurther(o *cli.Options, table cli.Table) {
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out)
+		table.Write(o.Out, 0)
+	}
 }
 
 // printRoles prints a second table for the models with prefill and decode.

@@ -61,3 +61,4 @@ metadata: {namespace: demo, name: balancing}
 spec:
   targetRefs: [{group: "", kind: Service, name: a}]
   loadBalancing: {type: RoundRobin}
+  queue: {requestsPerServer: 8}

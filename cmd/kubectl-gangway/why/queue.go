@@ -1,0 +1,72 @@
+package why
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+// addQueues explains why the requests for a healthy model can wait.
+func (a *Answer) addQueues(ctx context.Context, c client.Reader, m observe.Model) error {
+	var model client.Object
+	kind := workloadv1alpha1.ModelServingKind
+	if m.ModelServing != nil {
+		model = m.ModelServing.ModelServing
+	} else {
+		model, kind = m.VLLMService.VLLMService, aiinfrav1alpha1.VLLMServiceKind
+	}
+	var policies gangwayv1alpha1.BackendLBPolicyList
+	switch err := c.List(ctx, &policies, client.InNamespace(model.GetNamespace())); {
+	case apierrors.IsForbidden(err), meta.IsNoMatchError(err): // The state of the model does not depend on them.
+		return nil
+	case err != nil:
+		return fmt.Errorf("list BackendLBPolicies: %w", err)
+	}
+	isModel := func(t gatewayv1.LocalPolicyTargetReferenceWithSectionName) bool {
+		return string(t.Kind) == kind && string(t.Name) == model.GetName()
+	}
+	for i := range policies.Items {
+		if p := &policies.Items[i]; p.Spec.Queue != nil && slices.ContainsFunc(p.Spec.TargetRefs, isModel) {
+			a.Findings = append(a.Findings, queueFinding(p))
+		}
+	}
+	return nil
+}
+
+func queueFinding(p *gangwayv1alpha1.BackendLBPolicy) explain.Finding {
+	f := explain.Finding{Subject: gangwayv1alpha1.BackendLBPolicyKind, Names: []string{p.Name}, State: "its queue has no effect"}
+	var accepted bool
+	for _, gateway := range p.Status.Ancestors {
+		if c := meta.FindStatusCondition(gateway.Conditions, string(gatewayv1.PolicyConditionAccepted)); c != nil && c.Status == metav1.ConditionTrue {
+			accepted = true
+		} else if c != nil {
+			f.Why = append(f.Why, c.Message)
+		}
+	}
+	if !accepted {
+		if len(f.Why) == 0 {
+			f.Why = []string{"no Gateway of Gangway has reported a status for it"}
+		}
+		return f
+	}
+	q := p.Spec.Queue
+	f.State = fmt.Sprintf("each server runs %d requests; further ones wait in the Gateway for up to %s", q.RequestsPerServer, q.Timeout)
+	if q.ReservedPercent > 0 {
+		f.Why = append(f.Why, fmt.Sprintf("priorities below %d also wait while only %d%% of the slots are left", ptr.Deref(q.ReservedForPriority, 1), q.ReservedPercent))
+	}
+	f.Advice = "see how many wait with kubectl gangway top"
+	return f
+}
