@@ -4,7 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/getkin/kin-openapi/openapi3"
 	"github.com/oasdiff/oasdiff/checker"
@@ -109,7 +111,7 @@ func addedRules(at string, before, after any) []string {
 	}
 	var rules []string
 	for _, rule := range rulesOf(current) {
-		if !slices.Contains(rulesOf(old), rule) {
+		if !acceptsAll(old, rule) {
 			rules = append(rules, at+": "+rule)
 		}
 	}
@@ -122,6 +124,50 @@ func addedRules(at string, before, after any) []string {
 	}
 	slices.Sort(rules)
 	return rules
+}
+
+// acceptsAll reports whether a rule holds for all values of an earlier schema, as far as its form shows: it has the
+// alternatives of an earlier rule, or one that only asks for required fields and for the absence of new ones.
+func acceptsAll(schema map[string]any, rule string) bool {
+	own := alternatives(rule)
+	isImplied := func(earlier string) bool {
+		return !slices.ContainsFunc(alternatives(earlier), func(a string) bool { return !slices.Contains(own, a) })
+	}
+	return slices.ContainsFunc(rulesOf(schema), isImplied) || slices.ContainsFunc(own, func(alternative string) bool {
+		return !slices.ContainsFunc(strings.Split(alternative, " && "), func(term string) bool { return !isCertain(schema, term) })
+	})
+}
+
+// alternatives splits an expression at each || outside of brackets, unless it has the one operator that binds less.
+func alternatives(rule string) (all []string) {
+	if strings.Contains(rule, "?") {
+		return []string{rule}
+	}
+	depth := 0
+	for part := range strings.SplitSeq(rule, " || ") {
+		if depth > 0 {
+			all[len(all)-1] += " || " + part
+		} else {
+			all = append(all, part)
+		}
+		depth += strings.Count(part, "(") + strings.Count(part, "[") - strings.Count(part, ")") - strings.Count(part, "]")
+	}
+	return all
+}
+
+var presence = regexp.MustCompile(`^(!?)has\(self\.(\w+)\)$`)
+
+func isCertain(schema map[string]any, term string) bool {
+	match := presence.FindStringSubmatch(term)
+	if match == nil {
+		return false
+	}
+	required, _ := schema["required"].([]any)
+	properties, _ := schema["properties"].(map[string]any)
+	if negated, field := match[1] != "", match[2]; negated {
+		return properties[field] == nil && schema[anyValue] != true
+	}
+	return slices.Contains(required, any(match[2]))
 }
 
 const anyValue = "x-kubernetes-preserve-unknown-fields"

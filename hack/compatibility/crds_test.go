@@ -30,6 +30,7 @@ spec:
                 x-kubernetes-int-or-string: true
                 anyOf: [{type: integer}, {type: string}]
               replicas: {type: integer, maximum: 50}
+              size: {type: integer, x-kubernetes-validations: [{rule: self == 1 || self == 2}]}
               config: {x-kubernetes-preserve-unknown-fields: true}
 `
 
@@ -44,6 +45,9 @@ func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
 		{"new pattern", "maxLength: 100", "maxLength: 100, pattern: '^a'", "spec/image"},
 		{"new validation rule", "validations: []", "validations: [{rule: self.port > 1}]", "self.port > 1"},
 		{"new rule within any value", "fields: true", "fields: true, properties: {a: {x-kubernetes-validations: [{rule: self > 1}]}}", "self > 1"},
+		{"rule with fewer alternatives", "self == 1 || self == 2", "self == 1", "self == 1"},
+		{"rule against an old field", "validations: []", "validations: [{rule: '!has(self.port) || has(self.policy)'}]", "self.port"},
+		{"rule with a new field in brackets", "validations: []", "validations: [{rule: '(false || !has(self.a) || false) && false'}]", "self.a"},
 		{"changed kind", "kind: Model", "kind: Server", "Model"},
 		{"changed scope", "Namespaced", "Cluster", "Namespaced"},
 		{"removed version", "name: v1", "name: v2", "v1"},
@@ -52,6 +56,8 @@ func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
 
 		{"new field", "properties:\n              image", "properties:\n              name: {type: string}\n              image", ""},
 		{"new field with a rule", "image: {", "name: {type: string, x-kubernetes-validations: [{rule: self != 'a'}]}\n              image: {", ""},
+		{"rule with a further alternative", "self == 2", "self == 2 || self == 3", ""},
+		{"rule for a new field", "validations: []", "validations: [{rule: 'self.port > 1 || !has(self.a) && has(self.image)'}]", ""},
 		{"new enum value", "[Always, Never]", "[Always, Never, Once]", ""},
 		{"higher maximum", "maximum: 50", "maximum: 60", ""},
 		{"field that is not required any more", "required: [image]", "required: []", ""},
