@@ -82,7 +82,12 @@ func (c *config) handler(t target) handler {
 }
 
 // attempt ends the chain of a route with backends.
-func attempt(e *exchange, r *http.Request) (*http.Response, error) { return e.attempts.RoundTrip(r) }
+func attempt(e *exchange, r *http.Request) (*http.Response, error) {
+	if e.config.table != e.server.latest.Load().table && e.cluster != nil && e.cluster.Model() {
+		e.useLatestServers() // The drain of a server may have ended while the body arrived, or between two attempts.
+	}
+	return e.attempts.RoundTrip(r)
+}
 
 // respondLocally ends the chain of a route with a redirect or a fixed response, and that of an answer for a host.
 func respondLocally(e *exchange, r *http.Request) (*http.Response, error) {

@@ -137,7 +137,7 @@ func (c *Cluster) candidates(tried []*state, now time.Time) []candidate {
 // rank is lower for better servers.
 func (s *server) rank(now time.Time) int {
 	rank := 2 * int(s.state.avoidedFor(now))
-	if s.Draining {
+	if s.Draining || s.state.retired {
 		rank++
 	}
 	return rank

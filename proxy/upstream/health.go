@@ -43,6 +43,8 @@ type state struct {
 	pool *http1.Pool
 	// active is the number of open requests.
 	active int
+	// retired says that the latest version lacks or drains the server, which requests of earlier versions must respect.
+	retired bool
 	// turn is greater for servers that were selected later.
 	turn int64
 
@@ -237,6 +239,12 @@ func (s *shared) available(server *state) bool {
 func (s *shared) setServers(servers []server, outliers balancing.Outliers, dispensable bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	for _, server := range s.latest {
+		server.state.retired = true
+	}
+	for _, server := range servers {
+		server.state.retired = server.Draining
+	}
 	s.latest, s.outliers, s.dispensable = servers, outliers, dispensable
 	for i := range servers {
 		if server := &servers[i]; server.state.ejectedFor.doubtful() && !s.canSpare(server) {
