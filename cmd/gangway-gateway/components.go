@@ -48,6 +48,9 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		return fmt.Errorf("set up the status: %w", err)
 	}
 	loads := hidden.Of(writer)
+	if err := mgr.Add(loads.Metrics(metrics.Registry)); err != nil {
+		return fmt.Errorf("add the metrics of reports: %w", err)
+	}
 	if err := autoscaler.SetupWithManager(mgr, loads, metrics.Registry); err != nil {
 		return fmt.Errorf("set up the autoscaler: %w", err)
 	}

@@ -191,6 +191,9 @@ func TestMissingReportsAreNamed(t *testing.T) {
 				if got.Requests[demand.Main].Open != tc.open || !strings.Contains(got.Missing, tc.missing) || (got.Missing == "") != (tc.missing == "") {
 					b.Errorf("got %+v, want %d open requests and %q", got, tc.open, tc.missing)
 				}
+				if counted, err := b.missingReports(b.Context()); err != nil || (counted[llm.String()] > 0) != (tc.missing != "") {
+					b.Errorf("the metric has the missing reports %v: %v", counted, err)
+				}
 			})
 		})
 	}

@@ -1,0 +1,63 @@
+package fleet
+
+import (
+	"context"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+	"k8s.io/apimachinery/pkg/util/wait"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
+)
+
+const measureInterval = 10 * time.Second
+
+// Metrics registers the metric of missing reports, and returns what keeps it up to date in the leader.
+func (v *View) Metrics(registry prometheus.Registerer) manager.RunnableFunc {
+	gauge := promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_gateway_missing_load_reports",
+		Help: "Number of data planes of a Gateway whose report of requests is missing or old. Meanwhile its models do not shrink.",
+	}, []string{"gateway"})
+	return func(ctx context.Context) error {
+		wait.UntilWithContext(ctx, func(ctx context.Context) {
+			missing, err := v.missingReports(ctx)
+			if err != nil {
+				ctrl.LoggerFrom(ctx).Error(err, "Cannot count the missing reports of data planes")
+				return
+			}
+			gauge.Reset()
+			for gateway, n := range missing {
+				gauge.WithLabelValues(gateway).Set(float64(n))
+			}
+		}, measureInterval)
+		return nil
+	}
+}
+
+// missingReports returns their number for each Gateway that has models, and data planes of Gangway's.
+func (v *View) missingReports(ctx context.Context) (map[string]int, error) {
+	x, missing := v.index.Load(), map[string]int{}
+	if x == nil {
+		return missing, nil
+	}
+	for gateway, models := range x.routed {
+		if len(models) == 0 || x.envoy[gateway] {
+			continue
+		}
+		planes, err := v.Of(ctx, gateway)
+		if err == nil {
+			err = v.CheckReplicas(ctx, planes)
+		}
+		if err != nil {
+			return nil, err
+		}
+		missing[gateway.String()] = 0
+		for _, p := range reports(planes) {
+			if p.Missing != "" {
+				missing[gateway.String()]++
+			}
+		}
+	}
+	return missing, nil
+}
