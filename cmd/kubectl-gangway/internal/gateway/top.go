@@ -102,14 +102,6 @@ func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 	printFurther(o, table)
 }
 
-// printFurther prints a table below the first one, unless it has only its heading.
-func printFurther(o *cli.Options, table cli.Table) {
-	if len(table) > 1 {
-		fmt.Fprintln(o.Out)
-		table.Write(o.Out, 0)
-	}
-}
-
 // printRoles prints a second table for the models with prefill and decode.
 func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "PREFILL OPEN", "DECODE OPEN", "PREFILL TIME", "TRANSFERRED", "NO HAND-OVER", "NO PREFILL")}
