@@ -49,7 +49,7 @@ func keepStatus(obj any) (any, error) {
 	kept := &corev1.Pod{TypeMeta: pod.TypeMeta, Status: pod.Status}
 	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = pod.Namespace, pod.Name, pod.UID, pod.ResourceVersion
 	kept.Labels = map[string]string{names.LabelVLLMService: pod.Labels[names.LabelVLLMService]}
-	kept.DeletionTimestamp = pod.DeletionTimestamp
+	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	return kept, nil
 }
 

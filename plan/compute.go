@@ -68,6 +68,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	in.Base.Host = hosts.RecordOf(writes.Route)
 	reported := status.Report(in)
 	report.AddStuckPods(outcome, &reported)
+	report.AddHungEngines(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)
 	observed.Clock.RequeueAt(reported.RequeueAt)
 	return Plan{

@@ -64,6 +64,9 @@ func (sim *simulation) checkPods(ms *workloadv1alpha1.ModelServing, update *apps
 		if reason := sim.failures.toReplace[p.UID]; reason != "" {
 			sim.violate("after convergence, Pod %s was not replaced %s", p.Name, reason)
 		}
+		if sim.isFrozen(p) && sim.getsRequests(p) && !sim.gateway.silent {
+			sim.violate("after convergence, the engine of Pod %s still hangs", p.Name)
+		}
 	}
 	for _, g := range groups {
 		hash := sim.newest(standing[g])

@@ -282,7 +282,7 @@ func (sim *simulation) checkGroupBudget(spec *workloadv1alpha1.ModelServingSpec,
 	nowReplicas, _, nowUnavailable := budget(&sim.manager.pass.snapshot.ModelServing.Spec)
 	// A role that is scaled up from 0 is not in the baseline, yet the group does not serve without it.
 	_, serves := sim.capacityOf(sim.modelServing(), sim.ownedPods(), func(*corev1.Pod) bool { return false }).serving[g]
-	if least := min(replicas-maxUnavailable, nowReplicas-nowUnavailable); serves && left < least {
+	if least := min(replicas-maxUnavailable, nowReplicas-nowUnavailable); serves && left < least && !sim.hasFrozenEngine(sim.ownedPods(), g) {
 		sim.violate("the rollout deletes group %d (Pod %s), which leaves %d groups, fewer than replicas %d - maxUnavailable %d",
 			g, pod.Name, left, replicas, maxUnavailable)
 	}
@@ -295,7 +295,8 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 	spec := d.spec
 	a := sim.groups[groupOf(pod)]
 	role, id := originalLabel(pod, names.LabelRole), originalLabel(pod, names.LabelRoleID)
-	if a == nil || a.replicas[id] == nil || !a.replicas[id].available {
+	hangs := slices.ContainsFunc(d.snapshot.Pods, func(p *corev1.Pod) bool { return sim.isFrozen(p) && unitOf(p) == unitOf(pod) })
+	if a == nil || a.replicas[id] == nil || !a.replicas[id].available || hangs {
 		return
 	}
 	for i := range spec.Template.Roles {

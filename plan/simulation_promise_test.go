@@ -49,7 +49,8 @@ func (sim *simulation) checkDisruptions(p *pass) {
 	left := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return removed(pod) || sim.isEvicted(ms, pod) })
 	replicas, _, maxUnavailable := budget(&ms.Spec)
 	for g := range before.serving {
-		if _, serves := after.serving[g]; !serves && !hasRestarted(p.snapshot.Pods, g) && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
+		hasFailed := hasRestarted(p.snapshot.Pods, g) || sim.hasFrozenEngine(p.snapshot.Pods, g)
+		if _, serves := after.serving[g]; !serves && !hasFailed && len(left.serving) < replicas-maxUnavailable && podsWanted(&ms.Spec) > 0 {
 			sim.violate("budget exceeded: group %d stops serving, which leaves %d of %d with maxUnavailable %d", g, len(left.serving), replicas, maxUnavailable)
 		}
 	}

@@ -177,7 +177,7 @@ func (sim *simulation) updateRecord(g int, a *groupRecord, replicas map[string]*
 			a.revisionUnknown, a.roles = true, map[string]bool{}
 		}
 	}
-	if len(replicas) > 0 && readyReplicas(readyOf) == len(replicas) && sim.plannedFor != nil && sim.isComplete(sim.plannedFor, hash, readyOf) {
+	if len(replicas) > 0 && readyReplicas(readyOf) == len(replicas) && sim.plannedFor != nil && sim.isComplete(sim.plannedFor, hash, readyOf) && !sim.hasFrozenEngine(sim.ownedPods(), g) {
 		a.baseline, a.failed = readyOf, false
 		delete(sim.failures.units, group)
 	}

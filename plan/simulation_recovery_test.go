@@ -95,6 +95,7 @@ func isRemoving(status *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bo
 
 // checkRecoveries checks that a pass recovers only units that have failed.
 func (sim *simulation) checkRecoveries(p *pass) {
+	sim.checkHangs(p)
 	for _, sequence := range p.plan.Sequences {
 		for _, stage := range sequence.Stages {
 			for _, a := range stage {

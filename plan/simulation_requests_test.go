@@ -2,6 +2,7 @@ package plan_test
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,6 +29,8 @@ type ownGateway struct {
 	silent bool
 	// streams has the end of the last request of each Pod.
 	streams map[types.UID]time.Time
+	// frozen has the Pods whose engines hang, with the count of their restarts then.
+	frozen map[types.UID]int32
 }
 
 // withOwnGateway adds the steps of a Gateway to those of a cluster.
@@ -40,6 +43,8 @@ func withOwnGateway(seed uint64, next func(*simulation) string) func(*simulation
 			return next(sim)
 		case sim.gateway.report == nil:
 			return "gateway"
+		case n < 4:
+			return "freeze " + all[r.IntN(len(all))].Name
 		case n < 25:
 			return "streams " + []string{"10s", "2m", "5m", "1h"}[r.IntN(4)]
 		case n < 38:
@@ -59,12 +64,14 @@ func (sim *simulation) gatewayStep(f []string) bool {
 		if sim.manager.pass != nil {
 			sim.finishPass()
 		}
-		*g = ownGateway{report: &servers.Report{}, streams: map[types.UID]time.Time{}}
+		*g = ownGateway{report: &servers.Report{}, streams: map[types.UID]time.Time{}, frozen: map[types.UID]int32{}}
 	case "streams":
 		sim.openStreams(f[1])
 	case "report":
 		g.silent = false
 		sim.reportRequests()
+	case "freeze":
+		sim.freeze(sim.pod(f[1]))
 	case "silence":
 		g.silent = true
 	default:
@@ -102,7 +109,9 @@ func (sim *simulation) reportRequests() {
 			}
 		}
 	}
-	if !semanticallyEqual(report.Draining, g.report.Draining) {
+	report.Hung = sim.hungEngines()
+	isRenewed := len(report.Hung) > 0 && !report.Time.Equal(g.report.Time)
+	if isRenewed || !slices.Equal(report.Hung, g.report.Hung) || !semanticallyEqual(report.Draining, g.report.Draining) {
 		sim.manager.trigger()
 	}
 	g.report = report

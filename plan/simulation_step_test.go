@@ -57,6 +57,7 @@ import (
 //	set paused BOOL, set recovery POLICY, set grace S, set role NAME REPLICAS WORKERS, set norole NAME,
 //	set route DRAINSECONDS, set prefill ROLE, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
 //	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
+//	freeze POD                  after "gateway": its engine hangs, and the data planes report that
 //	drain, uncordon, stick, end: see standInStep
 func (sim *simulation) step(line string) {
 	f := strings.Fields(line)

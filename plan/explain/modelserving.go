@@ -335,6 +335,7 @@ func unit(roleID string) string {
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
 	out := append(x.blocked(), x.stuckPods()...)
+	out = append(out, hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil)...)
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)
@@ -371,6 +372,17 @@ func (x *explanation) stuckPods() []Finding {
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods cannot stop", Why: []string{c.Message},
 		Advice: "they may hold GPUs, so Gangway does not force their deletion: repair or restart the node",
+	}}
+}
+
+func hungEngines(kind, name string, conditions []metav1.Condition, next []Step) []Finding {
+	c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionEnginesHung)
+	if c == nil {
+		return nil
+	}
+	return []Finding{{
+		Subject: kind, Names: []string{name}, State: "engines hang", Why: []string{c.Message}, Next: next,
+		Advice: "if it happens again, look at the logs of the engine and at the GPUs of its node",
 	}}
 }
 

@@ -48,6 +48,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	}
 	a.Summary += whyAwake(p.Status.Conditions)
 	a.Findings = append(operator(o, v, v.Status.ObservedGeneration), overwritten("VLLMService", v.Name, v.Status.Conditions)...)
+	a.Findings = append(a.Findings, hungEngines("VLLMService", v.Name, p.Status.Conditions, describeSequence(p.Sequences, "recovery"))...)
 	seen := map[string]bool{}
 	for i := range p.Status.Conditions {
 		c := &p.Status.Conditions[i]

@@ -19,7 +19,7 @@ func (d *decision) escalate() {
 			at, late = due, d.Replicas[i].ID
 		}
 	}
-	if notBefore := d.records.notBefore(""); notBefore.After(at) {
+	if notBefore := d.records.NotBefore(""); notBefore.After(at) {
 		at = notBefore
 	}
 	switch {

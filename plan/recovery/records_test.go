@@ -10,23 +10,6 @@ import (
 	"k8s.io/utils/ptr"
 )
 
-func TestBackOff(t *testing.T) {
-	var got []time.Duration
-	for count := range int32(9) {
-		got = append(got, backOff(count))
-	}
-	want := []time.Duration{
-		0, 10 * time.Second, 20 * time.Second, 40 * time.Second, 80 * time.Second, 160 * time.Second,
-		5 * time.Minute, 5 * time.Minute, 5 * time.Minute,
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("back-off after 0, 1, ... recoveries (-want +got):\n%s", diff)
-	}
-	if backOff(1<<30) != maxBackOff {
-		t.Error("the back-off exceeds maxBackOff")
-	}
-}
-
 func TestFindDeleted(t *testing.T) {
 	hasPods, deletionObserved, missing, empty := Incomplete{HasPods: true}, Incomplete{HasPods: true, DeletionObserved: true}, Incomplete{}, Incomplete{GroupEmpty: true}
 	for name, tc := range map[string]struct {

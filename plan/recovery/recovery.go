@@ -29,13 +29,14 @@ package recovery
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/backoff"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -116,7 +117,7 @@ type Event struct{ Reason, Message, RoleID string }
 
 // Decide applies the recovery policy to a group.
 func Decide(in Input) Output {
-	d := &decision{Input: in, records: newRecords(in.Records), out: Output{}}
+	d := &decision{Input: in, records: backoff.New(in.Records), out: Output{}}
 	d.cleanUpRecords()
 	switch in.Policy {
 	case workloadv1alpha1.RecoverNone:
@@ -126,16 +127,13 @@ func Decide(in Input) Output {
 	default:
 		d.recreateRoleReplicas()
 	}
-	for _, r := range d.records {
-		d.out.Records = append(d.out.Records, *r)
-	}
-	slices.SortFunc(d.out.Records, func(a, b workloadv1alpha1.RecoveryStatus) int { return cmp.Compare(a.RoleID, b.RoleID) })
+	d.out.Records = d.records.List()
 	return d.out
 }
 
 type decision struct {
 	Input
-	records records
+	records backoff.Records
 	out     Output
 }
 
@@ -168,7 +166,7 @@ func (d *decision) cleanUpRecords() {
 	}
 	for unit, r := range d.records {
 		// A record from the future, written with a clock that was ahead, must not delay recoveries.
-		if now := toSeconds(d.Now); now.Before(&r.LastRecoveryTime) {
+		if now := metav1.NewTime(d.Now.Truncate(time.Second)); now.Before(&r.LastRecoveryTime) {
 			r.LastRecoveryTime = now
 		}
 		replica, wanted := byID[unit]
@@ -228,7 +226,7 @@ func (d *decision) replacePods() {
 			continue
 		}
 		f := checkFinished(finished[0], unitHistory{}, 0, d.Now)
-		if at := d.records.notBefore(r.ID); d.Now.Before(at) {
+		if at := d.records.NotBefore(r.ID); d.Now.Before(at) {
 			d.requeueAt(at)
 			d.out.Waits = append(d.out.Waits, action.Wait{Reason: action.WaitBackOff, RoleID: r.ID, Until: at, Cause: f.what})
 			if d.out.Pending == "" {
@@ -236,7 +234,7 @@ func (d *decision) replacePods() {
 			}
 			continue
 		}
-		d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
+		d.records.Add(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
 		d.out.Pods = append(d.out.Pods, finished...)
 		d.addEvent(r.ID, workloadv1alpha1.EventRoleRecreating, "replacing a Pod of role replica %s/%s: %s", d.Group, r.ID, f)
 	}
@@ -272,7 +270,7 @@ func (d *decision) recreateRoleReplicas() {
 		if f == nil || !d.ready(r.ID, f) {
 			continue
 		}
-		rec := d.records.recordRecovery(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
+		rec := d.records.Add(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
 		if rec.ProgressingSince == nil {
 			rec.ProgressingSince = ptr.To(rec.LastRecoveryTime)
 		}
@@ -304,7 +302,7 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 // deleted Pod, which later snapshots do not show.
 func (d *decision) ready(unit string, f *failure) bool {
 	at, waits, reason := f.due, action.WaitGracePeriod, "its recreation waits for the grace period"
-	if notBefore := d.records.notBefore(unit); notBefore.After(at) {
+	if notBefore := d.records.NotBefore(unit); notBefore.After(at) {
 		at, waits, reason = notBefore, action.WaitBackOff, "its recreation waits for the back-off"
 	}
 	if !d.Now.Before(at) {
@@ -321,12 +319,8 @@ func (d *decision) ready(unit string, f *failure) bool {
 
 // recoverGroup recreates the whole group and deletes the records of its role replicas.
 func (d *decision) recoverGroup(reason string, f *failure) {
-	for unit := range d.records {
-		if unit != "" {
-			delete(d.records, unit)
-		}
-	}
-	d.records.recordRecovery(d.Group, "", d.Revision, f.exit, d.Now)
+	d.records.ForgetReplicas()
+	d.records.Add(d.Group, "", d.Revision, f.exit, d.Now)
 	d.out.Group = true
 	d.out.Blocked, d.out.Waits = nil, nil
 	d.out.Pending = ""

@@ -36,6 +36,11 @@ func Compute(s Snapshot, now time.Time) Plan {
 	// The Service is created before the HTTPRoute that refers to it.
 	p.addSequence("route", append([][]action.Action{route.ServiceActions(s.Route)}, routed.Stages...)...)
 	p.addSequence("monitoring", serviceMonitorActions(s))
+	hung := findHangs(s, now)
+	p.addSequence("recovery", hung.actions())
+	if left := hung.until.Sub(now); left > 0 && (p.RequeueAfter == 0 || left < p.RequeueAfter) {
+		p.RequeueAfter = left
+	}
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)
 	if slices.ContainsFunc(p.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonNameConflict }) {

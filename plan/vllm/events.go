@@ -18,8 +18,8 @@ func conditionEvents(before, after []metav1.Condition) []action.Event {
 	var events []action.Event
 	reported := map[string]bool{}
 	for _, c := range after {
-		if c.Type == route.ConditionHostClaimed {
-			continue // It only repeats the spec.
+		if c.Type == route.ConditionHostClaimed || c.Type == workloadv1alpha1.ConditionEnginesHung {
+			continue // The first only repeats the spec, and each deletion for the second has an Event.
 		}
 		old := meta.FindStatusCondition(before, c.Type)
 		changed := old == nil || old.Status != c.Status || old.Reason != c.Reason

@@ -48,7 +48,7 @@ type Snapshot struct {
 
 // Plan is what one pass over a VLLMService does.
 type Plan struct {
-	// Sequences are independent of one another: workload, route, monitoring.
+	// Sequences are independent of one another: workload, route, monitoring, recovery.
 	Sequences []action.Sequence
 	// Status is the complete status after all actions have succeeded.
 	Status aiinfrav1alpha1.VLLMServiceStatus

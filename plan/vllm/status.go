@@ -78,6 +78,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	if monitored(v) {
 		c.set(v1alpha1.ConditionMonitoringReady, monitor)
 	}
+	findHangs(s, now).describe(&c)
 	ready := firstProblem(results, available)
 	c.set(v1alpha1.ConditionReady, ready)
 	st.Conditions = c.result

@@ -219,7 +219,8 @@ type BackendHealthCheck struct {
 	// +optional
 	Generate bool `json:"generate,omitempty"`
 
-	// Model is the name in that request. Default: the first one in the server's /v1/models. Since: Gangway 0.3.0.
+	// Model is the name in that request. Without it, the first one in the server's /v1/models is used.
+	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:validation:MaxLength=256
 	// +kubebuilder:example="qwen"
@@ -233,7 +234,7 @@ type BackendHealthCheck struct {
 	APIKeySecret string `json:"apiKeySecret,omitempty"`
 
 	// ReplaceAfter is the time after which a server is replaced that accepts connections and fails the check of generate
-	// for all data planes. It applies to a ModelServing or VLLMService with a gatewayRef. Default: never.
+	// for all data planes. It applies to a ModelServing or VLLMService with a gatewayRef. Without it, none is replaced.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example="5m"

@@ -21,6 +21,11 @@ const (
 	ConditionCoordinatedRoleRolloutBlocked = "CoordinatedRoleRolloutBlocked"
 	// ConditionPodsStuck is True while Pods that cannot stop are replaced under other names. Otherwise it is not set.
 	ConditionPodsStuck = "PodsStuck"
+	// ConditionEnginesHung is True while engines that have failed healthCheck.replaceAfter are not deleted yet. Otherwise it is
+	// not set. A VLLMService has it too.
+	ConditionEnginesHung = "EnginesHung"
+	// ReasonNoToken is its reason.
+	ReasonNoToken = "NoToken"
 )
 
 // Reasons of ConditionReady, ConditionAvailable, ConditionProgressing and ConditionUpdateInProgress.

@@ -199,7 +199,7 @@ type RecoveryStatus struct {
 	Lost bool `json:"lost,omitempty"`
 
 	// LastExit is the exit code and the last error line of the container that caused the last recovery, if it left one.
-	// Since: Gangway 0.3.0.
+	// After a hang, it names the Pod. Since: Gangway 0.3.0.
 	// +optional
 	LastExit string `json:"lastExit,omitempty"`
 }

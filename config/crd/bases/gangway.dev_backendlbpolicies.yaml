@@ -138,9 +138,9 @@ spec:
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
                   model:
-                    description: 'Model is the name in that request. Default: the
-                      first one in the server''s /v1/models. Since: Gangway 0.3.0.
-                      Limits: up to 256 characters. Example: qwen'
+                    description: 'Model is the name in that request. Without it, the
+                      first one in the server''s /v1/models is used. Since: Gangway
+                      0.3.0. Limits: up to 256 characters. Example: qwen'
                     example: qwen
                     maxLength: 256
                     type: string
@@ -159,8 +159,8 @@ spec:
                     description: 'ReplaceAfter is the time after which a server is
                       replaced that accepts connections and fails the check of generate
                       for all data planes. It applies to a ModelServing or VLLMService
-                      with a gatewayRef. Default: never. Since: Gangway 0.3.0. Limits:
-                      up to 28 characters. Example: 5m'
+                      with a gatewayRef. Without it, none is replaced. Since: Gangway
+                      0.3.0. Limits: up to 28 characters. Example: 5m'
                     example: 5m
                     maxLength: 28
                     type: string

@@ -1,4 +1,4 @@
-// Package arbiter rules on proposals. It alone allows a disruption (gates.go, eviction.go) and names what a unit waits for
+// Package arbiter rules on proposals. It alone allows a disruption (gates.go, hangs.go, eviction.go) and names what a unit waits for
 // (waits.go). Its rulings are the Outcome, which other packages only read.
 package arbiter
 
@@ -51,6 +51,8 @@ type Proposal struct {
 	Replica *target.Replica
 	// CanWait: it must pass the gates.
 	CanWait bool
+	// Hung, unless nil, is the role replica whose engine is the reason. The proposal must then pass the limits for hangs.
+	Hung *target.Replica
 	// Pod is the object of DeletePod. A Delete with a Pod holds only while that Pod is unchanged.
 	Pod *corev1.Pod
 	// Recovery, unless nil, is the new state of the recoveries in the group.
@@ -82,11 +84,18 @@ func (o *Outcome) hear(proposers []Proposer) {
 	for _, propose := range proposers {
 		proposals := propose(o)
 		for i := range proposals {
-			if p := &proposals[i]; !p.CanWait || o.admit(p) {
+			if p := &proposals[i]; o.allows(p) {
 				o.accept(p)
 			}
 		}
 	}
+}
+
+func (o *Outcome) allows(p *Proposal) bool {
+	if p.Hung != nil {
+		return o.admitHang(p)
+	}
+	return !p.CanWait || o.admit(p)
 }
 
 func (o *Outcome) accept(p *Proposal) {

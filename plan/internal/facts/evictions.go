@@ -29,14 +29,18 @@ func (m *Model) FindReplica(pod string) (*Observed, *state.Replica) {
 	return g, r
 }
 
-// DoomedReplicas returns the role replicas that may be whole now, but that an admitted eviction or the recovery of their
-// group is about to delete.
+// DoomedReplicas returns the role replicas that may be whole now, but that an admitted eviction, a hang or the recovery of
+// their group is about to delete.
 func (m *Model) DoomedReplicas() map[*state.Replica]bool {
 	doomed, hit := map[*state.Replica]bool{}, map[*Observed]bool{}
 	for _, e := range m.Status.Evictions {
 		if g, r := m.FindReplica(e.Pod); m.Clock.Now.Before(e.Time.Add(EvictionTimeout)) {
 			doomed[r], hit[g] = true, true
 		}
+	}
+	for _, pod := range m.Hung {
+		g, r := m.FindReplica(pod.Name)
+		doomed[r], hit[g] = true, true
 	}
 	if !m.RecreatesGroups() {
 		return doomed

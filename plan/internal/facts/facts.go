@@ -3,8 +3,10 @@ package facts
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/utils/ptr"
 
@@ -13,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -44,6 +47,8 @@ type Model struct {
 
 	// Servers is what Gangway's own Gateway reports of the Pods; nil behind any other.
 	Servers *servers.Report
+	// Hung are the Pods whose engines hang, by a recent report.
+	Hung []*corev1.Pod
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
 
@@ -83,6 +88,8 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)
 	}
+	m.Hung = hang.Pods(m.Servers, s.Pods, now)
+	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
@@ -108,6 +115,12 @@ func validate(spec *workloadv1alpha1.ModelServingSpec) error {
 		}
 	}
 	return malformed
+}
+
+// IsHung reports whether the engine of a role replica hangs.
+func (m *Model) IsHung(r *state.Replica) bool {
+	entry := r.Entry()
+	return entry != nil && slices.Contains(m.Hung, entry.Pod)
 }
 
 // UpdateDeadline returns when the role replicas of an in-place update must be whole.

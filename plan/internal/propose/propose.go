@@ -5,8 +5,10 @@
 //	ScaleDown         scaleDown   the spec, or a surge that has ended, no longer wants its group or role replica
 //	StandIn           scaleDown   a stand-in has replaced its unit, or its unit was the stand-in for a drain that has ended
 //	Recovery          failures    a Pod of its unit has failed
+//	                  hangs       an engine of its unit hangs
 //	                  escalation  a recovered replica of its group has missed the progress deadline
 //	ReplacePod        failures    it has ended, and recoveryPolicy is None
+//	                  hangs       its engine hangs, and recoveryPolicy is None
 //	Rollout           rollout     its unit is outdated
 //	                  scaleDown   its role was removed
 //	                  oldGangs    its group starts anew with another revision
@@ -25,6 +27,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/recovery"
@@ -33,8 +36,8 @@ import (
 
 // The proposers, in the order in which they are heard. Each sees what the ones before it have left.
 var (
-	// Forced follow from the spec and from failures, whatever the budgets are.
-	Forced = []arbiter.Proposer{scaleDown, failures}
+	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
+	Forced = []arbiter.Proposer{scaleDown, failures, hangs}
 	// Chosen are the choices of Gangway.
 	Chosen = []arbiter.Proposer{rollout, oldGangs, escalation, room, regroup, quota, strays, stuck}
 )
@@ -100,6 +103,26 @@ func recoverGroup(g *arbiter.Group, out *recovery.Output) proposal {
 		p.Verb = arbiter.Delete
 	}
 	return p
+}
+
+// hangs deletes what the recovery policy recreates for an engine that hangs.
+func hangs(o *outcome) (all []proposal) {
+	if len(o.Hung) == 0 {
+		return nil
+	}
+	for g, r := range o.KeptReplicas() {
+		if !o.IsHung(r.Replica) || !r.Entry().Ready || r.Entry().Removing || r.Target() == nil {
+			continue
+		}
+		p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Hung: r}
+		if o.RecreatesGroups() {
+			p.Replica = nil
+		} else if o.Spec.RecoveryPolicy == workloadv1alpha1.RecoverNone {
+			p.Verb, p.Reason, p.Pod = arbiter.DeletePod, arbiter.ReasonReplacePod, r.Entry().Pod
+		}
+		all = append(all, p)
+	}
+	return all
 }
 
 // rollout replaces the units that are due, first those whose loss costs least.

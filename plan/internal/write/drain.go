@@ -4,11 +4,13 @@ import (
 	"slices"
 	"time"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -138,6 +140,9 @@ func (w *writer) isDraining(r *state.Replica) bool {
 
 // hasFailed reports whether a role replica cannot finish any request. A failed probe alone does not show that.
 func (w *writer) hasFailed(r *state.Replica) bool {
+	if w.hangs(r) {
+		return true
+	}
 	if own := w.o.Revisions.Get(r.Revision); own != nil && len(r.Pods) <= own.Workers(r.Role) {
 		return true
 	}
@@ -152,6 +157,14 @@ func (w *writer) hasFailed(r *state.Replica) bool {
 			return !p.Ready && (!facts.HasNode(p) || facts.HasRestarted(p.Status.ContainerStatuses) && w.reason(r, p) == arbiter.ReasonRecovery)
 		}
 	})
+}
+
+// hangs reports whether the engine of a role replica hangs. The report of that ends when the data planes no longer check it.
+func (w *writer) hangs(r *state.Replica) bool {
+	p := r.Entry()
+	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.LastExit == hang.Cause(p.Name) }
+	isRecovered := p != nil && p.Removing && (w.reason(r, p) == arbiter.ReasonRecovery || w.reason(r, p) == arbiter.ReasonReplacePod)
+	return w.o.IsHung(r) || isRecovered && slices.ContainsFunc(w.g.Recoveries, isCause)
 }
 
 // mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago, or the Gateway may still have some.

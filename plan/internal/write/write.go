@@ -143,6 +143,8 @@ func (w *writer) deleteSingly(is func(arbiter.Proposal) bool) {
 		case !is(p):
 		case p.Reason == arbiter.ReasonStuck:
 			w.deletes = append(w.deletes, action.Action{Verb: action.ForceDelete, Object: p.Pod, Reason: p.Reason})
+		case p.Hung != nil: // Its open requests would keep it for all of its grace period.
+			w.deletes = append(w.deletes, action.Action{Verb: action.Delete, Object: p.Pod, Reason: p.Reason, GracePeriodSeconds: 1})
 		default:
 			w.delete(p.Pod, p.Reason)
 		}

@@ -8922,7 +8922,7 @@ spec:
                     lastExit:
                       description: 'LastExit is the exit code and the last error line
                         of the container that caused the last recovery, if it left
-                        one. Since: Gangway 0.3.0.'
+                        one. After a hang, it names the Pod. Since: Gangway 0.3.0.'
                       type: string
                     lastRecoveryTime:
                       description: 'LastRecoveryTime is when the unit was last recreated.

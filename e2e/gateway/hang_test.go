@@ -1,0 +1,77 @@
+package gateway
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/e2e/modelserver"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+func TestAnEngineThatHangsIsReplacedWithItsWorker(t *testing.T) {
+	t.Parallel()
+	m := newModel(t, withWorker(time.Second))
+	m.Name, m.Spec.Replicas = "chat", new(int32(2))
+	kubectl(t, "apply", "--namespace="+m.Namespace, "--filename=config/samples/policies/backendlbpolicy-hang.yaml")
+	setHealthCheck(t, m.Namespace, `{"interval": "500ms", "timeout": "1s", "replaceAfter": null}`)
+	m.deploy(t)
+	before := m.pods(t)
+	victim := before[0]
+	if _, err := modelserver.Request(t.Context(), clientFor(victim.Status.PodIP), http.MethodPost, podURL(&victim)+"/engine/freeze", ""); err != nil {
+		t.Fatal(err)
+	}
+
+	gangwaytesting.Eventually(t, "top names the silent server", func(context.Context) error {
+		out := command(t, "bin/kubectl-gangway", "top", "--window=100ms", "--namespace="+m.Namespace)
+		if !regexp.MustCompile(`server ` + victim.Status.PodIP + `:\d+ of \S+ produces no tokens`).MatchString(out) {
+			return errors.New(out)
+		}
+		return nil
+	})
+
+	setHealthCheck(t, m.Namespace, `{"replaceAfter": "5s"}`)
+	waitReplaced(t, &victim, "Recreating")
+	m.waitServed(t)
+	for i, p := range m.pods(t) {
+		if isNew, hung := p.UID != before[i].UID, p.Labels[names.LabelGroup] == victim.Labels[names.LabelGroup]; isNew != hung {
+			t.Errorf("Pod %s is new: %t, want %t", p.Name, isNew, hung)
+		}
+	}
+}
+
+// setHealthCheck changes fields of the sample.
+func setHealthCheck(t *testing.T, namespace, fields string) {
+	t.Helper()
+	kubectl(t, "patch", "--namespace="+namespace, "backendlbpolicy/chat", "--type=merge", `--patch={"spec": {"healthCheck": `+fields+`}}`)
+}
+
+func podURL(pod *corev1.Pod) string { return urlOf("http", pod.Status.PodIP, modelserver.DefaultPort) }
+
+// waitReplaced waits until a Pod is gone, and an Event with a reason that ends so blames its engine.
+func waitReplaced(t *testing.T, pod *corev1.Pod, reason string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, pod.Name+" is replaced", func(ctx context.Context) error {
+		now, events := &corev1.Pod{}, &corev1.EventList{}
+		if err := errors.Join(client.IgnoreNotFound(k8s.Get(ctx, client.ObjectKeyFromObject(pod), now)), k8s.List(ctx, events, client.InNamespace(pod.Namespace))); err != nil {
+			return err
+		}
+		blames := func(e corev1.Event) bool {
+			return strings.HasSuffix(e.Reason, reason) && strings.Contains(e.Message, fmt.Sprintf("the engine of Pod %q", pod.Name))
+		}
+		if hasEvent := slices.ContainsFunc(events.Items, blames); now.UID == pod.UID || !hasEvent {
+			return fmt.Errorf("it exists: %t, and has the Event: %t", now.UID == pod.UID, hasEvent)
+		}
+		return nil
+	})
+}

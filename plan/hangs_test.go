@@ -1,0 +1,165 @@
+package plan_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+func (f *fixture) reportHung(pods ...string) {
+	r := servers.Report{Time: f.now}
+	for _, name := range pods {
+		r.Hung = append(r.Hung, servers.Key(&f.pod(name).Pod))
+	}
+	f.report(r)
+}
+
+// next does the writes of Pods of the next plan.
+func (f *fixture) next() plan.Plan { return f.carryOut(writes(f.compute())...) }
+
+// removalsOf returns the units that a plan records as being deleted.
+func removalsOf(p plan.Plan) string {
+	var units []string
+	for _, r := range p.Status.Removals {
+		units = append(units, strings.Join(strings.Fields(r.Group+" "+r.RoleID+" "+r.Pod+" "+r.Reason), "/"))
+	}
+	return strings.Join(units, " ")
+}
+
+func (f *fixture) expectRemovals(want string) plan.Plan {
+	f.t.Helper()
+	p := f.next()
+	if got := removalsOf(p); got != want {
+		f.t.Errorf("removals %q, want %q", got, want)
+	}
+	return p
+}
+
+func (f *fixture) expectWhy(texts ...string) {
+	f.t.Helper()
+	answer := fmt.Sprint(explain.ModelServing(f.Snapshot, explain.Observed{Now: f.now}))
+	for _, text := range texts {
+		if !strings.Contains(answer, text) {
+			f.t.Errorf("why lacks %q: %s", text, answer)
+		}
+	}
+}
+
+func TestAHungReplicaIsRecoveredWithoutADrain(t *testing.T) {
+	for policy, want := range map[workloadv1alpha1.RecoveryPolicy]string{
+		workloadv1alpha1.RecoverRole:         "ms-1/a-0/Recovery",
+		workloadv1alpha1.RecoverServingGroup: "ms-1/Recovery",
+		workloadv1alpha1.RecoverNone:         "ms-1/a-0/ms-1-a-0-0/ReplacePod",
+	} {
+		t.Run(string(policy), func(t *testing.T) {
+			f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.RecoveryPolicy = policy })
+			f.reportHung(drainedEntry)
+			first := f.expectRemovals(want)
+			blames := func(e action.Event) bool {
+				return strings.HasSuffix(e.Reason, "Recreating") && strings.Contains(e.Message, `engine of Pod "`+drainedEntry)
+			}
+			if !slices.ContainsFunc(first.Events, blames) || !meta.IsStatusConditionTrue(first.Status.Conditions, workloadv1alpha1.ConditionEnginesHung) {
+				t.Errorf("Events %v, conditions %v", first.Events, first.Status.Conditions)
+			}
+
+			// The data planes no longer check it, and its requests never end.
+			f.reportAfter(time.Second, 3)
+			second := f.expectRemovals(want)
+			var grace int64
+			for _, sequence := range slices.Concat(first.Sequences, second.Sequences) {
+				for _, a := range slices.Concat(sequence.Stages...) {
+					if a.Verb == action.Delete && a.Object.GetName() == drainedEntry {
+						grace = a.GracePeriodSeconds
+					}
+				}
+			}
+			if r := second.Status.Recoveries; grace != 1 || len(r) != 1 || r[0].Count != 1 {
+				t.Errorf("the entry is deleted with %d s, want 1; recoveries %v", grace, r)
+			}
+			if meta.FindStatusCondition(second.Status.Conditions, workloadv1alpha1.ConditionEnginesHung) != nil {
+				t.Error("the condition stays")
+			}
+		})
+	}
+}
+
+func TestOnlyARecentReportOfThisEngineCounts(t *testing.T) {
+	for name, change := range map[string]func(*fixture){
+		"an old report":      func(f *fixture) { f.now = f.now.Add(3 * servers.Renewal) },
+		"another Pod":        func(f *fixture) { f.pod(drainedEntry).SetUID("new") },
+		"Ready again":        func(f *fixture) { f.pod(drainedEntry).NotReady(f.now).Ready(f.now.Add(time.Second)) },
+		"not Ready any more": func(f *fixture) { f.pod(drainedEntry).NotReady(f.now) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newReportedFixture(t)
+			f.reportHung(drainedEntry)
+			change(f)
+			f.expectRemovals("")
+		})
+	}
+}
+
+func TestHangsAreRecoveredWithinTheBudget(t *testing.T) {
+	for maxUnavailable, want := range []string{"ms-0/a-0/Recovery", "ms-0/a-0/Recovery", "ms-0/a-0/Recovery ms-1/a-0/Recovery"} {
+		f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
+			s.Replicas = new(int32(3))
+			s.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
+				MaxUnavailable: new(intstr.FromInt(maxUnavailable)), MaxSurge: new(intstr.FromInt(1)),
+			}}
+		})
+		f.reportHung("ms-0-a-0-0", "ms-1-a-0-0", "ms-2-a-0-0")
+		f.expectRemovals(want)
+		f.expectRemovals(want)
+		f.expectWhy("engines hang", "to come back from an earlier hang")
+
+		// A replacement that does not come holds up the others only until its deadline.
+		f.now = f.now.Add(30 * time.Minute)
+		f.reportHung("ms-2-a-0-0")
+		if got := removalsOf(f.next()); !strings.Contains(got, "ms-2/a-0/Recovery") {
+			t.Errorf("removals after the deadline: %s", got)
+		}
+	}
+}
+
+func TestHungReplicasOfOneRoleAreRecoveredOneAtATime(t *testing.T) {
+	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.Template.Roles[0].Replicas = new(int32(2)) })
+	f.reportHung("ms-0-a-0-0", "ms-0-a-1-0")
+	f.expectRemovals("ms-0/a-0/Recovery")
+}
+
+func TestAHangWaitsForTheBackOff(t *testing.T) {
+	f := newReportedFixture(t)
+	f.pod(drainedEntry).NotReady(f.now.Add(-time.Minute)).Ready(f.now)
+	f.ModelServing.Status.Recoveries = []workloadv1alpha1.RecoveryStatus{{Group: "ms-1", RoleID: "a-0", Count: 2}}
+	f.ModelServing.Status.Recoveries[0].LastRecoveryTime.Time = f.now
+	f.reportHung(drainedEntry)
+	if p := f.expectRemovals(""); p.RequeueAfter != 20*time.Second {
+		t.Errorf("the next plan is after %s", p.RequeueAfter)
+	}
+	f.expectWhy("this is the 3rd recovery in a row")
+	f.now = f.now.Add(20 * time.Second)
+	f.expectRemovals("ms-1/a-0/Recovery")
+}
+
+func TestARolloutDoesNotCountOnAHungGroup(t *testing.T) {
+	f := newReportedFixture(t)
+	f.pod("ms-0-a-0-0").NotReady(f.now.Add(-time.Minute)).Ready(f.now)
+	f.ModelServing.Status.Recoveries = []workloadv1alpha1.RecoveryStatus{{Group: "ms-0", RoleID: "a-0", Count: 2}}
+	f.ModelServing.Status.Recoveries[0].LastRecoveryTime.Time = f.now
+	f.reportHung("ms-0-a-0-0")
+	f.setImage(0, "server:2")
+	if got := removalsOf(f.compute()); strings.Contains(got, "ms-1") {
+		t.Errorf("the only group that works is deleted: %s", got)
+	}
+}

@@ -1,0 +1,100 @@
+package arbiter
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/backoff"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/recovery"
+)
+
+// A unit that hangs serves nobody, so its deletion costs no capacity. But unlike a container that has ended, a hang is a
+// judgement, and a wrong one must not take a whole model at once. So maxUnavailable limits the recoveries from hangs that
+// are under way. Units that are down for other reasons, such as a lack of nodes, do not count: they may never come back.
+
+// WaitHangs holds back the recovery from a hang until earlier ones are complete.
+const WaitHangs action.WaitReason = "Hangs"
+
+// admitHang records the recovery if the back-off and the budget allow it. Otherwise its unit waits.
+func (o *Outcome) admitHang(p *Proposal) bool {
+	g, unit := p.Group, ""
+	if p.Replica != nil {
+		unit = p.Replica.ID
+	}
+	waitsAlready := slices.ContainsFunc(g.Recovery.Waits, func(w action.Wait) bool { return w.RoleID == unit && hang.IsCause(w.Cause) })
+	if g.Gone(p.Hung.Replica) || slices.Contains(g.Recovery.Pods, p.Hung.Entry()) || waitsAlready {
+		return false
+	}
+	next, records := *g.Recovery, backoff.New(g.Recovery.Records)
+	wait := action.Wait{RoleID: unit, Cause: hang.Cause(p.Hung.Entry().Name)}
+	if at := records.NotBefore(unit); o.Clock.IsBefore(at) {
+		wait.Reason, wait.Until = action.WaitBackOff, at
+	} else if wait.For = o.awaitedHangs(p); len(wait.For) > 0 {
+		wait.Reason = WaitHangs
+	}
+	if g.Recovery = &next; wait.Reason != "" {
+		next.Waits = append(slices.Clip(next.Waits), wait)
+		return false
+	}
+	o.recordHang(p, records, wait.Cause)
+	return true
+}
+
+func (o *Outcome) recordHang(p *Proposal, records backoff.Records, cause string) {
+	g, out, revision := p.Group, p.Group.Recovery, o.Revisions.NameOf(o.HashToRecover(p.Group.Group))
+	event, verb := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating}, "recreating"
+	if p.Replica == nil {
+		records.ForgetReplicas()
+		event.Reason, out.Blocked, out.Waits, out.Pending = workloadv1alpha1.EventGroupRecreating, nil, nil, ""
+	} else {
+		event.RoleID, revision = p.Replica.ID, cmp.Or(o.Revisions.NameOf(p.Replica.Revision), revision)
+	}
+	record := records.Add(g.Name, event.RoleID, revision, cause, o.Clock.Now)
+	if p.Verb == DeletePod {
+		verb, out.Pods = "replacing a Pod of", append(slices.Clip(out.Pods), p.Hung.Entry())
+	} else if p.Replica != nil {
+		record.ProgressingSince = cmp.Or(record.ProgressingSince, new(record.LastRecoveryTime))
+	}
+	event.Message = fmt.Sprintf("%s %s: %s", verb, facts.DescribeUnit(g.Name, event.RoleID), cause)
+	out.Records, out.Events = records.List(), append(slices.Clip(out.Events), event)
+}
+
+// awaitedHangs returns the units that have used up the budget of a proposal, or nil if it has room.
+func (o *Outcome) awaitedHangs(p *Proposal) []string {
+	isFull := func(pool *target.Pool, units []string) bool { return len(units) >= max(1, pool.Limits.MaxUnavailable) }
+	var groups, replicas []string
+	for _, g := range o.Groups {
+		for _, record := range g.Recovery.Records {
+			switch {
+			case !o.isRecoveringFromHang(g, &record):
+			case g != p.Group:
+				groups = append(groups, g.Name)
+			case p.Replica != nil && names.RoleOf(record.RoleID) == p.Replica.Role:
+				replicas = append(replicas, g.Name+"/"+record.RoleID)
+			}
+		}
+	}
+	if groups = slices.Compact(groups); isFull(o.Pool, groups) {
+		return groups
+	}
+	if p.Replica != nil && isFull(p.Replica.Pool, replicas) {
+		return replicas
+	}
+	return nil
+}
+
+// isRecoveringFromHang is false from the progress deadline on, so that a replacement without nodes holds up no other for ever.
+func (o *Outcome) isRecoveringFromHang(g *Group, record *workloadv1alpha1.RecoveryStatus) bool {
+	isBack := record.RoleID == "" && o.IsSettled(g)
+	for r := range g.WantedReplicas() {
+		isBack = isBack || r.ID == record.RoleID && r.IsWhole(g.Gone) && !slices.Contains(g.Recovery.Pods, r.Entry())
+	}
+	return hang.IsCause(record.LastExit) && !isBack && o.Clock.IsBefore(record.LastRecoveryTime.Add(o.Deadline))
+}

@@ -1,0 +1,65 @@
+// Package hang reads which engines hang, for the planners of both kinds of models. The data planes decide that.
+package hang
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Expiry returns when a report that names engines becomes too old: they may have recovered while no control plane ran. It is
+// zero for other reports.
+func Expiry(report *servers.Report, now time.Time) time.Time {
+	if report == nil || len(report.Hung) == 0 {
+		return time.Time{}
+	}
+	if at := report.Time.Add(3 * servers.Renewal); now.Before(at) {
+		return at
+	}
+	return time.Time{}
+}
+
+// Pods returns those that hang and are not being deleted, sorted by name.
+func Pods(report *servers.Report, pods []*corev1.Pod, now time.Time) (hung []*corev1.Pod) {
+	if Expiry(report, now).IsZero() {
+		return nil
+	}
+	for _, pod := range pods {
+		// A container that has restarted since the report is a new engine.
+		isSameEngine := state.IsReady(pod) && !(&state.Pod{Pod: pod}).ReadySince().After(report.Time)
+		if report.IsHung(pod) && isSameEngine && pod.DeletionTimestamp == nil {
+			hung = append(hung, pod)
+		}
+	}
+	slices.SortFunc(hung, func(a, b *corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
+	return hung
+}
+
+const symptom = "accepts requests, but produces no tokens"
+
+// Cause describes the failure of a Pod. It is also the lastExit of its recovery, by which later plans know the reason.
+func Cause(pod string) string { return fmt.Sprintf("the engine of Pod %q %s", pod, symptom) }
+
+// IsCause reports whether a text is a result of Cause.
+func IsCause(text string) bool { return strings.HasSuffix(text, symptom) }
+
+// Condition returns EnginesHung for at least one Pod, without its generation and time.
+func Condition(hung []*corev1.Pod) metav1.Condition {
+	message := Cause(hung[0].Name)
+	if len(hung) > 1 {
+		var others []string
+		for _, pod := range hung[1:] {
+			others = append(others, pod.Name)
+		}
+		message += "; the same holds for " + strings.Join(others, ", ")
+	}
+	return metav1.Condition{Type: workloadv1alpha1.ConditionEnginesHung, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonNoToken, Message: message}
+}

@@ -1,0 +1,58 @@
+package plan_test
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
+)
+
+// freeze makes the engine of a Pod hang until it restarts. The Pod stays Ready, and its requests are lost.
+func (sim *simulation) freeze(pod *corev1.Pod) {
+	g := &sim.gateway
+	if pod == nil || g.report == nil || !sim.getsRequests(pod) || !controlledBy(pod, sim.modelServing().UID) {
+		return
+	}
+	sim.noFaults, g.frozen[pod.UID] = false, pod.Status.ContainerStatuses[0].RestartCount
+	sim.markFailed(pod)
+	sim.recordFailure(pod, true)
+	sim.reportRequests()
+}
+
+func (sim *simulation) isFrozen(pod *corev1.Pod) bool {
+	restarts, froze := sim.gateway.frozen[pod.UID]
+	return froze && (len(pod.Status.ContainerStatuses) == 0 || restarts == pod.Status.ContainerStatuses[0].RestartCount)
+}
+
+func (sim *simulation) hasFrozenEngine(all []*corev1.Pod, group int) bool {
+	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && groupOf(p) == group })
+}
+
+// hungEngines returns what the data planes report. They check only the Pods to which they send requests.
+func (sim *simulation) hungEngines() (keys []string) {
+	for _, p := range sim.ownedPods() {
+		if sim.isFrozen(p) && sim.getsRequests(p) {
+			keys = append(keys, servers.Key(p))
+		}
+	}
+	return keys
+}
+
+// checkHangs checks that a pass starts recoveries from hangs in no more groups than the budget allows.
+func (sim *simulation) checkHangs(p *pass) {
+	var groups []string
+	for _, r := range p.plan.Status.Recoveries {
+		isOld := func(old workloadv1alpha1.RecoveryStatus) bool {
+			return old.Group == r.Group && old.RoleID == r.RoleID && old.Count == r.Count
+		}
+		if hang.IsCause(r.LastExit) && !slices.ContainsFunc(p.observed.Status.Recoveries, isOld) {
+			groups = append(groups, r.Group)
+		}
+	}
+	if _, _, maxUnavailable := budget(&p.observed.Spec); len(slices.Compact(groups)) > max(1, maxUnavailable) {
+		sim.violate("the groups %v are recovered from hangs at once, with maxUnavailable %d", groups, maxUnavailable)
+	}
+}

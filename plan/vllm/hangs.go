@@ -1,0 +1,66 @@
+package vllm
+
+import (
+	"fmt"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+const reasonHung = "Hung"
+
+// hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong verdict cannot take all.
+type hangs struct {
+	pods []*corev1.Pod
+	// awaited is a Pod that starts or stops, and so holds up the next deletion; "" for none.
+	awaited string
+	// until is when this changes without an event; zero for never.
+	until time.Time
+}
+
+func findHangs(s Snapshot, now time.Time) hangs {
+	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
+	h := hangs{pods: hang.Pods(report, s.Pods, now), until: hang.Expiry(report, now)}
+	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
+	for _, pod := range s.Pods {
+		since := pod.CreationTimestamp
+		if pod.DeletionTimestamp != nil {
+			since = *pod.DeletionTimestamp
+		} else if state.IsReady(pod) {
+			continue
+		}
+		if now.Before(since.Add(deadline)) {
+			h.awaited = max(h.awaited, pod.Name)
+		}
+	}
+	return h
+}
+
+func (h hangs) actions() []action.Action {
+	if len(h.pods) == 0 || h.awaited != "" {
+		return nil
+	}
+	// Its open requests would keep it for all of its grace period.
+	return []action.Action{{Verb: action.Delete, Object: h.pods[0], Reason: reasonHung, GracePeriodSeconds: 1, Event: &action.Event{
+		Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ConditionEnginesHung, Field: h.pods[0].Name,
+		Message: "deleting a Pod: " + hang.Cause(h.pods[0].Name),
+	}}}
+}
+
+// describe sets the condition EnginesHung if there are any.
+func (h hangs) describe(all *conditions) {
+	if len(h.pods) == 0 {
+		return
+	}
+	c := hang.Condition(h.pods)
+	if h.awaited != "" {
+		c.Message += fmt.Sprintf("; the next deletion waits for Pod %q to start or stop", h.awaited)
+	}
+	all.set(c.Type, result{status: c.Status, reason: c.Reason, message: c.Message})
+}

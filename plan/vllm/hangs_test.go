@@ -1,0 +1,54 @@
+package vllm
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+)
+
+func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
+	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	pod := func(name string, age time.Duration) *gangwaytesting.PodWrapper {
+		return &gangwaytesting.PodWrapper{Pod: corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age))}}}
+	}
+	ready := func(name string) *gangwaytesting.PodWrapper { return pod(name, time.Hour).Ready(now.Add(-time.Minute)) }
+	for name, c := range map[string]struct {
+		other            *gangwaytesting.PodWrapper
+		age              time.Duration
+		deleted, message string
+	}{
+		"the others are Ready":     {ready("other"), 0, "a", "the same holds for b"},
+		"one stops":                {ready("other").Terminating(now), 0, "", `waits for Pod "other"`},
+		"one starts":               {pod("other", time.Minute), 0, "", `waits for Pod "other"`},
+		"one has missed its start": {pod("other", 24*time.Hour), 0, "a", "the same holds for b"},
+		"the report is old":        {ready("other"), time.Minute, "", ""},
+	} {
+		s := readySnapshot()
+		s.Pods = []*corev1.Pod{ready("b").Obj(), ready("a").Obj(), c.other.Obj()}
+		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1])}}
+		parent := &s.Route.HTTPRoute.Status.Parents[0]
+		parent.Conditions = append(parent.Conditions, report.Condition())
+		p, deleted, message := Compute(s, now), "", ""
+		for _, sequence := range p.Sequences {
+			for _, a := range sequence.Stages[0] {
+				if deleted += a.Object.GetName(); a.Event == nil || a.GracePeriodSeconds != 1 {
+					t.Errorf("%s: the write is %+v", name, a)
+				}
+			}
+		}
+		if condition := meta.FindStatusCondition(p.Status.Conditions, workloadv1alpha1.ConditionEnginesHung); condition != nil {
+			message = condition.Message
+		}
+		if deleted != c.deleted || !strings.Contains(message, c.message) || (message == "") != (c.message == "") {
+			t.Errorf("%s: deleted %q with the message %q, want %q with %q", name, deleted, message, c.deleted, c.message)
+		}
+	}
+}
