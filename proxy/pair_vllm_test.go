@@ -183,7 +183,7 @@ func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
 				_, err = io.WriteString(w, text)
 			}
 		},
-		streaming(answered),
+		streaming(answered), answerWith(http.StatusOK, "{"+params+"}", "Content-Length", "1000000000"),
 	}
 	for _, text := range []string{
 		"", "<html>", `{}`, `{"kv_transfer_params":null}`, `{"kv_transfer_params":{ }}`, `{"kv_transfer_params":"x"}`, `{"a":{` + params + `}}`, "{" + params,

@@ -22,7 +22,7 @@ func BenchmarkPrefillDecode(b *testing.B) {
 	}
 	prefill := start(respondWithHandOver).Listener.Addr()
 	decode := start(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.RawQuery == "" {
+		if long := r.ContentLength > 64<<10; long {
 			respond(w, r)
 		} else {
 			respondWithUsage(w, r)
@@ -55,15 +55,19 @@ func BenchmarkPrefillDecode(b *testing.B) {
 	}
 	for _, load := range longPrompts {
 		body := load.body()
-		compare(load.name, 2*rounds+1, func(b *testing.B, c *contender) float64 {
-			return c.cpuPer(b, 2, max(1, 15e6/load.size), func(c *client, n int) error {
+		compare(load.name, rounds, func(b *testing.B, c *contender) float64 {
+			return c.cpuPer(b, 2, max(1, 10e6/load.size), func(c *client, n int) error {
 				c.body = body
 				return c.ask(n)
 			})
 		})
 	}
-	compare("500 events", 31, func(b *testing.B, c *contender) float64 {
-		return c.cpuPer(b, 10, 1, func(c *client, n int) error { return c.chat("1ms", n) })
+	// What a request without events costs is left out.
+	compare("event", 3*rounds, func(b *testing.B, c *contender) float64 {
+		chat := func(interval string) float64 {
+			return c.cpuPer(b, 10, 1, func(c *client, n int) error { return c.chat(interval, n) })
+		}
+		return (chat("1ms") - chat("")) / countedEvents
 	})
 }
 

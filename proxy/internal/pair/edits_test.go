@@ -68,7 +68,7 @@ func FuzzEdits(f *testing.F) {
 			}
 		}
 		const params = `{ "b":1.0,"a":[] }`
-		expect(p.Replace(nil, transferMember([]byte(params))), map[string]string{"kv_transfer_params": params})
+		expect(p.Replace(nil, transferMember(params)), map[string]string{"kv_transfer_params": params})
 		for _, path := range []string{"/v1/completions", "/v1/responses"} {
 			o, own := inference.Of(http.MethodPost, path), map[string]string{"max_tokens": "1", "cache_salt": `"salt"`}
 			for _, m := range sent {
@@ -81,7 +81,7 @@ func FuzzEdits(f *testing.F) {
 			}
 			removed := append(slices.Collect(maps.Keys(own)), "stream", "stream_options", "min_tokens")
 			own["kv_transfer_params"] = params
-			expect(oneToken(&o, p, []byte(params), "salt"), own, removed...)
+			expect(oneToken(&o, p, params, "salt"), own, removed...)
 			if answers, _ := o.Answers(p); answers <= maxRooms {
 				rooms := bootstrapMembers(&o, p, Pair{PrefillAddress: "[::1]:80"})
 				expect(p.Replace(nil, rooms), map[string]string{"bootstrap_host": "", "bootstrap_port": "", "bootstrap_room": ""})
@@ -125,7 +125,7 @@ func TestOnlyTheCachedTokensOfAnAnswerChange(t *testing.T) {
 			if c.answer[0] != '{' {
 				r.Header.Set("Content-Type", "text/event-stream")
 			}
-			usageOf(gjson.Parse(c.prefill)).insert(r)
+			r, _ = usageOf(gjson.Parse(c.prefill)).insert(r)
 			got, _ := io.ReadAll(r.Body)
 			if diff := cmp.Diff(want.String(), string(got)); diff != "" {
 				t.Errorf("(-want +got):\n%s", diff)

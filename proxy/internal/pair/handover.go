@@ -1,12 +1,14 @@
 package pair
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 	"time"
 
@@ -47,15 +49,15 @@ type handOver struct {
 	series  *Series
 	calls   *background
 
-	// params is nil unless prefill has handed something over. Then done lets its Pod go.
-	params []byte
+	// params is empty unless prefill has handed something over. Then done lets its Pod go.
+	params string
 	done   func()
 	usage  prefillUsage
 }
 
 // prefill makes the first call. It returns nil if the server has answered, whatever it has said.
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
-	content := copyOf(h.budget, oneToken(&h.operation, h.payload, []byte(askForHandOver), ""))
+	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver, ""))
 	response, err := h.to.Prefill(withBody(ctx, h.request, content))
 	if content.Close(); err != nil {
 		return &Result{Err: err, Role: balancing.Prefill}
@@ -64,39 +66,50 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 		return new(keep(response))
 	}
 	defer response.Body.Close()
+	if response.ContentLength > maxAnswer {
+		return nil
+	}
 	budget := h.budget
 	if usual := response.ContentLength >= 0 && response.ContentLength <= int64(len(h.payload.Data))+body.Small; usual {
 		budget = &overdraft
 	}
-	answer := body.New(io.LimitReader(response.Body, maxAnswer), min(response.ContentLength, maxAnswer), budget)
+	answer := body.New(io.LimitReader(response.Body, maxAnswer), response.ContentLength, budget)
 	defer answer.Close()
 	if answer.Load() != nil && answer.Err() != nil {
 		return &Result{Err: answer.Err(), Role: balancing.Prefill}
 	}
-	if data, complete := answer.Borrow(); complete && json.Valid(data) {
+	if data, complete := answer.Borrow(); complete && isJSON(data) {
 		h.read(data)
 	}
 	return nil
 }
 
+// isJSON prefers gjson, which is several times as fast for the ids of blocks, but has no limit for its recursion.
+func isJSON(data []byte) bool {
+	if shallow := bytes.Count(data, []byte("["))+bytes.Count(data, []byte("{")) <= payload.MaxDepth; shallow {
+		return gjson.ValidBytes(data)
+	}
+	return json.Valid(data)
+}
+
 // read takes what it needs from the answer of prefill.
 func (h *handOver) read(answer []byte) {
 	params := gjson.GetBytes(answer, "kv_transfer_params")
-	if params.IsObject() && params.Get("*").Exists() {
-		h.params, h.done, h.usage = []byte(params.Raw), sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
+	if params.IsObject() && strings.Contains(params.Raw, ":") {
+		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
 	}
 }
 
 // end frees the body of the client, after which no further call can be made.
 func (h *handOver) end() {
 	h.content.Close()
-	h.payload, h.request = nil, nil
+	h.payload, h.request, h.params = nil, nil, ""
 }
 
 // release frees the blocks that no client needs any more. vLLM has no request for that, so decode reads them for one token.
 func (h *handOver) release() {
 	defer h.end()
-	if h.params == nil {
+	if h.params == "" {
 		return
 	}
 	defer h.done()
@@ -152,8 +165,7 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 		_ = response.Body.Close() // Nobody reads it.
 		return nil, context.Cause(client)
 	}
-	h.usage.insert(response)
-	return response, nil
+	return h.usage.insert(response)
 }
 
 // failureOf returns nil unless a call has failed, with its status or with its first event.
@@ -169,8 +181,8 @@ func failureOf(call *engine.Call, r *http.Response, err error) *inference.Failur
 
 // mayReleaseItself reports whether a hand-over is that of a later vLLM. Its decode server can tell prefill when it
 // refuses a request, so the blocks can already belong to another one.
-func mayReleaseItself(params []byte) bool {
-	return gjson.GetBytes(params, "remote_request_id").Exists()
+func mayReleaseItself(params string) bool {
+	return gjson.Get(params, "remote_request_id").Exists()
 }
 
 // cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.

@@ -1,13 +1,17 @@
 package pair
 
 import (
+	"bytes"
+	"io"
 	"net/http"
 	"strconv"
 
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
 
+	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/splice"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
 // prefillUsage is what prefill has found in its cache. For vLLM's decode server, all that it has read from there is cached.
@@ -29,8 +33,21 @@ func usageOf(usage gjson.Result) prefillUsage {
 	return u
 }
 
-// insert puts the counts into each usage of a response.
-func (u prefillUsage) insert(r *http.Response) { splice.Answer(r, u) }
+// insert puts the counts into each usage of a response. A short one keeps a length, and so reaches the client in one write.
+func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
+	short := r.ContentLength > 0 && r.ContentLength <= body.Small && !sse.Compressed(r.Header)
+	if splice.Answer(r, u); !short {
+		return r, nil
+	}
+	defer r.Body.Close()
+	data, err := io.ReadAll(r.Body)
+	if err != nil {
+		return nil, err
+	}
+	r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(data)), int64(len(data))
+	r.Header.Set("Content-Length", strconv.Itoa(len(data)))
+	return r, nil
+}
 
 // Member implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
 func (prefillUsage) Member(of splice.Role, name []byte) splice.Role {

@@ -74,7 +74,7 @@ func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
 	x.Record.PrefillDuration = time.Since(start).Round(time.Microsecond).Seconds()
 	switch {
 	case result != nil:
-	case h.params == nil:
+	case h.params == "":
 		h.end()
 		x.Record.Outcome, result = NoHandOver, &Result{Role: balancing.Decode}
 		result.Response, result.Err = to.Decode(r, nil)
@@ -123,7 +123,7 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 
 // oneToken returns the parts of a request for one token, with the transfer parameters. With a salt, its prompt shares no
 // blocks with that of another request.
-func oneToken(o *inference.Operation, p *payload.Request, params []byte, salt string) [][]byte {
+func oneToken(o *inference.Operation, p *payload.Request, params, salt string) [][]byte {
 	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
 	set := func(name, value string) {
 		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
@@ -142,4 +142,4 @@ func oneToken(o *inference.Operation, p *payload.Request, params []byte, salt st
 	return p.Replace(func(name string) bool { return slices.Contains(unwanted, name) }, members)
 }
 
-func transferMember(params []byte) []byte { return append([]byte(`"kv_transfer_params":`), params...) }
+func transferMember(params string) []byte { return append([]byte(`"kv_transfer_params":`), params...) }
