@@ -225,3 +225,19 @@ func TestPrefillKeepsTheSlotOfAClientThatHasLeft(t *testing.T) {
 	expectStatus(t, second, http.StatusOK)
 	b.take("dpd")
 }
+
+// Each change of a Pod changes the cluster. With other settings for TLS, its connections and what is known of its servers would go.
+func TestAChangeOfTheServersKeepsTheSettingsForTLS(t *testing.T) {
+	s, roles := snapshot(), &balancing.PrefillDecode{Protocol: balancing.VLLM}
+	s.Backends[0].TLS, s.Backends[0].Balancing = &ir.BackendTLS{Unverified: true}, &balancing.Settings{PrefillDecode: roles}
+	b := newBed(t, s)
+	first := b.table.Clusters["llm"].TLS
+	roles.Servers = []balancing.Server{{Address: "127.0.0.1:1", Role: balancing.Prefill}}
+	if b.apply(t, s); b.table.Clusters["llm"].TLS != first {
+		t.Error("a new server has changed the settings")
+	}
+	s.Backends[0].TLS = nil
+	if b.apply(t, s); b.table.Clusters["llm"].TLS != nil {
+		t.Error("the settings have outlasted their policy")
+	}
+}
