@@ -68,11 +68,11 @@ func TestKeepServingInAScaleDown(t *testing.T) {
 	m.keepsServing(t, 1, func() { m.scale(t, 2) })
 }
 
-// The streams outlast the preStop sleep. The entry completes them after SIGTERM, but only while its worker runs.
+// As behind other Gateways, the streams outlast the preStop sleep. The entry completes them after SIGTERM, but only while its worker runs.
 func TestKeepServingWhileWorkersWaitForTheirEntry(t *testing.T) {
 	t.Parallel()
 	m := newModel(t, withWorker(4*time.Second, "--shutdown-timeout=20"))
-	m.Spec.GatewayRef.DrainSeconds = new(int32(1))
+	m.Spec.GatewayRef.DrainSeconds, m.Spec.GatewayRef.MaxDrainSeconds = new(int32(1)), new(int32(0))
 	m.deploy(t)
 	m.keepsServing(t, 2, func() { m.scale(t, 1) })
 }

@@ -133,10 +133,18 @@ func isReady(p corev1.Pod) bool {
 	})
 }
 
+// client waits for each chunk, but lets a stream take any time.
+func (m *model) client(t *testing.T) *chatClient {
+	c := httpClient(m.gateway, nil)
+	chat := chatClientOf(t, c, m.Status.Address, m.Name)
+	c.Timeout = 0
+	return chat
+}
+
 // startStreams returns when all servers are streaming.
 func (m *model) startStreams(t *testing.T) *streams {
 	t.Helper()
-	s := startStreams(t, newChatClient(t, m.gateway, m.Status.Address, m.Name), streamClients, m.engine.prompt, m.engine.streamTime)
+	s := startStreams(t, m.client(t), streamClients, m.engine.prompt, m.engine.streamTime)
 	s.waitOpenOn(t, m.servers(t)...)
 	return s
 }

@@ -18,8 +18,11 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// The length of answers. Each client adapts it to the speed of the servers.
+// The length of answers. Each client adapts it to the speed of the servers, up to maxTokens for each second of a stream.
 const minTokens, firstTokens, maxTokens = 4, 16, 48
+
+// contextTokens is the longest answer that fits into a slot of llama.cpp.
+const contextTokens = 450
 
 // maxStreams limits the requests of one client.
 const maxStreams = 1000
@@ -108,6 +111,7 @@ func startStreams(t *testing.T, c *chatClient, clients int, prompt string, durat
 	ctx, cancel := context.WithCancel(t.Context())
 	s := &streams{cancel: cancel}
 	t.Cleanup(s.clients.Wait)
+	seconds := max(1, int(duration.Seconds()))
 	for i := range clients {
 		s.clients.Go(func() {
 			// The clients must not pause between two streams at the same moment.
@@ -121,7 +125,7 @@ func startStreams(t *testing.T, c *chatClient, clients int, prompt string, durat
 				s.locked(func() { r.ended, r.err = time.Now(), err })
 				if err == nil {
 					fitting := int(float64(tokens) * duration.Seconds() / time.Since(r.sent).Seconds())
-					tokens = max(minTokens, min(fitting, tokens*3/2, maxTokens))
+					tokens = max(minTokens, min(fitting, tokens*3/2*seconds, maxTokens*seconds, contextTokens))
 				}
 			}
 		})

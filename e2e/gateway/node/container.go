@@ -37,6 +37,9 @@ type container struct {
 	// running is nil before the first start.
 	running atomic.Pointer[process]
 
+	// imageName is the one that the Pod last had. Only observe uses it.
+	imageName string
+
 	// Only run uses these.
 	namespace string
 	status    corev1.ContainerStatus
@@ -47,7 +50,7 @@ func (p *pods) newContainer(pod *corev1.Pod, image image) (*container, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &container{pods: p, pod: pod, image: image, output: output, ended: make(chan struct{})}
+	c := &container{pods: p, pod: pod, image: image, output: output, ended: make(chan struct{}), imageName: pod.Spec.Containers[0].Image}
 	if len(pod.Status.ContainerStatuses) > 0 {
 		c.status = pod.Status.ContainerStatuses[0]
 	}
@@ -61,6 +64,18 @@ func (p *pods) newContainer(pod *corev1.Pod, image image) (*container, error) {
 func (c *container) terminate(grace time.Duration) {
 	c.markDeleted()
 	time.AfterFunc(grace, c.expire)
+}
+
+// changeImage stops the process, which then starts again as the same program.
+func (c *container) changeImage(pod *corev1.Pod) {
+	c.imageName = pod.Spec.Containers[0].Image
+	if p := c.running.Load(); p != nil {
+		go func() {
+			expired, cancel := context.WithTimeout(c.expired, seconds(ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, 0)))
+			defer cancel()
+			c.stop(expired, p)
+		}()
+	}
 }
 
 // run starts the process again and again until the Pod is deleted, and then removes the Pod object.

@@ -130,10 +130,15 @@ func (c *container) prepareRoot() (user int, err error) {
 	return user, writeVolumes(c.killed, c.k8s, c.pod, c.root(), user)
 }
 
-// addProgram adds a program of Options.Programs to the root directory, and the names of the cluster.
+// addProgram adds a program of Options.Programs to the root directory, and the names of the cluster. With an image tag such
+// as release-1fbed3a, it is in the folder of that name.
 func (c *container) addProgram(program string) error {
+	programs := c.options.Programs
+	if _, tag := splitImage(c.pod); strings.HasPrefix(tag, "release-") {
+		programs = filepath.Join(programs, tag)
+	}
 	for from, to := range map[string]string{
-		filepath.Join(c.options.Programs, program):   program,
+		filepath.Join(programs, program):             program,
 		filepath.Join(c.options.StateDir, hostsFile): "etc/hosts",
 	} {
 		if err := os.Link(from, c.path(to)); err != nil && !errors.Is(err, fs.ErrExist) {
