@@ -201,6 +201,16 @@ func TestFailureEndsTheWaitForRequests(t *testing.T) {
 	}
 }
 
+func TestHangEndsTheWaitForRequests(t *testing.T) {
+	f := newReportedFixture(t)
+	f.startScaleDown()
+	entry := &f.pod(drainedEntry).Pod
+	f.report(servers.Report{Time: f.now, Draining: map[string]int{servers.DrainKey(entry): 1}, Hung: []string{servers.Key(entry)}})
+	if got := writes(f.compute()); !slices.Contains(got, deleteEntry) {
+		t.Errorf("writes: %q", got)
+	}
+}
+
 func TestRecoveryDoesNotWaitForRequests(t *testing.T) {
 	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup })
 	f.pod("ms-1-b-0-0").Restarted(f.now)
