@@ -2,7 +2,7 @@
 //
 //	replicas = (open + waiting) ÷ Target, rounded up, and kept between Min and Max
 //
-// A surge adds replicas at once, and a rise that could be chance when it has lasted. Replicas that load count as present. A
+// A surge adds replicas after a few seconds, and a rise that could be chance after 30. Replicas that load count as present. A
 // lower number applies when it has been enough for the whole Delay, and within one Delay at most half of the replicas go.
 //
 // The hard part is that a replica loads for minutes. Meanwhile requests pile up, and the formula would ask for a replica for
@@ -11,7 +11,7 @@
 //
 // Two cases with Target 24, Delay 5m, replicas that run 32 requests at once, and requests that take 10 s:
 //
-//  1. A batch job opens 240 connections to 1 replica, and gets 240 ÷ 24 = 10 at once. It ends at 12:00. The model has 10
+//  1. A batch job opens 240 connections to 1 replica, and gets 240 ÷ 24 = 10. It ends at 12:00. The model has 10
 //     replicas until 12:05, 5 until 12:10, then 3, 2 and 1.
 //  2. The rate for 2 replicas rises from 4.8 to 19.2 requests a second, which needs 192 ÷ 24 = 8. They finish 6.4, so the 48
 //     requests grow by 12.8 a second. At 73 that is a surge. After 10 s they are 176: 8 replicas. When these have loaded,

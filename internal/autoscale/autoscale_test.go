@@ -100,6 +100,24 @@ func TestSmallRiseMustLast(t *testing.T) {
 	expect(t, "for half a minute", m.run(31*time.Second, open(73)), 4)
 }
 
+// As when a new decode replica lets many requests pass prefill at once.
+func TestSurgeThatIsWorkedOffAddsNothing(t *testing.T) {
+	m := newModel(1)
+	m.run(time.Minute, open(10))
+	for left := 1000; left > 0; left -= 80 {
+		expect(t, "with a shrinking surge", m.run(time.Second, demand.Requests{Open: left, Finished: 80}), 1)
+	}
+	m.run(time.Second, open(10))
+	expect(t, "with one that stays", m.run(5*time.Second, open(96)), 4)
+}
+
+func TestFloodOfShortRequestsCountsInFull(t *testing.T) {
+	m := newModel(1)
+	m.run(time.Minute, open(0))
+	m.run(time.Second, demand.Requests{Open: 60, Finished: 300})
+	expect(t, "after its second report", m.run(4*time.Second, demand.Requests{Open: 240, Finished: 300}), 10)
+}
+
 func TestReplicasStayBetweenBursts(t *testing.T) {
 	m := newModel(1)
 	var got []int

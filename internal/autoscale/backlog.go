@@ -8,6 +8,8 @@ import (
 const (
 	// reserve is the factor by which growth counts for more than it needs. The surplus works off the backlog.
 	reserve = 1.5
+	// settling is how long a surge adds nothing, since the replicas that serve may work it off in that time.
+	settling = 4 * time.Second
 	// assumedDuration is the time in seconds that a request takes as long as no server has shown it.
 	assumedDuration = 10.0
 	// A backlog is stuck if it has not shrunk for a third of its age although all replicas serve, within these limits.
@@ -16,7 +18,7 @@ const (
 
 // backlog follows the requests from a surge until the serving replicas are enough for them. It is zero at other times.
 type backlog struct {
-	began time.Time
+	began, settles time.Time
 	// first were the requests at that time, and trusted those of them that count. What has come since then is growth.
 	first, trusted int
 	// served is the time in seconds for which some replica has served, and busy that of all requests at the servers.
@@ -47,7 +49,12 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	case !last.Complete && (isNew || o.Complete):
 		return begin(asked) // These requests may have piled up unseen.
 	case isNew:
-		return begin(o.All())
+		if b = begin(o.All()); !last.Time.IsZero() {
+			b.settles = o.Time.Add(settling)
+		}
+		return b
+	case !o.Time.After(b.settles) && o.All() == last.All() && o.All() > b.first:
+		b.first, b.trusted = o.All(), o.All() // They have come at once, but not in one report.
 	case o.Serving < o.Replicas || o.All() < b.lowest:
 		b.lowest, b.progressed = o.All(), o.Time
 	case o.Time.Sub(b.progressed) >= min(max(o.Time.Sub(b.began)/3, minPatience), maxPatience):
@@ -55,10 +62,10 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 		return begin(max(2*asked, b.counted(o)))
 	}
 	if o.Serving > 0 {
-		// Without a queue in the Gateway, the open requests include those that wait in the engines.
+		// Open requests can wait in the engines: all of a backlog without a queue in the Gateway, and first calls even with one.
 		running, elapsed := served, o.Time.Sub(last.Time).Seconds()
 		if o.Waiting > 0 {
-			running = o.Open
+			running = min(o.Open, 2*served)
 		}
 		b.served += elapsed
 		b.busy += float64(running) * elapsed
@@ -69,6 +76,9 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 
 // counted returns the requests that may add replicas.
 func (b backlog) counted(o Observation) int {
+	if isWorkedOff := o.All() < b.first*4/5; isWorkedOff || o.Time.Before(b.settles) {
+		return 0
+	}
 	// By Little's law, the duration of a request is the time of all requests at the servers ÷ those that have finished.
 	duration := max(b.served, assumedDuration)
 	if b.finished > 0 {

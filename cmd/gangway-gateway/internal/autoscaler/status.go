@@ -90,7 +90,7 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		}
 		message := fmt.Sprintf("changed the replicas of %s %q from %d to %d, with %d open and %d waiting requests and a target of %d for each",
 			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, a.Spec.TargetRequests)
-		if piled := p.decision.Piled; piled > 0 {
+		if piled := p.decision.Piled; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
 			message += fmt.Sprintf("; %d have piled up and add no replicas", piled)
 		}
 		all = append(all, event{corev1.EventTypeNormal, reason, message})
