@@ -71,6 +71,14 @@ func TestGoldens(t *testing.T) {
 	}
 }
 
+func TestAutoscalerKeepsItsReplicas(t *testing.T) {
+	withoutCluster(t)
+	got := plan(t.Context(), nil, "-f", "testdata/autoscaler/llama.yaml", "--from-dir=testdata/autoscaler/existing")
+	if got.code != 0 || !strings.Contains(got.stdout, `spec.replicas: stays 4, because ModelAutoscaler "llama" sets it`) {
+		t.Error(got)
+	}
+}
+
 const canary = "../../../config/samples/rollout-canary.yaml"
 
 func TestOutputFormats(t *testing.T) {

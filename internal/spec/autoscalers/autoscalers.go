@@ -82,7 +82,8 @@ func (s Set) Keep(updated, old *unstructured.Unstructured) (replicas int64, warn
 	for i := range s.Items {
 		a, ref := &s.Items[i], s.Items[i].Spec.ScaleTargetRef
 		isTarget := schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind) == old.GroupVersionKind() && ref.Name == old.GetName()
-		if isTarget && a.Status.DesiredReplicas > 0 {
+		// One without conditions is a manifest, for which kubectl gangway plan assumes that it works.
+		if isActive := a.Status.DesiredReplicas > 0 || len(a.Status.Conditions) == 0; isTarget && isActive {
 			return kept, fmt.Sprintf("spec.replicas: stays %d, because ModelAutoscaler %q sets it; "+
 				"change minReplicas or maxReplicas of the autoscaler, delete it, or use kubectl scale", kept, a.Name)
 		}
