@@ -193,7 +193,12 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
 
-.PHONY: bench-picking bench-first-token bench-queue bin/random.gguf
+.PHONY: bench-autoscaling bench-picking bench-first-token bench-queue bin/random.gguf
+bench-autoscaling: ## Replicas and waiting under the autoscaler and an HPA, with their picture; TRACE=FILE.jsonl adds a day
+	@mkdir -p bin
+	GANGWAY_VARIANTS= go test -vet=off -count=1 -v -run=TestScaling ./proxy/upstream -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
+	go run ./e2e/pictures -load bin/timeline.txt
+
 bench-picking: ## Cache hits, load and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
 	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/upstream -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy

@@ -26,10 +26,11 @@ import (
 func main() {
 	demo := flag.String("demo", "", "draw only the picture of README.md, from a `file` with the output of make demo")
 	hits := flag.String("hits", "", "draw only the cache hits, from a `file` with the output of make bench-picking")
+	load := flag.String("load", "", "draw only the load and the replicas, from a `file` that make bench-autoscaling writes")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *demo, *hits); err != nil {
+	if err := run(ctx, *demo, *hits, *load); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		stop()
 		os.Exit(1) //nolint:gocritic // stop was called.
@@ -49,7 +50,7 @@ func drawOutput(from string, draw func(string) (*drawing, error), to string) err
 	return picture.write(to)
 }
 
-func run(ctx context.Context, demo, hits string) error {
+func run(ctx context.Context, demo, hits, load string) error {
 	root, err := cluster.RepositoryRoot()
 	if err != nil {
 		return err
@@ -60,6 +61,9 @@ func run(ctx context.Context, demo, hits string) error {
 	}
 	if hits != "" {
 		return drawOutput(hits, drawHits, filepath.Join(images, "cache-hits.svg"))
+	}
+	if load != "" {
+		return drawOutput(load, drawLoad, filepath.Join(images, "autoscaling.svg"))
 	}
 	return onCluster(ctx, filepath.Join(root, ".cluster-pictures"), func(c client.WithWatch) error {
 		for _, s := range []struct {
