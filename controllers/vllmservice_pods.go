@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -48,7 +49,10 @@ func keepStatus(obj any) (any, error) {
 	}
 	kept := &corev1.Pod{TypeMeta: pod.TypeMeta, Status: pod.Status}
 	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = pod.Namespace, pod.Name, pod.UID, pod.ResourceVersion
-	kept.Labels = map[string]string{names.LabelVLLMService: pod.Labels[names.LabelVLLMService]}
+	kept.Labels, kept.OwnerReferences = map[string]string{}, pod.OwnerReferences
+	for _, key := range []string{names.LabelVLLMService, appsv1.DefaultDeploymentUniqueLabelKey} {
+		kept.Labels[key] = pod.Labels[key]
+	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	return kept, nil
 }

@@ -23,7 +23,9 @@ import (
 
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // DefaultParallel is the default limit for the parallel writes of one pass.
@@ -232,7 +234,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 // write does one action. written is the object as the API server has it now; wrote is false when nothing
 // had to be written.
 func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *fault) {
-	if !metav1.IsControlledBy(a.Object, r.owner) {
+	if !metav1.IsControlledBy(a.Object, r.owner) && !r.deletesPodOfDeployment(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q is not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
 	}
@@ -263,6 +265,12 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 	default:
 		return nil, false, refused(a, fmt.Sprintf("unknown verb %q", a.Verb))
 	}
+}
+
+// deletesPodOfDeployment is the one write to an object that the owner controls only through others.
+func (r *run) deletesPodOfDeployment(a action.Action) bool {
+	name := r.owner.GetName()
+	return a.Verb == action.Delete && a.Object.GetLabels()[names.LabelVLLMService] == name && owner.IsPodOf(a.Object, names.Deployment(name))
 }
 
 func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (metav1.Object, bool, *fault) {

@@ -2,11 +2,13 @@ package vllm
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hang"
@@ -27,6 +29,10 @@ type hangs struct {
 func findHangs(s Snapshot, now time.Time) hangs {
 	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
 	h := hangs{pods: hang.Pods(report, s.Pods, now), until: hang.Expiry(report, now)}
+	isForeign := func(pod *corev1.Pod) bool {
+		return s.Deployment == nil || !s.Route.Owner.Owns(s.Deployment) || !owner.IsPodOf(pod, s.Deployment.Name)
+	}
+	h.pods = slices.DeleteFunc(h.pods, isForeign)
 	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
 	for _, pod := range s.Pods {
 		since := pod.CreationTimestamp

@@ -17,7 +17,10 @@ import (
 func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
 	pod := func(name string, age time.Duration) *gangwaytesting.PodWrapper {
-		return &gangwaytesting.PodWrapper{Pod: corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age))}}}
+		return &gangwaytesting.PodWrapper{Pod: corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+			Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age)), Labels: map[string]string{"pod-template-hash": "abc"},
+			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}},
+		}}}
 	}
 	ready := func(name string) *gangwaytesting.PodWrapper { return pod(name, time.Hour).Ready(now.Add(-time.Minute)) }
 	for name, c := range map[string]struct {
@@ -32,8 +35,9 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		"the report is old":        {ready("other"), time.Minute, "", ""},
 	} {
 		s := readySnapshot()
-		s.Pods = []*corev1.Pod{ready("b").Obj(), ready("a").Obj(), c.other.Obj()}
-		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1])}}
+		s.Pods = []*corev1.Pod{ready("b").Obj(), ready("a").Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
+		s.Pods[3].OwnerReferences[0].Name = "qwen-other-abc"
+		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1]), servers.Key(s.Pods[3])}}
 		parent := &s.Route.HTTPRoute.Status.Parents[0]
 		parent.Conditions = append(parent.Conditions, report.Condition())
 		p, deleted, message := Compute(s, now), "", ""

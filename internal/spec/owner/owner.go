@@ -2,6 +2,7 @@
 package owner
 
 import (
+	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 
@@ -19,4 +20,11 @@ func Model(object metav1.Object) (kind, name string) {
 		}
 	}
 	return "", ""
+}
+
+// IsPodOf reports whether an object is controlled by a ReplicaSet of the Deployment with this name. The name of a ReplicaSet
+// shows that, so it need not be read.
+func IsPodOf(o metav1.Object, deployment string) bool {
+	controller := metav1.GetControllerOfNoCopy(o)
+	return controller != nil && controller.Kind == "ReplicaSet" && controller.Name == deployment+"-"+o.GetLabels()[appsv1.DefaultDeploymentUniqueLabelKey]
 }
