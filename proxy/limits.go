@@ -45,7 +45,7 @@ type limits struct {
 	maxBody int64
 	bodies  body.Budget
 	conns   connSet
-	// queues can use half of the memory for bodies, so that other routes keep working.
+	// queues can use half of the memory for bodies and of the connections, so that other routes and clients keep working.
 	queues   *queue.Queues
 	sleepers *hold.Models
 	load     *load.Counts
@@ -65,13 +65,15 @@ func newLimits(o *Options) *limits {
 		return &failure{http.StatusServiceUnavailable, "overloaded", message, what}
 	}
 	headers := fmt.Sprintf("the headers of the request have more than %d bytes; send smaller ones", o.MaxHeaderSize)
+	queues := queue.New(o.BodyBufferBudget / 2)
+	queues.MaxWaiting = o.MaxConnections / 2
 	return &limits{
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,
 		bodies:    body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
 		conns:     connSet{limit: o.MaxConnections, minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
 		sleepers:  hold.New(),
-		queues:    queue.New(o.BodyBufferBudget / 2),
+		queues:    queues,
 
 		headersTooLarge: &failure{http.StatusRequestHeaderFieldsTooLarge, "headers_too_large", headers, limitHeaderSize},
 		bodyTooLarge:    tooLarge(o.MaxBodySize),

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
@@ -33,28 +32,24 @@ func BenchmarkFullEngine(b *testing.B) {
 	if *llamaModel == "" {
 		b.Skip("it needs llama.cpp and -gguf; make bench-queue provides both")
 	}
-	server := startLlamaCpp(b)
 	settings := balancing.Queue{RequestsPerServer: llamaSlots, MaxWaiting: 2000, Timeout: time.Hour}
-	without, with := newFloodBed(b, server, balancing.Queue{}), newFloodBed(b, server, settings)
-	settings.ReservedPercent, settings.ReservedFor = 25, 1
-	reserved := newFloodBed(b, server, settings)
-
-	var capacity float64
+	without, with := newFloodBed(b, balancing.Queue{}), newFloodBed(b, settings)
 	b.Run("tokens", func(b *testing.B) {
-		const rounds = 4
+		// Each has its own engine. They run at the same time, so that other load affects all alike.
 		var plain, queued, onePlane float64
-		for range rounds { // They take turns, so that other load affects all alike.
-			plain, queued, onePlane = plain+without.throughput(2), queued+with.throughput(2), onePlane+with.throughput(1)
-		}
-		capacity = plain / rounds
-		b.ReportMetric(capacity, "tokens/s")
+		var wg sync.WaitGroup
+		third := newFloodBed(b, settings)
+		wg.Go(func() { plain = without.throughput(2, 30*time.Second) })
+		wg.Go(func() { queued = with.throughput(2, 30*time.Second) })
+		wg.Go(func() { onePlane = third.throughput(1, 30*time.Second) })
+		wg.Wait()
+		b.ReportMetric(plain, "tokens/s")
 		b.ReportMetric(queued/plain, "queue/none")
 		b.ReportMetric(onePlane/plain, "one-plane/none")
 		b.ReportMetric(0, "ns/op")
 	})
-	if capacity == 0 {
-		capacity = without.throughput(2)
-	}
+	settings.ReservedPercent, settings.ReservedFor = 25, 1
+	reserved, capacity := newFloodBed(b, settings), without.throughput(2, 5*time.Second)
 	for _, shape := range []struct {
 		name  string
 		batch func(*floodBed, context.Context)
@@ -74,7 +69,7 @@ func BenchmarkFullEngine(b *testing.B) {
 	}
 }
 
-// floodBed is two data planes with the clients batch and chat, of which chat has the higher priority.
+// floodBed is an engine behind two data planes, with the clients batch and chat, of which chat has the higher priority.
 type floodBed struct {
 	b      *testing.B
 	planes [2]*bed
@@ -83,8 +78,8 @@ type floodBed struct {
 	open   sync.WaitGroup
 }
 
-func newFloodBed(b *testing.B, server ir.Endpoint, queue balancing.Queue) *floodBed {
-	s := addTokenPolicy(queued(snapshot(server), func(s *balancing.Settings) { s.Queue = queue }),
+func newFloodBed(b *testing.B, queue balancing.Queue) *floodBed {
+	s := addTokenPolicy(queued(snapshot(startLlamaCpp(b)), func(s *balancing.Settings) { s.Queue = queue }),
 		tokenpolicy.Config{Clients: map[string]tokenpolicy.Terms{"chat": {Priority: new(int32(1))}}}, "chat", "batch")
 	f := &floodBed{b: b}
 	for i := range f.planes {
@@ -165,10 +160,10 @@ func (f *floodBed) during(batch func(*floodBed, context.Context), measure func()
 }
 
 // throughput returns the tokens a second.
-func (f *floodBed) throughput(planes int) float64 {
+func (f *floodBed) throughput(planes int, window time.Duration) float64 {
 	return f.during(func(f *floodBed, ctx context.Context) { f.keepBusy(ctx, 3*llamaSlots, planes) }, func() float64 {
 		start, before := time.Now(), f.tokens.Load()
-		time.Sleep(3 * time.Second)
+		time.Sleep(window)
 		return float64(f.tokens.Load()-before) / time.Since(start).Seconds()
 	})
 }

@@ -35,11 +35,11 @@ func BenchmarkQueueWithRoom(b *testing.B) {
 
 // BenchmarkQueueAtItsLimits fills the queue of a data plane with a memory limit, and measures the refusal of further requests.
 func BenchmarkQueueAtItsLimits(b *testing.B) {
-	const limitMiB, requests, probes = 256, 2200, 500
+	const limitMiB, requests, probes = 256, 1000, 200
 	backend := httptest.NewServer(http.HandlerFunc(respond))
 	b.Cleanup(backend.Close)
 	launch := launcher(b, backend.Listener.Addr())
-	for name, size := range map[string]int{"maxWaiting": 1 << 10, "bodies": 256 << 10} {
+	for name, size := range map[string]int{"connections": 1 << 10, "bodies": 100 << 10} {
 		b.Run(name, func(b *testing.B) {
 			c, padding := launch(name, withSlots(1), limitMemory(b, limitMiB)...), bytes.Repeat([]byte(" "), size)
 			all := c.connect(b, 1+requests)

@@ -156,7 +156,7 @@ func queueRatios(t *testing.T, calls []prompted, servers, slots, planes int) out
 
 // TestTheQueueKeepsCachesAndServersBusy is also the benchmark, with -prompts and -v: simulated time needs a test.
 func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
-	// The generated traffic needs about 9 slots of each server, and the trace of Mooncake 4.
+	// The generated traffic needs about 9 slots of each server, and the trace of Mooncake about 4.
 	run := func(name string, servers int, calls []call, slots ...int) {
 		t.Run(name, func(t *testing.T) {
 			prompts := readPrompts(t, calls)

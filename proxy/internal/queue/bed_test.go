@@ -85,7 +85,7 @@ func simulate(t *testing.T, settings balancing.Queue, servers int, test func(*be
 		q.survey()
 		left := [...]int{
 			q.waiting, q.tickets, q.used.all, q.used.unreserved, q.clients.active, len(q.servers) - len(q.usable),
-			int(b.bytes), len(b.backlogged), len(b.byModel), len(b.limits),
+			b.waiting, int(b.bytes), len(b.backlogged), len(b.byModel), len(b.limits),
 		}
 		if slices.ContainsFunc(left[:], func(n int) bool { return n != 0 }) {
 			t.Errorf("something is left: %v", left)

@@ -1,3 +1,5 @@
+//go:build unix
+
 package queue
 
 import (
@@ -7,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -42,12 +45,13 @@ func BenchmarkBacklog(b *testing.B) {
 					waiting = all.backends["llm"].waiting
 					all.mu.Unlock()
 				}
-				memory := memoryInUse() - before
+				memory, cpu := memoryInUse()-before, gangwaytesting.CPUTime()
 				for b.Loop() {
 					t := <-running
 					t.Leave()
 					send(t.Request)
 				}
+				gangwaytesting.ReportCPU(b, cpu)
 				b.ReportMetric(memory/float64(size.waiting), "bytes/waiting")
 				all.Stop()
 				wg.Wait()

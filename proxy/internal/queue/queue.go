@@ -102,7 +102,7 @@ func (q *queue) add(t *Ticket) {
 	case q.isOverfull():
 		q.refuse(q.mostDispensable(), Full)
 	}
-	all.freeMemory()
+	all.makeRoom()
 }
 
 func (q *queue) isOverfull() bool {
@@ -117,7 +117,8 @@ func (q *queue) mostDispensable() *Ticket { return q.clients.dispensable[0].newe
 
 func (q *queue) countWaiting(t *Ticket, n int) {
 	all, bytes := q.all, int64(n)*t.size
-	q.waiting, q.bytes, all.bytes = q.waiting+n, q.bytes+bytes, all.bytes+bytes
+	q.waiting, q.bytes = q.waiting+n, q.bytes+bytes
+	all.waiting, all.bytes = all.waiting+n, all.bytes+bytes
 	if all.byModel[t.model] += n; all.byModel[t.model] == 0 {
 		delete(all.byModel, t.model)
 	}

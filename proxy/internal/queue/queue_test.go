@@ -144,6 +144,15 @@ func TestMemoryIsTakenFromTheQueueWithTheMost(t *testing.T) {
 	})
 }
 
+func TestAllQueuesTogetherHaveALimit(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		b.MaxWaiting = 2
+		flood, other := b.flood(3, of("a", 0, second)), b.send(of("b", 0, second))
+		b.expect(flood[2], 0, &Refusal{Reason: Full})
+		b.expect(other, second, nil)
+	})
+}
+
 func TestEndsOfAWait(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 1, Timeout: time.Minute}, 1, func(b *bed) {
 		b.send(of("a", 0, time.Hour))

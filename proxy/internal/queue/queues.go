@@ -40,6 +40,9 @@ func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }
 
 // Queues are those of a data plane.
 type Queues struct {
+	// MaxWaiting limits the requests that wait in all queues, since each takes a connection. 0: no limit.
+	MaxWaiting int
+
 	// mu also guards all that belongs to the queues.
 	mu sync.Mutex
 	// backends are by cluster. A queue of limits exists while it has requests.
@@ -48,6 +51,7 @@ type Queues struct {
 	backlogged map[*queue]struct{}
 	byModel    map[string]int
 
+	waiting         int
 	bytes, maxBytes int64
 	arrivals        uint64
 	stopped         bool
@@ -134,16 +138,32 @@ func (all *Queues) Usage() map[string]Usage {
 	return usage
 }
 
-// freeMemory refuses requests until the others fit. It takes them from the queue with the most bytes, so that the flood of
-// one model keeps no other from waking.
-func (all *Queues) freeMemory() {
+// makeRoom refuses requests until the others fit. It takes them from the queue that has the most, so that the flood of one model
+// locks out no other. A model that wakes keeps its maxHeldRequests.
+func (all *Queues) makeRoom() {
 	for all.bytes > all.maxBytes {
-		var heaviest *queue
-		for q := range all.backlogged {
-			if heaviest == nil || q.bytes > heaviest.bytes {
-				heaviest = q
+		all.shorten(func(q *queue) int64 { return q.bytes })
+	}
+	if all.MaxWaiting > 0 && all.waiting > all.MaxWaiting {
+		all.shorten(func(q *queue) int64 {
+			if q.isAsleep() {
+				return 0
 			}
+			return int64(q.waiting)
+		})
+	}
+}
+
+// shorten refuses a request of the queue with the greatest size, unless that is 0.
+func (all *Queues) shorten(size func(*queue) int64) {
+	var largest *queue
+	var most int64
+	for q := range all.backlogged {
+		if n := size(q); n > most {
+			largest, most = q, n
 		}
-		heaviest.refuse(heaviest.mostDispensable(), Full)
+	}
+	if largest != nil {
+		largest.refuse(largest.mostDispensable(), Full)
 	}
 }
