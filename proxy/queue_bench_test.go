@@ -21,10 +21,10 @@ import (
 const (
 	// llamaSlots is the --parallel of startLlamaCpp.
 	llamaSlots = 4
-	// The answers of batch work have a random length around batchTokens.
-	batchTokens = 300
-	// settleTime is for the data planes to divide the slots.
-	settleTime = 2 * demand.Interval
+	// batchSeconds is the mean time of an answer of batch work, whatever the speed of the machine.
+	batchSeconds = 1.5
+	// settleTime is for the data planes to divide the slots, and for the requests that came before that to end.
+	settleTime = 5 * time.Second
 )
 
 // BenchmarkFullEngine floods llama.cpp through two data planes, with and without a queue.
@@ -50,11 +50,14 @@ func BenchmarkFullEngine(b *testing.B) {
 	})
 	settings.ReservedPercent, settings.ReservedFor = 25, 1
 	reserved, capacity := newFloodBed(b, settings), without.throughput(2, 5*time.Second)
+	for _, f := range []*floodBed{without, with, reserved} {
+		f.batchTokens = min(int(capacity/llamaSlots*batchSeconds), 2000)
+	}
 	for _, shape := range []struct {
 		name  string
 		batch func(*floodBed, context.Context)
 	}{
-		{"3 times the rate", func(f *floodBed, ctx context.Context) { f.arrive(ctx, 3*capacity/batchTokens) }},
+		{"3 times the rate", func(f *floodBed, ctx context.Context) { f.arrive(ctx, 3*capacity/float64(f.batchTokens)) }},
 		{"3 times the slots", func(f *floodBed, ctx context.Context) { f.keepBusy(ctx, 3*llamaSlots, 2) }},
 	} {
 		b.Run(shape.name, func(b *testing.B) {
@@ -74,14 +77,16 @@ type floodBed struct {
 	b      *testing.B
 	planes [2]*bed
 	http   [2]*http.Client
-	tokens atomic.Int64
-	open   sync.WaitGroup
+	// batchTokens is the mean length of the answers of batch work.
+	batchTokens int
+	tokens      atomic.Int64
+	open        sync.WaitGroup
 }
 
 func newFloodBed(b *testing.B, queue balancing.Queue) *floodBed {
 	s := addTokenPolicy(queued(snapshot(startLlamaCpp(b)), func(s *balancing.Settings) { s.Queue = queue }),
 		tokenpolicy.Config{Clients: map[string]tokenpolicy.Terms{"chat": {Priority: new(int32(1))}}}, "chat", "batch")
-	f := &floodBed{b: b}
+	f := &floodBed{b: b, batchTokens: 100}
 	for i := range f.planes {
 		f.planes[i] = newBed(b, s)
 		f.http[i] = f.planes[i].client(b)
@@ -126,7 +131,7 @@ func (f *floodBed) ask(ctx context.Context, plane int, client string, tokens int
 }
 
 func (f *floodBed) askForBatch(ctx context.Context, plane int) {
-	f.ask(ctx, plane, "batch", batchTokens/2+rand.N(batchTokens))
+	f.ask(ctx, plane, "batch", f.batchTokens/2+rand.N(f.batchTokens))
 }
 
 func (f *floodBed) keepBusy(ctx context.Context, connections, planes int) {
@@ -170,12 +175,12 @@ func (f *floodBed) throughput(planes int, window time.Duration) float64 {
 
 // chatBeside returns the median milliseconds to the first token of chats that come at a fixed rate.
 func (f *floodBed) chatBeside(batch func(*floodBed, context.Context)) float64 {
-	waits := make([]time.Duration, 21)
+	waits := make([]time.Duration, 15)
 	return f.during(batch, func() float64 {
 		var chats sync.WaitGroup
 		for i := range waits {
-			chats.Go(func() { waits[i] = f.ask(f.b.Context(), i%2, "chat", 8) })
-			time.Sleep(300 * time.Millisecond)
+			chats.Go(func() { waits[i] = f.ask(f.b.Context(), i%2, "chat", 2) })
+			time.Sleep(400 * time.Millisecond)
 		}
 		chats.Wait()
 		return slices.Sorted(slices.Values(waits))[len(waits)/2].Seconds() * 1000

@@ -163,7 +163,7 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 			for _, n := range slots {
 				for planes := 1; planes <= 2; planes++ {
 					r := queueRatios(t, prompts, servers, n, planes)
-					if t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, r.hits, r.tokens, r.seconds); min(r.hits, r.tokens) < 0.85 {
+					if t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, r.hits, r.tokens, r.seconds); min(r.hits, r.tokens) < 0.9 {
 						t.Fail()
 					}
 				}

@@ -28,6 +28,16 @@ func TestOrderIsByPriorityAndThenByService(t *testing.T) {
 	})
 }
 
+func TestOpenRequestsCountAsService(t *testing.T) {
+	simulate(t, balancing.Queue{RequestsPerServer: 2}, 1, func(b *bed) {
+		for range 2 {
+			b.send(of("a", 0, time.Minute))
+			b.send(of("b", 0, second))
+		}
+		b.expectOrder("abba")
+	})
+}
+
 func TestAClientCannotSaveUpService(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
 		b.flood(8, of("a", 0, second))
