@@ -141,6 +141,15 @@ func (n *Node) Kill(pod *corev1.Pod) error {
 	return nil
 }
 
+// Freeze sends SIGSTOP to the program of a Pod. Its connections stay open.
+func (n *Node) Freeze(pod *corev1.Pod) error {
+	p, err := n.pods.process(pod)
+	if err == nil {
+		p.signal(syscall.SIGSTOP)
+	}
+	return err
+}
+
 // FailProbes makes the readiness probes of a Pod fail for as long as its program runs.
 func (n *Node) FailProbes(pod *corev1.Pod) error {
 	p, err := n.pods.process(pod)
