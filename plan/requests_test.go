@@ -84,28 +84,15 @@ func TestDeletionWaitsForReportedRequests(t *testing.T) {
 	}
 }
 
-func TestHookIsNotAddedToTheWait(t *testing.T) {
-	longGrace := func(s *workloadv1alpha1.ModelServingSpec) {
-		s.Template.Roles[0].EntryTemplate.Spec.TerminationGracePeriodSeconds = ptr.To[int64](120)
-	}
-	for name, tc := range map[string]struct {
-		changes []specChange
-		waited  time.Duration
-		grace   int64
-	}{
-		"no requests":                {nil, 2 * time.Second, 28},
-		"short requests":             {nil, 20 * time.Second, 10},
-		"long requests":              {nil, 2 * time.Minute, 1},
-		"the template asks for time": {[]specChange{longGrace}, 2 * time.Minute, 0},
-	} {
-		t.Run(name, func(t *testing.T) {
-			f := newReportedFixture(t, tc.changes...)
-			f.startScaleDown()
-			f.reportAfter(tc.waited, 0)
-			if got := gracePeriodOf(f.carryOut(deleteEntry)); got != tc.grace {
-				t.Errorf("grace period %d, want %d", got, tc.grace)
-			}
-		})
+// A Service that ignores the label sends requests until the deletion.
+func TestRequestsThatPassElsewhereKeepTheirTime(t *testing.T) {
+	for _, waited := range []time.Duration{2 * time.Second, 2 * time.Minute} {
+		f := newReportedFixture(t)
+		f.startScaleDown()
+		f.reportAfter(waited, 0)
+		if got := gracePeriodOf(f.carryOut(deleteEntry)); got != 0 {
+			t.Errorf("after %s, the grace period is cut to %d s", waited, got)
+		}
 	}
 }
 
@@ -124,7 +111,6 @@ func TestDrainEndsAtItsLimit(t *testing.T) {
 	}
 }
 
-// Each case ends with the whole hook, since nobody has confirmed that the Pod has no requests.
 func TestDrainOutlastsOnlyAShortGapInTheReports(t *testing.T) {
 	for name, tc := range map[string]struct {
 		gap   func(*fixture)
@@ -170,6 +156,7 @@ func TestWaitForRequestsCanBeTurnedOff(t *testing.T) {
 	}{
 		"maxDrainSeconds 0":           {nil, ptr.To[int32](0), false},
 		"drainSeconds 0":              {ptr.To[int32](0), nil, false},
+		"drainSeconds at the limit":   {ptr.To[int32](600), nil, false},
 		"drainSeconds 0 with a limit": {ptr.To[int32](0), ptr.To[int32](60), true},
 	} {
 		t.Run(name, func(t *testing.T) {

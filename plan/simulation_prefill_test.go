@@ -30,8 +30,7 @@ func getsPrompts(p *corev1.Pod) bool {
 func (sim *simulation) checkHandOvers(pod *corev1.Pod, a action.Action) {
 	ms := sim.manager.pass.snapshot.ModelServing
 	isPrefill := isEntry(pod) && originalLabel(pod, names.LabelRole) == prefilldecode.Of(ms).PrefillRole
-	open, known := sim.manager.pass.report.Left(pod)
-	if allAreRead := known && open == 0; allAreRead || !isPrefill || a.GracePeriodSeconds == 0 || !sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)) {
+	if !isPrefill || a.GracePeriodSeconds == 0 || !sim.now.Before(sim.lastRequest[pod.UID].Add(drainTime)) {
 		return
 	}
 	for _, decode := range sim.ownedPods() {

@@ -144,14 +144,12 @@ func (sim *simulation) checkRequests(pod *corev1.Pod, reason string) {
 	}
 }
 
-// checkHook checks that the hook of an entry Pod without requests neither adds to the wait, nor ends before drainSeconds.
+// checkHook checks that an entry Pod keeps its hook for the requests that pass elsewhere, unless its drain has reached the limit.
 func (sim *simulation) checkHook(pod *corev1.Pod, a action.Action) {
 	p := sim.manager.pass
-	if open, known := p.report.Left(pod); !known || open > 0 || a.Reason == "Recovery" || pod.Annotations[names.AnnotationDrainHook] == "" {
-		return
-	}
-	left := max(time.Second, sim.drainBegan(pod).Add(drainTime).Sub(p.startedAt))
-	if grace := time.Duration(a.GracePeriodSeconds) * time.Second; isFront(p.snapshot.ModelServing, pod) && (grace < left || grace >= left+time.Second) {
-		sim.violate("wrong hook: Pod %s has %s left of its drain, and is deleted (%s) with %s", pod.Name, left, a.Reason, grace)
+	_, isReported := p.report.Left(pod)
+	isOwed := isReported && a.Reason != "Recovery" && isFront(p.snapshot.ModelServing, pod) && sim.now.Sub(sim.drainBegan(pod)) < maxDrainTime
+	if isOwed && a.GracePeriodSeconds != 0 {
+		sim.violate("hook cut: Pod %s is deleted (%s) with %d s", pod.Name, a.Reason, a.GracePeriodSeconds)
 	}
 }

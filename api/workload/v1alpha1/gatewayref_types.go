@@ -120,7 +120,7 @@ type GatewayReference struct {
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
 	// MaxDrainSeconds is how long a planned deletion or in-place update waits at most while Gangway's own Gateway
-	// reports open requests. It includes drainSeconds. A change restarts nothing. 0 turns the wait off.
+	// reports open requests. If they end, drainSeconds follows. A change restarts nothing. 0 turns the wait off.
 	// Since: Gangway 0.3.0.
 	// Default: 600, or 0 if drainSeconds is 0.
 	// +optional

@@ -22,12 +22,14 @@ func Seconds(ref *workloadv1alpha1.GatewayReference) int32 {
 	return max(0, ptr.Deref(ref.DrainSeconds, defaultSeconds))
 }
 
-// Limit returns how long a drain waits at most for the requests that are reported; 0 if it does not.
+// Limit returns how long a drain waits at most for the requests that are reported. It is 0 if it does not, as where Seconds
+// alone gives them that time.
 func Limit(ref *workloadv1alpha1.GatewayReference) time.Duration {
-	switch {
-	case ref == nil, ref.MaxDrainSeconds == nil && Seconds(ref) == 0, ptr.Deref(ref.MaxDrainSeconds, 1) <= 0:
+	if ref == nil || ref.MaxDrainSeconds == nil && Seconds(ref) == 0 {
 		return 0
-	default:
-		return time.Duration(max(Seconds(ref), ptr.Deref(ref.MaxDrainSeconds, defaultMaxSeconds))) * time.Second
 	}
+	if most := ptr.Deref(ref.MaxDrainSeconds, defaultMaxSeconds); most > Seconds(ref) {
+		return time.Duration(most) * time.Second
+	}
+	return 0
 }

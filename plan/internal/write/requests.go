@@ -3,13 +3,11 @@ package write
 import (
 	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -33,12 +31,10 @@ const (
 type verdict int
 
 const (
-	// byTimer: they do not apply, or are missing or old. Only gatewayRef.drainSeconds counts.
+	// byTimer: no request is open, or the reports do not apply, or are missing or old. Only gatewayRef.drainSeconds counts.
 	byTimer verdict = iota
 	// awaited: requests are open, or the data planes have not confirmed yet that none is.
 	awaited
-	// finished: all data planes have confirmed that none is open.
-	finished
 	// timedOut: requests are open, and gatewayRef.maxDrainSeconds is over.
 	timedOut
 )
@@ -51,9 +47,7 @@ func (w *writer) judge(r *state.Replica, p *state.Pod) verdict {
 	since, _ := w.servedUntil(p)
 	open, known := w.o.Servers.Left(p.Pod)
 	switch {
-	case known && open == 0:
-		return finished
-	case !w.o.Clock.IsBefore(w.trustedUntil(since, open)):
+	case known && open == 0, !w.o.Clock.IsBefore(w.trustedUntil(since, open)):
 		return byTimer
 	case w.o.Clock.IsBefore(since.Add(w.o.DrainLimit)):
 		return awaited
@@ -84,23 +78,6 @@ func (w *writer) trustedUntil(since time.Time, open int) time.Time {
 }
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
-
-// restOfHook returns the grace period that cuts Gangway's hook to what the wait has left of gatewayRef.drainSeconds; 0 to
-// keep that of the Pod. The kubelet then allows only 2 s after SIGTERM, so a template that asks for more time keeps it.
-func (w *writer) restOfHook(r *state.Replica, p *state.Pod) int64 {
-	own := w.o.Revisions.Get(p.Revision())
-	if v := w.judge(r, p); own == nil || v != finished && v != timedOut {
-		return 0
-	}
-	role, _ := own.Template.Role(r.Role)
-	since, _ := w.servedUntil(p)
-	rest := max(1, int64(math.Ceil(since.Add(w.drainTime()).Sub(w.o.Clock.Now).Seconds())))
-	asksForTime := ptr.Deref(role.EntryTemplate.Spec.TerminationGracePeriodSeconds, 0) > corev1.DefaultTerminationGracePeriodSeconds
-	if asksForTime || rest >= ptr.Deref(p.Spec.TerminationGracePeriodSeconds, 0) {
-		return 0
-	}
-	return rest
-}
 
 // noteRequests lists the Pods for whose requests the group waits, and reports those whose time has just ended.
 func (w *writer) noteRequests() {
