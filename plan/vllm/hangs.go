@@ -15,7 +15,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-const reasonHung = "Hung"
+const (
+	reasonHung = "Hung"
+	// scheduleTime is how long a replacement may wait for the node of its predecessor.
+	scheduleTime = time.Minute
+)
 
 // hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong verdict cannot take all.
 type hangs struct {
@@ -35,17 +39,26 @@ func findHangs(s Snapshot, now time.Time) hangs {
 	h.pods = slices.DeleteFunc(h.pods, isForeign)
 	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
 	for _, pod := range s.Pods {
-		since := pod.CreationTimestamp
-		if pod.DeletionTimestamp != nil {
-			since = *pod.DeletionTimestamp
-		} else if state.IsReady(pod) {
-			continue
-		}
-		if now.Before(since.Add(deadline)) {
+		if now.Before(holdsUntil(pod, deadline)) {
 			h.awaited = max(h.awaited, pod.Name)
 		}
 	}
 	return h
+}
+
+// holdsUntil returns how long a Pod holds up deletions. One without a node may need the GPUs of an engine that hangs: an
+// autoscaler adds it just then.
+func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
+	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
+	case pod.DeletionTimestamp != nil:
+		return pod.DeletionTimestamp.Add(deadline)
+	case state.IsReady(pod):
+		return time.Time{}
+	case scheduled != nil && scheduled.Status == corev1.ConditionFalse:
+		return pod.CreationTimestamp.Add(scheduleTime)
+	default:
+		return pod.CreationTimestamp.Add(deadline)
+	}
 }
 
 func (h hangs) actions() []action.Action {

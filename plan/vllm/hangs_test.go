@@ -23,6 +23,11 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		}}}
 	}
 	ready := func(name string) *gangwaytesting.PodWrapper { return pod(name, time.Hour).Ready(now.Add(-time.Minute)) }
+	unschedulable := func(age time.Duration) *gangwaytesting.PodWrapper {
+		p := pod("other", age)
+		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse}}
+		return p
+	}
 	for name, c := range map[string]struct {
 		other            *gangwaytesting.PodWrapper
 		age              time.Duration
@@ -32,6 +37,8 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		"one stops":                {ready("other").Terminating(now), 0, "", `waits for Pod "other"`},
 		"one starts":               {pod("other", time.Minute), 0, "", `waits for Pod "other"`},
 		"one has missed its start": {pod("other", 24*time.Hour), 0, "a", "the same holds for b"},
+		"one waits for a node":     {unschedulable(time.Second), 0, "", `waits for Pod "other"`},
+		"one finds no node":        {unschedulable(time.Minute), 0, "a", "the same holds for b"},
 		"the report is old":        {ready("other"), time.Minute, "", ""},
 	} {
 		s := readySnapshot()
