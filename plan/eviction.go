@@ -30,7 +30,8 @@ type EvictionVerdict struct {
 	Reason string
 }
 
-// CheckEviction decides whether a Pod may be evicted now. It reads the ModelServing, the Pods and the Revisions of s.
+// CheckEviction decides whether a Pod may be evicted now. It reads the ModelServing, the Pods, the Revisions and the
+// HTTPRoute of s.
 func CheckEviction(s state.Snapshot, pod string, minimum EvictionMinimum, now time.Time) EvictionVerdict {
 	m, err := facts.Read(s, now, target.StrategyOf(&s.ModelServing.Spec), nil)
 	if err != nil || m.DeletionTimestamp != nil {

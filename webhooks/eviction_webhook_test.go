@@ -14,6 +14,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -21,6 +22,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -147,6 +149,22 @@ func TestEvictionDoesNotEndAWaitForRequests(t *testing.T) {
 	m.must(m.evict("m-1-r-1-0", nil))
 	waitUntil(time.Now().Add(-time.Second))
 	m.must(m.evict("m-0-r-0-0", nil))
+}
+
+func TestEvictionsDoNotCountOnAHungEngine(t *testing.T) {
+	m := runModel(t, 2, 1, `{"minAvailable": 1}`)
+	st, hung := m.status(), m.pod("m-0-r-0-0")
+	m.must(m.cluster.Client.Get(t.Context(), client.ObjectKeyFromObject(hung), hung))
+	route := gangwaytesting.ReportedRoute(m.ms, &servers.Report{Time: time.Now(), Hung: []string{servers.Key(hung)}})
+	parents := route.Status.Parents
+	m.must(m.cluster.Client.Create(t.Context(), route))
+	parents[0].ControllerName, parents[0].Conditions[0].LastTransitionTime = names.GatewayController, metav1.Now()
+	route.Status.Parents = parents
+	m.must(m.cluster.Client.Status().Update(t.Context(), route))
+	meta.SetStatusCondition(&st.Conditions, metav1.Condition{Type: workloadv1alpha1.ConditionEnginesHung, Status: metav1.ConditionTrue, Reason: workloadv1alpha1.ReasonNoToken})
+	m.must(m.cluster.Client.Status().Update(t.Context(), m.ms))
+	m.expectRefused("m-1-r-0-0", "minAvailable is 1")
+	m.must(m.evict(hung.Name, nil))
 }
 
 func TestEvictionsLeaveRoleMinAvailableInEachGroup(t *testing.T) {

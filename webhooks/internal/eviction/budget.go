@@ -9,9 +9,11 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan"
@@ -62,19 +64,35 @@ func (h *handler) check(ctx context.Context, ms *v1alpha1.ModelServing, pod *cor
 		return replicaOf(e.Pod) == replicaOf(pod.Name)
 	})
 
+	route, err := h.routeOfHangs(ctx, ms)
+	if err != nil {
+		return plan.EvictionVerdict{}, err
+	}
 	cacheCtx, cancel := context.WithTimeout(ctx, cacheTimeout)
 	defer cancel()
 	isCurrent := func(p *corev1.Pod) bool { return p.UID == pod.UID && p.ResourceVersion == pod.ResourceVersion }
-	if s, err := snapshot(cacheCtx, h.cached, ms); err == nil && slices.ContainsFunc(s.Pods, isCurrent) {
+	if s, err := snapshot(cacheCtx, h.cached, ms, route); err == nil && slices.ContainsFunc(s.Pods, isCurrent) {
 		if verdict := plan.CheckEviction(s, pod.Name, minimum, now); !verdict.Allowed {
 			return verdict, nil
 		}
 	}
-	s, err := snapshot(ctx, h.live, ms)
+	s, err := snapshot(ctx, h.live, ms, route)
 	if err != nil {
 		return plan.EvictionVerdict{}, err
 	}
 	return plan.CheckEviction(s, pod.Name, minimum, now), nil
+}
+
+// routeOfHangs returns the HTTPRoute while it reports engines that hang, or else nil. Their Pods are Ready, but do not serve.
+func (h *handler) routeOfHangs(ctx context.Context, ms *v1alpha1.ModelServing) (*gatewayv1.HTTPRoute, error) {
+	if !meta.IsStatusConditionTrue(ms.Status.Conditions, v1alpha1.ConditionEnginesHung) {
+		return nil, nil
+	}
+	route := &gatewayv1.HTTPRoute{}
+	if err := h.live.Get(ctx, client.ObjectKey{Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name)}, route); client.IgnoreNotFound(err) != nil {
+		return nil, fmt.Errorf("get the HTTPRoute of ModelServing %q: %w", ms.Name, err)
+	}
+	return route, nil
 }
 
 // replicaOf returns what the names of all Pods of a role replica have in common.
@@ -89,7 +107,7 @@ func minimumOf(s evictionstrategy.Strategy, ms *v1alpha1.ModelServing) plan.Evic
 	return minimum
 }
 
-func snapshot(ctx context.Context, from client.Reader, ms *v1alpha1.ModelServing) (state.Snapshot, error) {
+func snapshot(ctx context.Context, from client.Reader, ms *v1alpha1.ModelServing, route *gatewayv1.HTTPRoute) (state.Snapshot, error) {
 	var pods corev1.PodList
 	var revisions appsv1.ControllerRevisionList
 	for _, list := range []client.ObjectList{&pods, &revisions} {
@@ -97,7 +115,9 @@ func snapshot(ctx context.Context, from client.Reader, ms *v1alpha1.ModelServing
 			return state.Snapshot{}, err
 		}
 	}
-	return state.Snapshot{ModelServing: ms, Pods: controlledBy(ms, pods.Items), Revisions: controlledBy(ms, revisions.Items)}, nil
+	s := state.Snapshot{ModelServing: ms, Pods: controlledBy(ms, pods.Items), Revisions: controlledBy(ms, revisions.Items)}
+	s.Route.HTTPRoute = route
+	return s, nil
 }
 
 func listOf(ctx context.Context, from client.Reader, ms *v1alpha1.ModelServing, list client.ObjectList, option client.ListOption) error {
