@@ -94,6 +94,14 @@ func TestAHungReplicaIsRecoveredWithoutADrain(t *testing.T) {
 	}
 }
 
+func TestAHungEngineDoesNotGetItsOwnGracePeriod(t *testing.T) {
+	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.GatewayRef.DrainSeconds = new(int32(0)) })
+	f.reportHung(drainedEntry)
+	if got := gracePeriodOf(f.compute()); got != 1 {
+		t.Errorf("the grace period is %d s, want 1", got)
+	}
+}
+
 func TestOnlyARecentReportOfThisEngineCounts(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
 		"an old report":      func(f *fixture) { f.now = f.now.Add(3 * servers.Renewal) },

@@ -48,13 +48,14 @@ func (w *writer) deleteUnits() {
 }
 
 // gracePeriod cuts Gangway's hook short where no request is left, because it would only delay the replacement. If the Pod
-// becomes Ready meanwhile, the removal of its label fails with a conflict, which stops the deletion.
+// becomes Ready meanwhile, the removal of its label fails with a conflict, which stops the deletion. An engine that hangs
+// would use up any grace period.
 //
 // A report of no requests does not shorten it: a Service that ignores the label sends some until the deletion, and a shorter
 // grace period would also take the time after SIGTERM.
 func (w *writer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
 	hasHook := p.Annotations[names.AnnotationDrainHook] != ""
-	if hasHook && (failed || w.isIdleAtItsTurn(r, p) || w.judge(r, p) == timedOut) {
+	if w.hangs(r) || hasHook && (failed || w.isIdleAtItsTurn(r, p) || w.judge(r, p) == timedOut) {
 		return 1
 	}
 	return 0
