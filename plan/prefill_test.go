@@ -79,11 +79,25 @@ func TestPodsGetTheSideChannelAndTheHook(t *testing.T) {
 }
 
 func TestAddingPrefillDecodeRestartsNothing(t *testing.T) {
-	f := newRoutedFixture(t)
+	f := newRoutedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
+		s.Template.Roles[0].EntryTemplate.Spec.Containers[0].Env = []corev1.EnvVar{{Name: prefilldecode.EnvSideChannelHost, Value: "$(POD_IP)"}}
+	})
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { disaggregate(&ms.Spec) })
 	f.carryOut("ms-0/0: Update Pod ms-0-b-0-0 (Select)", "ms-1/0: Update Pod ms-1-b-0-0 (Select)")
 	f.carryOut("ms-0/0: Update Pod ms-0-a-0-0 (Select)", "ms-1/0: Update Pod ms-1-a-0-0 (Select)")
 	f.expectWrites()
+}
+
+func TestPrefillWithoutTheSideChannelGetsNoRequests(t *testing.T) {
+	f := newRoutedFixture(t)
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { disaggregate(&ms.Spec) })
+	f.next()
+	f.next()
+	f.expectWrites()
+	if label := f.pod("ms-0-a-0-0").Labels[names.LabelServing]; label != "" {
+		t.Errorf("its label is %q", label)
+	}
+	f.expectWhy("could not read from ms-0-a-0-0", "kubectl gangway restart ms/ms")
 }
 
 func TestPrefillIsSelectedBeforeDecode(t *testing.T) {

@@ -16,10 +16,12 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -221,8 +223,8 @@ var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
 // advice returns what a user can do about a problem, with the names of the Pod and the container.
 func advice(reason, message string) string {
 	text := problems[reason].advice
-	if names := quoted.FindStringSubmatch(message); len(names) > 2 && names[1] != "" {
-		text = strings.NewReplacer("POD", names[1], "CONTAINER", names[2]).Replace(text)
+	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
+		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)
 	}
 	return text
 }
@@ -334,8 +336,7 @@ func unit(roleID string) string {
 
 // conditions explains the route and the gangs, which do not belong to a ServingGroup.
 func (x *explanation) conditions() []Finding {
-	out := append(x.blocked(), x.stuckPods()...)
-	out = append(out, hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil)...)
+	out := slices.Concat(x.blocked(), x.stuckPods(), x.unusedPrefill(), hungEngines("ModelServing", x.ms.Name, x.plan.Status.Conditions, nil))
 	add := func(f Finding) {
 		f.Subject, f.Names = "ModelServing", []string{x.ms.Name}
 		out = append(out, f)
@@ -372,6 +373,24 @@ func (x *explanation) stuckPods() []Finding {
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "Pods cannot stop", Why: []string{c.Message},
 		Advice: "they may hold GPUs, so Gangway does not force their deletion: repair or restart the node",
+	}}
+}
+
+func (x *explanation) unusedPrefill() []Finding {
+	var pods []string
+	for _, p := range x.snapshot.Pods {
+		isServer := p.Labels[names.LabelRole] == prefilldecode.Of(x.ms).PrefillRole && p.Labels[names.LabelEntry] == names.EntryValue
+		if isServer && p.DeletionTimestamp == nil && prefilldecode.LacksSideChannel(x.ms, &p.Spec) {
+			pods = append(pods, p.Name)
+		}
+	}
+	if slices.Sort(pods); len(pods) == 0 {
+		return nil
+	}
+	return []Finding{{
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "prefill servers get no requests",
+		Why:    []string{"only new Pods get " + prefilldecode.EnvSideChannelHost + ", so decode could not read from " + list(pods)},
+		Advice: "replace them with kubectl gangway restart ms/" + x.ms.Name,
 	}}
 }
 

@@ -50,9 +50,9 @@ var (
 	})
 	warnNoSideChannel = newRule(Rule{
 		ID: "prefill-running-pods", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
-		Requirement: "only new Pods get " + prefilldecode.EnvSideChannelHost + ", and decode servers cannot read from a prefill Pod without it",
+		Requirement: "only new Pods get " + prefilldecode.EnvSideChannelHost + ", and a prefill Pod without it gets no requests",
 		Example:     "prefillDecode is added to a model that runs with a connector",
-		Fix:         "first roll out the variable with the value of status.podIP",
+		Fix:         "replace the Pods with kubectl gangway restart",
 	})
 	warnDecodeAlone = newRule(Rule{
 		ID: "prefill-gateway", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
@@ -137,18 +137,13 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 	return warnings
 }
 
-// sideChannelWarnings warns if an update puts running prefill Pods to use whose hand-overs name localhost.
+// sideChannelWarnings warns if an update names running prefill Pods that cannot be used.
 func sideChannelWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 	now, before := prefilldecode.Of(ms), prefilldecode.Of(old)
 	hadVariable := before.Protocol == workloadv1alpha1.ProtocolVLLM && (now.PrefillRole == before.PrefillRole || now.PrefillRole == before.DecodeRole)
 	running, _ := findRole(old, now.PrefillRole)
-	if now.Protocol != workloadv1alpha1.ProtocolVLLM || hadVariable || running == nil || !mayHaveFlag(running, connectorFlag) {
+	if hadVariable || running == nil || !mayHaveFlag(running, connectorFlag) || !prefilldecode.LacksSideChannel(ms, &running.EntryTemplate.Spec) {
 		return nil
-	}
-	for i := range running.EntryTemplate.Spec.Containers {
-		if _, set := variable(&running.EntryTemplate.Spec.Containers[i], prefilldecode.EnvSideChannelHost); set {
-			return nil
-		}
 	}
 	return []Warning{warnNoSideChannel.warn(prefillDecodePath, "%s", warnNoSideChannel.Fix)}
 }

@@ -30,6 +30,16 @@ func Of(ms *workloadv1alpha1.ModelServing) workloadv1alpha1.PrefillDecode {
 	return settings
 }
 
+// LacksSideChannel reports whether a prefill Pod of vLLM is without EnvSideChannelHost, as one that is older than the settings
+// can be. Its hand-overs would name localhost, and a decode engine dies when it finds itself there.
+func LacksSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.PodSpec) bool {
+	isVariable := func(v corev1.EnvVar) bool { return v.Name == EnvSideChannelHost }
+	setsVariable := func(text string) bool { return strings.Contains(text, EnvSideChannelHost+"=") }
+	return Of(ms).Protocol == workloadv1alpha1.ProtocolVLLM && !slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
+		return slices.ContainsFunc(c.Env, isVariable) || slices.ContainsFunc(slices.Concat(c.Command, c.Args), setsVariable)
+	})
+}
+
 // Port returns the port on which a server of either role is called: that of the route if its Pod has it or none, and otherwise
 // its first one.
 func Port(pod *corev1.PodSpec, ofRoute int32) int32 {

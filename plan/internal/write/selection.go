@@ -116,7 +116,7 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 		}
 		g := o.Group(d.Group.Ordinal)
 		for _, r := range d.Group.Replicas {
-			if r.IsWhole(g.Gone) && prefill.IsFront(r) && !o.View.IsFront(r) {
+			if r.IsWhole(g.Gone) && prefill.IsFront(r) && !o.View.IsFront(r) && !prefilldecode.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
 				targets = append(targets, r)
 			}
 		}
