@@ -194,9 +194,9 @@ spec:
                   maxDrainSeconds:
                     description: 'MaxDrainSeconds is how long a planned deletion or
                       in-place update waits at most while Gangway''s own Gateway reports
-                      open requests. It includes drainSeconds. A change restarts nothing.
-                      0 turns the wait off. Since: Gangway 0.3.0. Default: 600, or
-                      0 if drainSeconds is 0. Example: 1800'
+                      open requests. If they end, drainSeconds follows. A change restarts
+                      nothing. 0 turns the wait off. Since: Gangway 0.3.0. Default:
+                      600, or 0 if drainSeconds is 0. Example: 1800'
                     example: 1800
                     format: int32
                     type: integer
