@@ -33,6 +33,8 @@ type chatClient struct {
 	model string
 	// patience is how long it waits for each chunk.
 	patience time.Duration
+	// tokensIn counts those of a chunk.
+	tokensIn func(content string) int
 }
 
 func newChatClient(t *testing.T, g *gatewayv1.Gateway, address, model string) *chatClient {
@@ -42,7 +44,8 @@ func newChatClient(t *testing.T, g *gatewayv1.Gateway, address, model string) *c
 func chatClientOf(t *testing.T, c *http.Client, address, model string) *chatClient {
 	c.Transport.(*http.Transport).DisableKeepAlives = false
 	t.Cleanup(c.CloseIdleConnections)
-	return &chatClient{model: model, patience: c.Timeout, api: openai.NewClient(
+	one := func(content string) int { return min(1, len(content)) }
+	return &chatClient{model: model, patience: c.Timeout, tokensIn: one, api: openai.NewClient(
 		option.WithBaseURL(address+"/v1"), option.WithAPIKey("none"), option.WithHTTPClient(c), option.WithMaxRetries(0),
 	)}
 }
@@ -65,9 +68,7 @@ func (c *chatClient) stream(ctx context.Context, prompt string, tokens int, rece
 		silence.Reset(c.patience)
 		received(cmp.Or(response.Header.Get(modelserver.ServedByHeader), answer.Current().Model))
 		for _, choice := range answer.Current().Choices {
-			if choice.Delta.Content != "" {
-				got++
-			}
+			got += c.tokensIn(choice.Delta.Content)
 			reason = choice.FinishReason
 		}
 	}

@@ -93,7 +93,7 @@ func (f *fleet) survivesAFrozenEngine(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	c := chatClientOf(t, clientFor(planes[0]), f.address(), "llm")
+	c := f.clientOf(t, clientFor(planes[0]))
 	c.patience = patience
 	victim, counted := f.pods(t)[0], f.countFailures(t)
 	s := f.startStreams(t, c)

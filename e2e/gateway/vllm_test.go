@@ -65,17 +65,25 @@ func fleetEnv() []corev1.EnvVar {
 	return []corev1.EnvVar{{Name: "PLAINCPU_STEP_SECONDS", Value: "0.1"}, {Name: "VLLM_ENABLE_RESPONSES_API_STORE", Value: "1"}}
 }
 
-func modelServingFleet(t *testing.T, replicas int32) *fleet {
-	requiresVLLM(t)
+func vllmRole(name string) workloadv1alpha1.Role {
 	startup := healthProbe()
 	startup.FailureThreshold = int32(vllmWaitLimit.Seconds())
-	m := newModel(t, engine{role: workloadv1alpha1.Role{Name: "serve", EntryTemplate: template(corev1.Container{
+	return workloadv1alpha1.Role{Name: name, EntryTemplate: template(corev1.Container{
 		Name: "vllm", Image: realvllm.Image,
 		Command: []string{"vllm", "serve", randomModel}, Args: []string{"--served-model-name=llm", servedBy}, Env: fleetEnv(),
 		Ports:        []corev1.ContainerPort{{Name: "http", ContainerPort: 8000}},
 		StartupProbe: startup, ReadinessProbe: healthProbe(),
-	})}})
+	})}
+}
+
+func modelServingFleet(t *testing.T, replicas int32) *fleet {
+	requiresVLLM(t)
+	m := newModel(t, engine{role: vllmRole("serve")})
 	m.Spec.Replicas = &replicas
+	return m.fleet()
+}
+
+func (m *model) fleet() *fleet {
 	return &fleet{
 		service: m.service(), gateway: m.gateway,
 		image: &m.server().Image, replicas: &m.Spec.Replicas, paths: &m.Spec.GatewayRef.Paths,
@@ -171,8 +179,13 @@ func (f *fleet) waitSettled(t *testing.T) (servers []string) {
 	return servers
 }
 
-func (f *fleet) client(t *testing.T) *chatClient {
-	return newChatClient(t, f.gateway, f.address(), "llm")
+func (f *fleet) client(t *testing.T) *chatClient { return f.clientOf(t, httpClient(f.gateway, nil)) }
+
+func (f *fleet) clientOf(t *testing.T, through *http.Client) *chatClient {
+	c := chatClientOf(t, through, f.address(), "llm")
+	// A busy vLLM sends several tokens in one chunk. Each token of the random model is a word.
+	c.tokensIn = func(content string) int { return len(strings.Fields(content)) }
+	return c
 }
 
 // startStreams returns when all servers are streaming.
