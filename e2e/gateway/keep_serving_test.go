@@ -178,10 +178,13 @@ func (m *model) waitGroups(t *testing.T, serving, available int32) {
 const reservedFor = "test.gangway.dev/reserved-for"
 
 func (m *model) useReservedNodes() {
-	for _, template := range []*workloadv1alpha1.PodTemplateSpec{&m.role().EntryTemplate, m.role().WorkerTemplate} {
-		if template != nil {
-			template.Spec.NodeSelector = map[string]string{reservedFor: m.Namespace}
-			template.Spec.Tolerations = []corev1.Toleration{{Key: reservedFor, Operator: corev1.TolerationOpExists}}
+	for i := range m.Spec.Template.Roles {
+		role := &m.Spec.Template.Roles[i]
+		for _, template := range []*workloadv1alpha1.PodTemplateSpec{&role.EntryTemplate, role.WorkerTemplate} {
+			if template != nil {
+				template.Spec.NodeSelector = map[string]string{reservedFor: m.Namespace}
+				template.Spec.Tolerations = []corev1.Toleration{{Key: reservedFor, Operator: corev1.TolerationOpExists}}
+			}
 		}
 	}
 }
