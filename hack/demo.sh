@@ -3,7 +3,7 @@
 # prints each command and its output. A second run uses the cluster of the first one if it still runs.
 #   GATEWAY=1   fail if no model can answer on this machine; 0: do not try
 #   MODEL=FILE  serve a GGUF file; implies GATEWAY=1
-#   ENGINE=vllm let the real vLLM answer instead of llama.cpp, and leave out the tour; implies GATEWAY=1
+#   ENGINE=vllm let the real vLLM answer instead of llama.cpp, and show prefill and decode instead of the tour; implies GATEWAY=1
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source hack/demo/lib.sh
@@ -44,7 +44,7 @@ tour() {
 }
 
 if [[ $serving == true ]]; then source hack/demo/answer.sh; fi
-if [[ ${ENGINE:-} != vllm ]]; then tour; fi
+if [[ ${ENGINE:-} == vllm ]]; then source hack/demo/prefill-decode.sh; else tour; fi
 
 title "Done"
 if [[ $serving == false ]]; then say "Left out: a model that answers requests; $obstacle."; fi

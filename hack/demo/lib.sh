@@ -38,12 +38,12 @@ fail() {
 }
 
 # Waits until the data planes at the address $2 have servers for the host $1, and its model $3 if there is one.
-# Connections go to each of them in turn.
+# Connections go to each of them in turn. $4 is a path to ask instead of /health.
 served() {
   local answers=0 deadline=$((SECONDS + 60))
   while ((answers < 4)); do
     ((SECONDS < deadline)) || fail "the Gateway at $2 does not serve $1 after 60s"
-    if curl -sf -m 5 -o /dev/null -H "Host: $1" "http://$2/health${3:+?model=$3}"; then answers=$((answers + 1)); else answers=0 && sleep 0.2; fi
+    if curl -sf -m 5 -o /dev/null -H "Host: $1" "http://$2${4:-/health}${3:+?model=$3}"; then answers=$((answers + 1)); else answers=0 && sleep 0.2; fi
   done
 }
 
