@@ -33,6 +33,7 @@ tour() {
     say "A tour of the features follows."
     source hack/demo/models.sh
     source hack/demo/keys.sh
+    if [[ -x bin/llama-server ]]; then source hack/demo/load.sh; else say "Left out: a full model, since the stand-in answers at once."; fi
   fi
   source hack/demo/gang.sh
   source hack/demo/vllmservice.sh

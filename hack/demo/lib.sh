@@ -37,14 +37,20 @@ fail() {
   exit 1
 }
 
-# Waits until the data planes at the address $2 have servers for the host $1, and its model $3 if there is one.
-# Connections go to each of them in turn. $4 is a path to ask instead of /health.
-served() {
+# Waits until the output of the request $3 contains $2 in all data planes, or fails with the message $1. Connections go to
+# each of them in turn.
+in_a_row() {
   local answers=0 deadline=$((SECONDS + 60))
   while ((answers < 4)); do
-    ((SECONDS < deadline)) || fail "the Gateway at $2 does not serve $1 after 60s"
-    if curl -sf -m 5 -o /dev/null -H "Host: $1" "http://$2${4:-/health}${3:+?model=$3}"; then answers=$((answers + 1)); else answers=0 && sleep 0.2; fi
+    ((SECONDS < deadline)) || fail "$1 after 60s"
+    if [[ $(eval "$3") == *"$2"* ]]; then answers=$((answers + 1)); else answers=0 && sleep 0.2; fi
   done
+}
+
+# Waits until the data planes at the address $2 have servers for the host $1, and its model $3 if there is one.
+# $4 is a path to ask instead of /health.
+served() {
+  in_a_row "the Gateway at $2 does not serve $1" 200 "curl -s -m 5 -o /dev/null -w '%{http_code}' -H 'Host: $1' 'http://$2${4:-/health}${3:+?model=$3}'"
 }
 
 # Starts bin/gateway-node, which runs the model servers and the Gateway until the cluster is stopped. If it cannot run,
