@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"net/http"
@@ -18,6 +19,8 @@ import (
 // has come there. What would crash a scheduler or wait for its timeout fails the test.
 type bootstrap struct {
 	t *testing.T
+	// current says that it reads the room of every operation. Before, it dropped those of messages and responses.
+	current bool
 	// afterMeeting runs on prefill, when decode can already answer. It can be nil.
 	afterMeeting func(c *roleCall)
 
@@ -44,11 +47,12 @@ func (s *bootstrap) unfinished() string {
 
 func (s *bootstrap) serve(w http.ResponseWriter, c *roleCall) {
 	const noRoom = `{"object":"error","message":"Invalid request: Disaggregated request received without bootstrap room id.","code":400}`
+	drops := !s.current && (c.request.URL.Path == "/v1/messages" || c.request.URL.Path == "/v1/responses")
 	switch {
 	case strings.HasSuffix(c.request.URL.Path, "tokenize"):
 		_, _ = io.WriteString(w, "{}")
 		return
-	case !c.get("bootstrap_room").Exists():
+	case drops, !c.get("bootstrap_room").Exists():
 		answerWith(http.StatusBadRequest, noRoom)(w, c.request)
 		return
 	case c.get("stream").Bool():
@@ -73,16 +77,22 @@ func sequences(c *roleCall) (n int) {
 	if prompt := c.get("[prompt,text].0"); !strings.Contains(c.request.URL.Path, "chat") && prompt.IsArray() && prompt.Get("0").Type != gjson.Number {
 		n = len(prompt.Array())
 	}
-	if choices := int(c.get("n").Int()); choices > 1 && strings.HasSuffix(c.request.URL.Path, "completions") {
-		n = max(n, 1) * choices
-	}
 	return n
+}
+
+// hasChoices reports whether SGLang copies a sequence, and its room with it.
+func hasChoices(c *roleCall) bool {
+	at := map[string]string{"/v1/responses": "none", "/v1/generate": "[sampling_params.n,sampling_params.0.n].0"}[c.request.URL.Path]
+	return c.get(cmp.Or(at, "n")).Int() > 1
 }
 
 func (s *bootstrap) enter(c *roleCall) (rooms []*room) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.open++
+	if s.open++; hasChoices(c) {
+		s.t.Errorf("%s uses one room for all choices of %s", c.server, c.body)
+		return nil
+	}
 	members := c.get("[bootstrap_host,bootstrap_port,bootstrap_room]").Array()
 	for _, m := range members {
 		if n := sequences(c); len(members) != 3 || m.IsArray() != (n > 0) || len(m.Array()) != max(n, 1) {
@@ -120,9 +130,11 @@ func (s *bootstrap) leave() {
 }
 
 func TestSGLangMeetsForEachOperation(t *testing.T) {
-	b := newRoles(t, newBootstrap(t), "pa1 da1 pb1 db1")
+	engine := newBootstrap(t)
+	engine.current = true
+	b := newRoles(t, engine, "pa1 da1 pb1 db1")
 	requests := []string{
-		`completions {"prompt":["one"]`, `completions {"prompt":[[1],[2]],"n":3`, `chat/completions {"messages":[],"n":2`,
+		`completions {"prompt":["one"]`, `completions {"prompt":[[1],[2]],"n":1`, `generate {"text":"a","sampling_params":{"n":1}`,
 		`chat/completions {"messages":[],"prompt":["a","b"]`, `responses {"input":"a","n":2`, `generate {"text":["a","b"]`, `invocations {"messages":[]`,
 	}
 	for path, start := range pairedOperations {
@@ -148,15 +160,40 @@ func TestSGLangMeetsForEachOperation(t *testing.T) {
 func TestRequestsThatSGLangCannotServe(t *testing.T) {
 	b := newRoles(t, newBootstrap(t), "da1 pb1")
 	for request, want := range map[string]string{
-		"chat/completions " + pairedChat:                     `503 .*no_server.*both a prefill and a decode`,
-		"chat/completions " + pairedChatWith(`"n":1000000`):  `400 .*too_many_answers`,
-		`responses {"input":"a","previous_response_id":"r"}`: `400 .*previous_response_not_found`,
-		"tokenize " + pairedChat:                             `200`,
+		"chat/completions " + pairedChat:                                 `503 .*no_server.*both a prefill and a decode`,
+		`completions {"prompt":[` + strings.Repeat(`"",`, 4096) + `""]}`: `400 .*too_many_prompts`,
+		`responses {"input":"a","previous_response_id":"r"}`:             `400 .*previous_response_not_found`,
+		"tokenize " + pairedChat:                                         `200`,
 	} {
 		b.expectAnswers(t, map[string]string{"POST /v1/" + request: "^" + want}, "Content-Type: application/json")
 	}
 	b.take("d")
 	b.expectOutcome("no_prefill", 1)
+}
+
+func TestSGLangGetsNoRequestForSeveralChoices(t *testing.T) {
+	b := newRoles(t, newBootstrap(t), "pa1 da1")
+	for _, request := range []string{
+		"chat/completions " + pairedChatWith(`"n":2`), "invocations " + pairedChatWith(`"n":"2"`), `completions {"prompt":["a","b"],"n":2.0}`,
+		`generate {"text":"a","sampling_params":{"n":2}}`, `generate {"text":["a"],"sampling_params":[{"n":2}]}`,
+		`generate {"text":"a","sampling_params":{"n":1,"\u006e":2}}`,
+	} {
+		b.expectAnswers(t, map[string]string{"POST /v1/" + request: "^400 .*n is above 1"}, "Content-Type: application/json")
+	}
+	b.take("")
+}
+
+func TestAnOperationWhoseRoomSGLangDropsHarmsNoOther(t *testing.T) {
+	b := newRoles(t, newBootstrap(t), "pa1 pa2 da1 da2")
+	for range 4 {
+		for _, path := range []string{"messages", "responses"} {
+			if answer := b.post(http.StatusBadRequest, path, pairedOperations[path]+"}"); !strings.Contains(answer, "without bootstrap room") {
+				t.Errorf("the client got %s in place of the reason", answer)
+			}
+		}
+	}
+	b.expectEjected(t, 0)
+	b.post(http.StatusOK, "chat/completions", pairedChat)
 }
 
 func TestAFailedCallToSGLangEndsTheOther(t *testing.T) {

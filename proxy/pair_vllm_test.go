@@ -162,7 +162,7 @@ func TestNoServerOfAPairGetsTheTransferParamsOfAClient(t *testing.T) {
 	for engine, want := range map[roleEngine]string{newNIXL(t): "pddd", newBootstrap(t): "ppddd"} {
 		b := newRoles(t, engine, "pa1 da1")
 		b.post(http.StatusOK, "chat/completions", pairedChatWith(foreign))
-		b.post(http.StatusOK, "chat/completions", zip(pairedChatWith(foreign+`,"n":2`)), "Content-Encoding: gzip")
+		b.post(http.StatusOK, "chat/completions", zip(pairedChatWith(foreign+`,"best_of":2`)), "Content-Encoding: gzip")
 		b.post(http.StatusOK, "tokenize", pairedChatWith(foreign))
 		b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(foreign+`,"temperature":NaN`))
 		for _, c := range b.take(want) {

@@ -11,6 +11,8 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
@@ -41,8 +43,8 @@ type Operation struct {
 	Limits []Place
 	// Batch has the members that can be a list of prompts, each with its own answer. The first that is present counts.
 	Batch []payload.Member
-	// Choices says that the member n asks for several answers to each prompt.
-	Choices bool
+	// Choices is the place of the number of answers to each prompt, or nil.
+	Choices *Place
 	// HandsOver says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
 	HandsOver bool
 	// UsageOnRequest says that a stream has the usage only if stream_options asks for it.
@@ -75,14 +77,15 @@ type Place struct {
 var (
 	conversation = []payload.Member{payload.Messages, payload.Input, payload.Prompt}
 	// llama.cpp reads all three on each of its paths.
-	limits = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
+	limits  = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
+	choices = &Place{Member: payload.N}
 
 	chat = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: true, HandsOver: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
 		UsageOnRequest: true, AtProviders: true,
 	}
 	completion = Operation{
-		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: true, HandsOver: true,
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
 		UsageOnRequest: true, AtProviders: true, Batch: []payload.Member{payload.Prompt},
 	}
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
@@ -90,6 +93,7 @@ var (
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.Text, payload.InputIDs, payload.Inputs, payload.Prompt},
 		Limits:       []Place{{payload.SamplingParams, "max_new_tokens"}, {payload.Parameters, "max_new_tokens"}, {Member: payload.MaxTokens}},
 		Batch:        []payload.Member{payload.Text, payload.InputIDs},
+		Choices:      &Place{payload.SamplingParams, "n"},
 		bareRefusals: true,
 	}
 	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
@@ -116,7 +120,7 @@ var operations = []struct {
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
-	{"invocations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, UsageOnRequest: true}},
+	{"invocations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, UsageOnRequest: true}},
 	{"completion infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
 	{"generate generate_stream", generation},
 	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true}},
@@ -215,14 +219,25 @@ func isRoot(prefix string) bool {
 // Known reports whether the path is one of an engine or a provider.
 func (o *Operation) Known() bool { return o.Name != "" }
 
-// Answers returns how many answers a request asks for, and whether an engine takes it for a batch, which can have only one.
-func (o *Operation) Answers(p *payload.Request) (answers int64, batch bool) {
-	var prompts, choices int64
+// Prompts returns the size of a batch, which can be 1, or 0 for a request that is none.
+func (o *Operation) Prompts(p *payload.Request) int64 {
 	if i := slices.IndexFunc(o.Batch, p.Has); i >= 0 {
-		prompts = p.Batch(o.Batch[i])
+		return p.Batch(o.Batch[i])
 	}
-	if o.Choices {
-		choices, _ = p.Int(payload.N)
+	return 0
+}
+
+// HasChoices reports whether a request asks for several answers to a prompt.
+func (o *Operation) HasChoices(p *payload.Request) bool {
+	if o.Choices == nil {
+		return false
 	}
-	return max(1, prompts) * max(1, choices), prompts > 0 || choices > 1
+	if o.Choices.Inner == "" {
+		n, _ := p.Int(o.Choices.Member)
+		return n > 1
+	}
+	// A batch can have a list of these objects.
+	return slices.ContainsFunc(gjson.ParseBytes(p.Raw(o.Choices.Member)).Array(), func(object gjson.Result) bool {
+		return payload.Inner(object, o.Choices.Inner).Float() > 1
+	})
 }

@@ -176,6 +176,16 @@ func (r *Request) Batch(m Member) (prompts int64) {
 	return prompts
 }
 
+// Inner returns a member of an object within a request. Of two with one name that is the last, as for the engines.
+func Inner(object gjson.Result, name string) (value gjson.Result) {
+	for key, v := range object.ForEach {
+		if key.Str == name {
+			value = v
+		}
+	}
+	return value
+}
+
 // Elements returns where in Raw the first objects of an array end, such as the messages of a chat.
 func (r *Request) Elements(m Member) []int { return r.elements[m] }
 

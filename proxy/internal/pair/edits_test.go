@@ -82,7 +82,7 @@ func FuzzEdits(f *testing.F) {
 			removed := append(slices.Collect(maps.Keys(own)), "stream", "stream_options", "min_tokens")
 			own["kv_transfer_params"] = params
 			expect(oneToken(&o, p, params, "salt"), own, removed...)
-			if answers, _ := o.Answers(p); answers <= maxRooms {
+			if o.Prompts(p) <= maxRooms {
 				rooms := bootstrapMembers(&o, p, Pair{PrefillAddress: "[::1]:80"})
 				expect(p.Replace(nil, rooms), map[string]string{"bootstrap_host": "", "bootstrap_port": "", "bootstrap_room": ""})
 			}

@@ -35,12 +35,15 @@ func (sgLang) decodesAlone() bool { return false }
 
 func (sgLang) plan(x *Request) (Outcome, error) {
 	o, p := &x.call.Operation, x.payload
-	switch answers, _ := o.Answers(p); {
+	switch prompts := o.Prompts(p); {
 	case o.Prompt == nil:
 		return Unsuited, nil
-	case answers > maxRooms:
-		return "", refuse("too_many_answers", fmt.Sprintf(
-			"n and the list of prompts ask for %d answers, and this model gives at most %d; send several requests", answers, maxRooms))
+	case o.HasChoices(p):
+		// Whatever rooms it gets, SGLang sends all choices to the first. They hang there, or crash both schedulers.
+		return "", refuse("unsupported_value", "n is above 1, but this model gives one answer to a prompt; send a request for each answer")
+	case prompts > maxRooms:
+		return "", refuse("too_many_prompts", fmt.Sprintf(
+			"the request has %d prompts, and this model takes at most %d; send several requests", prompts, maxRooms))
 	case o.Stores && p.Text(payload.PreviousResponseID) != "":
 		// After this code, some clients do so by themselves.
 		return "", refuse("previous_response_not_found",
@@ -99,7 +102,7 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	answer := response.Body
 	response.Body = &closer{answer, func() error {
 		if transferred.Load() {
-			cancelAfter(prefillCtx, orphanTime, cancelPrefill) // An abort could end the transfers of further choices.
+			cancelAfter(prefillCtx, orphanTime, cancelPrefill) // An abort could end the transfers of further prompts.
 		} else {
 			stopPrefill()
 		}
@@ -142,14 +145,14 @@ func bootstrapMembers(o *inference.Operation, p *payload.Request, to Pair) []byt
 	if strings.Contains(host, ":") {
 		host = "[" + host + "]" // SGLang appends the port.
 	}
-	answers, batch := o.Answers(p)
+	prompts := o.Prompts(p)
 	each := func(value func() string) string {
-		values := make([]string, answers)
+		if prompts == 0 {
+			return value()
+		}
+		values := make([]string, prompts)
 		for i := range values {
 			values[i] = value()
-		}
-		if !batch {
-			return values[0]
 		}
 		return "[" + strings.Join(values, ",") + "]"
 	}

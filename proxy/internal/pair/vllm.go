@@ -30,10 +30,9 @@ func (vLLM) decodesAlone() bool { return true }
 
 func (vLLM) plan(x *Request) (Outcome, error) {
 	o, p := &x.call.Operation, x.payload
-	answers, _ := o.Answers(p)
 	bestOf, _ := p.Int(payload.BestOf)
 	// The first of several sequences would free the blocks.
-	several := answers > 1 || bestOf > 1 || p.Bool(payload.UseBeamSearch) || p.Has(payload.PromptEmbeds)
+	several := o.Prompts(p) > 1 || o.HasChoices(p) || bestOf > 1 || p.Bool(payload.UseBeamSearch) || p.Has(payload.PromptEmbeds)
 	// Only the server that computes a prompt has its probabilities.
 	scoresPrompt := p.Has(payload.PromptLogprobs) || p.Bool(payload.Echo)
 	// Only decode has the earlier responses, and how much is cut from a prompt can depend on the limit for its answer.
