@@ -157,6 +157,30 @@ func TestRequestsThatGoToDecodeAlone(t *testing.T) {
 	b.take("pdpd")
 }
 
+func TestPromptsThatCanDifferGoToDecodeAlone(t *testing.T) {
+	b := newRoles(t, newNIXL(t), "pa1 da1")
+	withPart := func(part string) string {
+		return `{"messages":[{"content":[{"text":"a"},` + part + `],"role":"user"}]}`
+	}
+	for _, c := range []struct{ calls, path, body string }{
+		{"d", "chat/completions", pairedChatWith(`"chat_template":"{{ lipsum() }}"`)},
+		{"d", "chat/completions", pairedChatWith(`"chat_template_kwargs":{"chat_template":"{{ lipsum() }}"}`)},
+		{"pd", "chat/completions", pairedChatWith(`"chat_template":null,"chat_template_kwargs":{"enable_thinking":false}`)},
+		{"d", "chat/completions", withPart(`{"image_url":{"detail":"auto","url":"https://example.com/now.png"}}`)},
+		{"d", "chat/completions", withPart(`{"video_ur\u006c":{"\u0075rl" : "file:///now.mp4"}}`)},
+		{"d", "chat/completions", withPart(`{"image_url":{"url":"data:image/png;base64,AA"},"uuid":"mine"}`)},
+		{"pd", "chat/completions", withPart(`{"image_url":{"url":"data:image/png;base64,AA"},"uuid":null}`)},
+		{"d", "messages", withPart(`{"source":{"type":"url","url":"https://example.com/now.png"}}`)},
+		{"pd", "messages", withPart(`{"type":"tool_use","input":{"url":"https://example.com","uuid":"a"}}`)},
+		{"d", "responses", `{"input":[{"content":[{"image_url":"https://example.com/now.png"}]}]}`},
+		{"d", "responses", `{"input":"a","tools":[{"type":"function"},{"type":"function","type":"mcp"}]}`},
+		{"pd", "responses", `{"input":"a","tools":[{"type":"function","parameters":{"properties":{"image_url":{"type":"string"}}}}]}`},
+	} {
+		b.post(http.StatusOK, c.path, c.body)
+		b.take(c.calls)
+	}
+}
+
 func TestNoServerOfAPairGetsTheTransferParamsOfAClient(t *testing.T) {
 	const foreign = `"kv_transfer_params":{"remote_host":"elsewhere"},"bootstrap_h\u006fst":"elsewhere","vllm_xargs":{"kv_transfer_params":"elsewhere"}`
 	for engine, want := range map[roleEngine]string{newNIXL(t): "pddd", newBootstrap(t): "ppddd"} {
@@ -187,6 +211,7 @@ func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
 	}
 	for _, text := range []string{
 		"", "<html>", `{}`, `{"kv_transfer_params":null}`, `{"kv_transfer_params":{ }}`, `{"kv_transfer_params":"x"}`, `{"a":{` + params + `}}`, "{" + params,
+		`{"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[ ]}}`,
 		`{"kv_transfer_params":{"a":"\x"}}`, "{" + params + `,"a":` + strings.Repeat("[", 500_000), "{" + params + `,"a":"` + strings.Repeat("x", 5<<20) + `"}`,
 	} {
 		answers = append(answers, answerWith(http.StatusOK, text))

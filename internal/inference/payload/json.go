@@ -26,6 +26,9 @@ type scanner struct {
 	// start and elements describe the value of the current top-level member.
 	start    int
 	elements []int
+	// within is the key of the member whose value is being skipped.
+	within     []byte
+	linksMedia bool
 }
 
 func (r *Request) scanJSON() error {
@@ -40,6 +43,7 @@ func (r *Request) scanJSON() error {
 	if s.peek(); s.at < len(s.data) {
 		return s.unexpected()
 	}
+	r.LinksMedia = s.linksMedia
 	return nil
 }
 
@@ -121,7 +125,10 @@ func (s *scanner) member(depth int) error {
 	if s.peek(); depth == 1 {
 		s.start, s.elements = s.at, nil
 	}
-	if err := s.value(depth); err != nil || depth > 1 || len(key) > longestKey {
+	outer := s.within
+	s.within, s.linksMedia = key, s.linksMedia || isLink(outer, key, s.data[s.at:])
+	err := s.value(depth)
+	if s.within = outer; err != nil || depth > 1 || len(key) > longestKey {
 		return err
 	}
 	if bytes.IndexByte(key, '\\') < 0 {
@@ -134,6 +141,20 @@ func (s *scanner) member(depth int) error {
 	}
 	return s.request.record([]byte(name), Span{s.start, s.at}, s.elements)
 }
+
+// isLink reports whether a member within another one stands for media that are not in the body. rest begins with its value.
+func isLink(outer, key, rest []byte) bool {
+	mayBe := bytes.HasSuffix(key, []byte(`url"`)) || string(key) == `"uuid"` || bytes.IndexByte(key, '\\') >= 0
+	if !mayBe || outer == nil || !bytes.HasPrefix(rest, []byte(`"`)) {
+		return false
+	}
+	within, name := nameOf(outer), nameOf(key)
+	isURL := mediaURLs[name] || name == "url" && (mediaURLs[within] || within == "source")
+	return isURL && !bytes.HasPrefix(rest, []byte(`"data:`)) || name == "uuid" && within == "content"
+}
+
+// mediaURLs are the members of OpenAI's APIs that have a URL, or an object with one. Anthropic's have it in a source.
+var mediaURLs = map[string]bool{"image_url": true, "audio_url": true, "video_url": true}
 
 // text skips a string. It ends with the first quote after an even number of backslashes.
 func (s *scanner) text() bool {

@@ -68,6 +68,8 @@ const (
 	Truncation
 	TruncatePromptTokens
 	ToolChoice
+	ChatTemplate
+	ChatTemplateKwargs
 )
 
 var names = [...]string{
@@ -78,7 +80,8 @@ var names = [...]string{
 	Background: "background", Text: "text", InputIDs: "input_ids", Inputs: "inputs", SamplingParams: "sampling_params",
 	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id", Echo: "echo",
 	PromptLogprobs: "prompt_logprobs", PromptEmbeds: "prompt_embeds", UseBeamSearch: "use_beam_search", Truncation: "truncation",
-	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice",
+	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice", ChatTemplate: "chat_template",
+	ChatTemplateKwargs: "chat_template_kwargs",
 }
 
 func (m Member) String() string { return names[m] }
@@ -99,6 +102,8 @@ type Request struct {
 	Model string
 	// Ambiguous names a member that occurs twice or in another case. The last one in lower case counts, as for most servers.
 	Ambiguous string
+	// LinksMedia says that the server has to get an image, a sound or a video from a URL or from its cache.
+	LinksMedia bool
 	// Concat makes the Data of an edited copy. The default is slices.Concat.
 	Concat func(parts ...[]byte) []byte
 

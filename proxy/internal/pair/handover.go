@@ -95,7 +95,9 @@ func isJSON(data []byte) bool {
 // read takes what it needs from the answer of prefill.
 func (h *handOver) read(answer []byte) {
 	params := gjson.GetBytes(answer, "kv_transfer_params")
-	if params.IsObject() && strings.Contains(params.Raw, ":") {
+	blocks := params.Get("remote_block_ids")
+	noBlocks := blocks.IsArray() && !blocks.Get("0").Exists() // That would crash decode's engine.
+	if params.IsObject() && strings.Contains(params.Raw, ":") && !noBlocks {
 		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
 	}
 }

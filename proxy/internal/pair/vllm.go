@@ -35,10 +35,8 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	several := o.Prompts(p) > 1 || o.HasChoices(p) || bestOf > 1 || p.Bool(payload.UseBeamSearch) || p.Has(payload.PromptEmbeds)
 	// Only the server that computes a prompt has its probabilities.
 	scoresPrompt := p.Has(payload.PromptLogprobs) || p.Bool(payload.Echo)
-	// Only decode has the earlier responses, and how much is cut from a prompt can depend on the limit for its answer.
-	promptsDiffer := o.Stores && p.Text(payload.PreviousResponseID) != "" || p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
 	switch {
-	case !o.HandsOver, several, scoresPrompt, promptsDiffer, forcesTool(p), x.call.Background:
+	case !o.HandsOver, several, scoresPrompt, promptsCanDiffer(o, p), forcesTool(p), x.call.Background:
 		return Unsuited, nil
 	case promptSize(o, p) < x.Settings.MinPromptBytes:
 		return ShortPrompt, nil
@@ -46,11 +44,27 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	return "", nil
 }
 
+// promptsCanDiffer reports whether the two servers can make different tokens of one request. If decode has more blocks than were
+// handed over, its engine crashes. If it has others, the answer is wrong, and so is its cache for later requests.
+func promptsCanDiffer(o *inference.Operation, p *payload.Request) bool {
+	// How much is cut can depend on the limit for the answer.
+	truncates := p.Has(payload.TruncatePromptTokens) || p.Text(payload.Truncation) == "auto"
+	// A template can use the time and random numbers.
+	hasTemplate := p.Has(payload.ChatTemplate) || payload.Inner(gjson.ParseBytes(p.Raw(payload.ChatTemplateKwargs)), "chat_template").Exists()
+	// Only decode has the earlier responses. After a call of one of its own tools, it uses the hand-over again for a longer prompt.
+	continues := o.Stores && (p.Text(payload.PreviousResponseID) != "" || slices.ContainsFunc(gjson.ParseBytes(p.Raw(payload.Tools)).Array(), runsOnServer))
+	return truncates || hasTemplate || continues || p.LinksMedia
+}
+
+func runsOnServer(tool gjson.Result) bool {
+	return slices.Contains([]string{"mcp", "code_interpreter", "container", "web_search_preview"}, payload.Inner(tool, "type").Str)
+}
+
 // forcesTool reports whether the answer must be the call of a tool. Prefill would take its one token for that, and fail with the
 // blocks still kept.
 func forcesTool(p *payload.Request) bool {
 	choice := gjson.ParseBytes(p.Raw(payload.ToolChoice))
-	kind := cmp.Or(choice.Str, choice.Get("type").Str)
+	kind := cmp.Or(choice.Str, payload.Inner(choice, "type").Str)
 	return p.Has(payload.ToolChoice) && kind != "auto" && kind != "none"
 }
 
