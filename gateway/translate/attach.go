@@ -88,7 +88,7 @@ func (x *translation) detach(name RouteName) bool {
 		for _, of := range a.backends {
 			if g.backends[of]--; g.backends[of] == 0 {
 				delete(g.backends, of)
-				g.endpoints -= len(x.endpointsOfBackend(of).Addresses)
+				g.endpoints -= x.endpointsOfBackend(of).count()
 			}
 		}
 	}
@@ -262,7 +262,7 @@ func (x *translation) add(g *gateway, listeners []*listener, a *translatedRoute)
 		count := 0
 		for _, of := range a.backends {
 			if g.backends[of] == 0 {
-				count += len(x.endpointsOfBackend(of).Addresses)
+				count += x.endpointsOfBackend(of).count()
 			}
 		}
 		// After the first one, no younger one is accepted in its place.

@@ -165,7 +165,7 @@ func (g *gateway) serve(of backend, hosts int) {
 func (x *translation) countEndpoints(g *gateway) int {
 	g.endpoints = 0
 	for of := range g.backends {
-		g.endpoints += len(x.endpointsOfBackend(of).Addresses)
+		g.endpoints += x.endpointsOfBackend(of).count()
 	}
 	return g.endpoints
 }

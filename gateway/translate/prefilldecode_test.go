@@ -135,6 +135,17 @@ func TestPairsDuringARolloutByRole(t *testing.T) {
 	expectPairs("1-2", "3-4")
 }
 
+func TestPrefillServersCountTowardTheLimit(t *testing.T) {
+	r := readResources(t, "testdata/cluster.yaml", "testdata/prefill-and-decode.in.yaml")
+	// Two backends have both servers, and one has decode alone.
+	for limit, want := range map[int]int{5: 3, 4: 0} {
+		s := New(Options{ControllerName: controllerName, Limits: Limits{Endpoints: limit}}).Translate(r).Snapshots[splitGateway]
+		if len(s.Backends) != want {
+			t.Errorf("with a limit of %d, the Gateway has %d backends, want %d", limit, len(s.Backends), want)
+		}
+	}
+}
+
 func TestEnvoyGetsOnlyDecodeServers(t *testing.T) {
 	r := readResources(t, "testdata/cluster.yaml", "testdata/prefill-and-decode.in.yaml")
 	r.Parameters = map[types.NamespacedName]map[string]string{splitGateway: {"proxy": "envoy"}}

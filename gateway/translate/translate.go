@@ -291,6 +291,14 @@ type members struct {
 	roles *balancing.PrefillDecode
 }
 
+// count is for the limit of a Gateway.
+func (m members) count() int {
+	if m.roles != nil {
+		return max(len(m.Addresses), len(m.roles.Servers))
+	}
+	return len(m.Addresses)
+}
+
 func (x *translation) endpointsOfBackend(of backend) members {
 	return x.endpoints.get(x.index, of, func(b *builder) members {
 		result := members{Endpoints: b.endpoints(of)}
