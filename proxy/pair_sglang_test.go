@@ -226,7 +226,7 @@ func TestAStreamOfSGLangEndsWithTheFailureOfPrefill(t *testing.T) {
 	b := newRoles(t, newBootstrap(t), "pa1 da1 da2")
 	begun := make(chan struct{})
 	b.failFirst(balancing.Prefill, func(w http.ResponseWriter, r *http.Request) {
-		<-begun
+		b.await(begun)
 		answerWith(500, engineError)(w, r)
 	})
 	response := expectStatus(t, b.begin(t, "80", chatText(streamedChat)), http.StatusOK)
@@ -271,8 +271,8 @@ func TestAClientThatLeavesEndsBothCallsToSGLang(t *testing.T) {
 
 func TestTheAnswerOfSGLangsPrefillIsReadToItsEnd(t *testing.T) {
 	engine, answered := newBootstrap(t), make(chan struct{})
-	engine.afterMeeting = func(*roleCall) { <-answered }
 	b := newRoles(t, engine, "pa1 da1")
+	engine.afterMeeting = func(*roleCall) { b.await(answered) }
 	b.post(http.StatusOK, "chat/completions", pairedChat)
 	b.logged(t, http.StatusOK, "")
 	b.expectMetric(t, "gangway_proxy_role_open_requests", `role="prefill",route="all"} 1`)

@@ -180,9 +180,9 @@ func TestAMirrorCanBeAPair(t *testing.T) {
 func TestADataPlaneThatStopsEndsItsHandOvers(t *testing.T) {
 	engine := newNIXL(t)
 	b := newRoles(t, engine, "pa1 da1")
-	computed, closed := make(chan struct{}), make(chan string)
+	computed, closed := make(chan struct{}), make(chan string, 1)
 	b.intercept(func(http.ResponseWriter, *roleCall) bool {
-		<-computed
+		b.await(computed)
 		return false
 	})
 	client := b.begin(t, "80", chatText(pairedChat))
@@ -212,7 +212,7 @@ func TestPrefillKeepsTheSlotOfAClientThatHasLeft(t *testing.T) {
 	})
 	computed := make(chan struct{})
 	b.intercept(func(http.ResponseWriter, *roleCall) bool {
-		<-computed
+		b.await(computed)
 		return false
 	})
 	first := b.begin(t, "80", chatText(pairedChat))

@@ -19,8 +19,8 @@ import (
 // nixl is vLLM with its NixlConnector. What would crash an engine or give a wrong answer fails the test.
 type nixl struct {
 	t *testing.T
-	// current says that it has ids of its own, and frees the blocks of a request that it refuses. Otherwise it is 0.10.
-	current bool
+	// version is the minor one. 20 has ids of its own, and 21 also frees the blocks of a request that it refuses.
+	version int
 	// cached is the number of tokens that prefill finds.
 	cached int
 
@@ -28,7 +28,9 @@ type nixl struct {
 	held map[string]*roleCall
 }
 
-func newNIXL(t *testing.T) *nixl { return &nixl{t: t, cached: 64, held: map[string]*roleCall{}} }
+func newNIXL(t *testing.T) *nixl {
+	return &nixl{t: t, version: 10, cached: 64, held: map[string]*roleCall{}}
+}
 
 func (*nixl) protocol() string { return balancing.VLLM }
 
@@ -58,7 +60,7 @@ func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
 	case params.Exists() && c.request.Context().Err() != nil:
 		n.t.Errorf("%s has got an abort together with %s", c.server, c.body)
 	case invalid:
-		if n.current {
+		if n.version >= 21 {
 			delete(n.held, id)
 		}
 		answerWith(http.StatusBadRequest, clientError)(w, c.request)
@@ -81,8 +83,12 @@ func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
 }
 
 func (n *nixl) params(id string) string {
-	if n.current {
-		return fmt.Sprintf(`{"do_remote_prefill":true,"remote_request_id":%q,"remote_block_ids":[[7,8]]}`, id)
+	later := fmt.Sprintf(`{"do_remote_prefill":true,"remote_request_id":%q,"remote_block_ids":[[7,8]]`, id)
+	switch n.version {
+	case 20:
+		return later + "}"
+	case 21:
+		return later + `,"remote_num_tokens":100}`
 	}
 	return `{ "remote_port":5557.0, "do_remote_prefill":true, "remote_block_ids":[7,8] }`
 }
@@ -223,18 +229,19 @@ func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
 		}
 	}
 	b.expectOutcome("no_hand_over", len(answers))
+	b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 9") // All that are too long, or no JSON.
 	b.post(http.StatusOK, "chat/completions", pairedChat)
 	b.expectOutcome("transferred", 1)
 }
 
 func TestARefusedRequestStrandsNoBlocks(t *testing.T) {
-	for current, want := range map[bool]string{false: "pdd", true: "pd"} {
+	for version, want := range map[int]string{10: "pdd", 20: "pdd", 21: "pd"} {
 		engine := newNIXL(t)
-		engine.current = current
+		engine.version = version
 		b := newRoles(t, engine, "pa1 da1")
 		for _, members := range []string{`"max_tokens":5000`, `"max_tokens":5,"min_tokens":6`, `"stream_options":{}`} {
 			b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(members))
-			if calls := b.take(want); !current && calls[2].get("cache_salt").Str == "" {
+			if calls := b.take(want); len(calls) > 2 && calls[2].get("cache_salt").Str == "" {
 				t.Errorf("the blocks are read without a salt: %s", calls[2].body)
 			}
 		}
@@ -263,7 +270,7 @@ func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
 				}
 				if opens || call.Role == c.role {
 					close(arrived)
-					<-left
+					b.await(left)
 					select { // An abort would come within this time.
 					case <-call.request.Context().Done():
 					case <-time.After(200 * time.Millisecond):
@@ -272,7 +279,7 @@ func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
 				return false
 			})
 			client := b.begin(t, "80", chatText(c.request))
-			if <-arrived; c.role == "opening" {
+			if b.await(arrived); c.role == "opening" {
 				expectStatus(t, client, http.StatusOK)
 			}
 			if _ = client.Close(); c.role == balancing.Prefill {
@@ -284,6 +291,37 @@ func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
 			}
 			b.expectMetric(t, "gangway_proxy_role_open_requests", `role="decode",route="all"} 0`)
 		})
+	}
+}
+
+func TestEachFailureOfDecodeBeforeItsFirstTokenIsCounted(t *testing.T) {
+	crash := func(http.ResponseWriter, *http.Request) { panic(http.ErrAbortHandler) }
+	for name, failure := range map[string]http.HandlerFunc{"an error event": streaming(eventOf(engineError)), "a crash": crash} {
+		for when, opens := range map[string]bool{" after the opening": true, " after the client has left": false} {
+			t.Run(name+when, func(t *testing.T) {
+				engine, fail := newNIXL(t), make(chan struct{})
+				b := newRoles(t, engine, "pa1 da1 da2")
+				b.failFirst(balancing.Decode, func(w http.ResponseWriter, r *http.Request) {
+					if opens {
+						streaming(eventOf(`{"type":"response.created"}`))(w, r)
+					}
+					b.await(fail)
+					failure(w, r)
+				})
+				client := b.begin(t, "80", chatText(streamedChat))
+				if b.take("pd"); opens {
+					expectStatus(t, client, http.StatusOK)
+				} else {
+					_ = client.SetReadDeadline(time.Now().Add(time.Second))
+					_, _ = io.ReadAll(client)
+					_ = client.Close()
+					b.expectEjected(t, 1) // The data plane has noticed it.
+				}
+				close(fail)
+				b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 1")
+				engine.expire()
+			})
+		}
 	}
 }
 
@@ -353,7 +391,7 @@ func TestAFrozenPrefillServerIsAvoided(t *testing.T) {
 		b.intercept(func(_ http.ResponseWriter, c *roleCall) bool {
 			select {
 			case frozen <- c.server:
-				<-thawed
+				b.await(thawed)
 			default:
 			}
 			return false
@@ -403,9 +441,9 @@ func TestAPrefillServerIsDrainedWhenItsHandOverIsRead(t *testing.T) {
 	read, end := make(chan struct{}), make(chan struct{})
 	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
 		if c.Role == balancing.Decode {
-			<-read
+			b.await(read)
 			streaming(tokenEvent)(w, c.request)
-			<-end
+			b.await(end)
 		}
 		return false
 	})

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/tidwall/gjson"
@@ -113,6 +114,16 @@ func (b *roles) intercept(f func(w http.ResponseWriter, c *roleCall) bool) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.before = f
+}
+
+// await waits until a channel is closed. It lets a test that has failed end, which waits for its handlers.
+func (b *roles) await(c <-chan struct{}) {
+	select {
+	case <-c:
+	case <-b.t.Context().Done():
+	case <-time.After(waitLimit):
+		b.t.Error("a step of the test has not come")
+	}
 }
 
 // failFirst lets a handler answer the first call to a role.

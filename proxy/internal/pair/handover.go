@@ -66,6 +66,12 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 		return new(keep(response))
 	}
 	defer response.Body.Close()
+	readable := false
+	defer func() {
+		if !readable {
+			h.series.stranded.Inc()
+		}
+	}()
 	if response.ContentLength > maxAnswer {
 		return nil
 	}
@@ -78,7 +84,8 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	if answer.Load() != nil && answer.Err() != nil {
 		return &Result{Err: answer.Err(), Role: balancing.Prefill}
 	}
-	if data, complete := answer.Borrow(); complete && isJSON(data) {
+	data, complete := answer.Borrow()
+	if readable = complete && isJSON(data); readable {
 		h.read(data)
 	}
 	return nil
@@ -150,7 +157,7 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 			h.calls.run(h.release)
 			return response, err
 		}
-		if !failure.ByClient() && client.Err() == nil {
+		if !failure.ByClient() && ctx.Err() == nil {
 			h.series.stranded.Inc()
 		}
 		h.done()
@@ -159,7 +166,12 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 		return response, err
 	}
 	if sse.Is(response.Header) {
-		response.Body = closeLate(response.Body, over, wasRead, cancel)
+		response.Body = closeLate(response.Body, over, cancel, func(err error) {
+			if failed := call.Failure != nil || !errors.Is(err, io.EOF); failed && ctx.Err() == nil {
+				h.series.stranded.Inc()
+			}
+			wasRead()
+		})
 	} else {
 		wasRead()
 	}
@@ -181,10 +193,10 @@ func failureOf(call *engine.Call, r *http.Response, err error) *inference.Failur
 	return call.Failure
 }
 
-// mayReleaseItself reports whether a hand-over is that of a later vLLM. Its decode server can tell prefill when it
-// refuses a request, so the blocks can already belong to another one.
+// mayReleaseItself reports whether a hand-over is that of vLLM 0.21 or later, which has added this member. Its decode server
+// can tell prefill when it refuses a request, so the blocks can already belong to another one.
 func mayReleaseItself(params string) bool {
-	return gjson.Get(params, "remote_request_id").Exists()
+	return gjson.Get(params, "remote_num_tokens").Exists()
 }
 
 // cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.
@@ -208,14 +220,15 @@ func (h *handOver) cancelLate(client context.Context, streams bool, over <-chan 
 	})
 }
 
-// closeLate returns the body of a stream that is read up to its first token before it is closed.
-func closeLate(stream io.ReadCloser, over <-chan struct{}, wasRead func(), cancel context.CancelCauseFunc) io.ReadCloser {
+// closeLate returns the body of a stream that is read up to its first token before it is closed. If it ends without one, noToken
+// has to close over.
+func closeLate(stream io.ReadCloser, over <-chan struct{}, cancel context.CancelCauseFunc, noToken func(error)) io.ReadCloser {
 	return &closer{stream, func() error {
 		if !isClosed(over) {
 			defer time.AfterFunc(streamGrace, func() { cancel(&engine.Interruption{}) }).Stop()
 			for buffer := make([]byte, 512); !isClosed(over); {
-				if _, err := stream.Read(buffer); err != nil {
-					wasRead()
+				if _, err := stream.Read(buffer); err != nil && !isClosed(over) {
+					noToken(err)
 				}
 			}
 		}
