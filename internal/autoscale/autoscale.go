@@ -54,11 +54,10 @@ type Decision struct {
 	Piled int
 	// Peak is the highest number of requests in the last half minute.
 	Peak int
-	// AboveMax says that the load has needed more than Max within the Delay of the Policy.
+	// AboveMax says that the load has needed more than Max within the Delay.
 	AboveMax bool
-	// Falling says that the load needs clearly fewer replicas. They go when it has for Delay.
+	// Falling says that the load needs clearly fewer replicas.
 	Falling bool
-	Delay   time.Duration
 }
 
 // Memory is what Decide needs of earlier Observations. The zero value is that of a new leader. It does not know how calm the
@@ -68,8 +67,6 @@ type Memory struct {
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.
 	highs, lows, floors peaks
 	backlog             backlog
-	// removed is when replicas were last removed, and missed when a surge last came soon after that.
-	removed, missed time.Time
 }
 
 // Fresh returns the Memory for a target that has never been scaled. All requests that it has at first count.
@@ -80,35 +77,24 @@ const (
 	recently = 30 * time.Second
 	// maxGap is the longest time between two Observations in which the load counts as known.
 	maxGap = 15 * time.Second
-	// If a surge comes within soon Delays after a removal, the load comes in bursts. For the next cautiousFor Delays, a calm
-	// must last caution Delays.
-	soon, cautiousFor, caution = 2, 12, 3
 )
 
 // Decide returns the replicas to ask for, and the Memory for the next call. It does not change its arguments.
 func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	m = m.observe(p, o)
-	d := Decision{Peak: m.highs.within(o.Time, recently), Delay: p.Delay}
-	if o.Time.Sub(m.missed) < cautiousFor*p.Delay {
-		d.Delay *= caution
-	}
+	d := Decision{Peak: m.highs.within(o.Time, recently)}
 	rising := -m.lows.within(o.Time, recently)
 	if m.backlog.exists() {
 		rising = m.backlog.counted(o)
 		d.Piled = o.All() - rising
 	}
 
-	kept := max(p.replicasFor(m.highs.within(o.Time, d.Delay)), m.floors.within(o.Time, p.Delay))
+	kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
 	if d.Replicas = min(o.Replicas, kept); !o.NoRoom {
 		d.Replicas = max(d.Replicas, p.replicasFor(rising))
 	}
 	d.Replicas = min(max(d.Replicas, p.Min), p.Max)
 
-	if d.Replicas < o.Replicas {
-		m.removed = o.Time
-	} else if isSurge := d.Replicas > o.Replicas && m.backlog.exists(); isSurge && o.Time.Sub(m.removed) < soon*p.Delay {
-		m.missed = o.Time
-	}
 	d.AboveMax = d.Replicas == p.Max && p.replicasFor(m.highs.within(o.Time, p.Delay)) > p.Max
 	// The margin keeps a load at the edge between two numbers from changing the status again and again.
 	d.Falling = max(p.Min, p.replicasFor(d.Peak+d.Peak/4)) < d.Replicas
@@ -125,7 +111,7 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 	if !o.Complete || o.Replicas > m.last.Replicas {
 		floor = o.Replicas
 	}
-	m.highs = m.highs.add(o.Time, o.All(), max(caution*p.Delay, recently))
+	m.highs = m.highs.add(o.Time, o.All(), max(p.Delay, recently))
 	m.lows = m.lows.add(o.Time, -o.All(), recently)
 	m.floors = m.floors.add(o.Time, floor, p.Delay)
 	m.backlog, m.last = m.backlog.follow(p, m.last, o), o

@@ -118,15 +118,12 @@ func TestFloodOfShortRequestsCountsInFull(t *testing.T) {
 	expect(t, "after its second report", m.run(4*time.Second, demand.Requests{Open: 240, Finished: 300}), 10)
 }
 
-func TestReplicasStayBetweenBursts(t *testing.T) {
+func TestEachRemovalTakesOneDelay(t *testing.T) {
 	m := newModel(1)
-	var got []int
-	for range 4 {
+	for range 3 {
 		m.Serving = m.run(20*time.Second, open(96))
-		got = append(got, m.run(8*time.Minute, open(10)))
-	}
-	if got = append(got, m.run(8*time.Minute, open(10))); !slices.Equal(got, []int{2, 4, 4, 4, 2}) {
-		t.Errorf("replicas before each burst, and after a longer calm: %v", got)
+		expect(t, "just before the Delay", m.run(m.Delay-time.Second, open(10)), 4)
+		expect(t, "after it", m.run(5*time.Second, open(10)), 2)
 	}
 }
 

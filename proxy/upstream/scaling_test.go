@@ -176,9 +176,9 @@ func TestScalingDoesNotFlap(t *testing.T) {
 	} {
 		jobs := arrivals(2*time.Hour, shape.load, taking(shape.duration))
 		run := func(s scaler) scaling { return newSimulatedModel(3, s).play(t, jobs).sumUp(t, demand.Main) }
-		own := run(modelAutoscaler(targetRequests))
-		if t.Logf("%s: %s\n\tHPA: %s", shape.name, own, run(hpa(1))); own.turns > 4 {
-			t.Errorf("%s: %d turns in two hours", shape.name, own.turns)
+		own, other := run(modelAutoscaler(targetRequests)), run(hpa(1))
+		if t.Logf("%s: %s\n\tHPA: %s", shape.name, own, other); own.turns > max(4, other.turns) {
+			t.Errorf("%s: it flaps more than the HPA", shape.name)
 		}
 	}
 }

@@ -55,7 +55,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
 			p.serving, d.Replicas)
 	case d.Falling:
-		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", d.Delay)
+		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", spec.ScaleDownDelay)
 	default:
 		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", d.Replicas*int(spec.TargetRequests), spec.TargetRequests)
 	}
