@@ -67,6 +67,8 @@ type Memory struct {
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.
 	highs, lows, floors peaks
 	backlog             backlog
+	// reported is the time of the last Observation that was Complete.
+	reported time.Time
 }
 
 // Fresh returns the Memory for a target that has never been scaled. All requests that it has at first count.
@@ -75,13 +77,14 @@ func Fresh() Memory { return Memory{last: Observation{Complete: true}} }
 const (
 	// recently is how long a rise that could be chance must last.
 	recently = 30 * time.Second
-	// maxGap is the longest time between two Observations in which the load counts as known.
+	// maxGap is the longest time without a complete Observation in which the load counts as known.
 	maxGap = 15 * time.Second
 )
 
 // Decide returns the replicas to ask for, and the Memory for the next call. It does not change its arguments.
 func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	m = m.observe(p, o)
+	isComplete, o := o.Complete, m.last
 	d := Decision{Peak: m.highs.within(o.Time, recently)}
 	rising := -m.lows.within(o.Time, recently)
 	if m.backlog.exists() {
@@ -90,7 +93,10 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	}
 
 	kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
-	if d.Replicas = min(o.Replicas, kept); !o.NoRoom {
+	if d.Replicas = o.Replicas; isComplete {
+		d.Replicas = min(d.Replicas, kept)
+	}
+	if !o.NoRoom {
 		d.Replicas = max(d.Replicas, p.replicasFor(rising))
 	}
 	d.Replicas = min(max(d.Replicas, p.Min), p.Max)
@@ -105,6 +111,14 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 func (m Memory) observe(p Policy, o Observation) Memory {
 	if !m.last.Time.IsZero() && o.Time.Sub(m.last.Time) > maxGap {
 		m = Memory{}
+	}
+	if o.Complete {
+		m.reported = o.Time
+	} else if o.Time.Sub(m.reported) <= maxGap {
+		// A data plane starts or connects again. If that began a new Delay, a large Gateway might never let a model shrink.
+		if o.Complete = true; o.All() < m.last.All() {
+			o.Requests = m.last.Requests
+		}
 	}
 	// Replicas that are new to this Memory get a whole Delay to prove needless.
 	floor := (o.Replicas + 1) / 2

@@ -40,6 +40,11 @@ func (m *model) run(d time.Duration, r demand.Requests) int {
 
 func open(n int) demand.Requests { return demand.Requests{Open: n} }
 
+// overload returns the requests of 2 replicas that run 32 each, for 10 s.
+func overload(requests int) demand.Requests {
+	return demand.Requests{Open: min(64, requests), Waiting: max(0, requests-64), Finished: 6.4}
+}
+
 func expect(t *testing.T, what string, got, want int) {
 	t.Helper()
 	if got != want {
@@ -75,11 +80,8 @@ func TestBatchJob(t *testing.T) {
 func TestRequestsThatPileUpAddNoReplicas(t *testing.T) {
 	m := newModel(2)
 	m.run(time.Minute, demand.Requests{Open: 48, Finished: 4.8})
-	at := func(requests int) demand.Requests {
-		return demand.Requests{Open: min(64, requests), Waiting: max(0, requests-64), Finished: 6.4}
-	}
 	for second := 1; second <= 300; second++ {
-		if got := m.run(time.Second, at(48+128*second/10)); second == 10 {
+		if got := m.run(time.Second, overload(48+128*second/10)); second == 10 {
 			expect(t, "after 10 s", got, 8)
 		}
 	}
@@ -162,6 +164,41 @@ func TestOnlyAKnownCalmRemovesReplicas(t *testing.T) {
 	}
 }
 
+func TestShortGapsInReportsOnlyPutOffARemoval(t *testing.T) {
+	m := newModel(8)
+	for range 10 {
+		m.Complete = true
+		m.run(21*time.Second, open(10))
+		m.Complete = false
+		expect(t, "in a gap", m.run(10*time.Second, open(0)), 8)
+	}
+	m.Complete = true
+	expect(t, "after the Delay", m.run(time.Second, open(10)), 4)
+}
+
+func TestPileCountsOnceWhateverFails(t *testing.T) {
+	for name, fail := range map[string]func(m *model, second int){
+		"new leader": func(m *model, second int) {
+			if second == 100 {
+				m.memory = Memory{}
+			}
+		},
+		"short gaps": func(m *model, second int) { m.Complete = second%60 < 57 },
+		"long gap":   func(m *model, second int) { m.Complete = second < 100 || second > 160 },
+	} {
+		m := newModel(2)
+		m.run(time.Minute, demand.Requests{Open: 48, Finished: 4.8})
+		for second := 1; second <= 300; second++ {
+			r := overload(48 + 128*second/10)
+			if fail(m, second); !m.Complete {
+				r = demand.Requests{Open: r.Open / 2, Waiting: r.Waiting / 2, Finished: r.Finished / 2}
+			}
+			m.run(time.Second, r)
+		}
+		expect(t, name, m.Replicas, 12)
+	}
+}
+
 func TestMissingReportStillAllowsGrowth(t *testing.T) {
 	m := newModel(1)
 	m.Complete = false
@@ -182,17 +219,25 @@ func TestRandomLoadsKeepTheRules(t *testing.T) {
 		m := newModel(1 + random.IntN(20))
 		m.Max, m.Delay = 20, time.Minute
 		var needs, sizes []int
+		gap := 0
 		for second := range 1000 {
 			if random.IntN(40) == 0 {
 				m.Requests = demand.Requests{Open: random.IntN(1 << random.IntN(10)), Waiting: random.IntN(2), Finished: random.Float64() * 9}
 				m.Complete, m.NoRoom, m.Serving = random.IntN(5) > 0, random.IntN(5) == 0, random.IntN(m.Replicas+1)
 			}
 			before, need := m.Replicas, m.replicasFor(m.All())
-			if needs, sizes = append(needs, need), append(sizes, before); !m.Complete {
+			needs, sizes = append(needs, need), append(sizes, before)
+			if gap++; m.Complete {
+				gap = 0
+			} else if gap > int(maxGap.Seconds()) {
 				needs[second] = before
+			} else {
+				need = slices.Max(needs[max(0, second-gap):])
 			}
 			got, calm := m.run(time.Second, m.Requests), max(0, second-60)
-			if got > before && (m.NoRoom || got > need) || got < before && (got < slices.Max(needs[calm:]) || 2*got < slices.Max(sizes[calm:])) {
+			mayAdd := !m.NoRoom && got <= need
+			mayRemove := m.Complete && got >= slices.Max(needs[calm:]) && 2*got >= slices.Max(sizes[calm:])
+			if got > before && !mayAdd || got < before && !mayRemove {
 				t.Fatalf("second %d: from %d to %d replicas with %+v", second, before, got, m.Observation)
 			}
 		}

@@ -47,7 +47,7 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	case o.All() <= served, isNew && o.All() <= served+chance(served):
 		return backlog{}
 	case !last.Complete && (isNew || o.Complete):
-		return begin(asked) // These requests may have piled up unseen.
+		return begin(served) // These requests may have piled up unseen.
 	case isNew:
 		if b = begin(o.All()); !last.Time.IsZero() {
 			b.settles = o.Time.Add(settling)
