@@ -88,7 +88,7 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	d := Decision{Peak: m.highs.within(o.Time, recently)}
 	rising := -m.lows.within(o.Time, recently)
 	if m.backlog.exists() {
-		rising = m.backlog.counted(o)
+		rising = m.backlog.counted(o, rising)
 		d.Piled = o.All() - rising
 	}
 

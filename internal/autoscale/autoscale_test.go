@@ -139,6 +139,39 @@ func TestBacklogThatStaysIsLoad(t *testing.T) {
 	expect(t, "in the end", m.Replicas, 10)
 }
 
+// As in a rollout, or with a replica that crashes.
+func TestGrowsWhileAReplicaNeverServes(t *testing.T) {
+	start := func() *model {
+		m := newModel(3)
+		m.Serving = 2
+		expect(t, "before the surge", m.run(10*time.Minute, overload(72)), 3)
+		return m
+	}
+	m := start()
+	for second := 1; second <= 30; second++ {
+		m.run(time.Second, overload(72+128*second/10))
+	}
+	expect(t, "30 s after a step to the rate for 8", m.Replicas, 11)
+
+	m = start()
+	for range 25 {
+		m.Serving = m.run(time.Minute, demand.Requests{Open: 64, Waiting: 176, Finished: 600}) - 1
+	}
+	expect(t, "with 240 clients of short requests", m.Replicas, 10)
+}
+
+func TestStuckBacklogCountsItsGrowthOnce(t *testing.T) {
+	m := newModel(2)
+	m.run(time.Minute, overload(48))
+	m.NoRoom = true
+	m.run(20*time.Second, overload(80))
+	m.NoRoom = false
+	for second := 1; second <= 300; second++ {
+		m.run(time.Second, overload(80+second))
+	}
+	expect(t, "for one request a second too many", m.Replicas, 4)
+}
+
 func TestWakingModelDoesNotGrowToItsMaximum(t *testing.T) {
 	m := newModel(1)
 	m.Serving = 0

@@ -12,6 +12,8 @@ const (
 	settling = 4 * time.Second
 	// assumedDuration is the time in seconds that a request takes as long as no server has shown it.
 	assumedDuration = 10.0
+	// maxLoading is how long a backlog may wait for replicas. In a rollout, or with one that crashes, some never serve.
+	maxLoading = 15 * time.Minute
 	// A backlog is stuck if it has not shrunk for a third of its age although all replicas serve, within these limits.
 	minPatience, maxPatience = 10 * time.Second, 2 * time.Minute
 )
@@ -21,6 +23,8 @@ type backlog struct {
 	began, settles time.Time
 	// first were the requests at that time, and trusted those of them that count. What has come since then is growth.
 	first, trusted int
+	// least is the number that counts in any case.
+	least int
 	// served is the time in seconds for which some replica has served, and busy that of all requests at the servers.
 	served, busy float64
 	finished     float64
@@ -42,7 +46,8 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	begin := func(trusted int) backlog {
 		return backlog{began: o.Time, first: o.All(), trusted: trusted, lowest: o.All(), progressed: o.Time}
 	}
-	asked, served, isNew := o.Replicas*p.Target, o.Serving*p.Target, !b.exists()
+	served, age, isNew := o.Serving*p.Target, o.Time.Sub(b.began), !b.exists()
+	isLoading := o.Serving < o.Replicas && age < maxLoading
 	switch {
 	case o.All() <= served, isNew && o.All() <= served+chance(served):
 		return backlog{}
@@ -55,11 +60,13 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 		return b
 	case !o.Time.After(b.settles) && o.All() == last.All() && o.All() > b.first:
 		b.first, b.trusted = o.All(), o.All() // They have come at once, but not in one report.
-	case o.Serving < o.Replicas || o.All() < b.lowest:
+	case isLoading || o.All() < b.lowest:
 		b.lowest, b.progressed = o.All(), o.Time
-	case o.Time.Sub(b.progressed) >= min(max(o.Time.Sub(b.began)/3, minPatience), maxPatience):
+	case o.Time.Sub(b.progressed) >= min(max(age/3, minPatience), maxPatience):
 		// The estimate was too low, or clients send their next request when the last has ended. Either way it is load.
-		return begin(max(2*asked, b.counted(o)))
+		next := begin(max(served, b.counted(o, o.All())))
+		next.least = 2 * o.Replicas * p.Target
+		return next
 	}
 	if o.Serving > 0 {
 		// Open requests can wait in the engines: all of a backlog without a queue in the Gateway, and first calls even with one.
@@ -74,8 +81,8 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 	return b
 }
 
-// counted returns the requests that may add replicas.
-func (b backlog) counted(o Observation) int {
+// counted returns the requests that may add replicas. low is their lowest number in the last half minute.
+func (b backlog) counted(o Observation, low int) int {
 	if isWorkedOff := o.All() < b.first*4/5; isWorkedOff || o.Time.Before(b.settles) {
 		return 0
 	}
@@ -84,9 +91,14 @@ func (b backlog) counted(o Observation) int {
 	if b.finished > 0 {
 		duration = min(duration, b.busy/b.finished)
 	}
-	growth := float64(max(0, o.All()-b.first))
-	if age := o.Time.Sub(b.began).Seconds(); age > reserve*duration {
-		growth *= reserve * duration / age
+	part := func(growth int, in time.Duration) int {
+		return int(float64(max(0, growth)) * reserve * duration / max(reserve*duration, in.Seconds()))
 	}
-	return min(o.All(), b.trusted+int(growth))
+	age := o.Time.Sub(b.began)
+	growth := part(o.All()-b.first, age)
+	if age > recently {
+		// The mean over an old backlog would hide a second surge.
+		growth = max(growth, part(o.All()-low-chance(low), recently))
+	}
+	return min(o.All(), max(b.least, b.trusted+growth))
 }
