@@ -197,6 +197,9 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 		t.Errorf("a steady load has changed the status to %+v", now.Status)
 	}
 
+	b.load(90, 0, "")
+	b.expect("a", 10, 4, "Scaled: more than 40 requests have piled up")
+
 	b.load(0, 0, "")
 	b.expect("a", 50, 4, "ScaleDownDelayed")
 	b.elect()

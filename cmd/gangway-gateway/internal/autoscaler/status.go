@@ -37,7 +37,9 @@ func failing(reason, format string, args ...any) *state {
 
 // state returns the first of the things that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
-	switch d := p.decision; {
+	d := p.decision
+	enough := d.Replicas * int(spec.TargetRequests)
+	switch {
 	case p.inactive != nil:
 		return p.inactive
 	case p.rejection != nil:
@@ -54,10 +56,12 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case p.serving < d.Replicas:
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
 			p.serving, d.Replicas)
+	case d.Piled > 0 && p.seen.All() > enough:
+		return following(gangwayv1alpha1.ReasonScaled, "more than %d requests have piled up; replicas are added unless they are worked off", enough)
 	case d.Falling:
 		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", spec.ScaleDownDelay)
 	default:
-		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", d.Replicas*int(spec.TargetRequests), spec.TargetRequests)
+		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", enough, spec.TargetRequests)
 	}
 }
 
