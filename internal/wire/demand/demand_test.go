@@ -54,7 +54,7 @@ func TestSharesLeaveNoSlotEmptyAndOverfillLittle(t *testing.T) {
 }
 
 func TestSmootherFollowsSteps(t *testing.T) {
-	for _, tc := range []struct{ from, to, samples int }{{24, 96, 1}, {96, 24, 1}, {0, 8, 1}, {2, 8, 2}, {24, 30, 6}, {4, 0, 3}, {1, 0, 16}} {
+	for _, tc := range []struct{ from, to, samples int }{{24, 96, 1}, {96, 24, 1}, {0, 8, 1}, {2, 8, 2}, {24, 30, 6}, {4, 0, 3}, {1, 0, 15}, {96, 97, 15}, {100, 96, 15}} {
 		var s Smoother
 		for range 60 {
 			s.Add(Sample{Open: float64(tc.from)})

@@ -5,6 +5,8 @@ import "math"
 const (
 	// patience is how many Intervals a level waits for a difference that is as large as the noise.
 	patience = 4
+	// constantSamples is how many samples with the same whole number make it exact.
+	constantSamples = 15
 	// rateSamples is about how many samples the rate of finished requests remembers.
 	rateSamples = 10
 )
@@ -36,11 +38,14 @@ func (s *Smoother) Add(sample Sample) Requests {
 }
 
 // level adds up how far its samples are beyond a tolerance, and follows them when that sum is more than chance explains (a
-// CUSUM test). So it follows a step from 24 to 96 with the first sample, and one from 24 to 30 with the sixth.
+// CUSUM test). So it follows a step from 24 to 96 with the first sample, and one from 24 to 30 with the sixth. A number
+// that stays constant is no chance, so it follows that however small the difference is.
 type level struct {
 	value int
 	// above and below are the sums for both directions.
 	above, below float64
+	// same is the number of samples in a row that were close to the whole number constant.
+	constant, same int
 }
 
 // tolerance is how far the truth can stay from the value of a level.
@@ -49,9 +54,12 @@ func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 func (s *level) add(sample float64) int {
 	difference, slack := sample-float64(s.value), tolerance(s.value)
 	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
+	if s.same++; math.Abs(sample-float64(s.constant)) > 0.1 {
+		s.constant, s.same = int(math.Round(sample)), 1
+	}
 	// The number of requests of independent clients varies by its square root.
-	if noise := math.Sqrt(float64(max(1, s.value))); max(s.above, s.below) >= patience*noise {
-		*s = level{value: int(math.Round(sample))}
+	if noise := math.Sqrt(float64(max(1, s.value))); max(s.above, s.below) >= patience*noise || s.same >= constantSamples {
+		s.value, s.above, s.below = int(math.Round(sample)), 0, 0
 	}
 	return s.value
 }
