@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs or upgrades Gangway in the cluster of the current kubeconfig: hack/install.sh HELM
-# Optional variables: NAMESPACE; IMAGE, such as registry.example/gangway:v1; VALUES, a file with values of the chart;
+# Optional variables: NAMESPACE; IMAGE, such as registry.example/gangway:v1; VALUES, a file with values of the chart, or -;
 # TIMEOUT for the Pods to be ready, 5m by default.
 set -euo pipefail
 helm=$1
@@ -41,6 +41,7 @@ if ! error=$("$helm" upgrade gangway "$hack/../charts/gangway" --install --names
 fi
 
 PATH=$PATH:$hack/../bin/assets
+"$hack/neighbours.sh" "$namespace"
 pods=(pods "--namespace=$namespace" "--selector=app.kubernetes.io/name=gangway,app.kubernetes.io/component=manager")
 # The Pods of the previous version answer on open connections until they end. One on a lost node never ends.
 for pod in $(kubectl get "${pods[@]}" --output='jsonpath={.items[?(@.metadata.deletionTimestamp)].metadata.name}'); do
