@@ -32,6 +32,9 @@ import (
 // not see them could delete the PodGroup of new Pods or mix revisions in a group, so a pass waits
 // until the cache shows them. A restart loses nothing: the cache of a new manager starts with the
 // current state of the API server.
+//
+// It compares resourceVersions. Unlike a count of expected events, they cannot be wrong, and unlike
+// live lists, they cost the API server nothing.
 type ownWrites struct {
 	mu sync.Mutex
 	of map[types.NamespacedName]*pendingWrites

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 var (
@@ -109,5 +111,29 @@ func TestAllPagesAreListed(t *testing.T) {
 				}
 			}
 		}
+	}
+}
+
+// The table of the README has the groups of the website's navigation, with the same pages in the same order.
+func TestReadmeHasTheGroupsOfTheWebsite(t *testing.T) {
+	groups := func(file, prefix string, group *regexp.Regexp) []string {
+		text, err := os.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var all []string
+		for _, match := range group.FindAllStringSubmatch(string(text), -1) {
+			for _, target := range link.FindAllStringSubmatch(match[2], -1) {
+				if page, ok := strings.CutPrefix(target[1], prefix); ok && !strings.HasPrefix(page, "../") {
+					all = append(all, match[1]+": "+page)
+				}
+			}
+		}
+		return all
+	}
+	website := groups("README.md", "", regexp.MustCompile(`(?m)^## (.+)\n([^#]*)`))
+	readme := groups("../README.md", "docs/", regexp.MustCompile(`(?m)^\| (.+?) \|(.+)$`))
+	if diff := cmp.Diff(website, readme); diff != "" || len(website) == 0 {
+		t.Errorf("groups of pages (-docs/README.md +README.md):\n%s", diff)
 	}
 }

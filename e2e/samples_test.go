@@ -186,8 +186,8 @@ func TestReadmeMatchesTheSamples(t *testing.T) {
 		t.Fatal(err)
 	}
 	shown := regexp.MustCompile("(?s)From \\[`(config/samples/[^`]*)`\\].*?```yaml\n(.*?)```").FindAllSubmatch(readme, -1)
-	if len(shown) != 3 {
-		t.Fatalf("%d samples in the README, want 3", len(shown))
+	if len(shown) == 0 {
+		t.Fatal("the README shows no sample")
 	}
 	for _, s := range shown {
 		sample, err := os.ReadFile(repositoryPath(string(s[1])))

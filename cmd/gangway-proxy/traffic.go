@@ -49,7 +49,7 @@ func (t *traffic) addFlags(sets *cliflag.NamedFlagSets) {
 	fs.StringVar(&t.maxBodySize, "max-body-size", "",
 		"Maximum `size` of the body of a request. Larger ones get status 413. Default, or 0: no limit.")
 	fs.StringVar(&t.maxBufferedBodySize, "max-buffered-body-size", quantity(defaults.MaxBufferedBodySize),
-		"Maximum `size` of a body that is kept in memory for retries, mirrors and endpoint pickers.")
+		"Maximum `size` of a body that is kept in memory. Larger ones are not repeated or mirrored, and are refused where a filter must read them.")
 	fs.StringVar(&t.bodyBufferBudget, "body-buffer-budget", "",
 		"Maximum `size` of all bodies in memory. Default: "+quantity(defaults.BodyBufferBudget)+", or a quarter of the memory limit if that is less.")
 	fs.IntVar(&t.maxConnections, "max-connections", 0, fmt.Sprintf(

@@ -31,7 +31,7 @@ export default defineConfig({
   themeConfig: {
     logo: { src: iconURL, alt: '' },
     nav: [
-      ...sidebar.slice(0, 3).map(({ text, items }) => ({ text, link: items[0].link })),
+      ...sidebar.slice(0, 4).map(({ text, items }) => ({ text, link: items[0].link })),
       { text: 'GitHub', link: repository },
     ],
     sidebar,
@@ -66,8 +66,8 @@ function home() {
       text: 'Large language models on Kubernetes',
       tagline: introduction(),
       actions: [
-        { theme: 'brand', text: 'Concepts', link: '/concepts' },
-        { theme: 'alt', text: 'Install', link: '/install' },
+        { theme: 'brand', text: 'Quick start', link: '/quick-start' },
+        { theme: 'alt', text: 'Concepts', link: '/concepts' },
       ],
     },
   }

@@ -24,7 +24,7 @@ import (
 )
 
 func main() {
-	demo := flag.String("demo", "", "draw only the picture of README.md, from a `file` with the output of make demo")
+	demo := flag.String("demo", "", "draw only the picture of the demo, from a `file` with the output of make demo")
 	hits := flag.String("hits", "", "draw only the cache hits, from a `file` with the output of make bench-picking")
 	load := flag.String("load", "", "draw only the load and the replicas, from a `file` that make bench-autoscaling writes")
 	flag.Parse()

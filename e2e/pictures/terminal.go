@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// shown are the commands of the demo that README.md shows, with their output, below the titles of their sections.
+// shown are the commands of the demo that docs/testing.md shows, with their output, below the titles of their sections.
 var shown = []string{
 	"kubectl get ms sample",
 	"kubectl get events ",

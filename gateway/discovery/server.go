@@ -1,5 +1,11 @@
 // Package discovery sends xDS resources to the data planes of Gateways: the aggregated discovery service (ADS), in its
 // state-of-the-world and its delta variant.
+//
+// Of go-control-plane it uses only the types and the rules for subscriptions. That server removes backends before the
+// routes that use them have changed, has no timeout for an answer, and holds a lock while a data plane is slow.
+//
+// Each host is a resource of its own (VHDS), so that a changed route is not sent with thousands of others. Hosts arrive
+// before their listener, so a new data plane never responds with 404 for them. Envoy and gRPC get complete tables.
 package discovery
 
 import (

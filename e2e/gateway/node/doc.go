@@ -9,5 +9,14 @@
 //   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL and logs.
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
+// Unlike a kubelet, it runs only the first container of a Pod, and:
+//   - It reads variables only for the first start, and runs no hook but a preStop sleep.
+//   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only in vLLM's image.
+//   - It restarts a container after one second, or after ten if it fails again before it is Ready.
+//   - It enforces only CPU limits below one core, and only once the Pod has been Ready.
+//   - Its logs include the output before restarts, and a hostPath is a directory of this machine.
+//
+// A Pod with the annotation test.gangway.dev/behavior is left to kwok.
+//
 // It requires root. Stop removes the routes and the network namespaces. A machine can run one Node at a time.
 package node
