@@ -145,7 +145,7 @@ func (s *scanner) member(depth int) error {
 // isLink reports whether a member within another one stands for media that are not in the body. rest begins with its value.
 func isLink(outer, key, rest []byte) bool {
 	mayBe := bytes.HasSuffix(key, []byte(`url"`)) || string(key) == `"uuid"` || bytes.IndexByte(key, '\\') >= 0
-	if !mayBe || outer == nil || !bytes.HasPrefix(rest, []byte(`"`)) {
+	if !mayBe || outer == nil || len(outer) > longestKey || !bytes.HasPrefix(rest, []byte(`"`)) {
 		return false
 	}
 	within, name := nameOf(outer), nameOf(key)

@@ -132,6 +132,14 @@ func FuzzJSON(f *testing.F) {
 	})
 }
 
+// Otherwise the time for a body would grow with the square of its size.
+func TestALongKeyIsNotCopiedForEachOfItsMembers(t *testing.T) {
+	data := []byte(`{"` + strings.Repeat("k", 1000) + `":{` + strings.Repeat(`"url":"",`, 1000) + `"a":1}}`)
+	if n := testing.AllocsPerRun(1, func() { _, _ = Scan(data, "") }); n > 100 {
+		t.Errorf("%v allocations", n)
+	}
+}
+
 func FuzzForm(f *testing.F) {
 	for _, e := range forms {
 		f.Add([]byte(e.body[:min(len(e.body), 1000)]))
