@@ -66,14 +66,20 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 		return new(keep(response))
 	}
 	defer response.Body.Close()
-	readable := false
-	defer func() {
-		if !readable {
-			h.series.stranded.Inc()
-		}
-	}()
+	readable, err := h.load(response)
+	if !readable {
+		h.series.stranded.Inc()
+	}
+	if err != nil {
+		return &Result{Err: err, Role: balancing.Prefill}
+	}
+	return nil
+}
+
+// load reads the answer of prefill, unless that is too long or no JSON. Its errors are those of the connection.
+func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 	if response.ContentLength > maxAnswer {
-		return nil
+		return false, nil
 	}
 	budget := h.budget
 	if usual := response.ContentLength >= 0 && response.ContentLength <= int64(len(h.payload.Data))+body.Small; usual {
@@ -82,13 +88,13 @@ func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	answer := body.New(io.LimitReader(response.Body, maxAnswer), response.ContentLength, budget)
 	defer answer.Close()
 	if answer.Load() != nil && answer.Err() != nil {
-		return &Result{Err: answer.Err(), Role: balancing.Prefill}
+		return false, answer.Err()
 	}
 	data, complete := answer.Borrow()
 	if readable = complete && isJSON(data); readable {
 		h.read(data)
 	}
-	return nil
+	return readable, nil
 }
 
 // isJSON prefers gjson, which is several times as fast for the ids of blocks, but has no limit for its recursion.
