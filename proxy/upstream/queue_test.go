@@ -191,15 +191,7 @@ func TestFloodersShareTheSlotsOfTwoDataPlanes(t *testing.T) {
 			f, end, served := newFleet(t, 2, 8, true), time.Now().Add(20*time.Minute), make([]time.Duration, 2)
 			for client, connections := range []int{24, 240} {
 				for connection := range connections {
-					f.running.Go(func() {
-						for random := rand.New(rand.NewPCG(uint64(client), uint64(connection))); time.Now().Before(end); {
-							_, worked := f.serve(f.planes[planeOf(client, connection)], fmt.Sprint(client), prompted{call: call{Output: 20 + random.IntN(600)}})
-							if f.mu.Lock(); time.Now().Before(end) {
-								served[client] += worked
-							}
-							f.mu.Unlock()
-						}
-					})
+					f.keepBusy(planeOf(client, connection), fmt.Sprint(client), connection, end, func(worked time.Duration) { served[client] += worked })
 				}
 			}
 			f.running.Wait()
@@ -209,4 +201,33 @@ func TestFloodersShareTheSlotsOfTwoDataPlanes(t *testing.T) {
 			}
 		})
 	}
+}
+
+// keepBusy sends one request after another until the end, and reports for how long a server has worked on each until then.
+func (f *fleet) keepBusy(plane int, client string, connection int, end time.Time, report func(worked time.Duration)) {
+	f.running.Go(func() {
+		for random := rand.New(rand.NewPCG(uint64(client[0]), uint64(connection))); time.Now().Before(end); {
+			_, worked := f.serve(f.planes[plane], client, prompted{call: call{Output: 20 + random.IntN(600)}})
+			f.mu.Lock()
+			report(max(0, worked-max(0, time.Since(end))))
+			f.mu.Unlock()
+		}
+	})
+}
+
+func TestAFewRequestsOfOneDataPlaneLeaveTheOtherSlotsToAFlood(t *testing.T) {
+	const servers, slots, length = 8, 8, 10 * time.Minute
+	synctest.Test(t, func(t *testing.T) {
+		f, end := newFleet(t, servers, slots, true), time.Now().Add(length)
+		var served time.Duration
+		for plane, connections := range []int{3 * servers * slots, slots} {
+			for connection := range connections {
+				f.keepBusy(plane, fmt.Sprint(plane), connection, end, func(worked time.Duration) { served += worked })
+			}
+		}
+		f.running.Wait()
+		if busy := float64(served) / float64(servers*slots*length); busy < 0.95 {
+			t.Errorf("%.2f of the slots were busy", busy)
+		}
+	})
 }

@@ -32,7 +32,7 @@ type Backend struct {
 	Ready bool
 
 	Servers Servers
-	// Share returns how many of the slots of a server this data plane may fill.
+	// Share returns how many of the slots of all servers this data plane may fill.
 	Share func(slots int) int
 }
 

@@ -45,7 +45,8 @@ func (c count) leaves(slots count, mayUseReserve bool) bool {
 
 // server exists while it is usable or has requests.
 type server struct {
-	id uint64
+	id      uint64
+	onTrial bool
 	// slots is zero while it is not usable.
 	slots, used count
 	// line has the requests that wait for just this server.
@@ -80,20 +81,26 @@ func (q *queue) survey() {
 }
 
 func (q *queue) divideSlots() {
-	each := q.Share(q.Queue.RequestsPerServer)
 	q.Servers.Usable(func(id uint64, onTrial bool) {
-		s := q.server(id)
-		if s.slots.all > 0 { // It is listed twice.
-			return
+		if s := q.server(id); s.slots.all == 0 { // It can be listed twice.
+			s.slots.all, s.onTrial = 1, onTrial
+			q.usable, q.usableHash = append(q.usable, s), q.usableHash+affinity.Score(0, id)
+			q.used.add(s.used)
 		}
-		if s.slots.all = each; onTrial {
-			s.slots.all = 1
-		}
-		q.usable, q.usableHash, q.slots.all = append(q.usable, s), q.usableHash+affinity.Score(0, id), q.slots.all+s.slots.all
-		q.used.add(s.used)
 	})
+	// The other data planes report their requests on all servers together.
+	share := q.Share(q.Queue.RequestsPerServer * len(q.usable))
+	for _, s := range q.usable {
+		if !s.onTrial {
+			s.slots.all = (share + len(q.usable) - 1) / len(q.usable)
+		}
+		q.slots.all += s.slots.all
+	}
 	// The reserve is rounded up, and spread evenly, so that a conversation finds it on the server that has its prompt.
-	q.slots.unreserved = max(1, q.slots.all*(100-q.Queue.ReservedPercent)/100)
+	q.slots.unreserved = q.slots.all
+	if reserved := q.Queue.ReservedPercent; reserved > 0 {
+		q.slots.unreserved = max(1, min(share, q.slots.all)*(100-reserved)/100)
+	}
 	for _, s := range q.usable {
 		s.slots.unreserved = (s.slots.all*q.slots.unreserved + q.slots.all - 1) / q.slots.all
 	}
