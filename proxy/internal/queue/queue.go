@@ -163,6 +163,7 @@ func (q *queue) admit(t *Ticket, s *server) {
 		t.state = admitted
 		q.clients.part(t.client)
 	}
+	close(t.decided) // The request reads its server without the mutex.
 }
 
 func (q *queue) start(t *Ticket, s *server) {
@@ -196,6 +197,7 @@ func (q *queue) drop(t *Ticket) {
 	q.remove(t)
 	t.state = outside
 	q.clients.part(t.client)
+	close(t.decided)
 }
 
 func (q *queue) remove(t *Ticket) {
@@ -203,7 +205,6 @@ func (q *queue) remove(t *Ticket) {
 	q.clients.removeWaiting(t)
 	q.countWaiting(t, -1)
 	t.alarm.Stop()
-	close(t.decided)
 }
 
 // deadline returns when a request has waited for too long. The time for a slot begins when the model has woken.
