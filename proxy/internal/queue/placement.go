@@ -76,8 +76,9 @@ func (q *queue) place(t *Ticket) {
 
 // choose returns the server for a request for which some server has room.
 func (q *queue) choose(t *Ticket) *server {
-	// The picker tolerates an imbalance in proportion to the load. With the backlog, that is the same as without a queue.
-	backlog := q.main.requests / len(q.usable)
+	// The picker tolerates an imbalance in proportion to the load. The backlog keeps it from moving conversations sooner
+	// than without a queue.
+	backlog := q.waiting / len(q.usable)
 	id, only := q.Servers.Choose(t.Affinity, func(id uint64) (int, bool) {
 		if s := q.servers[id]; s != nil {
 			return s.used.all + s.line.requests + backlog, !q.hasRoom(s, t)
