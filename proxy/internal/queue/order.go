@@ -25,6 +25,8 @@ type client struct {
 	// waiting has its tickets in the order of arrival, and backlogs the same by line.
 	waiting  list.List
 	backlogs []*backlog
+	// bytes is the memory of those.
+	bytes int64
 	rank
 }
 
@@ -157,6 +159,7 @@ func (all *clients) join(r *Request) *client {
 
 func (all *clients) addWaiting(t *Ticket) {
 	c := t.client
+	c.bytes += t.size
 	if t.inClient = c.waiting.PushBack(t); c.waiting.Len() == 1 {
 		heap.Push(&all.dispensable, c)
 	} else {
@@ -166,7 +169,7 @@ func (all *clients) addWaiting(t *Ticket) {
 
 func (all *clients) removeWaiting(t *Ticket) {
 	c := t.client
-	if c.waiting.Len() == 1 {
+	if c.bytes -= t.size; c.waiting.Len() == 1 {
 		heap.Remove(&all.dispensable, c.index)
 	}
 	if c.waiting.Remove(t.inClient); c.waiting.Len() > 0 {

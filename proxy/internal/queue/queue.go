@@ -1,6 +1,10 @@
 package queue
 
-import "time"
+import (
+	"cmp"
+	"slices"
+	"time"
+)
 
 // reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health or of the share, and
 // the end of their patience.
@@ -114,6 +118,16 @@ func (q *queue) isOverfull() bool {
 
 // mostDispensable returns the newest request of the client with the longest backlog in the lowest priority.
 func (q *queue) mostDispensable() *Ticket { return q.clients.dispensable[0].newest() }
+
+// bulkiest is mostDispensable with backlogs in bytes. Otherwise one huge request would push out hundreds of small ones.
+func (q *queue) bulkiest() *Ticket {
+	return slices.MaxFunc(q.clients.dispensable, func(a, b *client) int {
+		if order := cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.bytes, b.bytes)); order != 0 {
+			return order
+		}
+		return cmp.Compare(a.newest().arrival, b.newest().arrival)
+	}).newest()
+}
 
 func (q *queue) countWaiting(t *Ticket, n int) {
 	all, bytes := q.all, int64(n)*t.size

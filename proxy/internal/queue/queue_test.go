@@ -154,6 +154,17 @@ func TestMemoryIsTakenFromTheQueueWithTheMost(t *testing.T) {
 	})
 }
 
+func TestHugeRequestsPushOutNoSmallOnes(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		small, huge := of("a", 0, second), of("b", 0, second)
+		small.size, huge.size = 100, b.maxBytes/2
+		last, both := b.flood(10, small)[9], b.flood(2, huge)
+		b.expect(last, 10*second, nil)
+		b.expect(both[0], second, nil)
+		b.expect(both[1], 0, &Refusal{Reason: Full})
+	})
+}
+
 func TestAllQueuesTogetherHaveALimit(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
 		b.MaxWaiting = 2

@@ -142,28 +142,30 @@ func (all *Queues) Usage() map[string]Usage {
 // locks out no other. A model that wakes keeps its maxHeldRequests.
 func (all *Queues) makeRoom() {
 	for all.bytes > all.maxBytes {
-		all.shorten(func(q *queue) int64 { return q.bytes })
+		q := all.largest(func(q *queue) int64 { return q.bytes })
+		q.refuse(q.bulkiest(), Full)
 	}
-	if all.MaxWaiting > 0 && all.waiting > all.MaxWaiting {
-		all.shorten(func(q *queue) int64 {
-			if q.isAsleep() {
-				return 0
-			}
-			return int64(q.waiting)
-		})
+	if all.MaxWaiting == 0 || all.waiting <= all.MaxWaiting {
+		return
+	}
+	q := all.largest(func(q *queue) int64 {
+		if q.isAsleep() {
+			return 0
+		}
+		return int64(q.waiting)
+	})
+	if q != nil {
+		q.refuse(q.mostDispensable(), Full)
 	}
 }
 
-// shorten refuses a request of the queue with the greatest size, unless that is 0.
-func (all *Queues) shorten(size func(*queue) int64) {
-	var largest *queue
+// largest returns the queue with the greatest size, or nil if that is 0.
+func (all *Queues) largest(size func(*queue) int64) (largest *queue) {
 	var most int64
 	for q := range all.backlogged {
 		if n := size(q); n > most {
 			largest, most = q, n
 		}
 	}
-	if largest != nil {
-		largest.refuse(largest.mostDispensable(), Full)
-	}
+	return largest
 }
