@@ -207,7 +207,7 @@ bench-first-token: llama-server bin/random.gguf ## Time to the first token of ll
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
-	go test -vet=off -v -run='TestTheQueue|TestFlooders' ./proxy/upstream -prompts='$(abspath $(TRACE))'
+	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/upstream -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/queue
 	go test -vet=off -run='^$$' -bench=Queue -benchtime=1x ./cmd/gangway-proxy
 	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'

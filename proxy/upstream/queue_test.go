@@ -231,3 +231,33 @@ func TestAFewRequestsOfOneDataPlaneLeaveTheOtherSlotsToAFlood(t *testing.T) {
 		}
 	})
 }
+
+// With 3 times as many batch requests as slots, a request without a queue waits for little more than two rounds of answers.
+func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
+	const slots, chats, interval = 4, 300, 10 * time.Second
+	medianWait := func(planesOfFlood int, queued bool) (median time.Duration) {
+		synctest.Test(t, func(t *testing.T) {
+			f, end, waits := newFleet(t, 1, slots, queued), time.Now().Add(chats*interval), make([]time.Duration, chats)
+			for connection := range 3 * slots {
+				f.keepBusy(connection%planesOfFlood, "batch", connection, end, func(time.Duration) {})
+			}
+			for i := range waits {
+				time.Sleep(interval)
+				f.running.Go(func() {
+					sent := time.Now()
+					f.serve(f.planes[i%2], "chat", prompted{})
+					waits[i] = time.Since(sent)
+				})
+			}
+			f.running.Wait()
+			median = slices.Sorted(slices.Values(waits))[chats/2]
+		})
+		return median
+	}
+	for planes := 1; planes <= 2; planes++ {
+		ratio := float64(medianWait(planes, true)) / float64(medianWait(planes, false))
+		if t.Logf("a flood on %d data planes: a chat waits %.3f times as long as without a queue", planes, ratio); ratio > 0.12 {
+			t.Fail()
+		}
+	}
+}

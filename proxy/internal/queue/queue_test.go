@@ -119,6 +119,22 @@ func TestReserve(t *testing.T) {
 	})
 }
 
+func TestOneRequestGoesAheadOfAFloodInASmallShare(t *testing.T) {
+	for servers, begins := range map[int]time.Duration{1: 0, 2: time.Minute} {
+		simulate(t, balancing.Queue{RequestsPerServer: 2}, servers, func(b *bed) {
+			b.Share = func(slots int) int { return slots / 2 }
+			b.apply()
+			flood := b.flood(8, of("a", 0, time.Minute))
+			first, next := b.send(of("b", 0, second)), b.send(of("c", 0, second))
+			b.expect(first, begins, nil)
+			b.expect(next, max(begins, second), nil)
+			if flood[servers].decided < time.Minute {
+				t.Errorf("the flood has got another slot after %s", flood[servers].decided)
+			}
+		})
+	}
+}
+
 func TestWhoIsRefused(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 1, MaxWaiting: 6}, 1, func(b *bed) {
 		long, short, low := b.flood(4, of("a", 0, second)), b.flood(2, of("b", 0, second)), b.send(of("z", -1, second))
@@ -350,7 +366,8 @@ func TestRandomEvents(t *testing.T) {
 				case 0:
 					b.set([]uint64{1, 2, 3, 4}[random.IntN(3):][:random.IntN(3)]...)
 				case 1:
-					b.Queue.RequestsPerServer = random.IntN(4)
+					planes := 1 + random.IntN(3)
+					b.Queue.RequestsPerServer, b.Share = random.IntN(4), func(slots int) int { return max(1, slots/planes) }
 					b.setReady(random.IntN(4) > 0)
 				case 2:
 					c.Slot = false

@@ -110,7 +110,17 @@ func (q *queue) divideSlots() {
 // overfill a server: one that fails at once would otherwise move the whole queue to the others.
 func (q *queue) hasRoom(s *server, t *Ticket) bool {
 	reserve := q.mayUseReserve(t)
-	return s.used.leaves(s.slots, reserve) && q.used.leaves(q.slots, reserve)
+	return s.used.leaves(s.slots, reserve) && q.used.leaves(q.slots, reserve) || reserve && !s.onTrial && q.mayGoAhead(t)
+}
+
+// mayGoAhead lets one request beyond the slots wait in an engine, if it is the only one of its client and waits behind a flood.
+// There it gets the next slot of any data plane, which is sooner while this one has fewer slots in all than one server.
+func (q *queue) mayGoAhead(t *Ticket) bool {
+	if q.slots.all >= q.Queue.RequestsPerServer || q.used.all > q.slots.all || t.state != waiting {
+		return false
+	}
+	flood, isAlone := q.mostDispensable().client, t.client.running == 0 && t.client.waiting.Len() == 1
+	return isAlone && (flood.priority < t.Priority || flood.running > 0)
 }
 
 func (q *queue) mayUseReserve(t *Ticket) bool {
