@@ -111,7 +111,7 @@ func addedRules(at string, before, after any) []string {
 	}
 	var rules []string
 	for _, rule := range rulesOf(current) {
-		if !acceptsAll(old, rule) {
+		if !acceptsAll(old, current, rule) {
 			rules = append(rules, at+": "+rule)
 		}
 	}
@@ -128,13 +128,13 @@ func addedRules(at string, before, after any) []string {
 
 // acceptsAll reports whether a rule holds for all values of an earlier schema, as far as its form shows: it has the
 // alternatives of an earlier rule, or one that only asks for required fields and for the absence of new ones.
-func acceptsAll(schema map[string]any, rule string) bool {
+func acceptsAll(schema, current map[string]any, rule string) bool {
 	own := alternatives(rule)
 	isImplied := func(earlier string) bool {
 		return !slices.ContainsFunc(alternatives(earlier), func(a string) bool { return !slices.Contains(own, a) })
 	}
 	return slices.ContainsFunc(rulesOf(schema), isImplied) || slices.ContainsFunc(own, func(alternative string) bool {
-		return !slices.ContainsFunc(strings.Split(alternative, " && "), func(term string) bool { return !isCertain(schema, term) })
+		return !slices.ContainsFunc(strings.Split(alternative, " && "), func(term string) bool { return !isCertain(schema, current, term) })
 	})
 }
 
@@ -157,7 +157,7 @@ func alternatives(rule string) (all []string) {
 
 var presence = regexp.MustCompile(`^(!?)has\(self\.(\w+)\)$`)
 
-func isCertain(schema map[string]any, term string) bool {
+func isCertain(schema, current map[string]any, term string) bool {
 	match := presence.FindStringSubmatch(term)
 	if match == nil {
 		return false
@@ -165,7 +165,10 @@ func isCertain(schema map[string]any, term string) bool {
 	required, _ := schema["required"].([]any)
 	properties, _ := schema["properties"].(map[string]any)
 	if negated, field := match[1] != "", match[2]; negated {
-		return properties[field] == nil && schema[anyValue] != true
+		// The API server adds a default to earlier objects too.
+		added, _ := current["properties"].(map[string]any)
+		definition, _ := added[field].(map[string]any)
+		return properties[field] == nil && schema[anyValue] != true && definition["default"] == nil
 	}
 	return slices.Contains(required, any(match[2]))
 }

@@ -48,6 +48,10 @@ func TestChangesReportsOnlyIncompatibleChanges(t *testing.T) {
 		{"rule with fewer alternatives", "self == 1 || self == 2", "self == 1", "self == 1"},
 		{"rule against an old field", "validations: []", "validations: [{rule: '!has(self.port) || has(self.policy)'}]", "self.port"},
 		{"rule with a new field in brackets", "validations: []", "validations: [{rule: '(false || !has(self.a) || false) && false'}]", "self.a"},
+		{
+			"rule against a new field with a default", "validations: []\n            properties:",
+			"validations: [{rule: '!has(self.a)'}]\n            properties:\n              a: {type: integer, default: 1}", "self.a",
+		},
 		{"changed kind", "kind: Model", "kind: Server", "Model"},
 		{"changed scope", "Namespaced", "Cluster", "Namespaced"},
 		{"removed version", "name: v1", "name: v2", "v1"},
