@@ -59,10 +59,9 @@ func (p *Proxy) queuedBackends() map[string]queue.Backend {
 	backends := map[string]queue.Backend{}
 	for name, c := range p.table.Clusters {
 		if canWait(c) {
-			counts := p.limits.load.Of(name)
 			backends[name] = queue.Backend{
 				Queue: c.Balancing.Queue, Sleep: c.ScaleToZero, Ready: hasReadyServer(p.table, c), Servers: hidden.Of(p.clusters[name]),
-				Share: func(slots int) int { return counts.Share(demand.Main, slots) },
+				Share: p.limits.load.Of(name).Share,
 			}
 		}
 	}

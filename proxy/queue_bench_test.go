@@ -96,7 +96,7 @@ func newFloodBed(b *testing.B, queue balancing.Queue) *floodBed {
 			for i, p := range f.planes {
 				var advice demand.BackendAdvice
 				requests := p.limits.load.Sample()["llm"].Requests[demand.Main]
-				advice.Others[demand.Main] = []int{requests.Open + requests.Waiting}
+				advice.Others = []int{requests.Open + requests.Waiting}
 				f.planes[1-i].limits.load.Advise(demand.Advice{"llm": advice})
 			}
 		}

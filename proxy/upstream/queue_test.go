@@ -47,7 +47,7 @@ func newFleet(t *testing.T, servers, slots int, queued bool) *fleet {
 		if f.planes[i] = (plane{c, queue.New(1 << 40)}); queued {
 			f.planes[i].queues.Configure(map[string]queue.Backend{"llm": {
 				Queue:   balancing.Queue{RequestsPerServer: slots, MaxWaiting: 1e6, Timeout: 24 * time.Hour},
-				Servers: hidden.Of(c), Share: func(slots int) int { return c.load.Share(demand.Main, slots) },
+				Servers: hidden.Of(c), Share: c.load.Share,
 			}})
 		}
 	}
@@ -66,7 +66,7 @@ func (f *fleet) divideSlots() {
 		for i, p := range f.planes {
 			var advice demand.BackendAdvice
 			requests := hidden.Of(p.metrics).Sample()["llm"].Requests[demand.Main]
-			advice.Others[demand.Main] = []int{requests.Open + requests.Waiting}
+			advice.Others = []int{requests.Open + requests.Waiting}
 			hidden.Of(f.planes[1-i].metrics).Advise(demand.Advice{"llm": advice})
 		}
 	}

@@ -147,7 +147,7 @@ func (m *simulatedModel) control(reports []demand.Plane) (next []demand.Plane) {
 	for i, p := range m.planes {
 		name := fmt.Sprint(i)
 		next = append(next, demand.Plane{Name: name, Report: hidden.Of(p.metrics).Sample()})
-		hidden.Of(p.metrics).Advise(demand.Advice{"llm": {Others: [demand.Roles][]int{demand.Others(reports, name, "llm", demand.Main)}}})
+		hidden.Of(p.metrics).Advise(demand.Advice{"llm": {Others: demand.Others(reports, name, "llm")}})
 	}
 	return next
 }
@@ -172,7 +172,7 @@ func (m *simulatedModel) configure() {
 		p.clusters = Clusters(table, p.clusters, p.metrics)
 		counts := hidden.Of(p.metrics).Of("llm")
 		p.queues.Configure(map[string]queue.Backend{"llm": {
-			Queue: m.queue, Servers: hidden.Of(p.clusters["llm"]), Share: func(slots int) int { return counts.Share(demand.Main, slots) },
+			Queue: m.queue, Servers: hidden.Of(p.clusters["llm"]), Share: counts.Share,
 		}})
 	}
 }

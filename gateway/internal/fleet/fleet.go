@@ -129,9 +129,7 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			if err != nil {
 				return nil, nil, err
 			}
-			for role := range demand.Roles {
-				a.Others[role] = demand.Others(planes, node[0]+"/"+node[2], key, role)
-			}
+			a.Others = demand.Others(planes, node[0]+"/"+node[2], key)
 		}
 		if routed.hasQueue || len(m.draining) > 0 {
 			for _, backend := range routed.backends {

@@ -156,8 +156,8 @@ func TestOnlyGatewaysThatRouteToAModelReportOnIt(t *testing.T) {
 		b.report("second", "c", demand.Report{service: open(2), direct: open(4), direct + "/TCP": open(1000)})
 		b.expect("advice for a stranger", demand.Advice{}, b.report("foreign", "d", demand.Report{service: open(1000)}))
 		b.expect("total", demand.Total{Load: open(7)}, b.total())
-		b.expect("others of b", []int{1, 6}, b.report("llm", "b", demand.Report{service: open(3)})[service].Others[demand.Main])
-		b.expect("others of c", []int{1, 3}, b.report("second", "c", nil)[service].Others[demand.Main])
+		b.expect("others of b", []int{1, 6}, b.report("llm", "b", demand.Report{service: open(3)})[service].Others)
+		b.expect("others of c", []int{1, 3}, b.report("second", "c", nil)[service].Others)
 	})
 }
 

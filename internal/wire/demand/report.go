@@ -64,7 +64,7 @@ type Advice map[string]BackendAdvice
 // BackendAdvice is what a data plane cannot see itself.
 type BackendAdvice struct {
 	// Others are the requests of each other data plane that has some, in ascending order. See Share.
-	Others [Roles][]int `json:"others,omitzero"`
+	Others []int `json:"others,omitempty"`
 	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
 	Draining map[string][]string `json:"draining,omitempty"`
 }

@@ -87,15 +87,12 @@ func Add(loads []Load) Load {
 	return sum
 }
 
-// Others returns what Share needs: the requests for a role in all data planes but one. A missing report counts as none.
-func Others(planes []Plane, own, model string, role Role) (requests []int) {
+// Others returns what Share needs: the requests in all data planes but one. A missing report counts as none.
+func Others(planes []Plane, own, model string) (requests []int) {
 	for _, p := range planes {
+		// A request keeps its slot during its first call.
 		all := p.Report[model].Requests
-		n := all[role].All()
-		if role == Main {
-			n += all[Prefill].All() // A request keeps its slot of the main role during its first call.
-		}
-		if n > 0 && p.Name != own {
+		if n := all[Main].All() + all[Prefill].All(); n > 0 && p.Name != own {
 			requests = append(requests, n)
 		}
 	}

@@ -14,7 +14,7 @@ import (
 // Backend counts the requests of one cluster.
 type Backend struct {
 	// others is the last advice. It stays when the control plane is gone.
-	others atomic.Pointer[[demand.Roles][]int]
+	others atomic.Pointer[[]int]
 
 	mu    sync.Mutex
 	roles [demand.Roles]requests
@@ -98,9 +98,9 @@ func (b *Backend) SetHung(address string, hung bool) {
 	}
 }
 
-// Share returns how many of the slots of a role this data plane may fill. It is at least 1.
-func (b *Backend) Share(role demand.Role, slots int) int {
-	return demand.Share(slots, b.others.Load()[role])
+// Share returns how many of the slots of all servers this data plane may fill. It is at least 1.
+func (b *Backend) Share(slots int) int {
+	return demand.Share(slots, *b.others.Load())
 }
 
 func (b *Backend) advise(a demand.BackendAdvice) {

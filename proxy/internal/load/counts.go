@@ -22,7 +22,7 @@ func (c *Counts) Of(cluster string) *Backend {
 	b := c.backends[cluster]
 	if b == nil {
 		b = &Backend{busy: map[string]int{}, hung: map[string]bool{}, drains: map[string]*drain{}}
-		b.others.Store(&[demand.Roles][]int{})
+		b.others.Store(&[]int{})
 		for role := range b.roles {
 			b.roles[role].sampled = time.Now()
 		}

@@ -30,7 +30,7 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 						return err
 					}
 					heard.Store(int64(m.Report["llm"].Requests[demand.Main].Open))
-					if err := stream.Send(demand.Advice{"llm": {Others: [demand.Roles][]int{others}}}); err != nil {
+					if err := stream.Send(demand.Advice{"llm": {Others: others}}); err != nil {
 						return err
 					}
 				}
@@ -55,7 +55,7 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 		expect := func(when string, after time.Duration, want int) {
 			t.Helper()
 			time.Sleep(after)
-			if got := b.Share(demand.Main, 32); got != want {
+			if got := b.Share(32); got != want {
 				t.Errorf("%s: the share is %d, want %d", when, got, want)
 			}
 		}
