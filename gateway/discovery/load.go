@@ -58,17 +58,26 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 	}
 	byModel, advice, err := advisor.Advise(ctx, m)
 	if err == nil {
-		d.setLoad(byModel)
+		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true})
 	}
 	return advice, err
 }
 
-// setLoad keeps a report for the loadLifetime.
-func (d *dataPlane) setLoad(report demand.Report) {
+// announce tells the Observer of a new connection.
+func (d *dataPlane) announce() {
+	if _, takesLoad := d.Observer.(exchange.Advisor); takesLoad {
+		d.setLoad(demand.Stored{Awaited: true})
+	} else {
+		d.observe(func() {})
+	}
+}
+
+// setLoad keeps a state for the loadLifetime.
+func (d *dataPlane) setLoad(state demand.Stored) {
 	d.observe(func() {
-		d.load = demand.Stored{ByModel: report, CanReport: true}
+		d.load = state
 		if d.loadExpiry == nil {
-			d.loadExpiry = time.AfterFunc(loadLifetime, func() { d.observe(func() { d.load.ByModel = nil }) })
+			d.loadExpiry = time.AfterFunc(loadLifetime, func() { d.observe(func() { d.load.ByModel, d.load.Awaited = nil, false }) })
 		}
 		d.loadExpiry.Reset(loadLifetime)
 	})

@@ -3,6 +3,7 @@ package discovery
 import (
 	"context"
 	"net"
+	"slices"
 	"testing"
 	"time"
 
@@ -20,7 +21,7 @@ type loadJournal struct{ journal }
 
 func (j *loadJournal) Report(r Report) {
 	stored := hidden.Of(&r)
-	j.add("%d backends, missing=%t", len(stored.ByModel), stored.ByModel == nil)
+	j.add("%d backends, missing=%t", len(stored.ByModel), stored.ByModel == nil && !stored.Awaited)
 }
 
 func (*loadJournal) Advise(_ context.Context, m *exchange.Message) (demand.Report, demand.Advice, error) {
@@ -54,5 +55,17 @@ func TestLoadIsPassedOnWhenItChangesAndExpires(t *testing.T) {
 		}
 		time.Sleep(loadLifetime)
 		expect(t, "a silent data plane", j.read(), "0 backends, missing=true")
+	})
+}
+
+func TestTheFirstLoadIsAwaitedOnlyForItsLifetime(t *testing.T) {
+	variants(t, func(t *testing.T, f *fixture, connect func() player) {
+		j := &loadJournal{}
+		f.Observer = j
+		f.publish("a")
+		accept(all(connect()))
+		expect(t, "a new connection", slices.Compact(j.read()), "0 backends, missing=false")
+		time.Sleep(loadLifetime + time.Second)
+		expect(t, "without a report", j.read(), "0 backends, missing=true")
 	})
 }

@@ -149,7 +149,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	d.node, d.gateway = first.node, gateway.String()
 	defer d.supersede()()
 	d.log.Info("Data plane connected", "node", d.node)
-	d.observe(func() {})
+	d.announce()
 	if err := d.handle(first); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/api/validation"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -20,6 +21,8 @@ const (
 	Annotation = "gangway.dev/data-plane"
 	// staleAfter is how long the Report of a disconnected data plane is used.
 	staleAfter = 300 * time.Second
+	// maxSize leaves some room for the annotations of others.
+	maxSize = validation.TotalAnnotationSizeLimitB - 4096
 )
 
 // stored is the value of the Annotation.
@@ -46,8 +49,12 @@ func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
 
 // write changes a Lease only if that is necessary. replica is the name of this replica.
 func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, replica string, now time.Time) error {
-	holder := ptr.Deref(lease.Spec.HolderIdentity, "")
+	holder, load := ptr.Deref(lease.Spec.HolderIdentity, ""), hidden.Of(&r)
+	wasConnected, hasFallenSilent := holder != "", load.CanReport && load.ByModel == nil
 	switch {
+	case hasFallenSilent && wasConnected && holder != replica:
+		// It has gone to another replica, and this one has not seen the end of its connection yet.
+		return nil
 	case connected:
 		holder = replica
 	case holder != replica:
@@ -65,9 +72,16 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 		// The data plane has what it had on the connection before.
 		r.Version = last.Version
 	}
-	load := hidden.Of(&r)
 	load.CanReport = load.CanReport || last.CanReport
+	if load.Awaited && wasConnected {
+		// Data planes connect anew twice an hour. A gap each time would keep their models from shrinking.
+		load.ByModel = last.ByModel.OnlyRequests()
+	}
 	text, err := json.Marshal(stored{r, load})
+	if len(text) > maxSize {
+		// The API server would refuse it. The last report would then count for ever, and no model could wake.
+		text, err = json.Marshal(stored{r, demand.Stored{CanReport: true, TooLarge: true}})
+	}
 	if err != nil {
 		return err
 	}

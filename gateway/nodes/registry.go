@@ -39,7 +39,11 @@ import (
 	"github.com/gangway-serving/gangway/internal/hidden"
 )
 
-const writers = 4
+const (
+	writers = 4
+	// maxRetry is less than the time for which a new leader doubts the Leases, which are old after an outage of the API server.
+	maxRetry = 10 * time.Second
+)
 
 // Registry writes the state of the data planes that are connected to this replica. It is a discovery.Observer.
 type Registry struct {
@@ -91,7 +95,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options, registry prometheus.Registere
 		Reconciler:              reconcile.TypedFunc[string](r.reconcile),
 		NeedLeaderElection:      ptr.To(false),
 		MaxConcurrentReconciles: writers,
-		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[string](250*time.Millisecond, time.Minute),
+		RateLimiter:             workqueue.NewTypedItemExponentialFailureRateLimiter[string](250*time.Millisecond, maxRetry),
 		SkipNameValidation:      &o.SkipNameValidation,
 	})
 	if err != nil {
@@ -113,7 +117,7 @@ func (r *Registry) Report(report discovery.Report) {
 	r.change(report.Node, func(n *node) {
 		refused := len(report.Errors) > 0 && !maps.Equal(report.Errors, n.Errors)
 		unhealthy := !ptr.Deref(report.Healthy, true) && ptr.Deref(n.Healthy, true)
-		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(hidden.Of(&report), hidden.Of(n))
+		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(hidden.Of(&report).ByModel, hidden.Of(n).ByModel)
 		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || otherDemand
 	})
 }

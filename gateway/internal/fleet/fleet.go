@@ -96,6 +96,8 @@ func reports(planes []Plane) []demand.Plane {
 			next.Missing = "is not ready"
 		case !p.load.CanReport:
 			next.Missing = "has not reported its requests; Envoy and releases before 0.3.0 never do"
+		case p.load.TooLarge:
+			next.Missing = "has a report that is too large for its Lease; divide its models among more Gateways"
 		case p.load.ByModel == nil:
 			next.Missing = "has stopped reporting"
 		case p.Doubted:

@@ -173,6 +173,7 @@ func TestMissingReportsAreNamed(t *testing.T) {
 		"killed":          {func(b *bed) { b.write("b", "", busy) }, "ai/b is not connected", 1},
 		"frozen":          {func(b *bed) { b.write("b", "replica", `{"reportsLoad":true}`) }, "ai/b has stopped reporting", 1},
 		"lost replica":    {func(b *bed) { b.write("b", "lost", busy) }, "ai/b is not connected", 1},
+		"too large":       {func(b *bed) { b.write("b", "replica", `{"reportsLoad":true,"loadTooLarge":true}`) }, "too large for its Lease", 1},
 		"invalid Lease":   {func(b *bed) { b.write("b", "replica", "?") }, "ai/b is not connected", 1},
 		"new leader":      {func(b *bed) { b.Lead() }, "to the new leader", 6},
 		"leader for long": {func(b *bed) { b.Lead(); time.Sleep(ReconnectTime) }, "", 6},
@@ -180,6 +181,12 @@ func TestMissingReportsAreNamed(t *testing.T) {
 			pod := readyPod("b", nil)
 			b.must(b.client.Status().Patch(b.Context(), pod, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":null}}`))))
 		}, "ai/b is not ready", 1},
+		"replica cut off": {func(b *bed) {
+			replica := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "cut-off"}}
+			replica.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse}}
+			b.must(b.client.Create(b.Context(), replica))
+			b.write("b", replica.Name, busy)
+		}, "ai/b is not connected", 1},
 		"deleted long ago": {func(b *bed) { b.must(b.client.Delete(b.Context(), readyPod("b", nil))); time.Sleep(time.Minute) }, "", 1},
 	} {
 		t.Run(name, func(t *testing.T) {

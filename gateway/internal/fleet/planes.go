@@ -9,7 +9,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
 	"k8s.io/utils/ptr"
@@ -26,7 +25,7 @@ import (
 const (
 	// ReconnectTime is how long a new leader doubts older Leases: all replicas may have been down.
 	ReconnectTime = 15 * time.Second
-	// replicaTime is how long the answer is kept that a replica of the control plane exists.
+	// replicaTime is how long the answer is kept whether a replica of the control plane works.
 	replicaTime = 5 * time.Second
 )
 
@@ -39,7 +38,7 @@ type Planes struct {
 	Namespace string
 
 	leadsSince atomic.Pointer[time.Time]
-	// reports has a *parsed by the name of its Lease, and replicas the names of those that exist.
+	// reports has a *parsed by the name of its Lease, and replicas whether each works.
 	reports, replicas *cache.Expiring
 }
 
@@ -116,24 +115,25 @@ func (p *Planes) doubts(lease *coordinationv1.Lease) bool {
 	return p.Doubts() > 0 && !isNew
 }
 
-// CheckReplicas disconnects the data planes whose replica does not exist. One that is lost with its node does not release
-// its Leases.
+// CheckReplicas disconnects the data planes whose replica is gone or not ready. One that is lost with its node, or cut off
+// from the API server, neither updates nor releases its Leases.
 func (p *Planes) CheckReplicas(ctx context.Context, planes []Plane) error {
 	for i := range planes {
 		replica := planes[i].Replica
 		if replica == "" || p.Live == nil {
 			continue
 		}
-		exists, known := p.replicas.Get(replica)
+		works, known := p.replicas.Get(replica)
 		if !known {
-			err := p.Live.Get(ctx, types.NamespacedName{Namespace: p.Namespace, Name: replica}, &corev1.Pod{})
+			pod := &corev1.Pod{}
+			err := p.Live.Get(ctx, types.NamespacedName{Namespace: p.Namespace, Name: replica}, pod)
 			if client.IgnoreNotFound(err) != nil {
 				return err
 			}
-			exists = !apierrors.IsNotFound(err)
-			p.replicas.Set(replica, exists, replicaTime)
+			works = err == nil && !hasReadiness(pod, corev1.ConditionFalse)
+			p.replicas.Set(replica, works, replicaTime)
 		}
-		if !exists.(bool) {
+		if !works.(bool) {
 			planes[i].Replica = ""
 		}
 	}
@@ -141,7 +141,9 @@ func (p *Planes) CheckReplicas(ctx context.Context, planes []Plane) error {
 }
 
 func isReady(pod *corev1.Pod) bool {
-	return pod.DeletionTimestamp == nil && slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
-		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
-	})
+	return pod.DeletionTimestamp == nil && hasReadiness(pod, corev1.ConditionTrue)
+}
+
+func hasReadiness(pod *corev1.Pod, status corev1.ConditionStatus) bool {
+	return slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool { return c.Type == corev1.PodReady && c.Status == status })
 }

@@ -1,6 +1,9 @@
 package demand
 
-import "time"
+import (
+	"maps"
+	"time"
+)
 
 // Interval is the time between two Reports of a data plane.
 const Interval = time.Second
@@ -50,12 +53,25 @@ func (l *Load) IsZero() bool {
 // Report is the load of a data plane, without what is zero. It sends it by backend, and its Lease has it by model.
 type Report map[string]Load
 
+// OnlyRequests returns a copy without what could end a drain or replace a server. It is nil for nil.
+func (r Report) OnlyRequests() Report {
+	requests := maps.Clone(r)
+	for name, l := range r {
+		requests[name] = Load{Requests: l.Requests}
+	}
+	return requests
+}
+
 // Stored is what the Lease of a data plane has.
 type Stored struct {
 	// ByModel is nil unless the data plane has reported lately.
 	ByModel Report `json:"load,omitzero"`
 	// CanReport says that it has ever done so. Envoy and releases before 0.3.0 never do.
 	CanReport bool `json:"reportsLoad,omitempty"`
+	// TooLarge says that ByModel is nil because it does not fit into the Lease.
+	TooLarge bool `json:"loadTooLarge,omitempty"`
+	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
+	Awaited bool `json:"-"`
 }
 
 // Advice is the answer to a Report, by backend.
