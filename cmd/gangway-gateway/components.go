@@ -58,7 +58,8 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)
 	}
-	objects, err := source.SetupWithManager(mgr, source.Options{
+	var objects *source.Source
+	objects, err = source.SetupWithManager(mgr, source.Options{
 		Translate:   translate.Options{ControllerName: controllerName, Limits: translate.Limits(o.Limits)},
 		Namespace:   o.namespace,
 		SettleDelay: o.SettleDelay.Duration,
@@ -66,7 +67,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		Store:       configurations,
 		OnResult:    writer.Publish,
 		OnPublish: func(r *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
-			loads.Publish(r, result)
+			loads.Publish(r, result, hidden.Of(objects))
 			api.Publish(r, result, published)
 		},
 	}, metrics.Registry)

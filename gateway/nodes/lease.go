@@ -74,7 +74,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	}
 	load.CanReport = load.CanReport || last.CanReport
 	if load.Awaited && wasConnected {
-		// Data planes connect anew twice an hour. A gap each time would keep their models from shrinking.
+		// A data plane connects anew twice an hour. A gap would give its slots to the others, and its models a missing report.
 		load.ByModel = last.ByModel.OnlyRequests()
 	}
 	text, err := json.Marshal(stored{r, load})

@@ -55,6 +55,7 @@ type objects struct {
 	modelServingPods *kind[*corev1.Pod]
 	revisions        *kind[*appsv1.ControllerRevision]
 	vllmServicePods  *kind[*corev1.Pod]
+	autoscalers      autoscalers
 	secrets          *referenced[*corev1.Secret]
 	configMaps       *referenced[*corev1.ConfigMap]
 }
@@ -87,6 +88,7 @@ func newObjects(s *Source) objects {
 		configMaps: newReferenced(s, "ConfigMap", &corev1.ConfigMap{}, sameConfigMap),
 	}
 	o.inferencePools = newKind(s, &inferencev1.InferencePool{}, "inferencepools.inference.networking.k8s.io", specChanged)
+	o.autoscalers = newAutoscalers(s)
 	o.gateways.withdrawn = listenerRemoved
 	o.listenerSets.withdrawn = entryRemoved
 	o.referenceGrants.withdrawn = func(_, _ *gatewayv1.ReferenceGrant) bool { return true }

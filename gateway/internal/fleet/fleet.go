@@ -13,6 +13,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/gateway/translate"
@@ -38,9 +39,9 @@ func New(dataPlanes, live client.Reader, namespace string, changed func(model st
 	}}
 }
 
-// Publish is called after each translation.
-func (v *View) Publish(r *translate.Resources, result *translate.Result) {
-	next := newIndex(r, result)
+// Publish is called after each translation, with the keys of the models that have an autoscaler.
+func (v *View) Publish(r *translate.Resources, result *translate.Result, autoscaled sets.Set[string]) {
+	next := newIndex(r, result, autoscaled)
 	last := v.index.Swap(next)
 	if last == nil {
 		last = &index{}

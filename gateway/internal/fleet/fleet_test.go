@@ -12,6 +12,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -39,15 +41,18 @@ var llm = types.NamespacedName{Namespace: "ai", Name: "llm"}
 type bed struct {
 	*testing.T
 	*View
-	client client.Client
-	pods   []*corev1.Pod
-	last   *servers.Report
+	client     client.Client
+	pods       []*corev1.Pod
+	last       *servers.Report
+	queue      balancing.Queue
+	autoscaled sets.Set[string]
 }
 
 func run(t *testing.T, test func(*bed)) {
 	synctest.Test(t, func(t *testing.T) {
 		b := &bed{T: t, client: fake.NewFakeClient(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
 		b.View = New(b.client, b.client, "system", func(string) {})
+		b.queue.RequestsPerServer = 8
 		b.pods = []*corev1.Pod{server("qwen-0", "10.0.0.1"), server("qwen-1", "10.0.0.2")}
 		b.publish()
 		b.Lead()
@@ -86,7 +91,7 @@ func (b *bed) expect(what string, want, got any) {
 }
 
 func (b *bed) publish() {
-	queue := &balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 8}}
+	queue := &balancing.Settings{Queue: b.queue}
 	result := &translate.Result{Snapshots: map[types.NamespacedName]*ir.Snapshot{}, Gateways: map[types.NamespacedName]*gatewayv1.GatewayStatus{}}
 	for name, backends := range map[string][]ir.Backend{
 		"llm":     {{Name: service, Model: true, Balancing: queue}},
@@ -98,7 +103,7 @@ func (b *bed) publish() {
 	}
 	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
 	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
-	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods}, result)
+	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods}, result, b.autoscaled)
 }
 
 // start adds a data plane without requests.
@@ -158,6 +163,32 @@ func TestOnlyGatewaysThatRouteToAModelReportOnIt(t *testing.T) {
 		b.expect("total", demand.Total{Load: open(7)}, b.total())
 		b.expect("others of b", []int{1, 6}, b.report("llm", "b", demand.Report{service: open(3)})[service].Others)
 		b.expect("others of c", []int{1, 3}, b.report("second", "c", nil)[service].Others)
+	})
+}
+
+func TestRequestsAreStoredOnlyForAQueueOrAnAutoscaler(t *testing.T) {
+	run(t, func(b *bed) {
+		stored := func() demand.Report {
+			b.publish()
+			byModel, _, err := b.Advise(b.Context(), &exchange.Message{Node: "ai/llm/a", Report: demand.Report{service: open(5)}})
+			b.must(err)
+			return byModel
+		}
+		b.expect("with a queue", demand.Report{qwen: open(5)}, stored())
+		b.queue = balancing.Queue{}
+		b.expect("with neither", demand.Report{}, stored())
+		b.autoscaled = sets.New(qwen)
+		b.expect("with an autoscaler", demand.Report{qwen: open(5)}, stored())
+	})
+}
+
+func TestALongAnnotationOfAPodCannotFillTheLeases(t *testing.T) {
+	run(t, func(b *bed) {
+		b.pods[0].Name, b.pods[0].UID = strings.Repeat("a", 63), uuid.NewUUID()
+		for since, want := range map[string]int{time.Now().UTC().Format(time.RFC3339): 1, strings.Repeat("9", 250_000): 0} {
+			b.drain(since)
+			b.expect("drains", want, len(b.report("llm", "a", nil)[service].Draining))
+		}
 	})
 }
 

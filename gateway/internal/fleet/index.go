@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -26,6 +27,8 @@ const (
 	maxDrainsOfModel = 200
 	maxDrains        = 1000
 	maxHungOfModel   = 40
+	// maxDrainKey is more than the manager's keys need. Whoever can edit a Pod can put any text into its annotation.
+	maxDrainKey = 128
 )
 
 // index has what a translation says about models. It does not change.
@@ -42,6 +45,8 @@ type model struct {
 	gateways []types.NamespacedName
 	// isObject is false for a backend that stands for itself.
 	isObject bool
+	// isCounted says that a queue or an autoscaler needs its requests. Those of other models would only cause writes.
+	isCounted bool
 	// pods are those that can get requests.
 	pods []*corev1.Pod
 	// draining is as in demand.BackendAdvice.
@@ -54,7 +59,7 @@ type routedModel struct {
 	hasQueue bool
 }
 
-func newIndex(r *translate.Resources, result *translate.Result) *index {
+func newIndex(r *translate.Resources, result *translate.Result, autoscaled sets.Set[string]) *index {
 	x := &index{models: map[string]*model{}, routed: map[types.NamespacedName]map[string]*routedModel{}, envoy: map[types.NamespacedName]bool{}}
 	owners := map[types.NamespacedName]string{}
 	for _, s := range r.Services {
@@ -69,6 +74,9 @@ func newIndex(r *translate.Resources, result *translate.Result) *index {
 			b := &result.Snapshots[gateway].Backends[i]
 			x.addBackend(gateway, b, modelOf(b, owners))
 		}
+	}
+	for key, m := range x.models {
+		m.isCounted = m.isCounted || autoscaled.Has(key)
 	}
 	x.addPods(r.Pods)
 	return x
@@ -104,13 +112,15 @@ func (x *index) addBackend(gateway types.NamespacedName, b *ir.Backend, of strin
 		x.routed[gateway][key], x.models[key].gateways = routed, append(x.models[key].gateways, gateway)
 	}
 	routed.backends, routed.hasQueue = append(routed.backends, b.Name), routed.hasQueue || hasQueue
+	x.models[key].isCounted = x.models[key].isCounted || hasQueue
 }
 
 func (x *index) addPods(pods []*corev1.Pod) {
 	var draining []*corev1.Pod
 	for _, pod := range pods {
 		if m := x.models[servedBy(pod)]; m != nil {
-			if m.pods = append(m.pods, pod); servers.DrainKey(pod) != "" && pod.DeletionTimestamp == nil {
+			m.pods = append(m.pods, pod)
+			if key := servers.DrainKey(pod); key != "" && len(key) <= maxDrainKey && pod.DeletionTimestamp == nil {
 				draining = append(draining, pod)
 			}
 		}
@@ -169,6 +179,9 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 		loads[i] = report[name]
 	}
 	l := demand.Add(loads)
+	if !m.isCounted {
+		clear(l.Requests[:])
+	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
 	var hung []string
 	for _, address := range l.Hung {

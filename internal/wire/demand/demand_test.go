@@ -89,6 +89,30 @@ func TestSteadyLoadIsNotReportedAgainAtAnyRate(t *testing.T) {
 	}
 }
 
+// Long requests stay for many samples, so their number wanders. Shares of slots have to follow that.
+func TestRandomArrivalsOfLongRequestsAreReportedRarelyAtAnyRate(t *testing.T) {
+	const seconds, minutes = 10, 60
+	for _, mean := range []float64{1, 4, 12, 48, 200, 1000} {
+		random := rand.New(rand.NewPCG(5, 6))
+		var s Smoother
+		var last Requests
+		var ends []float64
+		arrival, changes := 0.0, 0
+		for now := 0.0; now < 60*minutes; now++ {
+			for ; arrival < now; arrival += random.ExpFloat64() * seconds / mean {
+				ends = append(ends, arrival+random.ExpFloat64()*seconds)
+			}
+			ends = slices.DeleteFunc(ends, func(end float64) bool { return end < now })
+			if next := s.Add(Sample{Open: float64(len(ends))}); next != last {
+				last, changes = next, changes+1
+			}
+		}
+		if t.Logf("%g open requests: %d changes in an hour", mean, changes); changes > 5*minutes {
+			t.Error("that is more than 5 in a minute")
+		}
+	}
+}
+
 func TestSum(t *testing.T) {
 	plane := func(name, missing string, l Load) Plane {
 		return Plane{Name: name, Missing: missing, Report: Report{"m": l, "other": {Requests: [Roles]Requests{{Open: 99}}}}}

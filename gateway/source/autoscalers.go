@@ -1,0 +1,45 @@
+package source
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers;rolescalingadapters,verbs=list;watch
+
+// autoscaled has the last result of autoscalers.models. Only Options.OnPublish may read it.
+type autoscaled = hidden.Field[sets.Set[string]]
+
+// autoscalers tell each replica whose requests the leader needs.
+type autoscalers struct {
+	all      *kind[*gangwayv1alpha1.ModelAutoscaler]
+	adapters *kind[*gangwayv1alpha1.RoleScalingAdapter]
+}
+
+func newAutoscalers(s *Source) autoscalers {
+	return autoscalers{
+		all: newKind(s, &gangwayv1alpha1.ModelAutoscaler{}, "modelautoscalers.gangway.dev", specChanged),
+		adapters: newKind(s, &gangwayv1alpha1.RoleScalingAdapter{}, "rolescalingadapters.gangway.dev", func(before, now *gangwayv1alpha1.RoleScalingAdapter) bool {
+			return before.Spec.ModelServing != now.Spec.ModelServing
+		}),
+	}
+}
+
+// models returns the demand.Key of each one that is scaled.
+func (a autoscalers) models() sets.Set[string] {
+	keys := sets.New[string]()
+	for _, scaler := range a.all.objects() {
+		namespace, target := scaler.Namespace, scaler.Spec.ScaleTargetRef
+		if target.Kind != gangwayv1alpha1.RoleScalingAdapterKind {
+			keys.Insert(demand.Key(target.Kind, namespace, target.Name))
+		} else if adapter := a.adapters.get(types.NamespacedName{Namespace: namespace, Name: target.Name}); adapter != nil {
+			keys.Insert(demand.Key(workloadv1alpha1.ModelServingKind, namespace, adapter.Spec.ModelServing))
+		}
+	}
+	return keys
+}

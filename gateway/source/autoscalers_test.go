@@ -1,0 +1,56 @@
+package source
+
+import (
+	"context"
+	"sync/atomic"
+	"testing"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+func TestAutoscaledModelsAreFollowed(t *testing.T) {
+	var source atomic.Pointer[Source]
+	var last atomic.Value
+	last.Store([]string{})
+	f := newFixture(t, server, func(o *Options) {
+		o.OnPublish = func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources) {
+			if s := source.Load(); s != nil {
+				last.Store(sets.List(hidden.Of(s)))
+			}
+		}
+	})
+	source.Store(f.Source)
+	expect := func(want ...string) {
+		t.Helper()
+		gangwaytesting.Eventually(t, "the autoscaled models", func(context.Context) error {
+			return gangwaytesting.Equal(want, last.Load().([]string))
+		})
+	}
+	scale := func(group, kind, name string) *gangwayv1alpha1.ModelAutoscaler {
+		a := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gangwayv1alpha1.ModelAutoscalerSpec{
+			ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{APIVersion: group + "/v1alpha1", Kind: kind, Name: name}, MaxReplicas: 2, TargetRequests: 8,
+		}}
+		f.create(a)
+		return a
+	}
+	whole, byRole := "VLLMService/"+f.namespace+"/chat", "ModelServing/"+f.namespace+"/split"
+	scale("gangway.dev", "RoleScalingAdapter", "decode")
+	chat := scale("aiinfra.example.com", "VLLMService", "chat")
+	expect(whole)
+	f.create(&gangwayv1alpha1.RoleScalingAdapter{
+		ObjectMeta: metav1.ObjectMeta{Name: "decode"}, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "split", Role: "decode"},
+	})
+	expect(byRole, whole)
+	if err := server.Client.Delete(t.Context(), chat); err != nil {
+		t.Fatal(err)
+	}
+	expect(byRole)
+}
