@@ -1,9 +1,12 @@
 package proxy
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -11,7 +14,10 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/hidden"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // keyedEngine has an API key, and while it is frozen answers only GETs.
@@ -73,4 +79,29 @@ func TestAnEngineThatFailsToGenerateGetsNoRequests(t *testing.T) {
 	sick.frozen.Store(false)
 	expect(0, "working", "")
 	b.expectEjected(t, 0)
+}
+
+func TestEnginesOfBothRolesAreChecked(t *testing.T) {
+	b := newRoles(t, newNIXL(t), "pa1 pa2 da1 da2")
+	b.intercept(func(_ http.ResponseWriter, c *roleCall) (frozen bool) {
+		if frozen = strings.HasSuffix(c.server, "1") && c.request.Method == http.MethodPost; frozen {
+			if c.request.UserAgent() != "gangway-health-check" {
+				t.Errorf("the frozen engine %s got a request", c.server)
+				return false
+			}
+			<-c.request.Context().Done()
+		}
+		return frozen
+	})
+	b.snapshot.Backends[0].Balancing = new(*b.snapshot.Backends[0].Balancing)
+	b.snapshot.Backends[0].Balancing.HealthCheck = balancing.HealthCheck{Generate: true, Interval: 10 * time.Millisecond, Timeout: 300 * time.Millisecond, ReplaceAfter: time.Millisecond}
+	b.apply(t, b.snapshot)
+	want := slices.Sorted(slices.Values([]string{b.addresses["pa1"], b.addresses["da1"]}))
+	gangwaytesting.Eventually(t, "the report names the frozen engines", func(context.Context) error {
+		return gangwaytesting.Equal(demand.Report{b.snapshot.Backends[0].Name: {Hung: want}}, hidden.Of(b.Proxy).Sample())
+	})
+	for range 4 {
+		b.post(http.StatusOK, "chat/completions", pairedChat)
+	}
+	b.expectOutcome("transferred", 4)
 }

@@ -48,6 +48,12 @@ type Verdict struct {
 	Status int
 }
 
+// isUnreachedByProxy reports whether a proxy, such as the sidecar of a mesh, has got no connection to the server. It accepts
+// all connections itself, and can need longer than the timeout to give up.
+func (v Verdict) isUnreachedByProxy() bool {
+	return v.Result == Unavailable && (v.Status == http.StatusBadGateway || v.Status == http.StatusServiceUnavailable)
+}
+
 // threshold is the number of checks in a row that must fail. The first late one only reads the counters.
 const threshold = 2
 
@@ -160,7 +166,7 @@ func (c *Check) ask(ctx context.Context) (v Verdict, late bool) {
 		case v := <-r.answer:
 			return v, false
 		case v := <-earlier:
-			if c.dropOldest(); !v.Result.IsFailure() {
+			if c.dropOldest(); !v.Result.IsFailure() || v.isUnreachedByProxy() {
 				return v, false
 			}
 		case <-timeUp:

@@ -26,7 +26,9 @@ type engine struct {
 	slots         bool
 	// answers replace those for a path: a status and a body. "*" is for all POSTs without an entry.
 	answers map[string]string
-	proven  bool
+	// delay is the time that those take.
+	delay  time.Duration
+	proven bool
 
 	slot chan struct{}
 
@@ -106,7 +108,11 @@ func (e *engine) answer(r *http.Request) string {
 	}
 	switch {
 	case set != "":
-		return set
+		select {
+		case <-time.After(e.delay):
+			return set
+		case <-r.Context().Done():
+		}
 	case path == "/v1/models":
 		return `200{"data":[{"id":"base","owned_by":"` + e.owner + `"},{"id":"adapter"}]}`
 	case path == "/metrics" && e.metric != "":
@@ -240,6 +246,16 @@ func TestAServerThatCannotBeReachedIsNeverHung(t *testing.T) {
 		e.change(func() { e.unreachable = false })
 		expect(t, "the time begins again", run(5), "ssssh")
 	})
+}
+
+func TestAProxyThatGivesUpLateShowsWhetherTheServerCanBeReached(t *testing.T) {
+	for status, hangs := range map[string]bool{"502": false, "503": false, "504": true} {
+		watch(t, &engine{answers: map[string]string{"*": status}, delay: 12 * time.Second}, func(t *testing.T, _ *Check, run func(int) string) {
+			if got := run(20); strings.Contains(got, "h") != hangs || strings.Contains(got[1:], "w") {
+				t.Errorf("status %s: %s", status, got)
+			}
+		})
+	}
 }
 
 func TestAnswersWithoutAToken(t *testing.T) {
