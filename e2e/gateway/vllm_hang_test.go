@@ -37,12 +37,7 @@ func TestVLLMThatHangsIsReplacedAndABusyOneIsNot(t *testing.T) {
 				server.Args, group, reason = append(server.Args, "--max-num-seqs=1"), workloadv1alpha1.GroupVersion.Group, workloadv1alpha1.EventRoleRecreating
 			}
 			f.deploy(t)
-			policy := &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: f.GetNamespace(), Name: "llm"}}
-			policy.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
-				LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.Group(group), Kind: gatewayv1.Kind(kind), Name: "llm"},
-			}}
-			policy.Spec.HealthCheck = &gangwayv1alpha1.BackendHealthCheck{Generate: true, Interval: "1s", Timeout: "2s", ReplaceAfter: "10s"}
-			create(t, policy)
+			f.replaceHungEngines(t, group, kind)
 			before := f.pods(t)
 
 			f.survivesALongAnswer(t, &before[0])
@@ -56,6 +51,28 @@ func TestVLLMThatHangsIsReplacedAndABusyOneIsNot(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestVLLMPrefillThatHangsIsReplaced(t *testing.T) {
+	gangwaytesting.Variant(t)
+	d := newDisaggregated(t, 1)
+	d.deploy(t)
+	d.replaceHungEngines(t, workloadv1alpha1.GroupVersion.Group, workloadv1alpha1.ModelServingKind)
+	prefill, decode := &d.podsOf(t, prefillRole)[0], &d.podsOf(t, decodeRole)[0]
+	d.waitChecked(t, prefill, "working")
+	d.avoidsAFrozenEngine(t, prefill)
+	d.waitChecked(t, decode, "working")
+	waitReplaced(t, prefill, workloadv1alpha1.EventRoleRecreating)
+}
+
+// replaceHungEngines creates the policy for that.
+func (f *fleet) replaceHungEngines(t *testing.T, group, kind string) {
+	policy := &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: f.GetNamespace(), Name: "llm"}}
+	policy.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{
+		LocalPolicyTargetReference: gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.Group(group), Kind: gatewayv1.Kind(kind), Name: "llm"},
+	}}
+	policy.Spec.HealthCheck = &gangwayv1alpha1.BackendHealthCheck{Generate: true, Interval: "1s", Timeout: "2s", ReplaceAfter: "10s"}
+	create(t, policy)
 }
 
 // survivesALongAnswer fills an engine for three times replaceAfter, with an answer of which no data plane knows.
