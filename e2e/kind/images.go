@@ -136,11 +136,15 @@ func (c *Cluster) loadImages(ctx context.Context) error {
 			if err := c.importArchive(ctx, node, gangway, "--index-name="+gangwayImage); err != nil {
 				return err
 			}
-			_, err := c.run(ctx, nil, "docker", append([]string{"exec", node, "ctr", "--namespace=k8s.io", "images", "tag", "--force", modelServer}, modelServerNames()...)...)
-			return err
+			return c.tagImage(ctx, node, modelServer, modelServerNames()...)
 		})
 	}
 	return g.Wait()
+}
+
+func (c *Cluster) tagImage(ctx context.Context, node, image string, names ...string) error {
+	_, err := c.run(ctx, nil, "docker", append([]string{"exec", node, "ctr", "--namespace=k8s.io", "images", "tag", "--force", image}, names...)...)
+	return err
 }
 
 func (c *Cluster) importArchive(ctx context.Context, node, path string, options ...string) error {

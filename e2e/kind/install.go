@@ -93,13 +93,20 @@ func (c *Cluster) installCertManager(ctx context.Context) error {
 	return c.helmInstall(ctx, "cert-manager", "cert-manager", chart, "crds.enabled=true", "livenessProbe.enabled=false")
 }
 
-func (c *Cluster) installVolcano(ctx context.Context) error {
+// volcanoChart returns the folder of Volcano's chart, and its values for the images of the nodes. They have none for its
+// webhooks, whose image needs a shell, OpenSSL and kubectl.
+func (c *Cluster) volcanoChart(ctx context.Context) (chart string, values []string, err error) {
 	m, err := c.volcano(ctx)
+	return filepath.Join(m.Dir, "installer/helm/chart/volcano"),
+		[]string{"basic.image_tag_version=" + m.Version, "basic.image_pull_policy=IfNotPresent", "custom.admission_enable=false"}, err
+}
+
+func (c *Cluster) installVolcano(ctx context.Context) error {
+	chart, values, err := c.volcanoChart(ctx)
 	if err != nil {
 		return err
 	}
-	return c.helmInstall(ctx, "volcano", "volcano-system", filepath.Join(m.Dir, "installer/helm/chart/volcano"),
-		"basic.image_tag_version="+m.Version, "basic.image_pull_policy=IfNotPresent", "custom.admission_enable=false")
+	return c.helmInstall(ctx, "volcano", "volcano-system", chart, values...)
 }
 
 func (c *Cluster) installGateway(ctx context.Context) error {

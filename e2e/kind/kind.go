@@ -123,16 +123,24 @@ func (c *Cluster) preflight(ctx context.Context, o Options) error {
 }
 
 func (c *Cluster) start(ctx context.Context, o Options) error {
+	p := cluster.NewProgress(o.Out)
+	if err := c.startNodes(ctx, o.NodeImage, p); err != nil {
+		return err
+	}
+	return c.install(ctx, p)
+}
+
+// startNodes creates a cluster whose nodes have all images, and in which nothing is installed.
+func (c *Cluster) startNodes(ctx context.Context, nodeImage string, p *cluster.Progress) error {
 	if err := os.MkdirAll(c.dir, 0o700); err != nil {
 		return fmt.Errorf("create the folder of the cluster: %w", err)
 	}
-	p := cluster.NewProgress(o.Out)
 	g, groupCtx := errgroup.WithContext(ctx)
 	g.Go(func() error {
 		return p.Phase("container images", func() error { return c.makeImages(groupCtx) })
 	})
 	g.Go(func() error {
-		return p.Phase("nodes and control plane", func() error { return c.createNodes(groupCtx, o.NodeImage) })
+		return p.Phase("nodes and control plane", func() error { return c.createNodes(groupCtx, nodeImage) })
 	})
 	if err := g.Wait(); err != nil {
 		return err
@@ -140,14 +148,10 @@ func (c *Cluster) start(ctx context.Context, o Options) error {
 	if err := p.Phase("load images into the nodes", func() error { return c.loadImages(ctx) }); err != nil {
 		return err
 	}
-	err := p.Phase("nodes are ready", func() error {
+	return p.Phase("nodes are ready", func() error {
 		_, err := c.run(ctx, nil, "kubectl", "wait", "--for=condition=Ready", "nodes", "--all", "--timeout="+nodeLimit.String())
 		return err
 	})
-	if err != nil {
-		return err
-	}
-	return c.install(ctx, p)
 }
 
 // Attach returns an existing cluster.

@@ -80,6 +80,7 @@ var tests = []phase{
 	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}},
 	// It needs the whole machine.
 	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "unit-release"}},
+	{name: "e2e-quick-start", onlyAll: true, after: []string{"e2e-kind"}},
 }
 
 // choose returns all phases, with a reason for each one that does not run. No names select those of make test, or of
