@@ -66,8 +66,13 @@ func TestChart(t *testing.T) {
 		t.Fatal(err)
 	}
 	// An upgrade to another image keeps the values.
-	if _, err := runMake(t.Context(), "install", "NAMESPACE="+release, "IMAGE=registry.example:5000/gangway:v2"); err != nil {
+	out, err := runMake(t.Context(), "install", "NAMESPACE="+release, "IMAGE=registry.example:5000/gangway:v2")
+	if err != nil {
 		t.Fatal(err)
+	}
+	hasOperator := strings.Contains(kubectl(t, "api-versions"), "monitoring.coreos.com/") // Another test leaves its CRD.
+	if strings.Contains(out, "The Prometheus operator is missing") == hasOperator || strings.Contains(out, "Volcano is missing") {
+		t.Errorf("make install does not name what the cluster lacks: %s", out)
 	}
 	if !crdHasNewField(t) {
 		t.Error("the upgrade has not updated the CRD")
@@ -85,7 +90,7 @@ func TestChart(t *testing.T) {
 	if err := os.WriteFile(values, []byte("replica: 3\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	out, err := runMake(t.Context(), "install", "NAMESPACE="+release, "VALUES="+values)
+	out, err = runMake(t.Context(), "install", "NAMESPACE="+release, "VALUES="+values)
 	if err == nil {
 		t.Error("an unknown value is accepted")
 	}

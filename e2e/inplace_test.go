@@ -76,7 +76,9 @@ func checkUpdatedInPlace(t *testing.T, ms *workloadv1alpha1.ModelServing, before
 	checkImage(t, after, image)
 	for _, p := range after {
 		if restarts := p.Status.ContainerStatuses[0].RestartCount; p.UID != before[p.Name] || restarts != 1 {
-			t.Errorf("Pod %s has UID %s and %d restarts, want %s and 1", p.Name, p.UID, restarts, before[p.Name])
+			log, _ := runKubectl(t.Context(), "logs", "--previous", "--timestamps", "-n", p.Namespace, p.Name) // Or it has the error.
+			t.Errorf("Pod %s has UID %s and %d restarts, want %s and 1. Its last container: %v\n%s\n%s", p.Name, p.UID, restarts, before[p.Name],
+				p.Status.ContainerStatuses[0].LastTerminationState.Terminated, log, kubectl(t, "events", "-n", p.Namespace))
 		}
 	}
 }

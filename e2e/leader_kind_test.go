@@ -23,9 +23,7 @@ func TestGroupRecoversWhileTheNodeOfTheLeaderIsLost(t *testing.T) {
 	workers := workerNodes(t)
 	lost, other := workers[0], workers[1]
 	survive(t, lost)
-	if old := leaderPod(t); old.Spec.NodeName != lost {
-		remove(t, old) // The other replica becomes the leader.
-	}
+	old := moveLeader(t, lost)
 	ms := singleRole(t, 1, 1)
 	ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverServingGroup
 	require(ms, other)
@@ -34,13 +32,9 @@ func TestGroupRecoversWhileTheNodeOfTheLeaderIsLost(t *testing.T) {
 	list := mustPods(t, ms, nil)
 	waitOldEnoughToRestart(t, list)
 
-	var old *corev1.Pod
-	gangwaytesting.Eventually(t, "the leader's node", func(context.Context) error {
-		if old = leaderPod(t); old.Spec.NodeName != lost {
-			return fmt.Errorf("the leader is on node %s, want %s", old.Spec.NodeName, lost)
-		}
-		return nil
-	})
+	if p := leaderPod(t); p.Name != old.Name {
+		t.Fatalf("the leader has changed from %s to %s without a cause", old.Name, p.Name)
+	}
 	stopNode(t, lost)
 	stopped := time.Now()
 	restartContainer(t, &list[1], false)
@@ -53,6 +47,27 @@ func TestGroupRecoversWhileTheNodeOfTheLeaderIsLost(t *testing.T) {
 	if r := ms.Status.Recoveries; len(r) != 1 || r[0].Count != 1 {
 		t.Errorf("status.recoveries is %+v, want one recovery of the group", r)
 	}
+}
+
+// moveLeader deletes leaders until one is on a node, and returns it. A terminating Pod keeps the Lease for some seconds,
+// after which any replica can get it, also its own replacement.
+func moveLeader(t *testing.T, node string) (leader *corev1.Pod) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the leader's node", func(context.Context) error {
+		switch leader = leaderPod(t); {
+		case leader.DeletionTimestamp != nil:
+			return fmt.Errorf("the leader %s terminates", leader.Name)
+		case leader.Spec.NodeName != node:
+			remove(t, leader)
+			return fmt.Errorf("the leader is on node %s, want %s", leader.Spec.NodeName, node)
+		}
+		return nil
+	})
+	if err := waitForManager(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	t.Log(kubectl(t, "-n", gangwayNamespace, "get", "pods", "-o", "wide"))
+	return leader
 }
 
 // leaderPod returns the Pod of the manager that holds the Lease.
