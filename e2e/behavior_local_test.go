@@ -38,12 +38,6 @@ func setDelays(ms *workloadv1alpha1.ModelServing, start, stop time.Duration) {
 	annotateTemplates(ms, annotations)
 }
 
-// setMissingImage sets an image of the first role that cannot be pulled.
-func setMissingImage(ms *workloadv1alpha1.ModelServing, image string) {
-	setImage(ms, 0, image)
-	annotateTemplates(ms, map[string]string{cluster.BehaviorAnnotation: cluster.BehaviorImagePullFailure})
-}
-
 // addFailingInitContainer adds an init container to the entry Pods of the first role.
 func addFailingInitContainer(ms *workloadv1alpha1.ModelServing) {
 	ms.Spec.Template.Roles[0].EntryTemplate.Spec.InitContainers = []corev1.Container{{Name: "fetch", Image: imageName(1)}}

@@ -25,7 +25,7 @@ func TestInPlaceUpdateUnderLoad(t *testing.T) {
 	before := uids(mustPods(t, ms, nil))
 
 	stop := modelserver.StartLoad(t.Context(), c, address, "llm")
-	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { entryContainer(ms).Image = "registry.example/no-such:1" })
+	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) { entryContainer(ms).Image = missingImage })
 	waitCondition(t, ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonImagePullFailed)
 	checkLoad(t, stop())
 

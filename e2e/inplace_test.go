@@ -51,7 +51,7 @@ func TestCoordinatedRolesWithSurge(t *testing.T) {
 	waitReady(t, ms)
 	before, working := uids(mustPods(t, ms, nil)), ms.Spec.Template.Roles[0].DeepCopy()
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
-		setMissingImage(ms, "registry.example/no-such:1")
+		setImage(ms, 0, missingImage)
 		setImage(ms, 1, imageName(2))
 	})
 	waitCondition(t, ms, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, metav1.ConditionTrue, workloadv1alpha1.ReasonDependencyNotReady)

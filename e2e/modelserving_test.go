@@ -48,7 +48,7 @@ func singleRole(t *testing.T, replicas, workers int32) *workloadv1alpha1.ModelSe
 	return ms
 }
 
-// setImage sets the image of a role. It ends the effect of setMissingImage.
+// setImage sets the image of a role. It ends the effect of annotations on simulated Pods.
 func setImage(ms *workloadv1alpha1.ModelServing, role int, image string) {
 	for _, template := range templates(&ms.Spec.Template.Roles[role]) {
 		template.Spec.Containers[0].Image = image
@@ -69,6 +69,9 @@ func templates(r *workloadv1alpha1.Role) []*workloadv1alpha1.PodTemplateSpec {
 	}
 	return []*workloadv1alpha1.PodTemplateSpec{&r.EntryTemplate, r.WorkerTemplate}
 }
+
+// missingImage cannot be pulled.
+const missingImage = "registry.example/no-such:1"
 
 func imageName(n int) string { return fmt.Sprintf("registry.example/llm:%d", n) }
 

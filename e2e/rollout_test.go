@@ -48,7 +48,7 @@ func TestRolloutKeepsMaxUnavailable(t *testing.T) {
 func breakGroups(t *testing.T, ms *workloadv1alpha1.ModelServing, n int32) {
 	t.Helper()
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
-		setMissingImage(ms, "registry.example/no-such:1")
+		setImage(ms, 0, missingImage)
 	})
 	gangwaytesting.Eventually(t, "the rollout stops", func(ctx context.Context) error {
 		if missing := condition(ctx, ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonImagePullFailed); missing != nil {

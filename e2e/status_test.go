@@ -41,7 +41,7 @@ func TestKubectlShowsWhatIsWrong(t *testing.T) {
 	}
 
 	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
-		setMissingImage(ms, "registry.example/no-such:1")
+		setImage(ms, 0, missingImage)
 	})
 	waitCondition(t, ms, workloadv1alpha1.ConditionReady, metav1.ConditionFalse, workloadv1alpha1.ReasonImagePullFailed)
 	message := `Pod "single-1-server-0-0", container "server": ImagePullBackOff: Back-off pulling image "registry.example/no-such:1"`

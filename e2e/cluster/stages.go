@@ -1,12 +1,15 @@
 package cluster
 
 import (
+	"bytes"
 	"embed"
 	"fmt"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
+
+	"github.com/gangway-serving/gangway/e2e/internal/registry"
 )
 
 // Annotations that control a simulated Pod or Node. They also apply to running
@@ -25,7 +28,7 @@ const (
 	LostAnnotation = "test.gangway.dev/lost"
 )
 
-// The values of BehaviorAnnotation. Without it, a Pod is Ready immediately.
+// The values of BehaviorAnnotation. Without it, a Pod is Ready immediately, unless it has an unknown image or a readiness gate.
 const (
 	BehaviorImagePullFailure = "image-pull-failure" // Pending, ImagePullBackOff
 	BehaviorInitFailure      = "init-failure"       // Pending, first init container in CrashLoopBackOff
@@ -51,6 +54,13 @@ func writeStages(dir string) ([]string, error) {
 	}
 	for i, name := range names {
 		names[i] = filepath.Join(dir, name)
+		text, err := stages.ReadFile(name)
+		if err == nil {
+			err = os.WriteFile(names[i], bytes.ReplaceAll(text, []byte("KNOWN_IMAGES"), []byte(registry.Pattern)), 0o600)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("write the known images into a stage of kwok: %w", err)
+		}
 	}
 	slices.Sort(names)
 	return names, nil

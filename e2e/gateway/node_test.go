@@ -70,6 +70,39 @@ func TestNodeActsAsAKubelet(t *testing.T) {
 	}
 }
 
+func TestNodeWaitsForImagesAndReadinessGates(t *testing.T) {
+	t.Parallel()
+	c := vllm("llm")
+	image := c.Image
+	c.Image = "registry.example.com/no-such:v1"
+	p := &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: corev1.NamespaceDefault, GenerateName: "llm-"},
+		Spec:       corev1.PodSpec{Containers: []corev1.Container{c}, ReadinessGates: []corev1.PodReadinessGate{{ConditionType: "example.com/gate"}}},
+	}
+	wait := func(want string) {
+		t.Helper()
+		gangwaytesting.Eventually(t, "the status of the Pod", func(context.Context) error {
+			return gangwaytesting.Equal(want, strings.Join(strings.Fields(kubectl(t, "get", "pod", p.Name, "--namespace="+p.Namespace,
+				`--output=jsonpath={.status.conditions[?(@.type=="Ready")]['status','reason']} {..waiting.reason} {..restartCount}`)), " "))
+		})
+	}
+	setImage := func(name string) { edit(t, p, func(p *corev1.Pod) { p.Spec.Containers[0].Image = name }) }
+	create(t, p)
+	wait("False ContainersNotReady ImagePullBackOff 0")
+	setImage(image)
+	wait("False ReadinessGatesNotReady 0")
+	kubectl(t, "patch", "pod", p.Name, "--namespace="+p.Namespace, "--subresource=status",
+		`--patch={"status": {"conditions": [{"type": "example.com/gate", "status": "True"}]}}`)
+	wait("True 0")
+	setImage(c.Image)
+	wait("False ContainersNotReady ImagePullBackOff 0")
+	setImage(image)
+	wait("True 1")
+	if err := k8s.Delete(t.Context(), p); err != nil {
+		t.Fatal(err)
+	}
+}
+
 func TestLogsOfADataPlane(t *testing.T) {
 	t.Parallel()
 	requiresGangway(t)

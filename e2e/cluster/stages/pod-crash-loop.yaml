@@ -13,6 +13,7 @@ spec:
     - {key: .status.phase, operator: In, values: [Pending, Running]}
     - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: In, values: [crash-loop]}
     - {key: '.status.containerStatuses[]?.state.waiting.reason', operator: NotIn, values: [CrashLoopBackOff]}
+    - {key: 'all(.spec.initContainers[]?, .spec.containers[]; .image | test("KNOWN_IMAGES"))', operator: In, values: ["true"]}
   next:
     event:
       type: Warning

@@ -1,5 +1,5 @@
 # The containers of a running Pod whose images have changed are killed and restart, after test.gangway.dev/stop-delay.
-# As with a real kubelet, the Pod is Ready until then.
+# As with a real kubelet, the Pod is Ready until then, and no restart is counted while the new image cannot be pulled.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -38,8 +38,13 @@ spec:
           imageID: {{ $c.image | Quote }}
           ready: false
           started: false
+          {{ if regexMatch "KNOWN_IMAGES" $c.image }}
           restartCount: {{ add $old.restartCount 1 }}
           state: {running: {startedAt: {{ $now | Quote }}}}
+          {{ else }}
+          restartCount: {{ $old.restartCount }}
+          state: {waiting: {reason: ImagePullBackOff, message: {{ printf "Back-off pulling image %q" $c.image | Quote }}}}
+          {{ end }}
           lastState: {terminated: {exitCode: 137, reason: Error, startedAt: {{ $now | Quote }}, finishedAt: {{ $now | Quote }}}}
         {{ end }}
         {{ end }}

@@ -1,4 +1,4 @@
-# A Pod that is bound to a node starts and is Ready immediately.
+# A Pod that is bound to a node starts and is Ready immediately, if its images can be pulled.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -12,6 +12,7 @@ spec:
     - key: '.metadata.annotations["test.gangway.dev/behavior"]'
       operator: NotIn
       values: [image-pull-failure, init-failure, crash-loop, never-ready, slow-start, external]
+    - {key: 'all(.spec.initContainers[]?, .spec.containers[]; .image | test("KNOWN_IMAGES"))', operator: In, values: ["true"]}
   next:
     patches:
     - subresource: status
@@ -23,8 +24,12 @@ spec:
         startTime: {{ $now | Quote }}
         conditions:
         - {type: Initialized, status: "True", lastTransitionTime: {{ $now | Quote }}}
-        - {type: ContainersReady, status: "True", lastTransitionTime: {{ $now | Quote }}}
-        - {type: Ready, status: "True", lastTransitionTime: {{ $now | Quote }}}
+        - {type: ContainersReady, status: "True", reason: "", lastTransitionTime: {{ $now | Quote }}}
+        {{ if .spec.readinessGates }}
+        - {type: Ready, status: "False", reason: ReadinessGatesNotReady, lastTransitionTime: {{ $now | Quote }}}
+        {{ else }}
+        - {type: Ready, status: "True", reason: "", lastTransitionTime: {{ $now | Quote }}}
+        {{ end }}
         {{ with .spec.initContainers }}
         initContainerStatuses:
         {{ range . }}

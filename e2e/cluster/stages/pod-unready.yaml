@@ -10,6 +10,7 @@ spec:
     - {key: .metadata.deletionTimestamp, operator: DoesNotExist}
     - {key: .status.phase, operator: In, values: [Pending]}
     - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: In, values: [never-ready, slow-start, external]}
+    - {key: 'all(.spec.initContainers[]?, .spec.containers[]; .image | test("KNOWN_IMAGES"))', operator: In, values: ["true"]}
   next:
     patches:
     - subresource: status
@@ -58,6 +59,7 @@ spec:
     - {key: .metadata.deletionTimestamp, operator: DoesNotExist}
     - {key: .status.phase, operator: In, values: [Running]}
     - {key: '.status.containerStatuses[]?.ready', operator: In, values: ["false"]}
+    - {key: '.status.containerStatuses[]?.state.waiting.reason', operator: NotIn, values: [ImagePullBackOff]}
     - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: NotIn, values: [never-ready, crash-loop, fail, succeed, external]}
     - key: '([.status.containerStatuses[]?.restartCount] | max) < (.metadata.annotations["test.gangway.dev/restarts"] | tonumber)'
       operator: NotIn
@@ -75,7 +77,11 @@ spec:
         {{ $now := Now }}
         conditions:
         - {type: ContainersReady, status: "True", reason: "", lastTransitionTime: {{ $now | Quote }}}
+        {{ if .spec.readinessGates }}
+        - {type: Ready, status: "False", reason: ReadinessGatesNotReady}
+        {{ else }}
         - {type: Ready, status: "True", reason: "", lastTransitionTime: {{ $now | Quote }}}
+        {{ end }}
         containerStatuses:
         {{ range .status.containerStatuses }}
         - name: {{ .name | Quote }}

@@ -1,4 +1,4 @@
-# behavior image-pull-failure: the Pod is bound, and its phase remains Pending.
+# An image is unknown, or the behavior is image-pull-failure: the Pod is bound, and its phase remains Pending.
 apiVersion: kwok.x-k8s.io/v1alpha1
 kind: Stage
 metadata:
@@ -9,22 +9,44 @@ spec:
     matchExpressions:
     - {key: .metadata.deletionTimestamp, operator: DoesNotExist}
     - {key: .status.phase, operator: In, values: [Pending]}
-    - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: In, values: [image-pull-failure]}
-    - {key: '.status.containerStatuses[]?.state.waiting.reason', operator: NotIn, values: [ImagePullBackOff]}
+    - {key: '(.status.initContainerStatuses[]?, .status.containerStatuses[]?) | .state.waiting.reason', operator: NotIn, values: [ImagePullBackOff]}
+    - key: '.metadata.annotations["test.gangway.dev/behavior"] == "image-pull-failure" or any(.spec.initContainers[]?, .spec.containers[]; .image | test("KNOWN_IMAGES") | not)'
+      operator: In
+      values: ["true"]
   next:
     event:
       type: Warning
       reason: Failed
-      message: 'Failed to pull image: simulated'
+      message: 'Failed to pull image: the simulated nodes have only the images of e2e/internal/registry'
     patches:
     - subresource: status
       root: status
       type: strategic
       template: |
         {{ $now := Now }}
+        {{ $all := eq (index (or .metadata.annotations dict) "test.gangway.dev/behavior" | default "") "image-pull-failure" }}
+        {{ $initialized := true }}
         startTime: {{ $now | Quote }}
+        {{ with .spec.initContainers }}
+        initContainerStatuses:
+        {{ range . }}
+        - name: {{ .name | Quote }}
+          image: {{ .image | Quote }}
+          imageID: ""
+          ready: false
+          restartCount: 0
+          {{ if not $initialized }}
+          state: {waiting: {reason: PodInitializing}}
+          {{ else if regexMatch "KNOWN_IMAGES" .image }}
+          state: {terminated: {exitCode: 0, reason: Completed, startedAt: {{ $now | Quote }}, finishedAt: {{ $now | Quote }}}}
+          {{ else }}
+          {{ $initialized = false }}
+          state: {waiting: {reason: ImagePullBackOff, message: {{ printf "Back-off pulling image %q" .image | Quote }}}}
+          {{ end }}
+        {{ end }}
+        {{ end }}
         conditions:
-        - {type: Initialized, status: "True", lastTransitionTime: {{ $now | Quote }}}
+        - {type: Initialized, status: {{ ternary "True" "False" $initialized | Quote }}, lastTransitionTime: {{ $now | Quote }}}
         - {type: ContainersReady, status: "False", reason: ContainersNotReady, lastTransitionTime: {{ $now | Quote }}}
         - {type: Ready, status: "False", reason: ContainersNotReady, lastTransitionTime: {{ $now | Quote }}}
         containerStatuses:
@@ -35,7 +57,13 @@ spec:
           ready: false
           started: false
           restartCount: 0
+          {{ if not $initialized }}
+          state: {waiting: {reason: PodInitializing}}
+          {{ else if and (not $all) (regexMatch "KNOWN_IMAGES" .image) }}
+          state: {running: {startedAt: {{ $now | Quote }}}}
+          {{ else }}
           state: {waiting: {reason: ImagePullBackOff, message: {{ printf "Back-off pulling image %q" .image | Quote }}}}
+          {{ end }}
         {{ end }}
         hostIP: {{ NodeIPWith .spec.nodeName | Quote }}
 ---
@@ -52,6 +80,7 @@ spec:
     - {key: .status.phase, operator: In, values: [Pending]}
     - {key: '.metadata.annotations["test.gangway.dev/behavior"]', operator: In, values: [init-failure]}
     - {key: '.status.initContainerStatuses[]?.state.waiting.reason', operator: NotIn, values: [CrashLoopBackOff]}
+    - {key: 'all(.spec.initContainers[]?, .spec.containers[]; .image | test("KNOWN_IMAGES"))', operator: In, values: ["true"]}
   next:
     patches:
     - subresource: status

@@ -11,6 +11,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/e2e/internal/registry"
 )
 
 const (
@@ -37,8 +39,8 @@ type container struct {
 	// running is nil before the first start.
 	running atomic.Pointer[process]
 
-	// imageName is the one that the Pod last had. Only observe uses it.
-	imageName string
+	// imageName is the one that the Pod last had.
+	imageName atomic.Pointer[string]
 
 	// Only run uses these.
 	namespace string
@@ -50,7 +52,8 @@ func (p *pods) newContainer(pod *corev1.Pod, image image) (*container, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &container{pods: p, pod: pod, image: image, output: output, ended: make(chan struct{}), imageName: pod.Spec.Containers[0].Image}
+	c := &container{pods: p, pod: pod, image: image, output: output, ended: make(chan struct{})}
+	c.imageName.Store(&pod.Spec.Containers[0].Image)
 	if len(pod.Status.ContainerStatuses) > 0 {
 		c.status = pod.Status.ContainerStatuses[0]
 	}
@@ -66,9 +69,9 @@ func (c *container) terminate(grace time.Duration) {
 	time.AfterFunc(grace, c.expire)
 }
 
-// changeImage stops the process, which then starts again as the same program.
+// changeImage stops the process, which then starts again as the same program, if the image can be pulled.
 func (c *container) changeImage(pod *corev1.Pod) {
-	c.imageName = pod.Spec.Containers[0].Image
+	c.imageName.Store(&pod.Spec.Containers[0].Image)
 	if p := c.running.Load(); p != nil {
 		go func() {
 			expired, cancel := context.WithTimeout(c.expired, seconds(ptr.Deref(pod.Spec.TerminationGracePeriodSeconds, 0)))
@@ -84,13 +87,16 @@ func (c *container) run() {
 	c.logError(c.pod, c.claim(c.pod))
 	for c.deleted.Err() == nil {
 		delay := restartDelay
-		if p, err := c.start(); err != nil {
+		if name := *c.imageName.Load(); !registry.Has(name) {
+			c.reportWaiting("ImagePullBackOff", fmt.Sprintf("Back-off pulling image %q", name))
+		} else if p, err := c.start(); err != nil {
 			c.logError(c.pod, err)
 		} else {
 			wasReady := c.supervise(p)
 			if crashLoop := !wasReady && c.status.RestartCount > 0 && c.deleted.Err() == nil; crashLoop {
 				delay = backOff
-				c.reportBackOff()
+				c.reportWaiting("CrashLoopBackOff",
+					fmt.Sprintf("back-off %s restarting failed container=%s pod=%s_%s(%s)", backOff, c.status.Name, c.pod.Name, c.pod.Namespace, c.pod.UID))
 			}
 		}
 		sleep(c.deleted, delay)
@@ -157,12 +163,11 @@ func (c *container) supervise(p *process) (wasReady bool) {
 	return wasReady
 }
 
-func (c *container) reportBackOff() {
-	c.status.LastTerminationState = c.status.State
-	c.report(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{
-		Reason:  "CrashLoopBackOff",
-		Message: fmt.Sprintf("back-off %s restarting failed container=%s pod=%s_%s(%s)", backOff, c.status.Name, c.pod.Name, c.pod.Namespace, c.pod.UID),
-	}}, false, false)
+func (c *container) reportWaiting(reason, message string) {
+	if c.status.State.Terminated != nil {
+		c.status.LastTerminationState = c.status.State
+	}
+	c.report(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: message}}, false, false)
 }
 
 // stop waits for the preStop sleep, sends SIGTERM, and sends SIGKILL when the grace period is over.

@@ -7,11 +7,8 @@ import (
 	"slices"
 )
 
-// llamaCpp is the repository of llama.cpp's images. The tags of those with llama-server begin with llamaServerTag.
-const (
-	llamaCpp       = "ghcr.io/ggml-org/llama.cpp"
-	llamaServerTag = "server"
-)
+// llamaCpp is the repository of llama.cpp's images.
+const llamaCpp = "ghcr.io/ggml-org/llama.cpp"
 
 // llamaServer runs llama-server with Options.Model in the place of the Pod's model, or the stand-in if there is no such
 // program. It needs the libraries of this machine, so it has no root directory of its own.

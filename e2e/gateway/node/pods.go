@@ -73,7 +73,7 @@ func (p *pods) observe(pod *corev1.Pod) {
 		p.remove(pod.UID)
 	case c == nil && pod.Status.PodIP != "" && pod.Status.Phase == corev1.PodRunning:
 		p.logError(pod, p.start(pod))
-	case c != nil && c.imageName != pod.Spec.Containers[0].Image:
+	case c != nil && *c.imageName.Load() != pod.Spec.Containers[0].Image:
 		c.changeImage(pod)
 	}
 }

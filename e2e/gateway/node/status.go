@@ -2,7 +2,6 @@ package node
 
 import (
 	"fmt"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -16,11 +15,8 @@ import (
 
 // behaviorFor returns the behavior that the node gives to a Pod, or "" to leave it to kwok.
 func behaviorFor(pod *corev1.Pod) string {
-	switch repository, tag := splitImage(pod); {
-	case pod.Annotations[cluster.BehaviorAnnotation] != "", imageOf(pod) == nil:
+	if pod.Annotations[cluster.BehaviorAnnotation] != "" || imageOf(pod) == nil {
 		return ""
-	case repository == llamaCpp && !strings.HasPrefix(tag, llamaServerTag):
-		return cluster.BehaviorImagePullFailure
 	}
 	return cluster.BehaviorExternal
 }
@@ -85,7 +81,11 @@ func setStatus(pod *corev1.Pod, first corev1.ContainerStatus) {
 		status, reason = corev1.ConditionTrue, ""
 	}
 	for i, c := range pod.Status.Conditions {
-		if (c.Type == corev1.PodReady || c.Type == corev1.ContainersReady) && c.Status != status {
+		switch {
+		case c.Status == status:
+		case c.Type == corev1.PodReady && first.Ready && len(pod.Spec.ReadinessGates) > 0:
+			pod.Status.Conditions[i].Reason = "ReadinessGatesNotReady" // A stage of kwok follows the gates.
+		case c.Type == corev1.PodReady, c.Type == corev1.ContainersReady:
 			pod.Status.Conditions[i] = corev1.PodCondition{Type: c.Type, Status: status, Reason: reason, LastTransitionTime: metav1.Now()}
 		}
 	}
