@@ -45,6 +45,8 @@ type Observation struct {
 	Replicas, Serving int
 	// NoRoom says that some replicas cannot be scheduled or created.
 	NoRoom bool
+	// Asleep says that no replica serves because the model is idle.
+	Asleep bool
 }
 
 // Decision is the result of Decide.
@@ -120,9 +122,11 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 			o.Requests = m.last.Requests
 		}
 	}
+	// While all replicas load, requests fail at once, so their number says nothing. Those without room may never serve.
+	isDown := o.Serving == 0 && !o.Asleep && !o.NoRoom
 	// Replicas that are new to this Memory get a whole Delay to prove needless.
 	floor := (o.Replicas + 1) / 2
-	if !o.Complete || o.Replicas > m.last.Replicas {
+	if !o.Complete || isDown || o.Replicas > m.last.Replicas {
 		floor = o.Replicas
 	}
 	m.highs = m.highs.add(o.Time, o.All(), max(p.Delay, recently))

@@ -187,6 +187,7 @@ func TestOnlyAKnownCalmRemovesReplicas(t *testing.T) {
 		"pause":          func(m *model) { m.Time = m.Time.Add(time.Hour) },
 		"one busy time":  func(m *model) { m.run(time.Second, open(8*24)) },
 		"missing report": func(m *model) { m.Complete = false; m.run(time.Hour, open(0)); m.Complete = true },
+		"none serves":    func(m *model) { m.Serving = 0; m.run(time.Hour, open(0)); m.Serving = m.Replicas },
 		"scaled by hand": func(m *model) { m.Replicas = 7; m.run(time.Second, open(0)); m.Replicas = 8 },
 	} {
 		m := newModel(8)
@@ -244,6 +245,8 @@ func TestNothingIsAddedWithoutRoom(t *testing.T) {
 	m.Serving, m.NoRoom = 2, true
 	expect(t, "under load", m.run(time.Hour, open(500)), 4)
 	expect(t, "when it has fallen", m.run(5*time.Minute+time.Second, open(30)), 2)
+	m.Serving = 0
+	expect(t, "when none has room", m.run(5*time.Minute+time.Second, open(0)), 1)
 }
 
 func TestRandomLoadsKeepTheRules(t *testing.T) {

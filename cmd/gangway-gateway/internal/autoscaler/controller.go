@@ -26,6 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/autoscale"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
@@ -130,7 +131,10 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	p.missing = total.Missing
 	p.seen = autoscale.Observation{
-		Time: now, Requests: p.requests(total.Load), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving, NoRoom: p.noRoom != nil,
+		Time: now, Requests: p.requests(total.Load), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
+		// An adapter is also refused a number that is too low, which must not keep it from getting a higher one.
+		NoRoom: p.noRoom != nil && p.serving < p.replicas,
+		Asleep: meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
 	policy, err := policyOf(a, p.least)
 	if err != nil {
@@ -138,6 +142,12 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	if p.decision = r.decide(a, policy, p.seen); p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
+	}
+	// A limit, such as the memory of the manager, may allow a part of the step. Later passes add what else fits.
+	for err, step := p.rejection, (p.decision.Replicas-p.replicas)/2; isRefusal(err) && step > 0; step /= 2 {
+		if p.scaled, err = r.scale(ctx, p.target, p.replicas+step); p.scaled {
+			p.decision.Replicas, p.rejection = p.replicas+step, nil
+		}
 	}
 	return p, nil
 }
@@ -186,13 +196,21 @@ func (r *reconciler) scale(ctx context.Context, t target, replicas int) (scaled 
 	return err == nil, err
 }
 
+// isRefusal reports whether a webhook or policy has judged a number, as opposed to one that is not available.
+func isRefusal(err error) bool {
+	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err)
+}
+
 // report writes the status if it has changed, and then the Events.
 func (r *reconciler) report(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler, p pass) error {
 	updated := a.DeepCopy()
 	updated.Status = p.status(a, metav1.NewTime(r.clock.Now()))
 	r.metrics.record(updated, p)
 	if !equality.Semantic.DeepEqual(a.Status, updated.Status) {
-		if err := r.client.Status().Patch(ctx, updated, client.MergeFrom(a)); err != nil {
+		// The default status lacks these numbers, so the patch must have them even if they are 0.
+		before := a.DeepCopy()
+		before.Status.Requests, before.Status.ServingReplicas = -1, -1
+		if err := r.client.Status().Patch(ctx, updated, client.MergeFrom(before)); err != nil {
 			return client.IgnoreNotFound(fmt.Errorf("write the status: %w", err))
 		}
 	}

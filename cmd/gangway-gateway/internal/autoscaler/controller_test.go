@@ -10,12 +10,15 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/testutil"
+	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
@@ -208,6 +211,7 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 	b.expect("a", 120, 4, "ReportsMissing: removes no replicas, because requests may not be counted: data plane x")
 	b.load(0, 0, "")
 	b.patch(modelServing, condition("Asleep", "True", "Idle"))
+	b.patch(modelServing, "status: {servingReplicas: 0}")
 	b.expect("a", 70, 2, "Asleep")
 	b.expect("a", 140, 1, "Asleep")
 	b.expectEvents("Warning ReportsMissing", "ScaledDown", "ScaledDown")
@@ -236,6 +240,31 @@ func TestRolesFollowTheirOwnLoad(t *testing.T) {
 	b.patch(adapter("decode"), condition("Ready", "False", "UpdateRejected"))
 	b.load(70, 0, "")
 	b.expect("d", 10, 4, `UpdateRejected: RoleScalingAdapter "decode" says: because`)
+
+	// The role has more replicas than its adapter, so it is a removal that was refused.
+	b.patch(modelServing, readyReplicas("decode", 6))
+	b.expect("d", 10, 7, "UpdateRejected")
+}
+
+func readyReplicas(role string, n int) string {
+	return fmt.Sprintf("status: {roles: [{name: %s, replicas: %d, readyReplicas: %[2]d, updatedReplicas: %[2]d}]}", role, n)
+}
+
+func TestRoleDoesNotGrowWhileAnotherLoads(t *testing.T) {
+	b := newBed(t)
+	b.autoscale("d", adapter("decode"))
+	b.patch(modelServing, "status: {servingReplicas: 0}")
+	b.patch(modelServing, readyReplicas("decode", 1))
+	b.expect("d", 10, 1, "ReplicasLoading: 0 of 1")
+	stored := b.object(autoscaler("d"))
+	b.must(server.Client.Get(t.Context(), client.ObjectKeyFromObject(stored), stored))
+	if status := stored.Object["status"].(map[string]any); status["requests"] != int64(0) || status["servingReplicas"] != int64(0) {
+		t.Errorf("kubectl get shows no zeros for %v", status)
+	}
+	for requests := 1; requests <= 60; requests += 3 {
+		b.load(requests, 0, "")
+		b.expect("d", 10, 1, "ReplicasLoading")
+	}
 }
 
 func TestVLLMServiceAndItsNamespace(t *testing.T) {
@@ -270,7 +299,9 @@ func TestAddsNothingWhileAPodHasNoNode(t *testing.T) {
 	b.must(server.Client.Delete(t.Context(), b.get("a")))
 	b.autoscale("p", adapter("prefill"))
 	b.load(0, 20, "")
-	b.expect("p", 10, 2, "ReplicasLoading")
+	b.expect("p", 10, 1, "Unschedulable")
+	b.patch(modelServing, readyReplicas("prefill", 1))
+	b.expect("p", 20, 2, "ReplicasLoading")
 }
 
 func TestGivesWayToOtherAutoscalers(t *testing.T) {
@@ -303,6 +334,22 @@ func TestReportsARejectedNumber(t *testing.T) {
 	b.load(30, 0, "")
 	b.expect("a", 20, 1, "UpdateRejected: cannot change the replicas from 1 to 3: a policy says no")
 	b.expectEvents("Warning UpdateRejected")
+}
+
+func TestGrowsAsFarAsALimitAllows(t *testing.T) {
+	b := newBed(t)
+	b.client = interceptor.NewClient(server.Client, interceptor.Funcs{
+		SubResourceUpdate: func(ctx context.Context, c client.Client, name string, o client.Object, options ...client.SubResourceUpdateOption) error {
+			if (&client.SubResourceUpdateOptions{}).ApplyOptions(options).SubResourceBody.(*autoscalingv1.Scale).Spec.Replicas > 3 {
+				return apierrors.NewInvalid(schema.GroupKind{Kind: "ModelServing"}, "qwen", nil)
+			}
+			return c.SubResource(name).Update(ctx, o, options...)
+		},
+	})
+	b.autoscale("a", modelServing)
+	b.load(80, 0, "")
+	b.expect("a", 30, 3, "UpdateRejected: cannot change the replicas from 3 to 8")
+	b.expectEvents("from 1 to 2", "from 2 to 3", "Warning UpdateRejected")
 }
 
 // Helm does not always upgrade CRDs. This test also runs the real caches.

@@ -32,7 +32,7 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	selector := client.MatchingLabels{names.LabelModelServing: t.subject.Name}
 	if t.subject.Kind == aiinfrav1alpha1.VLLMServiceKind {
 		selector = client.MatchingLabels{names.LabelVLLMService: t.subject.Name}
-	} else if t.subject.Role != "" {
+	} else if t.subject.Role != "" && t.serving > 0 { // A role that does not serve may wait for the Pods of another.
 		selector[names.LabelRole] = t.subject.Role
 	}
 	var unscheduled corev1.PodList

@@ -10,7 +10,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
 // state is the condition Ready. Its message never has the number of requests, which changes all the time.
@@ -48,7 +47,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return p.noRoom
 	case p.missing != "":
 		return failing(gangwayv1alpha1.ReasonReportsMissing, "removes no replicas, because requests may not be counted: %s", p.missing)
-	case meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep):
+	case p.seen.Asleep:
 		return following(gangwayv1alpha1.ReasonAsleep, "the model sleeps, and wakes with the desired replicas")
 	case d.AboveMax:
 		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests for each replica: raise maxReplicas",

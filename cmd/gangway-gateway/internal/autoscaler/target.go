@@ -90,7 +90,8 @@ func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha
 		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), conditions: ms.Status.Conditions,
 	}
 	for _, r := range ms.Status.Roles {
-		if r.Name == role {
+		// Requests also wait for the other roles, which can load for longer.
+		if r.Name == role && ms.Status.ServingReplicas > 0 {
 			t.serving = int(r.ReadyReplicas)
 		}
 	}
