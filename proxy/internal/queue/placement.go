@@ -74,6 +74,23 @@ func (q *queue) place(t *Ticket) {
 	t.turn = time.Now()
 }
 
+// admitAnywhere reports whether a request can begin after all. It may have waited only to see whether the servers stay, or for
+// the one with its prompt, and neither is worth a refusal.
+func (q *queue) admitAnywhere(t *Ticket) bool {
+	var s *server
+	if q.survey(); t.Slot && len(q.usable) > 0 {
+		if q.anyWithRoom(t) == nil {
+			return false
+		}
+		t.Prompt = nil
+		if s = q.choose(t); !q.begins(t, s) {
+			return false
+		}
+	}
+	q.admit(t, s)
+	return true
+}
+
 // choose returns the server for a request for which some server has room.
 func (q *queue) choose(t *Ticket) *server {
 	// The picker tolerates an imbalance in proportion to the load. The backlog keeps it from moving conversations sooner

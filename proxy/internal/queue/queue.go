@@ -197,9 +197,7 @@ func (q *queue) finish(t *Ticket) {
 }
 
 func (q *queue) refuse(t *Ticket, reason Reason) {
-	// It has waited only to see whether the servers stay, and they are still there.
-	if needsNoSlot := !t.Slot || q.Queue.RequestsPerServer == 0; needsNoSlot && !q.isAsleep() {
-		q.admit(t, nil)
+	if !q.isAsleep() && q.admitAnywhere(t) {
 		return
 	}
 	t.refusal = &Refusal{Reason: reason, Asleep: q.isAsleep(), Unschedulable: q.Sleep.Unschedulable, SlotTime: q.slotTime}

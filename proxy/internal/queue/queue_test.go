@@ -269,6 +269,29 @@ func TestWaitForOneServer(t *testing.T) {
 	}
 }
 
+func TestOnlyASessionIsRefusedBesideAnIdleSlot(t *testing.T) {
+	short := balancing.Queue{RequestsPerServer: 1, MaxWaiting: 1, Timeout: second / 2}
+	prompt, session, early := of("a", 0, time.Minute), of("a", 0, time.Minute), of("a", 0, time.Minute)
+	prompt.Prompt, prompt.size, session.Session = &prefix.Prompt{}, int64(maxPatience/patiencePerByte), 1
+	simulate(t, short, 3, func(b *bed) {
+		all := b.flood(3, prompt)
+		b.expect(all[1], short.Timeout, nil)
+		b.expect(all[2], 0, nil)
+	})
+	simulate(t, short, 3, func(b *bed) {
+		all := b.flood(3, session)
+		b.expect(all[1], short.Timeout, &Refusal{Reason: TimedOut})
+		b.expect(all[2], 0, &Refusal{Reason: Full})
+	})
+	simulate(t, short, 2, func(b *bed) {
+		b.setReady(true)
+		early.NotBefore = time.Now().Add(second)
+		all := b.flood(2, early)
+		b.expect(all[0], short.Timeout, nil)
+		b.expect(all[1], 0, nil)
+	})
+}
+
 func TestAPromptLetsOnlyItsEqualsOvertake(t *testing.T) {
 	for priority, begins := range []time.Duration{5*second + second/2, 2 * second} {
 		simulate(t, oneSlot, 2, func(b *bed) {
