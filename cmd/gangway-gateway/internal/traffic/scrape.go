@@ -43,7 +43,7 @@ var (
 	scrapes = make(chan struct{}, 8)
 )
 
-// series names a time series. kind is the type of its tokens or errors, or its outcome.
+// series names a time series. kind is the type of its tokens or errors, its outcome or its priority.
 type series struct{ metric, model, route, role, kind string }
 
 // sample has the metrics of models of one data plane at one time.
@@ -119,7 +119,7 @@ func seriesOf(metric string, m *dto.Metric) series {
 			name.route = l.GetValue()
 		case "role":
 			name.role = l.GetValue()
-		case "gen_ai_token_type", "error_type", "outcome":
+		case "gen_ai_token_type", "error_type", "outcome", "priority":
 			name.kind = l.GetValue()
 		}
 	}

@@ -138,9 +138,12 @@ func TestQueuesOfDataPlanesAddUp(t *testing.T) {
 	s, err := decode(strings.NewReader(fmt.Sprintf(`# TYPE %[1]s gauge
 %[1]s{model="ai/qwen"} 3
 # TYPE %[2]s histogram
-%[2]s_bucket{model="ai/qwen",priority="0",le="4"} 2
-%[2]s_count{model="ai/qwen",priority="0"} 2
-%[2]s_sum{model="ai/qwen",priority="0"} 6
+%[2]s_bucket{model="ai/qwen",priority="0",le="4"} 1
+%[2]s_count{model="ai/qwen",priority="0"} 1
+%[2]s_sum{model="ai/qwen",priority="0"} 4
+%[2]s_bucket{model="ai/qwen",priority="1",le="4"} 1
+%[2]s_count{model="ai/qwen",priority="1"} 1
+%[2]s_sum{model="ai/qwen",priority="1"} 2
 `, usedSlots, queueWait)), time.Unix(5, 0))
 	if err != nil {
 		t.Fatal(err)
