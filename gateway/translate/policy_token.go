@@ -42,12 +42,7 @@ func (b *builder) tokenPolicy(p *gangwayv1alpha1.TokenPolicy, gateway types.Name
 		hashes, _ = json.Marshal(keys) // They are strings.
 	}
 	result.filters = []ir.Filter{newFilter(tokenpolicy.Filter, config, hashes)}
-	if config.Limits() {
-		result.note = b.describeCounters(&config, gateway)
-	}
-	if config.LimitsOpenRequests() {
-		result.note = strings.TrimSpace(result.note + " maxOpenRequests holds for each data plane.")
-	}
+	result.note = b.describeCounters(&config, gateway)
 	return result
 }
 
@@ -101,12 +96,19 @@ func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) policy
 }
 
 func (b *builder) describeCounters(c *tokenpolicy.Config, gateway types.NamespacedName) string {
-	text := "Limits hold for each data plane; set the Gateway's parameter rateLimitStore to share them."
-	if b.parameter(gateway, "rateLimitStore") != "" {
-		text = "Limits hold for all data planes together while the rateLimitStore is available."
+	var notes []string
+	switch {
+	case !c.Limits():
+	case b.parameter(gateway, "rateLimitStore") != "":
+		notes = append(notes, "Limits hold for all data planes together while the rateLimitStore is available.")
+	default:
+		notes = append(notes, "Limits hold for each data plane; set the Gateway's parameter rateLimitStore to share them.")
 	}
-	if !c.APIKeys && c.Scope == tokenpolicy.ScopeAPIKey {
-		text += " All requests share one counter, unless a TokenPolicy above this one has apiKeys."
+	if c.LimitsOpenRequests() {
+		notes = append(notes, "maxOpenRequests holds for each data plane.")
 	}
-	return text
+	if len(notes) > 0 && !c.APIKeys && c.Scope == tokenpolicy.ScopeAPIKey {
+		notes = append(notes, "All requests share one counter, unless a TokenPolicy above this one has apiKeys.")
+	}
+	return strings.Join(notes, " ")
 }

@@ -13,6 +13,7 @@ spec:
   parentRefs: [{name: gateway}]
   rules:
   - {name: rule, matches: [{path: {value: /chat}}], backendRefs: [{name: a, port: 80}]}
+  - {name: open, matches: [{path: {value: /open}}], backendRefs: [{name: a, port: 80}]}
 ---
 apiVersion: v1
 kind: Secret
@@ -53,3 +54,10 @@ spec:
   tokensPerHour: 100
   scope: user
   onLimit: warn
+---
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {namespace: demo, name: open, creationTimestamp: "2026-01-01T00:00:00Z"}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: chat, sectionName: open}]
+  maxOpenRequests: 4

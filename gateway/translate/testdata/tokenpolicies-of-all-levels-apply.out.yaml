@@ -46,6 +46,12 @@ gateways:
         name: token-policy
         policy: TokenPolicy/demo/listener
       - config:
+          maxOpenRequests: 4
+          onLimit: reject
+          scope: apiKey
+        name: token-policy
+        policy: TokenPolicy/demo/open
+      - config:
           onLimit: queue
           queueLength: 100
           queueSeconds: 60
@@ -90,6 +96,23 @@ gateways:
                 kind: Prefix
                 value: /chat
             name: demo/chat/0/0
+          - backends:
+            - backend: Service/demo/a/80
+              weight: 1
+            filters:
+            - name: token-policy
+              policy: TokenPolicy/demo/keys
+            - name: token-policy
+              policy: TokenPolicy/demo/listener
+            - name: token-policy
+              policy: TokenPolicy/demo/route
+            - name: token-policy
+              policy: TokenPolicy/demo/open
+            match:
+              path:
+                kind: Prefix
+                value: /open
+            name: demo/chat/1/0
         name: "80"
 policies:
   TokenPolicy demo/keys:
@@ -103,6 +126,12 @@ policies:
     - 'Accepted=True Accepted: The TokenPolicy is accepted. Limits hold for each data
       plane; set the Gateway''s parameter rateLimitStore to share them. All requests
       share one counter, unless a TokenPolicy above this one has apiKeys.'
+    - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
+  TokenPolicy demo/open:
+    demo/gateway:
+    - 'Accepted=True Accepted: The TokenPolicy is accepted. maxOpenRequests holds
+      for each data plane. All requests share one counter, unless a TokenPolicy above
+      this one has apiKeys.'
     - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
   TokenPolicy demo/route:
     demo/gateway:
