@@ -17,6 +17,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
 )
 
 const endlessStream = `{"stream":true,"max_tokens":1,"stall":true}`
@@ -42,9 +43,9 @@ func (b *bed) occupy(t *testing.T, headers ...string) net.Conn {
 }
 
 // enqueue sends a request, and returns when it is one of so many that wait.
-func (b *bed) enqueue(t *testing.T, waiting int, body string, headers ...string) net.Conn {
+func (b *bed) enqueue(t *testing.T, waiting int, text string, headers ...string) net.Conn {
 	t.Helper()
-	c := b.begin(t, "80", chatText(body, headers...))
+	c := b.begin(t, "80", chatText(text, headers...))
 	b.awaitWaiting(t, waiting)
 	return c
 }
@@ -98,6 +99,31 @@ func TestRequestsThatReachNoServerCostNoTokens(t *testing.T) {
 			t.Errorf("Alice has paid %v tokens of %s", n, kind)
 		}
 	}
+}
+
+func TestAClientThatLeavesGivesUpItsPlace(t *testing.T) {
+	bothVersions(t, func(t *testing.T, version func(*http.Protocols, bool)) {
+		s := queued(countingSnapshot(t))
+		s.Backends[0].Model = false // Then nothing but the queue reads the body.
+		b, text := newBed(t, s), strings.Repeat(" ", 2*body.Small)
+		b.occupy(t)
+		for _, length := range []int{len(text), -1} {
+			for _, header := range []http.Header{{}, {"Expect": {"100-continue"}}} {
+				ctx, leave := context.WithCancel(t.Context())
+				r, _ := http.NewRequestWithContext(ctx, http.MethodPost, "http://a/v1/completions", strings.NewReader(text))
+				r.ContentLength, r.Header = int64(length), header
+				client := b.client(t, version)
+				go func() {
+					if response, err := client.Do(r); err == nil {
+						_ = response.Body.Close()
+					}
+				}()
+				b.awaitWaiting(t, 1)
+				leave()
+				b.awaitWaiting(t, 0)
+			}
+		}
+	})
 }
 
 func TestQueueTimeoutAndThatOfTheRoute(t *testing.T) {
