@@ -88,6 +88,22 @@ func TestAddingPrefillDecodeRestartsNothing(t *testing.T) {
 	f.expectWrites()
 }
 
+func TestRemovingPrefillDecodeRestartsNothing(t *testing.T) {
+	f := newRoutedFixture(t, disaggregate)
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.GatewayRef.PrefillDecode, ms.Spec.GatewayRef.Role = nil, "b"
+	})
+	f.carryOut("ms-0/0: Update Pod ms-0-a-0-0 (Select)", "ms-1/0: Update Pod ms-1-a-0-0 (Select)")
+	f.expectWrites()
+	f.expectSelected("ms-0-b-0-0", "ms-1-b-0-0")
+}
+
+func TestDecodeServesWithoutPrefillReplicas(t *testing.T) {
+	f := newRoutedFixture(t, disaggregate, func(s *workloadv1alpha1.ModelServingSpec) { s.Template.Roles[0].Replicas = new(int32(0)) })
+	f.expectWrites()
+	f.expectSelected("ms-0-b-0-0", "ms-1-b-0-0")
+}
+
 func TestPrefillWithoutTheSideChannelGetsNoRequests(t *testing.T) {
 	f := newRoutedFixture(t)
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { disaggregate(&ms.Spec) })
