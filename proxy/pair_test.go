@@ -1,10 +1,14 @@
 package proxy
 
 import (
+	"context"
 	"fmt"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -16,10 +20,14 @@ import (
 	"go.opentelemetry.io/otel/trace/noop"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
+
+func vLLMEngine(t *testing.T) roleEngine   { return newNIXL(t) }
+func sgLangEngine(t *testing.T) roleEngine { return newBootstrap(t) }
 
 func bothProtocols(t *testing.T, test func(t *testing.T, engine roleEngine)) {
 	t.Helper()
@@ -61,6 +69,66 @@ func TestTheFallbackOfAPairGetsTheBodyOfTheClient(t *testing.T) {
 		if l := b.logged(t, http.StatusOK, ""); l.Fallback != "llm: status 500" || l.Prefill != b.addresses["pa1"] {
 			t.Errorf("the log has %+v", l)
 		}
+	})
+}
+
+func TestUnusualBodiesPassThroughAPair(t *testing.T) {
+	bothProtocols(t, func(t *testing.T, engine roleEngine) {
+		b := newRoles(t, engine, "pa1 da1")
+		const start = "\ufeff\r\n{ \"max_tokens\" : 500 ,\t\"prompt\":\"}\", \"max_tokens\":9\n"
+		for encoding, body := range map[string]string{"identity": start + "} \n", "gzip": zip(start + "} \n")} {
+			b.post(http.StatusOK, "completions", body, "Content-Encoding: "+encoding)
+			if decode := b.take("pd")[1]; !strings.HasPrefix(decode.body, start+",") || decode.request.Header.Get("Content-Encoding") == "gzip" {
+				t.Errorf("with %s, decode got %q and %v", encoding, decode.body, decode.request.Header)
+			}
+		}
+		b.expectOutcome("transferred", 2)
+	})
+}
+
+func TestARequestOutlivesOnePrefillServer(t *testing.T) {
+	for _, c := range []struct {
+		engine  func(*testing.T) roleEngine
+		servers string
+		crashes int32
+		status  int
+	}{
+		{vLLMEngine, "pa1 pa2 da1", 1, http.StatusOK},
+		{vLLMEngine, "pa1 da1", 1, http.StatusOK},
+		{vLLMEngine, "pa1 pa2 pa3 da1", 2, http.StatusBadGateway}, // The request may be what ends them.
+		{sgLangEngine, "pa1 da1 pb1 db1", 1, http.StatusOK},
+		{sgLangEngine, "pa1 da1", 1, http.StatusBadGateway},
+	} {
+		b := newRoles(t, c.engine(t), c.servers)
+		var calls atomic.Int32
+		b.intercept(func(_ http.ResponseWriter, call *roleCall) bool {
+			if call.Role == balancing.Prefill && calls.Add(1) <= c.crashes {
+				panic(http.ErrAbortHandler)
+			}
+			return false
+		})
+		b.post(c.status, "chat/completions", pairedChat)
+	}
+}
+
+// Without a stream, the death of a decode server looks like the end of a kept-alive connection. The engines fail the test if
+// they get a hand-over or a room again.
+func TestAHandOverIsNotResentWhenAConnectionEnds(t *testing.T) {
+	bothProtocols(t, func(t *testing.T, engine roleEngine) {
+		b := newRoles(t, engine, "pa1 da1")
+		var connections sync.Map
+		var ended atomic.Bool
+		b.intercept(func(_ http.ResponseWriter, c *roleCall) bool {
+			if _, reused := connections.LoadOrStore(c.request.RemoteAddr+c.Role, true); reused && c.Role == balancing.Decode && !ended.Swap(true) {
+				engine.serve(httptest.NewRecorder(), c)
+				panic(http.ErrAbortHandler)
+			}
+			return false
+		})
+		gangwaytesting.Eventually(t, "a request takes a kept-alive connection", func(context.Context) error {
+			b.post(http.StatusOK, "chat/completions", pairedChat)
+			return gangwaytesting.Equal(true, ended.Load())
+		})
 	})
 }
 

@@ -86,7 +86,7 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 		ticket.MoveTo(l.id)
 		var response *http.Response
 		if a.again = 0; l.prefill != nil {
-			response, l, err = a.tryPair(r, l, repeat.harmless)
+			response, l, err = a.tryPair(r, l)
 		} else {
 			a.pair.NoPair()
 			a.tried = append(a.tried, l.state)
@@ -97,7 +97,7 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 			return response, err
 		case unsent:
 			failure = errors.Join(ErrNoServer, err)
-		case l.foundDeadEngine(response) && detours > 0: // The request may be what ends the engines.
+		case detours > 0 && (l.foundDeadEngine(response) || l.brokePair(err)): // The request may be what ends the engines.
 			return response, err
 		case detours == maxDetours, !c.hasAlternative(a):
 			return response, err
@@ -194,6 +194,7 @@ func (r repetition) elsewhere(l *lease, response *http.Response, err error) bool
 		return r.known || r.harmless // The client has nothing of this answer.
 	}
 	// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.
+	loads := err == nil && response.StatusCode == http.StatusServiceUnavailable
 	harmless := r.harmless || l.cluster.role == balancing.Prefill
-	return r.model && harmless && err == nil && response.StatusCode == http.StatusServiceUnavailable
+	return r.model && harmless && (loads || l.brokePair(err))
 }

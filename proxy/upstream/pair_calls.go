@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 )
 
@@ -18,7 +19,6 @@ type pairCalls struct {
 	attempts *Attempts
 	cluster  *Cluster
 	request  *pair.Request
-	harmless bool
 
 	prefill, decode *lease
 	// called says that decode has been called, and has the lease.
@@ -29,8 +29,8 @@ type pairCalls struct {
 }
 
 // tryPair is try for a lease with a prefill server. It also returns the lease of the server whose result that is.
-func (a *Attempts) tryPair(r *http.Request, l *lease, harmless bool) (*http.Response, *lease, error) {
-	p := &pairCalls{attempts: a, cluster: a.cluster, request: a.pair, harmless: harmless, prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness()}
+func (a *Attempts) tryPair(r *http.Request, l *lease) (*http.Response, *lease, error) {
+	p := &pairCalls{attempts: a, cluster: a.cluster, request: a.pair, prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness()}
 	p.decodeWitness.Store(l.witness())
 	count, tried := a.count, len(a.tried)
 	result := a.pair.Send(r, pair.Pair{
@@ -41,6 +41,9 @@ func (a *Attempts) tryPair(r *http.Request, l *lease, harmless bool) (*http.Resp
 		l.release()
 	}
 	if result.Role == balancing.Decode {
+		if errors.Is(result.Err, http1.ErrStale) { // It may only have closed that connection.
+			a.tried = a.tried[:len(a.tried)-1]
+		}
 		return result.Response, p.decode, result.Err
 	}
 	a.tried = a.tried[:tried]
@@ -51,6 +54,14 @@ func (a *Attempts) tryPair(r *http.Request, l *lease, harmless bool) (*http.Resp
 		return nil, p.prefillWitness, result.Err
 	}
 	return result.Response, p.prefill, nil
+}
+
+// brokePair reports whether prefill has failed without an answer, or decode in the way after which a plain request is resent.
+func (l *lease) brokePair(err error) bool {
+	if l.cluster.role == balancing.Prefill {
+		return err != nil && !errors.Is(err, context.DeadlineExceeded)
+	}
+	return l.cluster.role == balancing.Decode && errors.Is(err, http1.ErrStale)
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
@@ -79,11 +90,12 @@ func (p *pairCalls) Aside(r *http.Request) (*http.Response, error) {
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
+// A call that was sent is never resent: a server that has died since can have read the blocks, which are then those of others.
 func (p *pairCalls) callDecode(a *Attempts, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
 		a.tried = append(a.tried, l.state)
-		response, err := a.tryInRole(r, body.Of(r), l, p.harmless)
+		response, err := a.tryInRole(r, body.Of(r), l, false)
 		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil {
 			return response, err
 		}
