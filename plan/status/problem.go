@@ -17,7 +17,7 @@ type Problem struct {
 func Problems(in Input) map[string]Problem {
 	problems := map[string]Problem{}
 	for i := range in.Groups {
-		r := &report{Input: in}
+		r := &report{Input: in, old: &in.ModelServing.Status, st: &in.Base}
 		r.Groups = in.Groups[i : i+1]
 		if p := r.diagnose(); p != nil {
 			message := strings.TrimSuffix(p.message, "; "+in.Groups[i].PendingRecovery)
