@@ -120,6 +120,24 @@ func TestFloodOfShortRequestsCountsInFull(t *testing.T) {
 	expect(t, "after its second report", m.run(4*time.Second, demand.Requests{Open: 240, Finished: 300}), 10)
 }
 
+// Reports are smoothed, so two in a row can be equal although the requests grow.
+func TestReportThatPausesInASurgeAddsNothing(t *testing.T) {
+	for pause := range 8 {
+		m := newModel(2)
+		m.run(time.Minute, demand.Requests{Open: 43, Finished: 14})
+		for second := 1; second <= 60; second++ {
+			requests := demand.Requests{Open: 64, Waiting: 36*second - 21, Finished: 21}
+			if second == pause {
+				requests = m.Requests
+			}
+			m.run(time.Second, requests)
+		}
+		if m.Replicas < 8 || m.Replicas > 12 {
+			t.Errorf("with a pause in second %d: %d replicas, want 8 to 12", pause, m.Replicas)
+		}
+	}
+}
+
 func TestEachRemovalTakesOneDelay(t *testing.T) {
 	m := newModel(1)
 	for range 3 {

@@ -23,8 +23,8 @@ type backlog struct {
 	began, settles time.Time
 	// first were the requests at that time, and trusted those of them that count. What has come since then is growth.
 	first, trusted int
-	// least is the number that counts in any case.
-	least int
+	// least is the number that counts in any case, and plateau one at which they have stood still while the surge settled.
+	least, plateau int
 	// served is the time in seconds for which some replica has served, and busy that of all requests at the servers.
 	served, busy float64
 	finished     float64
@@ -59,7 +59,8 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 		}
 		return b
 	case !o.Time.After(b.settles) && o.All() == last.All() && o.All() > b.first:
-		b.first, b.trusted = o.All(), o.All() // They have come at once, but not in one report.
+		// They may have come at once, but not in one report. A report can also pause in a rise, so this adds nothing to growth.
+		b.plateau = o.All()
 	case isLoading || o.All() < b.lowest:
 		b.lowest, b.progressed = o.All(), o.Time
 	case o.Time.Sub(b.progressed) >= min(max(age/3, minPatience), maxPatience):
@@ -83,7 +84,7 @@ func (b backlog) follow(p Policy, last, o Observation) backlog {
 
 // counted returns the requests that may add replicas. low is their lowest number in the last half minute.
 func (b backlog) counted(o Observation, low int) int {
-	if isWorkedOff := o.All() < b.first*4/5; isWorkedOff || o.Time.Before(b.settles) {
+	if isWorkedOff := o.All() < max(b.first, b.plateau)*4/5; isWorkedOff || o.Time.Before(b.settles) {
 		return 0
 	}
 	// By Little's law, the duration of a request is the time of all requests at the servers ÷ those that have finished.
@@ -100,5 +101,5 @@ func (b backlog) counted(o Observation, low int) int {
 		// The mean over an old backlog would hide a second surge.
 		growth = max(growth, part(o.All()-low-chance(low), recently))
 	}
-	return min(o.All(), max(b.least, b.trusted+growth))
+	return min(o.All(), max(b.least, b.plateau, b.trusted+growth))
 }

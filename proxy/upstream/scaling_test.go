@@ -126,7 +126,7 @@ func TestScalingAfterAStep(t *testing.T) {
 		"requests of 10 s": {10 * time.Second, true, 15},
 		"without a queue":  {10 * time.Second, false, 20},
 		"requests of 3 s":  {3 * time.Second, true, 15},
-		"streams of 60 s":  {time.Minute, true, 100}, // They take that long to be open at once.,
+		"streams of 60 s":  {time.Minute, true, 100}, // They take that long to be open at once.
 	} {
 		m, seconds, peak := run(name, modelAutoscaler(targetRequests), c.duration, c.hasQueue)
 		if seconds < 0 || seconds > c.within || peak > 2*right {
