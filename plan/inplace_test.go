@@ -1,8 +1,10 @@
 package plan_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -10,6 +12,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // scriptEvents runs a script, and returns the Events of its plans whose reasons have a prefix.
@@ -76,4 +79,73 @@ func TestForecastFromEachStepOfAnInPlaceUpdate(t *testing.T) {
 		}
 	}
 	sim.step("run")
+}
+
+// startUpdate changes the images of role a, and returns when the entry of the last group has got its own.
+func (f *fixture) startUpdate() {
+	f.t.Helper()
+	f.set("method", "InPlace")
+	f.setImage(0, "llm:2")
+	f.expectImages()
+	f.now = f.now.Add(time.Minute)
+	f.expectImages("ms-1-a-0-0")
+}
+
+// expectImages carries out a plan, and expects the Pods of role a that get new images.
+func (f *fixture) expectImages(want ...string) {
+	f.t.Helper()
+	var got []string
+	for _, sequence := range f.next().Sequences {
+		for _, a := range slices.Concat(sequence.Stages...) {
+			if a.Reason == action.ReasonInPlace && a.Object.GetLabels()[names.LabelRole] == "a" {
+				got = append(got, a.Object.GetName())
+			}
+		}
+	}
+	if !slices.Equal(got, want) {
+		f.t.Fatalf("Pods %v get new images, want %v", got, want)
+	}
+}
+
+func TestWorkersStopBeforeTheNewEntryStarts(t *testing.T) {
+	for name, tc := range map[string]struct {
+		hook *corev1.LifecycleHandler
+		// want are those that follow while the old entry still runs.
+		want []string
+	}{
+		"Gangway's hook":             {nil, []string{"ms-1-a-0-1"}},
+		"a short sleep":              {&corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: 30}}, []string{"ms-1-a-0-1"}},
+		"a sleep beyond the drain":   {&corev1.LifecycleHandler{Sleep: &corev1.SleepAction{Seconds: 31}}, nil},
+		"a hook that awaits streams": {&corev1.LifecycleHandler{Exec: &corev1.ExecAction{Command: []string{"await-streams"}}}, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newRoutedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
+				s.Template.Roles[0].EntryTemplate.Spec.Containers[0].Lifecycle = &corev1.Lifecycle{PreStop: tc.hook}
+			})
+			f.startUpdate()
+			f.expectImages(tc.want...)
+		})
+	}
+}
+
+func TestCorrectedEntryWaitsForItsOldWorkers(t *testing.T) {
+	f := newRoutedFixture(t)
+	f.startUpdate()
+	f.expectImages("ms-1-a-0-1")
+	entry := f.pod("ms-1-a-0-0").Restarted(f.now).Waiting("ImagePullBackOff", "not found")
+	entry.Status.ContainerStatuses[0].RestartCount = 0
+	f.pod("ms-1-a-0-1").Restarted(f.now)
+
+	f.setImage(0, "llm:3")
+	f.next()
+	if image := f.pod("ms-1-a-0-0").Spec.Containers[0].Image; image != "llm:2" {
+		t.Fatalf("the entry has got %s before its worker", image)
+	}
+	f.next()
+	if image := f.pod("ms-1-a-0-1").Spec.Containers[0].Image; image != "llm:3" {
+		t.Fatalf("the worker still has %s", image)
+	}
+	f.expectImages()
+	f.pod("ms-1-a-0-1").Restarted(f.now)
+	f.expectImages("ms-1-a-0-0")
 }

@@ -83,27 +83,6 @@ func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, 
 	return ""
 }
 
-// changeImages updates the Pods whose turn it is, and notes what the others wait for.
-func (w *writer) changeImages() {
-	if !w.g.IsUpdating() {
-		return
-	}
-	front := w.drainingFront()
-	w.Images = map[string]string{}
-	for r, p := range w.g.AllPods() {
-		switch {
-		case !p.AwaitsImages || w.g.Gone(r):
-		case front != "" && !w.o.View.IsFront(r):
-			w.Images[r.ID] = front
-		case p.Index > 0 && w.isDraining(r), isSelected(p), w.mayHaveRequests(r, p):
-			w.Images[r.ID] = r.Pods[0].Name
-		default:
-			pod := p.WithImagesOf(w.o.Revisions.Get(p.Revision()), r.Role, w.o.Clock.Now)
-			w.labels = append(w.labels, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonInPlace, Optional: true})
-		}
-	}
-}
-
 // drainingFront returns the first entry Pod of the group that gets no more requests, and may still finish some; "" for none.
 func (w *writer) drainingFront() (first string) {
 	for _, r := range w.g.Replicas {
