@@ -258,6 +258,16 @@ func TestAProxyThatGivesUpLateShowsWhetherTheServerCanBeReached(t *testing.T) {
 	}
 }
 
+func TestSGLangIsNotHungWhileItWarmsUp(t *testing.T) {
+	for delay, want := range map[time.Duration]Result{0: Unavailable, 3 * time.Second: Hung, 20 * time.Second: Hung} {
+		e := &engine{owner: "sglang", answers: map[string]string{"/health_generate": "503"}, delay: delay}
+		watch(t, e, func(t *testing.T, c *Check, run func(int) string) {
+			run(20)
+			expect(t, fmt.Sprint("503 after ", delay), string(c.verdict.Result), string(want))
+		})
+	}
+}
+
 func TestAnswersWithoutAToken(t *testing.T) {
 	const dead = `{"error":{"message":"EngineCore encountered an issue.","code":400}}`
 	for _, c := range []struct {

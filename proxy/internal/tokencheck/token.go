@@ -8,6 +8,7 @@ import (
 	"io"
 	"maps"
 	"net/http"
+	"time"
 
 	"github.com/tidwall/gjson"
 
@@ -16,6 +17,10 @@ import (
 
 // maxBody is how much of a response is read. The metrics of an engine with many ranks are the largest.
 const maxBody = 4 << 20
+
+// sglangWait tells the two meanings of SGLang's 503 apart. It comes at once during the warm-up, which can take many minutes,
+// and by default after 20 s if the scheduler does not answer.
+const sglangWait = time.Second
 
 // forms are the smallest requests that run a model. A server answers only those that suit its model.
 var forms = []struct {
@@ -47,9 +52,10 @@ func (c *Check) requestToken(ctx context.Context) Verdict {
 
 // askSGLang lets SGLang generate the token itself. Its prefill and decode servers answer no ordinary request alone.
 func (c *Check) askSGLang(ctx context.Context) Verdict {
+	sent := time.Now()
 	status, body, err := c.exchange(ctx, "/health_generate", nil)
-	if err == nil && status == http.StatusServiceUnavailable {
-		return Verdict{Silent, status} // It has waited for its scheduler in vain.
+	if err == nil && status == http.StatusServiceUnavailable && time.Since(sent) >= sglangWait {
+		return Verdict{Silent, status}
 	}
 	return c.judge(status, body, err)
 }
