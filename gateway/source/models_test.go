@@ -81,6 +81,10 @@ func TestOnlyWholeReplicasOfServingGroupsGetRequests(t *testing.T) {
 		Group: "llm-1", RoleIDs: []string{"prefill-1"}, Revision: names.Revision(ms.Name, pods["llm-1-prefill-1-0"].Labels[names.LabelRevision]), Time: metav1.Now(),
 	}}
 	after("a role replica is updated in place", c.Status().Update(ctx, ms), "1.0")
+	ms.Status.Removals = append(ms.Status.Removals, workloadv1alpha1.RemovalStatus{Group: "llm-1", CreatedUntil: metav1.Now()})
+	after("all groups go", c.Status().Update(ctx, ms), "0.0", "0.1", "1.0", "1.1")
+	metav1.SetMetaDataAnnotation(&pods["llm-1-prefill-0-0"].ObjectMeta, names.AnnotationServedUntil, "2026-01-01T00:00:00Z")
+	after("the manager waits for the requests of a Pod", c.Update(ctx, pods["llm-1-prefill-0-0"]), "0.0", "0.1", "1.1")
 }
 
 // readyPods creates the revision and the Pods of a ModelServing. Entry Pods of the first role have the address 10.0.GROUP.REPLICA.

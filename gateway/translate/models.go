@@ -114,12 +114,16 @@ func (b *builder) servingPods(of backend) []*corev1.Pod {
 		return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return pod.Labels[names.LabelServing] != names.EntryValue })
 	}
 	targets, err := models.Targets(b.modelServing(name), b.revisions(name), b.podsOfModelServing(name))
-	if err != nil || len(targets) == 0 {
+	if err != nil {
 		// The manager reports a broken revision. It must not become an outage.
 		return pods
 	}
-	// Terminating Pods stay as draining servers, as in EndpointSlices.
-	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool { return !targets.Has(pod.Name) && pod.DeletionTimestamp == nil })
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
+		// The drain of the last Pods would not end while they get requests.
+		isLastResort := len(targets) == 0 && pod.Annotations[names.AnnotationServedUntil] == ""
+		// Terminating Pods stay as draining servers, as in EndpointSlices.
+		return !targets.Has(pod.Name) && !isLastResort && pod.DeletionTimestamp == nil
+	})
 }
 
 func (b *builder) podsOfModelServing(name types.NamespacedName) []*corev1.Pod {
