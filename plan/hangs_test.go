@@ -118,6 +118,23 @@ func TestOnlyARecentReportOfThisEngineCounts(t *testing.T) {
 	}
 }
 
+func TestARouterDoesNotHangWhileTheEnginesBehindItLoad(t *testing.T) {
+	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
+		s.Replicas, s.RecoveryPolicy = new(int32(1)), workloadv1alpha1.RecoverServingGroup
+	})
+	reportAfter := func(d time.Duration, want string) {
+		t.Helper()
+		f.now = f.now.Add(d)
+		f.reportHung("ms-0-a-0-0")
+		f.expectRemovals(want)
+	}
+	f.pod("ms-0-b-0-0").NotReady(f.now)
+	reportAfter(10*time.Minute, "")
+	f.pod("ms-0-b-0-0").Ready(f.now)
+	reportAfter(time.Minute, "")
+	reportAfter(time.Minute, "ms-0/Recovery")
+}
+
 func TestHangsAreRecoveredWithinTheBudget(t *testing.T) {
 	for maxUnavailable, want := range []string{"ms-0/a-0/Recovery", "ms-0/a-0/Recovery", "ms-0/a-0/Recovery ms-1/a-0/Recovery"} {
 		f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {

@@ -30,7 +30,7 @@ type specChange = func(*workloadv1alpha1.ModelServingSpec)
 func newReportedFixture(t *testing.T, changes ...specChange) *fixture {
 	t.Helper()
 	f := newRoutedFixture(t, changes...)
-	f.now = f.now.Truncate(time.Second)
+	f.now = f.now.Truncate(time.Second).Add(time.Hour)
 	f.report(servers.Report{})
 	return f
 }

@@ -88,7 +88,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)
 	}
-	m.Hung = hang.Pods(m.Servers, s.Pods, now)
+	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.lacksOtherRole)
 	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
@@ -115,12 +115,6 @@ func validate(spec *workloadv1alpha1.ModelServingSpec) error {
 		}
 	}
 	return malformed
-}
-
-// IsHung reports whether the engine of a role replica hangs.
-func (m *Model) IsHung(r *state.Replica) bool {
-	entry := r.Entry()
-	return entry != nil && slices.Contains(m.Hung, entry.Pod)
 }
 
 // UpdateDeadline returns when the role replicas of an in-place update must be whole.
