@@ -177,6 +177,23 @@ func TestChangeOfMaxDrainSecondsRestartsNothing(t *testing.T) {
 	f.expectWrites()
 }
 
+func TestDrainGoesOnIfAPolicyRefusesToChangeThePod(t *testing.T) {
+	for kind, goesOn := range map[action.FaultKind]bool{action.Refused: true, action.Transient: false} {
+		f := newReportedFixture(t)
+		f.setReplicas(1)
+		p := f.expectWrites(unselect)
+		p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{{Action: p.Sequences[0].Stages[0][0], Kind: kind, Message: "denied"}}, f.now)
+		f.storeStatus(p)
+		want := int64(-1)
+		if goesOn {
+			want = 0 // It keeps its hook.
+		}
+		if got := gracePeriodOf(f.compute()); got != want {
+			t.Errorf("%s: the grace period is %d, want %d; writes: %q", kind, got, want, writes(f.compute()))
+		}
+	}
+}
+
 func TestFailureEndsTheWaitForRequests(t *testing.T) {
 	f := newReportedFixture(t)
 	f.startScaleDown()

@@ -67,6 +67,9 @@ func WithFaults(ms *workloadv1alpha1.ModelServing, planned workloadv1alpha1.Mode
 		progressing = workloadv1alpha1.ReasonQuotaExceeded
 	}
 	message := worst.Message
+	if worst.Action.Reason == action.ReasonSelect {
+		message = fmt.Sprintf("the labels of Pod %q cannot be changed: %s", worst.Action.Object.GetName(), message)
+	}
 	if count > 1 {
 		message = fmt.Sprintf("%s (and %d more)", message, count-1)
 	}

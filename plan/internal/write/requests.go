@@ -4,9 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -65,7 +68,14 @@ func (w *writer) followsReports(r *state.Replica, p *state.Pod) bool {
 		return false
 	}
 	_, hasServed := w.servedUntil(p)
-	return hasServed && w.reason(r, p) != arbiter.ReasonRecovery && !w.hasFailed(r)
+	return hasServed && w.reason(r, p) != arbiter.ReasonRecovery && !w.hasFailed(r) && !w.cannotLoseLabel(p)
+}
+
+// cannotLoseLabel reports whether the last pass could not take a Pod out of service, so that its requests would never end.
+// A policy that is newer than a Pod can refuse each update of it, and a rollout is the way out.
+func (w *writer) cannotLoseLabel(p *state.Pod) bool {
+	c := meta.FindStatusCondition(w.o.Status.Conditions, workloadv1alpha1.ConditionReady)
+	return isSelected(p) && c != nil && c.Reason == workloadv1alpha1.ReasonCreateFailed && strings.Contains(c.Message, strconv.Quote(p.Name))
 }
 
 // trustedUntil returns how long the report can hold a drain that began at since, unless a newer one arrives.
