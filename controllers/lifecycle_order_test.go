@@ -13,10 +13,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	eventsv1 "k8s.io/api/events/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/client-go/rest"
@@ -257,7 +255,7 @@ func TestNoDeletionAndNoEventWithoutStatusUpdate(t *testing.T) {
 // rejectStatus makes the API server reject status updates of ModelServings until allow is called.
 func (env *testEnv) rejectStatus(ms *workloadv1alpha1.ModelServing) (allow func()) {
 	env.Helper()
-	allow = env.rejectUpdates("modelservings/status", "false", "rejected by the test")
+	allow = env.server.RejectUpdates(env, env.ns, "modelservings/status", "false", "rejected by the test")
 	gangwaytesting.Eventually(env, "rejection of status updates", func(context.Context) error {
 		env.get(ms)
 		if err := env.client.Status().Update(context.Background(), ms.DeepCopy(), client.DryRunAll); err == nil {
@@ -265,48 +263,6 @@ func (env *testEnv) rejectStatus(ms *workloadv1alpha1.ModelServing) (allow func(
 		}
 		return nil
 	})
-	return allow
-}
-
-// rejectUpdates creates a policy for updates of a resource, and deletes it when allow is called. It takes effect a
-// moment later.
-func (env *testEnv) rejectUpdates(resource, unless, message string) (allow func()) {
-	env.Helper()
-	name := strings.ReplaceAll(resource, "/", "-") + "-in-" + env.ns
-	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec: admissionregistrationv1.ValidatingAdmissionPolicySpec{
-			MatchConstraints: &admissionregistrationv1.MatchResources{
-				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: env.ns}},
-				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{
-					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
-					Rule: admissionregistrationv1.Rule{
-						APIGroups: []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource},
-					},
-				}}},
-			},
-			Validations: []admissionregistrationv1.Validation{{Expression: unless, Message: message}},
-		},
-	}
-	binding := &admissionregistrationv1.ValidatingAdmissionPolicyBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: name},
-		Spec: admissionregistrationv1.ValidatingAdmissionPolicyBindingSpec{
-			PolicyName: name, ValidationActions: []admissionregistrationv1.ValidationAction{admissionregistrationv1.Deny},
-		},
-	}
-	for _, obj := range []client.Object{policy, binding} {
-		if err := env.client.Create(context.Background(), obj); err != nil {
-			env.Fatal(err)
-		}
-	}
-	allow = func() {
-		for _, obj := range []client.Object{binding, policy} {
-			if err := client.IgnoreNotFound(env.client.Delete(context.Background(), obj)); err != nil {
-				env.Error(err)
-			}
-		}
-	}
-	env.Cleanup(allow)
 	return allow
 }
 

@@ -207,7 +207,7 @@ func TestRoleScalingAdapterReportsProblems(t *testing.T) {
 	env.delete(first)
 	env.waitForAdapter(second, gangwayv1alpha1.ReasonScaled, 2)
 
-	allow := env.rejectUpdates("modelservings", "object.spec.template.roles.all(r, r.replicas <= 2)", "the test permits 2 replicas")
+	allow := env.server.RejectUpdates(env, env.ns, "modelservings", "object.spec.template.roles.all(r, r.replicas <= 2)", "the test permits 2 replicas")
 	gangwaytesting.Eventually(env, "rejection of updates", func(context.Context) error {
 		env.get(ms)
 		ms.Spec.Template.Roles[1].Replicas = ptr.To[int32](3)

@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"slices"
+	"strings"
 	"testing"
 
 	admissionv1 "k8s.io/api/admission/v1"
@@ -19,7 +20,51 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
+
+// RejectUpdates creates a policy for updates of a resource, and deletes it when allow is called. It takes effect a
+// moment later.
+func (s *APIServer) RejectUpdates(t testing.TB, namespace, resource, unless, message string) (allow func()) {
+	t.Helper()
+	name := strings.ReplaceAll(resource, "/", "-") + "-in-" + namespace
+	policy := &admissionregistrationv1.ValidatingAdmissionPolicy{
+		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Spec: admissionregistrationv1.ValidatingAdmissionPolicySpec{
+			MatchConstraints: &admissionregistrationv1.MatchResources{
+				NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: namespace}},
+				ResourceRules: []admissionregistrationv1.NamedRuleWithOperations{{RuleWithOperations: admissionregistrationv1.RuleWithOperations{
+					Operations: []admissionregistrationv1.OperationType{admissionregistrationv1.Update},
+					Rule: admissionregistrationv1.Rule{
+						APIGroups: []string{workloadv1alpha1.GroupName}, APIVersions: []string{"*"}, Resources: []string{resource},
+					},
+				}}},
+			},
+			Validations: []admissionregistrationv1.Validation{{Expression: unless, Message: message}},
+		},
+	}
+	binding := &admissionregistrationv1.ValidatingAdmissionPolicyBinding{
+		ObjectMeta: metav1.ObjectMeta{Name: name},
+		Spec: admissionregistrationv1.ValidatingAdmissionPolicyBindingSpec{
+			PolicyName: name, ValidationActions: []admissionregistrationv1.ValidationAction{admissionregistrationv1.Deny},
+		},
+	}
+	for _, obj := range []client.Object{policy, binding} {
+		if err := s.Client.Create(context.Background(), obj); err != nil {
+			t.Fatal(err)
+		}
+	}
+	allow = func() {
+		for _, obj := range []client.Object{binding, policy} {
+			if err := client.IgnoreNotFound(s.Client.Delete(context.Background(), obj)); err != nil {
+				t.Error(err)
+			}
+		}
+	}
+	t.Cleanup(allow)
+	return allow
+}
 
 // Patch sets the field at a JSON pointer to a JSON value.
 type Patch struct{ Path, Value string }

@@ -14,14 +14,13 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/uuid"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
@@ -41,7 +40,7 @@ var llm = types.NamespacedName{Namespace: "ai", Name: "llm"}
 type bed struct {
 	*testing.T
 	*View
-	client     client.Client
+	cache      *gangwaytesting.Cache
 	pods       []*corev1.Pod
 	last       *servers.Report
 	queue      balancing.Queue
@@ -50,8 +49,8 @@ type bed struct {
 
 func run(t *testing.T, test func(*bed)) {
 	synctest.Test(t, func(t *testing.T) {
-		b := &bed{T: t, client: fake.NewFakeClient(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
-		b.View = New(b.client, b.client, "system", func(string) {})
+		b := &bed{T: t, cache: new(gangwaytesting.Cache).Put(&corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "replica"}})}
+		b.View = New(b.cache, b.cache, "system", func(string) {})
 		b.queue.RequestsPerServer = 8
 		b.pods = []*corev1.Pod{server("qwen-0", "10.0.0.1"), server("qwen-1", "10.0.0.2")}
 		b.publish()
@@ -109,17 +108,22 @@ func (b *bed) publish() {
 // start adds a data plane without requests.
 func (b *bed) start(gateway, name string) {
 	pod := readyPod(name, map[string]string{names.LabelGateway: gateway, names.LabelManagedBy: names.ManagedByGangway})
-	pod.Finalizers = []string{"example.com/lost-node"}
-	b.must(b.client.Create(b.Context(), pod))
-	b.must(b.client.Create(b.Context(), &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: pod.UID}}))
+	b.cache.Put(pod, &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: name, UID: pod.UID}})
 	b.report(gateway, name, nil)
+}
+
+func (b *bed) change(name string, edit func(*corev1.Pod)) {
+	pod := &corev1.Pod{}
+	b.must(b.cache.Get(b.Context(), types.NamespacedName{Namespace: "ai", Name: name}, pod))
+	edit(pod)
+	b.cache.Put(pod)
 }
 
 func (b *bed) write(name, holder, state string) {
 	lease := &coordinationv1.Lease{}
-	b.must(b.client.Get(b.Context(), types.NamespacedName{Namespace: "ai", Name: name}, lease))
+	b.must(b.cache.Get(b.Context(), types.NamespacedName{Namespace: "ai", Name: name}, lease))
 	lease.Annotations, lease.Spec.HolderIdentity, lease.Spec.RenewTime = map[string]string{nodes.Annotation: state}, &holder, new(metav1.NowMicro())
-	b.must(b.client.Update(b.Context(), lease))
+	b.cache.Put(lease)
 }
 
 func (b *bed) report(gateway, name string, r demand.Report) demand.Advice {
@@ -209,16 +213,18 @@ func TestMissingReportsAreNamed(t *testing.T) {
 		"new leader":      {func(b *bed) { b.Lead() }, "to the new leader", 6},
 		"leader for long": {func(b *bed) { b.Lead(); time.Sleep(ReconnectTime) }, "", 6},
 		"lost node": {func(b *bed) {
-			pod := readyPod("b", nil)
-			b.must(b.client.Status().Patch(b.Context(), pod, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":null}}`))))
+			b.change("b", func(pod *corev1.Pod) { pod.Status.Conditions = nil })
 		}, "ai/b is not ready", 1},
 		"replica cut off": {func(b *bed) {
 			replica := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: "system", Name: "cut-off"}}
 			replica.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionFalse}}
-			b.must(b.client.Create(b.Context(), replica))
+			b.cache.Put(replica)
 			b.write("b", replica.Name, busy)
 		}, "ai/b is not connected", 1},
-		"deleted long ago": {func(b *bed) { b.must(b.client.Delete(b.Context(), readyPod("b", nil))); time.Sleep(time.Minute) }, "", 1},
+		"deleted long ago": {func(b *bed) {
+			b.change("b", func(pod *corev1.Pod) { pod.DeletionTimestamp = new(metav1.Now()) })
+			time.Sleep(time.Minute)
+		}, "", 1},
 	} {
 		t.Run(name, func(t *testing.T) {
 			run(t, func(b *bed) {

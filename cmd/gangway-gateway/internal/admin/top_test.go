@@ -6,8 +6,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -15,17 +13,17 @@ import (
 )
 
 func TestTopHasTheAutoscalersOfItsModels(t *testing.T) {
-	var objects []client.Object
+	objects := &gangwaytesting.Cache{}
 	for namespace, desired := range map[string]int32{"own": 3, "other": 4, "inactive": 0} {
 		name := metav1.ObjectMeta{Namespace: namespace, Name: "a"}
-		objects = append(objects,
+		objects.Put(
 			&gangwayv1alpha1.RoleScalingAdapter{ObjectMeta: name, Spec: gangwayv1alpha1.RoleScalingAdapterSpec{ModelServing: "qwen", Role: "decode"}},
 			&gangwayv1alpha1.ModelAutoscaler{
 				ObjectMeta: name, Spec: gangwayv1alpha1.ModelAutoscalerSpec{ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{Kind: "RoleScalingAdapter", Name: "a"}},
 				Status: gangwayv1alpha1.ModelAutoscalerStatus{DesiredReplicas: desired, ServingReplicas: 1, Conditions: []metav1.Condition{{Type: "Ready", Reason: "Why"}}},
 			})
 	}
-	s := New(Options{Live: fake.NewClientBuilder().WithScheme(gangwaytesting.Scheme()).WithObjects(objects...).Build(), Ready: http.NotFoundHandler()}, nil)
+	s := New(Options{Live: objects, Ready: http.NotFoundHandler()}, nil)
 	models := []adminapi.Model{{Name: "own/qwen"}, {Name: "inactive/qwen"}}
 	must(t, s.addAutoscalers(t.Context(), models))
 	want := []adminapi.Model{

@@ -10,7 +10,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/testutil"
-	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -18,13 +17,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/events"
 	clocktesting "k8s.io/utils/clock/testing"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/config"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/yaml"
@@ -323,29 +320,30 @@ func TestGivesWayToOtherAutoscalers(t *testing.T) {
 	b.expect("a", 10, 3, "ReplicasLoading")
 }
 
+// limit makes the API server refuse more replicas of the ModelServing.
+func (b *bed) limit(replicas int, message string) {
+	b.Helper()
+	server.RejectUpdates(b, b.namespace, "modelservings/scale", fmt.Sprintf("object.spec.replicas <= %d", replicas), message)
+	more := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"replicas":%d}}`, replicas+1))
+	gangwaytesting.Eventually(b, "the policy refuses", func(ctx context.Context) error {
+		err := server.Client.SubResource("scale").Patch(ctx, b.object(modelServing), more, client.DryRunAll)
+		return gangwaytesting.Equal(true, apierrors.IsInvalid(err))
+	})
+}
+
 func TestReportsARejectedNumber(t *testing.T) {
 	b := newBed(t)
-	b.client = interceptor.NewClient(server.Client, interceptor.Funcs{
-		SubResourceUpdate: func(context.Context, client.Client, string, client.Object, ...client.SubResourceUpdateOption) error {
-			return fmt.Errorf("a policy says %s", strings.Repeat("no", 20000))
-		},
-	})
+	b.limit(1, "a policy says "+strings.Repeat("no", 20000))
 	b.autoscale("a", modelServing)
 	b.load(30, 0, "")
-	b.expect("a", 20, 1, "UpdateRejected: cannot change the replicas from 1 to 3: a policy says no")
+	b.expect("a", 20, 1, "UpdateRejected: cannot change the replicas from 1 to 3: ")
+	b.expect("a", 0, 1, "a policy says no")
 	b.expectEvents("Warning UpdateRejected")
 }
 
 func TestGrowsAsFarAsALimitAllows(t *testing.T) {
 	b := newBed(t)
-	b.client = interceptor.NewClient(server.Client, interceptor.Funcs{
-		SubResourceUpdate: func(ctx context.Context, c client.Client, name string, o client.Object, options ...client.SubResourceUpdateOption) error {
-			if (&client.SubResourceUpdateOptions{}).ApplyOptions(options).SubResourceBody.(*autoscalingv1.Scale).Spec.Replicas > 3 {
-				return apierrors.NewInvalid(schema.GroupKind{Kind: "ModelServing"}, "qwen", nil)
-			}
-			return c.SubResource(name).Update(ctx, o, options...)
-		},
-	})
+	b.limit(3, "too many")
 	b.autoscale("a", modelServing)
 	b.load(80, 0, "")
 	b.expect("a", 30, 3, "UpdateRejected: cannot change the replicas from 3 to 8")
