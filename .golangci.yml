@@ -231,6 +231,9 @@ linters:
       - path: _test\.go
         linters: [revive]
         text: "^dot-imports"
+      # unused does not follow the generic interface through which package hidden reaches a Field, its aliases and their embeddings.
+      - linters: [unused]
+        source: '\bField\[|^\t(autoscaled|counted|load|queued|viewer)$'
       # The planner's tests may use the clock and golden files.
       - path-except: ^plan/
         linters: [forbidigo]

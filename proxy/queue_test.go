@@ -218,7 +218,8 @@ func TestMaxOpenRequests(t *testing.T) {
 		}, "alice", "bob"))
 		b.occupy(t, asBob)
 		b.occupy(t, asBob)
-		return b, b.occupy(t, asAlice)
+		ofAlice := b.occupy(t, asAlice)
+		return b, ofAlice
 	}
 	b, _ := start(tokenpolicy.Reject)
 	if h, got := b.expectChat(t, http.StatusTooManyRequests, "{}", asAlice); !strings.Contains(got, "1 open requests") || h.Get("Retry-After") == "" {

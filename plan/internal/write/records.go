@@ -55,12 +55,15 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	}
 	r.keepEvictions(o)
 	r.recordUpdates(o)
-	same := equality.Semantic.DeepEqual
-	r.Changed = !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
-		!same(old.InPlaceUpdates, st.InPlaceUpdates) || !slices.Equal(old.StandIns, st.StandIns) || old.SurgeReplicas != st.SurgeReplicas
 	// Once the update revision is written, only the status shows that a role on trial was scaled to zero.
-	r.Changed = r.Changed || len(o.History.Rescaled) > 0 && o.Trial.Fallback != nil
+	r.Changed = recordsDiffer(old, st) || len(o.History.Rescaled) > 0 && o.Trial.Fallback != nil
 	return r
+}
+
+func recordsDiffer(old, st *workloadv1alpha1.ModelServingStatus) bool {
+	same := equality.Semantic.DeepEqual
+	return !same(old.Removals, st.Removals) || !same(old.Recoveries, st.Recoveries) || !same(old.Groups, st.Groups) ||
+		!same(old.InPlaceUpdates, st.InPlaceUpdates) || !slices.Equal(old.StandIns, st.StandIns) || old.SurgeReplicas != st.SurgeReplicas
 }
 
 func nameOf(rev *state.Revision) string {

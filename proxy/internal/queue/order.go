@@ -34,8 +34,8 @@ func (c *client) isIdle() bool { return c.running == 0 && c.waiting.Len() == 0 }
 
 func (c *client) newest() *Ticket { return c.waiting.Back().Value.(*Ticket) }
 
-// before orders the clients whose requests are refused first.
-func (c *client) before(other *client) bool {
+// Before orders the clients whose requests are refused first.
+func (c *client) Before(other *client) bool {
 	return cmp.Or(
 		cmp.Compare(c.priority, other.priority),
 		cmp.Compare(other.waiting.Len(), c.waiting.Len()),
@@ -59,7 +59,7 @@ type backlog struct {
 
 func (b *backlog) first() *Ticket { return b.tickets.Front().Value.(*Ticket) }
 
-func (b *backlog) before(other *backlog) bool { return b.first().before(other.first()) }
+func (b *backlog) Before(other *backlog) bool { return b.first().before(other.first()) }
 
 // before is the order in which requests are served.
 func (t *Ticket) before(other *Ticket) bool {

@@ -138,11 +138,11 @@ func TestOneRequestGoesAheadOfAFloodInASmallShare(t *testing.T) {
 func TestWhoIsRefused(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 1, MaxWaiting: 6}, 1, func(b *bed) {
 		long, short, low := b.flood(4, of("a", 0, second)), b.flood(2, of("b", 0, second)), b.send(of("z", -1, second))
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		b.send(of("c", 0, second))
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		b.send(of("c", 0, second))
-		time.Sleep(1)
+		time.Sleep(time.Nanosecond)
 		own, lower := b.send(of("b", 0, second)), b.send(of("z", -1, second))
 		full := &Refusal{Reason: Full}
 		b.expect(low, 1, full)

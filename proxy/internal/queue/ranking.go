@@ -3,26 +3,27 @@ package queue
 // rank is the place of an item in a ranking.
 type rank struct{ index int }
 
-func (r *rank) setIndex(i int) { r.index = i }
+func (r *rank) SetIndex(i int) { r.index = i }
 
-// ranking implements heap.Interface for items that know their index.
+// ranking implements heap.Interface for items that know their index. Their methods are exported because the linter
+// does not see calls through a type parameter.
 type ranking[T interface {
-	before(T) bool
-	setIndex(int)
+	Before(T) bool
+	SetIndex(int)
 }] []T
 
 func (r ranking[T]) Len() int { return len(r) }
 
-func (r ranking[T]) Less(i, j int) bool { return r[i].before(r[j]) }
+func (r ranking[T]) Less(i, j int) bool { return r[i].Before(r[j]) }
 
 func (r ranking[T]) Swap(i, j int) {
 	r[i], r[j] = r[j], r[i]
-	r[i].setIndex(i)
-	r[j].setIndex(j)
+	r[i].SetIndex(i)
+	r[j].SetIndex(j)
 }
 
 func (r *ranking[T]) Push(item any) {
-	item.(T).setIndex(len(*r))
+	item.(T).SetIndex(len(*r))
 	*r = append(*r, item.(T))
 }
 
