@@ -9,7 +9,7 @@ assets=$here/../../bin/newest
 image=gangway.local/kind-node
 packages=systemd,systemd-sysv,dbus,conntrack,iptables,nftables,iproute2,ethtool,mount,util-linux,kmod,procps,jq,curl,ca-certificates,runc
 
-module() { go -C "$here/../tools/$1" list -m -f '{{.Dir}}' "$2"; }
+module() { go -C "$here/../tools/$1" mod download "$2" && go -C "$here/../tools/$1" list -m -f '{{.Dir}}' "$2"; }
 
 # component_images writes the images of the other arguments to the file $1. They are those that kubeadm needs.
 component_images() {
