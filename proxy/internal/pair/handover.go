@@ -159,11 +159,12 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	content.Close()
 
 	if failure := failureOf(call, response, err); failure != nil && !isClosed(over) {
+		aborted := ctx.Err() != nil // Once over is closed, cancelLate ends the call of a client that has left.
 		if closeOver(); failure.ByClient() && !mayReleaseItself(h.params) {
 			h.calls.run(h.release)
 			return response, err
 		}
-		if !failure.ByClient() && ctx.Err() == nil {
+		if !failure.ByClient() && !aborted {
 			h.series.stranded.Inc()
 		}
 		h.done()
