@@ -37,18 +37,18 @@ func TestDocs(t *testing.T) {
 
 func writeRules(b *bytes.Buffer) {
 	table := func(title string, effect validating.Effect) {
-		fmt.Fprintf(b, "\n### %s\n\n| rule | field | requirement |\n|---|---|---|\n", title)
+		fmt.Fprintf(b, "\n### %s\n\n| rule | field | requirement | broken by |\n|---|---|---|---|\n", title)
 		for _, r := range validating.Rules() {
 			if r.Effect == effect {
-				row(b, r.ID, r.Field, r.Requirement)
+				row(b, r.ID, r.Field, r.Requirement, r.Example)
 			}
 		}
 	}
 	table("Rejected", validating.Rejects)
 	table("Accepted with a warning", validating.Warns)
-	b.WriteString("\n### Rejected Pods\n\n| rule | field | requirement |\n|---|---|---|\n")
+	b.WriteString("\n### Rejected Pods\n\n| rule | field | requirement | broken by |\n|---|---|---|---|\n")
 	for _, r := range mutating.Rules() {
-		row(b, r.ID, r.Field, r.Requirement)
+		row(b, r.ID, r.Field, r.Requirement, r.Example)
 	}
 	b.WriteString("\n")
 }
