@@ -168,9 +168,8 @@ e2e-kind: kind-up ## End-to-end tests on a kind cluster; optional: RUN=TestName,
 	$(GOTEST) -tags=kind -count=1 -timeout=90m -v -run='$(RUN)' ./e2e || { go run ./e2e/kind/cmd/kind-cluster export; exit 1; }
 
 .PHONY: e2e-quick-start
-e2e-quick-start: need-kind llama-server ## Run the commands of docs/quick-start.md on a new kind cluster
+e2e-quick-start: vllm llama-server need-kind ## Run the commands of docs/quick-start.md on a new kind cluster
 	@trap 'hack/kind/docker.sh stop' EXIT; \
-	hack/need.sh python3 python3 python3-venv; \
 	$(GOTEST) -tags=kind -count=1 -timeout=60m -v ./e2e/kind
 
 bench: need-assets ## Benchmarks of the planner, of Pod creation, of admission and of the Gateway's translation

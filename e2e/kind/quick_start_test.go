@@ -46,7 +46,7 @@ func TestQuickStart(t *testing.T) {
 	}
 }
 
-// quickStart returns the commands of the page as a script that downloads no image, chart, manifest or model.
+// quickStart returns the commands of the page as a script that downloads no image, chart, manifest, package or model.
 func quickStart(t *testing.T, c *Cluster) (script string) {
 	t.Helper()
 	page, block := readFile(t, c, "docs/quick-start.md"), regexp.MustCompile("(?s)```sh\n(.*?)```")
@@ -76,6 +76,8 @@ func quickStart(t *testing.T, c *Cluster) (script string) {
 		`REGISTRY/gangway:\S+`:              gangwayImage,
 		`make image PUSH=\S+`:               "",
 		sample:                              model,
+		// vLLM's environment has the client, so pip needs no index.
+		`python3 -m venv`: "bin/vllm/env/bin/python -m venv --clear --system-site-packages",
 	} {
 		script = replace(t, script, source, local)
 	}
