@@ -12,10 +12,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -183,11 +185,29 @@ func podGroup(t *testing.T, ms *workloadv1alpha1.ModelServing, group string) *sc
 	return pg
 }
 
-// resourceVersions returns the UID and resourceVersion of each ModelServing in the Namespace of ms, and of the
-// objects that they own.
-func resourceVersions(t *testing.T, ms *workloadv1alpha1.ModelServing) map[string]string {
+// contents returns each ModelServing in the Namespace of ms, and the objects that they own. They are YAML, so that a
+// difference shows who has written what.
+func contents(t *testing.T, ms *workloadv1alpha1.ModelServing) map[string]string {
 	t.Helper()
-	return describeObjects(t, ms, client.Object.GetResourceVersion)
+	return describeObjects(t, ms, func(o client.Object) string {
+		if pod, ok := o.(*corev1.Pod); ok {
+			dropLateStatus(pod)
+		}
+		text, err := yaml.Marshal(o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	})
+}
+
+// dropLateStatus removes what a kubelet still writes long after a Pod is Ready, and the traces of that write.
+func dropLateStatus(pod *corev1.Pod) {
+	pod.ResourceVersion, pod.Status.Resources, pod.Status.ObservedGeneration = "", nil, 0
+	for i := range pod.Status.Conditions {
+		pod.Status.Conditions[i].ObservedGeneration = 0
+	}
+	pod.ManagedFields = slices.DeleteFunc(pod.ManagedFields, func(e metav1.ManagedFieldsEntry) bool { return e.Manager == "kubelet" })
 }
 
 // writtenByGangway returns the UID of the same objects, and when Gangway last changed them. The kubelet, for example,

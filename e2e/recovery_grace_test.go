@@ -81,7 +81,7 @@ func TestGracePeriodAndBackOffSurviveAManagerRestart(t *testing.T) {
 
 	waitingPods, failingPods := mustPods(t, waiting, nil), mustPods(t, failing, nil)
 	waitOldEnoughToRestart(t, append(slices.Clone(failingPods), waitingPods...))
-	before, start := resourceVersions(t, zero), time.Now()
+	before, start := contents(t, zero), time.Now()
 	crash(t, waitingPods[0])
 	crash(t, failingPods[0])
 	restartManager(t)
@@ -102,7 +102,7 @@ func TestGracePeriodAndBackOffSurviveAManagerRestart(t *testing.T) {
 		t.Errorf("the Pods were replaced after %s, want the grace period of %s", elapsed, grace)
 	}
 	waitReady(t, waiting)
-	if diff := cmp.Diff(before, resourceVersions(t, zero)); diff != "" {
+	if diff := cmp.Diff(before, contents(t, zero)); diff != "" {
 		t.Errorf("the manager changed a ModelServing without groups (-before +after):\n%s", diff)
 	}
 }

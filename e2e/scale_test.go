@@ -13,7 +13,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -213,31 +212,21 @@ func TestApplyingTheSameManifestChangesNothing(t *testing.T) {
 		t.Helper()
 		kubectl(t, append([]string{"apply", "-f", path}, flags...)...)
 	}
-	// With whole objects, a failure shows the changed fields, and in managedFields who wrote them.
-	objects := func() map[string]string {
-		return describeObjects(t, ms, func(o client.Object) string {
-			text, err := yaml.Marshal(o)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return string(text)
-		})
-	}
 	apply(path)
 	if err := k8s.Get(t.Context(), client.ObjectKeyFromObject(ms), ms); err != nil {
 		t.Fatal(err)
 	}
 	waitStable(t, ms)
-	before := objects()
+	before := contents(t, ms)
 	apply(path)
-	if diff := cmp.Diff(before, objects()); diff != "" {
+	if diff := cmp.Diff(before, contents(t, ms)); diff != "" {
 		t.Errorf("objects changed when the manifest was applied again (-before +after):\n%s", diff)
 	}
 
 	// With all defaults in the manifest only the managed fields of the ModelServing change.
 	apply(writeManifest(t, ms), "--server-side", "--force-conflicts")
 	waitStable(t, ms)
-	after := objects()
+	after := contents(t, ms)
 	for _, m := range []map[string]string{before, after} {
 		for key := range m {
 			if strings.HasPrefix(key, "*v1alpha1.ModelServing ") {

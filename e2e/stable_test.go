@@ -103,7 +103,7 @@ func waitUnchanged(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 	var last map[string]string
 	since := time.Now()
 	gangwaytesting.Eventually(t, "no more changes", func(context.Context) error {
-		current := resourceVersions(t, ms)
+		current := contents(t, ms)
 		if diff := cmp.Diff(last, current); diff != "" {
 			last, since = current, time.Now()
 			return errors.New("objects still change (-before +after):\n" + diff)
