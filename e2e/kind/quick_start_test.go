@@ -12,6 +12,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/go-logr/logr"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	"github.com/gangway-serving/gangway/e2e/internal/gguf"
 )
@@ -87,6 +90,7 @@ func quickStart(t *testing.T, c *Cluster) (script string) {
 // emptyCluster creates a cluster that is deleted when the test ends.
 func emptyCluster(t *testing.T) *Cluster {
 	t.Helper()
+	log.SetLogger(logr.Discard()) // This is the log of the clients, whose errors are returned.
 	c, err := newCluster("gangway-quick-start")
 	must(t, err)
 	ctx, o := t.Context(), Options{NodeImage: DefaultNodeImage, Out: os.Stdout}
