@@ -2,9 +2,11 @@ package eviction
 
 import (
 	"context"
+	"errors"
 	"net/http"
 
 	"github.com/prometheus/client_golang/prometheus"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -40,10 +42,21 @@ type answer struct {
 	warnings []string
 }
 
-// failOpen allows an eviction that could not be checked: a fault of Gangway must not block a drain.
-func failOpen(ctx context.Context, err error) answer {
+// unchecked allows an eviction whose check has failed, because a fault of Gangway must not block a drain. An overload
+// is no such fault.
+func unchecked(ctx context.Context, err error) answer {
+	if isOverload(err) {
+		ctrl.LoggerFrom(ctx).Error(err, "Eviction refused without a check")
+		return answer{result: resultRefused, message: "Gangway could not check this eviction in time; retry"}
+	}
 	ctrl.LoggerFrom(ctx).Error(err, "Eviction allowed without a check")
 	return answer{result: resultUnchecked, warnings: []string{"Gangway could not check this eviction; its log contains the cause"}}
+}
+
+// isOverload reports whether an error passes by itself, so that a refusal delays a drain and does not block it.
+func isOverload(err error) bool {
+	return errors.Is(err, context.DeadlineExceeded) || apierrors.IsTooManyRequests(err) ||
+		apierrors.IsTimeout(err) || apierrors.IsServerTimeout(err)
 }
 
 // response uses the two refusals that do not fail a drain: it retries after 429, and is done with the Pod after 404.

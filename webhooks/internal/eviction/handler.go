@@ -7,7 +7,6 @@ package eviction
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -19,7 +18,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/json"
 	"k8s.io/client-go/rest"
-	"k8s.io/utils/keymutex"
 	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -44,8 +42,7 @@ const decisionTimeout = 3 * time.Second
 type handler struct {
 	live   client.Client
 	cached client.Reader
-	// models lets the evictions of one model take turns. This only avoids conflicts.
-	models keymutex.KeyMutex
+	turns  *turns
 }
 
 // NewHandler returns the handler of the webhook.
@@ -57,7 +54,7 @@ func NewHandler(mgr ctrl.Manager) (admission.Handler, error) {
 	if err != nil {
 		return nil, fmt.Errorf("create a client for evictions: %w", err)
 	}
-	return &handler{live: live, cached: mgr.GetCache(), models: keymutex.NewHashed(256)}, nil
+	return &handler{live: live, cached: mgr.GetCache(), turns: newTurns()}, nil
 }
 
 // request is an eviction.
@@ -88,41 +85,36 @@ func (h *handler) Handle(ctx context.Context, req admission.Request) admission.R
 	defer cancel()
 	r, err := newRequest(req)
 	if err != nil {
-		return failOpen(ctx, err).response()
+		return unchecked(ctx, err).response()
 	}
-	a := h.answer(ctx, r)
+	a, err := h.answer(ctx, r)
+	if err != nil {
+		a = unchecked(ctx, err)
+	}
 	if a.result != resultIgnored && !r.dryRun {
 		evictions.WithLabelValues(string(a.result)).Inc()
 	}
 	return a.response()
 }
 
-func (h *handler) answer(ctx context.Context, r request) answer {
+func (h *handler) answer(ctx context.Context, r request) (answer, error) {
 	ms, _, err := h.read(ctx, r)
-	if err != nil {
-		return failOpen(ctx, err)
-	}
 	if ms == nil {
-		return answer{result: resultIgnored}
+		return answer{result: resultIgnored}, err
 	}
-	h.models.LockKey(string(ms.UID))
-	defer h.models.UnlockKey(string(ms.UID)) //nolint:errcheck // It never fails.
+	release, err := h.turns.take(ctx, ms.UID)
+	if err != nil {
+		return answer{}, err
+	}
+	defer release()
 	a, err := h.decide(ctx, r)
 	for apierrors.IsConflict(err) { // until ctx ends
 		a, err = h.decide(ctx, r)
 	}
-
-	_, problems := evictionstrategy.Parse(ms)
-	switch {
-	case isOverload(err):
-		ctrl.LoggerFrom(ctx).Error(err, "Eviction refused without a check")
-		a = answer{result: resultRefused, message: fmt.Sprintf("the eviction from ModelServing %q could not be checked in time; retry", ms.Name)}
-	case err != nil:
-		a = failOpen(ctx, err)
-	case len(problems) > 0:
+	if _, problems := evictionstrategy.Parse(ms); len(problems) > 0 {
 		a.warnings = []string{fmt.Sprintf("ModelServing %q: %s is invalid, and only the valid parts of the strategy apply", ms.Name, problems[0].Path)}
 	}
-	return a
+	return a, err
 }
 
 // read returns the Pod and its ModelServing, or nil if the eviction does not concern a ModelServing.
@@ -175,10 +167,4 @@ func (h *handler) decide(ctx context.Context, r request) (answer, error) {
 		ctrl.LoggerFrom(ctx).Error(err, "Drain not recorded") // The refusal holds without it.
 	}
 	return a, nil
-}
-
-// isOverload reports whether an error passes by itself, so that a refusal delays a drain and does not block it.
-func isOverload(err error) bool {
-	return errors.Is(err, context.DeadlineExceeded) || apierrors.IsTooManyRequests(err) ||
-		apierrors.IsTimeout(err) || apierrors.IsServerTimeout(err)
 }
