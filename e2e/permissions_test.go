@@ -166,30 +166,38 @@ func qualified(group, resource, subresource string) string {
 var allowedBy = regexp.MustCompile(`of (\w+) "([^"]+)" to ServiceAccount`)
 
 // readAuditLog returns the permissions that the requests in an audit log used, each for one object and for all
-// objects, and the requests without permission.
+// objects, and the requests without permission. An API server that restarts forbids everything until it has read the
+// roles, so a request does not count if it was allowed afterwards.
 func readAuditLog(path string) (used, forbidden sets.Set[permission], err error) {
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, nil, fmt.Errorf("open the audit log: %w", err)
 	}
 	defer file.Close() //nolint:errcheck // Read only.
-	used, forbidden = sets.New[permission](), sets.New[permission]()
+	type request struct {
+		permission
+		namespace string
+	}
+	used, refused := sets.New[permission](), map[request]permission{}
 	for decoder := json.NewDecoder(file); ; {
 		var event auditv1.Event
 		err := decoder.Decode(&event)
 		if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) { // the API server may be writing the last one
-			return used, forbidden, nil
+			return used, sets.New(slices.Collect(maps.Values(refused))...), nil
 		}
 		if err != nil {
 			return nil, nil, fmt.Errorf("decode the audit log: %w", err)
 		}
-		p := permission{role: "forbidden", resource: event.RequestURI, verb: event.Verb}
+		r := request{permission: permission{role: "forbidden", resource: event.RequestURI, verb: event.Verb}}
 		if ref := event.ObjectRef; ref != nil {
-			p.resource, p.name = qualified(ref.APIGroup, ref.Resource, ref.Subresource), ref.Name
+			r.resource, r.name, r.namespace = qualified(ref.APIGroup, ref.Resource, ref.Subresource), ref.Name, ref.Namespace
 		}
-		if event.Annotations["authorization.k8s.io/decision"] == "forbid" {
-			forbidden.Insert(p)
+		switch event.Annotations["authorization.k8s.io/decision"] {
+		case "forbid":
+			refused[r] = r.permission
 			continue
+		case "allow":
+			delete(refused, r)
 		}
 		role := allowedBy.FindStringSubmatch(event.Annotations["authorization.k8s.io/reason"])
 		if role == nil {
@@ -200,8 +208,8 @@ func readAuditLog(path string) (used, forbidden sets.Set[permission], err error)
 			verbs = append(verbs, "list") // informers send this instead if the API server cannot stream lists
 		}
 		for _, verb := range verbs {
-			for _, name := range []string{p.name, ""} {
-				used.Insert(permission{role[1] + " " + role[2], p.resource, name, verb})
+			for _, name := range []string{r.name, ""} {
+				used.Insert(permission{role[1] + " " + role[2], r.resource, name, verb})
 			}
 		}
 	}
