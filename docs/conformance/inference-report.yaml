@@ -1,6 +1,6 @@
 GatewayAPIInferenceExtensionVersion: v1.5.0
 apiVersion: gateway.networking.k8s.io/v1
-date: "2026-12-25T10:25:39Z"
+date: "2026-12-27T05:51:17Z"
 gatewayAPIChannel: standard
 gatewayAPIVersion: v1.5.1
 implementation:
@@ -9,7 +9,7 @@ implementation:
   organization: gangway-serving
   project: gangway
   url: https://github.com/gangway-serving/gangway
-  version: v0.0.0-20261225101713-e4bfe79195d7
+  version: v0.0.0-20261227053559-e0fa75369d28
 kind: ConformanceReport
 mode: default
 profiles:

@@ -1,5 +1,5 @@
 apiVersion: gateway.networking.k8s.io/v1
-date: "2026-12-17T21:48:21Z"
+date: "2026-12-27T05:49:59Z"
 gatewayAPIChannel: experimental
 gatewayAPIVersion: v1.6.3
 implementation:
@@ -8,7 +8,7 @@ implementation:
   organization: gangway-serving
   project: gangway
   url: https://github.com/gangway-serving/gangway
-  version: v0.0.0-20261217214259-e80acb6d64f9
+  version: v0.0.0-20261227053559-e0fa75369d28
 kind: ConformanceReport
 mode: default
 profiles:
