@@ -385,7 +385,7 @@ need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API s
 .PHONY: need-demo-build need-demo-downloads
 need-demo-build:
 	@echo "building Gangway, which takes about five minutes the first time"
-	@GOGC=400 go build -o bin/ ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy $(CLUSTER_COMMANDS)
+	@GOGC=400 hack/build-with-progress.sh ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy $(CLUSTER_COMMANDS)
 
 need-demo-downloads:
 	@$(PROVIDE) $(KUBERNETES_PROGRAMS) crds
