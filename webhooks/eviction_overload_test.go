@@ -55,7 +55,7 @@ func TestEvictionWhoseCheckFailsAtAnyRequest(t *testing.T) {
 					}
 					return nil
 				})
-				code := m.ask(t.Context(), h, "m-0-r-0-0")
+				code := m.ask(h, "m-0-r-0-0")
 				if requests < failing {
 					if code != http.StatusOK || len(m.status().Evictions) != 1 {
 						t.Errorf("without a failure: got %d and the records %v, want 200 and one record", code, m.status().Evictions)
@@ -84,7 +84,7 @@ func TestEvictionIsRefusedInTimeWhileAnotherHasTheTurn(t *testing.T) {
 		return nil
 	})
 	var first sync.WaitGroup
-	first.Go(func() { m.ask(t.Context(), h, "m-0-r-0-0") })
+	first.Go(func() { m.ask(h, "m-0-r-0-0") })
 	defer first.Wait()
 	defer release()
 	select {
@@ -92,7 +92,7 @@ func TestEvictionIsRefusedInTimeWhileAnotherHasTheTurn(t *testing.T) {
 	case <-held.Done():
 		t.Fatal("the first eviction was not recorded")
 	}
-	if code := m.ask(t.Context(), h, "m-1-r-0-0"); code != http.StatusTooManyRequests || held.Err() != nil {
+	if code := m.ask(h, "m-1-r-0-0"); code != http.StatusTooManyRequests || held.Err() != nil {
 		t.Errorf("got %d, and the first eviction had ended: %t; want 429 before that", code, held.Err() != nil)
 	}
 }

@@ -119,11 +119,11 @@ func (m *runningModel) expectRefused(name, reason string) {
 func (m *runningModel) otherReplica() func(pod string) (code int32) {
 	h, err := eviction.NewHandler(m.cluster.manager)
 	m.must(err)
-	return func(pod string) int32 { return m.ask(m.t.Context(), h, pod) }
+	return func(pod string) int32 { return m.ask(h, pod) }
 }
 
-func (m *runningModel) ask(ctx context.Context, h admission.Handler, pod string) (code int32) {
-	return h.Handle(ctx, admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{
+func (m *runningModel) ask(h admission.Handler, pod string) (code int32) {
+	return h.Handle(m.t.Context(), admission.Request{AdmissionRequest: admissionv1.AdmissionRequest{
 		Namespace: m.ms.Namespace, Name: pod, Object: runtime.RawExtension{Raw: []byte("{}")},
 	}}).Result.Code
 }
