@@ -2,7 +2,7 @@ apiVersion: v2
 name: gangway
 description: Serves large language models on Kubernetes, with gang scheduling
 type: application
-version: 0.3.0
+version: 0.4.0
 # The default tag of the image.
 appVersion: dev
 kubeVersion: ">=1.30.0-0"

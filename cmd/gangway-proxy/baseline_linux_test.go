@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-var baseline = flag.String("baseline", "1fbed3a", "the commit for BenchmarkCostAgainstBaseline; the default is the last release")
+var baseline = flag.String("baseline", "7954f2c", "the commit for BenchmarkCostAgainstBaseline; the default is the last release")
 
 // BenchmarkCostAgainstBaseline compares the CPU time, and the time to the first token, with those of an earlier commit.
 func BenchmarkCostAgainstBaseline(b *testing.B) {
