@@ -28,7 +28,7 @@ HELM = $$(command -v helm || echo bin/assets/helm)
 
 # Packages whose tests start an API server. All others have unit tests.
 ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-gateway/internal/autoscaler ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/identity ./gateway/infra ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks
-unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance)
+unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance)
 
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
 GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=30m $(TESTFLAGS)
