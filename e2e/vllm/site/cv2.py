@@ -1,1 +1,0 @@
-"""Takes the place of OpenCV, which vLLM imports and uses only for videos."""
