@@ -13,15 +13,18 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	realvllm "github.com/gangway-serving/gangway/e2e/internal/vllm"
+	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // The image of vLLM has a shell, with which a container can show how package node runs it.
 func TestVLLMImageRunsAsUnderAKubelet(t *testing.T) {
 	requiresVLLM(t)
-	ns := namespace(t, nil)
+	ns, shellLabels := namespace(t, nil), map[string]string{"app": "shell"}
 	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "keys"}, StringData: map[string]string{"KEY": "$(HOSTNAME)"}})
+	create(t, &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "shells"}, Spec: corev1.ServiceSpec{
+		ClusterIP: corev1.ClusterIPNone, Selector: shellLabels, PublishNotReadyAddresses: true,
+	}})
 	secret := corev1.LocalObjectReference{Name: "keys"}
 	hasFile := &corev1.Probe{PeriodSeconds: 1, FailureThreshold: 1, TimeoutSeconds: 10, ProbeHandler: corev1.ProbeHandler{
 		Exec: &corev1.ExecAction{Command: []string{"test", "-e", "/tmp/up"}},
@@ -47,6 +50,15 @@ func TestVLLMImageRunsAsUnderAKubelet(t *testing.T) {
 				},
 			},
 			want: end{0, "$(HOSTNAME) $(HOSTNAME) ab 1"},
+		},
+		"names": {
+			script: `own=$(getent hosts "$HOSTNAME" | cut -d " " -f 1)
+until getent hosts shells.` + ns + ` | grep -qF "$own "; do sleep 1; done
+getent hosts absent.` + ns + ` || { test "$own" = "$POD_IP" && printf resolved >/dev/termination-log; }`,
+			container: corev1.Container{Env: []corev1.EnvVar{
+				{Name: "POD_IP", ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "status.podIP"}}},
+			}},
+			want: end{0, "resolved"},
 		},
 		"no message without a policy": {script: "echo text; exit 3", want: end{3, ""}},
 		"the last lines of this run": {
@@ -80,9 +92,10 @@ func TestVLLMImageRunsAsUnderAKubelet(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			c := tc.container
-			c.Name, c.Image, c.Command = "shell", realvllm.Image, []string{"sh", "-c", tc.script}
+			// Without the name of a model of this machine, the Pod would get the stand-in.
+			c.Name, c.Image, c.Command = "shell", realengine.VLLM.Image, []string{"sh", "-c", tc.script, randomModel}
 			p := &corev1.Pod{
-				ObjectMeta: metav1.ObjectMeta{Namespace: ns, GenerateName: "shell-"},
+				ObjectMeta: metav1.ObjectMeta{Namespace: ns, GenerateName: "shell-", Labels: shellLabels},
 				Spec:       corev1.PodSpec{Containers: []corev1.Container{c}, TerminationGracePeriodSeconds: new(int64(10))},
 			}
 			gangwaytesting.Eventually(t, "the namespace admits Pods", func(ctx context.Context) error { return k8s.Create(ctx, p) })

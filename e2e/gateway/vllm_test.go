@@ -22,7 +22,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	realvllm "github.com/gangway-serving/gangway/e2e/internal/vllm"
+	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -31,7 +31,7 @@ import (
 // make runs them apart from the others.
 
 const (
-	randomModel = realvllm.Models + "/random"
+	randomModel = realengine.RandomModel
 	// servedBy makes vLLM name its Pod in each response.
 	servedBy = "--middleware=served_by.ServedBy"
 	// vllmWaitLimit is for waits in which several servers start on a busy machine.
@@ -42,7 +42,7 @@ const (
 func requiresVLLM(t *testing.T) string {
 	t.Helper()
 	requiresGangway(t)
-	dir, err := realvllm.Installation(filepath.Join(root, "bin"))
+	dir, err := realengine.VLLM.Installation(filepath.Join(root, "bin"))
 	skipUnlessCI(t, err)
 	return dir
 }
@@ -69,7 +69,7 @@ func vllmRole(name string) workloadv1alpha1.Role {
 	startup := healthProbe()
 	startup.FailureThreshold = int32(vllmWaitLimit.Seconds())
 	return workloadv1alpha1.Role{Name: name, EntryTemplate: template(corev1.Container{
-		Name: "vllm", Image: realvllm.Image,
+		Name: "vllm", Image: realengine.VLLM.Image,
 		Command: []string{"vllm", "serve", randomModel}, Args: []string{"--served-model-name=llm", servedBy}, Env: fleetEnv(),
 		Ports:        []corev1.ContainerPort{{Name: "http", ContainerPort: 8000}},
 		StartupProbe: startup, ReadinessProbe: healthProbe(),
@@ -102,7 +102,7 @@ func vllmServiceFleet(t *testing.T, replicas int32) *fleet {
 func fleetOf(t *testing.T, v *aiinfrav1alpha1.VLLMService) *fleet {
 	v.Namespace, v.Name = namespace(t, nil), "llm"
 	s, ref := &v.Spec, v.Spec.GatewayRef
-	s.Image, s.ModelPath, s.ExtraArgs = realvllm.Image, randomModel, append(s.ExtraArgs, servedBy)
+	s.Image, s.ModelPath, s.ExtraArgs = realengine.VLLM.Image, randomModel, append(s.ExtraArgs, servedBy)
 	ref.Name, ref.SectionName, ref.Host, ref.DrainSeconds = gatewayName, "http", hostOf(v.Namespace, "llm"), new(drainSeconds)
 	return &fleet{
 		service: &service{Object: v, status: func() (int64, []metav1.Condition, string) {
@@ -153,14 +153,14 @@ func (f *fleet) edit(t *testing.T, change func()) {
 	}
 }
 
-// pods returns the Pods with vLLM, sorted by name.
+// pods returns the Pods with a real engine, sorted by name.
 func (f *fleet) pods(t *testing.T) []corev1.Pod {
 	t.Helper()
 	var list corev1.PodList
 	if err := k8s.List(t.Context(), &list, client.InNamespace(f.GetNamespace())); err != nil {
 		t.Fatal(err)
 	}
-	return slices.DeleteFunc(list.Items, func(p corev1.Pod) bool { return !realvllm.IsImage(p.Spec.Containers[0].Image) })
+	return slices.DeleteFunc(list.Items, func(p corev1.Pod) bool { return realengine.OfImage(p.Spec.Containers[0].Image) == nil })
 }
 
 // waitSettled waits until the model has just the Pods of its spec, and all are Ready. It returns their names.

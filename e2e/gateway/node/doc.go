@@ -4,14 +4,15 @@
 //   - Services forward TCP connections and UDP datagrams to their endpoints. Those of type LoadBalancer get an address.
 //   - The containers of Gangway's own Gateway, and those of the Gateway API's conformance suite, run as processes, each
 //     with the network address, the volumes, the environment and the user of its Pod.
-//   - llama-server runs in each Pod with llama.cpp's image, and vLLM in each Pod with the image of its version 0.10.2.
-//     Package modelserver stands in for other images of vLLM, and for workers.
+//   - llama-server runs in each Pod with llama.cpp's image. An engine of package realengine runs in each Pod that has
+//     its image and names a model of this machine, with the cluster's DNS. Package modelserver stands in for other Pods of
+//     vLLM, and for workers.
 //   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL and logs.
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
 // Unlike a kubelet, it runs only the first container of a Pod, and:
 //   - It reads variables only for the first start, and runs no hook but a preStop sleep.
-//   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only in vLLM's image.
+//   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only beside a real engine.
 //   - It restarts a container after one second, or after ten if it fails again before it is Ready.
 //   - It enforces only CPU limits below one core, and only once the Pod has been Ready.
 //   - Its logs include the output before restarts, and a hostPath is a directory of this machine.

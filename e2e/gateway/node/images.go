@@ -7,8 +7,6 @@ import (
 	"syscall"
 
 	corev1 "k8s.io/api/core/v1"
-
-	"github.com/gangway-serving/gangway/e2e/internal/vllm"
 )
 
 // The images of the conformance suites of the Gateway API and the Inference Extension. Their programs have the same names.
@@ -35,8 +33,8 @@ func imageOf(pod *corev1.Pod) image {
 		return dnsServer
 	case repository == llamaCpp:
 		return llamaServer
-	case vllm.IsImage(pod.Spec.Containers[0].Image):
-		return realVLLM
+	case realEngineOf(pod) != nil:
+		return realEngine
 	case namesModel(pod):
 		return modelServer
 	}

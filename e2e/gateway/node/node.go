@@ -80,6 +80,7 @@ type Node struct {
 
 	network  *network
 	services *services
+	dns      io.Closer
 	pods     *pods
 	server   *server
 	traefik  *cluster.Program
@@ -111,6 +112,10 @@ func Start(ctx context.Context, o Options) (n *Node, err error) {
 	}
 	if n.services, err = serveServices(ctx, k8s, cfg.Host, filepath.Join(o.StateDir, hostsFile), o.Out); err != nil {
 		return n, err
+	}
+	// Only engines on several nodes need it, so a machine whose own DNS server has the port can run all else.
+	if n.dns, err = n.services.serveDNS(); err != nil {
+		n.services.log("real engines cannot resolve names: %v", err)
 	}
 	if o.Model == "" {
 		o.Model = filepath.Join(o.StateDir, "random.gguf")
@@ -171,6 +176,9 @@ func (n *Node) Stop() error {
 	}
 	if n.pods != nil {
 		n.pods.close()
+	}
+	if n.dns != nil {
+		errs = append(errs, n.dns.Close())
 	}
 	if n.services != nil {
 		n.services.close()

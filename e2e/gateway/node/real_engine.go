@@ -1,0 +1,148 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"syscall"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/e2e/cluster"
+	"github.com/gangway-serving/gangway/e2e/internal/realengine"
+)
+
+// repositoryInPod is the place where the root directory of an engine has a part of the repository.
+const repositoryInPod = "/opt/gangway"
+
+// mountAndEnter is a script. Its arguments are the root directory; a source, a target and options for each mount; "--";
+// and the arguments of chroot.
+const mountAndEnter = `root=$1; shift
+while [ "$1" != -- ]; do mount --bind -o "X-mount.mkdir,$3" "$1" "$root$2"; shift 3; done; shift
+mount -t proc -o X-mount.mkdir proc "$root/proc"
+exec chroot "$@"`
+
+// mount shows a path of this machine in a container.
+type mount struct {
+	from, to string
+	readOnly bool
+}
+
+// realEngineOf returns the engine of a Pod's image if the Pod's model is on this machine: it names a random model, or it has
+// a hostPath. Otherwise it returns nil. The samples have the same images, but their models need GPUs.
+func realEngineOf(pod *corev1.Pod) *realengine.Engine {
+	namesRandomModel := strings.Contains(strings.Join(commandOf(pod), " "), realengine.RandomModel)
+	hasHostPath := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.HostPath != nil })
+	if !namesRandomModel && !hasHostPath {
+		return nil
+	}
+	return realengine.OfImage(pod.Spec.Containers[0].Image)
+}
+
+// realEngine runs the Pod's command, or else the entrypoint of the engine's image, as process 1 in a root directory of its
+// own. So its child processes end with it, as in a container.
+func realEngine(c *container) (*process, error) {
+	engine := realEngineOf(c.pod)
+	user, err := c.prepareRoot()
+	if err != nil {
+		return nil, err
+	}
+	system, err := c.systemMounts()
+	if err != nil {
+		return nil, fmt.Errorf("prepare the root directory: %w", err)
+	}
+	installation, err := c.engineMounts(engine)
+	if err != nil {
+		return nil, err
+	}
+	volumes, err := hostVolumes(c.killed, c.k8s, c.pod)
+	if err != nil {
+		return nil, err
+	}
+	command := []string{"unshare", "--mount", "sh", "-ec", mountAndEnter, "sh", c.root()}
+	for _, m := range slices.Concat(system, installation, volumes) {
+		command = append(command, m.from, m.to, map[bool]string{true: "ro", false: "rw"}[m.readOnly])
+	}
+	run := filepath.Join(repositoryInPod, "e2e", engine.Name, "run.sh")
+	command = slices.Concat(command, []string{"--"}, c.chrootArguments(user), []string{run}, commandOf(c.pod, engine.Entrypoint...))
+	env := append([]string{"HOME=/root", "GLOO_SOCKET_IFNAME=eth0"}, engine.Env...)
+	p, err := c.execWith(asProcessOne(), env, command)
+	if err != nil {
+		return nil, err
+	}
+	p.run = func(ctx context.Context, command []string) error {
+		enter := []string{"--target", strconv.Itoa(p.pid), "--mount", "--uts", "--net", "--pid", "--root", "--wd", run}
+		cmd := exec.CommandContext(ctx, "nsenter", append(enter, command...)...)
+		cmd.Env = c.environment(env)
+		return cmd.Run()
+	}
+	return p, nil
+}
+
+// systemMounts prepares the files that an image and the kubelet would provide, and returns those that come from this machine.
+func (c *container) systemMounts() ([]mount, error) {
+	var mounts []mount
+	var errs []error
+	for _, name := range []string{
+		"/bin", "/lib", "/lib64", "/sbin", "/sys", "/usr", "/etc/alternatives", "/etc/group", "/etc/ld.so.cache", "/etc/passwd",
+	} {
+		info, err := os.Stat(name)
+		if err != nil {
+			continue
+		}
+		if !info.IsDir() {
+			errs = append(errs, c.writeFile(name, ""))
+		}
+		mounts = append(mounts, mount{name, name, true})
+	}
+	for _, dir := range []string{"/tmp", "/dev/shm"} {
+		dir = c.path(dir)
+		errs = append(errs, os.MkdirAll(dir, 0o755), syscall.Chmod(dir, 0o1777)) //nolint:gosec // The container can have any user.
+	}
+	// The container must not add files to the machine's /dev.
+	for _, device := range []string{"/dev/null", "/dev/random", "/dev/urandom", "/dev/zero"} {
+		errs = append(errs, c.writeFile(device, ""))
+		mounts = append(mounts, mount{device, device, false})
+	}
+	// Bash reads from /dev/fd in a process substitution.
+	if err := os.Symlink("/proc/self/fd", c.path("/dev/fd")); !errors.Is(err, os.ErrExist) {
+		errs = append(errs, err)
+	}
+	return mounts, errors.Join(append(errs,
+		c.writeFile(c.pod.Spec.Containers[0].TerminationMessagePath, ""),
+		c.writeFile("/etc/hosts", fmt.Sprintf("127.0.0.1 localhost\n%s %s\n", c.pod.Status.PodIP, c.pod.Name)),
+		c.writeFile("/etc/nsswitch.conf", "hosts: files dns\n"),
+		c.writeFile("/etc/resolv.conf", resolvConf(c.pod.Namespace)),
+	)...)
+}
+
+// engineMounts returns the mounts of an engine's installation, of its scripts and of its models.
+func (c *container) engineMounts(engine *realengine.Engine) ([]mount, error) {
+	installation, err := engine.Installation(c.options.Programs)
+	if err != nil {
+		return nil, err
+	}
+	repository, err := cluster.RepositoryRoot()
+	if err != nil {
+		return nil, err
+	}
+	return []mount{
+		{filepath.Join(repository, "e2e/python"), filepath.Join(repositoryInPod, "e2e/python"), true},
+		{filepath.Join(repository, "e2e", engine.Name), filepath.Join(repositoryInPod, "e2e", engine.Name), true},
+		{installation, filepath.Join(repositoryInPod, "bin", engine.Name), false}, // Python keeps its bytecode there.
+		{filepath.Join(installation, "models"), realengine.Models, true},
+	}, nil
+}
+
+// writeFile creates or replaces a file of the container that every user can write.
+func (c *container) writeFile(path, content string) error {
+	path = c.path(path)
+	//nolint:gosec // The container can have any user.
+	return errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, []byte(content), 0o600), os.Chmod(path, 0o666))
+}
