@@ -361,6 +361,10 @@ llama-server: ## llama.cpp's server, from PATH or with micromamba
 vllm: ## vLLM for the CPU and tiny models, with micromamba
 	@e2e/vllm/install.sh
 
+.PHONY: sglang
+sglang: ## SGLang for the CPU and tiny models, with micromamba
+	@e2e/sglang/install.sh
+
 clean-tools: ## Delete all tools, also from the user's cache directory
 	@$(PROVIDE) -clean
 	rm -rf bin

@@ -33,7 +33,10 @@ var VLLM = &Engine{
 	Env: []string{"VLLM_HOST_IP=", "UCX_NET_DEVICES=eth0"},
 }
 
-var all = []*Engine{VLLM}
+// SGLang is installed by e2e/sglang. Its image has no entrypoint that starts a server.
+var SGLang = &Engine{Name: "sglang", Image: "lmsysorg/sglang:v1.0.1", Env: []string{"SGLANG_HOST_IP="}}
+
+var all = []*Engine{VLLM, SGLang}
 
 // OfImage returns the engine of an image, or nil. It accepts a suffix, as in v0.36.0-2, so that a rollout can change the image.
 func OfImage(image string) *Engine {

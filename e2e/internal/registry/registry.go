@@ -8,6 +8,7 @@ import "regexp"
 const Pattern = "^(" +
 	"registry[.]example([.]com)?/(llm|logs|mock|worker|vllm-openai|vllm-ray):v?[0-9].*" +
 	"|vllm/vllm-openai(:latest|:v[0-9].*)?" +
+	"|lmsysorg/sglang:(latest|v[0-9].*)" +
 	"|ghcr[.]io/ggml-org/llama[.]cpp:server.*" +
 	"|(.*/)?gangway([:@].*)?" +
 	"|envoyproxy/envoy:.*" +
