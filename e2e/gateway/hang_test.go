@@ -79,7 +79,9 @@ func setHealthCheck(t *testing.T, namespace, fields string) {
 	kubectl(t, "patch", "--namespace="+namespace, "backendlbpolicy/chat", "--type=merge", `--patch={"spec": {"healthCheck": `+fields+`}}`)
 }
 
-func podURL(pod *corev1.Pod) string { return urlOf("http", pod.Status.PodIP, modelserver.DefaultPort) }
+func podURL(pod *corev1.Pod) string {
+	return urlOf("http", pod.Status.PodIP, pod.Spec.Containers[0].Ports[0].ContainerPort)
+}
 
 // waitReplaced waits until a Pod is gone, and an Event with a reason that ends so blames its engine.
 func waitReplaced(t *testing.T, pod *corev1.Pod, reason string) {

@@ -17,8 +17,6 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-const chatPath = "/v1/chat/completions"
-
 func chatBody(model, prompt string) string {
 	return fmt.Sprintf(`{"model": %q, "max_tokens": 8, "messages": [{"role": "user", "content": %q}]}`, model, prompt)
 }
@@ -49,11 +47,6 @@ func (f *fleet) waitClosed(t *testing.T, pod *corev1.Pod, method, path, body str
 	f.waitAnswers(t, method, path, body, func(r modelserver.Response) bool {
 		return r.Code == http.StatusNotFound && r.ServedBy == "" && strings.Contains(string(r.Body), "gatewayRef.paths")
 	})
-}
-
-func (f *fleet) waitOpen(t *testing.T, method, path, body string) {
-	t.Helper()
-	f.waitAnswers(t, method, path, body, func(r modelserver.Response) bool { return r.Code == http.StatusOK })
 }
 
 // findsStoredResponses needs servers that store them. Each request has a new connection, so the data planes take turns.

@@ -1,15 +1,9 @@
 package gateway
 
 import (
-	"cmp"
-	"context"
 	"fmt"
 	"net/http"
-	"slices"
-	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -19,7 +13,6 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
-	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -42,13 +35,7 @@ func TestVLLMThatHangsIsReplacedAndABusyOneIsNot(t *testing.T) {
 
 			f.survivesALongAnswer(t, &before[0])
 			f.avoidsAFrozenEngine(t, &before[1])
-			waitReplaced(t, &before[1], reason)
-			f.waitServed(t)
-			for i, p := range before {
-				if kept := slices.ContainsFunc(f.pods(t), func(now corev1.Pod) bool { return now.UID == p.UID }); kept != (i != 1) {
-					t.Errorf("Pod %s is kept: %t", p.Name, kept)
-				}
-			}
+			f.waitOnlyReplaced(t, &before[1], before, reason)
 		})
 	}
 }
@@ -79,7 +66,7 @@ func (f *fleet) replaceHungEngines(t *testing.T, group, kind string) {
 func (f *fleet) survivesALongAnswer(t *testing.T, pod *corev1.Pod) {
 	t.Helper()
 	c, answered := clientFor(pod.Status.PodIP), make(chan error, 1)
-	c.Timeout = vllmWaitLimit
+	c.Timeout = engineWaitLimit
 	go func() {
 		r, err := modelserver.Request(t.Context(), c, http.MethodPost, podURL(pod)+"/v1/completions", `{"prompt": "hello", "max_tokens": 300, "ignore_eos": true}`)
 		if err == nil && r.Code != http.StatusOK {
@@ -91,36 +78,4 @@ func (f *fleet) survivesALongAnswer(t *testing.T, pod *corev1.Pod) {
 	if err := <-answered; err != nil {
 		t.Fatal(err)
 	}
-}
-
-func (f *fleet) avoidsAFrozenEngine(t *testing.T, pod *corev1.Pod) {
-	t.Helper()
-	signalEngine(t, pod, syscall.SIGSTOP)
-	frozen := time.Now()
-	f.waitChecked(t, pod, "silent", "hung")
-	t.Logf("all data planes avoid the engine %s after it froze", time.Since(frozen).Round(100*time.Millisecond))
-	for i := range 12 {
-		// New connections go to each data plane in turn, and new prompts to each server.
-		err := f.client(t).stream(t.Context(), fmt.Sprint("question ", i), 1, func(string) {})
-		if err != nil {
-			t.Errorf("request %d: %v", i, err)
-		}
-	}
-}
-
-// waitChecked waits until all data planes have one of the results for a Pod.
-func (f *fleet) waitChecked(t *testing.T, pod *corev1.Pod, results ...string) {
-	t.Helper()
-	gangwaytesting.Eventually(t, fmt.Sprint(pod.Name, " is ", results), func(ctx context.Context) error {
-		planes, err := dataPlanes(ctx, f.GetNamespace())
-		for _, address := range planes {
-			r, err := modelserver.Request(ctx, clientFor(address), http.MethodGet, urlOf("http", address, ir.AdminPort)+"/metrics", "")
-			if err != nil || !slices.ContainsFunc(results, func(result string) bool {
-				return strings.Contains(string(r.Body), fmt.Sprintf(`result=%q,server="%s:`, result, pod.Status.PodIP))
-			}) {
-				return cmp.Or(err, fmt.Errorf("not for data plane %s", address))
-			}
-		}
-		return err
-	})
 }

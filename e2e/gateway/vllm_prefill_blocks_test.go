@@ -21,9 +21,6 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// endless is a number of tokens that no test waits for.
-const endless = 20000
-
 // mixedClient sends one request.
 type mixedClient func(ctx context.Context, prompt string) error
 

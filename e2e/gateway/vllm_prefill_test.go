@@ -9,37 +9,17 @@ import (
 	"testing"
 
 	"github.com/tidwall/gjson"
-	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
-
-const (
-	completionsPath = "/v1/completions"
-	// blockTokens is the unit of vLLM's cache.
-	blockTokens = 16
-	// promptWords are several blocks, and enough for prefix-aware picking.
-	promptWords = 120
-)
-
-var streamed = members{"stream": true, "stream_options": members{"include_usage": true}}
-
-// onePair is a fleet with one server of each role.
-type onePair struct {
-	*disaggregated
-	prefill, decode *corev1.Pod
-	// These are for the Gateway. Many requests can use them at once.
-	http *http.Client
-	chat *chatClient
-}
 
 // All checks share two servers, because each start of one takes many seconds of CPU time.
 func TestVLLMPrefillAndDecode(t *testing.T) {
 	d := newDisaggregated(t, 1)
 	d.model.Spec.GatewayRef.PrefillDecode.MinPromptBytes = promptWords
 	d.deploy(t)
-	p := &onePair{d, &d.podsOf(t, prefillRole)[0], &d.podsOf(t, decodeRole)[0], httpClient(d.gateway.DeepCopy(), nil), d.client(t)}
+	p := d.onePair(t)
+	p.plain = p.prefill
 	for _, check := range []struct {
 		name string
 		test func(*testing.T)
@@ -54,55 +34,18 @@ func TestVLLMPrefillAndDecode(t *testing.T) {
 	}
 }
 
-// plainAnswer is that of a server which computes all of a request. The salt keeps it from what others left in its cache.
-func (p *onePair) plainAnswer(ctx context.Context, path string, request members) (answer, error) {
-	ip := p.prefill.Status.PodIP
-	r, err := modelserver.Request(ctx, clientFor(ip), http.MethodPost, urlOf("http", ip, modelserver.DefaultPort)+path,
-		request.with(members{"cache_salt": rand.Text()}).String())
-	return answerOf(r), err
-}
-
-// askBoth sends a request to a plain server and through the Gateway.
-func (p *onePair) askBoth(ctx context.Context, path string, request members) (plain, got answer, _ error) {
-	plain, err := p.plainAnswer(ctx, path, request)
-	if err != nil {
-		return plain, got, err
-	}
-	r, err := modelserver.Request(ctx, p.http, http.MethodPost, p.address()+path, request.String())
-	return plain, answerOf(r), err
-}
-
-func completionRequest(prompt any) members {
-	return members{"model": "llm", "max_tokens": 6, "prompt": prompt}
-}
-
-func (p *onePair) answersAsAPlainServer(t *testing.T) {
+// watchNIXL checks that decode has got each prompt from prefill.
+func (p *onePair) watchNIXL(t *testing.T) (check func([]answer)) {
 	transferred, computed := p.decodePrompts(t)
 	hits := p.metric(t, p.decode, "prefix_cache_hits_total")
-	requests := []struct {
-		path string
-		members
-	}{
-		{chatPath, chatRequest(words("chat", 2000))},
-		{chatPath, chatRequest(words("streamed chat", promptWords)).with(streamed)},
-		{completionsPath, completionRequest(words("whole blocks", 8*blockTokens))},
-		{completionsPath, completionRequest(words("a token more", 8*blockTokens+1)).with(streamed)},
-	}
-	for _, r := range requests {
-		plain, got, err := p.askBoth(t.Context(), r.path, r.members)
-		if err != nil || plain.Texts[0] == "" {
-			t.Fatalf("%s: the plain answer is %+v: %v", r.path, plain, err)
+	return func(answers []answer) {
+		gangwaytesting.Eventually(t, "prompts that decode has got, and has computed", func(context.Context) error {
+			nowTransferred, nowComputed := p.decodePrompts(t)
+			return gangwaytesting.Equal([]int{len(answers), 0}, []int{nowTransferred - transferred, nowComputed - computed})
+		})
+		if now := p.metric(t, p.decode, "prefix_cache_hits_total"); now != hits {
+			t.Errorf("decode had %v tokens in its own cache, so the test does not show that they came from prefill", now-hits)
 		}
-		if err := gangwaytesting.Equal(plain, got); err != nil {
-			t.Errorf("%s: %v", r.path, err)
-		}
-	}
-	gangwaytesting.Eventually(t, "prompts that decode has got, and has computed", func(context.Context) error {
-		nowTransferred, nowComputed := p.decodePrompts(t)
-		return gangwaytesting.Equal([]int{len(requests), 0}, []int{nowTransferred - transferred, nowComputed - computed})
-	})
-	if now := p.metric(t, p.decode, "prefix_cache_hits_total"); now != hits {
-		t.Errorf("decode had %v tokens in its own cache, so the test does not show that they came from prefill", now-hits)
 	}
 }
 

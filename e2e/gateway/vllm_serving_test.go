@@ -34,6 +34,7 @@ func TestVLLMKeepsServing(t *testing.T) {
 				name string
 				test func(*testing.T)
 			}{
+				{"answers equal direct ones", f.answersAsItsServers},
 				{"paths", f.closesPaths},
 				{"stored responses", f.findsStoredResponses},
 				{"an engine freezes", f.survivesAFrozenEngine},
@@ -43,6 +44,10 @@ func TestVLLMKeepsServing(t *testing.T) {
 				{"a scale-down", func(t *testing.T) { f.keepsServing(t, 1, func() { *f.replicas = new(int32(2)) }) }},
 			} {
 				t.Run(event.name, event.test)
+			}
+			// Only a ModelServing waits for the open requests of a Pod.
+			if kind == "ModelServing" {
+				t.Run("a drain cuts no long answer", f.drainsALongAnswer)
 			}
 		})
 	}

@@ -53,7 +53,7 @@ func (f *fleet) waitExplained(t *testing.T, object, want string) {
 		"bin/assets/kubectl":  {"get", object, "--output=jsonpath={.status}"},
 		"bin/kubectl-gangway": {"why", object},
 	} {
-		gangwaytesting.EventuallyWithin(t, vllmWaitLimit, program+" "+args[0], func(ctx context.Context) error {
+		gangwaytesting.EventuallyWithin(t, engineWaitLimit, program+" "+args[0], func(ctx context.Context) error {
 			args := append([]string{"--kubeconfig=" + local.Kubeconfig(), "--namespace=" + f.GetNamespace()}, args...)
 			// The exit code of why says that the model is not Ready.
 			out, _ := exec.CommandContext(ctx, filepath.Join(root, program), args...).CombinedOutput()

@@ -1,0 +1,65 @@
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+func TestVLLMOnTheNodesOfTheGuide(t *testing.T) { runsOnTheNodesOfTheGuide(t, vllmEngine()) }
+
+func TestSGLangOnTheNodesOfTheGuide(t *testing.T) { runsOnTheNodesOfTheGuide(t, sglangEngine()) }
+
+// runsOnTheNodesOfTheGuide has an entry and a worker, each with half of the model.
+func runsOnTheNodesOfTheGuide(t *testing.T, e *realEngine) {
+	f := e.modelOfPage(t, "docs/guides/multi-node.md").fleet()
+	create(t, f.gateway, f.copy())
+	first := f.waitEntryAndWorker(t, nil)
+	t.Run("answers equal direct ones", f.answersAsItsServers)
+
+	t.Run("a killed worker brings back both", func(t *testing.T) {
+		gangwaytesting.Variant(t)
+		ask := func() answer {
+			return answerOf(f.send(t, nil, http.MethodPost, chatPath, chatRequest(words("both halves", 20)).String()))
+		}
+		before := ask()
+		if err := nodes.Kill(&first[1]); err != nil {
+			t.Fatal(err)
+		}
+		f.waitEntryAndWorker(t, first)
+		if after := ask(); before.Texts[0] == "" || after.Texts[0] != before.Texts[0] {
+			t.Errorf("the new Pods answer %+v, and the old ones answered %+v", after, before)
+		}
+	})
+}
+
+// waitEntryAndWorker waits until an entry and a worker serve, neither of which is among some old Pods. It returns them in
+// that order.
+func (f *fleet) waitEntryAndWorker(t *testing.T, old []corev1.Pod) (pods []corev1.Pod) {
+	t.Helper()
+	gangwaytesting.EventuallyWithin(t, engineWaitLimit, "a new entry and a new worker", func(context.Context) error {
+		pods = f.pods(t)
+		if len(pods) != 2 {
+			return fmt.Errorf("there are %d Pods", len(pods))
+		}
+		for i, p := range pods {
+			isOld := old != nil && old[i].UID == p.UID
+			if isOld || !isReady(p) {
+				return fmt.Errorf("%s is old: %t, and Ready: %t", p.Name, isOld, isReady(p))
+			}
+		}
+		return nil
+	})
+	for _, p := range pods {
+		if n := p.Status.ContainerStatuses[0].RestartCount; n > 0 {
+			t.Errorf("%s has restarted %d times instead of waiting for the other Pod", p.Name, n)
+		}
+	}
+	f.waitOpen(t, http.MethodGet, "/v1/models", "")
+	return pods
+}
