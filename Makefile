@@ -128,11 +128,16 @@ e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP
 
 e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-server ## Only those through Gangway's Gateway
 	@$(PROVIDE) cert-manager
-	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip=^TestVLLM
+	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip='^Test(VLLM|SGLang)'
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	$(GOTEST) -count=1 -parallel=8 -v ./e2e/gateway -run=^TestVLLM
+
+.PHONY: e2e-sglang
+e2e-sglang: need-root sglang programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
+	$(GOTEST) -count=1 -v ./e2e/engines -engines=sglang
+	$(GOTEST) -count=1 -v ./e2e/gateway -run=^TestSGLang
 
 e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those through traefik
 	@# All Gateways share the ports of one traefik.

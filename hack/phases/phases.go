@@ -61,8 +61,9 @@ var tests = []phase{
 
 	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
 	{name: "docs-test", onlyAll: true, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
+	{name: "e2e-sglang", onlyAll: true, after: []string{"envtest"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{
-		name: "e2e-traefik-gateway", onlyAll: true, after: []string{"envtest"},
+		name: "e2e-traefik-gateway", onlyAll: true, after: []string{"e2e-sglang"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"},
 	},
 	{
