@@ -45,6 +45,8 @@ type container struct {
 	// Only run uses these.
 	namespace string
 	status    corev1.ContainerStatus
+	// stopRenewals is nil until the container has its tokens.
+	stopRenewals func()
 }
 
 func (p *pods) newContainer(pod *corev1.Pod, image image) (*container, error) {

@@ -7,7 +7,8 @@
 //   - llama-server runs in each Pod with llama.cpp's image. An engine of package realengine runs in each Pod that has
 //     its image and names a model of this machine, with the cluster's DNS. Package modelserver stands in for other Pods of
 //     vLLM, and for workers.
-//   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL and logs.
+//   - For these containers, it acts as the kubelet: probes, restarts, preStop, SIGTERM, SIGKILL, logs, and the renewal
+//     of tokens.
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
 // Unlike a kubelet, it runs only the first container of a Pod, and:

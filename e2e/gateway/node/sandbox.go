@@ -127,7 +127,14 @@ func (c *container) prepareRoot() (user int, err error) {
 	if err := os.MkdirAll(c.path("etc"), 0o755); err != nil { //nolint:gosec // The container runs as another user.
 		return 0, err
 	}
-	return user, writeVolumes(c.killed, c.k8s, c.pod, c.root(), user)
+	if err := writeVolumes(c.killed, c.k8s, c.pod, c.root(), user); err != nil {
+		return 0, err
+	}
+	if c.stopRenewals == nil { // Tokens outlast the restarts of the container.
+		pod := c.pod
+		c.stopRenewals, err = mountTokens(c.killed, c.k8s.CoreV1().ServiceAccounts(pod.Namespace), pod, c.root(), func(err error) { c.logError(pod, err) })
+	}
+	return user, err
 }
 
 // addProgram adds a program of Options.Programs to the root directory, and the names of the cluster. With an image tag such
@@ -150,6 +157,9 @@ func (c *container) addProgram(program string) error {
 
 // removeSandbox removes what outlasts the restarts of the container.
 func (c *container) removeSandbox() error {
+	if c.stopRenewals != nil {
+		c.stopRenewals()
+	}
 	err := os.RemoveAll(c.root())
 	if c.namespace != "" {
 		err = errors.Join(err, removePodNamespace(context.Background(), c.namespace, c.pod.Status.PodIP))

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	authenticationv1 "k8s.io/api/authentication/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/kubernetes"
@@ -118,22 +117,13 @@ func selectItems(files map[string][]byte, items []corev1.KeyToPath) map[string][
 	return selected
 }
 
-// projectedFiles returns the files of the sources that volumes with the token of a ServiceAccount have.
+// projectedFiles returns the files that come with the token of a ServiceAccount. mountTokens writes the token itself.
 func projectedFiles(ctx context.Context, k8s kubernetes.Interface, pod *corev1.Pod, source corev1.VolumeProjection) (map[string][]byte, error) {
 	switch {
 	case source.ConfigMap != nil:
 		return configMapFiles(ctx, k8s, pod.Namespace, source.ConfigMap.Name)
 	case source.DownwardAPI != nil:
 		return map[string][]byte{"namespace": []byte(pod.Namespace)}, nil
-	case source.ServiceAccountToken != nil:
-		request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{BoundObjectRef: &authenticationv1.BoundObjectReference{
-			APIVersion: "v1", Kind: "Pod", Name: pod.Name, UID: pod.UID,
-		}}}
-		token, err := k8s.CoreV1().ServiceAccounts(pod.Namespace).CreateToken(ctx, pod.Spec.ServiceAccountName, request, metav1.CreateOptions{})
-		if err != nil {
-			return nil, err
-		}
-		return map[string][]byte{source.ServiceAccountToken.Path: []byte(token.Status.Token)}, nil
 	}
 	return nil, nil
 }
