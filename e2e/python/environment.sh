@@ -7,6 +7,8 @@ activate() {
   installation=${GANGWAY_ENGINE_DIR:-${1%/e2e/*}/bin/$name}
   [[ -d $installation/env/bin ]] || { echo "error: $name is not installed; run make $name" >&2; exit 1; }
   export PATH=$installation/env/bin:$PATH PYTHONPATH=$1/site${PYTHONPATH:+:$PYTHONPATH} PYTHONNOUSERSITE=1
+  # Many machines set this. Each process of each server would then compile thousands of modules again.
+  unset PYTHONDONTWRITEBYTECODE
   # Nothing is downloaded or reported. Outside a Pod, the processes of a server talk on the loopback device.
   default HF_HUB_OFFLINE=1 HF_HUB_DISABLE_TELEMETRY=1 DO_NOT_TRACK=1 GLOO_SOCKET_IFNAME=lo
   # Several servers share a few cores.
