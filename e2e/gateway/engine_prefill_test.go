@@ -194,7 +194,7 @@ func (d *disaggregated) waitAllServe(t *testing.T, s *streams) {
 }
 
 // blockTokens is the unit of vLLM's cache.
-const blockTokens = 16
+const blockTokens = 64
 
 // onePair is a fleet with one server of each role.
 type onePair struct {

@@ -1,7 +1,6 @@
 package gateway
 
 import (
-	"fmt"
 	"net/http"
 	"regexp"
 	"testing"
@@ -17,10 +16,9 @@ func newDisaggregated(t *testing.T, groups int32) *disaggregated {
 		r := vllmRole(name)
 		r.Replicas = new(int32(1))
 		c := &r.EntryTemplate.Spec.Containers[0]
-		c.Args = append(c.Args, "--enable-prompt-tokens-details", "--enable-log-requests", "--max-log-len=0",
-			fmt.Sprintf(`--kv-transfer-config={"kv_connector": "NixlConnector", "kv_role": %q}`, kvRole))
 		// Blocks that nobody reads must not expire while a test waits for them.
-		c.Env = append(c.Env, corev1.EnvVar{Name: "VLLM_NIXL_ABORT_REQUEST_TIMEOUT", Value: "3600"})
+		connector := members{"kv_connector": "NixlConnector", "kv_role": kvRole, "kv_connector_extra_config": members{"kv_lease_duration": 3600}}
+		c.Args = append(c.Args, "--enable-prompt-tokens-details", "--enable-log-requests", "--max-log-len=0", "--kv-transfer-config="+connector.String())
 		return r
 	}
 	m := newModel(t, engine{role: role(prefillRole, "kv_producer")})

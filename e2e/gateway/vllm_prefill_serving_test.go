@@ -56,8 +56,8 @@ func (d *disaggregated) rollsOut(t *testing.T, by workloadv1alpha1.RolloutStrate
 	})
 }
 
-// The victim is frozen first, so that it has requests but no unread hand-over. No proxy could save the decode engine of
-// vLLM 0.10.2 from one of those, see crashesWithoutItsPrefill.
+// The victim is frozen first, so that it has requests but no unread hand-over. One of those fails in decode, see
+// failsWithoutItsPrefill.
 func (d *disaggregated) survivesAKilledPrefill(t *testing.T) {
 	d.waitSettled(t)
 	d.streamOnEachServer(t)

@@ -28,7 +28,7 @@ func TestVLLMPrefillAndDecode(t *testing.T) {
 		{"with the blocks of another prompt they differ", p.answersFromTheBlocks},
 		{"later turns are cached", p.cachesLaterTurns},
 		{"no blocks stay after mixed requests", p.strandsNoBlocks},
-		{"decode crashes if prefill ends before the read", p.crashesWithoutItsPrefill},
+		{"a request fails if prefill ends before the read", p.failsWithoutItsPrefill},
 	} {
 		t.Run(check.name, check.test)
 	}
@@ -105,19 +105,21 @@ func (d *disaggregated) cachesLaterTurns(t *testing.T) {
 	})
 }
 
-// crashesWithoutItsPrefill is the control of TestVLLMPrefillAndDecodeKeepServing, and the reason why prefill Pods are drained.
-func (p *onePair) crashesWithoutItsPrefill(t *testing.T) {
+// failsWithoutItsPrefill is the control of TestVLLMPrefillAndDecodeKeepServing, and the reason why prefill Pods are drained.
+func (p *onePair) failsWithoutItsPrefill(t *testing.T) {
 	gangwaytesting.Variant(t)
-	// Without an earlier read, decode would wait for ever for its handshake with prefill.
+	// The earlier read lets decode finish its handshake with prefill.
 	first, second := words("read", promptWords), words("never read", promptWords)
 	p.send(t, p.decode, http.MethodPost, chatPath, chatRequest(first).with(p.handOver(t, first)).String())
 	request := chatRequest(second).with(p.handOver(t, second))
-	p.wantNoCrash(t)
 	if err := nodes.Kill(p.prefill); err != nil {
 		t.Fatal(err)
 	}
 	if r := p.send(t, p.decode, http.MethodPost, chatPath, request.String()); r.Code != http.StatusInternalServerError {
 		t.Errorf("decode answers %d %s", r.Code, r.Body)
 	}
-	gangwaytesting.Eventually(t, "crashes", func(context.Context) error { return gangwaytesting.Equal(1, p.crashes(t)) })
+	if r := p.send(t, p.decode, http.MethodPost, chatPath, chatRequest(second).String()); r.Code != http.StatusOK {
+		t.Errorf("decode answers the next request with %d %s", r.Code, r.Body)
+	}
+	p.wantNoCrash(t)
 }

@@ -5,12 +5,18 @@ from vllm.v1.core.sched.output import SchedulerOutput
 from vllm.v1.worker.cpu_worker import CPUWorker
 
 import plaincpu.ops  # noqa: F401
+from plaincpu.transfer import let_idle_agents_sleep
 
 # The time of each step, and so of each token. It makes streams as slow as those of a large model, at no cost.
 STEP_SECONDS = float(os.environ.get("PLAINCPU_STEP_SECONDS", "0"))
 
 
 class Worker(CPUWorker):
+    def init_device(self) -> None:
+        if self.vllm_config.kv_transfer_config:
+            let_idle_agents_sleep()
+        super().init_device()  # type: ignore[no-untyped-call]
+
     def execute_model(self, scheduler_output: SchedulerOutput) -> object:
         time.sleep(STEP_SECONDS)
         if self.vllm_config.kv_transfer_config:
