@@ -26,15 +26,15 @@ var (
 	// The nodes are containers of one small machine. Requests for GPUs are kept: the nodes advertise some.
 	cpu    = regexp.MustCompile(`([ {]cpu): "?[0-9]+"?`)
 	memory = regexp.MustCompile(`([ {]memory): "?[0-9]+Gi"?`)
-	// The kubelet pulls an image with the tag latest even if the node has it.
-	latest = regexp.MustCompile(`image: \S+:latest`)
+	// The nodes do not have vLLM's image.
+	vllmImage = regexp.MustCompile(`image: vllm/vllm-openai:\S+`)
 )
 
 // runnable returns a manifest that the cluster can run.
 func runnable(manifest []byte) []byte {
 	manifest = cpu.ReplaceAll(manifest, []byte("$1: 10m"))
 	manifest = memory.ReplaceAll(manifest, []byte("$1: 32Mi"))
-	return latest.ReplaceAll(manifest, []byte("image: "+imageName(1)))
+	return vllmImage.ReplaceAll(manifest, []byte("image: "+imageName(1)))
 }
 
 // prepare allows the other functions to control the Pods of a ModelServing.

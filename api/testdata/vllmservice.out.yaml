@@ -14,7 +14,7 @@ spec:
     - /v1
     - /health
     sectionName: http
-  image: vllm/vllm-openai:latest
+  image: vllm/vllm-openai:v0.36.0
   modelName: qwen2.5-1.5b-instruct
   modelPath: /data/models/Qwen2.5-1.5B-Instruct
   port: 8000

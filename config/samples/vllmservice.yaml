@@ -2,7 +2,7 @@ apiVersion: aiinfra.example.com/v1alpha1
 kind: VLLMService
 metadata: {name: qwen-demo, namespace: ai-demo}
 spec:
-  image: vllm/vllm-openai:latest
+  image: vllm/vllm-openai:v0.36.0
   modelPath: /data/models/Qwen2.5-1.5B-Instruct
   modelName: qwen2.5-1.5b-instruct
   port: 8000

@@ -17,6 +17,7 @@ import (
 
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	"github.com/gangway-serving/gangway/e2e/internal/gguf"
+	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 )
 
 // llamaCpp is the image with the real llama.cpp and a generated model.
@@ -109,7 +110,7 @@ func emptyCluster(t *testing.T) *Cluster {
 	must(t, err)
 	for _, node := range nodes {
 		must(t, c.importArchive(ctx, node, archive))
-		for image, name := range map[string]string{llamaCpp: "ghcr.io/ggml-org/llama.cpp:server", modelServer: "docker.io/vllm/vllm-openai:v0.33.0"} {
+		for image, name := range map[string]string{llamaCpp: "ghcr.io/ggml-org/llama.cpp:server", modelServer: "docker.io/" + realengine.VLLM.Image} {
 			must(t, c.tagImage(ctx, node, image, name))
 		}
 	}

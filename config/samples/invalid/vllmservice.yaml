@@ -7,7 +7,7 @@ metadata:
   name: invalid
   namespace: ai-demo
 spec:
-  image: vllm/vllm-openai:v0.33.0
+  image: vllm/vllm-openai:v0.36.0
   modelPath: /models/Qwen2.5-1.5B-Instruct
   modelName: qwen2.5-1.5b-instruct
   gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: "llm.example.local:80"}

@@ -20,7 +20,7 @@ spec:
         spec:
           containers:
           - name: vllm
-            image: vllm/vllm-openai:latest
+            image: vllm/vllm-openai:v0.36.0
             command: [vllm, serve, Qwen/Qwen3-0.6B]
             args:
             - --served-model-name=qwen
@@ -39,7 +39,7 @@ spec:
         spec:
           containers:
           - name: vllm
-            image: vllm/vllm-openai:latest
+            image: vllm/vllm-openai:v0.36.0
             command: [vllm, serve, Qwen/Qwen3-0.6B]
             args:
             - --served-model-name=qwen
