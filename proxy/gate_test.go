@@ -43,6 +43,10 @@ func TestWhatAClientReaches(t *testing.T) {
 			"POST /v1/completions {}": "a got", "POST /tokenize {}": "a got", "GET /v1/models": "a got",
 			"POST /invocations {}": closedPath, "GET /v10": closedPath, "GET /metrics": closedPath, "POST /v1/../invocations": closedPath,
 			"POST /v1/load_lora_adapter {}": closedPath, "POST /v1/unload%5flora_adapter": closedPath,
+			"POST /v1/fault_tolerance/apply {}": closedPath, "GET /v1/stream?conv_id=a": closedPath, "POST /v1/stream {}": "a got",
+		}},
+		"named operator paths below a version": {newHost(t).model("a", "paths: [/v1, /v1/fault_tolerance, /v1/stream]"), map[string]string{
+			"POST /v1/fault_tolerance/apply {}": "a got", "GET /v1/stream?conv_id=a": "a got", "POST /v1/pause {}": closedPath,
 		}},
 		"named operator paths": {newHost(t).model("a", "paths: [/v1, /v1/load_lora_adapter, /metrics, /slots, /models]"), map[string]string{
 			"POST /v1/load_lora_adapter {}": "a got", "GET /metrics": "a got", "POST /slots/0 {}": "a got",

@@ -21,10 +21,10 @@ type modelRequest struct {
 	series       *modelSeries
 	estimate     usage.Estimate
 	reservations []reservation
-	// unasked is the request as it was before the data plane asked for the usage, or nil if it has not. hideUsage says that
-	// the backend which answers was asked.
-	unasked   *payload.Request
-	hideUsage bool
+	// unasked is the request as it was before the data plane asked for the usage, or nil if it has not. hiddenUsage is what
+	// the backend which answers was asked for besides.
+	unasked     *payload.Request
+	hiddenUsage usage.Hidden
 	// sent is when it went on to its backend.
 	sent, firstToken time.Time
 	// abandoned says that it has ended while it waited.
@@ -84,7 +84,7 @@ func withInference(t target, next handler) handler {
 			if exact {
 				engine.Decompress(response)
 			}
-			usage.Meter(response, i.hideUsage, i)
+			usage.Meter(response, i.hiddenUsage, i)
 		case err != nil && e.ctx.Err() != nil && !i.abandoned:
 			// The server has worked until the client left, or until the timeout. A stream would have shown its output.
 			i.Ended(usage.Result{Stream: i.call.Streams})

@@ -4,6 +4,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
 )
 
 // withUsageOption takes back the stream_options that withInference has added, for a backend that refuses them.
@@ -15,7 +16,9 @@ func withUsageOption(t target, next handler) handler {
 			return next(e, r)
 		}
 		return e.server.usageOption.Send(backend, &i.call, func(withOption bool) (response *http.Response, server string, err error) {
-			if i.hideUsage = withOption; withOption {
+			i.hiddenUsage = usage.HideNothing
+			if withOption {
+				i.hiddenUsage = usage.HiddenFrom(i.unasked)
 				response, err = e.tryWith(next, r)
 			} else if err = e.setPayload(r, i.unasked); err == nil {
 				response, err = next(e, r)

@@ -7,11 +7,8 @@ package inference
 import (
 	"net/http"
 	"net/url"
-	"slices"
 	"strings"
 	"unicode"
-
-	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
@@ -41,7 +38,7 @@ type Operation struct {
 	Prompt []payload.Member
 	// Limits are the places of the greatest number of tokens for an answer. Servers differ in which of them wins.
 	Limits []Place
-	// Batch has the members that can be a list of prompts, each with its own answer. The first that is present counts.
+	// Batch has the members that can be a list of prompts, each of which the model runs on. The first that is present counts.
 	Batch []payload.Member
 	// Choices is the place of the number of answers to each prompt, or nil.
 	Choices *Place
@@ -68,7 +65,7 @@ const (
 	CountTokens = "messages/count_tokens"
 )
 
-// Place is a member of a request, or with Inner a member of that one.
+// Place is a member of a request, or with Inner a member of that one. Dots in Inner lead further down.
 type Place struct {
 	Member payload.Member
 	Inner  string
@@ -79,6 +76,12 @@ var (
 	// llama.cpp reads all three on each of its paths.
 	limits  = []Place{{Member: payload.MaxTokens}, {Member: payload.MaxCompletionTokens}, {Member: payload.NPredict}}
 	choices = &Place{Member: payload.N}
+	prompts = []payload.Member{payload.Prompt, payload.PromptEmbeds}
+	// readInputs are the lists of the operations that embed, classify or score. Each API has its own name for them.
+	readInputs = []payload.Member{
+		payload.Questions, payload.Documents, payload.Items, payload.Text2, payload.Data2,
+		payload.Input, payload.Inputs, payload.Texts, payload.Text, payload.InputIDs, payload.Content,
+	}
 
 	chat = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
@@ -86,7 +89,7 @@ var (
 	}
 	completion = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
-		UsageOnRequest: true, AtProviders: true, Batch: []payload.Member{payload.Prompt},
+		UsageOnRequest: true, AtProviders: true, Batch: prompts,
 	}
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
 	generation = Operation{
@@ -96,10 +99,26 @@ var (
 		Choices:      &Place{payload.SamplingParams, "n"},
 		bareRefusals: true,
 	}
+	// tokenGeneration is vLLM's for prompts that are already tokens.
+	tokenGeneration = Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: []payload.Member{payload.TokenIDs},
+		Limits: []Place{{payload.SamplingParams, "max_tokens"}}, Choices: &Place{payload.SamplingParams, "n"}, UsageOnRequest: true,
+	}
+	// vertexGeneration is SGLang's generation in the envelope of Vertex AI.
+	vertexGeneration = Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Batch: []payload.Member{payload.Instances},
+		Limits:  []Place{{payload.Parameters, "sampling_params.max_new_tokens"}},
+		Choices: &Place{payload.Parameters, "sampling_params.n"},
+	}
+	free = Operation{Dialect: OpenAI, Repeatable: true}
+
 	responseLimits = []Place{{Member: payload.MaxOutputTokens}}
 
 	// unknown is a POST to another path. It may do anything.
-	unknown = Operation{Dialect: OpenAI, Work: Generates, Limits: append(responseLimits, limits...)}
+	unknown = Operation{
+		Dialect: OpenAI, Work: Generates, Limits: append(responseLimits, limits...),
+		Batch: []payload.Member{payload.Prompt, payload.Text, payload.InputIDs},
+	}
 )
 
 // operations has the paths of OpenAI, Anthropic, vLLM, SGLang, llama.cpp, TGI and Ollama.
@@ -112,7 +131,7 @@ var operations = []struct {
 	{Responses, Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, Limits: responseLimits, HandsOver: true, AtProviders: true, Stores: true}},
 	{"responses/compact", Operation{Dialect: OpenAI, Work: Generates, Prompt: conversation, AtProviders: true, Stores: true}},
 	{"responses/input_tokens", Operation{Dialect: OpenAI, Repeatable: true, AtProviders: true, Stores: true}},
-	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, AtProviders: true}},
+	{"embeddings rerank moderations audio/speech", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs, AtProviders: true}},
 	{"audio/transcriptions audio/translations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, AtProviders: true}},
 	{"images/generations images/edits", Operation{Dialect: OpenAI, Work: Generates, AtProviders: true}},
 
@@ -120,14 +139,32 @@ var operations = []struct {
 	{CountTokens, Operation{Dialect: Anthropic, Repeatable: true, AtProviders: true}},
 
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
-	{"invocations", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, UsageOnRequest: true}},
-	{"completion infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
+	{"invocations", Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts, Choices: choices, UsageOnRequest: true,
+	}},
+	{"completion", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts}},
+	{"infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
+	{"chat/completions/batch", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, Batch: []payload.Member{payload.Messages}}},
 	{"generate generate_stream", generation},
-	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true}},
-	{"tokenize detokenize apply-template", Operation{Dialect: OpenAI, Repeatable: true}},
+	{"inference/v1/generate", tokenGeneration},
+	{"vertex_generate", vertexGeneration},
+	// Each instance of llama.cpp's /predict is a request to any of its other paths.
+	{"predict", Operation{Dialect: OpenAI, Work: Generates, Limits: unknown.Limits, Batch: []payload.Member{payload.Instances}}},
+	{"embedding embed encode pooling classify score reranking", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
+	// These score labels, for which they generate at most one token.
+	{"generative_scoring decisions systemone", Operation{Dialect: OpenAI, Work: Reads, Repeatable: true, Batch: readInputs}},
+
+	// These convert between requests, text and tokens.
+	{"tokenize detokenize apply-template chat/completions/input_tokens parse_function_call separate_reasoning", free},
+	{"chat/completions/render completions/render responses/render chat/render chat/completions/derender completions/derender", free},
+	{"messages/render", Operation{Dialect: Anthropic, Repeatable: true}},
+	{"ping", free},
+	// These act on a session or an answer whose tokens other requests pay for.
+	{"open_session close_session chat/completions/control", Operation{Dialect: OpenAI}},
 
 	{"api/chat api/generate", Operation{Dialect: Ollama, Work: Generates, Repeatable: true, Prompt: conversation, Limits: []Place{{payload.Options, "num_predict"}}}},
-	{"api/embed", Operation{Dialect: Ollama, Work: Reads, Repeatable: true}},
+	{"api/embed", Operation{Dialect: Ollama, Work: Reads, Repeatable: true, Batch: readInputs}},
+	{"api/show", Operation{Dialect: Ollama, Repeatable: true}},
 }
 
 var byName = func() map[string]*Operation {
@@ -155,12 +192,7 @@ func Operations() (all []Operation) {
 // The method does not matter for these names: SGLang also generates at PUT.
 func Of(method, path string) Operation {
 	path = strings.TrimRight(decodePath(path), "/")
-	before, last := cutLast(path)
-	prefix, _ := cutLast(before)
-	o := byName[strings.TrimPrefix(path[len(prefix):], "/")]
-	if o == nil {
-		prefix, o = before, byName[last]
-	}
+	o, prefix := longestName(path)
 	if stored, at, ok := storedResponse(method, path); ok && (o == nil || method != http.MethodPost) {
 		prefix, o = at, new(stored)
 	}
@@ -175,6 +207,21 @@ func Of(method, path string) Operation {
 		return unknown
 	}
 	return Operation{Dialect: OpenAI}
+}
+
+// maxSegments is the length of the longest names in the table.
+const maxSegments = 3
+
+// longestName returns the operation with the longest name that ends a path, or nil, and the prefix before that name.
+func longestName(path string) (found *Operation, prefix string) {
+	before := path
+	for range maxSegments {
+		before, _ = cutLast(before)
+		if o := byName[strings.TrimPrefix(path[len(before):], "/")]; o != nil {
+			found, prefix = o, before
+		}
+	}
+	return found, prefix
 }
 
 // decodePath returns a path as the engines read it: without escapes, also those of slashes.
@@ -218,26 +265,3 @@ func isRoot(prefix string) bool {
 
 // Known reports whether the path is one of an engine or a provider.
 func (o *Operation) Known() bool { return o.Name != "" }
-
-// Prompts returns the size of a batch, which can be 1, or 0 for a request that is none.
-func (o *Operation) Prompts(p *payload.Request) int64 {
-	if i := slices.IndexFunc(o.Batch, p.Has); i >= 0 {
-		return p.Batch(o.Batch[i])
-	}
-	return 0
-}
-
-// HasChoices reports whether a request asks for several answers to a prompt.
-func (o *Operation) HasChoices(p *payload.Request) bool {
-	if o.Choices == nil {
-		return false
-	}
-	if o.Choices.Inner == "" {
-		n, _ := p.Int(o.Choices.Member)
-		return n > 1
-	}
-	// A batch can have a list of these objects.
-	return slices.ContainsFunc(gjson.ParseBytes(p.Raw(o.Choices.Member)).Array(), func(object gjson.Result) bool {
-		return payload.Inner(object, o.Choices.Inner).Float() > 1
-	})
-}

@@ -1,6 +1,8 @@
 package inference
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -19,7 +21,14 @@ func TestOperatorPath(t *testing.T) {
 		"POST /pd_role_switch": "/pd_role_switch", "POST /recover_elastic_ep": "/recover_elastic_ep",
 		"GET /get_hicache_l3_cache_layout": "/get_hicache_l3_cache_layout",
 		"POST /wasm":                       "/wasm", "POST /ha/shutdown": "/ha", "DELETE /v1/tokenizers/a": "/v1/tokenizers",
+		"POST /v1/fault_tolerance/apply": "/v1/fault_tolerance", "POST /fault_tolerance/apply": "/fault_tolerance",
+		"POST /v1/sleep": "/v1/sleep", "POST /v2//Flush_cache": "/v2/flush_cache", "POST /inference/v1/abort_requests": "/inference/v1/abort_requests",
+		"POST /v1/load_lora_adapter_from_tensors": "/v1/load_lora_adapter", "GET /v1/loads": "/v1/loads",
+		"GET /v1/stream": "/v1/stream", "DELETE /v1/stream/a": "/v1/stream", " /v1/stream": "/v1/stream",
+		"POST /v1/streams/lookup": "/v1/streams/lookup",
 
+		"POST /v1/stream": "", "GET /v1/streaming": "", "GET /v1/tools": "", "GET /v1/adapters": "", "GET /v1/metrics": "",
+		"POST /v1/resume": "", "DELETE /v1/models": "", "GET /v1/models/pause": "", "POST /v10/sleep": "",
 		"GET /props": "", "GET /models": "", "GET /v1/models": "", "GET /v1/models/metrics": "", "POST /v1/chat/completions": "",
 		"GET /health": "", "POST /tokenize": "", "POST /invocations": "", "POST /v1/responses/resp_1/cancel": "", "GET /": "",
 		"GET /sleepy": "", "GET /slotsx": "", "POST /resume/parse": "", "GET /my/metrics": "", "GET /%2573leep": "", "GET /%": "",
@@ -33,7 +42,7 @@ func TestOperatorPath(t *testing.T) {
 }
 
 func TestEachOperatorPathIsFoundAndIsNoOperation(t *testing.T) {
-	for path := range operatorPaths {
+	for _, path := range slices.Concat(slices.Collect(maps.Keys(controls.exact)), slices.Collect(maps.Keys(commonNames.exact))) {
 		if got := OperatorPath("POST", path); got != path {
 			t.Errorf("%s is found as %q", path, got)
 		}

@@ -70,6 +70,17 @@ const (
 	ToolChoice
 	ChatTemplate
 	ChatTemplateKwargs
+	NCmpl
+	TokenIDs
+	Instances
+	Content
+	Texts
+	Documents
+	Items
+	Questions
+	Text2
+	Data2
+	Query
 )
 
 var names = [...]string{
@@ -81,7 +92,9 @@ var names = [...]string{
 	Parameters: "parameters", Options: "options", PreviousResponseID: "previous_response_id", Echo: "echo",
 	PromptLogprobs: "prompt_logprobs", PromptEmbeds: "prompt_embeds", UseBeamSearch: "use_beam_search", Truncation: "truncation",
 	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice", ChatTemplate: "chat_template",
-	ChatTemplateKwargs: "chat_template_kwargs",
+	ChatTemplateKwargs: "chat_template_kwargs", NCmpl: "n_cmpl", TokenIDs: "token_ids", Instances: "instances", Content: "content",
+	Texts: "texts", Documents: "documents", Items: "items", Questions: "questions", Text2: "text_2", Data2: "data_2",
+	Query: "query",
 }
 
 func (m Member) String() string { return names[m] }
@@ -170,7 +183,9 @@ func (r *Request) Has(m Member) bool { return r.Raw(m) != nil && string(r.Raw(m)
 
 // Batch returns the number of prompts in a member that is a list of them, else 0. A list of numbers is the tokens of one prompt.
 func (r *Request) Batch(m Member) (prompts int64) {
-	if raw := r.Raw(m); bytes.HasPrefix(raw, []byte("[")) {
+	raw := r.Raw(m)
+	// Questions can also be the members of an object.
+	if bytes.HasPrefix(raw, []byte("[")) || m == Questions && bytes.HasPrefix(raw, []byte("{")) {
 		for _, item := range gjson.ParseBytes(raw).ForEach {
 			if item.Type == gjson.Number {
 				break

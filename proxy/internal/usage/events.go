@@ -15,6 +15,9 @@ var textKeys = [...][]byte{
 	[]byte(`thinking":`), []byte(`partial_json":`), []byte(`refusal":`),
 }
 
+// maxTextKey is at least the size of each of the textKeys.
+const maxTextKey = 16
+
 // events follows a stream. Most events have one token and no counts, and are only searched, not parsed.
 type events struct {
 	// count is the number of events with text, and size that of its bytes, since the server last reported its output.
@@ -30,10 +33,12 @@ type events struct {
 // read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
 func (s *events) read(e sse.Event, r *report) (final bool) {
 	if size, unseen := s.text(e); size > 0 {
-		s.count, s.size, s.total = s.count+1, s.size+int64(size), s.total+1
+		s.add(1, size)
 		if !hasCounts(unseen) {
 			return false
 		}
+	} else if bytes.Contains(e, []byte(`"token_ids":[`)) {
+		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream tokens without their text.
 	}
 	s.offset = 0
 	data := e.Data()
@@ -44,6 +49,8 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	event := gjson.ParseBytes(data)
 	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
 		r.turnTo(index.Int()) // The answers of a batch. Events with a type number the blocks of one answer.
+	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
+		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports each answer alone.
 	}
 	usage, choices, before := false, false, r.Output
 	event.ForEach(func(name, value gjson.Result) bool {
@@ -56,6 +63,22 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 		s.count, s.size = 0, 0
 	}
 	return usage && !choices
+}
+
+// readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.
+func (s *events) readLine(value gjson.Result) {
+	size := len(value.Str)
+	if value.IsObject() {
+		size = len(value.Get("content").Str) + len(value.Get("thinking").Str) + len(value.Get("tool_calls.0").Raw)
+	}
+	if size > 0 {
+		s.add(1, size)
+	}
+}
+
+// add counts output that has at least some tokens, and a size in bytes.
+func (s *events) add(tokens int64, size int) {
+	s.count, s.size, s.total = s.count+tokens, s.size+int64(size), s.total+tokens
 }
 
 // unreported estimates the output that the server has not reported. An event can have several tokens.

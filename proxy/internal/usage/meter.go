@@ -5,6 +5,7 @@ import (
 	"errors"
 	"io"
 	"net/http"
+	"strings"
 	"sync"
 
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
@@ -20,6 +21,10 @@ type Result struct {
 	Stream, Complete bool
 	// Size is the number of its bytes, and Events that of its events with text.
 	Size, Events int64
+	// onlyFirst says that Input is that of the first prompt of a batch.
+	onlyFirst bool
+	// listed is the number of its objects if it is a list, in which each has its own counts.
+	listed int64
 }
 
 // Observer is told about a response before the client gets the bytes in question.
@@ -43,25 +48,29 @@ type meter struct {
 	splitter sse.Splitter
 	events   events
 
-	// With hideUsage, the client reads from out, and gets err after it.
-	hideUsage bool
-	out       *bytes.Buffer
-	err       error
+	// Unless nothing is hidden, the client reads from out, and gets err after it.
+	hidden Hidden
+	out    *bytes.Buffer
+	err    error
 	// backlog says that the last read of the source filled its buffer.
 	backlog bool
 }
 
-// Meter replaces the body of a response with one that counts its tokens. hideUsage removes the usage that ends a stream.
-func Meter(r *http.Response, hideUsage bool, o Observer) {
+// Meter replaces the body of a response with one that counts its tokens, and removes the hidden usage from a stream.
+func Meter(r *http.Response, hidden Hidden, o Observer) {
 	m := &meter{source: r.Body, observer: o, length: r.ContentLength, stream: sse.Is(r.Header)}
-	if m.hideUsage = hideUsage && m.stream; m.hideUsage {
+	if m.stream && hidden != HideNothing {
+		m.hidden = hidden
 		sse.DropLength(r)
+	}
+	if strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-ndjson") {
+		m.document.lines = &m.events
 	}
 	r.Body = m
 }
 
 func (m *meter) Read(p []byte) (int, error) {
-	if !m.hideUsage || len(p) == 0 {
+	if m.hidden == HideNothing || len(p) == 0 {
 		return m.read(p)
 	}
 	// The rest of an event that did not fit into the buffer is on its way. Without it, the caller would never get a full
@@ -98,6 +107,9 @@ func (m *meter) read(p []byte) (int, error) {
 	} else {
 		m.document.scan(p[:n], &m.report)
 	}
+	if m.events.total > 0 && !m.ended {
+		m.observer.Generated(m.outputSoFar())
+	}
 	if errors.Is(err, io.EOF) || m.size == m.length || m.events.done {
 		m.end(true)
 	}
@@ -109,22 +121,33 @@ func (m *meter) split(p []byte, last bool) {
 		m.event(e)
 		return nil
 	})
-	if err != nil || last || m.hideUsage && sse.OnlyComments(m.splitter.Rest()) {
+	if err != nil || last || m.hidden != HideNothing && sse.OnlyComments(m.splitter.Rest()) {
 		// An event that is too large passes in parts. The last one can lack its blank line, as can a comment that keeps the
 		// connection open.
 		m.event(m.splitter.Rest())
 		m.splitter = sse.Splitter{}
 	}
-	if m.events.total > 0 && !m.ended {
-		m.observer.Generated(m.report.total().Output + m.events.unreported())
+}
+
+// outputSoFar includes the text since the server's last count.
+func (m *meter) outputSoFar() int64 {
+	if m.document.lines != nil && m.report.hasOutput { // Ollama counts once, in its last line.
+		return m.report.total().Output
 	}
+	return m.report.total().Output + m.events.unreported()
 }
 
 func (m *meter) event(e sse.Event) {
-	if final := m.events.read(e, &m.report); final && m.hideUsage {
+	final := m.events.read(e, &m.report)
+	switch {
+	case m.hidden == HideNothing:
+		return
+	case final:
 		e = withoutUsage(e)
+	case m.hidden == HideAll:
+		e = withoutContinuousUsage(e)
 	}
-	if !m.hideUsage || len(e) == 0 {
+	if len(e) == 0 {
 		return
 	}
 	if m.out == nil {
@@ -138,10 +161,16 @@ func (m *meter) end(complete bool) {
 		return
 	}
 	m.ended = true
-	r := Result{Tokens: m.report.total(), Stream: m.stream, Complete: complete, Size: m.size, Events: m.events.total}
+	r := Result{Tokens: m.report.total(), Stream: m.stream || m.events.total > 0, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
 	if !complete || !m.report.hasOutput {
-		r.Output += m.events.unreported()
+		r.Output = m.outputSoFar()
+	}
+	if m.document.batch {
+		r.listed = m.report.index
+	} else if answers := m.document.choices; m.report.hasTimings && answers.count > 1 {
+		r.Output += answers.tokensAfterFirst(r.Output)
+		r.onlyFirst = true
 	}
 	r.Cached = min(r.Cached, r.Input)
 	m.observer.Ended(r)

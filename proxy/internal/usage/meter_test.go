@@ -24,7 +24,11 @@ func metered(source io.Reader, stream, hide bool) (io.ReadCloser, *results) {
 	if stream {
 		r.Header.Set("Content-Type", "text/event-stream; charset=utf-8")
 	}
-	Meter(r, hide, seen)
+	hidden := HideNothing
+	if hide {
+		hidden = HideFinal
+	}
+	Meter(r, hidden, seen)
 	return r.Body, seen
 }
 
@@ -61,6 +65,16 @@ var responses = map[string]struct {
 	"batch":      {`[{"text":"]","meta_info":{"prompt_tokens":3,"completion_tokens":4}}, {"ids":[1],"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]`, Tokens{10, 5, 0}},
 	"Ollama":     {`{"response":"a"}` + "\n" + `{"done":true,"prompt_eval_count":10,"eval_count":5}` + "\n", Tokens{10, 5, 0}},
 
+	"Vertex AI":         {`{"predictions": [{"meta_info":{"prompt_tokens":3,"completion_tokens":4}},{"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]}`, Tokens{10, 5, 0}},
+	"other predictions": {`{"predictions":[[1],{"a":[2]},"]"],` + counts + `}`, Tokens{10, 5, 3}},
+	"Cohere's chat":     {`{"usage":{"billed_units":{"input_tokens":1},"tokens":{"input_tokens":10.0,"output_tokens":5.0},"cached_tokens":3.0}}`, Tokens{10, 5, 3}},
+	"Cohere's stream": {data(`{"type":"content-delta","index":0,"delta":{"message":{"content":{"text":"a"}}}}`,
+		`{"type":"message-end","delta":{"usage":{"tokens":{"input_tokens":10,"output_tokens":5}}}}`), Tokens{10, 5, 0}},
+	"tokens without text": {data(`{"choices":[{"token_ids":[1,2]}]}`, `{"choices":[{"token_ids":[3]}]}`), Tokens{Output: 3}},
+	"answers of llama.cpp": {`{"choices":[{"text":"12345678901234567890"},{"logprobs":{"content":[{"token":"abcdef"}]},` +
+		`"message":{"reasoning_content":"1234567890","content":"12345678\"0123456789"}}],"timings":{"prompt_n":10,"predicted_n":10}}`, Tokens{10, 25, 0}},
+	"a short first answer": {`{"choices":[{"text":""},{"text":"12345678901234567890"}],"timings":{"prompt_n":10,"predicted_n":1}}`, Tokens{10, 6, 0}},
+
 	"compaction": {`{"usage":{"iterations":[{"type":"compaction","input_tokens":900,"cache_read_input_tokens":50,"output_tokens":70},` +
 		`{"type":"message","input_tokens":10,"output_tokens":5}],"input_tokens":10,"output_tokens":5}}`, Tokens{960, 75, 50}},
 
@@ -86,6 +100,24 @@ func TestCounts(t *testing.T) {
 			if out, got := pass(t, tc.text, strings.HasPrefix(tc.text, "data"), false, size); got.Tokens != tc.want || out != tc.text {
 				t.Errorf("%s in parts of %d: got %v, want %v; the client got %.200q", name, size, got.Tokens, tc.want, out)
 			}
+		}
+	}
+}
+
+func TestLinesOfOllama(t *testing.T) {
+	const (
+		lines = `{"message":{"content":"a"}}` + "\n" + `{"message":{"content":"","thinking":"b"}}` + "\n" + `{"response":"c"}` + "\n"
+		end   = `{"response":"","done":true`
+	)
+	for text, want := range map[string]Tokens{
+		lines + end + "}\n": {Output: 3},
+		lines + end + `,"prompt_eval_count":10,"eval_count":5}` + "\n": {10, 5, 0},
+	} {
+		r, seen := &http.Response{Header: http.Header{"Content-Type": {"application/x-ndjson"}}, ContentLength: -1}, &results{}
+		r.Body = io.NopCloser(iotest.OneByteReader(strings.NewReader(text)))
+		Meter(r, HideNothing, seen)
+		if out, err := io.ReadAll(r.Body); err != nil || string(out) != text || (*seen)[0].Tokens != want {
+			t.Errorf("%s: got %+v, want %v: %v", text, *seen, want, err)
 		}
 	}
 }

@@ -1,6 +1,7 @@
 package usage
 
 import (
+	"bytes"
 	"encoding/json"
 	"fmt"
 	"strings"
@@ -33,9 +34,46 @@ func AskForUsage(o *inference.Operation, p *payload.Request) *payload.Request {
 	return p.With(payload.Edit{Member: payload.StreamOptions, Value: value})
 }
 
+// Hidden is the usage that a stream has only because of AskForUsage.
+type Hidden int
+
+const (
+	// HideNothing is for a request that was sent as it came.
+	HideNothing Hidden = iota
+	// HideFinal is for the event that ends the stream.
+	HideFinal
+	// HideAll is also for the usage in each event. vLLM obeys continuous_usage_stats only together with include_usage.
+	HideAll
+)
+
+// HiddenFrom returns what a client has not asked for, given its request before AskForUsage.
+func HiddenFrom(unasked *payload.Request) Hidden {
+	if payload.Inner(gjson.ParseBytes(unasked.Raw(payload.StreamOptions)), "continuous_usage_stats").Bool() {
+		return HideAll
+	}
+	return HideFinal
+}
+
+// withoutContinuousUsage returns an event as it would be without include_usage. SGLang, whose choices have matched_stop,
+// sends its usage anyway.
+func withoutContinuousUsage(e sse.Event) sse.Event {
+	event := gjson.ParseBytes(e.Data())
+	if !event.Get("usage").IsObject() || event.Get("choices.0.matched_stop").Exists() {
+		return e
+	}
+	rest := []byte("data: {")
+	for name, value := range event.ForEach {
+		if name.Str != "usage" {
+			rest = fmt.Appendf(rest, "%s:%s,", name.Raw, strings.ReplaceAll(value.Raw, "\n", ""))
+		}
+	}
+	return append(bytes.TrimSuffix(rest, []byte(",")), "}\n\n"...)
+}
+
 // envelope has the members that say nothing which earlier chunks did not.
 var envelope = map[string]bool{
 	"id": true, "object": true, "created": true, "model": true, "system_fingerprint": true, "service_tier": true, "obfuscation": true,
+	"request_id": true, "output_mode": true,
 }
 
 // withoutUsage returns the rest of the event that AskForUsage has added, or nil if that has no news. llama.cpp moves its

@@ -31,6 +31,9 @@ type Estimate struct {
 	text, media int64
 	// choices is the number of answers, and output the limit for each, or 0 if there is none.
 	choices, output int64
+	// prompts has the sizes of a batch that gets answers. documents is the number of inputs of a request that gets none.
+	prompts   texts
+	documents int64
 	// background says that the server goes on after its response, and the client fetches the answer later.
 	background bool
 }
@@ -44,15 +47,22 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 		return Estimate{media: 1, choices: 1}
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
-	if e.text, e.media = splitMedia(p.Data); o.Work != inference.Generates {
+	e.text, e.media = splitMedia(p.Data)
+	if o.Work != inference.Generates {
+		// A reranker reads its query with each document.
+		e.documents = max(1, o.Sequences(p))
+		query, _ := splitMedia(p.Raw(payload.Query))
+		e.text += min(query*(e.documents-1), maxCount)
 		return e
 	}
-	n, _ := p.Int(payload.N)
-	bestOf, _ := p.Int(payload.BestOf)
-	batch := max(1, p.Batch(payload.Prompt), p.Batch(payload.Text), p.Batch(payload.InputIDs))
-	e.choices = min(max(1, n, bestOf)*batch, maxCount)
+	e.choices = min(o.Sequences(p), maxCount)
+	if m, ok := o.BatchMember(p); ok && e.choices > 1 && p.Batch(m) > 1 {
+		for _, prompt := range gjson.ParseBytes(p.Raw(m)).ForEach {
+			e.prompts.add(int64(len(cmp.Or(prompt.Str, prompt.Raw))))
+		}
+	}
 	for _, place := range o.Limits {
-		limit, ok := limitAt(place, p)
+		limit, ok := place.Int(p)
 		if ok && limit <= 0 { // For llama.cpp, -1 is no limit.
 			e.output = 0
 			break
@@ -63,14 +73,6 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 		}
 	}
 	return e
-}
-
-func limitAt(place inference.Place, p *payload.Request) (limit int64, ok bool) {
-	if place.Inner == "" {
-		return p.Int(place.Member)
-	}
-	value := gjson.GetBytes(p.Raw(place.Member), place.Inner)
-	return int64(max(0, min(value.Num, maxCount))), value.Type == gjson.Number
 }
 
 // splitMedia returns the size of a body without its images and sounds, and their number.
@@ -124,11 +126,16 @@ func (e Estimate) backgroundOutput() int64 { return min(cmp.Or(e.output, maxGues
 // likely value.
 func (e Estimate) Complete(r Result, worked time.Duration) Tokens {
 	t := r.Tokens
-	if !r.HasInput {
+	switch {
+	case !r.HasInput:
 		t.Input = e.input()
+	case r.onlyFirst:
+		t.Input += e.prompts.tokensAfterFirst(t.Input)
+	case 0 < r.listed && r.listed < e.documents: // With top_n, SGLang reports only the documents that it returns.
+		t.Input = max(t.Input, e.input())
 	}
 	if e.choices > 1 {
-		t.Output = max(t.Output, r.Events) // llama.cpp reports only one of the answers.
+		t.Output = max(t.Output, r.Events) // In a chat, llama.cpp reports only one of the answers.
 	}
 	if reported := r.HasInput && r.Output > 0; e.background && r.Size > 0 && !reported {
 		t.Output = max(t.Output, e.backgroundOutput())

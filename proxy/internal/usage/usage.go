@@ -32,6 +32,8 @@ type report struct {
 	hasInput, hasOutput bool
 	// official says that there was a usage, which has priority over other members.
 	official bool
+	// hasTimings says that the server is llama.cpp.
+	hasTimings bool
 }
 
 // maxAnswers is the number of answers in one stream whose counts are told apart.
@@ -63,9 +65,14 @@ func (r *report) member(name string, value gjson.Result) {
 	switch {
 	case name == "usage", name == "meta_info": // The second is that of SGLang's /generate.
 		r.usage(value)
-	case name == "response", name == "message": // Events of /v1/responses and /v1/messages.
-		r.usage(value.Get("usage"))
+	case name == "response", name == "message", name == "delta": // Events of /v1/responses, /v1/messages and Cohere's chat.
+		if value.IsObject() {
+			r.usage(value.Get("usage"))
+		}
+	case name == "meta": // Cohere's /v2/embed
+		r.usage(value.Get("billed_units"))
 	case name == "timings": // llama.cpp
+		r.hasTimings = true
 		set(&r.Cached, value.Get("cache_n"))
 		if !r.official && set(&r.Input, value.Get("prompt_n")) {
 			r.Input += r.Cached
@@ -80,6 +87,10 @@ func (r *report) member(name string, value gjson.Result) {
 }
 
 func (r *report) usage(u gjson.Result) {
+	if tokens := u.Get("tokens"); tokens.IsObject() { // Cohere's chat
+		set(&r.Cached, u.Get("cached_tokens"))
+		u = tokens
+	}
 	const absent int64 = -1
 	prompt, input, total, output := absent, absent, absent, absent
 	var iterations gjson.Result
