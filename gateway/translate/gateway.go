@@ -96,7 +96,7 @@ func (x *translation) openPorts(g *gateway, listeners []*listener) {
 	}
 	if tls := g.Spec.TLS; tls != nil && tls.Backend != nil && tls.Backend.ClientCertificateRef != nil {
 		var certificate ir.Secret
-		if certificate, g.clientCertificate = x.certificate(&g.parent, tls.Backend.ClientCertificateRef); !g.clientCertificate.found() {
+		if certificate, g.clientCertificate = x.certificate(&g.parent, tls.Backend.ClientCertificateRef, forBackends); !g.clientCertificate.found() {
 			secrets[certificate.Name], g.fixed.ClientCertificate = certificate, certificate.Name
 		}
 	}

@@ -66,7 +66,8 @@ func (b *builder) aiService(s *gangwayv1alpha1.AIService, gateway types.Namespac
 	config, value := providerConfig(&s.Spec, *endpoint), ""
 	if name := s.Spec.CAConfigMap; name != "" {
 		var problem policyProblem
-		config.Authorities, problem = b.authorities(s.Namespace, &gatewayv1.LocalObjectReference{Kind: kindConfigMap, Name: gatewayv1.ObjectName(name)})
+		const envoy = false // It gets no AIServices.
+		config.Authorities, problem = b.authorities(s.Namespace, &gatewayv1.LocalObjectReference{Kind: kindConfigMap, Name: gatewayv1.ObjectName(name)}, envoy)
 		if problem.found() {
 			return unresolved(problem.reason, "spec.caConfigMap: "+problem.message+"; provide it with the key ca.crt, or remove the field")
 		}

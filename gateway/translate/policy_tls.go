@@ -20,9 +20,9 @@ func (b *builder) hasTLS(service types.NamespacedName, port string) bool {
 	})
 }
 
-func (b *builder) tlsPolicy(p *gatewayv1.BackendTLSPolicy, _ types.NamespacedName) policyResult {
+func (b *builder) tlsPolicy(p *gatewayv1.BackendTLSPolicy, gateway types.NamespacedName) policyResult {
 	var result policyResult
-	tls := b.backendTLS(p, &result)
+	tls := b.backendTLS(p, b.runsEnvoy(gateway), &result)
 	result.backend = func(target *ir.Backend, endpoints *ir.Endpoints) {
 		if target.Protocol != ir.HTTP1 && target.Protocol != ir.H2C && !strings.HasSuffix(target.Name, securedSuffix) {
 			return
@@ -49,7 +49,7 @@ func (b *builder) tlsPolicy(p *gatewayv1.BackendTLSPolicy, _ types.NamespacedNam
 }
 
 // backendTLS returns nil if the validation is not valid, and adds the reason to the result.
-func (b *builder) backendTLS(p *gatewayv1.BackendTLSPolicy, result *policyResult) *ir.BackendTLS {
+func (b *builder) backendTLS(p *gatewayv1.BackendTLSPolicy, envoy bool, result *policyResult) *ir.BackendTLS {
 	v := &p.Spec.Validation
 	tls := &ir.BackendTLS{ServerName: string(v.Hostname)}
 	for _, name := range v.SubjectAltNames {
@@ -64,7 +64,7 @@ func (b *builder) backendTLS(p *gatewayv1.BackendTLSPolicy, result *policyResult
 	}
 	var authorities []byte
 	for i, ref := range v.CACertificateRefs {
-		pem, problem := b.authorities(p.Namespace, &ref)
+		pem, problem := b.authorities(p.Namespace, &ref, envoy)
 		if problem.reason != "" && result.unresolved.reason == "" {
 			result.unresolved = policyProblem{problem.reason, fmt.Sprintf("spec.validation.caCertificateRefs[%d]: %s", i, problem.message)}
 		}
@@ -80,7 +80,7 @@ func (b *builder) backendTLS(p *gatewayv1.BackendTLSPolicy, result *policyResult
 }
 
 // authorities returns the certificates to which an entry of caCertificateRefs refers, in PEM.
-func (b *builder) authorities(namespace string, ref *gatewayv1.LocalObjectReference) ([]byte, policyProblem) {
+func (b *builder) authorities(namespace string, ref *gatewayv1.LocalObjectReference, envoy bool) ([]byte, policyProblem) {
 	if ref.Group != "" || ref.Kind != kindConfigMap {
 		return nil, policyProblem{gatewayv1.BackendTLSPolicyReasonInvalidKind, fmt.Sprintf("the kind %s of the group %q is not supported; use a ConfigMap", ref.Kind, ref.Group)}
 	}
@@ -88,7 +88,7 @@ func (b *builder) authorities(namespace string, ref *gatewayv1.LocalObjectRefere
 	if c == nil {
 		return nil, policyProblem{gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef, fmt.Sprintf("ConfigMap %s does not exist", ref.Name)}
 	}
-	certificates, err := readAuthorities([]byte(c.Data[authoritiesKey]))
+	certificates, err := readAuthorities([]byte(c.Data[authoritiesKey]), envoy)
 	if err != nil {
 		return nil, policyProblem{gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef, fmt.Sprintf(
 			"ConfigMap %s must have certificates of authorities in %s: %s", ref.Name, authoritiesKey, err)}

@@ -30,7 +30,7 @@ func (x *translation) readTLS(l *listener) {
 	}
 	var invalid problem
 	for i, ref := range config.CertificateRefs {
-		certificate, p := x.certificate(l.parent, &ref)
+		certificate, p := x.certificate(l.parent, &ref, forListener)
 		switch {
 		case p.found() && !invalid.found():
 			invalid = problem{p.reason, fmt.Sprintf("tls.certificateRefs[%d]: %s", i, p.message)}
@@ -117,7 +117,7 @@ func (x *translation) clientAuthorities(g *gateway, ref *gatewayv1.ObjectReferen
 	if p := x.permit(&g.parent, to); p.found() {
 		return nil, p
 	}
-	certificates, err := x.index.authorities(to)
+	certificates, err := x.index.authorities(to, x.index.runsEnvoy(g.name))
 	if err != nil {
 		return nil, problem{gatewayv1.ListenerReasonInvalidCACertificateRef, err.Error()}
 	}
@@ -125,7 +125,7 @@ func (x *translation) clientAuthorities(g *gateway, ref *gatewayv1.ObjectReferen
 }
 
 // authorities returns the certificates in a ConfigMap or Secret, in PEM.
-func (i *index) authorities(of object) ([]byte, error) {
+func (i *index) authorities(of object, envoy bool) ([]byte, error) {
 	name := types.NamespacedName{Namespace: of.namespace, Name: of.name}
 	var data []byte
 	configMap, secret := i.configMaps[name], i.secrets[name]
@@ -137,7 +137,7 @@ func (i *index) authorities(of object) ([]byte, error) {
 	default:
 		return nil, fmt.Errorf("%s %s does not exist", of.kind, name)
 	}
-	certificates, err := readAuthorities(data)
+	certificates, err := readAuthorities(data, envoy)
 	if err != nil {
 		return nil, fmt.Errorf("%s %s must have certificates of authorities in %s: %w", of.kind, name, authoritiesKey, err)
 	}
@@ -145,14 +145,18 @@ func (i *index) authorities(of object) ([]byte, error) {
 }
 
 // readAuthorities returns the certificates without the text between them. Data planes would refuse anything else.
-func readAuthorities(data []byte) ([]byte, error) {
+func readAuthorities(data []byte, envoy bool) ([]byte, error) {
 	var certificates []byte
 	for block, rest := pem.Decode(data); block != nil; block, rest = pem.Decode(rest) {
 		if block.Type != "CERTIFICATE" {
 			return nil, fmt.Errorf("it has a %s", block.Type)
 		}
-		if _, err := x509.ParseCertificate(block.Bytes); err != nil {
+		c, err := x509.ParseCertificate(block.Bytes)
+		if err != nil {
 			return nil, err
+		}
+		if err := checkEncoding(block.Bytes); envoy && err != nil {
+			return nil, fmt.Errorf("the Gateway runs Envoy, which cannot read the certificate of %.100q: %w", c.Subject, err)
 		}
 		certificates = append(certificates, pem.EncodeToMemory(&pem.Block{Type: block.Type, Bytes: block.Bytes})...)
 	}
@@ -162,8 +166,45 @@ func readAuthorities(data []byte) ([]byte, error) {
 	return certificates, nil
 }
 
+// certificateUse says to whom data planes present a certificate.
+type certificateUse int
+
+const (
+	forListener certificateUse = iota
+	forBackends
+)
+
+// certificateSource is a Secret, with what decides whether its certificate is valid.
+type certificateSource struct {
+	secret *corev1.Secret
+	use    certificateUse
+	envoy  bool
+}
+
+// keyPair is what data planes get of a certificateSource, in PEM.
+type keyPair struct {
+	chain, key []byte
+	// fault continues "Secret NAME". It is nil if the pair is valid.
+	fault error
+}
+
+func (s certificateSource) read() keyPair {
+	chain, key := s.secret.Data[corev1.TLSCertKey], s.secret.Data[corev1.TLSPrivateKeyKey]
+	pair, err := tls.X509KeyPair(chain, key)
+	if err == nil && s.envoy {
+		if err := checkForEnvoy(&pair, s.use); err != nil {
+			return keyPair{fault: err}
+		}
+		chain, key, err = plainPEM(&pair)
+	}
+	if err != nil {
+		return keyPair{fault: fmt.Errorf("must have a certificate in %s and its private key in %s: %w", corev1.TLSCertKey, corev1.TLSPrivateKeyKey, err)}
+	}
+	return keyPair{chain: chain, key: key}
+}
+
 // certificate returns the certificate to which a Gateway or ListenerSet refers.
-func (x *translation) certificate(from *parent, ref *gatewayv1.SecretObjectReference) (ir.Secret, problem) {
+func (x *translation) certificate(from *parent, ref *gatewayv1.SecretObjectReference, use certificateUse) (ir.Secret, problem) {
 	to := object{
 		group:     string(ptr.Deref(ref.Group, "")),
 		kind:      string(ptr.Deref(ref.Kind, kindSecret)),
@@ -184,17 +225,12 @@ func (x *translation) certificate(from *parent, ref *gatewayv1.SecretObjectRefer
 	if secret == nil {
 		return invalid("does not exist")
 	}
-	result := ir.Secret{Name: name, Certificate: secret.Data[corev1.TLSCertKey], Key: secret.Data[corev1.TLSPrivateKeyKey]}
-	fault := x.certificates.get(x.index, secret, func(*builder) string {
-		if _, err := tls.X509KeyPair(result.Certificate, result.Key); err != nil {
-			return err.Error()
-		}
-		return ""
-	})
-	if fault != "" {
-		return invalid("must have a certificate in %s and its private key in %s: %s", corev1.TLSCertKey, corev1.TLSPrivateKeyKey, fault)
+	source := certificateSource{secret, use, x.index.runsEnvoy(from.gateway.name)}
+	pair := x.certificates.get(x.index, source, func(*builder) keyPair { return source.read() })
+	if pair.fault != nil {
+		return invalid("%v", pair.fault)
 	}
-	return result, problem{}
+	return ir.Secret{Name: name, Certificate: pair.chain, Key: pair.key}, problem{}
 }
 
 // permit returns a problem if a Gateway or ListenerSet must not refer to an object.

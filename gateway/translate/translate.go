@@ -126,7 +126,7 @@ type Translator struct {
 	options       Options
 	rules         memo[metav1.Object, *translatedRoute]
 	endpoints     memo[backend, members]
-	certificates  memo[*corev1.Secret, string]
+	certificates  memo[certificateSource, keyPair]
 	policyResults memo[policyOnGateway, *policyResult]
 	last          *translation
 }
