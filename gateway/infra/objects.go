@@ -248,6 +248,9 @@ func (d dataPlane) useEnvoy(c *corev1.Container) {
 		"--config-yaml", envoy.PodBootstrap(d.controlPlaneAddress),
 	}
 	c.Env = append(c.Env, podField("POD_IP", "status.podIP"), podField("POD_IPS", "status.podIPs"))
+	for _, key := range slices.Sorted(maps.Keys(envoyVariables)) {
+		c.Env = append(c.Env, corev1.EnvVar{Name: envoyVariables[key], Value: d.parameters.Settings[key]})
+	}
 	c.LivenessProbe = nil
 	// Envoy closes all connections when it receives SIGTERM, so that comes as late as possible.
 	c.Lifecycle.PreStop.Sleep.Seconds = d.drained()

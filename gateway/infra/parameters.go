@@ -217,6 +217,9 @@ func parse(data map[string]string, defaults Parameters, allowed sets.Set[string]
 	}
 	if p.Proxy == ProxyEnvoy {
 		for _, key := range slices.Sorted(maps.Keys(p.Settings)) {
+			if envoyVariables[key] != "" {
+				continue
+			}
 			errs = append(errs, invalidValue(key, cmp.Or(data[key], p.Settings[key]), `is not supported with the proxy envoy; set it to "", or use the proxy gangway`))
 		}
 	}

@@ -43,6 +43,9 @@ var settings = map[string]setting{
 	"allowedPrivateRanges": {"allowed-private-ranges", ranges},
 }
 
+// envoyVariables are the settings that Envoy has too, with the variables from which its bootstrap takes them.
+var envoyVariables = map[string]string{"trustedHops": "TRUSTED_HOPS", "trustedRanges": "TRUSTED_RANGES"}
+
 // set changes one of the Settings. With an empty text, a Gateway removes that of its GatewayClass.
 func (p *Parameters) set(key, text string) (rule string) {
 	value := ""

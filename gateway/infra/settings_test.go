@@ -91,15 +91,27 @@ func TestGatewayReplacesValuesOfItsClass(t *testing.T) {
 }
 
 func TestEnvoyIgnoresNoParameter(t *testing.T) {
-	class := map[string]string{keyOfGateways: "proxy image trustedHops", "trustedHops": "1", "drainTimeout": "5m"}
+	class := map[string]string{keyOfGateways: "proxy image maxBodySize", "maxBodySize": "1Mi", "drainTimeout": "5m"}
 	gateway := map[string]string{"proxy": "envoy", "image": "envoy"}
 	_, errs := ParseGatewayParameters(gateway, mustParse(t, class, nil))
-	checkRefused(t, errs, "trustedHops", "is not supported with the proxy envoy")
+	checkRefused(t, errs, "maxBodySize", "is not supported with the proxy envoy")
 
-	gateway["trustedHops"] = ""
+	gateway["maxBodySize"] = ""
 	pod := dataPlane{gateway: &gatewayv1.Gateway{}, parameters: mustParse(t, class, gateway)}.pod()
 	if sleep, grace := pod.Containers[0].Lifecycle.PreStop.Sleep.Seconds, *pod.TerminationGracePeriodSeconds; sleep != 310 || grace != 320 {
 		t.Errorf("preStop sleeps %d s of a grace period of %d s, want 310 of 320", sleep, grace)
+	}
+}
+
+func TestEnvoyTellsTheControlPlaneItsTrustedProxies(t *testing.T) {
+	class := map[string]string{"proxy": "envoy", "image": "envoy", "trustedHops": "2", "trustedRanges": "10.0.0.0/8, 2001:db8::/32"}
+	c := dataPlane{gateway: &gatewayv1.Gateway{}, parameters: mustParse(t, class, nil)}.pod().Containers[0]
+	bootstrap := c.Args[len(c.Args)-1]
+	for _, variable := range c.Env {
+		bootstrap = strings.ReplaceAll(bootstrap, "$("+variable.Name+")", variable.Value)
+	}
+	if want := `["dev.gangway.trusted-hops=2", "dev.gangway.trusted-ranges=10.0.0.0/8,2001:db8::/32"]`; !strings.Contains(bootstrap, want) {
+		t.Errorf("want the client features %s in\n%s", want, bootstrap)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"github.com/envoyproxy/go-control-plane/pkg/resource/v3"
 	"google.golang.org/protobuf/types/known/anypb"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
@@ -26,35 +27,52 @@ const EnvoyFeature = "dev.gangway.envoy"
 // envoyFilters are the names of the ir.Filters that have a translation for Envoy.
 var envoyFilters = []string{settings.Filter}
 
+// signatureAlgorithms are those of gangway-proxy. By default, Envoy accepts no certificate of a peer with Ed25519 or P-521.
+var signatureAlgorithms = []string{
+	"ecdsa_secp256r1_sha256", "ecdsa_secp384r1_sha384", "ecdsa_secp521r1_sha512", "ed25519",
+	"rsa_pss_rsae_sha256", "rsa_pss_rsae_sha384", "rsa_pss_rsae_sha512", "rsa_pkcs1_sha256", "rsa_pkcs1_sha384", "rsa_pkcs1_sha512",
+}
+
+// envoyPod is what the listeners of an Envoy depend on.
+type envoyPod struct {
+	ipv6  bool
+	trust trust
+}
+
+// maxEnvoyPods is more than the kinds of Pods that a Gateway has during a rollout.
+const maxEnvoyPods = 8
+
 // envoyCache has the last resources for Envoy. The versions of a Gateway's Resources share it.
 type envoyCache struct {
 	mu       sync.Mutex
 	clusters *collection[upstream]
-	// listeners are those with and without IPv6. They depend on the filters, and the hosts on the affinities.
-	listeners  map[bool]*collection[ir.Listener]
+	// The listeners depend on the filters, and the hosts on the affinities.
+	listeners  map[envoyPod]*collection[ir.Listener]
 	filters    *collection[ir.Filter]
 	hosts      *collection[host]
 	affinities map[string]affinity
 }
 
 // adapt replaces those of the sets of r that differ for Envoy, and returns its hosts.
-func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, ipv6 bool) (*collection[host], error) {
+func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, pod envoyPod) (*collection[host], error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if c.filters != r.filters {
-		c.filters, c.listeners = r.filters, map[bool]*collection[ir.Listener]{}
+	if c.filters != r.filters || len(c.listeners) > maxEnvoyPods {
+		c.filters, c.listeners = r.filters, map[envoyPod]*collection[ir.Listener]{}
 	}
 	if next := affinities(r.clusters.sources); !maps.Equal(c.affinities, next) {
 		c.affinities, c.hosts = next, nil
 	}
 	var errs [3]error
 	c.clusters, errs[0] = update(c.clusters, r.clusters.sources, compareUpstreams, equalUpstreams, envoyCluster)
-	c.listeners[ipv6], errs[1] = update(c.listeners[ipv6], r.listeners.sources, (*ir.Listener).Compare, deepEqual,
+	c.listeners[pod], errs[1] = update(c.listeners[pod], r.listeners.sources, (*ir.Listener).Compare, deepEqual,
 		func(l, _ *ir.Listener) (*discoveryv3.Resource, error) {
-			return envoyListener(l, r.filters.sources, ipv6)
+			return envoyListener(l, r.filters.sources, pod)
 		})
 	c.hosts, errs[2] = update(c.hosts, r.hosts.sources, compareHosts, equalHosts, func(h, last *host) (*discoveryv3.Resource, error) {
 		return h.encode(last, func(out *routev3.Route, route *ir.Route) error {
+			out.RequestBodyBufferLimit = wrapperspb.UInt64(maxBufferedBodySize)
+			matchEscapedQuery(out.GetMatch())
 			return errors.Join(tuneAction(out.GetRoute(), route, c.affinities), enablePlugins(out, route))
 		})
 	})
@@ -62,7 +80,7 @@ func (c *envoyCache) adapt(r *Resources, sets map[string]*Set, ipv6 bool) (*coll
 		return nil, err
 	}
 	sets[resource.ClusterType], sets[resource.SecretType] = c.clusters.set, r.usedSecrets()
-	sets[resource.ListenerType], sets[resource.VirtualHostType] = c.listeners[ipv6].set, c.hosts.set
+	sets[resource.ListenerType], sets[resource.VirtualHostType] = c.listeners[pod].set, c.hosts.set
 	return c.hosts, nil
 }
 

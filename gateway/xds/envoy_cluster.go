@@ -47,8 +47,13 @@ func envoyCluster(b, _ *upstream) (*discoveryv3.Resource, error) {
 		}
 		limit.Value = cmp.Or(uint32(s.MaxInflight), limit.GetValue())
 		return errors.Join(httpErr, edit(c.GetTransportSocket().GetTypedConfig(), func(tls *tlsv3.UpstreamTlsContext) error {
-			// As a client, Envoy offers at most TLS 1.2 by default.
-			tls.CommonTlsContext.TlsParams = &tlsv3.TlsParameters{TlsMaximumProtocolVersion: tlsv3.TlsParameters_TLSv1_3}
+			tls.CommonTlsContext.TlsParams = &tlsv3.TlsParameters{
+				// As a client, Envoy offers at most TLS 1.2 by default.
+				TlsMaximumProtocolVersion: tlsv3.TlsParameters_TLSv1_3,
+				SignatureAlgorithms:       signatureAlgorithms,
+				// In TLS 1.2, these also limit the key of the server's certificate. The default lacks the last two.
+				EcdhCurves: []string{"X25519MLKEM768", "X25519", "P-256", "P-384", "P-521"},
+			}
 			return nil
 		}))
 	})

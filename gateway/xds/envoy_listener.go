@@ -7,18 +7,24 @@ import (
 	"time"
 
 	accesslogv3 "github.com/envoyproxy/go-control-plane/envoy/config/accesslog/v3"
+	mutationv3 "github.com/envoyproxy/go-control-plane/envoy/config/common/mutation_rules/v3"
 	corev3 "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
 	listenerv3 "github.com/envoyproxy/go-control-plane/envoy/config/listener/v3"
 	streamv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/access_loggers/stream/v3"
 	extprocv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/http/ext_proc/v3"
+	headermutationv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/http/header_mutation/v3"
 	sessionv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/http/stateful_session/v3"
 	hcmv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/network/http_connection_manager/v3"
 	tcpproxyv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/network/tcp_proxy/v3"
 	udpproxyv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/filters/udp/udp_proxy/v3"
+	uuidv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/request_id/uuid/v3"
+	tlsv3 "github.com/envoyproxy/go-control-plane/envoy/extensions/transport_sockets/tls/v3"
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
+	matcherv3 "github.com/envoyproxy/go-control-plane/envoy/type/matcher/v3"
 	typev3 "github.com/envoyproxy/go-control-plane/envoy/type/v3"
 	"google.golang.org/protobuf/types/known/durationpb"
 	"google.golang.org/protobuf/types/known/structpb"
+	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
@@ -33,14 +39,14 @@ const (
 const pickerTimeout = time.Hour
 
 // envoyListener adds the defaults of gangway-proxy, and the filters of policies.
-func envoyListener(l *ir.Listener, filters []ir.Filter, ipv6 bool) (*discoveryv3.Resource, error) {
+func envoyListener(l *ir.Listener, filters []ir.Filter, pod envoyPod) (*discoveryv3.Resource, error) {
 	common, err := listener(l, nil)
 	if err != nil {
 		return nil, err
 	}
 	err = edit(common.GetResource(), func(out *listenerv3.Listener) error {
 		// Not always: Envoy refuses the listener if the kernel has no IPv6.
-		if address := out.GetAddress().GetSocketAddress(); ipv6 {
+		if address := out.GetAddress().GetSocketAddress(); pod.ipv6 {
 			address.Address, address.Ipv4Compat = "::", true
 		}
 		var errs []error
@@ -50,20 +56,30 @@ func envoyListener(l *ir.Listener, filters []ir.Filter, ipv6 bool) (*discoveryv3
 		for _, chain := range out.GetFilterChains() {
 			if chain.GetTransportSocket() != nil {
 				chain.TransportSocketConnectTimeout = durationpb.New(headerTimeout)
+				errs = append(errs, edit(chain.GetTransportSocket().GetTypedConfig(), tuneTLS))
 			}
 			config := chain.GetFilters()[0].GetTypedConfig()
 			errs = append(errs, edit(config, tuneTCP), edit(config, func(m *hcmv3.HttpConnectionManager) error {
-				return errors.Join(tuneHTTP(m), addPlugins(m, filters))
+				return errors.Join(tuneHTTP(m), addPlugins(m, filters), keepRequestID(m))
 			}))
 		}
-		return errors.Join(errs...)
+		return errors.Join(append(errs, describeClients(out, pod.trust))...)
 	})
 	return newResource(common.GetName(), common.GetResource()), err
 }
 
+// anyUpgradeButWebSocket matches the protocols that gangway-proxy ignores in the header Upgrade. Envoy would respond with 403.
+// RE2 has no negation.
+const anyUpgradeButWebSocket = `(?i).{0,8}|.{10,}|(?:[^w]|.[^e]|.{2}[^b]|.{3}[^s]|.{4}[^o]|.{5}[^c]|.{6}[^k]|.{7}[^e]|.{8}[^t]).*`
+
 func tuneHTTP(m *hcmv3.HttpConnectionManager) error {
 	m.RequestHeadersTimeout = durationpb.New(headerTimeout)
 	m.CommonHttpProtocolOptions = &corev3.HttpProtocolOptions{IdleTimeout: durationpb.New(clientIdleTimeout)}
+	m.HttpProtocolOptions = &corev3.Http1ProtocolOptions{
+		IgnoreHttp_11Upgrade: []*matcherv3.StringMatcher{stringMatch(ir.Value{Kind: ir.Regex, Value: anyUpgradeButWebSocket})},
+	}
+	// Otherwise Envoy's name replaces the header Server of the backend, and that of the route.
+	m.ServerHeaderTransformation = hcmv3.HttpConnectionManager_PASS_THROUGH
 	for _, f := range m.GetHttpFilters() {
 		if err := edit(f.GetTypedConfig(), tunePicker); err != nil {
 			return err
@@ -81,6 +97,30 @@ func tuneHTTP(m *hcmv3.HttpConnectionManager) error {
 		"status": "%RESPONSE_CODE%", "details": "%RESPONSE_CODE_DETAILS%", "route": "%ROUTE_NAME%", "userAgent": "%REQ(USER-AGENT)%",
 	})
 	return err
+}
+
+// keepRequestID passes the client's X-Request-Id on, or a new one. The response has it too, unless the server sends its own.
+func keepRequestID(m *hcmv3.HttpConnectionManager) error {
+	// By default, Envoy overwrites one character of an ID with its decision about tracing.
+	config, err := pack(&uuidv3.UuidRequestIdConfig{PackTraceReason: wrapperspb.Bool(false)})
+	if err != nil {
+		return err
+	}
+	m.PreserveExternalRequestId, m.RequestIdExtension = true, &hcmv3.RequestIDExtension{TypedConfig: config}
+	return prependFilter(m, "envoy.filters.http.header_mutation", &headermutationv3.HeaderMutation{Mutations: &headermutationv3.Mutations{
+		ResponseMutations: []*mutationv3.HeaderMutation{addIfAbsent("x-request-id", "%REQ(X-REQUEST-ID)%")},
+	}})
+}
+
+func prependFilter(m *hcmv3.HttpConnectionManager, name string, filter message) error {
+	config, err := pack(filter)
+	m.HttpFilters = slices.Insert(m.HttpFilters, 0, &hcmv3.HttpFilter{Name: name, ConfigType: &hcmv3.HttpFilter_TypedConfig{TypedConfig: config}})
+	return err
+}
+
+func tuneTLS(c *tlsv3.DownstreamTlsContext) error {
+	c.CommonTlsContext.TlsParams = &tlsv3.TlsParameters{SignatureAlgorithms: signatureAlgorithms}
+	return nil
 }
 
 func tunePicker(p *extprocv3.ExternalProcessor) error {

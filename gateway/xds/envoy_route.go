@@ -3,7 +3,10 @@ package xds
 import (
 	"cmp"
 	"errors"
+	"fmt"
+	"regexp"
 	"slices"
+	"strings"
 
 	corev3 "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
@@ -22,6 +25,9 @@ import (
 
 const sessionFilter = "envoy.filters.http.stateful_session"
 
+// maxBufferedBodySize is that of gangway-proxy. Envoy keeps a body for further attempts and for plugins, by default up to 1 MiB.
+const maxBufferedBodySize = 32 << 20
+
 // affinity is the part of a BackendLBPolicy that Envoy has in routes.
 type affinity struct {
 	hashKey, hashHeader string
@@ -37,6 +43,38 @@ func affinities(backends []upstream) map[string]affinity {
 		}
 	}
 	return all
+}
+
+// matchEscapedQuery lets exact values of query parameters match with any escapes. Envoy does not decode them.
+func matchEscapedQuery(m *routev3.RouteMatch) {
+	for _, q := range m.GetQueryParameters() {
+		if value := q.GetStringMatch().GetExact(); value != "" {
+			q.QueryParameterMatchSpecifier = &routev3.QueryParameterMatcher_StringMatch{
+				StringMatch: stringMatch(ir.Value{Kind: ir.Regex, Value: spellings(value)}),
+			}
+		}
+	}
+}
+
+// spellings returns a regular expression for all parts of a query that are decoded to a value.
+func spellings(value string) string {
+	var expression strings.Builder
+	for _, r := range value {
+		expression.WriteString("(?:(?i:")
+		for _, b := range []byte(string(r)) {
+			fmt.Fprintf(&expression, "%%%02X", b)
+		}
+		expression.WriteString(")")
+		switch r {
+		case '%', '+': // Without an escape, they mean something else.
+		case ' ':
+			expression.WriteString(`|\+`)
+		default:
+			expression.WriteString("|" + regexp.QuoteMeta(string(r)))
+		}
+		expression.WriteString(")")
+	}
+	return expression.String()
 }
 
 // tuneAction adds the defaults of gangway-proxy, and the affinities of the backends. action is nil if the route has none.

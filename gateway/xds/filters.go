@@ -38,7 +38,8 @@ var routeFilters = []routeFilter{
 
 // variant is what the resources of a data plane depend on.
 type variant struct {
-	virtualHosts, envoy, ipv6 bool
+	virtualHosts, envoy bool
+	pod                 envoyPod
 	// missing has a bit for each of the routeFilters that the data plane does not have.
 	missing uint64
 	// unknown are the names of the ir.Filters that it does not have, each between spaces.
@@ -49,7 +50,7 @@ func (v variant) has(filter string) bool { return !strings.Contains(v.unknown, "
 
 func (r *Resources) variantOf(features []string) variant {
 	v := variant{virtualHosts: slices.Contains(features, VirtualHostsFeature), envoy: slices.Contains(features, EnvoyFeature)}
-	v.ipv6 = slices.Contains(features, IPv6Feature)
+	v.pod = envoyPod{ipv6: slices.Contains(features, IPv6Feature), trust: trustOf(features)}
 	for i, f := range r.filters.sources {
 		if i > 0 && f.Name == r.filters.sources[i-1].Name {
 			continue
@@ -103,7 +104,7 @@ func (r *Resources) servable(v variant) (map[string]*Set, error) {
 	sets, all := maps.Clone(r.Sets), r.hosts
 	if v.envoy {
 		var err error
-		if all, err = r.envoy.adapt(r, sets, v.ipv6); err != nil {
+		if all, err = r.envoy.adapt(r, sets, v.pod); err != nil {
 			return nil, err
 		}
 	} else if v.unknown != "" {
@@ -121,7 +122,7 @@ func (r *Resources) servable(v variant) (map[string]*Set, error) {
 		var err error
 		for j, route := range h.Routes {
 			if filter := v.lacks(route); filter != "" && h.encoded[j].invalid == nil {
-				if h.encoded[j].body, err = unavailable(route, filter); err != nil {
+				if h.encoded[j].body, err = unavailable(h.encoded[j].body, filter); err != nil {
 					return nil, err
 				}
 			}
@@ -134,14 +135,14 @@ func (r *Resources) servable(v variant) (map[string]*Set, error) {
 	return sets, nil
 }
 
-// unavailable returns an encoded Route that refuses the requests of r.
-func unavailable(r *ir.Route, filter string) ([]byte, error) {
-	match, err := routeMatch(&r.Match)
-	if err != nil {
+// unavailable returns an encoded Route that refuses the requests of another one.
+func unavailable(encoded []byte, filter string) ([]byte, error) {
+	r := &routev3.Route{}
+	if err := proto.Unmarshal(encoded, r); err != nil {
 		return nil, err
 	}
 	action := refuse("the route needs the filter " + filter + ", which this version of the data plane does not have")
-	return proto.MarshalOptions{Deterministic: true}.Marshal(&routev3.Route{Name: r.Name, Match: match, Action: action})
+	return proto.MarshalOptions{Deterministic: true}.Marshal(&routev3.Route{Name: r.GetName(), Match: r.GetMatch(), Action: action})
 }
 
 // refuse responds with status 503.

@@ -75,7 +75,7 @@ func routeConfiguration(name string) *routev3.RouteConfiguration {
 // virtualHost returns the VirtualHost TABLE/DOMAIN. It takes the Routes that did not change from last.
 func virtualHost(h, last *host) (*discoveryv3.Resource, error) { return h.encode(last, nil) }
 
-// encode is virtualHost with an optional change of each valid Route.
+// encode is virtualHost with an optional change of each Route. An invalid one must still match the same requests.
 func (h *host) encode(last *host, adapt func(*routev3.Route, *ir.Route) error) (*discoveryv3.Resource, error) {
 	known := map[*ir.Route]encodedRoute{}
 	if last != nil {
@@ -119,8 +119,8 @@ func encodeRoute(r *ir.Route, adapt func(*routev3.Route, *ir.Route) error) (enco
 	if m == nil {
 		return encodedRoute{invalid: invalid}, nil
 	}
-	if adapt != nil && invalid == nil {
-		if invalid = errors.Join(adapt(m, r), m.ValidateAll()); invalid != nil {
+	if adapt != nil {
+		if invalid = errors.Join(invalid, adapt(m, r), m.ValidateAll()); invalid != nil {
 			m = &routev3.Route{Name: r.Name, Match: m.GetMatch(), Action: respond(http.StatusInternalServerError)}
 		}
 	}

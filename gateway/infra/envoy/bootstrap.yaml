@@ -2,8 +2,11 @@ admin:
   # Only the container itself can use the admin API. The listener below forwards what probes and Prometheus need.
   address: {pipe: {path: /var/lib/gangway/admin.sock}}
 {{- if .InPod}}
-# The control plane opens listeners for IPv6 if the Pod has such an address.
-node: {metadata: {podIPs: "$(POD_IPS)"}}
+node:
+  # The control plane opens listeners for IPv6 if the Pod has such an address.
+  metadata: {podIPs: "$(POD_IPS)"}
+  # The listeners believe the X-Forwarded headers of these proxies.
+  client_features: ["dev.gangway.trusted-hops=$(TRUSTED_HOPS)", "dev.gangway.trusted-ranges=$(TRUSTED_RANGES)"]
 {{- end}}
 layered_runtime:
   layers:

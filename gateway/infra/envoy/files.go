@@ -19,6 +19,7 @@ var templates = template.Must(template.ParseFS(files, "*.yaml"))
 func Bootstrap(controlPlane string) string { return file("bootstrap.yaml", controlPlane, false) }
 
 // PodBootstrap is Bootstrap for IPv4 and IPv6, as an argument of a container that has the variables POD_IP and POD_IPS.
+// TRUSTED_HOPS and TRUSTED_RANGES can have the parameters for trusted proxies.
 func PodBootstrap(controlPlane string) string { return file("bootstrap.yaml", controlPlane, true) }
 
 // Secrets returns the files that Envoy expects in /etc/gangway/tls beside the certificate of the data plane, by name.

@@ -160,8 +160,11 @@ spec:
           admin:
             # Only the container itself can use the admin API. The listener below forwards what probes and Prometheus need.
             address: {pipe: {path: /var/lib/gangway/admin.sock}}
-          # The control plane opens listeners for IPv6 if the Pod has such an address.
-          node: {metadata: {podIPs: "$(POD_IPS)"}}
+          node:
+            # The control plane opens listeners for IPv6 if the Pod has such an address.
+            metadata: {podIPs: "$(POD_IPS)"}
+            # The listeners believe the X-Forwarded headers of these proxies.
+            client_features: ["dev.gangway.trusted-hops=$(TRUSTED_HOPS)", "dev.gangway.trusted-ranges=$(TRUSTED_RANGES)"]
           layered_runtime:
             layers:
             # With the default of 100, one ordinary regular expression makes Envoy refuse all routes. The control plane has its own limit.
@@ -248,6 +251,8 @@ spec:
             fieldRef:
               apiVersion: v1
               fieldPath: status.podIPs
+        - name: TRUSTED_HOPS
+        - name: TRUSTED_RANGES
         image: registry.example/envoy:v1
         lifecycle:
           preStop:

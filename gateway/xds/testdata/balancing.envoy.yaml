@@ -72,6 +72,23 @@ transport_socket:
       alpn_protocols:
       - h2
       tls_params:
+        ecdh_curves:
+        - X25519MLKEM768
+        - X25519
+        - P-256
+        - P-384
+        - P-521
+        signature_algorithms:
+        - ecdsa_secp256r1_sha256
+        - ecdsa_secp384r1_sha384
+        - ecdsa_secp521r1_sha512
+        - ed25519
+        - rsa_pss_rsae_sha256
+        - rsa_pss_rsae_sha384
+        - rsa_pss_rsae_sha512
+        - rsa_pkcs1_sha256
+        - rsa_pkcs1_sha384
+        - rsa_pkcs1_sha512
         tls_maximum_protocol_version: TLSv1_3
 type: EDS
 typed_extension_protocol_options:
@@ -351,7 +368,35 @@ filter_chains:
               userAgent: '%REQ(USER-AGENT)%'
       common_http_protocol_options:
         idle_timeout: 600s
+      early_header_mutation_extensions:
+      - name: envoy.http.early_header_mutation.header_mutation
+        typed_config:
+          '@type': type.googleapis.com/envoy.extensions.http.early_header_mutation.header_mutation.v3.HeaderMutation
+          mutations:
+          - remove: forwarded
+          - remove_on_match:
+              key_matcher:
+                prefix: x-envoy-
+          - remove: x-real-ip
+          - remove_on_match:
+              key_matcher:
+                prefix: x-forwarded-
+          - append:
+              append_action: ADD_IF_ABSENT
+              header:
+                key: x-forwarded-host
+                value: '%REQ(:AUTHORITY)%'
       http_filters:
+      - name: envoy.filters.http.header_mutation
+        typed_config:
+          '@type': type.googleapis.com/envoy.extensions.filters.http.header_mutation.v3.HeaderMutation
+          mutations:
+            response_mutations:
+            - append:
+                append_action: ADD_IF_ABSENT
+                header:
+                  key: x-request-id
+                  value: '%REQ(X-REQUEST-ID)%'
       - is_optional: true
         name: envoy.filters.http.cors
         typed_config:
@@ -389,13 +434,23 @@ filter_chains:
       - name: envoy.filters.http.router
         typed_config:
           '@type': type.googleapis.com/envoy.extensions.filters.http.router.v3.Router
+      http_protocol_options:
+        ignore_http_11_upgrade:
+        - safe_regex:
+            regex: (?i).{0,8}|.{10,}|(?:[^w]|.[^e]|.{2}[^b]|.{3}[^s]|.{4}[^o]|.{5}[^c]|.{6}[^k]|.{7}[^e]|.{8}[^t]).*
       normalize_path: true
+      preserve_external_request_id: true
       rds:
         config_source:
           ads: {}
           resource_api_version: V3
         route_config_name: "80"
       request_headers_timeout: 10s
+      request_id_extension:
+        typed_config:
+          '@type': type.googleapis.com/envoy.extensions.request_id.uuid.v3.UuidRequestIdConfig
+          pack_trace_reason: false
+      server_header_transformation: PASS_THROUGH
       stat_prefix: port-80
       stream_idle_timeout: 0s
       upgrade_configs:
@@ -457,6 +512,7 @@ virtual_hosts:
   - match:
       path_separated_prefix: /a
     name: of-backends
+    request_body_buffer_limit: "33554432"
     route:
       cluster_not_found_response_code: INTERNAL_SERVER_ERROR
       hash_policy:
@@ -496,6 +552,7 @@ virtual_hosts:
         gangway.dev:
           session: '{"name":"x-chat","header":true,"seed":"uid"}'
     name: of-rule
+    request_body_buffer_limit: "33554432"
     route:
       cluster_not_found_response_code: INTERNAL_SERVER_ERROR
       retry_policy:
@@ -523,6 +580,7 @@ virtual_hosts:
   - match:
       path_separated_prefix: /c
     name: picked
+    request_body_buffer_limit: "33554432"
     route:
       cluster_not_found_response_code: INTERNAL_SERVER_ERROR
       retry_policy:
