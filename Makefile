@@ -161,11 +161,17 @@ docs-test: need-chromium docs ## Open every page of the documentation's website 
 	$(GOTEST) -tags=browser -count=1 -run=TestPageInChromium ./proxy
 
 ENVOY_IMAGE ?= envoyproxy/envoy:v1.39.0
-e2e-envoy: ## Test Gangway's control plane with Envoy's image; needs Docker and a registry
-	@docker version >/dev/null 2>&1 || { echo "error: cannot run here: it needs Docker; start Docker and run it again" >&2; exit 1; }
-	@docker image inspect $(ENVOY_IMAGE) >/dev/null 2>&1 || docker pull --quiet $(ENVOY_IMAGE) || \
-	  { echo "error: cannot run here: $(ENVOY_IMAGE) cannot be pulled; set ENVOY_IMAGE to a copy that can" >&2; exit 1; }
-	ENVOY_IMAGE=$(ENVOY_IMAGE) $(GOTEST) -count=1 -v ./e2e/envoy
+# An image that the caller names has precedence.
+ENVOY ?= $(if $(filter file,$(origin ENVOY_IMAGE)),$(shell command -v envoy))
+.PHONY: need-envoy
+need-envoy:
+	@[[ -n "$(ENVOY)" ]] || docker version >/dev/null 2>&1 || \
+	  { echo "error: cannot run here: it needs envoy on PATH, or Docker; install Envoy or start Docker, and run it again" >&2; exit 1; }
+	@[[ -n "$(ENVOY)" ]] || docker image inspect $(ENVOY_IMAGE) >/dev/null 2>&1 || docker pull --quiet $(ENVOY_IMAGE) || \
+	  { echo "error: cannot run here: $(ENVOY_IMAGE) cannot be pulled; put envoy on PATH, or set ENVOY_IMAGE to a copy that can" >&2; exit 1; }
+
+e2e-envoy: need-envoy wasm-plugins ## Test Gangway's control plane with the envoy on PATH, or else with Envoy's image; optional: ENVOY=PROGRAM, ENVOY_IMAGE=
+	ENVOY="$(ENVOY)" ENVOY_IMAGE=$(ENVOY_IMAGE) $(GOTEST) -count=1 -v ./e2e/envoy
 
 RUN ?= .
 e2e-kind: kind-up ## End-to-end tests on a kind cluster; optional: RUN=TestName, KEEP=1 keeps the cluster

@@ -78,7 +78,7 @@ var tests = []phase{
 		name: "e2e-newest", onlyAll: true, after: []string{"e2e-oldest"},
 		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus", "redis-server"},
 	},
-	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}},
+	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}, programs: []string{"npm"}},
 	// It needs the whole machine.
 	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "unit-release"}},
 	{name: "e2e-quick-start", onlyAll: true, after: []string{"e2e-kind"}},
