@@ -62,13 +62,45 @@ func (p *provider) fillCache(ctx context.Context, targets []target) error {
 		return err
 	}
 	defer unlock()
+	var misses []miss
 	if p.transport != nil {
-		p.downloadAll(ctx, p.notCached(targets))
+		misses = p.downloadAll(ctx, p.notCached(targets))
 	}
 	if p.micromamba != "" {
-		p.installPackages(ctx, p.notCached(targets))
+		misses = append(misses, p.installPackages(ctx, p.notCached(targets))...)
+	}
+	if err := p.explainBuilds(p.notCached(targets), misses); err != nil {
+		return err
 	}
 	return p.buildAll(ctx, p.notCached(targets))
+}
+
+// miss is why a source has not provided a program.
+type miss struct {
+	target target
+	source string
+	reason error
+}
+
+// missesFile has the reasons of the last run that had to build a published program.
+const missesFile = "sources.log"
+
+// explainBuilds says in one line why published programs are built. The errors of the sources go to a file, because they
+// would look like failures of the run.
+func (p *provider) explainBuilds(toBuild []target, misses []miss) error {
+	published := slices.DeleteFunc(toBuild, func(t target) bool {
+		return !slices.ContainsFunc(misses, func(m miss) bool { return m.target.name == t.name })
+	})
+	if len(published) == 0 {
+		return nil
+	}
+	var reasons []byte
+	for _, m := range misses {
+		reasons = fmt.Appendf(reasons, "%s from %s: %v\n", m.target, m.source, m.reason)
+	}
+	file := filepath.Join(p.cache, missesFile)
+	p.printf("this machine can get no published build of %s, so it makes its own; details are in %s\n", joined(published), file)
+	return os.WriteFile(file, reasons, 0o644)
 }
 
 // checkOut puts a cached program into bin. It is no symbolic link, because the cache may be deleted at any time, and

@@ -39,10 +39,10 @@ func TestConcurrentClonesBuildOnce(t *testing.T) {
 
 func TestCondaForgeComesBeforeABuild(t *testing.T) {
 	const create = `case "$*" in *" package==1.2.3") mkdir -p "$3/bin" && cd "$3/bin";; *) exit 1;; esac; `
-	for _, tt := range []struct{ name, micromamba, want, message string }{
-		{"packaged", create + `printf '#!/bin/sh\necho packaged' >tool`, "packaged", "installed tool v1.2.3 from conda-forge"},
-		{"other version", "echo it does not exist >&2; exit 1", "built v1.2.3", "it does not exist"},
-		{"needs its environment", create + `printf '#!/bin/sh\nls %s' "$3" >tool`, "built v1.2.3", "does not run"},
+	for _, tt := range []struct{ name, micromamba, whyBuilt string }{
+		{"packaged", create + `printf '#!/bin/sh\necho packaged' >tool`, ""},
+		{"other version", "echo it does not exist >&2; exit 1", "it does not exist"},
+		{"needs its environment", create + `printf '#!/bin/sh\nls %s' "$3" >tool`, "does not run"},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			p, out := newProvider(t)
@@ -51,8 +51,10 @@ func TestCondaForgeComesBeforeABuild(t *testing.T) {
 				t.Fatal(err)
 			}
 			provide(t, p)
-			if got := runTool(t, p); got != tt.want || !strings.Contains(out.String(), tt.message) {
-				t.Errorf("the program prints %q, want %q and the message %q:\n%s", got, tt.want, tt.message, out)
+			if tt.whyBuilt != "" {
+				checkBuilt(t, p, out, tt.whyBuilt)
+			} else if got := runTool(t, p); got != "packaged" || out.String() != "installed tool v1.2.3 from conda-forge\n" {
+				t.Errorf("the program prints %q, and the output is:\n%s", got, out)
 			}
 		})
 	}

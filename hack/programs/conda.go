@@ -10,8 +10,8 @@ import (
 	"strings"
 )
 
-// installPackages gets the programs that conda-forge has in exactly the pinned version.
-func (p *provider) installPackages(ctx context.Context, missing []target) {
+// installPackages gets the programs that conda-forge has in exactly the pinned version, and returns its other ones.
+func (p *provider) installPackages(ctx context.Context, missing []target) (misses []miss) {
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
 	defer cancel()
 	for _, targets := range groupBy(missing, func(t target) string { return t.conda }) {
@@ -21,12 +21,13 @@ func (p *provider) installPackages(ctx context.Context, missing []target) {
 		if err := p.installPackage(ctx, targets); err != nil {
 			for _, t := range targets {
 				_ = os.Remove(p.downloaded(t)) // It may not exist.
+				misses = append(misses, miss{t, "conda-forge", err})
 			}
-			p.printf("not installed from conda-forge: %s: %v\n", joined(targets), err)
 		} else {
 			p.printf("installed %s from conda-forge\n", joined(targets))
 		}
 	}
+	return misses
 }
 
 // installPackage puts programs of one package into the cache.

@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"maps"
 	"net"
 	"net/http"
 	"os"
@@ -57,21 +56,17 @@ func (c idleConn) Read(b []byte) (int, error) {
 	return c.Conn.Read(b)
 }
 
-// downloadAll downloads programs in parallel. Each reason is
-// printed once: without a network all programs have the same.
-func (p *provider) downloadAll(ctx context.Context, missing []target) {
+// downloadAll downloads programs in parallel, and returns those that it could not get.
+func (p *provider) downloadAll(ctx context.Context, missing []target) (misses []miss) {
 	ctx, cancel := context.WithTimeout(ctx, downloadTimeout)
 	defer cancel()
 	published := slices.DeleteFunc(slices.Clone(missing), func(t target) bool { return t.image == "" })
 	if len(published) == 0 {
-		return
+		return nil
 	}
-	p.printf("downloading %s\n", joined(published))
-	var (
-		errs   = make([]error, len(published))
-		group  sync.WaitGroup
-		failed = map[string][]string{}
-	)
+	p.printf("getting %s\n", joined(published))
+	errs := make([]error, len(published))
+	var group sync.WaitGroup
 	for i, t := range published {
 		group.Go(func() { errs[i] = p.download(ctx, t) })
 	}
@@ -83,12 +78,10 @@ func (p *provider) downloadAll(ctx context.Context, missing []target) {
 		}
 		if errs[i] != nil {
 			_ = os.Remove(p.downloaded(t)) // It may not exist.
-			failed[errs[i].Error()] = append(failed[errs[i].Error()], t.name)
+			misses = append(misses, miss{t, t.image, errs[i]})
 		}
 	}
-	for _, reason := range slices.Sorted(maps.Keys(failed)) {
-		p.printf("not downloaded: %s: %s\n", strings.Join(failed[reason], ", "), reason)
-	}
+	return misses
 }
 
 // download takes a program out of the image that its project publishes. The registry client compares
@@ -189,7 +182,7 @@ func write(from io.Reader, file string) error {
 	return errors.Join(err, f.Close())
 }
 
-// rootCause drops addresses: the reasons of several downloads are compared by their text.
+// rootCause shortens an error of the network to its cause.
 func rootCause(err error) error {
 	var dns *net.DNSError
 	if errors.As(err, &dns) {

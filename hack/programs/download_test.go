@@ -9,7 +9,9 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -148,8 +150,13 @@ func checkBuilt(t *testing.T, p *provider, out *bytes.Buffer, reason string) {
 	if got := runTool(t, p); got != "built v1.2.3" {
 		t.Errorf("the program prints %q, not what the built one does", got)
 	}
-	if !strings.Contains(out.String(), "not downloaded: tool: ") || !strings.Contains(out.String(), reason) {
-		t.Errorf("the output does not name the reason %q:\n%s", reason, out)
+	file := filepath.Join(p.cache, missesFile)
+	before, after, found := strings.Cut(out.String(), "no published build of tool v1.2.3, so it makes its own; details are in "+file)
+	if !found || strings.Contains(before+after, reason) {
+		t.Errorf("the output must say that the program is built instead, without the error %q:\n%s", reason, out)
+	}
+	if details, err := os.ReadFile(file); !strings.Contains(string(details), reason) {
+		t.Errorf("the details do not name the reason %q: %v\n%s", reason, err, details)
 	}
 }
 
