@@ -29,10 +29,13 @@ type instance struct {
 	functions [len(callbacks)]api.Function
 	stack     [3]uint64
 	watch     stopwatch
+	warmUp    warmUp
 	// err is why the instance has ended.
 	err error
 	// complaint is the last error that the current callback has logged. SDKs report their panics so.
 	complaint string
+	// refusal is why the host has last refused a call of the current callback. Most plugins panic then, and may log nothing.
+	refusal error
 	// stderr is logged after the callback, because Go prints a panic word by word.
 	stderr []byte
 
@@ -119,19 +122,25 @@ func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 		return 0
 	}
 	j, hasOthers := &in.journal, len(in.streams) > int(flag(s != nil))
-	if hasOthers && j.full() {
+	worthRestoring := hasOthers || in.warmUp.done
+	if worthRestoring && j.full() {
 		in.checkpoint()
 	}
 	before, this := len(j.steps), step{kind: stepCall, callback: c}
 	copy(this.args[:], args)
 	j.add(this)
-	in.stream, in.complaint, in.configuring = s, "", c == onConfigure
-	err := in.run(this, in.timeFor(s))
+	in.stream, in.complaint, in.refusal, in.configuring = s, "", nil, c == onConfigure
+	var err error
+	if in.started {
+		err = in.runWithWarmUp(this, in.timeFor(s))
+	} else {
+		err = in.run(this, startTime)
+	}
 	in.print(levelError, in.stderr)
 	if in.stream, in.stderr = nil, nil; err == nil {
 		return uint32(in.stack[0])
 	}
-	if err = in.report(callbacks[c].name, err); !hasOthers {
+	if err = in.report(callbacks[c].name, err); !worthRestoring {
 		in.end(err)
 	} else if restoreErr := in.restore(before); restoreErr != nil {
 		in.end(in.report("restore", restoreErr))
@@ -143,9 +152,6 @@ func (in *instance) call(c callback, s *Stream, args ...uint32) uint32 {
 }
 
 func (in *instance) timeFor(s *Stream) time.Duration {
-	if !in.started {
-		return startTime
-	}
 	limit := in.plugin.config.MaxTime + timePerMiB*time.Duration(len(in.memory.bytes)>>20)
 	if s != nil {
 		limit += timePerByte * time.Duration(len(s.request.body.content())+len(s.response.body.content()))
@@ -191,6 +197,9 @@ func (crash) Unwrap() error { return ErrFailed }
 func (in *instance) report(during string, err error) error {
 	text, _, _ := strings.Cut(err.Error(), "\n") // A stack trace follows.
 	err = crash(during + ": " + strings.TrimSuffix(text, " (recovered by wazero)"))
+	if in.refusal != nil {
+		err = fmt.Errorf("%w, after %w", err, in.refusal)
+	}
 	if in.complaint != "" {
 		err = fmt.Errorf("%w, after logging %.300q", err, in.complaint)
 	}
@@ -234,7 +243,7 @@ func (in *instance) forget(s *Stream) {
 
 // endIfSpent ends an instance without requests if a new one is better, or none is needed. Until then, its Module keeps it.
 func (in *instance) endIfSpent() {
-	if spent := in.restored || in.grown() || in.plugin.retired.Load(); spent && len(in.streams) == 0 && in.err == nil {
+	if spent := in.needsReplacement() || in.grown() || in.plugin.retired.Load(); spent && len(in.streams) == 0 && in.err == nil {
 		in.end(ErrClosed)
 	}
 }

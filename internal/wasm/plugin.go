@@ -56,6 +56,8 @@ type Plugin struct {
 	logRate *rate.Limiter
 	shared  sharedData
 	metrics metrics
+	// loggedRefusals has the names of host functions as its keys.
+	loggedRefusals sync.Map
 
 	slots []slot
 	// large is for the requests with a largeBody.
@@ -71,6 +73,7 @@ type slot struct {
 	instance, draining *instance
 	nextStart          time.Time
 	maxMemory          int64
+	failedWarmUps      failedWarmUps
 }
 
 // Start starts the first instance of a plugin. If its memory grows, that for large bodies can have bodyMemory more.
@@ -168,7 +171,7 @@ func (p *Plugin) lockSlot(bodySize int64) *slot {
 func (p *Plugin) instanceOf(s *slot) (*instance, error) {
 	// Only one instance drains, or else clients could fill the memory with them.
 	canDrain := s.draining == nil || s.draining.err != nil
-	if in := s.instance; in != nil && in.restored && !in.grown() && canDrain {
+	if in := s.instance; in != nil && in.needsReplacement() && !in.grown() && canDrain {
 		s.instance, s.draining = nil, in
 	}
 	if s.instance == nil || s.instance.err != nil && !time.Now().Before(s.nextStart) {

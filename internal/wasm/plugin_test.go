@@ -68,6 +68,8 @@ func TestCheck(t *testing.T) {
 		{renamed("proxy_close_stream", "proxy_get_property"), probeConfig, ErrModule, "other parameters"},
 		{probe, settings.Plugin{}, ErrMemory, "starts with 65536 bytes"},
 		{probe, settings.Plugin{RootID: "other", MaxMemory: 1 << 20}, ErrStart, "root id: other"},
+		{probe, settings.Plugin{RootID: "probe", Configuration: "call", MaxMemory: 1 << 20}, ErrConfig, "proxy_http_call was refused: plugins have no network"},
+		{probe, settings.Plugin{RootID: "probe", Configuration: "metric", MaxMemory: 1 << 20}, ErrConfig, "proxy_increment_metric was refused: the body or metric"},
 		{wasmtest.Module(t, "deny-text"), settings.Plugin{MaxMemory: 1 << 20}, ErrConfig, "config is empty"},
 	} {
 		if err := Check(tc.module, tc.config); !errors.Is(err, tc.kind) || !strings.Contains(err.Error(), tc.text) {
@@ -176,6 +178,24 @@ func TestLog(t *testing.T) {
 	}
 	if want := `"plugin"="ns/probe" "severity"="warn" "text"="a\nb"`; len(lines) != 1 || !strings.HasSuffix(lines[0], want) {
 		t.Errorf("got %q, want %s", lines, want)
+	}
+}
+
+func TestRefusedCallIsLoggedWithItsCause(t *testing.T) {
+	var lines []string
+	p := loadProbe(t, funcr.New(func(_, line string) { lines = append(lines, line) }, funcr.Options{}))
+	// The plugin handles the first refusals itself. The last failure has nothing to do with one.
+	for _, action := range []string{"call", "call", "call", "call-or-trap", "call", "call", "trap"} {
+		s, _ := begin(p, action, "")
+		s.Close()
+	}
+	want := []string{
+		`"function"="proxy_http_call" "cause"="plugins have no network"`,
+		`unreachable, after proxy_http_call was refused: plugins have no network"`,
+		`unreachable"`,
+	}
+	if !slices.EqualFunc(lines, want, strings.Contains) {
+		t.Errorf("got %q, want lines with %q", lines, want)
 	}
 }
 

@@ -2,6 +2,7 @@ package wasm
 
 import (
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -49,16 +50,51 @@ var refusals = map[status]error{
 	statusUnimplemented:   errors.New("plugins have no network and no queues"),
 }
 
+var (
+	errNoNetwork = errors.New("plugins have no network")
+	errNoQueues  = errors.New("plugins have no queues")
+)
+
+// unsupported has the cause for the functions that always fail with a tolerated status, which does not tell it.
+var unsupported = map[string]error{
+	"proxy_http_call":             errNoNetwork,
+	"proxy_grpc_call":             errNoNetwork,
+	"proxy_grpc_stream":           errNoNetwork,
+	"proxy_grpc_send":             errNoNetwork,
+	"proxy_grpc_cancel":           errNoNetwork,
+	"proxy_grpc_close":            errNoNetwork,
+	"proxy_resolve_shared_queue":  errNoQueues,
+	"proxy_enqueue_shared_queue":  errNoQueues,
+	"proxy_dequeue_shared_queue":  errNoQueues,
+	"proxy_call_foreign_function": errors.New("plugins have no foreign functions"),
+}
+
+// noteRefusal keeps the cause for a failure of the callback. A plugin that handles the status does not fail, and can call the
+// function for every request, so the log has it once.
+func (in *instance) noteRefusal(function string, cause error) {
+	in.refusal = fmt.Errorf("%s was refused: %w", function, cause)
+	if _, logged := in.plugin.loggedRefusals.LoadOrStore(function, true); !logged {
+		in.plugin.log.Info("A call of a plugin was refused", "function", function, "cause", cause.Error())
+	}
+}
+
 // forSDKs returns a function of the ABI that returns only what SDKs tolerate. Otherwise the request fails, and the callback
 // goes on as if it had worked. A plugin that starts gets the real status, so that one which cannot work is not accepted.
 func (f hostFunction) forSDKs(name string) hostFunction {
 	if _, known := proxyFunctions[name]; !known || !strings.HasPrefix(name, "proxy_") {
 		return f
 	}
-	accepted := []status{statusOK, tolerated[name]}
+	accepted, whyUnsupported := []status{statusOK, tolerated[name]}, unsupported[name]
 	return hostFunction{f.signature, func(in *instance, a []uint64) status {
 		result := f.call(in, a)
-		if slices.Contains(accepted, result) || !in.started {
+		if whyUnsupported != nil {
+			in.noteRefusal(name, whyUnsupported)
+		}
+		if slices.Contains(accepted, result) {
+			return result
+		}
+		if !in.started {
+			in.noteRefusal(name, refusals[result])
 			return result
 		}
 		if err := in.report(name, refusals[result]); in.stream != nil {

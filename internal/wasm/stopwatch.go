@@ -1,6 +1,7 @@
 package wasm
 
 import (
+	"errors"
 	"fmt"
 	"runtime"
 	"time"
@@ -11,6 +12,8 @@ const unmeasured = 500 * time.Microsecond
 
 var epoch = time.Now()
 
+var errTimeout = errors.New("it ran for more than its limit")
+
 // stopwatch limits the CPU time of a callback. A throttled container stands still for longer than any useful limit, so
 // the time on the clock would end healthy plugins.
 type stopwatch struct {
@@ -20,10 +23,12 @@ type stopwatch struct {
 	// base is the CPU time of the thread when the goroutine was locked to it.
 	base   time.Duration
 	locked bool
+	// used is the CPU time that has counted, once it is stopped.
+	used time.Duration
 }
 
 func (w *stopwatch) start(limit time.Duration) {
-	w.limit, w.began = limit, time.Since(epoch)
+	w.limit, w.began, w.used = limit, time.Since(epoch), 0
 	w.next = w.began + unmeasured
 }
 
@@ -50,7 +55,7 @@ func (w *stopwatch) check() {
 	}
 	left := w.limit - (threadTime() - w.base)
 	if left <= 0 {
-		panic(fmt.Errorf("it ran for more than %s", w.limit))
+		panic(fmt.Errorf("%w of %s", errTimeout, w.limit))
 	}
 	w.next = now + left
 }
@@ -58,7 +63,7 @@ func (w *stopwatch) check() {
 // stop returns the time on the clock.
 func (w *stopwatch) stop() time.Duration {
 	if w.locked {
-		w.locked = false
+		w.locked, w.used = false, threadTime()-w.base
 		runtime.UnlockOSThread()
 	}
 	return time.Since(epoch) - w.began

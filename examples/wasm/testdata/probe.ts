@@ -19,6 +19,7 @@ const paused: u32[] = [];
 const hoard: ArrayBuffer[] = [];
 let config = "";
 let turns: u64 = 0;
+let table: u64 = 0;
 
 class HeaderRoot extends RootContext {
   createContext(id: u32): Context { return new Header(id, this); }
@@ -37,6 +38,8 @@ class ProbeRoot extends RootContext {
   onConfigure(size: u32): bool {
     config = String.UTF8.decode(get_buffer_bytes(BufferTypeValues.PluginConfiguration, 0, size));
     if (config.startsWith("slow")) log(LogLevelValues.warn, "configured: " + config);
+    if (config == "call") return callOut() == 0;
+    if (config == "metric") return increment_metric(5000, 1) == 0;
     return true;
   }
 
@@ -70,7 +73,11 @@ class Probe extends Context {
       request.add("x-result", String.UTF8.decode(get_property(argument.replaceAll(".", "\0"))));
     }
     if (action == "count") request.add("x-result", countShared().toString());
-    if (action == "call") request.add("x-result", proxy_http_call(0, 0, 0, 0, 0, 0, 0, 0, 0, 0).toString());
+    if (action == "call") request.add("x-result", callOut().toString());
+    if (action == "call-or-trap" && callOut() != 0) unreachable();
+    if (action.startsWith("lazy") && table == 0) table = compute();
+    if (action == "slow") table = compute();
+    if (action == "lazy-and-trap") unreachable();
     if (action == "log") log(LogLevelValues.warn, argument);
     if (action == "metrics") {
       increment_metric(define_metric(MetricTypeValues.Counter, "c").metric_id, 2);
@@ -130,6 +137,17 @@ function wrap(kind: BufferTypeValues): void {
   const brackets = String.UTF8.encode("[]");
   proxy_set_buffer_bytes(kind, 0, 0, changetype<usize>(brackets), 1);
   proxy_set_buffer_bytes(kind, u32.MAX_VALUE, 0, changetype<usize>(brackets) + 1, 1);
+}
+
+function callOut(): u32 {
+  return proxy_http_call(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+}
+
+// Takes about 100 ms, as compiling regular expressions does. The result is not 0.
+function compute(): u64 {
+  let value: u64 = table;
+  for (let i = 0; i < 35000000; i++) value = value * 6364136223846793005 + 1;
+  return value | 1;
 }
 
 // Takes for ever without a loop.
