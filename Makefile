@@ -160,6 +160,12 @@ docs-test: need-chromium docs ## Open every page of the documentation's website 
 	@cd $(SITE) && node --test site.test.js
 	$(GOTEST) -tags=browser -count=1 -run=TestPageInChromium ./proxy
 
+.PHONY: wasm-rust
+wasm-rust: bin/wasm/redact.wasm ## Build the example plugin for the Rust SDK, run rustfmt and clippy, and send requests through it
+	$(CARGO) fmt --check
+	$(CARGO) clippy $(CARGO_FLAGS) -- --deny=warnings
+	$(GOTEST) -tags=rust -count=1 -run=TestRustPlugin ./proxy
+
 ENVOY_IMAGE ?= envoyproxy/envoy:v1.39.0
 # An image that the caller names has precedence.
 ENVOY ?= $(if $(filter file,$(origin ENVOY_IMAGE)),$(shell command -v envoy))
@@ -253,7 +259,7 @@ lint: export GOGC := 200
 lint fmt: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules for imports
 	@# With --build-tags, each run would analyze all dependencies again.
-	GOFLAGS="$$GOFLAGS -tags=inference,browser" bin/assets/golangci-lint run
+	GOFLAGS="$$GOFLAGS -tags=inference,browser,rust" bin/assets/golangci-lint run
 	GOFLAGS="$$GOFLAGS -tags=kind" bin/assets/golangci-lint run ./e2e/...
 	@# The linter keeps a cache for each go.mod that it starts beside. From here, the other modules reuse what it knows of dependencies.
 	@for module in programs chart image release compatibility; do \
@@ -294,6 +300,12 @@ bin/wasm/%.wasm: %.ts $(PLUGINS)/node_modules/.package-lock.json
 
 bin/wasm/%.wasm: $(PLUGINS)/testdata/%.go
 	GOOS=wasip1 GOARCH=wasm go build -buildmode=c-shared -o $@ $<
+
+CARGO := cd $(PLUGINS)/redact && CARGO_TARGET_DIR=$(CURDIR)/bin/cargo $(CURDIR)/hack/cargo.sh
+CARGO_FLAGS := --locked --release --target=wasm32-unknown-unknown
+bin/wasm/redact.wasm: $(wildcard $(PLUGINS)/redact/Cargo.* $(PLUGINS)/redact/src/*)
+	$(CARGO) build $(CARGO_FLAGS)
+	mkdir -p $(@D) && cp bin/cargo/wasm32-unknown-unknown/release/redact.wasm $@
 
 $(PLUGINS)/node_modules/.package-lock.json: $(PLUGINS)/package-lock.json
 	@hack/need.sh npm nodejs npm

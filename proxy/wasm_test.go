@@ -28,7 +28,7 @@ func probePlugin(name string) settings.Plugin {
 // addPlugin attaches a plugin to the first route.
 func addPlugin(t *testing.T, s *ir.Snapshot, module []byte, p settings.Plugin) *ir.Snapshot {
 	t.Helper()
-	p.MaxMemory, p.MaxTime = cmp.Or(p.MaxMemory, 16<<20), time.Minute
+	p.MaxMemory, p.MaxTime = cmp.Or(p.MaxMemory, 16<<20), cmp.Or(p.MaxTime, time.Minute)
 	config, err := json.Marshal(p)
 	if err != nil {
 		t.Fatal(err)

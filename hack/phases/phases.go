@@ -60,6 +60,7 @@ var tests = []phase{
 	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
 
 	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
+	{name: "wasm-rust", onlyAll: true, after: []string{"unit-release"}, background: true},
 	{name: "docs-test", onlyAll: true, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
 	{name: "e2e-sglang", onlyAll: true, after: []string{"envtest"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{
@@ -80,7 +81,7 @@ var tests = []phase{
 	},
 	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}, programs: []string{"npm"}},
 	// It needs the whole machine.
-	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "unit-release"}},
+	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "wasm-rust"}},
 	{name: "e2e-quick-start", onlyAll: true, after: []string{"e2e-kind"}},
 }
 

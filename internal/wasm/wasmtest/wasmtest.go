@@ -32,7 +32,7 @@ func build(target string) ([]byte, error) {
 	return os.ReadFile(filepath.Join(root, target))
 }
 
-// Module returns the plugin of NAME.ts or NAME.go, and builds it if necessary.
+// Module returns the plugin of NAME.ts, NAME.go or the crate NAME, and builds it if necessary.
 func Module(t testing.TB, name string) []byte {
 	t.Helper()
 	module, err := build("bin/wasm/" + name + ".wasm")
