@@ -43,9 +43,9 @@ help: ## Print this list
 	  /^##@ / { printf "\n%s\n", substr($$0, 5) } \
 	  /^[a-z0-9-]+:.*## / { printf "  make %-21s %s\n", $$1, $$2 }' $(MAKEFILE_LIST)
 
-demo: need-linux ## Start a cluster, install Gangway, let a model answer (as root) and show the features; optional: MODEL=FILE.gguf, or ENGINE=vllm for an answer of vLLM
-	@[[ "$(ENGINE)" =~ ^(llama\.cpp|vllm)?$$ ]] || { echo "error: ENGINE is $(ENGINE); use vllm or llama.cpp" >&2; exit 1; }
-	@[[ "$(ENGINE)" != vllm || -z "$(MODEL)" ]] || { echo "error: MODEL is a file for llama.cpp; leave out MODEL or ENGINE=vllm" >&2; exit 1; }
+demo: need-linux ## Start a cluster, install Gangway, let a model answer (as root) and show the features; optional: MODEL=FILE.gguf, or ENGINE=vllm or sglang for that engine with prefill and decode
+	@[[ "$(ENGINE)" =~ ^(llama\.cpp|vllm|sglang)?$$ ]] || { echo "error: ENGINE is $(ENGINE); use llama.cpp, vllm or sglang" >&2; exit 1; }
+	@[[ "$(ENGINE)" =~ ^(llama\.cpp)?$$ || -z "$(MODEL)" ]] || { echo "error: MODEL is a file for llama.cpp; leave out MODEL or ENGINE=$(ENGINE)" >&2; exit 1; }
 	@$(MAKE) --jobs=2 need-demo-build need-demo-downloads
 	@$(MAKE) programs
 	@hack/demo.sh
@@ -346,7 +346,7 @@ cluster-down: ## Stop the local cluster
 	else echo "no cluster runs"; fi
 
 clean: cluster-down ## Stop the cluster; delete its state and the built programs
-	rm -rf .cluster .cluster-e2e .cluster-gateway .cluster-conformance .cluster-pictures bin/gangway bin/kubectl-gangway bin/cluster bin/gangway-gateway bin/gangway-proxy bin/gateway-node bin/echo-basic bin/epp bin/inference-conformance dist
+	rm -rf .cluster .cluster-e2e .cluster-gateway .cluster-conformance .cluster-pictures bin/gangway bin/kubectl-gangway bin/cluster bin/gangway-gateway bin/gangway-proxy bin/gateway-node bin/demo-model bin/smollm2* bin/echo-basic bin/epp bin/inference-conformance dist
 
 ##@ kind cluster
 
@@ -408,7 +408,7 @@ need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API s
 	  [[ -x "$$KUBEBUILDER_ASSETS/$$program" ]] || { echo "error: KUBEBUILDER_ASSETS is $$KUBEBUILDER_ASSETS, which has no $$program; unset it to use the pinned version" >&2; exit 1; }; \
 	done
 
-# The demo's programs are compiled while the others are downloaded. Only root can run the model servers.
+# The demo's programs are compiled while the others are downloaded.
 .PHONY: need-demo-build need-demo-downloads
 need-demo-build:
 	@echo "building Gangway, which takes about five minutes the first time"
@@ -416,8 +416,7 @@ need-demo-build:
 
 need-demo-downloads:
 	@$(PROVIDE) $(KUBERNETES_PROGRAMS) crds
-	@if [[ "$(ENGINE)" == vllm ]]; then $(MAKE) need-root need-iproute need-curl vllm; \
-	elif [[ $$EUID == 0 && "$(GATEWAY)" != 0 ]]; then $(MAKE) --keep-going need-iproute need-curl llama-server || true; fi
+	@MAKEFLAGS=--no-print-directory hack/demo/download.sh
 
 need-curl:
 	@hack/need.sh curl curl

@@ -2,14 +2,15 @@
 # The demo: starts the local cluster, installs Gangway, lets a model answer, and goes on a tour of the features. It
 # prints each command and its output. A second run uses the cluster of the first one if it still runs.
 #   GATEWAY=1   fail if no model can answer on this machine; 0: do not try
-#   MODEL=FILE  serve a GGUF file; implies GATEWAY=1
-#   ENGINE=vllm let the real vLLM answer instead of llama.cpp, and show prefill and decode instead of the tour; implies GATEWAY=1
+#   MODEL=FILE  serve a GGUF file instead of SmolLM2 and the random models; implies GATEWAY=1
+#   ENGINE=NAME let vllm or sglang answer instead of llama.cpp, and show prefill and decode instead of the tour; implies GATEWAY=1
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 source hack/demo/lib.sh
 
 export no_proxy='*' # All addresses are on this machine.
-if [[ -n ${MODEL:-} || ${ENGINE:-} == vllm ]]; then GATEWAY=1; fi
+ENGINE=${ENGINE:-llama.cpp}
+if [[ -n ${MODEL:-} || $ENGINE != llama.cpp ]]; then GATEWAY=1; fi
 if [[ ${GATEWAY:-} == 1 ]]; then bin/gateway-node --check --model "${MODEL:-}"; fi
 
 title "Start a local Kubernetes cluster"
@@ -31,6 +32,7 @@ fi
 tour() {
   if [[ $serving == true ]]; then
     say "A tour of the features follows."
+    if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "Its models are tiny and generated, so they are fast, and answer with random letters."; fi
     source hack/demo/models.sh
     source hack/demo/keys.sh
     if [[ -x bin/llama-server ]]; then source hack/demo/load.sh; else say "Left out: a full model, since the stand-in answers at once."; fi
@@ -45,7 +47,7 @@ tour() {
 }
 
 if [[ $serving == true ]]; then source hack/demo/answer.sh; fi
-if [[ ${ENGINE:-} == vllm ]]; then source hack/demo/prefill-decode.sh; else tour; fi
+if [[ $ENGINE == llama.cpp ]]; then tour; else source hack/demo/prefill-decode.sh; fi
 
 title "Done"
 if [[ $serving == false ]]; then say "Left out: a model that answers requests; $obstacle."; fi

@@ -1,11 +1,11 @@
-# A step of hack/demo.sh: one client floods the model of answer.sh. Another is answered at once, and the model grows.
+# A step of hack/demo.sh: one client floods the model of keys.sh. Another is answered at once, and the model grows.
 # shellcheck shell=bash
 
 title "A full model stays fair, and grows"
 run kubectl -n ai-demo create secret generic two-keys --from-literal=alice=sk-alice --from-literal=batch=sk-batch
 run "sed 's/secret: api-keys/secret: two-keys/; /PerMinute/d' config/samples/policies/tokenpolicy.yaml | kubectl -n ai-demo apply -f -"
 run kubectl -n ai-demo apply -f config/samples/policies/queue.yaml
-timed="$ask -m 10 -d '{$question}' -o /dev/null -w 'status %{http_code} after %{time_total} s\n'"
+timed="$ask_chat -m 10 -o /dev/null -w 'status %{http_code} after %{time_total} s\n'"
 in_a_row "the Gateway requires no key" "status 401" "$timed"
 in_a_row "the Gateway does not know the new keys" "status 200" "$timed -H 'Authorization: Bearer sk-alice'"
 

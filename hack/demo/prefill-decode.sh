@@ -1,5 +1,7 @@
-# A step of hack/demo.sh with ENGINE=vllm: one request passes through two engines. It needs $address and $question.
+# A step of hack/demo.sh with ENGINE=vllm or sglang: one request passes through two engines. It follows answer.sh.
 # shellcheck shell=bash
+
+split=modelserving.volcano.sh/name=split
 
 # Prints the last line with the text $2 in the logs of the Pods with the labels $1. A line can come after the response.
 logged() {
@@ -10,29 +12,58 @@ logged() {
   done
 }
 
+# Prints the field $2 of the Pod with the role $1.
+pod_of() { kubectl -n ai-demo get pods -l "$split,modelserving.volcano.sh/role=$1" -o "jsonpath={.items[0].$2}"; }
+
+show_transfer_of_vllm() {
+  local role line prompt_tokens
+  local -A present
+  say "Each engine logs how much of the prompt it had to compute:"
+  for role in prefill decode; do
+    line=$(logged "$split,modelserving.volcano.sh/role=$role" ' present, ' | grep -oE '[0-9]+ prompt tokens.*')
+    echo "$(pod_of $role metadata.name): $line"
+    read -r prompt_tokens _ _ "present[$role]" _ <<<"$line"
+  done
+  # Both have just started, so their caches were empty. An engine always computes the last token of a prompt.
+  expect "Tokens that prefill had before" "${present[prefill]}" 0
+  expect "${bold}Tokens that NIXL has transferred from prefill to decode$plain" "${present[decode]}" "$((prompt_tokens - 1))"
+}
+
+# Prints the sum of the metrics of the role $1 whose lines match $2.
+metric_of() {
+  curl -sSL --fail -m 30 "http://$(pod_of "$1" status.podIP):30000/metrics" | awk -v pattern="$2" '$0 ~ pattern { sum += $NF } END { print sum + 0 }'
+}
+
+show_transfer_of_sglang() {
+  local role megabytes
+  local -A computed
+  say "Each engine counts the prompt tokens that it has computed, also for its probes:"
+  for role in prefill decode; do
+    computed[$role]=$(metric_of $role '^sglang:realtime_tokens_total.*prefill_compute')
+    echo "$(pod_of $role metadata.name): ${computed[$role]}"
+  done
+  ((computed[prefill] > 0)) || fail "prefill has computed no prompt"
+  expect "Prompt tokens that decode has computed" "${computed[decode]}" 0
+  megabytes=$(metric_of prefill '^sglang:kv_transfer_total_mb_sum')
+  [[ $megabytes != 0 ]] || fail "prefill has transferred nothing"
+  say "${bold}Megabytes that Mooncake has transferred from prefill to decode$plain: $megabytes"
+}
+
 title "One request passes through prefill and decode"
-say "The sample gets this machine's vLLM and model. Its two engines use vLLM's NixlConnector, over TCP instead of RDMA."
-run "sed -e 's|vllm-openai:.*|vllm-openai:v0.10.2|' -e 's|serve, .*]|serve, /models/random]|' config/samples/prefill-decode/modelserving.yaml | kubectl -n ai-demo apply -f -"
+case $ENGINE in
+vllm) sample=config/samples/prefill-decode transport=NIXL ;;
+sglang) sample=config/samples/sglang/prefill-decode transport=Mooncake ;;
+esac
+say "The sample gets the same weights. Its two engines pass the cache with $transport, over TCP instead of RDMA."
+run "kubectl patch --local -f $sample/modelserving.yaml --type=json --patch-file=hack/demo/weights-patch.yaml -o yaml | sed \"s|REPOSITORY|\$PWD|\" | kubectl -n ai-demo apply -f -"
 run kubectl -n ai-demo wait --for=condition=Ready modelserving/split --timeout=600s
-split=modelserving.volcano.sh/name=split
 run kubectl -n ai-demo get podgroup split-0 -o custom-columns=NAME:.metadata.name,MINMEMBER:.spec.minMember,PHASE:.status.phase
 run "kubectl -n ai-demo get pods -l $split -o custom-columns='NAME:.metadata.name,IP:.status.podIP,SCHEDULER:.spec.schedulerName,GANG:.metadata.annotations.scheduling\.k8s\.io/group-name,NODE:.spec.nodeName'"
 expect "Pods that Volcano has bound" \
   "$(kubectl -n ai-demo get events --field-selector reason=Scheduled,source=volcano -o name | grep -c /split-0-)" 2
 
 served split.example.local "$address" "" /v1/models
-run "curl -sS --fail-with-body -w '\n' http://$address/v1/chat/completions -H 'Host: split.example.local' -H 'Content-Type: application/json' -d '{${question/\"chat\"/\"qwen\"}}'"
+answer "$(curl_for split.example.local)"
 say "The data plane has called both servers:"
-entry=$(logged gateway.networking.k8s.io/gateway-name=llm '"prefillEndpoint"')
-echo "$entry"
-say "Each engine logs how much of the prompt it had to compute:"
-declare -A pod present
-for role in prefill decode; do
-  pod[$role]=$(kubectl -n ai-demo get pods -l "$split,modelserving.volcano.sh/role=$role" -o 'jsonpath={.items[0].metadata.name}')
-  line=$(logged "$split,modelserving.volcano.sh/role=$role" ' present, ' | grep -oE '[0-9]+ prompt tokens.*')
-  echo "${pod[$role]}: $line"
-  read -r prompt_tokens _ _ "present[$role]" _ <<<"$line"
-done
-# Both have just started, so their caches were empty. An engine always computes the last token of a prompt.
-expect "Tokens that prefill had before" "${present[prefill]}" 0
-expect "${bold}Tokens transferred from ${pod[prefill]} to ${pod[decode]}$plain" "${present[decode]}" "$((prompt_tokens - 1))"
+logged gateway.networking.k8s.io/gateway-name=llm '"prefillEndpoint"'
+"show_transfer_of_$ENGINE"

@@ -1,11 +1,13 @@
-# Only the local cluster has this model, whose weights are random.
+# The first model of the demo with ENGINE=vllm. hack/demo/answer.sh links the weights, and replaces REPOSITORY.
 apiVersion: aiinfra.example.com/v1alpha1
 kind: VLLMService
-metadata: {name: chat}
+metadata: {name: assistant}
 spec:
-  image: vllm/vllm-openai:v0.10.2
-  modelPath: /models/random
-  modelName: chat
+  image: vllm/vllm-openai:v0.36.0
+  modelPath: /weights
+  modelName: assistant
   resources:
     limits: {nvidia.com/gpu: 1}
-  gatewayRef: {name: llm, sectionName: http, host: chat.example.local, paths: [/v1, /health]}
+  volumeMounts: [{name: weights, mountPath: /weights, readOnly: true}]
+  volumes: [{name: weights, hostPath: {path: "REPOSITORY/.cluster/weights"}}]
+  gatewayRef: {name: llm, sectionName: http, host: assistant.example.local, paths: [/v1]}

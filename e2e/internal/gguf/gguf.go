@@ -1,4 +1,5 @@
-// Package gguf generates a small model in llama.cpp's file format, so that tests run a real engine without a download.
+// Package gguf writes models in llama.cpp's file format: a generated one, so that tests run a real engine without a
+// download, and the trained one of the demo.
 package gguf
 
 import (
@@ -21,9 +22,11 @@ const (
 	typeUint32    uint32 = 4
 	typeInt32     uint32 = 5
 	typeFloat32   uint32 = 6
+	typeBool      uint32 = 7
 	typeString    uint32 = 8
 	typeArray     uint32 = 9
 	tensorFloat32 uint32 = 0
+	tensorQ8      uint32 = 8
 )
 
 // Check returns an error if a file does not begin as a GGUF file does.
@@ -59,10 +62,15 @@ func (f *file) set(key string, value ...any) {
 
 // addTensor adds a matrix, row by row.
 func (f *file) addTensor(name string, columns int, values []float32) {
+	f.addEncoded(name, columns, len(values)/columns, tensorFloat32, values)
+}
+
+// addEncoded adds a matrix whose data has the given type.
+func (f *file) addEncoded(name string, columns, rows int, tensorType uint32, data any) {
 	f.tensors++
 	const dimensions = uint32(2)
-	f.index.put(name, dimensions, uint64(columns), uint64(len(values)/columns), tensorFloat32, uint64(f.data.Len()))
-	f.data.put(values)
+	f.index.put(name, dimensions, uint64(columns), uint64(rows), tensorType, uint64(f.data.Len()))
+	f.data.put(data)
 	f.data.align()
 }
 
