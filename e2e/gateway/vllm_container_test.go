@@ -3,9 +3,6 @@ package gateway
 import (
 	"context"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -128,27 +125,4 @@ func lines(first, last int) string {
 		fmt.Fprintln(&text, n)
 	}
 	return text.String()
-}
-
-func TestVLLMHasTheFlagsOfTheStandIn(t *testing.T) {
-	gangwaytesting.Variant(t)
-	requiresVLLM(t)
-	const script = `
-from vllm.entrypoints.openai.cli_args import make_arg_parser
-from vllm.utils import FlexibleArgumentParser
-flags = make_arg_parser(FlexibleArgumentParser())._option_string_actions
-print(*sorted(f for f in flags if f.startswith("--") and not f.startswith("--no-")))`
-	cmd := exec.CommandContext(t.Context(), filepath.Join(root, "e2e/vllm/run.sh"), "python3", "-c", script)
-	cmd.Env = append(os.Environ(), "VLLM_CONFIGURE_LOGGING=0")
-	want, err := cmd.Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	got, err := os.ReadFile("../modelserver/flags.txt")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := gangwaytesting.Equal(strings.Fields(string(want)), strings.Fields(string(got))); err != nil {
-		t.Error("e2e/modelserver/flags.txt:", err)
-	}
 }

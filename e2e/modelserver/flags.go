@@ -7,13 +7,10 @@ import (
 	"strings"
 )
 
-// oldFlags are the long flags of vLLM 0.10.2, without the forms that begin with --no-.
+// flags are the long flags of the tested vLLM, without the forms that begin with --no-. A test in e2e/engines writes them.
 //
 //go:embed flags.txt
-var oldFlags string
-
-// laterFlags are those of later versions that Gangway's pages and tests use.
-var laterFlags = []string{"--distributed-timeout-seconds", "--master-addr", "--master-port", "--nnodes", "--node-rank"}
+var flags string
 
 // shutdownFlag came with vLLM 0.18.
 const shutdownFlag = "--shutdown-timeout"
@@ -24,9 +21,9 @@ func checkFlags(args []string, hasShutdownFlag bool) error {
 	if start < 0 && len(args) > 0 && !strings.HasPrefix(args[0], "-") {
 		return nil
 	}
-	known := append(strings.Fields(oldFlags), laterFlags...)
-	if hasShutdownFlag {
-		known = append(known, shutdownFlag)
+	known := strings.Fields(flags)
+	if !hasShutdownFlag {
+		known = slices.DeleteFunc(known, func(flag string) bool { return flag == shutdownFlag })
 	}
 	var unknown []string
 	for _, arg := range args[start+1:] {
