@@ -37,6 +37,8 @@ func TestVLLMKeepsServing(t *testing.T) {
 				{"answers equal direct ones", f.answersAsItsServers},
 				{"paths", f.closesPaths},
 				{"stored responses", f.findsStoredResponses},
+				{"the SDKs for Python", f.servesThePythonSDKs},
+				{"the SDKs for JavaScript", f.servesTheJavaScriptSDKs},
 				{"an engine freezes", f.survivesAFrozenEngine},
 				{"an engine freezes under a policy with timeouts", f.survivesAFrozenEngineWithTimeouts},
 				{"an engine is killed", f.survivesAKilledEngine},
@@ -45,9 +47,11 @@ func TestVLLMKeepsServing(t *testing.T) {
 			} {
 				t.Run(event.name, event.test)
 			}
-			// Only a ModelServing waits for the open requests of a Pod.
+			// A ModelServing waits for the open requests of a Pod. A VLLMService leaves that to vLLM.
 			if kind == "ModelServing" {
 				t.Run("a drain cuts no long answer", f.drainsALongAnswer)
+			} else {
+				t.Run("SIGTERM cuts no long answer", f.finishesAnAnswerAfterSIGTERM)
 			}
 		})
 	}

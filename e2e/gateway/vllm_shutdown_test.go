@@ -1,32 +1,63 @@
 package gateway
 
 import (
+	"context"
+	"errors"
+	"net/http"
 	"sync"
 	"testing"
-	"time"
+
+	"github.com/openai/openai-go/v3/packages/ssestream"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// This is the control of TestVLLMKeepsServing, and what the documentation says of vLLM before 0.18.
-func TestVLLMStreamsHangWithoutADrain(t *testing.T) {
+// finishesAnAnswerAfterSIGTERM scales a VLLMService to zero under a stream that outlasts the sleep of its Pod. Only the flag
+// --shutdown-timeout, which Gangway adds for this image, can save it.
+func (f *fleet) finishesAnAnswerAfterSIGTERM(t *testing.T) {
+	const tokens = 10 * (int(drainSeconds) + 8) // A server writes at most ten a second.
+	unlimited := httpClient(f.gateway, nil)
+	c := f.clientOf(t, unlimited)
+	unlimited.Timeout = 0
+	first, ended := make(chan string, 1), make(chan error, 1)
+	go func() {
+		defer close(first)
+		var once sync.Once
+		ended <- c.stream(t.Context(), "hello", tokens, func(server string) { once.Do(func() { first <- server }) })
+	}()
+	server, pods := <-first, f.pods(t)
+	f.edit(t, func() { *f.replicas = new(int32(0)) })
+	for _, pod := range pods {
+		if pod.Name != server {
+			continue
+		}
+		gangwaytesting.Eventually(t, server+" has got SIGTERM, and refuses new requests", func(ctx context.Context) error {
+			request := chatRequest("x").with(members{"max_tokens": 1}).String()
+			r, err := modelserver.Request(ctx, clientFor(pod.Status.PodIP), http.MethodPost, podURL(&pod)+chatPath, request)
+			return errors.Join(err, gangwaytesting.Equal(http.StatusInternalServerError, r.Code))
+		})
+	}
+	if len(ended) > 0 {
+		t.Error("the stream has ended before SIGTERM, so the test shows nothing")
+	}
+	if err := <-ended; err != nil {
+		t.Fatal(err)
+	}
+	f.waitSettled(t)
+}
+
+// This is the control of TestVLLMKeepsServing: without a drain and without --shutdown-timeout, SIGTERM cuts answers.
+func TestVLLMAbortsStreamsWithoutADrain(t *testing.T) {
 	gangwaytesting.Variant(t)
-	const grace = 15 * time.Second
 	f := modelServingFleet(t, 1)
-	spec := &f.Object.(*workloadv1alpha1.ModelServing).Spec
-	spec.GatewayRef.DrainSeconds = new(int32(0))
-	spec.Template.Roles[0].EntryTemplate.Spec.TerminationGracePeriodSeconds = new(int64(grace.Seconds()))
+	f.Object.(*workloadv1alpha1.ModelServing).Spec.GatewayRef.DrainSeconds = new(int32(0))
 	f.deploy(t)
 	pod := f.pods(t)[0]
-	c := f.client(t)
 	deletePod := sync.OnceFunc(func() { remove(t, &pod) })
-	var lastToken time.Time
-	err := c.stream(t.Context(), "hello", 10000, func(string) {
-		lastToken = time.Now()
-		deletePod()
-	})
-	if silence := time.Since(lastToken); err == nil || silence < grace/3 {
-		t.Errorf("the stream ended %s after its last token with %v, want it to hang until SIGKILL", silence, err)
+	err := f.client(t).stream(t.Context(), "hello", endless, func(string) { deletePod() })
+	if _, isEvent := errors.AsType[*ssestream.StreamError](err); !isEvent {
+		t.Errorf("the stream ended with %v, want an error event", err)
 	}
 }
