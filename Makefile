@@ -132,6 +132,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-serv
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/node_modules/.package-lock.json
 	$(GOTEST) -count=1 -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-sglang
@@ -267,8 +268,8 @@ lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules fo
 	  bin/assets/golangci-lint run ./hack/$$module/...; \
 	done
 
-lint-python: vllm ## Run ruff and mypy on the Python that runs vLLM on the CPU
-	cd e2e/vllm && ./run.sh ruff check && ./run.sh ruff format --diff && ./run.sh python3 -m mypy
+lint-python: vllm ## Run ruff and mypy on all Python
+	e2e/python/lint.sh
 
 ##@ Make
 
@@ -285,9 +286,9 @@ docs: $(SITE)/node_modules/.package-lock.json ## Build the documentation's websi
 docs-serve: $(SITE)/node_modules/.package-lock.json ## Serve the documentation's website on localhost, and reload it after changes
 	@$(SITE)/node_modules/.bin/vitepress dev docs
 
-$(SITE)/node_modules/.package-lock.json: $(SITE)/package-lock.json
+$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks): %/node_modules/.package-lock.json: %/package-lock.json
 	@hack/need.sh npm nodejs npm
-	@npm --prefix=$(SITE) ci --prefer-offline --no-audit
+	@npm --prefix=$* ci --prefer-offline --no-audit
 
 PLUGINS := examples/wasm
 .PHONY: wasm-plugins
