@@ -5,7 +5,6 @@ import (
 	"crypto/tls"
 	"fmt"
 	"os"
-	"strconv"
 	"time"
 
 	"k8s.io/client-go/rest"
@@ -15,7 +14,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
-	"sigs.k8s.io/controller-runtime/pkg/webhook"
 
 	"github.com/gangway-serving/gangway/certs"
 	"github.com/gangway-serving/gangway/controllers"
@@ -118,15 +116,11 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		Mode: certs.Mode(o.certMode), Namespace: o.namespace, ServiceName: o.webhookServiceName,
 		ExtraHosts: o.webhookHosts, Dir: o.certDir, OnPresent: metrics.SetCertificateExpiry, OnConfigurations: configurations.Observe,
 	})
-	server, err := webhookServer(o, certificates)
-	if err != nil {
-		return nil, err
-	}
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:                        scheme,
 		Cache:                         cacheOptions(o),
 		Client:                        client.Options{FieldOwner: fieldOwner},
-		WebhookServer:                 server,
+		WebhookServer:                 newWebhookServer(o.webhookBindAddress, certificates.TLS),
 		Metrics:                       metricsOptions(o, certificates),
 		HealthProbeBindAddress:        o.healthProbeBindAddress,
 		PprofBindAddress:              o.pprofBindAddress,
@@ -165,21 +159,6 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		return nil, fmt.Errorf("add the check of the webhook configurations: %w", err)
 	}
 	return mgr, nil
-}
-
-func webhookServer(o options, certificates *certs.Certificates) (webhook.Server, error) {
-	host, port, err := command.SplitAddress(o.webhookBindAddress)
-	if err != nil {
-		return nil, command.Invalid("webhook-bind-address", o.webhookBindAddress, err.Error())
-	}
-	number, err := strconv.Atoi(port)
-	if err != nil {
-		return nil, command.Invalid("webhook-bind-address", o.webhookBindAddress, err.Error())
-	}
-	// The API server uses HTTP/2 only for a webhook on its own machine, and there it costs more CPU time on both sides.
-	onlyHTTP1 := func(c *tls.Config) { c.NextProtos = []string{"http/1.1"} }
-	server := webhook.NewServer(webhook.Options{Host: host, Port: number, TLSOpts: []func(*tls.Config){certificates.TLS, onlyHTTP1}})
-	return &drainingServer{Server: server}, nil
 }
 
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create
