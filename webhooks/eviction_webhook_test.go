@@ -266,6 +266,71 @@ func TestRetriedEvictionSparesTheReplacement(t *testing.T) {
 	m.must(m.evict(worker.Name, nil))
 }
 
+func (m *runningModel) admitted() (pods []string) {
+	for _, d := range m.status().Drains {
+		for _, e := range d.Admitted {
+			pods = append(pods, e.Pod)
+		}
+	}
+	return pods
+}
+
+// The controller uses these names again only when the evictions can no longer hit a replacement.
+func TestAdmittedEvictionsOfADrainAreRecorded(t *testing.T) {
+	for _, strategy := range []string{`null`, `{"minAvailable": 1}`} {
+		m := runModel(t, 2, 1, strategy)
+		m.setNode(corev1.NodeSpec{Unschedulable: true})
+		admit := m.otherReplica()
+		for _, pod := range []string{"m-0-r-0-1", "m-0-r-0-0", "m-0-r-0-1"} {
+			m.must(gangwaytesting.Equal(http.StatusOK, admit(pod)))
+		}
+		if strategy != `null` {
+			m.expectRefused("m-1-r-0-0", "minAvailable is 1")
+		}
+		if got := strings.Join(m.admitted(), " "); got != "m-0-r-0-0 m-0-r-0-1" {
+			t.Errorf("with the strategy %s, the admitted evictions are %q", strategy, got)
+		}
+	}
+}
+
+func TestPodThatIsReplacedDuringItsEvictionIsSpared(t *testing.T) {
+	for replacedAt := 1; ; replacedAt++ {
+		m := runModel(t, 1, 1, `null`)
+		m.setNode(corev1.NodeSpec{Unschedulable: true})
+		m.must(m.evict("m-0-r-0-0", nil))
+		var requests int
+		h := m.disturbedReplica(func(*http.Request) error {
+			if requests++; requests == replacedAt {
+				// The controller writes the end of the removal before it creates the replacement.
+				m.remove("m-0-r-0-1")
+				m.status().ObservedGeneration++
+				m.must(m.cluster.Client.Status().Update(t.Context(), m.ms))
+				m.replace(children.PodID{Role: "r", Index: 1}, "other")
+			}
+			return nil
+		})
+		code := m.ask(h, "m-0-r-0-1")
+		if requests < replacedAt {
+			return
+		}
+		if code != http.StatusNotFound {
+			t.Errorf("the Pod was replaced before request %d of the webhook: got %d, want 404", replacedAt, code)
+		}
+	}
+}
+
+// The replacement could be created between the answer of the webhook and the deletion.
+func TestEvictionOfAPodThatHasLeftIsNotAdmitted(t *testing.T) {
+	m := runModel(t, 1, 1, `null`)
+	m.setNode(corev1.NodeSpec{Unschedulable: true})
+	m.must(m.evict("m-0-r-0-0", nil))
+	m.remove("m-0-r-0-1")
+	admit := m.otherReplica()
+	if left, unknown := admit("m-0-r-0-1"), admit("unknown"); left != http.StatusNotFound || unknown != http.StatusOK {
+		t.Errorf("got %d for the Pod that has left and %d for an unknown one, want 404 and 200", left, unknown)
+	}
+}
+
 func TestEvictionFailsOpen(t *testing.T) {
 	m := runModel(t, 1, 1, `{"minAvailable": 1}`)
 	m.expectRefused("m-0-r-0-0", "minAvailable is 1")

@@ -124,6 +124,24 @@ func TestModelServing(t *testing.T) {
 				  next: waits for the eviction from node node-0, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted | keeps the ServingGroup and deletes the one that it stands in for
 			`,
 		},
+		"an eviction is on its way": {
+			ms: model(1, 1),
+			change: func(f *fixture.Fixture) {
+				now := metav1.NewTime(f.Now)
+				admitted := []workloadv1alpha1.AdmittedEviction{{Pod: "ms-0-a-0-0", Time: now}}
+				f.ModelServing.Status.Drains = []workloadv1alpha1.DrainStatus{{Node: "node-0", Admitted: admitted, Time: now}}
+				f.Pods = nil
+				f.Reconcile()
+			},
+			want: `
+				ModelServing "ms" is not Ready: ServingGroup "ms-0": role replica a-0 is being recreated after a failure
+				ServingGroup ms-0: not available
+				  why: ServingGroup "ms-0": role replica a-0 is being recreated after a failure
+				  why: role replica a-0 was recreated 0s ago after a failure: recreating role replica ms-0/a-0: a Pod of role replica "a-0" was deleted
+				  next: at 15:00:12 waits for the API server to finish the eviction of ms-0-a-0-0, which would delete a new Pod of that name | creates the missing Pods of role replica a-0
+				  next: at 15:30:00 | recreates the ServingGroup if the recreated role replica is not Ready by then (progressDeadlineSeconds)
+			`,
+		},
 		"a rollout is frozen at zero": {
 			ms: model(2, 1),
 			change: func(f *fixture.Fixture) {

@@ -55,6 +55,7 @@ var waitWords = map[action.WaitReason]struct{ action, waitsFor string }{
 	action.WaitPaused:      {"replaces UNIT", "the end of the pause (spec.rolloutStrategy.paused)"},
 	action.WaitPartition:   {"replaces UNIT", "a lower partition"},
 	action.WaitSurge:       {"deletes UNIT", "the end of the rollout, for which it was added"},
+	arbiter.WaitEvicting:   {"creates the missing Pods of UNIT", "the API server to finish the eviction of OBJECTS, which would delete a new Pod of that name"},
 	arbiter.WaitEviction:   {"keeps UNIT and deletes the one that it stands in for", "the eviction from node OBJECTS, which passes when the stand-in serves; if the node is uncordoned first, the stand-in is deleted"},
 	action.WaitGracePeriod: {"recreates UNIT, unless its Pods are Ready again by then (restartGracePeriodSeconds)", ""},
 	arbiter.WaitHangs:      {"recreates UNIT, whose engine hangs", "OBJECTS to come back from an earlier hang (maxUnavailable)"},

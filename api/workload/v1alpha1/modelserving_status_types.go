@@ -290,7 +290,23 @@ type DrainStatus struct {
 	// +listType=atomic
 	Refused []string `json:"refused,omitempty"`
 
+	// Admitted are the evictions that Gangway has admitted and that the API server may still carry out. It does that by
+	// name, so the replacement of such a Pod is not created yet.
+	// Since: Gangway 0.4.0.
+	// +optional
+	// +listType=atomic
+	Admitted []AdmittedEviction `json:"admitted,omitempty"`
+
 	// Time is that of a recent request to evict one of them. The record expires 2 minutes later.
+	Time metav1.Time `json:"time"`
+}
+
+// AdmittedEviction records an eviction that may be on its way through the API server.
+type AdmittedEviction struct {
+	// Pod is the name of the Pod.
+	Pod string `json:"pod"`
+
+	// Time is when the eviction was last admitted. The record ends when the Pod shows the eviction, or after 12 seconds.
 	Time metav1.Time `json:"time"`
 }
 

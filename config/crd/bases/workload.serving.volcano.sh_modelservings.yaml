@@ -8665,6 +8665,30 @@ spec:
                   description: DrainStatus records which Pods a node had when it was
                     drained.
                   properties:
+                    admitted:
+                      description: 'Admitted are the evictions that Gangway has admitted
+                        and that the API server may still carry out. It does that
+                        by name, so the replacement of such a Pod is not created yet.
+                        Since: Gangway 0.4.0.'
+                      items:
+                        description: AdmittedEviction records an eviction that may
+                          be on its way through the API server.
+                        properties:
+                          pod:
+                            description: Pod is the name of the Pod.
+                            type: string
+                          time:
+                            description: Time is when the eviction was last admitted.
+                              The record ends when the Pod shows the eviction, or
+                              after 12 seconds.
+                            format: date-time
+                            type: string
+                        required:
+                        - pod
+                        - time
+                        type: object
+                      type: array
+                      x-kubernetes-list-type: atomic
                     node:
                       description: Node is the name of the node.
                       type: string

@@ -16,6 +16,9 @@ const WaitGang action.WaitReason = "Gang"
 // WaitEviction: a stand-in takes over when the unit on a drained node is evicted.
 const WaitEviction action.WaitReason = "Eviction"
 
+// WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.
+const WaitEvicting action.WaitReason = "Evicting"
+
 // Drain is what open requests delay in a group.
 type Drain struct {
 	// Deletions are the Pods for whose requests deletions wait.
@@ -126,7 +129,7 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	if reason := g.WaitOf(&g.Unit); reason != "" {
 		waits = append(waits, action.Wait{Reason: reason, For: o.Awaited(g, &g.Unit)})
 	}
-	return slices.Concat(waits, o.replicaWaits(g), g.Recovery.Waits, g.updateWaits(drain))
+	return slices.Concat(waits, o.replicaWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
 }
 
 // terminationWaits are for the objects that must no longer exist before a group can be completed or deleted.
@@ -171,6 +174,16 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 	}
 	if quota {
 		waits = append(waits, action.Wait{Reason: action.WaitQuota})
+	}
+	return waits
+}
+
+func (o *Outcome) evictionWaits(g *Group) (waits []action.Wait) {
+	for r := range g.WantedReplicas() {
+		pods, until := o.ReservedNames(g.Ordinal, r.ID)
+		if len(pods) > 0 {
+			waits = append(waits, action.Wait{Reason: WaitEvicting, RoleID: r.ID, For: pods, Until: until})
+		}
 	}
 	return waits
 }

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -12,6 +14,61 @@ import (
 
 // EvictionTimeout is how long the records in status.evictions and status.drains count.
 const EvictionTimeout = 2 * time.Minute
+
+// evictionDelay is how long the API server may take from the admission of an eviction to the deletion of the Pod. When
+// evictions compete for a PodDisruptionBudget, it tries up to 20 times, half a second apart. The rest covers its jitter,
+// and that the time of a record is rounded down.
+const evictionDelay = 12 * time.Second
+
+// reasonEvicted is the reason of the condition DisruptionTarget that the API server gives a Pod when it evicts it.
+const reasonEvicted = "EvictionByEvictionAPI"
+
+// IsOnItsWay reports whether the API server may still carry out an eviction. It would then delete whichever Pod has that
+// name. A refusal by a PodDisruptionBudget leaves no trace, so after one the whole delay has to pass.
+func (m *Model) IsOnItsWay(e workloadv1alpha1.AdmittedEviction) bool {
+	if p := m.findPod(e.Pod); p != nil && isEvicted(p) {
+		return false
+	}
+	return m.Clock.IsBefore(e.Time.Add(evictionDelay))
+}
+
+func isEvicted(p *state.Pod) bool {
+	c := p.Condition(corev1.DisruptionTarget)
+	return p.DeletionTimestamp != nil && c != nil && c.Reason == reasonEvicted
+}
+
+// ReservedNames returns the missing Pods of a role replica whose replacements an admitted eviction could hit, and when that
+// ends. A Pod that exists does not count: a PodDisruptionBudget may refuse its eviction again and again until the missing
+// ones are back.
+func (m *Model) ReservedNames(group int, roleID string) (pods []string, until time.Time) {
+	for _, d := range m.Status.Drains {
+		for _, e := range d.Admitted {
+			ordinal, role, replica, _, ok := names.ParsePod(m.Name, e.Pod)
+			isOfReplica := ok && ordinal == group && names.RoleReplica(role, replica) == roleID
+			if !isOfReplica || m.findPod(e.Pod) != nil || !m.IsOnItsWay(e) {
+				continue
+			}
+			pods = append(pods, e.Pod)
+			if end := e.Time.Add(evictionDelay); end.After(until) {
+				until = end
+			}
+		}
+	}
+	return pods, until
+}
+
+func (m *Model) findPod(name string) *state.Pod {
+	_, r := m.FindReplica(name)
+	if r == nil {
+		return nil
+	}
+	for _, p := range r.Pods {
+		if p.Name == name {
+			return p
+		}
+	}
+	return nil
+}
 
 // RecreatesGroups reports whether the loss of one Pod costs its whole group.
 func (m *Model) RecreatesGroups() bool {

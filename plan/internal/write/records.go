@@ -93,7 +93,9 @@ func groupRecords(o *arbiter.Outcome) (records []workloadv1alpha1.GroupStatus) {
 func (r *Records) keepEvictions(o *arbiter.Outcome) {
 	for _, d := range o.Status.Drains {
 		if o.Clock.IsBefore(d.Time.Add(facts.EvictionTimeout)) {
-			r.Status.Drains = append(r.Status.Drains, *d.DeepCopy())
+			kept := d.DeepCopy()
+			kept.Admitted = slices.DeleteFunc(kept.Admitted, func(e workloadv1alpha1.AdmittedEviction) bool { return !o.IsOnItsWay(e) })
+			r.Status.Drains = append(r.Status.Drains, *kept)
 		}
 	}
 	for _, e := range o.Status.Evictions {

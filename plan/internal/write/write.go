@@ -210,6 +210,11 @@ func (w *writer) createPods(r *target.Replica) {
 	if !w.o.GetsPods(w.g, r) {
 		return
 	}
+	// Pods that only wait for their names keep their claim to a quota, so GetsPods does not know of this.
+	reserved, _ := w.o.ReservedNames(w.g.Ordinal, r.ID)
+	if len(reserved) > 0 {
+		return
+	}
 	for n := range r.MissingPods() {
 		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
 		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)

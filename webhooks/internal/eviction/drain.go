@@ -20,6 +20,10 @@ import (
 // Gangway may recreate a Pod on another node, because its role replica lost another Pod. The next attempt would
 // evict that replacement, and the model would load again. The request names neither a UID nor a node, so the
 // status remembers which names the drained node had.
+//
+// An admitted eviction can hit a replacement, too: the API server deletes by name, and may wait for seconds at a
+// PodDisruptionBudget before. So the status also has the admitted evictions, and the controller waits for them before it
+// uses their names again. A UID added to the eviction would not do, because kubectl drain fails at the conflict.
 
 // isDraining reads from the API server, because a drain cordons its node just before the first eviction.
 func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
@@ -38,7 +42,7 @@ func (h *handler) isDraining(ctx context.Context, name string) (bool, error) {
 func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) error {
 	node, pods := pod.Spec.NodeName, sets.New(pod.Name)
 	var others []v1alpha1.DrainStatus
-	var refused []string
+	var earlier v1alpha1.DrainStatus
 	for _, d := range ms.Status.Drains {
 		switch age := now.Sub(d.Time.Time); {
 		case age >= plan.EvictionTimeout:
@@ -47,7 +51,7 @@ func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, po
 		case age < renewAfter && slices.Contains(d.Pods, pod.Name):
 			return nil
 		default:
-			pods, refused = pods.Insert(d.Pods...), d.Refused
+			pods, earlier = pods.Insert(d.Pods...), d
 		}
 	}
 	var list corev1.PodList
@@ -57,7 +61,8 @@ func (h *handler) recordDrain(ctx context.Context, ms *v1alpha1.ModelServing, po
 	for _, p := range controlledBy(ms, list.Items) {
 		pods.Insert(p.Name)
 	}
-	ms.Status.Drains = slices.Concat(others, []v1alpha1.DrainStatus{{Node: node, Pods: sets.List(pods), Refused: refused, Time: metav1.NewTime(now)}})
+	renewed := v1alpha1.DrainStatus{Node: node, Pods: sets.List(pods), Refused: earlier.Refused, Admitted: earlier.Admitted, Time: metav1.NewTime(now)}
+	ms.Status.Drains = slices.Concat(others, []v1alpha1.DrainStatus{renewed})
 	return nil
 }
 
@@ -68,6 +73,36 @@ func recordRefusal(ms *v1alpha1.ModelServing, pod *corev1.Pod) {
 			d.Refused = sets.List(sets.New(d.Refused...).Insert(pod.Name))
 		}
 	}
+}
+
+// recordAdmission tells the controller that the API server may be about to delete a Pod with the name of pod.
+func recordAdmission(ms *v1alpha1.ModelServing, pod *corev1.Pod, now time.Time) {
+	for i := range ms.Status.Drains {
+		if d := &ms.Status.Drains[i]; d.Node == pod.Spec.NodeName {
+			d.Admitted = slices.DeleteFunc(d.Admitted, func(e v1alpha1.AdmittedEviction) bool { return e.Pod == pod.Name })
+			d.Admitted = append(d.Admitted, v1alpha1.AdmittedEviction{Pod: pod.Name, Time: metav1.NewTime(now)})
+		}
+	}
+}
+
+// answerWithoutPod refuses the eviction of a Pod that has left a drained node and has no replacement yet. The API server
+// would answer the same, unless the replacement came just before it looks.
+func (h *handler) answerWithoutPod(ctx context.Context, r request) (answer, error) {
+	if r.uid != "" {
+		return answer{result: resultIgnored}, nil
+	}
+	var models v1alpha1.ModelServingList
+	if err := h.live.List(ctx, &models, client.InNamespace(r.pod.Namespace)); err != nil {
+		return answer{}, fmt.Errorf("list the ModelServings: %w", err)
+	}
+	missing, now := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: r.pod.Name}}, time.Now()
+	for i := range models.Items {
+		node, err := h.drainedFrom(ctx, &models.Items[i], missing, now)
+		if node != "" || err != nil {
+			return answer{result: resultReplaced, message: fmt.Sprintf("Pod %q has already left the drained node %q", r.pod.Name, node)}, err
+		}
+	}
+	return answer{result: resultIgnored}, nil
 }
 
 // drainedFrom returns the node whose drain may still evict an earlier Pod with the name of pod; "" for none.

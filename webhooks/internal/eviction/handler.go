@@ -30,7 +30,7 @@ import (
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list
 // +kubebuilder:rbac:groups="",resources=nodes,verbs=get
 // +kubebuilder:rbac:groups=apps,resources=controllerrevisions,verbs=list
-// +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get
+// +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings,verbs=get;list
 // +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings/status,verbs=update
 
 // Path is the path of the webhook in config/webhook.
@@ -98,54 +98,61 @@ func (h *handler) Handle(ctx context.Context, req admission.Request) admission.R
 }
 
 func (h *handler) answer(ctx context.Context, r request) (answer, error) {
-	ms, _, err := h.read(ctx, r)
-	if ms == nil {
-		return answer{result: resultIgnored}, err
+	pod := &corev1.Pod{}
+	err := h.live.Get(ctx, r.pod, pod)
+	if apierrors.IsNotFound(err) {
+		return h.answerWithoutPod(ctx, r)
 	}
-	release, err := h.turns.take(ctx, ms.UID)
+	if err != nil {
+		return answer{}, fmt.Errorf("get the Pod: %w", err)
+	}
+	owner := metav1.GetControllerOfNoCopy(pod)
+	if owner == nil || owner.Kind != "ModelServing" {
+		return answer{result: resultIgnored}, nil
+	}
+	release, err := h.turns.take(ctx, owner.UID)
 	if err != nil {
 		return answer{}, err
 	}
 	defer release()
-	a, err := h.decide(ctx, r)
+	a, err := h.attempt(ctx, r, owner.Name)
 	for apierrors.IsConflict(err) { // until ctx ends
-		a, err = h.decide(ctx, r)
+		a, err = h.attempt(ctx, r, owner.Name)
 	}
+	return a, err
+}
+
+// attempt returns a conflict if the ModelServing changes meanwhile. It reads the Pod after the ModelServing. So if a record
+// can be written, the controller has not replaced that Pod, and sees the record before it does.
+func (h *handler) attempt(ctx context.Context, r request, model string) (answer, error) {
+	ms := &v1alpha1.ModelServing{}
+	if err := h.live.Get(ctx, client.ObjectKey{Namespace: r.pod.Namespace, Name: model}, ms); err != nil {
+		return answer{result: resultIgnored}, client.IgnoreNotFound(fmt.Errorf("get ModelServing %q: %w", model, err))
+	}
+	pod := &corev1.Pod{}
+	err := h.live.Get(ctx, r.pod, pod)
+	if apierrors.IsNotFound(err) {
+		return h.answerWithoutPod(ctx, r)
+	}
+	if err != nil {
+		return answer{}, fmt.Errorf("get the Pod: %w", err)
+	}
+	namesAnotherPod := r.uid != "" && r.uid != pod.UID // The API server itself refuses that.
+	if namesAnotherPod || !metav1.IsControlledBy(pod, ms) || ms.DeletionTimestamp != nil {
+		return answer{result: resultIgnored}, nil
+	}
+	a, err := h.decide(ctx, r, ms, pod)
 	if _, problems := evictionstrategy.Parse(ms); len(problems) > 0 {
 		a.warnings = []string{fmt.Sprintf("ModelServing %q: %s is invalid, and only the valid parts of the strategy apply", ms.Name, problems[0].Path)}
 	}
 	return a, err
 }
 
-// read returns the Pod and its ModelServing, or nil if the eviction does not concern a ModelServing.
-func (h *handler) read(ctx context.Context, r request) (*v1alpha1.ModelServing, *corev1.Pod, error) {
-	pod := &corev1.Pod{}
-	if err := h.live.Get(ctx, r.pod, pod); err != nil {
-		return nil, nil, client.IgnoreNotFound(fmt.Errorf("get the Pod: %w", err))
-	}
-	owner := metav1.GetControllerOfNoCopy(pod)
-	// The API server itself refuses another UID.
-	if owner == nil || owner.Kind != "ModelServing" || r.uid != "" && r.uid != pod.UID {
-		return nil, nil, nil
-	}
-	ms := &v1alpha1.ModelServing{}
-	if err := h.live.Get(ctx, client.ObjectKey{Namespace: pod.Namespace, Name: owner.Name}, ms); err != nil {
-		return nil, nil, client.IgnoreNotFound(fmt.Errorf("get ModelServing %q: %w", owner.Name, err))
-	}
-	if ms.UID != owner.UID || ms.DeletionTimestamp != nil {
-		return nil, nil, nil
-	}
-	return ms, pod, nil
-}
-
-// decide makes one attempt. It returns a conflict if the ModelServing changes meanwhile.
-func (h *handler) decide(ctx context.Context, r request) (answer, error) {
-	ms, pod, err := h.read(ctx, r)
-	if ms == nil {
-		return answer{result: resultIgnored}, err
-	}
+// decide answers the eviction of a Pod of ms, and writes its records.
+func (h *handler) decide(ctx context.Context, r request, ms *v1alpha1.ModelServing, pod *corev1.Pod) (answer, error) {
 	now, before := time.Now(), ms.Status.DeepCopy()
-	switch draining, err := h.isDraining(ctx, pod.Spec.NodeName); {
+	draining, err := h.isDraining(ctx, pod.Spec.NodeName)
+	switch {
 	case err != nil:
 		return answer{}, err
 	case draining:
@@ -158,6 +165,9 @@ func (h *handler) decide(ctx context.Context, r request) (answer, error) {
 		}
 	}
 	a, err := h.spend(ctx, ms, pod, now)
+	if draining && a.result == resultAllowed && r.uid == "" {
+		recordAdmission(ms, pod, now)
+	}
 	if err != nil || r.dryRun || equality.Semantic.DeepEqual(before, &ms.Status) {
 		return a, err
 	}
