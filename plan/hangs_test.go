@@ -15,6 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/explain"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 func (f *fixture) reportHung(pods ...string) {
@@ -57,6 +59,18 @@ func (f *fixture) expectWhy(texts ...string) {
 }
 
 func TestAHungReplicaIsRecoveredWithoutADrain(t *testing.T) {
+	t.Run("Ready", func(t *testing.T) { testRecoveryFromHang(t, func(*fixture) {}) })
+	t.Run("not Ready", func(t *testing.T) { testRecoveryFromHang(t, func(f *fixture) { f.failProbe(drainedEntry) }) })
+}
+
+// failProbe lets a Pod have been unready for five minutes, and the manager react to that.
+func (f *fixture) failProbe(name string) {
+	f.pod(name).NotReady(f.now)
+	f.next()
+	f.now = f.now.Add(5 * time.Minute)
+}
+
+func testRecoveryFromHang(t *testing.T, prepare func(*fixture)) {
 	for policy, want := range map[workloadv1alpha1.RecoveryPolicy]string{
 		workloadv1alpha1.RecoverRole:         "ms-1/a-0/Recovery",
 		workloadv1alpha1.RecoverServingGroup: "ms-1/Recovery",
@@ -64,6 +78,7 @@ func TestAHungReplicaIsRecoveredWithoutADrain(t *testing.T) {
 	} {
 		t.Run(string(policy), func(t *testing.T) {
 			f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.RecoveryPolicy = policy })
+			prepare(f)
 			f.reportHung(drainedEntry)
 			first := f.expectRemovals(want)
 			blames := func(e action.Event) bool {
@@ -104,10 +119,13 @@ func TestAHungEngineDoesNotGetItsOwnGracePeriod(t *testing.T) {
 
 func TestOnlyARecentReportOfThisEngineCounts(t *testing.T) {
 	for name, change := range map[string]func(*fixture){
-		"an old report":      func(f *fixture) { f.now = f.now.Add(3 * servers.Renewal) },
-		"another Pod":        func(f *fixture) { f.pod(drainedEntry).SetUID("new") },
-		"Ready again":        func(f *fixture) { f.pod(drainedEntry).NotReady(f.now).Ready(f.now.Add(time.Second)) },
-		"not Ready any more": func(f *fixture) { f.pod(drainedEntry).NotReady(f.now) },
+		"an old report": func(f *fixture) { f.now = f.now.Add(3 * servers.Renewal) },
+		"another Pod":   func(f *fixture) { f.pod(drainedEntry).SetUID("new") },
+		"Ready again":   func(f *fixture) { f.pod(drainedEntry).NotReady(f.now).Ready(f.now.Add(time.Second)) },
+		"it loads again": func(f *fixture) {
+			f.ModelServing.Spec.Template.RestartGracePeriodSeconds = new(int64(-1))
+			f.pod(drainedEntry).Restarted(f.now.Add(-time.Minute))
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			f := newReportedFixture(t)
@@ -186,5 +204,74 @@ func TestARolloutDoesNotCountOnAHungGroup(t *testing.T) {
 	f.setImage(0, "server:2")
 	if got := removalsOf(f.compute()); strings.Contains(got, "ms-1") {
 		t.Errorf("the only group that works is deleted: %s", got)
+	}
+}
+
+func TestAnEngineDoesNotHangWhileItsWorkerLoads(t *testing.T) {
+	const worker = "ms-1-a-0-1"
+	for name, c := range map[string]struct {
+		change func(*fixture)
+		// wait is how long the report does not count.
+		wait time.Duration
+	}{
+		"it fails its probe": {func(f *fixture) { f.pod(worker).NotReady(f.now) }, 0},
+		"it never joins":     {func(f *fixture) { f.pod(worker).Restarted(f.now) }, 30 * time.Minute},
+		"it has restarted":   {func(f *fixture) { f.pod(worker).Restarted(f.now.Add(-time.Minute)).Ready(f.now) }, 2 * time.Minute},
+		"it was replaced": {func(f *fixture) {
+			f.pod(worker).NotReady(f.now).Ready(f.now).CreationTimestamp.Time = f.now
+		}, 2 * time.Minute},
+	} {
+		t.Run(name, func(t *testing.T) {
+			f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.Template.RestartGracePeriodSeconds = new(int64(-1)) })
+			c.change(f)
+			if c.wait > 0 {
+				f.now = f.now.Add(c.wait - time.Second)
+				f.reportHung(drainedEntry)
+				f.expectRemovals("")
+				f.now = f.now.Add(time.Second)
+			}
+			f.reportHung(drainedEntry)
+			f.expectRemovals("ms-1/a-0/Recovery")
+		})
+	}
+}
+
+func TestARouterThatFailsItsProbeDoesNotHangWhileTheEnginesBehindItLoad(t *testing.T) {
+	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.Template.RestartGracePeriodSeconds = new(int64(-1)) })
+	f.pod("ms-1-b-0-0").Restarted(f.now)
+	f.failProbe(drainedEntry)
+	f.reportHung(drainedEntry)
+	f.expectRemovals("")
+}
+
+func TestAnInPlaceUpdateIsNoHang(t *testing.T) {
+	f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.Template.RestartGracePeriodSeconds = new(int64(-1)) })
+	revision := f.ModelServing.Name + "-" + f.pod(drainedEntry).Labels[names.LabelRevision]
+	update := workloadv1alpha1.InPlaceUpdateStatus{Group: "ms-1", RoleIDs: []string{"a-0"}, Revision: revision}
+	update.Time.Time = f.now
+	f.ModelServing.Status.InPlaceUpdates = []workloadv1alpha1.InPlaceUpdateStatus{update}
+	f.reportHung(drainedEntry)
+	f.expectRemovals("")
+}
+
+func TestAReplacementThatHangsDoesNotWaitForItself(t *testing.T) {
+	for policy, c := range map[workloadv1alpha1.RecoveryPolicy]struct{ unit, want string }{
+		workloadv1alpha1.RecoverRole:         {"a-0", "ms-1/a-0/Recovery"},
+		workloadv1alpha1.RecoverServingGroup: {"", "ms-0/Recovery"},
+	} {
+		t.Run(string(policy), func(t *testing.T) {
+			f := newReportedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) { s.RecoveryPolicy = policy })
+			// Whole groups can only wait for each other.
+			hung := map[string][]string{"a-0": {drainedEntry}, "": {"ms-0-a-0-0", drainedEntry}}[c.unit]
+			for _, name := range hung {
+				f.pod(name).NotReady(f.now)
+				record := workloadv1alpha1.RecoveryStatus{Group: name[:len("ms-0")], RoleID: c.unit, Count: 1, LastExit: hang.Cause(name)}
+				record.LastRecoveryTime.Time = f.now.Add(-5 * time.Minute)
+				f.ModelServing.Status.Recoveries = append(f.ModelServing.Status.Recoveries, record)
+			}
+			f.reportHung(hung...)
+			f.expectRemovals(c.want)
+			f.expectRemovals(c.want)
+		})
 	}
 }

@@ -95,6 +95,11 @@ func TestEnginesOfBothRolesAreChecked(t *testing.T) {
 	})
 	b.snapshot.Backends[0].Balancing = new(*b.snapshot.Backends[0].Balancing)
 	b.snapshot.Backends[0].Balancing.HealthCheck = balancing.HealthCheck{Generate: true, Interval: 10 * time.Millisecond, Timeout: 300 * time.Millisecond, ReplaceAfter: time.Millisecond}
+	// Of the frozen engines, only that of decode is still Ready.
+	settings := b.snapshot.Backends[0].Balancing
+	settings.Checked, settings.PrefillDecode = &balancing.Checked{Servers: settings.PrefillDecode.Servers}, new(*settings.PrefillDecode)
+	isUnready := func(s balancing.Server) bool { return s.Address == b.addresses["pa1"] }
+	settings.PrefillDecode.Servers = slices.DeleteFunc(slices.Clone(settings.Checked.Servers), isUnready)
 	b.apply(t, b.snapshot)
 	want := slices.Sorted(slices.Values([]string{b.addresses["pa1"], b.addresses["da1"]}))
 	gangwaytesting.Eventually(t, "the report names the frozen engines", func(context.Context) error {
@@ -104,4 +109,45 @@ func TestEnginesOfBothRolesAreChecked(t *testing.T) {
 		b.post(http.StatusOK, "chat/completions", pairedChat)
 	}
 	b.expectOutcome("transferred", 4)
+}
+
+func TestAServerThatFailsItsProbeStaysCheckedAndGetsNoRequests(t *testing.T) {
+	sick := &keyedEngine{}
+	server := backend(t, sick)
+	address := fmt.Sprintf("%s:%d", server.Address, server.Port)
+	snapshot := func(routed []ir.Endpoint, checked ...balancing.Server) *ir.Snapshot {
+		s := modelWith(balancing.RoundRobin, routed)
+		s.Backends[0].Balancing.HealthCheck = balancing.HealthCheck{Generate: true, Interval: 10 * time.Millisecond, Timeout: 300 * time.Millisecond, ReplaceAfter: time.Millisecond}
+		s.Backends[0].Balancing.Checked = &balancing.Checked{Servers: checked}
+		s.Filters = []ir.Filter{{Name: balancing.CheckKeyFilter, Policy: "BackendLBPolicy/demo/llm", Secret: []byte("secret")}}
+		s.Backends[0].Filter = s.Filters[0].ID()
+		return s
+	}
+	unready := snapshot(nil, balancing.Server{Address: address})
+	b := &engines{registry: prometheus.NewRegistry()}
+	b.observed = newObserved(t, unready, func(o *Options) { o.Registry = b.registry })
+	hung := func() []string { return hidden.Of(b.Proxy).Sample()[unready.Backends[0].Name].Hung }
+
+	// Not even the only server of a model gets a request, although it passes the check.
+	b.expectMetric(t, "gangway_proxy_upstream_generate_check", fmt.Sprintf(`code="",result="working",server=%q} 1`, address))
+	if status := b.startChat(t, streamedChat).StatusCode; status != http.StatusServiceUnavailable || sick.chats.Load() != 0 {
+		t.Errorf("status %d, and the server got %d requests", status, sick.chats.Load())
+	}
+
+	sick.frozen.Store(true)
+	gangwaytesting.Eventually(t, "the report names it", func(context.Context) error { return gangwaytesting.Equal([]string{address}, hung()) })
+	for _, step := range []struct {
+		name     string
+		snapshot *ir.Snapshot
+		want     []string
+	}{
+		{"it passes a probe", snapshot([]ir.Endpoint{server}, balancing.Server{Address: address}), []string{address}},
+		{"it fails the next", unready, []string{address}},
+		{"its container restarts", snapshot(nil), nil},
+	} {
+		b.apply(t, step.snapshot)
+		if got := hung(); !slices.Equal(got, step.want) {
+			t.Errorf("%s: the report has %v, want %v", step.name, got, step.want)
+		}
+	}
 }

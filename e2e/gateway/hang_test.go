@@ -52,6 +52,26 @@ func TestAnEngineThatHangsIsReplacedWithItsWorker(t *testing.T) {
 	}
 }
 
+// The policy comes after the Pod has left the endpoints, so the data planes have never seen its engine work.
+func TestTheOnlyEngineIsReplacedAlthoughItFailsItsProbe(t *testing.T) {
+	t.Parallel()
+	e := withWorker(time.Second)
+	e.role.EntryTemplate.Spec.Containers[0].ReadinessProbe.HTTPGet.Path = "/health_generate"
+	m := newModel(t, e)
+	m.Name, m.Spec.Replicas = "chat", new(int32(1))
+	m.deploy(t)
+	victim := m.pods(t)[0]
+	if _, err := modelserver.Request(t.Context(), clientFor(victim.Status.PodIP), http.MethodPost, podURL(&victim)+"/engine/freeze", ""); err != nil {
+		t.Fatal(err)
+	}
+	kubectl(t, "wait", "--namespace="+m.Namespace, "pod/"+victim.Name, "--for=condition=Ready=false", "--timeout=2m")
+
+	kubectl(t, "apply", "--namespace="+m.Namespace, "--filename=config/samples/policies/backendlbpolicy-hang.yaml")
+	setHealthCheck(t, m.Namespace, `{"interval": "500ms", "timeout": "1s", "replaceAfter": "5s"}`)
+	waitReplaced(t, &victim, "Recreating")
+	m.waitServed(t)
+}
+
 // The data planes of 0.2.0 know neither the check nor the filter with its key. The balancer shows that they have the policy.
 func TestOldDataPlanesServeUnderAPolicyWithChecks(t *testing.T) {
 	gangwaytesting.Variant(t)

@@ -12,7 +12,7 @@
 //     As a version before 0.18, it has no such flag, and open requests hang.
 //   - When its engine dies, open streams end with an error event, and new requests get 500. Five seconds later it exits
 //     with code 0, unless VLLM_KEEP_ALIVE_ON_ENGINE_DEATH is 1.
-//   - When its engine freezes, requests hang, streams after their headers, and /health returns 200.
+//   - When its engine freezes, requests hang, streams after their headers, and /health returns 200. /health_generate returns 503.
 //
 // These environment variables change its behavior. Durations have the form 5s.
 //

@@ -45,6 +45,7 @@ func newHandler(o Options, e *engine) http.Handler {
 	mux.HandleFunc("POST /engine/kill", func(http.ResponseWriter, *http.Request) { e.kill() })
 	mux.HandleFunc("POST /engine/freeze", func(http.ResponseWriter, *http.Request) { e.freeze() })
 	mux.HandleFunc("GET /health", s.health)
+	mux.HandleFunc("GET /health_generate", s.healthGenerate)
 	mux.HandleFunc("GET /v1/models", s.models)
 	mux.HandleFunc("POST /v1/chat/completions", s.chat)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -59,6 +60,13 @@ func newHandler(o Options, e *engine) http.Handler {
 func (s *server) health(w http.ResponseWriter, _ *http.Request) {
 	if s.engine.dead.Err() != nil {
 		w.WriteHeader(http.StatusInternalServerError)
+	}
+}
+
+// healthGenerate notices a frozen engine. vLLM waits for it for 20 s, which no test needs.
+func (s *server) healthGenerate(w http.ResponseWriter, _ *http.Request) {
+	if s.engine.dead.Err() != nil || s.engine.frozen.Err() != nil {
+		w.WriteHeader(http.StatusServiceUnavailable)
 	}
 }
 

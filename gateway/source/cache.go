@@ -9,6 +9,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -57,10 +58,14 @@ func only(all map[string]string, key string) map[string]string {
 	return nil
 }
 
-// podConditions returns whether a Pod is Ready, and whether the scheduler has found no room for it.
+// podConditions returns whether a Pod is Ready, and whether the scheduler has found no room for it. The times are kept only if
+// it has lost its readiness, so readiness.IsLost gives the same answer without the states of the containers.
 func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
+	isLost := readiness.IsLost(pod)
 	for _, c := range pod.Status.Conditions {
 		switch {
+		case isLost && (c.Type == corev1.PodReady || c.Type == corev1.PodInitialized):
+			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status, LastTransitionTime: c.LastTransitionTime})
 		case c.Type == corev1.PodReady:
 			kept = append(kept, corev1.PodCondition{Type: c.Type, Status: c.Status})
 		case models.SaysUnschedulable(c):

@@ -48,6 +48,8 @@ type backend struct {
 	modelServing types.NamespacedName
 	// disaggregated: the modelServing has gatewayRef.prefillDecode for this port.
 	disaggregated bool
+	// ofModel is set if the backend is a ModelServing or VLLMService, or the Service of its route.
+	ofModel modelPort
 }
 
 // fault is a reason of a condition, with its message.
@@ -96,6 +98,9 @@ func (b *builder) backend(from object, ref *gatewayv1.BackendObjectReference) (b
 		result.ScaleToZero = b.scaleToZero(model)
 		if b.disaggregates(model, &result, ref.Port) {
 			result.modelServing, result.disaggregated = model.name, true
+		}
+		if to.name == model.name.Name && isModelKind(model.kind) {
+			result.ofModel = modelPort{model, ptr.Deref(ref.Port, 0), result.disaggregated}
 		}
 	}
 	return result, problem

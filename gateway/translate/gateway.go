@@ -130,9 +130,11 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 			z.Unschedulable = x.index.cannotWake(z.Model, servers.Addresses)
 		}
 		g.effects.applyTo(&s, &of)
-		if last := &s.Backends[len(s.Backends)-1]; servers.roles != nil && !envoy {
+		last := &s.Backends[len(s.Backends)-1]
+		if servers.roles != nil && !envoy {
 			last.Balancing = withPrefillDecode(last.Balancing, servers.roles)
 		}
+		last.Balancing = x.withChecked(last.Balancing, of.ofModel)
 	}
 	s.Filters = g.effects.filters
 	if !envoy {

@@ -2,7 +2,6 @@ package translate
 
 import (
 	"cmp"
-	"net"
 	"slices"
 	"strconv"
 
@@ -53,7 +52,7 @@ func (b *builder) prefillDecode(name types.NamespacedName) *balancing.PrefillDec
 		for i, pod := range slices.Concat(pods.prefill, pods.decode) {
 			template := origins.Template(pod)
 			server := balancing.Server{
-				Address: net.JoinHostPort(podAddress(pod), strconv.Itoa(int(prefilldecode.Port(&template.Spec, port)))),
+				Address: addressOf(pod, prefilldecode.Port(&template.Spec, port)),
 				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: pod.DeletionTimestamp != nil,
 			}
 			if i < len(pods.prefill) {

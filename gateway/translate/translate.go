@@ -126,6 +126,7 @@ type Translator struct {
 	options       Options
 	rules         memo[metav1.Object, *translatedRoute]
 	endpoints     memo[backend, members]
+	checked       memo[modelPort, *balancing.Checked]
 	certificates  memo[certificateSource, keyPair]
 	policyResults memo[policyOnGateway, *policyResult]
 	last          *translation
@@ -160,6 +161,7 @@ func (t *Translator) Translate(r *Resources) *Result {
 		t.rules.next()
 		t.certificates.next()
 		t.endpoints.next()
+		t.checked.next()
 		t.last = t.translate(r)
 	}
 	return t.last.result
@@ -225,6 +227,7 @@ func (x *translation) update(r *Resources) bool {
 		maps.DeleteFunc(x.endpoints.results, func(of backend, _ *memoized[members]) bool {
 			return services.Has(of.service) || slices.ContainsFunc(pods, of.dependsOn)
 		})
+		maps.DeleteFunc(x.checked.results, func(of modelPort, _ *memoized[*balancing.Checked]) bool { return slices.ContainsFunc(pods, of.has) })
 		for _, g := range x.gateways {
 			if beyond(x.countEndpoints(g), x.options.Limits.Endpoints) {
 				return false

@@ -7,12 +7,13 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // ReadinessLag is how long the Ready condition of a Pod can be outdated after one of its containers
 // terminated: the kubelet restarts a container that failed its liveness probe before it updates the Pod.
-const ReadinessLag = 5 * time.Second
+const ReadinessLag = readiness.Lag
 
 // Pod is an observed Pod of a role replica.
 type Pod struct {

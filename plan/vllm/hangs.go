@@ -52,7 +52,7 @@ func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
 	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
 	case pod.DeletionTimestamp != nil:
 		return pod.DeletionTimestamp.Add(deadline)
-	case state.IsReady(pod):
+	case hang.HasLoaded(pod):
 		return time.Time{}
 	case scheduled != nil && scheduled.Status == corev1.ConditionFalse:
 		return pod.CreationTimestamp.Add(scheduleTime)

@@ -39,10 +39,11 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		"one has missed its start": {pod("other", 24*time.Hour), 0, "a", "the same holds for b"},
 		"one waits for a node":     {unschedulable(time.Second), 0, "", `waits for Pod "other"`},
 		"one finds no node":        {unschedulable(time.Minute), 0, "a", "the same holds for b"},
+		"one fails its probe":      {pod("other", 2*time.Minute).Ready(now.Add(-time.Minute)).NotReady(now), 0, "a", "the same holds for b"},
 		"the report is old":        {ready("other"), time.Minute, "", ""},
 	} {
 		s := readySnapshot()
-		s.Pods = []*corev1.Pod{ready("b").Obj(), ready("a").Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
+		s.Pods = []*corev1.Pod{ready("b").Obj(), pod("a", 2*time.Minute).Ready(now.Add(-90 * time.Second)).NotReady(now.Add(-time.Minute)).Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
 		s.Pods[3].OwnerReferences[0].Name = "qwen-other-abc"
 		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1]), servers.Key(s.Pods[3])}}
 		parent := &s.Route.HTTPRoute.Status.Parents[0]

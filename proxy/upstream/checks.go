@@ -26,7 +26,7 @@ func (c *Cluster) stopChecks(next *Cluster) {
 	}
 	continued := map[*state]bool{}
 	if next != nil && next.settings.Balancing.HealthCheck == c.settings.Balancing.HealthCheck {
-		for _, s := range next.servers {
+		for _, s := range next.checked() {
 			continued[s.state] = true
 		}
 	} else {
@@ -34,7 +34,7 @@ func (c *Cluster) stopChecks(next *Cluster) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, s := range c.servers {
+	for _, s := range c.checked() {
 		if !continued[s.state] && s.state.stopCheck != nil {
 			s.state.stopCheck()
 			s.state.stopCheck, s.state.unhealthy = nil, false
@@ -53,7 +53,7 @@ func (c *Cluster) startChecks() {
 	checker := &Cluster{settings: c.settings, shared: c.shared, load: c.load}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	for _, s := range c.servers {
+	for _, s := range c.checked() {
 		if s.state.stopCheck != nil {
 			continue
 		}

@@ -32,8 +32,10 @@ type Cluster struct {
 	settings  *routing.Cluster
 	endpoints *routing.Endpoints
 	servers   []server
-	metrics   *Metrics
-	balancer  balancer
+	// unrouted are the servers that are only checked. No request can select them.
+	unrouted []server
+	metrics  *Metrics
+	balancer balancer
 	// role is empty unless the model has prefill and decode. Then the Cluster of decode has the other one in prefill.
 	role    string
 	prefill *Cluster
@@ -92,7 +94,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 		if all[name] == nil || all[name].transport != c.transport {
 			c.transport.CloseIdleConnections()
-			for _, s := range c.servers {
+			for _, s := range c.checked() {
 				s.state.pool.CloseIdle()
 			}
 		}
@@ -166,21 +168,25 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		if len(last.servers) > 0 {
 			since = time.Now()
 		}
-		for _, s := range last.servers {
+		for _, s := range last.checked() {
 			states[s.Address] = s.state
 		}
+		last.startSlowly(servers, since)
 	} else {
 		c.shared = &shared{transport: newTransport(settings)}
 	}
 	if c.balancer == nil {
 		c.balancer = newBalancer(settings)
 	}
-	for i := range servers {
-		s := &servers[i]
-		if states[s.Address] == nil {
-			states[s.Address] = newState(newPool(settings, s.Address), since)
+	c.unrouted = unrouted(settings.Balancing.Checked, role, servers)
+	for _, list := range [...][]server{c.servers, c.unrouted} {
+		for i := range list {
+			s := &list[i]
+			if states[s.Address] == nil {
+				states[s.Address] = newState(newPool(settings, s.Address), since)
+			}
+			s.state, s.id = states[s.Address], affinity.Hash(s.Address)
 		}
-		s.state, s.id = states[s.Address], affinity.Hash(s.Address)
 	}
 	dispensable := role == balancing.Prefill && pair.DecodesAlone(settings.Balancing.PrefillDecode)
 	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers), dispensable)

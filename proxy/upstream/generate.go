@@ -92,7 +92,7 @@ func (c *Cluster) verdicts() map[string]tokencheck.Verdict {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	all := map[string]tokencheck.Verdict{}
-	for _, s := range c.servers {
+	for _, s := range c.checked() {
 		if s.state.verdict.Result != "" {
 			all[s.Address] = s.state.verdict
 		}

@@ -301,3 +301,22 @@ func TestAPodHangsOnlyForAllDataPlanes(t *testing.T) {
 		b.expect("at an address of two Pods", &servers.Report{}, b.servers())
 	})
 }
+
+func TestAPodThatFailsItsProbeCanHang(t *testing.T) {
+	run(t, func(b *bed) {
+		pod := &gangwaytesting.PodWrapper{Pod: *b.pods[1]}
+		pod.Spec.Containers = []corev1.Container{{Name: "server"}}
+		expect := func(what string, want ...string) {
+			b.pods[1] = pod.DeepCopy()
+			b.publish()
+			for _, plane := range []string{"a", "b"} {
+				b.report("llm", plane, demand.Report{service: {Hung: []string{"10.0.0.2:8000"}}})
+			}
+			b.expect(what, want, b.servers().Hung)
+		}
+		pod.Starting(time.Now().Add(-time.Hour)).Ready(time.Now().Add(-time.Minute)).NotReady(time.Now())
+		expect("not Ready", "qwen-1/qwen-1-uid")
+		pod.Restarted(time.Now())
+		expect("restarted")
+	})
+}

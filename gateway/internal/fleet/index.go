@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -156,12 +157,13 @@ func ipsOf(pod *corev1.Pod) (ips []string) {
 	return ips
 }
 
-// podAt returns the servers.Key of the ready Pod with the address of a server. It is empty if Pods share the network of a node,
-// because the wrong one must not be replaced.
+// podAt returns the servers.Key of the Pod that has loaded a server with this address. It is empty if Pods share the network of a
+// node, because the wrong one must not be replaced.
 func (m *model) podAt(address string) (key string) {
 	ip, _, _ := net.SplitHostPort(address) // An invalid address matches no Pod.
 	for _, pod := range m.pods {
-		if !isReady(pod) || !slices.Contains(ipsOf(pod), ip) {
+		hasLoaded := isReady(pod) || readiness.IsLost(pod)
+		if !hasLoaded || !slices.Contains(ipsOf(pod), ip) {
 			continue
 		}
 		if key != "" && key != servers.Key(pod) {

@@ -45,6 +45,18 @@ type Settings struct {
 
 	// PrefillDecode comes from the gatewayRef of a ModelServing, not from a policy.
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitzero"`
+	// Checked comes from the Pods of a model, and is set only with HealthCheck.Generate.
+	Checked *Checked `json:"checked,omitzero"`
+}
+
+// Checked has the servers of a model that have served and still run. A data plane checks them also while they get no requests,
+// since an engine that hangs can fail its probe. They are not among the endpoints, so that no data plane of another release or
+// maker can send them one.
+//
+// Those that do get requests are listed too. So a check goes on when its server leaves the endpoints, which arrive separately.
+type Checked struct {
+	// Servers are sorted by address. Each has only that and, with prefill and decode, its role.
+	Servers []Server `json:"servers"`
 }
 
 // Session keeps a client on one server.

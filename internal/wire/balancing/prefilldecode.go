@@ -28,9 +28,9 @@ type PrefillDecode struct {
 type Server struct {
 	// Address is HOST:PORT.
 	Address string `json:"address"`
-	Role    string `json:"role"`
+	Role    string `json:"role,omitzero"`
 	// Group is the name of the ServingGroup. Both servers of a request are of one group.
-	Group string `json:"group"`
+	Group string `json:"group,omitzero"`
 	// Revision is equal for the servers of a group whose templates belong together. Others are a pair only if the group has
 	// no such pair.
 	Revision string `json:"revision,omitzero"`

@@ -94,7 +94,17 @@ func (o *Outcome) awaitedHangs(p *Proposal) []string {
 func (o *Outcome) isRecoveringFromHang(g *Group, record *workloadv1alpha1.RecoveryStatus) bool {
 	isBack := record.RoleID == "" && o.IsSettled(g)
 	for r := range g.WantedReplicas() {
-		isBack = isBack || r.ID == record.RoleID && r.IsWhole(g.Gone) && !slices.Contains(g.Recovery.Pods, r.Entry())
+		if slices.Contains(g.Recovery.Pods, r.Entry()) {
+			continue
+		}
+		// A replacement that hangs too has come back, even if it now fails its probe. Otherwise it would wait for itself.
+		hangsAgain := o.IsHung(r.Replica) && !g.Gone(r.Replica) && !r.Entry().Removing
+		switch record.RoleID {
+		case r.ID:
+			isBack = isBack || hangsAgain || r.IsWhole(g.Gone)
+		case "":
+			isBack = isBack || hangsAgain
+		}
 	}
 	return hang.IsCause(record.LastExit) && !isBack && o.Clock.IsBefore(record.LastRecoveryTime.Add(o.Deadline))
 }

@@ -88,7 +88,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)
 	}
-	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.lacksOtherRole)
+	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
 	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -19,13 +20,57 @@ func (m *Model) IsHung(r *state.Replica) bool {
 	return entry != nil && slices.Contains(m.Hung, entry.Pod)
 }
 
-// lacksOtherRole reports whether another role explains why a Pod produces no tokens. A router is Ready long before the engines
-// behind it, and its recovery could make them load again, for ever. Prefill and decode servers pass their checks alone.
-func (m *Model) lacksOtherRole(pod *corev1.Pod) bool {
+// waitsForOthers reports whether a Pod that loads explains why an entry Pod produces no tokens. The data planes cannot see that.
+func (m *Model) waitsForOthers(pod *corev1.Pod) bool {
 	g, own := m.FindReplica(pod.Name)
-	if own == nil || !own.Available || prefilldecode.Of(m.ModelServing).PrefillRole != "" {
+	if own == nil || own.Entry() == nil {
 		return false
 	}
-	isNew := func(p *state.Pod) bool { return m.Clock.IsBefore(p.ReadySince().Add(recheckTime)) }
-	return !m.View.IsServing(g, func(r *state.Replica) bool { return r.Role != own.Role && slices.ContainsFunc(r.Pods, isNew) })
+	// A replica that is being drained ends anyway. Its hang only says that its requests will not.
+	if isDrained := own.Removing || own.Entry().AwaitsImages; isDrained {
+		return false
+	}
+	return m.isLoading(own) || m.lacksOtherRole(g, own)
+}
+
+// isLoading reports whether a Pod of a role replica starts, or a worker has only just come back. The progress deadline limits
+// that, because most engines never let a worker join again.
+func (m *Model) isLoading(r *state.Replica) bool {
+	entry := r.Entry()
+	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
+		switch {
+		case p.Updating:
+			return true
+		case p.Ready:
+			return p != entry && hasStartedAgain(p, entry) && m.isRecent(p)
+		case readiness.IsLost(p.Pod):
+			return false
+		default:
+			since := slices.MaxFunc([]time.Time{p.CreationTimestamp.Time, p.ReadySince()}, time.Time.Compare)
+			return m.Clock.IsBefore(since.Add(m.Deadline))
+		}
+	})
+}
+
+// hasStartedAgain reports whether a worker has restarted, or has been replaced without its entry.
+func hasStartedAgain(worker, entry *state.Pod) bool {
+	return HasRestarted(worker.Status.ContainerStatuses) || worker.CreationTimestamp.Sub(entry.CreationTimestamp.Time) > recheckTime
+}
+
+// isRecent reports whether the readiness of a Pod has changed so lately that the report may not reflect it.
+func (m *Model) isRecent(p *state.Pod) bool { return m.Clock.IsBefore(p.ReadySince().Add(recheckTime)) }
+
+// lacksOtherRole reports whether another role explains why a replica produces no tokens. A router is Ready long before the engines
+// behind it, and its recovery could make them load again, for ever. Prefill and decode servers pass their checks alone.
+func (m *Model) lacksOtherRole(g *Observed, own *state.Replica) bool {
+	if prefilldecode.Of(m.ModelServing).PrefillRole != "" {
+		return false
+	}
+	// The question is whether the group would serve if the replica itself were whole.
+	whole, assumed := *own, *g
+	whole.Available = true
+	assumed.Replicas = slices.Clone(g.Replicas)
+	assumed.Replicas[slices.Index(g.Replicas, own)] = &whole
+	isNew := func(r *state.Replica) bool { return r.Role != own.Role && slices.ContainsFunc(r.Pods, m.isRecent) }
+	return !m.View.IsServing(&assumed, isNew)
 }

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -33,8 +34,8 @@ func Pods(report *servers.Report, pods []*corev1.Pod, now time.Time) (hung []*co
 		return nil
 	}
 	for _, pod := range pods {
-		// A container that has restarted since the report is a new engine.
-		isSameEngine := state.IsReady(pod) && !(&state.Pod{Pod: pod}).ReadySince().After(report.Time)
+		// A container that has restarted is a new engine, whether it still loads or has become Ready since the report.
+		isSameEngine := HasLoaded(pod) && !(&state.Pod{Pod: pod}).ReadySince().After(report.Time)
 		if report.IsHung(pod) && isSameEngine && pod.DeletionTimestamp == nil {
 			hung = append(hung, pod)
 		}
@@ -42,6 +43,9 @@ func Pods(report *servers.Report, pods []*corev1.Pod, now time.Time) (hung []*co
 	slices.SortFunc(hung, func(a, b *corev1.Pod) int { return strings.Compare(a.Name, b.Name) })
 	return hung
 }
+
+// HasLoaded reports whether a Pod is Ready, or was and has only failed its probe since then.
+func HasLoaded(pod *corev1.Pod) bool { return state.IsReady(pod) || readiness.IsLost(pod) }
 
 const symptom = "accepts requests, but produces no tokens"
 

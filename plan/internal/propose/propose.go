@@ -111,7 +111,7 @@ func hangs(o *outcome) (all []proposal) {
 		return nil
 	}
 	for g, r := range o.KeptReplicas() {
-		if !o.IsHung(r.Replica) || !r.Entry().Ready || r.Entry().Removing || r.Target() == nil {
+		if !o.IsHung(r.Replica) || r.Entry().Updating || r.Entry().Removing || r.Target() == nil {
 			continue
 		}
 		p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Hung: r}

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
-// AddHungEngines reports the engines that hang. Their Pods are Ready, so nothing else shows one whose recovery waits.
+// AddHungEngines reports the engines that hang. Their Pods can be Ready, and then nothing else shows one whose recovery waits.
 func AddHungEngines(o *arbiter.Outcome, out *status.Output) {
 	if len(o.Hung) == 0 {
 		meta.RemoveStatusCondition(&out.Status.Conditions, workloadv1alpha1.ConditionEnginesHung)

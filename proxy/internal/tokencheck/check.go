@@ -8,7 +8,7 @@
 //   - It answers an earlier check. The oldest one stays open, and so keeps its place in the engine's queue.
 //   - Its own counters have moved (progress.go).
 //
-// An engine without such counters is not called hung while a request that may occupy it is open.
+// An engine without such counters is not called hung while a request that may occupy it is open, or while it says that it is full.
 package tokencheck
 
 import (
@@ -117,7 +117,11 @@ type finding struct {
 }
 
 func (c *Check) examine(ctx context.Context) finding {
-	if v, late := c.ask(ctx); !late {
+	v, late := c.ask(ctx)
+	if v == (Verdict{Busy, http.StatusServiceUnavailable}) && c.standsStill(ctx) {
+		return finding{Verdict: Verdict{Silent, v.Status}}
+	}
+	if !late {
 		return finding{Verdict: v}
 	}
 	if !c.Server.Accepts(ctx) {
@@ -137,6 +141,15 @@ func (c *Check) examine(ctx context.Context) finding {
 		return finding{Verdict: Verdict{Result: Busy}}
 	}
 	return silent
+}
+
+// standsStill reports whether the engine has counters, and they are the same as at their last reading. The API server of vLLM
+// says by itself that the queue is full, and the queue of a frozen engine soon is. A 429 proves less: it can be a rate limit in
+// front of an idle engine.
+func (c *Check) standsStill(ctx context.Context) bool {
+	before := c.counters
+	c.counters = c.readProgress(ctx)
+	return before != "" && before == c.counters
 }
 
 // request is one for a token.

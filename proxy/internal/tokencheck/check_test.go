@@ -314,3 +314,20 @@ func TestWithoutReplaceAfterNoServerIsHung(t *testing.T) {
 		expect(t, "frozen", run(9), "wssssssss")
 	})
 }
+
+func TestAFullQueueDoesNotHideAFrozenEngine(t *testing.T) {
+	const full, counter = `503{"error":{"message":"The request queue is full."}}`, `vllm:generation_tokens_total{engine="0"}`
+	for _, c := range []struct{ name, answer, metric, frozen string }{
+		{"vLLM", full, counter, "bbssssshh"},
+		{"without counters", full, "", "bbbbbbbbb"},
+		{"behind a rate limit", "429", counter, "bbbbbbbbb"},
+	} {
+		e := &engine{metric: c.metric, answers: map[string]string{"*": c.answer}}
+		watch(t, e, func(t *testing.T, _ *Check, run func(int) string) {
+			expect(t, c.name, run(9), "bbbbbbbbb")
+			time.Sleep(time.Second)
+			e.freeze()
+			expect(t, c.name+", frozen", run(9), c.frozen)
+		})
+	}
+}

@@ -1,0 +1,51 @@
+// Package readiness tells the two kinds of Pods apart that are not Ready: one whose server still loads, and one whose server
+// has loaded and now fails its probe. Only the second kind can hang.
+package readiness
+
+import (
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Lag is how long the Ready condition of a Pod can be outdated after one of its containers terminated: the kubelet restarts a
+// container that failed its liveness probe before it updates the Pod.
+const Lag = 5 * time.Second
+
+// IsLost reports whether a Pod has been Ready and is not any more, although the containers that fail their probes still run.
+// It reads only the status, so every program comes to the same answer, also after its own restart.
+func IsLost(pod *corev1.Pod) bool {
+	if pod.DeletionTimestamp != nil || pod.Status.Phase != corev1.PodRunning {
+		return false
+	}
+	ready, initialized := condition(pod, corev1.PodReady), condition(pod, corev1.PodInitialized)
+	if ready.Status == corev1.ConditionTrue || initialized.Status != corev1.ConditionTrue {
+		return false
+	}
+	// A Pod that was never Ready has no transition of that condition after it was initialized.
+	lostAt := ready.LastTransitionTime.Time
+	if !lostAt.After(initialized.LastTransitionTime.Time) {
+		return false
+	}
+	startsAnew := func(c corev1.ContainerStatus) bool { return !c.Ready && !hasRunSince(&c, lostAt) }
+	return !slices.ContainsFunc(pod.Status.ContainerStatuses, startsAnew)
+}
+
+// hasRunSince reports whether a container runs, and already did when its Pod was last Ready.
+func hasRunSince(c *corev1.ContainerStatus, lostAt time.Time) bool {
+	if c.RestartCount > 0 {
+		lostAt = lostAt.Add(-Lag)
+	}
+	return c.State.Running != nil && !c.State.Running.StartedAt.After(lostAt)
+}
+
+// condition returns zero if the Pod has none of that type.
+func condition(pod *corev1.Pod, t corev1.PodConditionType) corev1.PodCondition {
+	for _, c := range pod.Status.Conditions {
+		if c.Type == t {
+			return c
+		}
+	}
+	return corev1.PodCondition{}
+}
