@@ -155,7 +155,7 @@ func TestTransferParams(t *testing.T) {
 		b.expectAnswers(t, map[string]string{
 			"POST /v1/completions " + all: left, "PUT /generate " + all: left, "GET /health": "got /health $",
 			`POST /generate {"bootstrap_host":"h","a":NaN}`: "^400 ", "POST /generate {\x00}\x00": "^400 ",
-		}, "X-Override-Bootstrap-Host: h")
+		}, "X-Override-Bootstrap-Host: h", "x-override-disagg-prefill-dp-rank: 7")
 		b.expectAnswers(t, map[string]string{"POST /v1/completions " + zip(all): left}, "Content-Encoding: gzip")
 		b.expectAnswers(t, map[string]string{form("prompt"): "^200 ", form("vllm_xargs"): "^400 .*vllm_xargs"}, "Content-Type: multipart/form-data; boundary=b")
 	}

@@ -73,7 +73,7 @@ func (h *host) route(annotations string, rules ...string) *host {
 func (h *host) snapshot() *ir.Snapshot {
 	return h.snapshotWith(func(name string, w http.ResponseWriter, r *http.Request) {
 		content, _ := io.ReadAll(r.Body)
-		fmt.Fprintf(w, "%s got %s %s%s", name, r.URL.EscapedPath(), content, r.Header.Get("X-Override-Bootstrap-Host"))
+		fmt.Fprintf(w, "%s got %s %s%s", name, r.URL.EscapedPath(), content, r.Header.Get("X-Override-Bootstrap-Host")+r.Header.Get("X-Override-Disagg-Prefill-Dp-Rank"))
 	})
 }
 

@@ -19,7 +19,8 @@ import (
 // nixl is vLLM with its NixlConnector. What would crash an engine or give a wrong answer fails the test.
 type nixl struct {
 	t *testing.T
-	// version is the minor one. 20 has ids of its own, and 21 also frees the blocks of a request that it refuses.
+	// version is the minor one. 20 has ids of its own. 36 also frees the blocks of a request that its handler refuses, but not
+	// if the body is malformed.
 	version int
 	// cached is the number of tokens that prefill finds.
 	cached int
@@ -55,12 +56,16 @@ func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
 	defer n.mu.Unlock()
 	id, params := c.request.URL.Path+c.request.Header.Get(requestIDHeader), c.get("kv_transfer_params")
 	limit := c.get("max_completion_tokens").Int() + c.get("max_tokens").Int() + c.get("max_output_tokens").Int()
-	invalid := limit > 1000 || c.get("min_tokens").Int() > limit || c.get("stream_options").Exists() && !c.get("stream").Bool() || c.get("temperature").Num < 0
+	invalid := limit > 1000 || c.get("min_tokens").Int() > limit || c.get("temperature").Num < 0
+	overThinks := n.version >= 36 && !params.Get("do_remote_decode").Bool() && c.get("thinking.budget_tokens").Int() >= max(limit, 1)
+	malformed := c.get("stream_options").Exists() && !c.get("stream").Bool() || overThinks
+	// With a salt, nobody gets what decode reads in the place of blocks that are gone.
+	releasesAgain := n.held[id] == nil && params.Get("do_remote_prefill").Bool() && c.get("cache_salt").Exists() && limit == 1
 	switch {
 	case params.Exists() && c.request.Context().Err() != nil:
 		n.t.Errorf("%s has got an abort together with %s", c.server, c.body)
-	case invalid:
-		if n.version >= 21 {
+	case malformed, invalid:
+		if n.version >= 36 && !malformed {
 			delete(n.held, id)
 		}
 		answerWith(http.StatusBadRequest, clientError)(w, c.request)
@@ -70,6 +75,8 @@ func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
 		}
 		n.held[id] = c
 		roleAnswer(w, c, n.cached, `,"kv_transfer_params":`+n.params(id))
+	case releasesAgain && n.version >= 36:
+		roleAnswer(w, c, 99, "")
 	case params.Exists():
 		from, prompt := n.held[id], "[tools,messages,prompt,input]"
 		if from == nil || params.Raw != n.params(id) || from.Group != c.Group || from.get(prompt).Raw != c.get(prompt).Raw || c.get("n").Int() > 1 {
@@ -87,7 +94,7 @@ func (n *nixl) params(id string) string {
 	switch n.version {
 	case 20:
 		return later + "}"
-	case 21:
+	case 36:
 		return later + `,"remote_num_tokens":100}`
 	}
 	return `{ "remote_port":5557.0, "do_remote_prefill":true, "remote_block_ids":[7,8] }`
@@ -188,7 +195,7 @@ func TestPromptsThatCanDifferGoToDecodeAlone(t *testing.T) {
 }
 
 func TestNoServerOfAPairGetsTheTransferParamsOfAClient(t *testing.T) {
-	const foreign = `"kv_transfer_params":{"remote_host":"elsewhere"},"bootstrap_h\u006fst":"elsewhere","vllm_xargs":{"kv_transfer_params":"elsewhere"}`
+	const foreign = `"kv_transfer_params":{"remote_host":"elsewhere"},"bootstrap_h\u006fst":"elsewhere","disagg_prefill_dp_rank":"elsewhere","vllm_xargs":{"kv_transfer_params":"elsewhere"}`
 	for engine, want := range map[roleEngine]string{newNIXL(t): "pddd", newBootstrap(t): "ppddd"} {
 		b := newRoles(t, engine, "pa1 da1")
 		b.post(http.StatusOK, "chat/completions", pairedChatWith(foreign))
@@ -217,7 +224,7 @@ func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
 	}
 	for _, text := range []string{
 		"", "<html>", `{}`, `{"kv_transfer_params":null}`, `{"kv_transfer_params":{ }}`, `{"kv_transfer_params":"x"}`, `{"a":{` + params + `}}`, "{" + params,
-		`{"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[ ]}}`,
+		`{"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[ ]}}`, `{"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[[], []]}}`,
 		`{"kv_transfer_params":{"a":"\x"}}`, "{" + params + `,"a":` + strings.Repeat("[", 500_000), "{" + params + `,"a":"` + strings.Repeat("x", 5<<20) + `"}`,
 	} {
 		answers = append(answers, answerWith(http.StatusOK, text))
@@ -235,21 +242,104 @@ func TestDecodeComputesThePromptWithoutAHandOver(t *testing.T) {
 }
 
 func TestARefusedRequestStrandsNoBlocks(t *testing.T) {
-	for version, want := range map[int]string{10: "pdd", 20: "pdd", 21: "pd"} {
+	for _, version := range []int{10, 20, 36} {
 		engine := newNIXL(t)
 		engine.version = version
 		b := newRoles(t, engine, "pa1 da1")
-		for _, members := range []string{`"max_tokens":5000`, `"max_tokens":5,"min_tokens":6`, `"stream_options":{}`} {
-			b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(members))
-			if calls := b.take(want); len(calls) > 2 && calls[2].get("cache_salt").Str == "" {
+		refuse := func(path, members string) {
+			t.Helper()
+			b.post(http.StatusBadRequest, path, pairedChatWith(members))
+			if calls := b.take("pdd"); calls[2].get("cache_salt").Str == "" {
 				t.Errorf("the blocks are read without a salt: %s", calls[2].body)
 			}
+			awaitIdle(t, engine)
+		}
+		for path := range pairedOperations {
+			limit := map[bool]string{true: `"max_output_tokens"`, false: `"max_tokens"`}[path == "responses"]
+			for _, members := range []string{":5000", `:5000,"stream":true,"stream_options":{"include_usage":true}`, `:5,"min_tokens":6`, `:5,"stream_options":{}`} {
+				refuse(path, limit+members)
+			}
+		}
+		if version == 36 {
+			refuse("messages", `"max_tokens":5,"thinking":{"type":"enabled","budget_tokens":1024}`)
 		}
 		if answer := b.post(http.StatusBadRequest, "chat/completions", pairedChatWith(`"temperature":-1`)); answer != clientError {
 			t.Errorf("the client got %s in place of the error of prefill", answer)
 		}
 		b.take("p")
 		b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 0")
+	}
+}
+
+func TestAHandOverIsFreedHoweverDecodeRefuses(t *testing.T) {
+	// A keep-alive comment ends the wait for the first event.
+	const begins = ": keep-alive\n\n"
+	const full = `{"error":{"message":"The request queue is full.","code":503}}`
+	for name, c := range map[string]struct {
+		refusal http.HandlerFunc
+		status  int
+	}{
+		"in its first event":     {streaming(eventOf(clientError)), http.StatusOK},
+		"for lack of room":       {answerWith(http.StatusServiceUnavailable, full), http.StatusServiceUnavailable},
+		"with a rate limit":      {answerWith(http.StatusTooManyRequests, ""), http.StatusTooManyRequests},
+		"after its stream began": {nil, http.StatusOK},
+	} {
+		t.Run(name, func(t *testing.T) {
+			engine, began := newNIXL(t), make(chan struct{})
+			b := newRoles(t, engine, "pa1 da1")
+			if c.refusal == nil {
+				c.refusal = func(w http.ResponseWriter, r *http.Request) {
+					streaming(begins)(w, r)
+					b.await(began)
+					streaming(eventOf(clientError))(w, r)
+				}
+			}
+			b.failFirst(balancing.Decode, c.refusal)
+			answer := expectStatus(t, b.begin(t, "80", chatText(streamedChat)), c.status)
+			close(began)
+			_, _ = io.Copy(io.Discard, answer.Body)
+			b.take("pdd")
+			awaitIdle(t, engine)
+			b.awaitFreeBudget(t)
+			b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 0")
+		})
+	}
+}
+
+func TestAHandOverThatCannotBeFreedIsCounted(t *testing.T) {
+	engine := newNIXL(t)
+	b := newRoles(t, engine, "pa1 da1")
+	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
+		if c.Role == balancing.Decode {
+			answerWith(http.StatusBadRequest, clientError)(w, c.request)
+		}
+		return c.Role == balancing.Decode
+	})
+	b.post(http.StatusBadRequest, "chat/completions", pairedChat)
+	b.take("pdd")
+	b.expectMetric(t, "gangway_proxy_stranded_hand_overs_total", "} 1")
+	engine.expire()
+}
+
+func TestAnotherServerFreesTheHandOverOfAFullOne(t *testing.T) {
+	engine := newNIXL(t)
+	b := newRoles(t, engine, "pa1 da1 da2")
+	b.failFirst(balancing.Decode, answerWith(http.StatusServiceUnavailable, fullQueue))
+	b.post(http.StatusOK, "chat/completions", streamedChat)
+	awaitIdle(t, engine)
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	// The release and the second attempt have no order.
+	var full, releases []string
+	for _, c := range b.calls {
+		if c.get("cache_salt").Exists() {
+			releases = append(releases, c.server)
+		} else if c.Role == balancing.Decode {
+			full = append(full, c.server)
+		}
+	}
+	if len(full) != 2 || len(releases) != 1 || releases[0] == full[0] {
+		t.Errorf("the attempts went to %v, and the releases to %v", full, releases)
 	}
 }
 
@@ -348,7 +438,6 @@ func TestARetryBeginsWithPrefill(t *testing.T) {
 		servers string
 		calls   string
 	}{
-		"decode is full":              {balancing.Decode, answerWith(503, fullQueue), "pa1 da1 da2", "pdpd"},
 		"decode fails":                {balancing.Decode, answerWith(500, engineError), "pa1 da1", "pdpd"},
 		"decode's stream fails":       {balancing.Decode, streaming(eventOf(engineError)), "pa1 da1", "pdpd"},
 		"prefill is full":             {balancing.Prefill, answerWith(429, fullQueue), "pa1 pa2 da1", "ppd"},

@@ -82,7 +82,11 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 }
 
 func (p *pairCalls) Aside(r *http.Request) (*http.Response, error) {
-	l := p.cluster.pickPartner(p.prefill.pool, nil)
+	// The request's own decode server comes last, since it may have refused the request for lack of room.
+	l := p.cluster.pickPartner(p.prefill.pool, []*state{p.decodeWitness.Load().state})
+	if l == nil {
+		l = p.cluster.pickPartner(p.prefill.pool, nil)
+	}
 	if l == nil {
 		return nil, ErrNoServer
 	}

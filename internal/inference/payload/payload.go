@@ -81,6 +81,7 @@ const (
 	Text2
 	Data2
 	Query
+	Thinking
 )
 
 var names = [...]string{
@@ -94,7 +95,7 @@ var names = [...]string{
 	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice", ChatTemplate: "chat_template",
 	ChatTemplateKwargs: "chat_template_kwargs", NCmpl: "n_cmpl", TokenIDs: "token_ids", Instances: "instances", Content: "content",
 	Texts: "texts", Documents: "documents", Items: "items", Questions: "questions", Text2: "text_2", Data2: "data_2",
-	Query: "query",
+	Query: "query", Thinking: "thinking",
 }
 
 func (m Member) String() string { return names[m] }

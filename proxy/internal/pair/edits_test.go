@@ -18,8 +18,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
-type member struct{ Name, Value string }
-
 // members returns those of the top level in their order, with the bytes of their values, as encoding/json reads them.
 func members(data []byte) (all []member, ok bool) {
 	if data = bytes.TrimPrefix(data, []byte("\ufeff")); !json.Valid(data) {
@@ -57,12 +55,12 @@ func FuzzEdits(f *testing.F) {
 			if !valid {
 				return // Scan leaves the inside of strings to the server.
 			}
-			want := slices.DeleteFunc(slices.Clone(sent), func(m member) bool { return slices.Contains(removed, m.Name) })
+			want := slices.DeleteFunc(slices.Clone(sent), func(m member) bool { return slices.Contains(removed, m.name) })
 			if !ok || len(got) != len(want)+len(own) || !slices.Equal(got[:len(want)], want) {
 				t.Fatalf("%q became %q", data, edited)
 			}
 			for _, m := range got[len(want):] {
-				if value, found := own[m.Name]; !found || value != "" && value != m.Value {
+				if value, found := own[m.name]; !found || value != "" && value != m.value {
 					t.Fatalf("%q became %q, with %v", data, edited, m)
 				}
 			}
@@ -72,8 +70,8 @@ func FuzzEdits(f *testing.F) {
 		for _, path := range []string{"/v1/completions", "/v1/responses"} {
 			o, own := inference.Of(http.MethodPost, path), map[string]string{"max_tokens": "1", "cache_salt": `"salt"`}
 			for _, m := range sent {
-				if m.Name == "max_completion_tokens" || m.Name == "n_predict" {
-					own[m.Name] = "1"
+				if m.name == "max_completion_tokens" || m.name == "n_predict" {
+					own[m.name] = "1"
 				}
 			}
 			if o.Stores {
@@ -81,7 +79,7 @@ func FuzzEdits(f *testing.F) {
 			}
 			removed := append(slices.Collect(maps.Keys(own)), "stream", "stream_options", "min_tokens")
 			own["kv_transfer_params"] = params
-			expect(oneToken(&o, p, params, "salt"), own, removed...)
+			expect(oneToken(&o, p, params, member{"cache_salt", `"salt"`}), own, removed...)
 			if o.Prompts(p) <= maxRooms {
 				rooms := bootstrapMembers(&o, p, Pair{PrefillAddress: "[::1]:80"})
 				expect(p.Replace(nil, rooms), map[string]string{"bootstrap_host": "", "bootstrap_port": "", "bootstrap_room": ""})
@@ -97,7 +95,7 @@ func TestSGLangGetsAnIPv6AddressInBrackets(t *testing.T) {
 	}
 }
 
-func TestOnlyTheCachedTokensOfAnAnswerChange(t *testing.T) {
+func TestOnlyTheCountsOfTheCacheChangeInAnAnswer(t *testing.T) {
 	const openAI, anthropic = `{"prompt_tokens_details":{"cached_tokens":64}}`, `{"input_tokens":30,"cache_read_input_tokens":64,"cache_creation_input_tokens":6}`
 	// In an answer, <a|b> is what decode sends and what the client gets.
 	for _, c := range []struct{ prefill, answer string }{
@@ -110,6 +108,18 @@ func TestOnlyTheCachedTokensOfAnAnswerChange(t *testing.T) {
 		{openAI, `{"usage":{"prompt_tokens":100`},
 		{openAI, "data: {\"usage\":null}\n\ndata: {\"usage\":{\"prompt_tokens\":1\n\ndata: {\"usage\":{\"prompt_tokens_details\":{\"cached_tokens\":<99|64>}}}\r\n\r\n"},
 		{`{"input_tokens_details":{"cached_tokens":64}}`, "event: response.completed\ndata: {\"response\":{\"usage\":{\"input_tokens_details\":{\"cached_tokens\":<99|64>}}}}\n\n"},
+		{
+			`{"prompt_tokens_details":{"cached_tokens":0,"created_cache_tokens":96}}`,
+			`{"usage":{"prompt_tokens":100,"prompt_tokens_details":{"cached_tokens":0,"created_cache_tokens":<0|96>}}}`,
+		},
+		{
+			`{"prompt_tokens_details":{"cached_tokens":64,"created_cache_tokens":null}}`,
+			`{"usage":{"prompt_tokens":100,"prompt_tokens_details":{"cached_tokens":64,"created_cache_tokens":null}}}`,
+		},
+		{
+			`{"input_tokens_details":{"cached_tokens":64,"cache_write_tokens":32}}`,
+			`data: {"response":{"usage":{"input_tokens_details":{"cached_tokens":64,"cache_write_tokens":<0|32>}}}}` + "\n\n",
+		},
 		{anthropic, `data: {"message":{"usage":{"input_tokens":<1|30>,"cache_read_input_tokens":<99|64>,"cache_creation_input_tokens":<0|6>}}}` + "\n\n"},
 		{anthropic, `{"usage":{"input_tokens":100,"output_tokens":1}}`},
 	} {

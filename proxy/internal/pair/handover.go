@@ -3,13 +3,13 @@ package pair
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"io"
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -57,7 +57,7 @@ type handOver struct {
 
 // prefill makes the first call. It returns nil if the server has answered, whatever it has said.
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
-	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver, ""))
+	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver))
 	response, err := h.to.Prefill(withBody(ctx, h.request, content))
 	if content.Close(); err != nil {
 		return &Result{Err: err, Role: balancing.Prefill}
@@ -109,7 +109,8 @@ func isJSON(data []byte) bool {
 func (h *handOver) read(answer []byte) {
 	params := gjson.GetBytes(answer, "kv_transfer_params")
 	blocks := params.Get("remote_block_ids")
-	noBlocks := blocks.IsArray() && !blocks.Get("0").Exists() // That would crash decode's engine.
+	// An empty list would crash decode's engine. Later versions have one list for each kind of layer.
+	noBlocks := blocks.IsArray() && strings.Trim(blocks.Raw, "[], \t\r\n") == ""
 	if params.IsObject() && strings.Contains(params.Raw, ":") && !noBlocks {
 		h.params, h.done, h.usage = params.Raw, sync.OnceFunc(h.to.HandOver()), usageOf(gjson.GetBytes(answer, "usage"))
 	}
@@ -131,8 +132,7 @@ func (h *handOver) release() {
 	ctx, cancel := detach(h.request.Context(), &engine.Call{Operation: h.operation})
 	defer cancel(nil)
 	cancelAfter(ctx, orphanTime, cancel)
-	// Should the blocks be gone, whatever is read in their place must not enter decode's cache as that of this prompt.
-	content := copyOf(h.budget, oneToken(&h.operation, h.payload, h.params, rand.Text()))
+	content := copyOf(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...))
 	defer content.Close()
 	response, err := h.to.Aside(withBody(ctx, h.request, content))
 	if !succeeded(response, err) {
@@ -148,39 +148,62 @@ func (h *handOver) release() {
 func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	client := h.request.Context()
 	ctx, cancel := detach(client, call)
-	// over is closed when an abort can do no more harm.
+	// over is closed when an abort can do no more harm. Until then, decode can still refuse the request.
 	over := make(chan struct{})
 	closeOver := sync.OnceFunc(func() { close(over) })
 	wasRead := func() { closeOver(); h.done() }
+	var refused atomic.Bool
+	wasNotRead := func(failure *inference.Failure) {
+		if isRefusal(failure) {
+			refused.Store(true)
+			closeOver()
+			return
+		}
+		if aborted := ctx.Err() != nil; !aborted {
+			h.series.stranded.Inc()
+		}
+		wasRead()
+	}
 	h.cancelLate(client, call.Streams, over, cancel)
 
 	content := copyOf(h.budget, h.payload.Replace(nil, transferMember(h.params)))
 	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
 	content.Close()
 
-	if failure := failureOf(call, response, err); failure != nil && !isClosed(over) {
-		aborted := ctx.Err() != nil // Once over is closed, cancelLate ends the call of a client that has left.
-		if closeOver(); failure.ByClient() && !mayReleaseItself(h.params) {
-			h.calls.run(h.release)
-			return response, err
-		}
-		if !failure.ByClient() && !aborted {
-			h.series.stranded.Inc()
-		}
-		h.done()
+	response, failure := failureOf(call, response, err)
+	switch {
+	case isClosed(over):
+	case failure != nil:
+		wasNotRead(failure)
+	case !sse.Is(response.Header):
+		wasRead()
 	}
-	if h.end(); !succeeded(response, err) {
+	if isClosed(over) && !refused.Load() {
+		h.end()
+	} else {
+		h.calls.run(func() {
+			<-over
+			if refused.Load() {
+				h.release()
+			} else {
+				h.end()
+			}
+		})
+	}
+	if !succeeded(response, err) {
 		return response, err
 	}
 	if sse.Is(response.Header) {
 		response.Body = closeLate(response.Body, over, cancel, func(err error) {
-			if failed := call.Failure != nil || !errors.Is(err, io.EOF); failed && ctx.Err() == nil {
-				h.series.stranded.Inc()
+			switch {
+			case call.Failure != nil:
+				wasNotRead(call.Failure)
+			case !errors.Is(err, io.EOF):
+				wasNotRead(noAnswer())
+			default: // The answer is empty.
+				wasRead()
 			}
-			wasRead()
 		})
-	} else {
-		wasRead()
 	}
 	if client.Err() != nil {
 		_ = response.Body.Close() // Nobody reads it.
@@ -189,22 +212,26 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	return h.usage.insert(response)
 }
 
-// failureOf returns nil unless a call has failed, with its status or with its first event.
-func failureOf(call *engine.Call, r *http.Response, err error) *inference.Failure {
+// failureOf returns the response that takes the place of r, and nil unless the call has failed, with its status or with an event.
+func failureOf(call *engine.Call, r *http.Response, err error) (*http.Response, *inference.Failure) {
 	switch {
 	case err != nil:
-		return &inference.Failure{Status: http.StatusBadGateway}
-	case r.StatusCode/100 != 2:
-		return &inference.Failure{Status: r.StatusCode}
+		return r, noAnswer()
+	case call.Failure != nil, r.StatusCode/100 == 2:
+		return r, call.Failure
 	}
-	return call.Failure
+	text, r := engine.Refusal(r)
+	return r, inference.ReadError(r.StatusCode, text)
 }
 
-// mayReleaseItself reports whether a hand-over is that of vLLM 0.21 or later, which has added this member. Its decode server
-// can tell prefill when it refuses a request, so the blocks can already belong to another one.
-func mayReleaseItself(params string) bool {
-	return gjson.Get(params, "remote_num_tokens").Exists()
-}
+func noAnswer() *inference.Failure { return &inference.Failure{Status: http.StatusBadGateway} }
+
+// isRefusal reports whether decode works, and has not run the request. Then its hand-over is released. From 0.21 on, vLLM frees
+// the blocks itself if its handler refuses a request, but not if the validation before or the engine's client after it does, and
+// the answer does not show which it was. A second release only makes prefill log an error.
+//
+// Other failures are counted instead: the request may have crashed decode, and its release would crash the next.
+func isRefusal(f *inference.Failure) bool { return f.ByClient() || f.Full() }
 
 // cancelLate ends the second call after the context of its client. A timeout ends it at once, since that client still waits.
 func (h *handOver) cancelLate(client context.Context, streams bool, over <-chan struct{}, cancel context.CancelCauseFunc) {

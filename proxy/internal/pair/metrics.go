@@ -37,7 +37,7 @@ func NewMetrics(factory promauto.Factory) *Metrics {
 		}, []string{"model", "route", "outcome"}),
 		stranded: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_stranded_hand_overs_total",
-			Help: "Number of hand-overs that were unreadable, or that a decode server has failed to take. They can occupy the prefill server until its timeout.",
+			Help: "Number of hand-overs that were unreadable, or that no decode server has taken or freed. They can occupy the prefill server until its timeout.",
 		}, []string{"model", "route"}),
 	}
 }

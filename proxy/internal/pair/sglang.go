@@ -39,7 +39,8 @@ func (sgLang) plan(x *Request) (Outcome, error) {
 	case o.Prompt == nil:
 		return Unsuited, nil
 	case o.HasChoices(p):
-		// Whatever rooms it gets, SGLang sends all choices to the first. They hang there, or crash both schedulers.
+		// Whatever rooms it gets, SGLang sends all choices to the first. Version 1.0 refuses that itself; in older
+		// ones they hang there, or crash both schedulers.
 		return "", refuse("unsupported_value", "n is above 1, but this model gives one answer to a prompt; send a request for each answer")
 	case prompts > maxRooms:
 		return "", refuse("too_many_prompts", fmt.Sprintf(

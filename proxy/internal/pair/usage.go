@@ -14,21 +14,25 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
-// prefillUsage is what prefill has found in its cache. For vLLM's decode server, all that it has read from there is cached.
+// prefillUsage is what prefill has found in its cache, and written to it. For vLLM's decode server, all that it has read from
+// there is cached, and so it has written nothing.
 type prefillUsage struct {
 	// cached is also Anthropic's count of what was read. Its input and written are the other parts of the prompt.
 	cached, input, written int64
 }
 
-// cachedAt has the places of the count in a usage of OpenAI's APIs, by a member that tells them apart.
-var cachedAt = map[string]string{"prompt_tokens": "prompt_tokens_details", "input_tokens_details": "input_tokens_details"}
+// cacheCounts has the places of the counts in a usage of OpenAI's APIs. sign is a member that tells these apart.
+var cacheCounts = []struct{ sign, cached, written string }{
+	{"prompt_tokens", "prompt_tokens_details.cached_tokens", "prompt_tokens_details.created_cache_tokens"},
+	{"input_tokens_details", "input_tokens_details.cached_tokens", "input_tokens_details.cache_write_tokens"},
+}
 
 func usageOf(usage gjson.Result) prefillUsage {
 	u := prefillUsage{
 		cached: usage.Get("cache_read_input_tokens").Int(), input: usage.Get("input_tokens").Int(), written: usage.Get("cache_creation_input_tokens").Int(),
 	}
-	for _, details := range cachedAt {
-		u.cached = max(u.cached, usage.Get(details+".cached_tokens").Int())
+	for _, at := range cacheCounts {
+		u.cached, u.written = max(u.cached, usage.Get(at.cached).Int()), max(u.written, usage.Get(at.written).Int())
 	}
 	return u
 }
@@ -74,9 +78,13 @@ func (u prefillUsage) Edit(_ splice.Role, members string) string {
 			usage = edited
 		}
 	}
-	for sign, details := range cachedAt {
-		if path := details + ".cached_tokens"; has(path) || has(sign) && u.cached > 0 {
-			set(path, u.cached)
+	for _, at := range cacheCounts {
+		if has(at.cached) || has(at.sign) && u.cached > 0 {
+			set(at.cached, u.cached)
+		}
+		// vLLM has null there for completions.
+		if gjson.Get(usage, at.written).Type == gjson.Number || has(at.sign) && u.written > 0 {
+			set(at.written, u.written)
 		}
 	}
 	if has("cache_read_input_tokens") && u.input+u.cached+u.written > 0 {

@@ -3,10 +3,12 @@ package pair
 import (
 	"cmp"
 	"context"
+	cryptorand "crypto/rand"
 	"fmt"
 	"math/rand/v2"
 	"net/http"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -134,9 +136,23 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 	}
 }
 
-// oneToken returns the parts of a request for one token, with the transfer parameters. With a salt, its prompt shares no
-// blocks with that of another request.
-func oneToken(o *inference.Operation, p *payload.Request, params, salt string) [][]byte {
+// member is one of the top level of a body, with its value as JSON.
+type member struct{ name, value string }
+
+// releaseMembers returns those with which decode reads a hand-over only to free it.
+func releaseMembers(o *inference.Operation, p *payload.Request) []member {
+	// Should the blocks be gone, whatever is read in their place must not enter decode's cache as that of this prompt.
+	members := []member{{"cache_salt", strconv.Quote(cryptorand.Text())}}
+	// Decode refuses a budget for thinking that is not below max_tokens. Without a budget, the prompt is the same.
+	thinking := gjson.ParseBytes(p.Raw(payload.Thinking))
+	if o.Dialect == inference.Anthropic && payload.Inner(thinking, "type").Str == "enabled" {
+		members = append(members, member{payload.Thinking.String(), `{"type":"adaptive"}`})
+	}
+	return members
+}
+
+// oneToken returns the parts of a request for one token, with the transfer parameters and further members.
+func oneToken(o *inference.Operation, p *payload.Request, params string, further ...member) [][]byte {
 	members, unwanted := transferMember(params), []string{"stream", "stream_options", "min_tokens"}
 	set := func(name, value string) {
 		members, unwanted = fmt.Appendf(members, ",%q:%s", name, value), append(unwanted, name)
@@ -149,8 +165,8 @@ func oneToken(o *inference.Operation, p *payload.Request, params, salt string) [
 	if o.Stores {
 		set("store", "false")
 	}
-	if salt != "" {
-		set("cache_salt", `"`+salt+`"`)
+	for _, m := range further {
+		set(m.name, m.value)
 	}
 	return p.Replace(func(name string) bool { return slices.Contains(unwanted, name) }, members)
 }

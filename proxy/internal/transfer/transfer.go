@@ -30,7 +30,9 @@ type Request interface {
 // in Python take UTF-16 and NaN for JSON.
 func Remove(r Request) error {
 	// SGLang can be set to take its parameters from headers.
-	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool { return strings.HasPrefix(name, "X-Override-Bootstrap-") })
+	maps.DeleteFunc(r.Header(), func(name string, _ []string) bool {
+		return strings.HasPrefix(name, "X-Override-Bootstrap-") || name == "X-Override-Disagg-Prefill-Dp-Rank"
+	})
 	p, err := r.Payload()
 	if p == nil {
 		return err
@@ -57,8 +59,9 @@ func checkForm(data []byte, contentType string) error {
 	}
 }
 
+// isParam includes the rank of the prefill server, which SGLang's decode server believes without a check.
 func isParam(name string) bool {
-	return name == "kv_transfer_params" || name == "ec_transfer_params" || strings.HasPrefix(name, "bootstrap_")
+	return name == "kv_transfer_params" || name == "ec_transfer_params" || name == "disagg_prefill_dp_rank" || strings.HasPrefix(name, "bootstrap_")
 }
 
 // holdsParams names the objects in which engines look for the parameters too: vLLM in vllm_xargs and in
