@@ -175,15 +175,10 @@ func (d *dataPlane) address(ofGateway string) string {
 func (d *dataPlane) apply(t *testing.T, objects ...string) *translate.Result {
 	t.Helper()
 	result := translateForEnvoy(read(t, objects...))
-	d.mustAccept(t, result.Snapshots[gateway])
-	return result
-}
-
-func (d *dataPlane) mustAccept(t *testing.T, s *ir.Snapshot) {
-	t.Helper()
-	if refusals := d.publish(t, s); len(refusals) > 0 {
+	if refusals := d.publish(t, result.Snapshots[gateway]); len(refusals) > 0 {
 		t.Fatalf("Envoy refuses the configuration: %v", refusals)
 	}
+	return result
 }
 
 // publish waits until Envoy has answered a Snapshot, and returns why it has refused resources.
@@ -201,7 +196,8 @@ func (d *dataPlane) publish(t *testing.T, s *ir.Snapshot) (refusals map[string]s
 	d.store.Publish(gateway, resources)
 	gangwaytesting.Eventually(t, "Envoy answers", func(context.Context) error {
 		r := d.report.Load()
-		if refusals = r.Errors; r.Version != resources.Version && len(refusals) == 0 {
+		refusals = r.Errors
+		if r.Version != resources.Version && len(refusals) == 0 {
 			return fmt.Errorf("it has the version %q, want %q", r.Version, resources.Version)
 		}
 		return nil

@@ -41,38 +41,49 @@ func TestEnvoyAcceptsAllGatewaysOfTheTestData(t *testing.T) {
 	d := start(t, trusted{hops: "1", ranges: "127.0.0.0/8"})
 	server := netip.MustParseAddrPort(listen(t, echo("any")))
 	accepted := 0
-	check := func(t *testing.T, r *translate.Resources) {
-		for _, s := range translateForEnvoy(r).Snapshots {
+	check := func(file string, r *translate.Resources) {
+		for name, s := range translateForEnvoy(r).Snapshots {
 			// Health checks must not reach the addresses of the test data.
 			for i := range s.Endpoints {
 				s.Endpoints[i].Addresses = []ir.Endpoint{{Address: server.Addr().String(), Port: int32(server.Port())}}
 			}
-			d.mustAccept(t, s)
+			if refusals := d.publish(t, s); len(refusals) > 0 {
+				t.Fatalf("%s: Envoy refuses Gateway %s: %v", file, name, refusals)
+			}
 			accepted++
 		}
 	}
 	for _, file := range glob(t, "*.in.yaml") {
-		// After a refusal, Envoy's reports say nothing about further files.
-		if !t.Run(filepath.Base(file), func(t *testing.T) { check(t, read(t, readFile(t, file))) }) {
-			return
-		}
+		check(file, read(t, readFile(t, file)))
 	}
-	// These routes have no Gateway of their own.
-	all := gatewayWith(`listeners: [{name: http, port: 80, protocol: HTTP}, {name: tcp, port: 81, protocol: TCP}, {name: udp, port: 82, protocol: UDP},
-  {name: tls, port: 443, protocol: TLS, tls: {mode: Passthrough}}]`)
+	// These files have a route without a Gateway.
+	forAllKinds := gatewayWith(`listeners: [{name: http, port: 80, protocol: HTTP}, {name: tcp, port: 81, protocol: TCP},
+  {name: udp, port: 82, protocol: UDP}, {name: tls, port: 443, protocol: TLS, tls: {mode: Passthrough}}]`)
 	for _, file := range glob(t, "rules/*.in.yaml") {
-		r := read(t, all, readFile(t, testdata+"rules/services.yaml"), readFile(t, file))
-		for _, route := range r.HTTPRoutes {
-			route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway.Name)}}
-		}
-		for _, route := range r.GRPCRoutes {
-			route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway.Name)}}
-		}
-		if !t.Run("rules/"+filepath.Base(file), func(t *testing.T) { check(t, r) }) {
-			return
-		}
+		r := read(t, forAllKinds, readFile(t, testdata+"rules/services.yaml"), readFile(t, file))
+		attachRoutes(r)
+		check(file, r)
 	}
 	t.Logf("Envoy has accepted %d Gateways", accepted)
+}
+
+func attachRoutes(r *translate.Resources) {
+	parents := []gatewayv1.ParentReference{{Name: gatewayv1.ObjectName(gateway.Name)}}
+	for _, route := range r.HTTPRoutes {
+		route.Spec.ParentRefs = parents
+	}
+	for _, route := range r.GRPCRoutes {
+		route.Spec.ParentRefs = parents
+	}
+	for _, route := range r.TLSRoutes {
+		route.Spec.ParentRefs = parents
+	}
+	for _, route := range r.TCPRoutes {
+		route.Spec.ParentRefs = parents
+	}
+	for _, route := range r.UDPRoutes {
+		route.Spec.ParentRefs = parents
+	}
 }
 
 func glob(t *testing.T, pattern string) []string {
@@ -177,10 +188,11 @@ func TestRequestsWithLargeBodiesAreRepeated(t *testing.T) {
 		route("llm",
 			to("dead")+", matches: [{path: {value: /dead}}]",
 			to("busy")+", matches: [{path: {value: /busy}}], retry: {codes: [503], attempts: 1}",
-		))
+		),
+		route("checked", to("busy")+", matches: [{path: {value: /checked}}], retry: {codes: [503], attempts: 1}"), denyText("checked", "password"))
 	d.await(t, request{url: base}, http.StatusNotFound)
 	body := strings.Repeat("a", 3<<20)
-	for _, path := range []string{"/dead", "/busy"} {
+	for _, path := range []string{"/dead", "/busy", "/checked"} {
 		for i := range 20 {
 			if r := d.send(t, request{url: base + path, body: body}); r.received.Bytes != int64(len(body)) {
 				t.Errorf("%s, request %d: status %d: %.100s", path, i, r.status, r.body)

@@ -100,7 +100,8 @@ func (d *dataPlane) send(t *testing.T, r request) response {
 func (d *dataPlane) await(t *testing.T, r request, status int) (last response) {
 	t.Helper()
 	gangwaytesting.Eventually(t, r.url, func(ctx context.Context) (err error) {
-		if last, err = d.try(ctx, r); err == nil && last.status != status {
+		last, err = d.try(ctx, r)
+		if err == nil && last.status != status {
 			return fmt.Errorf("status %d, want %d: %.200s", last.status, status, last.body)
 		}
 		return err
