@@ -50,8 +50,9 @@ func chatRequest(turns ...string) members {
 	return members{"model": "llm", "max_tokens": 6, "messages": messages}
 }
 
+// completionRequest asks for a greedy answer, because SGLang uses the model's default only for chats.
 func completionRequest(prompt any) members {
-	return members{"model": "llm", "max_tokens": 6, "prompt": prompt}
+	return members{"model": "llm", "max_tokens": 6, "temperature": 0, "prompt": prompt}
 }
 
 // words returns a text that is the same for the same name, with a token and three bytes for each word.
@@ -101,7 +102,9 @@ func answerOf(r modelserver.Response) answer {
 // answersAs checks that each API gives the same answer through the Gateway as a Pod gives directly.
 func (f *fleet) answersAs(t *testing.T, direct *corev1.Pod) {
 	stream := members{"stream": true}
-	response := func(input string) members { return members{"model": "llm", "max_output_tokens": 6, "input": input} }
+	response := func(input string) members {
+		return members{"model": "llm", "max_output_tokens": 6, "temperature": 0, "input": input}
+	}
 	for _, tc := range []struct {
 		name, path string
 		request    members

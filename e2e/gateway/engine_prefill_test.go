@@ -244,7 +244,8 @@ func (p *onePair) answersAsAPlainServer(t *testing.T) {
 	}
 	var answers []answer
 	for _, r := range requests {
-		plain, got, err := p.askBoth(t.Context(), r.path, r.members)
+		// Without a salt, SGLang would find the first tokens of the chat template in its cache.
+		plain, got, err := p.askBoth(t.Context(), r.path, r.with(members{"cache_salt": rand.Text()}))
 		if err != nil || plain.Texts[0] == "" {
 			t.Fatalf("%s: the plain answer is %+v: %v", r.path, plain, err)
 		}
