@@ -4,6 +4,8 @@ kind: ModelServing
 metadata: {name: assistant}
 spec:
   gatewayRef: {name: llm, sectionName: http, host: assistant.example.local, paths: [/v1]}
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     roles:
     - name: server
