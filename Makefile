@@ -244,11 +244,7 @@ soak: ## Run simulated clusters with new seeds for SOAK (10m), and at least 10,0
 
 FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)
-	@for package in ./webhooks ./webhooks/validating ./webhooks/mutating ./internal/wasm ./internal/wasm/meter ./proxy/internal/anthropic ./proxy/internal/engine ./proxy/internal/sse ./proxy/internal/stored ./proxy/internal/usage ./internal/inference/payload ./proxy; do \
-	  for target in $$(go test -list='^Fuzz' $$package | grep '^Fuzz'); do \
-	    go test -run='^$$' -fuzz="^$$target$$" -fuzztime=$(FUZZ) -fuzzminimizetime=10x -parallel=$$(nproc) $$package; \
-	  done; \
-	done
+	@hack/fuzz.sh $(FUZZ)
 
 deflake: need-gcc need-redis need-assets ## Find flaky tests: ten runs in random order
 	$(RACETEST) -count=10 -shuffle=on -failfast $(call unit_packages,all)
