@@ -21,30 +21,82 @@ type definition struct {
 		Group string `json:"group"`
 		Scope string `json:"scope"`
 		Names struct {
-			Kind   string `json:"kind"`
-			Plural string `json:"plural"`
+			Kind       string   `json:"kind"`
+			ListKind   string   `json:"listKind"`
+			Plural     string   `json:"plural"`
+			Singular   string   `json:"singular"`
+			ShortNames []string `json:"shortNames"`
+			Categories []string `json:"categories"`
 		} `json:"names"`
-		Versions []struct {
-			Name   string `json:"name"`
-			Served bool   `json:"served"`
-			Schema struct {
-				OpenAPIV3Schema map[string]any `json:"openAPIV3Schema"`
-			} `json:"schema"`
-			Subresources map[string]any `json:"subresources"`
-		} `json:"versions"`
+		Versions []version `json:"versions"`
 	} `json:"spec"`
 }
 
+type version struct {
+	Name   string `json:"name"`
+	Served bool   `json:"served"`
+	Schema struct {
+		OpenAPIV3Schema map[string]any `json:"openAPIV3Schema"`
+	} `json:"schema"`
+	Subresources map[string]map[string]string `json:"subresources"`
+	Columns      []struct {
+		Name     string `json:"name"`
+		Type     string `json:"type"`
+		JSONPath string `json:"jsonPath"`
+		Priority int    `json:"priority"`
+	} `json:"additionalPrinterColumns"`
+	SelectableFields []struct {
+		JSONPath string `json:"jsonPath"`
+	} `json:"selectableFields"`
+}
+
 // Changes compares two versions of a CustomResourceDefinition in YAML. It returns one line for each change with
-// which the API server can reject an object or a request that it accepted before, or lose a field.
+// which the API server can reject an object or a request that it accepted before, lose a field, or answer differently.
 func Changes(previous, current []byte) ([]string, error) {
-	before, schemasBefore, err := requests(previous)
-	if err != nil {
+	var before, after definition
+	if err := yaml.Unmarshal(previous, &before); err != nil {
 		return nil, fmt.Errorf("read the previous CustomResourceDefinition: %w", err)
 	}
-	after, schemasAfter, err := requests(current)
-	if err != nil {
+	if err := yaml.Unmarshal(current, &after); err != nil {
 		return nil, fmt.Errorf("read the current CustomResourceDefinition: %w", err)
+	}
+	lines, err := rejectedRequests(before, after)
+	if err != nil {
+		return nil, err
+	}
+	kind, schemasBefore := before.Spec.Names.Kind, before.schemas()
+	for _, promise := range without(before.promises(), after.promises()) {
+		lines = append(lines, kind+" no longer has "+promise)
+	}
+	for name, schema := range after.schemas() {
+		for _, rule := range addedRules(name, schemasBefore[name], schema) {
+			lines = append(lines, "added the validation rule "+rule)
+		}
+		lines = append(lines, changedKeywords(kind+" "+name, schemasBefore[name], schema)...)
+	}
+	return lines, nil
+}
+
+// schemas returns the schema of each served version.
+func (d definition) schemas() map[string]any {
+	schemas := map[string]any{}
+	for _, v := range d.Spec.Versions {
+		if v.Served {
+			schemas[v.Name] = v.Schema.OpenAPIV3Schema
+		}
+	}
+	return schemas
+}
+
+// rejectedRequests returns what oasdiff takes for a break of the requests.
+func rejectedRequests(previous, current definition) ([]string, error) {
+	before, err := requests(previous)
+	if err != nil {
+		return nil, fmt.Errorf("load the previous schemas: %w", err)
+	}
+	after, err := requests(current)
+	if err != nil {
+		return nil, fmt.Errorf("load the current schemas: %w", err)
 	}
 	found, sources, err := diff.GetWithOperationsSourcesMap(diff.NewConfig(), before, after)
 	if err != nil {
@@ -55,22 +107,12 @@ func Changes(previous, current []byte) ([]string, error) {
 	for _, change := range checker.CheckBackwardCompatibility(checker.NewConfig(checker.GetAllChecks()), found, sources) {
 		lines = append(lines, change.GetPath()+": "+change.GetUncolorizedText(text))
 	}
-	for version, schema := range schemasAfter {
-		for _, rule := range addedRules(version, schemasBefore[version], schema) {
-			lines = append(lines, "added the validation rule "+rule)
-		}
-	}
 	return lines, nil
 }
 
-// requests describes the requests for the objects of a CustomResourceDefinition as an OpenAPI document. It also
-// returns the schema of each version, for the validation rules, which OpenAPI does not have.
-func requests(crd []byte) (document *load.SpecInfo, schemas map[string]any, err error) {
-	var d definition
-	if err := yaml.Unmarshal(crd, &d); err != nil {
-		return nil, nil, err
-	}
-	paths, schemas := map[string]any{}, map[string]any{}
+// requests describes the requests for the objects of a CustomResourceDefinition as an OpenAPI document.
+func requests(d definition) (*load.SpecInfo, error) {
+	paths := map[string]any{}
 	for _, v := range d.Spec.Versions {
 		if !v.Served {
 			continue
@@ -86,19 +128,18 @@ func requests(crd []byte) (document *load.SpecInfo, schemas map[string]any, err 
 		for name := range v.Subresources {
 			paths[path.Join(resource, name)] = post(map[string]any{"type": "object"})
 		}
-		schemas[v.Name] = v.Schema.OpenAPIV3Schema
 	}
 	b, err := json.Marshal(map[string]any{
 		"openapi": "3.0.0", "info": map[string]any{"title": d.Spec.Names.Kind, "version": "1"}, "paths": paths,
 	})
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	t, err := openapi3.NewLoader().LoadFromData(b)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	return &load.SpecInfo{Spec: t}, schemas, nil
+	return &load.SpecInfo{Spec: t}, nil
 }
 
 // addedRules returns the path and the expression of each validation rule that a schema has gained. The rules of a new
