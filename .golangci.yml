@@ -41,7 +41,8 @@ linters:
             - sigs.k8s.io/controller-runtime/pkg/scheme
             - sigs.k8s.io/gateway-api/apis/
         internal:
-          files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!$test"]
+          # The released methods of a gang scheduler have types of plan in their signatures.
+          files: ["${base-path}/internal/**", "!${base-path}/internal/testing/**", "!${base-path}/internal/gang/released.go", "!$test"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/plan, desc: internal imports no room that imports it}
             - {pkg: github.com/gangway-serving/gangway/webhooks, desc: internal imports no room that imports it}

@@ -17,12 +17,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// Object is any API object.
-type Object interface {
-	metav1.Object
-	runtime.Object
-}
-
 // List is a list of objects.
 type List interface {
 	metav1.ListInterface
@@ -70,12 +64,13 @@ type State struct {
 // The methods are pure. What could not be observed blocks nothing.
 type Scheduler interface {
 	API
+	released
 	// FormsGangs reports whether the Pods of a model that have a schedulerName get gangs of this scheduler.
 	FormsGangs(ms *workloadv1alpha1.ModelServing, schedulerName string) bool
 	// WhyNoGangs returns why FormsGangs is false for the spec; nil if it is true.
 	WhyNoGangs(ms *workloadv1alpha1.ModelServing) *Refusal
-	// Gang returns the gang of the ServingGroups whose Pods are created from t. FormsGangs must be true for them.
-	Gang(ms *workloadv1alpha1.ModelServing, t Template) Gang
+	// GangFor returns the gang of the ServingGroups whose Pods are created from t. FormsGangs must be true for them.
+	GangFor(ms *workloadv1alpha1.ModelServing, t Template) Gang
 	// Dissolve returns the writes for a group that has objects of this scheduler, and should have none.
 	Dissolve(ms *workloadv1alpha1.ModelServing, g Group) Layout
 

@@ -14,6 +14,8 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	internalgang "github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -270,5 +272,27 @@ func TestReconcile(t *testing.T) {
 				t.Error("a corrected PodGroup is updated again")
 			}
 		})
+	}
+}
+
+// Programs that were written for Gangway 0.2.0 ask the scheduler of a snapshot.
+func TestSchedulerOfASnapshotBuildsPodGroups(t *testing.T) {
+	ms := gangwaytesting.ParseSpec("m", "replicas=2 roles=a:2:1")
+	ms.Spec.SchedulerName = "volcano"
+	template, support := revision.TemplateOf(ms), volcano
+	support.Scheduler = schedulers.WithKubernetes(internalgang.Support(support))
+
+	podGroups, want := support.Scheduler.Gang(ms, template), gang.Desired(ms, template, 1, support)
+	if diff := cmp.Diff(want, podGroups.New(1)); diff != "" {
+		t.Errorf("the new PodGroup (-want +got):\n%s", diff)
+	}
+	outdated := want.DeepCopy()
+	outdated.Spec.MinMember++
+	if updated, changed := podGroups.Update(outdated); !changed || !cmp.Equal(want, updated) {
+		t.Errorf("changed is %t, and the PodGroup %+v; want %+v", changed, updated, want)
+	}
+	ms.Spec.SchedulerName = "default-scheduler"
+	if got := support.Scheduler.Gang(ms, template); got != nil {
+		t.Errorf("a model of another scheduler has the PodGroups %+v", got)
 	}
 }

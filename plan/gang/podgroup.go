@@ -21,11 +21,7 @@ func Enabled(ms *workloadv1alpha1.ModelServing, support state.GangSupport) bool 
 // Desired returns the PodGroup of a ServingGroup whose Pods are created from t. Where the installed
 // PodGroup CRD has no subGroupPolicy, minTaskMember holds the number of Pods of each role instead.
 func Desired(ms *workloadv1alpha1.ModelServing, t revision.Template, group int, support state.GangSupport) *schedulingv1beta1.PodGroup {
-	template := gang.Template{Revision: t.Hash}
-	for i, role := range t.Roles {
-		template.Roles = append(template.Roles, gang.Role{Role: &t.Roles[i], Required: Required(ms, role.Name, revision.RoleReplicas(ms, t, role.Name))})
-	}
-	return volcano.Desired(ms, template, group, gang.Support(support))
+	return volcano.Desired(ms, gang.TemplateOf(ms, t), group, gang.Support(support))
 }
 
 // ForGroup returns the PodGroup that Desired would return for another ServingGroup of the same

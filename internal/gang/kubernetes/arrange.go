@@ -30,10 +30,13 @@ type gangs struct {
 	required string
 }
 
-// Gang implements gang.Scheduler.
-func (Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
+// GangFor implements gang.Scheduler.
+func (Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
 	return &gangs{ms, t.Revision, formatRequiredPods(t.Roles)}
 }
+
+// Gang implements gang.Scheduler. A ServingGroup can need several PodGroups of Kubernetes, which the result cannot express.
+func (Scheduler) Gang(*workloadv1alpha1.ModelServing, gang.Revision) gang.PodGroups { return nil }
 
 // Dissolve implements gang.Scheduler. A PodGroup stays until its last member is gone, as its finalizer would keep it anyway.
 func (Scheduler) Dissolve(ms *workloadv1alpha1.ModelServing, g gang.Group) gang.Layout {

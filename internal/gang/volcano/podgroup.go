@@ -8,14 +8,26 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 )
 
-// podGroups implements gang.Gang.
+// podGroups implements gang.Gang and gang.PodGroups.
 type podGroups struct {
 	ms      *workloadv1alpha1.ModelServing
 	desired *schedulingv1beta1.PodGroup
 }
 
+// GangFor implements gang.Scheduler.
+func (s *Scheduler) GangFor(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
+	return s.podGroups(ms, t)
+}
+
 // Gang implements gang.Scheduler.
-func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Template) gang.Gang {
+func (s *Scheduler) Gang(ms *workloadv1alpha1.ModelServing, t gang.Revision) gang.PodGroups {
+	if !Enabled(ms, s.Support) {
+		return nil
+	}
+	return s.podGroups(ms, gang.TemplateOf(ms, t))
+}
+
+func (s *Scheduler) podGroups(ms *workloadv1alpha1.ModelServing, t gang.Template) *podGroups {
 	desired := Desired(ms, t, 0, s.Support)
 	// A PodGroup that differs from what an older CRD stores would be updated in every pass.
 	switch topology := desired.Spec.NetworkTopology; {
@@ -36,19 +48,25 @@ func (*Scheduler) Dissolve(_ *workloadv1alpha1.ModelServing, g gang.Group) gang.
 func (p *podGroups) Arrange(g gang.Group) gang.Layout {
 	switch {
 	case len(g.Objects) == 0 && !g.Emptying:
-		return gang.Layout{Create: []gang.Object{ForGroup(p.desired, p.ms, g.Ordinal)}}
+		return gang.Layout{Create: []gang.Object{p.New(g.Ordinal)}}
 	case len(g.Objects) == 0 || g.Objects[0].GetDeletionTimestamp() != nil:
 		return gang.Layout{Waits: true}
 	}
-	pg, desired := g.Objects[0].(*PodGroup), p.desired
+	if updated, changed := p.Update(g.Objects[0]); changed {
+		return gang.Layout{Update: []gang.Object{updated}}
+	}
+	return gang.Layout{}
+}
+
+func (p *podGroups) New(group int) gang.Object { return ForGroup(p.desired, p.ms, group) }
+
+func (p *podGroups) Update(current gang.Object) (updated gang.Object, changed bool) {
+	pg, desired := current.(*PodGroup), p.desired
 	if desired.Spec.PriorityClassName != "" && isKeptOut(pg) {
 		desired = ptr.To(*desired)
 		desired.Spec.MinResources = nil
 	}
-	if updated, changed := Reconcile(pg, desired); changed {
-		return gang.Layout{Update: []gang.Object{updated}}
-	}
-	return gang.Layout{}
+	return Reconcile(pg, desired)
 }
 
 // isKeptOut reports whether minResources keeps a gang out of its queue, or did so and the gang is not scheduled yet.

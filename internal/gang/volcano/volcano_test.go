@@ -123,7 +123,7 @@ func TestIgnored(t *testing.T) {
 
 // newPodGroup returns the PodGroup for the first role of a model, and a function that plans the writes for it.
 func newPodGroup(ms *workloadv1alpha1.ModelServing, support gang.Support) (func(gang.Object) gang.Layout, *volcano.PodGroup) {
-	g := (&volcano.Scheduler{Support: support}).Gang(ms, gang.Template{Roles: []gang.Role{{Role: &ms.Spec.Template.Roles[0], Required: 2}}})
+	g := (&volcano.Scheduler{Support: support}).GangFor(ms, gang.Template{Roles: []gang.Role{{Role: &ms.Spec.Template.Roles[0], Required: 2}}})
 	arrange := func(pg gang.Object) gang.Layout { return g.Arrange(gang.Group{Objects: []gang.Object{pg}}) }
 	return arrange, g.Arrange(gang.Group{}).Create[0].(*volcano.PodGroup)
 }

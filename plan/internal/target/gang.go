@@ -130,7 +130,7 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 			roles[i].Required = min(n, g.Roles[i].Minimum)
 		}
 	}
-	return s.Gang(m.ModelServing, gang.Template{Revision: t.Hash, Roles: roles})
+	return s.GangFor(m.ModelServing, gang.Template{Revision: t.Hash, Roles: roles})
 }
 
 // smallestTemplate returns the template of a group with each role at the smallest size that its replicas have. A gang that
