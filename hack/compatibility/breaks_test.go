@@ -20,8 +20,7 @@ var release = map[string]string{
 	"gateway/config/config.go":          "package config\ntype Config struct{ Delay int `json:\"settle\"` }",
 	"plan/plan.go":                      "package plan\ntype Step struct{ Ordinal int }\nfunc Compute() {}",
 	"api/v1/types.go":                   "package v1\ntype Model struct{ Name string }",
-	"plan/internal/budget/budget.go":    "package budget\ntype Left int\nfunc Spend() {}",
-	"plan/rest.go":                      "package plan\nimport \"" + module + "/plan/internal/budget\"\nvar Rest budget.Left",
+	"plan/internal/budget/budget.go":    "package budget\nfunc Spend() {}",
 	"cmd/kubectl-gangway/cli/cli.go":    "package cli\nfunc Encode(_, _, _ any) {}",
 	"cmd/kubectl-gangway/main.go": `package main
 import ("os"; "` + module + `/cmd/kubectl-gangway/cli")
@@ -50,8 +49,6 @@ func TestChecksReportOnlyBreaks(t *testing.T) {
 		{"go-api", "Ordinal int", "Ordinal int; pods []string", "comparable"},
 		{"go-api", "type Step struct", "type Step = Move\ntype Move struct", ""},
 		{"go-api", "Spend", "Take", ""},
-		{"go-api", "internal/budget", "internal/moved/budget", ""},
-		{"go-api", "Rest budget", "Rest *budget", "plan.Rest: changed"},
 		{"go-names", "func Compute() {}", "func Compute() {}\nconst Limit = 1", "plan.Limit: added"},
 		{"go-names", "Ordinal int", "Ordinal, Size int", "plan.Step.Size: added"},
 		{"go-names", "func Compute() {}", "func Compute() {}\nfunc (*Step) Run() {}", "Run: added"},

@@ -54,29 +54,7 @@ func encodeGoAPI(api []*types.Package) ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// goChanges returns the incompatible changes since a result of encodeGoAPI.
-func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
-	return goDiff(recorded, current, func(change string, compatible bool) bool { return !compatible && !onlyMoved(change) })
-}
-
-var internalPackage = regexp.MustCompile(`[\w./]*internal/[\w/]+\.`)
-
-// onlyMoved reports whether a change is that of an internal type to another internal package. No program can name either.
-func onlyMoved(change string) bool {
-	_, both, _ := strings.Cut(internalPackage.ReplaceAllString(change, "internal."), ": changed from ")
-	before, after, found := strings.Cut(both, " to ")
-	return found && before == after
-}
-
-// goAdditions returns the exported names that are new since a result of encodeGoAPI. Those of the Kubernetes APIs are
-// left out, because new fields and kinds need them.
-func goAdditions(recorded []byte, current []*types.Package) ([]string, error) {
-	return goDiff(recorded, current, func(change string, _ bool) bool {
-		return strings.HasSuffix(change, ": added") && !strings.HasPrefix(strings.TrimPrefix(change, "package "), "api/")
-	})
-}
-
-func goDiff(recorded []byte, current []*types.Package, selects func(change string, compatible bool) bool) ([]string, error) {
+func decodeGoAPI(recorded []byte) ([]*types.Package, error) {
 	r, err := gzip.NewReader(bytes.NewReader(recorded))
 	if err != nil {
 		return nil, err
@@ -85,13 +63,46 @@ func goDiff(recorded []byte, current []*types.Package, selects func(change strin
 	if err != nil {
 		return nil, fmt.Errorf("read the recorded Go API: %w", err)
 	}
+	return released, nil
+}
+
+// goChanges returns the incompatible changes since a result of encodeGoAPI.
+func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
+	released, err := decodeGoAPI(recorded)
+	if err != nil {
+		return nil, err
+	}
+	lines := goDiff(released, current, func(_ string, compatible bool) bool { return !compatible })
+	for _, change := range internalChanges(released, current) {
+		lines = append(lines, withoutModule(change))
+	}
+	return lines, nil
+}
+
+// goAdditions returns the exported names that are new since a result of encodeGoAPI. Those of the Kubernetes APIs are
+// left out, because new fields and kinds need them.
+func goAdditions(recorded []byte, current []*types.Package) ([]string, error) {
+	released, err := decodeGoAPI(recorded)
+	if err != nil {
+		return nil, err
+	}
+	return goDiff(released, current, func(change string, _ bool) bool {
+		return strings.HasSuffix(change, ": added") && !strings.HasPrefix(strings.TrimPrefix(change, "package "), "api/")
+	}), nil
+}
+
+func goDiff(released, current []*types.Package, selects func(change string, compatible bool) bool) []string {
 	var lines []string
 	report := apidiff.ModuleChanges(&apidiff.Module{Path: module, Packages: released}, &apidiff.Module{Path: module, Packages: current})
 	for _, change := range report.Changes {
-		if line := strings.TrimPrefix(strings.ReplaceAll(change.Message, module+"/", ""), "./"); selects(line, change.Compatible) {
+		if line := withoutModule(change.Message); selects(line, change.Compatible) {
 			lines = append(lines, line)
 		}
 	}
 	slices.Sort(lines)
-	return lines, nil
+	return lines
+}
+
+func withoutModule(change string) string {
+	return strings.TrimPrefix(strings.ReplaceAll(change, module+"/", ""), "./")
 }
