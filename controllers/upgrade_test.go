@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -44,6 +45,8 @@ func testUpgrade(t *testing.T, recorded []byte) {
 	if diff := cmp.Diff(migration, env.childWrites(), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("writes after an upgrade (-want +got):\n%s", diff)
 	}
+
+	env.expectRecordsKept(objects)
 
 	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "partition-0-server-0-0"}}
 	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: "qwen-demo"}}
@@ -110,6 +113,25 @@ func (env *testEnv) store(objects []*unstructured.Unstructured) {
 			}
 			return nil
 		})
+	}
+	for _, o := range objects {
+		env.must(shared.HasWhole(env.Context(), o))
+	}
+}
+
+// expectRecordsKept checks the parts of each model's status that a manager cannot derive again, or that name revisions.
+func (env *testEnv) expectRecordsKept(objects []*unstructured.Unstructured) {
+	env.Helper()
+	for _, o := range objects {
+		status, _, _ := unstructured.NestedMap(o.Object, "status")
+		maps.DeleteFunc(status, func(field string, _ any) bool {
+			return !slices.Contains([]string{"currentRevision", "updateRevision", "roles", "standIns", "host", "podDefaults"}, field)
+		})
+		records := o.DeepCopy()
+		records.Object["status"] = status
+		if err := shared.HasWhole(env.Context(), records); err != nil {
+			env.Errorf("after an upgrade: %v", err)
+		}
 	}
 }
 

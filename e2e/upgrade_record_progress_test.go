@@ -3,16 +3,17 @@
 package e2e
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,22 +33,12 @@ func TestRecordModelsInProgress(t *testing.T) {
 		t.Skip("there is no --record")
 	}
 	ns := namespace(t)
-	model := func(name string, groups int32, changes ...string) *workloadv1alpha1.ModelServing {
-		ms := singleRole(t, groups, 1)
-		ms.Namespace, ms.Name = ns, name
-		for _, change := range changes {
-			gangwaytesting.ChangeSpec(ms, strings.Fields(change)...)
-		}
-		create(t, ms)
-		waitReady(t, ms)
-		return ms
-	}
 	putToSleep(t, ns)
-	stopInRollout(t, model("rolling", 3))
-	stopInSurge(t, model("surge", 2, "maxSurge 1", "maxUnavailable 0"))
-	stopInPlace(t, model("in-place", 1, "method InPlace"))
+	stopInRollout(t, readyModel(t, ns, "rolling", 3))
+	stopInSurge(t, readyModel(t, ns, "surge", 2, "maxSurge 1", "maxUnavailable 0"))
+	stopInPlace(t, readyModel(t, ns, "in-place", 1, "method InPlace"))
 	// Its records expire, so it comes last.
-	stopInDrain(t, model("drained", 2))
+	stopInDrain(t, readyModel(t, ns, "drained", 2))
 	recordNamespace(t, ns, "models-in-progress.yaml")
 }
 
@@ -99,22 +90,35 @@ func stopInPlace(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 // stopInDrain leaves an evicted Pod that terminates, and the recovery of its role replica.
 func stopInDrain(t *testing.T, ms *workloadv1alpha1.ModelServing) {
 	t.Helper()
-	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
-		ms.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{EvictionStrategy: &apiextensionsv1.JSON{Raw: []byte(`{"minAvailable": 1}`)}}
-	})
-	waitReady(t, ms)
 	holdPods(t, ms)
-	pod := &mustPods(t, ms, nil)[0]
-	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}
-	mergePatch(t, node, `{"spec": {"unschedulable": true}}`)
-	defer mergePatch(t, node, `{"spec": {"unschedulable": false}}`)
-	gangwaytesting.Eventually(t, "the eviction is admitted", func(ctx context.Context) error {
-		return k8s.SubResource("eviction").Create(ctx, pod, &policyv1.Eviction{})
-	})
+	pod, uncordon := cordonFirstPod(t, ms)
+	defer uncordon()
+	evictWhenAdmitted(t, pod)
 	waitStatus(t, ms, "the recovery has begun", func(s *workloadv1alpha1.ModelServingStatus) bool {
 		return !slices.Contains([]int{len(s.Evictions), len(s.Drains), len(s.Recoveries), len(s.Removals)}, 0)
 	})
 	waitUnchanged(t, ms)
+}
+
+// cordonFirstPod keeps one group of a model from being evicted, and cordons the node of its first Pod.
+func cordonFirstPod(t *testing.T, ms *workloadv1alpha1.ModelServing) (pod *corev1.Pod, uncordon func()) {
+	t.Helper()
+	edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.RolloutStrategy = cmp.Or(ms.Spec.RolloutStrategy, &workloadv1alpha1.RolloutStrategy{})
+		ms.Spec.RolloutStrategy.EvictionStrategy = &apiextensionsv1.JSON{Raw: []byte(`{"minAvailable": 1}`)}
+	})
+	waitReady(t, ms)
+	pod = &mustPods(t, ms, nil)[0]
+	node := &corev1.Node{ObjectMeta: metav1.ObjectMeta{Name: pod.Spec.NodeName}}
+	mergePatch(t, node, `{"spec": {"unschedulable": true}}`)
+	return pod, func() { mergePatch(t, node, `{"spec": {"unschedulable": false}}`) }
+}
+
+func evictWhenAdmitted(t *testing.T, pod *corev1.Pod) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the eviction is admitted", func(ctx context.Context) error {
+		return k8s.SubResource("eviction").Create(ctx, pod, &policyv1.Eviction{})
+	})
 }
 
 // putToSleep creates a model of each kind, and reports them as idle in place of a Gateway.
@@ -139,20 +143,28 @@ func putToSleep(t *testing.T, ns string) {
 		return vllmCondition(ctx, v, aiinfrav1alpha1.ConditionAvailable, metav1.ConditionTrue, "")
 	})
 	for _, name := range []string{ms.Name, v.Name} {
-		gangwaytesting.Eventually(t, "the route is idle", func(ctx context.Context) error {
-			route := &gatewayv1.HTTPRoute{}
-			if err := k8s.Get(ctx, client.ObjectKey{Namespace: ns, Name: name}, route); err != nil {
-				return err
-			}
-			setRouteConditions(route, string(gatewayv1.RouteConditionAccepted), string(gatewayv1.RouteConditionResolvedRefs), names.ConditionIdle)
-			return k8s.Status().Update(ctx, route)
-		})
+		reportOnRoute(t, ns, name, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: "Idle"})
 	}
 	waitCondition(t, ms, workloadv1alpha1.ConditionAsleep, metav1.ConditionTrue, "")
 	waitNoneLeft(t, ns, &corev1.PodList{})
 	waitReady(t, ms)
 	gangwaytesting.Eventually(t, "the VLLMService sleeps", func(ctx context.Context) error {
 		return vllmCondition(ctx, v, workloadv1alpha1.ConditionAsleep, metav1.ConditionTrue, "")
+	})
+}
+
+// reportOnRoute writes the status of an HTTPRoute in place of a Gateway, with a further condition.
+func reportOnRoute(t *testing.T, ns, name string, further metav1.Condition) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the route has the condition "+further.Type, func(ctx context.Context) error {
+		route := &gatewayv1.HTTPRoute{}
+		if err := k8s.Get(ctx, client.ObjectKey{Namespace: ns, Name: name}, route); err != nil {
+			return err
+		}
+		setRouteConditions(route, string(gatewayv1.RouteConditionAccepted), string(gatewayv1.RouteConditionResolvedRefs))
+		further.ObservedGeneration = route.Generation
+		meta.SetStatusCondition(&route.Status.Parents[0].Conditions, further)
+		return k8s.Status().Update(ctx, route)
 	})
 }
 

@@ -8,6 +8,7 @@ import (
 	"flag"
 	"fmt"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -18,6 +19,7 @@ import (
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	"sigs.k8s.io/yaml"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -61,6 +63,7 @@ func TestRecordObjects(t *testing.T) {
 	readManifest(t, "config/samples/vllmservice.yaml", v)
 	v.Namespace, v.Spec.Storage.PVCName = ns, "models"
 	v.Spec.GatewayRef.Namespace, v.Spec.GatewayRef.Name = ns, gateway.Name
+	v.Spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{"maxNumSeqs"}
 	create(t, gang, partition, paused, plain, recovered, pending, v)
 	for _, ms := range []*workloadv1alpha1.ModelServing{partition, paused, plain, recovered} {
 		waitStable(t, ms)
@@ -101,8 +104,91 @@ func TestRecordObjects(t *testing.T) {
 		err := k8s.Get(ctx, client.ObjectKeyFromObject(adapter), adapter)
 		return errors.Join(err, gangwaytesting.Equal(true, meta.IsStatusConditionTrue(adapter.Status.Conditions, workloadv1alpha1.ConditionReady)))
 	})
+	createScaledPair(t, ns, gateway.Name)
+	restOnThreeRevisions(t, ns)
+	finishDrainWithSurge(t, readyModel(t, ns, "moved", 1, "maxSurge 1", "maxUnavailable 0"))
+	finishDrainWithSurge(t, readyModel(t, ns, "moved-role", 1, "type role", "roleMaxSurge server 1", "roleMaxUnavailable server 0"))
 	waitUnchanged(t, gang)
 	recordNamespace(t, ns, "models.yaml")
+}
+
+// readyModel creates a model with one role. changes are the arguments of ChangeSpec.
+func readyModel(t *testing.T, ns, name string, groups int32, changes ...string) *workloadv1alpha1.ModelServing {
+	t.Helper()
+	ms := singleRole(t, groups, 1)
+	ms.Namespace, ms.Name = ns, name
+	changeSpec(ms, changes...)
+	create(t, ms)
+	waitReady(t, ms)
+	return ms
+}
+
+func changeSpec(ms *workloadv1alpha1.ModelServing, changes ...string) {
+	for _, change := range changes {
+		gangwaytesting.ChangeSpec(ms, strings.Fields(change)...)
+	}
+}
+
+// createScaledPair creates a model with prefill and decode, the settings of a route, and an autoscaler.
+func createScaledPair(t *testing.T, ns, gateway string) {
+	t.Helper()
+	ms := sample(t)
+	ms.Namespace, ms.Name = ns, "pair"
+	ms.Spec.Replicas, ms.Spec.MinReadySeconds = new(int32(1)), 1
+	requestGPUs(ms, "0")
+	ms.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{}
+	err := yaml.UnmarshalStrict(fmt.Appendf(nil, `{name: %s, sectionName: http, host: pair.example.local, prefillDecode: {protocol: vLLM},
+		models: [qwen], aliases: [chat], paths: [/v1], transferParams: Remove, cors: {allowOrigins: ["https://chat.example.local"]}}`, gateway),
+		ms.Spec.GatewayRef)
+	if err != nil {
+		t.Fatal(err)
+	}
+	autoscaler := &gangwayv1alpha1.ModelAutoscaler{}
+	readManifest(t, "config/samples/autoscaling/modelautoscaler.yaml", autoscaler)
+	autoscaler.Namespace, autoscaler.Spec.ScaleTargetRef.Name = ns, ms.Name
+	create(t, ms, autoscaler)
+	waitStatus(t, ms, "the pair is available", func(s *workloadv1alpha1.ModelServingStatus) bool { return s.AvailableReplicas == 1 })
+}
+
+// restOnThreeRevisions gives models with a percentage as their partition three images in turn.
+func restOnThreeRevisions(t *testing.T, ns string) {
+	t.Helper()
+	rollOut := func(ms *workloadv1alpha1.ModelServing, image, wantUpdated int, changes ...string) {
+		edit(t, ms, func(ms *workloadv1alpha1.ModelServing) {
+			setImage(ms, 0, imageName(image))
+			changeSpec(ms, changes...)
+		})
+		waitRolledOut(t, ms)
+		if got := int(ms.Status.Roles[0].UpdatedReplicas); got != wantUpdated {
+			t.Fatalf("%q has %d replicas with image %d, want %d", ms.Name, got, image, wantUpdated)
+		}
+	}
+	groups := readyModel(t, ns, "share", 4, "partition 25%")
+	rollOut(groups, 2, 3)
+	rollOut(groups, 3, 1, "partition 75%")
+
+	roles := readyModel(t, ns, "role-share", 1, "type role", "roleReplicas server 4", "rolePartition server 25%")
+	rollOut(roles, 2, 3)
+	rollOut(roles, 3, 1, "rolePartition server 75%")
+
+	// A percentage alone would replace the groups of the second image. These have 1, 2, 2 and 3.
+	paused := readyModel(t, ns, "paused-share", 4, "partition 25%")
+	rollOut(paused, 2, 3)
+	rollOut(paused, 3, 1, "partition 3")
+	edit(t, paused, func(ms *workloadv1alpha1.ModelServing) { changeSpec(ms, "paused true", "partition 75%") })
+	waitCondition(t, paused, workloadv1alpha1.ConditionUpdateInProgress, metav1.ConditionTrue, workloadv1alpha1.ReasonRolloutPaused)
+}
+
+// finishDrainWithSurge leaves a stand-in that has taken the position of the drained unit.
+func finishDrainWithSurge(t *testing.T, ms *workloadv1alpha1.ModelServing) {
+	t.Helper()
+	pod, uncordon := cordonFirstPod(t, ms)
+	defer uncordon()
+	evictWhenAdmitted(t, pod)
+	waitStatus(t, ms, "the stand-in has taken over", func(s *workloadv1alpha1.ModelServingStatus) bool {
+		return len(s.StandIns) == 1 && s.StandIns[0].Node == "" && len(s.Removals)+len(s.Evictions) == 0
+	})
+	waitReady(t, ms)
 }
 
 func recordNamespace(t *testing.T, ns, file string) {
@@ -111,6 +197,6 @@ func recordNamespace(t *testing.T, ns, file string) {
 		&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}, &appsv1.ControllerRevisionList{},
 		&schedulingv1beta1.PodGroupList{}, &corev1.ServiceList{}, &appsv1.DeploymentList{}, &appsv1.ReplicaSetList{},
 		&corev1.PodList{}, &gatewayv1.GatewayList{}, &gatewayv1.HTTPRouteList{}, &corev1.PersistentVolumeClaimList{},
-		&gangwayv1alpha1.RoleScalingAdapterList{},
+		&gangwayv1alpha1.RoleScalingAdapterList{}, &gangwayv1alpha1.ModelAutoscalerList{},
 	))
 }

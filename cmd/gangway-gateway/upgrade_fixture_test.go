@@ -19,10 +19,12 @@ import (
 	"testing"
 
 	"github.com/gomodule/redigo/redis"
+	"github.com/tidwall/gjson"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -36,6 +38,7 @@ import (
 const (
 	dataPlaneAddress = "127.0.99.100"
 	modelAddress     = "127.0.99.4"
+	frozenAddress    = "127.0.99.5"
 	policiesURL      = "http://policies.example.com"
 )
 
@@ -72,13 +75,8 @@ func startUpgradeAPIServer(t *testing.T) *gangwaytesting.APIServer {
 // startServers waits for their addresses, which a test of another checkout may have.
 func startServers(t *testing.T) {
 	t.Helper()
-	for _, address := range append(slices.Clone(serviceAddresses), modelAddress) {
-		s := &httptest.Server{Config: &http.Server{Handler: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			w.Header().Set("Served-By", address)
-			w.Header().Set("Plugin", r.Header.Get("Plugin"))
-			w.Header().Set("Content-Type", "application/json")
-			fmt.Fprintf(w, `{"usage": {"prompt_tokens": 0, "completion_tokens": %d}}`, usedTokens)
-		})}}
+	for _, address := range append(slices.Clone(serviceAddresses), modelAddress, frozenAddress) {
+		s := &httptest.Server{Config: &http.Server{Handler: engine(address)}}
 		gangwaytesting.Eventually(t, "listen on "+address, func(context.Context) (err error) {
 			s.Listener, err = net.Listen("tcp", address+":28001")
 			return err
@@ -86,6 +84,46 @@ func startServers(t *testing.T) {
 		s.Start()
 		t.Cleanup(s.Close)
 	}
+}
+
+// engine is the server with an address. It has one stored response, and hands prompts over as vLLM does.
+type engine string
+
+// holdHeader makes a request stay open until its client leaves.
+const holdHeader = "Hold"
+
+func (e engine) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
+
+func (e engine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	body, _ := io.ReadAll(r.Body) // Only then does the server notice that the client leaves.
+	transfer := gjson.GetBytes(body, "kv_transfer_params")
+	w.Header().Set("Served-By", string(e))
+	w.Header().Set("Prefilled-By", transfer.Get("remote_host").Str)
+	w.Header().Set("Plugin", r.Header.Get("Plugin"))
+	w.Header().Set("Content-Type", "application/json")
+	switch path := r.URL.Path; {
+	case e == frozenAddress, r.Header.Get(holdHeader) != "":
+		<-r.Context().Done()
+	case transfer.Get("do_remote_decode").Bool():
+		fmt.Fprintf(w, `{"kv_transfer_params": {"do_remote_prefill": true, "do_remote_decode": false, "remote_block_ids": [1], `+
+			`"remote_engine_id": "engine", "remote_host": %q, "remote_port": 5600}}`, e)
+	case path == "/v1/responses", path == "/v1/responses/"+e.responseID():
+		fmt.Fprintf(w, `{"id": %q, "object": "response", "status": "completed"}`, e.responseID())
+	case strings.HasPrefix(path, "/v1/responses/"):
+		http.NotFound(w, r)
+	default:
+		fmt.Fprintf(w, `{"usage": {"prompt_tokens": 0, "completion_tokens": %d}}`, usedTokens)
+	}
+}
+
+// buildDataPlane returns today's program.
+func buildDataPlane(t *testing.T) string {
+	t.Helper()
+	program := filepath.Join(t.TempDir(), "gangway-proxy")
+	build := exec.CommandContext(t.Context(), "go", "build", "-o", program, "../gangway-proxy")
+	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output() // As make build, whose packages are cached.
+	noError(t, build.Run())
+	return program
 }
 
 func startProgram(t *testing.T, program string, args ...string) {
@@ -129,14 +167,19 @@ func connectStore(t *testing.T, store *redistest.Server) redis.Conn {
 	return conn
 }
 
-func modelPod() *corev1.Pod {
+func modelPod() *corev1.Pod { return entryPod("sleeping", 0, "server", modelAddress) }
+
+// entryPod returns a Pod that gets requests.
+func entryPod(model string, group int, role, address string) *corev1.Pod {
+	name := fmt.Sprintf("%s-%d-%s-0-0", model, group, role)
 	return &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "sleeping-0-server-0-0", UID: "server", Labels: map[string]string{
-			names.LabelModelServing: "sleeping", names.LabelRole: "server", names.LabelEntry: names.EntryValue, names.LabelServing: names.EntryValue,
+		ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name, UID: types.UID(name), Labels: map[string]string{
+			names.LabelModelServing: model, names.LabelGroup: names.Group(model, group), names.LabelRole: role,
+			names.LabelEntry: names.EntryValue, names.LabelServing: names.EntryValue,
 		}},
 		Spec: corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: "llm:1"}}},
 		Status: corev1.PodStatus{
-			Phase: corev1.PodRunning, PodIP: modelAddress, PodIPs: []corev1.PodIP{{IP: modelAddress}},
+			Phase: corev1.PodRunning, PodIP: address, PodIPs: []corev1.PodIP{{IP: address}},
 			Conditions: []corev1.PodCondition{{Type: corev1.PodReady, Status: corev1.ConditionTrue}},
 		},
 	}
@@ -162,7 +205,7 @@ func isIdle(ctx context.Context, api *gangwaytesting.APIServer, want metav1.Cond
 
 // isPolicy is also true for an AIService, which has the status of a policy.
 func isPolicy(o *unstructured.Unstructured) bool {
-	return o.GroupVersionKind().Group == gangwayv1alpha1.GroupVersion.Group
+	return o.GroupVersionKind().Group == gangwayv1alpha1.GroupVersion.Group && o.GetKind() != "ModelAutoscaler"
 }
 
 type response struct {

@@ -37,7 +37,7 @@ func TestRecordGateway(t *testing.T) {
 		t.Skip("there is no --record")
 	}
 	api := startUpgradeAPIServer(t)
-	objects := createRecordedObjects(t, api)
+	objects := append(createRecordedObjects(t, api), createModelPods(t, api)...)
 	startServers(t)
 	wakeModel(t, api)
 
@@ -55,6 +55,10 @@ func TestRecordGateway(t *testing.T) {
 	traffic, err := yaml.Marshal(recordedTraffic{Sessions: startSessions(t), Counters: exhaustLimit(t, store)})
 	noError(t, err)
 	noError(t, os.WriteFile(filepath.Join(*record, "traffic.yaml"), traffic, 0o644))
+	responses, err := yaml.Marshal(storeResponses(t))
+	noError(t, err)
+	noError(t, os.WriteFile(filepath.Join(*record, responsesFile), responses, 0o644))
+	putUnderLoad(t, api)
 
 	gangwaytesting.Eventually(t, "the Gateway is programmed and its configuration is saved", func(ctx context.Context) error {
 		_, err := programmed(ctx, api)

@@ -4,9 +4,6 @@ import (
 	"context"
 	"errors"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -22,10 +19,7 @@ import (
 // The clients of a release come back to today's data plane: first while it has only the configuration that the release
 // has saved, then with today's control plane and the objects of the release.
 func TestUpgradeKeepsSessionsCountersAndSleep(t *testing.T) {
-	dataPlane := filepath.Join(t.TempDir(), "gangway-proxy")
-	build := exec.CommandContext(t.Context(), "go", "build", "-o", dataPlane, "../gangway-proxy")
-	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output() // As make build, whose packages are cached.
-	noError(t, build.Run())
+	dataPlane := buildDataPlane(t)
 	startServers(t)
 
 	gangwaytesting.ForEachRecord(t, "traffic.yaml", func(t *testing.T, read func(name string) []byte) {

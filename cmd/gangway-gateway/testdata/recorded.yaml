@@ -71,7 +71,7 @@ metadata:
   labels: {gateway.networking.k8s.io/gateway-name: llm, gateway.networking.k8s.io/gateway-class-name: gangway, app.kubernetes.io/managed-by: gangway}
 spec:
   containers: [{name: proxy, image: "gangway:released"}]
-status: {phase: Running}
+status: {phase: Running, conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
 kind: Service
@@ -169,3 +169,105 @@ spec:
   parentRefs: [{name: llm, sectionName: http}]
   hostnames: [sleeping.example.com]
   rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: sleeping}]}]
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: queued, uid: queued}
+spec:
+  replicas: 2
+  gatewayRef: {name: llm, sectionName: http, host: queued.example.com}
+  template:
+    roles:
+    - name: server
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+status: {replicas: 3, servingReplicas: 3}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: queued
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: queued, uid: queued, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [queued.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: queued}]}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {namespace: default, name: queue}
+spec:
+  targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: queued}]
+  loadBalancing: {type: RoundRobin}
+  queue: {requestsPerServer: 1, maxWaiting: 1}
+  timeouts: {firstToken: 10m, betweenTokens: 1m}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {namespace: default, name: priorities}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: queued}]
+  apiKeys: {secret: api-keys}
+  maxOpenRequests: 16
+  clients: [{name: bob, priority: 1}]
+---
+# It scales the model to its minimum at once, and so has a lastScaleTime.
+apiVersion: gangway.dev/v1alpha1
+kind: ModelAutoscaler
+metadata: {namespace: default, name: queued}
+spec:
+  scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: queued}
+  minReplicas: 3
+  maxReplicas: 8
+  targetRequests: 2
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: pair, uid: pair}
+spec:
+  gatewayRef: {name: llm, sectionName: http, host: pair.example.com, prefillDecode: {protocol: vLLM}}
+  template:
+    roles:
+    - name: prefill
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+    - name: decode
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: pair
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: pair, uid: pair, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [pair.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: pair}]}]
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: frozen, uid: frozen}
+spec:
+  gatewayRef: {name: llm, sectionName: http, host: frozen.example.com}
+  template:
+    roles:
+    - name: server
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: frozen
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: frozen, uid: frozen, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [frozen.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: frozen}]}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {namespace: default, name: frozen}
+spec:
+  targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: frozen}]
+  healthCheck: {generate: true, model: m, interval: 1s, timeout: 1s, replaceAfter: 2s}
