@@ -135,6 +135,10 @@ e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gang
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/node_modules/.package-lock.json
 	$(GOTEST) -count=1 -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
+.PHONY: e2e-engines
+e2e-engines: need-root vllm llama-server need-iproute ## Test what Gangway believes of vLLM and llama.cpp: their routes, failures and flags; requires root
+	$(GOTEST) -count=1 -v ./e2e/engines -engines=vllm,llama.cpp
+
 .PHONY: e2e-sglang
 e2e-sglang: need-root sglang programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=sglang

@@ -13,7 +13,7 @@ if ! program=$(command -v llama-server); then
   if ! "$program" --version >/dev/null 2>&1 && command -v micromamba >/dev/null; then
     echo "installing llama.cpp in $prefix"
     rm -rf "$prefix"
-    micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge 'llama.cpp=*=cpu*' || rm -rf "$prefix"
+    micromamba create --yes --quiet --prefix "$prefix" --override-channels --channel conda-forge 'llama.cpp=9222=cpu*' || rm -rf "$prefix"
   fi
 fi
 if [[ -x $program ]]; then

@@ -58,10 +58,11 @@ var tests = []phase{
 
 	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
+	{name: "e2e-engines", after: []string{"unit-race"}, network: true, programs: []string{"ip"}, needsVLLM: true},
 
 	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", onlyAll: true, after: []string{"unit-release"}, background: true},
-	{name: "docs-test", onlyAll: true, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
+	{name: "docs-test", onlyAll: true, after: []string{"e2e-engines"}, programs: []string{"npm", "chromium"}},
 	{name: "e2e-sglang", onlyAll: true, after: []string{"envtest"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{
 		name: "e2e-traefik-gateway", onlyAll: true, after: []string{"e2e-sglang"},

@@ -55,7 +55,7 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, name := range []string{"lint-python", "e2e-vllm"} {
+		for _, name := range []string{"lint-python", "e2e-vllm", "e2e-engines"} {
 			if p := phases[slices.IndexFunc(phases, func(p phase) bool { return p.name == name })]; p.omitted != "" || p.optional != wantOptional {
 				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
 			}

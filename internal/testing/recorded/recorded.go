@@ -67,8 +67,10 @@ type Answer struct {
 type End string
 
 const (
-	// Closed says that the engine closed the connection, or accepted none.
+	// Closed says that the engine closed the connection.
 	Closed End = "closed"
+	// Refused says that it accepted no connection. ServeHTTP can only close one.
+	Refused End = "refused"
 	// Hangs says that nothing more came.
 	Hangs End = "hangs"
 )
@@ -86,7 +88,7 @@ func (a Answer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch a.End {
 	case Hangs:
 		<-r.Context().Done()
-	case Closed:
+	case Closed, Refused:
 		panic(http.ErrAbortHandler)
 	}
 }

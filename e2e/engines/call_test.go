@@ -1,0 +1,93 @@
+package engines
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"regexp"
+	"sync"
+	"syscall"
+	"testing"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/recorded"
+)
+
+// call is a request whose answer can be looked at while it arrives, and need not be complete.
+type call struct {
+	leave context.CancelFunc
+
+	mu     sync.Mutex
+	answer recorded.Answer
+}
+
+func (s *server) begin(t *testing.T, r recorded.Request, body string) *call {
+	ctx, cancel := context.WithCancel(t.Context())
+	c := &call{leave: cancel, answer: recorded.Answer{End: recorded.Hangs}}
+	go func() {
+		response, err := s.open(ctx, http.MethodPost, r.Path(), body)
+		if err == nil {
+			defer response.Body.Close()
+			c.change(func(a *recorded.Answer) {
+				a.Status, a.ContentType = response.StatusCode, response.Header.Get("Content-Type")
+			})
+			_, err = io.Copy(c, response.Body)
+		}
+		var end recorded.End
+		if errors.Is(err, syscall.ECONNREFUSED) {
+			end = recorded.Refused
+		} else if err != nil {
+			end = recorded.Closed
+		}
+		c.change(func(a *recorded.Answer) { a.End = end })
+	}()
+	return c
+}
+
+func (c *call) change(f func(*recorded.Answer)) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	f(&c.answer)
+}
+
+// Write takes the body of the response.
+func (c *call) Write(p []byte) (int, error) {
+	c.change(func(a *recorded.Answer) { a.Body += string(p) })
+	return len(p), nil
+}
+
+// What differs between two runs: IDs, times and the measurements of llama.cpp.
+var (
+	randomID    = regexp.MustCompile(`[0-9a-zA-Z]{32}|[0-9a-f]{16,}`)
+	measurement = regexp.MustCompile(`("(?:created|created_at|completed_at|\w+_ms|\w+_per_second)": ?)[\d.e+-]+`)
+)
+
+// soFar returns the answer without what differs between two runs.
+func (c *call) soFar() recorded.Answer {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	a := c.answer
+	a.Body = randomID.ReplaceAllString(a.Body, "0123456789abcdef")
+	a.Body = measurement.ReplaceAllString(a.Body, "${1}1")
+	return a
+}
+
+func (c *call) hasEnded() bool { return c.soFar().End != recorded.Hangs }
+
+// end waits for the end of the answer, and returns it.
+func (c *call) end(t *testing.T) recorded.Answer {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the answer ends", func(context.Context) error { return gangwaytesting.Equal(true, c.hasEnded()) })
+	return c.soFar()
+}
+
+func (c *call) awaitOutput(t *testing.T) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the stream begins", func(context.Context) error {
+		if a := c.soFar(); a.Status != http.StatusOK || a.Body == "" {
+			return errors.New("it has no event")
+		}
+		return nil
+	})
+}
