@@ -16,6 +16,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -88,6 +89,9 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 		return getenv(name)
 	}
 	c.hangsAtSIGTERM = before018.MatchString(getenv(envVersion))
+	if c.hangsAtSIGTERM {
+		c.engine.version = recorded.OldVLLM
+	}
 	if err := checkFlags(args, !c.hangsAtSIGTERM); err != nil && !idle {
 		return nil, err
 	}
@@ -218,6 +222,7 @@ func (c *Container) shutDown(ctx context.Context, server *http.Server) {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, c.shutdownTimeout)
 		defer cancel()
+		c.engine.stop(ctx)
 	}
 	_ = server.Shutdown(ctx) // Serve cuts the requests that are still open.
 	c.exit(0, nil)

@@ -4,11 +4,12 @@
 //
 // The command in cmd/modelserver runs it as the process of a container. It accepts the arguments of vLLM,
 // and none, for example for the workers of a gang. Its image has only this program, with the name
-// and the ENTRYPOINT of vLLM's own image. It fails as vLLM does:
+// and the ENTRYPOINT of vLLM's own image. It fails as vLLM does, with its recorded answers:
 //   - It exits with code 2 on a flag that flags.go does not list.
 //   - It refuses connections while it loads. An entry Pod with a model loads until all workers of its role replica have
 //     connected to --master-port, and exits when one of them is gone.
-//   - On SIGTERM, it cuts the open requests, unless --shutdown-timeout gives them some seconds. A worker exits at once.
+//   - On SIGTERM, it cuts the open requests, unless --shutdown-timeout gives them some seconds. Meanwhile, /health
+//     returns 200, and new requests get 500. A worker exits at once.
 //     As a version before 0.18, it has no such flag, and open requests hang.
 //   - When its engine dies, open streams end with an error event, and new requests get 500. Five seconds later it exits
 //     with code 0, unless VLLM_KEEP_ALIVE_ON_ENGINE_DEATH is 1.

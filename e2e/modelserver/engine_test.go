@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // startStream returns the body of a stream, which ends with ctx.
@@ -37,17 +39,37 @@ func wantHang(t *testing.T, stream io.Reader, giveUp context.CancelFunc) string 
 }
 
 func TestDeadEngine(t *testing.T) {
-	url, _, _ := run(t, map[string]string{EnvTokenInterval: "1h", "VLLM_KEEP_ALIVE_ON_ENGINE_DEATH": "1"}, "--model=m")
-	stream := startStream(t.Context(), t, url)
-	do(t, http.MethodPost, url+"/engine/kill", "")
-	want := `data: {"error":{"message":"` + errEngineDead.Error() + `","type":"BadRequestError","param":null,"code":400}}` + "\n\ndata: [DONE]\n\n"
-	if body, err := io.ReadAll(stream); err != nil || !strings.HasSuffix(string(body), want) {
-		t.Errorf("the stream is %q, %v; want it to end with %q", body, err, want)
-	}
-	for path, method := range map[string]string{"/health": http.MethodGet, "/v1/chat/completions": http.MethodPost} {
-		if resp, _ := do(t, method, url+path, ChatBody("m", "one", true)); resp.StatusCode != http.StatusInternalServerError {
-			t.Errorf("%s: %s, want 500", path, resp.Status)
+	for version, want := range map[string]string{
+		"":        `"The server had an error while processing your request.","type":"InternalServerError"`,
+		"v0.10.2": `"EngineCore encountered an issue. See stack trace (above) for the root cause.", "type": "BadRequestError"`,
+	} {
+		url, _, _ := run(t, map[string]string{envVersion: version, EnvTokenInterval: "1h", "VLLM_KEEP_ALIVE_ON_ENGINE_DEATH": "1"}, "--model=m")
+		stream := startStream(t.Context(), t, url)
+		do(t, http.MethodPost, url+"/engine/kill", "")
+		if body, err := io.ReadAll(stream); err != nil || !strings.Contains(string(body), want) || !strings.HasSuffix(string(body), "\n\ndata: [DONE]\n\n") {
+			t.Errorf("the stream is %q, %v; want it to end with %q", body, err, want)
 		}
+		for path, method := range map[string]string{"/health": http.MethodGet, "/v1/chat/completions": http.MethodPost} {
+			if resp, _ := do(t, method, url+path, ChatBody("m", "one", true)); resp.StatusCode != http.StatusInternalServerError {
+				t.Errorf("%s: %s, want 500", path, resp.Status)
+			}
+		}
+	}
+}
+
+func TestAStoppingServerIsHealthyAndFailsNewRequests(t *testing.T) {
+	url, stop, exited := run(t, map[string]string{EnvTokenInterval: "1h"}, "--model=m", "--shutdown-timeout=3600")
+	ctx, leave := context.WithCancel(t.Context())
+	startStream(ctx, t, url)
+	stop()
+	gangwaytesting.Eventually(t, "a new request fails", func(ctx context.Context) error {
+		r, err := Request(ctx, http.DefaultClient, http.MethodPost, url+"/v1/chat/completions", ChatBody("m", "", false))
+		return errors.Join(err, gangwaytesting.Equal(http.StatusInternalServerError, r.Code))
+	})
+	waitHealthy(t, url)
+	leave()
+	if got := <-exited; got != (exit{}) {
+		t.Errorf("exit %+v after the client has left, want code 0", got)
 	}
 }
 

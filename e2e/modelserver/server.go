@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/testing/recorded"
 )
 
 // ServedByHeader is a header of all responses with the name of the server.
@@ -80,9 +82,14 @@ func (s *server) models(w http.ResponseWriter, _ *http.Request) {
 
 func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 	if s.engine.dead.Err() != nil {
-		writeError(w, http.StatusInternalServerError, "", "%v", errEngineDead)
+		s.engine.failure(recorded.Dead, false).ServeHTTP(w, r)
 		return
 	}
+	if !s.engine.admit() {
+		s.engine.failure(recorded.Stopping, false).ServeHTTP(w, r)
+		return
+	}
+	defer s.engine.open.Done()
 	var req chatRequest
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxBody)).Decode(&req); err != nil {
 		if tooLarge := (&http.MaxBytesError{}); errors.As(err, &tooLarge) {
@@ -130,7 +137,7 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 	}
 	for range words {
 		if err := s.engine.work(r.Context(), s.TokenInterval); err != nil {
-			writeError(w, http.StatusInternalServerError, "", "%v", err)
+			s.engine.failure(recorded.Dead, false).ServeHTTP(w, r) // After another error, nobody reads it.
 			return
 		}
 	}
@@ -188,9 +195,10 @@ func (s *server) stream(w http.ResponseWriter, r *http.Request, c Completion, wo
 
 	_ = flush() // vLLM has sent its status before the engine gets the request.
 	if err := generate(); err != nil {
-		// vLLM 0.10.2 gives the code 400 to every failure in a stream.
-		send(newError(http.StatusBadRequest, "", err.Error()))
-	} else if usage != nil {
+		_, _ = fmt.Fprint(w, s.engine.failure(recorded.Dead, true).Body)
+		return
+	}
+	if usage != nil {
 		c.Choices, c.Usage = []Choice{}, usage
 		send(c)
 	}
