@@ -110,6 +110,9 @@ func withTimeouts(timeouts balancing.Timeouts) func(*ir.Snapshot) {
 	return func(s *ir.Snapshot) { s.Backends[0].Balancing.Timeouts = timeouts }
 }
 
+// withOneServer leaves a request that fails nowhere to go.
+func withOneServer(s *ir.Snapshot) { s.Endpoints[0].Addresses = s.Endpoints[0].Addresses[:1] }
+
 func TestFailuresUnderStatus200(t *testing.T) {
 	for name, tc := range map[string]struct {
 		events []string
@@ -127,7 +130,13 @@ func TestFailuresUnderStatus200(t *testing.T) {
 		"a bad request":    {[]string{eventOf(clientError), doneEvent}, 200, "", 9, "the stream has failed with status 400", "4xx", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
-			b := newEngines(t, streaming(tc.events...), func(s *ir.Snapshot) { addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}) })
+			wouldMove := tc.status != http.StatusOK
+			b := newEngines(t, streaming(tc.events...), func(s *ir.Snapshot) {
+				addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6})
+				if wouldMove {
+					withOneServer(s)
+				}
+			})
 			for range tc.failures {
 				_, got := b.expectChat(t, tc.status, streamedChat)
 				if tc.body == "" && got != strings.Join(tc.events, "") || !strings.Contains(got, tc.body) {
@@ -139,6 +148,9 @@ func TestFailuresUnderStatus200(t *testing.T) {
 			}
 			b.expectMetric(t, "gen_ai_server_request_duration_seconds", fmt.Sprintf(`_count{error_type=%q,model="llm",route="all"} %d`, tc.kind, tc.failures))
 			b.expectMetric(t, "gangway_proxy_requests_total", fmt.Sprintf(`{code=%q,route="all"} %d`, tc.kind, tc.failures))
+			if wouldMove {
+				return // TestAnyFailureBeforeOutputMovesTheRequestAndIsBlamedOnItsServer has the ejection.
+			}
 			if _, got := b.expectChat(t, http.StatusOK, streamedChat); (got == answered) != (tc.kind == "5xx") {
 				t.Errorf("the next request got %q", got)
 			}
@@ -163,7 +175,7 @@ func TestAnswersOfTheAPIServerDoNotExcuseItsEngine(t *testing.T) {
 		}
 		background := expectStatus(t, b.begin(t, "80", strings.Replace(chatText(`{"background":true}`), "chat/completions", "responses", 1)), http.StatusOK)
 		_, _ = io.ReadAll(background.Body)
-		b.expectChat(t, http.StatusInternalServerError, streamedChat)
+		b.expectChat(t, http.StatusOK, streamedChat) // The other server answers it.
 	}
 	b.expectEjected(t, 1)
 }
@@ -230,7 +242,7 @@ func TestACompressedStreamFailsAsAnyOther(t *testing.T) {
 		z := gzip.NewWriter(w)
 		_, _ = io.WriteString(z, eventOf(engineError))
 		_ = z.Close()
-	})
+	}, withOneServer)
 	if h, got := b.expectChat(t, http.StatusInternalServerError, streamedChat); got != engineError || h["Content-Encoding"] != nil {
 		t.Errorf("got %v %q", h, got)
 	}
@@ -266,6 +278,9 @@ func TestErrorEventsOfAnthropic(t *testing.T) {
 		t.Errorf("first: %s", got)
 	}
 	b = newProviderBed(t, onlyProvider(t, streaming(eventOf(`{"type":"message_start"}`), overloaded), anthropicFormat))
+	b.expectChat(t, http.StatusServiceUnavailable, streamedChat)
+	text := eventOf(`{"type":"content_block_delta","index":0,"delta":{"type":"text_delta","text":"a"}}`)
+	b = newProviderBed(t, onlyProvider(t, streaming(eventOf(`{"type":"message_start"}`), text, overloaded), anthropicFormat))
 	b.expectChat(t, http.StatusOK, streamedChat)
 	b.logged(t, http.StatusOK, "the stream has failed with status 503 (overloaded_error)")
 }
@@ -369,7 +384,7 @@ func TestHeldHeadersUseNoTimeOfTheRoute(t *testing.T) {
 	b := newEngines(t, freezing(), withTimeouts(balancing.Timeouts{FirstToken: shortTimeout + time.Second}), func(s *ir.Snapshot) {
 		route := s.Tables[0].Hosts[0].Routes[0]
 		route.BackendTimeout, route.Retry = shortTimeout, &ir.Retry{Attempts: 1}
-		s.Endpoints[0].Addresses = s.Endpoints[0].Addresses[:1]
+		withOneServer(s)
 	})
 	b.begin(t, "80", chatText(streamedChat))
 	if r := b.logged(t, http.StatusGatewayTimeout, "127.0.0.1"); !strings.Contains(r.Error, "firstToken") {

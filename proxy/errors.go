@@ -3,6 +3,7 @@ package proxy
 import (
 	"context"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 	"github.com/gangway-serving/gangway/proxy/upstream"
 )
@@ -38,6 +40,11 @@ var (
 	errNoServer    = &failure{status: http.StatusServiceUnavailable, code: "no_server", message: "the backend has no server that accepts connections"}
 	errLost        = &failure{status: http.StatusBadGateway, code: "server_lost", message: "the server of the backend cannot be reached any more"}
 	errNoResponse  = &failure{status: http.StatusBadGateway, code: "no_response", message: "the backend closed the connection without a response"}
+	errQuarantined = &failure{
+		status: http.StatusUnprocessableEntity, code: "request_quarantined", limit: limitQuarantine,
+		message: fmt.Sprintf("two servers of the model have died while they had this request, so it may be what ends them, and is refused for %.0f minutes; "+
+			"change the request, or send it again after that", quarantine.Duration.Minutes()),
+	}
 
 	errDisconnected = errors.New("the client disconnected")
 	errIncomplete   = errors.New("the backend closed the connection before the end of the response")
@@ -64,6 +71,8 @@ func (e *exchange) cause(err error) error {
 		return errNoMemory
 	case errors.Is(err, upstream.ErrOverloaded):
 		return errOverloaded
+	case errors.Is(err, quarantine.ErrRefused):
+		return errQuarantined
 	}
 	return err
 }
@@ -105,6 +114,9 @@ func (e *exchange) errorResponse(f *failure) *http.Response {
 	h := http.Header{}
 	if f.limit != "" && f.status == http.StatusServiceUnavailable {
 		h.Set("Retry-After", "1")
+	}
+	if f == errQuarantined {
+		h.Set("X-Should-Retry", "false") // The SDKs of OpenAI and Anthropic obey it.
 	}
 	if e.grpc || e.wantsDialect() {
 		return e.apiError(f, h)

@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 )
 
@@ -47,6 +49,11 @@ func (e *exchange) call(r *http.Request) *engine.Call {
 	return &engine.Call{Operation: e.operation(r.Method)}
 }
 
+func (e *exchange) newCall(operation inference.Operation, r *http.Request) engine.Call {
+	identity := quarantine.Identity{Client: e.clientName(), Host: r.Host, Path: e.path}
+	return engine.Call{Operation: operation, Client: identity.Client, Quarantine: e.server.quarantine.Track(identity, e.scan.received)}
+}
+
 // withInference follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
 func withInference(t target, next handler) handler {
 	queued := hasQueue(t.table.Clusters[t.destination.Cluster])
@@ -58,7 +65,7 @@ func withInference(t target, next handler) handler {
 		if r.Method != http.MethodPost && (r.Body == nil || operation.Work == inference.NoWork) {
 			return next(e, r)
 		}
-		i := &modelRequest{exchange: e, call: engine.Call{Operation: operation}, series: e.server.metrics.models.open(e.record.Cluster, e.record.Route)}
+		i := &modelRequest{exchange: e, call: e.newCall(operation, r), series: e.server.metrics.models.open(e.record.Cluster, e.record.Route)}
 		e.inference = i
 		e.atEnd(i.end)
 		// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
@@ -213,6 +220,9 @@ func (i *modelRequest) settle(t usage.Tokens) {
 func (i *modelRequest) end() {
 	i.settle(usage.Tokens{})
 	e := i.exchange
+	if i.complete && errors.Is(e.err, errDisconnected) {
+		e.err = nil // Clients leave as soon as they have the last event.
+	}
 	e.server.metrics.models.observeDuration(i.series, e.errorType(), e.record.age())
 	e.server.metrics.models.close(i.series)
 	if failure := e.streamFailure(); failure != nil {
@@ -222,12 +232,7 @@ func (i *modelRequest) end() {
 }
 
 // errorType says how a request has failed, for metrics and traces. It is empty for a success.
-func (e *exchange) errorType() string {
-	if i := e.inference; i != nil && i.complete {
-		return errorType(e.countedStatus(), nil) // Clients leave as soon as they have the last event.
-	}
-	return errorType(e.countedStatus(), e.err)
-}
+func (e *exchange) errorType() string { return errorType(e.countedStatus(), e.err) }
 
 // streamFailure returns the error event of the response, or nil.
 func (e *exchange) streamFailure() *inference.Failure {

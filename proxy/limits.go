@@ -24,11 +24,12 @@ const (
 	limitQueueFull      = "queue_full"
 	limitQueueTimeout   = "queue_timeout"
 	limitCircuitBreaker = "circuit_breaker"
+	limitQuarantine     = "quarantine"
 )
 
 var allLimits = []string{
 	limitHeaderSize, limitBodySize, limitBodyBudget, limitConnections, limitRequests, limitSlowClient, limitProxyProtocol, limitCircuitBreaker, limitHold,
-	limitQueueFull, limitQueueTimeout,
+	limitQueueFull, limitQueueTimeout, limitQuarantine,
 }
 
 var (

@@ -62,11 +62,18 @@ func TestAPairWithAnAliasAKeyAndALimit(t *testing.T) {
 func TestTheFallbackOfAPairGetsTheBodyOfTheClient(t *testing.T) {
 	bothProtocols(t, func(t *testing.T, engine roleEngine) {
 		b := newRoles(t, engine, "pa1 da1", func(s *ir.Snapshot) { addProvider(t, s, echo) })
-		b.failFirst(balancing.Prefill, answerWith(500, engineError))
+		b.intercept(func(w http.ResponseWriter, c *roleCall) bool { // Decode alone fails too.
+			answerWith(500, engineError)(w, c.request)
+			return true
+		})
 		if answer := b.post(http.StatusOK, "chat/completions", pairedChat); !strings.Contains(answer, strings.Replace(pairedChat, "chat", "theirs", 1)) {
 			t.Errorf("the provider got %s", answer)
 		}
-		if l := b.logged(t, http.StatusOK, ""); l.Fallback != "llm: status 500" || l.Prefill != b.addresses["pa1"] {
+		lastPrefill := b.addresses["pa1"]
+		if _, decodesAlone := engine.(*nixl); decodesAlone {
+			lastPrefill = ""
+		}
+		if l := b.logged(t, http.StatusOK, ""); l.Fallback != "llm: status 500" || l.Prefill != lastPrefill {
 			t.Errorf("the log has %+v", l)
 		}
 	})

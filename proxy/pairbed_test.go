@@ -102,9 +102,13 @@ func (b *roles) handler(engine roleEngine, name string, server balancing.Server)
 		c := &roleCall{server: name, request: r, body: string(data), Server: server}
 		b.mu.Lock()
 		before := b.before
-		b.calls = append(b.calls, c)
+		isCheck := r.URL.Path == "/health"
+		if !isCheck {
+			b.calls = append(b.calls, c)
+		}
 		b.mu.Unlock()
-		if r.Body = io.NopCloser(bytes.NewReader(data)); before == nil || !before(w, c) {
+		r.Body = io.NopCloser(bytes.NewReader(data))
+		if intercepted := before != nil && before(w, c); !intercepted && !isCheck {
 			engine.serve(w, c)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -35,6 +36,7 @@ type Proxy struct {
 
 	tokenPolicies *tokenPolicies
 	usageOption   usage.Backends
+	quarantine    *quarantine.List
 
 	mu       sync.Mutex
 	table    *routing.Table
@@ -84,7 +86,7 @@ func New(o Options) *Proxy {
 		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
 		metrics: newMetrics(o.Registry, l), upstream: ofClusters, tokenPolicies: newTokenPolicies(&o),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
-		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(),
+		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(), quarantine: quarantine.NewList(o.Registry),
 	}
 	hidden.Set(p, l.load)
 	return p

@@ -113,13 +113,18 @@ func (e *exchange) runsModel() bool {
 	return e.inference != nil && e.inference.call.Work != inference.NoWork
 }
 
-// queueRequest takes the client and its priority only from what the policies have verified.
-func (e *exchange) queueRequest(r *http.Request) queue.Request {
-	request, hasPriority := queue.Request{Client: e.origin.client}, false
+// clientName returns the name of the API client that a policy has verified, or else the address of the client.
+func (e *exchange) clientName() string {
 	// As with limits, a policy further down can neither split a client nor give it more than one above it.
 	if i := slices.IndexFunc(e.accounts, func(a account) bool { return a.client != "" }); i >= 0 {
-		request.Client = e.accounts[i].issuer + ":" + e.accounts[i].client
+		return e.accounts[i].issuer + ":" + e.accounts[i].client
 	}
+	return e.origin.client
+}
+
+// queueRequest takes the client and its priority only from what the policies have verified.
+func (e *exchange) queueRequest(r *http.Request) queue.Request {
+	request, hasPriority := queue.Request{Client: e.clientName()}, false
 	for _, a := range e.accounts {
 		if p := a.TermsOf(a.client).Priority; p != nil && (!hasPriority || int(*p) < request.Priority) {
 			request.Priority, hasPriority = int(*p), true

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
@@ -63,6 +64,7 @@ type server struct {
 
 	tokenPolicies *tokenPolicies
 	usageOption   *usage.Backends
+	quarantine    *quarantine.List
 	tracer        *spans.Tracer
 }
 
@@ -83,7 +85,7 @@ func newServer(l net.Listener, p *Proxy) *server {
 	s := &server{
 		listener: l, handshaken: newAcceptQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
 		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
-		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest, tracer: p.tracer,
+		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest, tracer: p.tracer, quarantine: p.quarantine,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	s.context, s.cancel = ctx, func() { cancel(errDrained) }

@@ -79,6 +79,13 @@ spec:
       annotations:
         summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} keeps ejecting servers
         description: They are Ready but fail, and the others have their load.
+    - alert: GangwayRequestCrashesEngines
+      expr: sum by (namespace, gateway) (increase(gangway_proxy_quarantined_requests_total[15m])) > 0
+      labels:
+        severity: warning
+      annotations:
+        summary: Two servers behind Gateway {{ $labels.namespace }}/{{ $labels.gateway }} have died with the same request open
+        description: The request may be what ends them. It is refused for 5 minutes, and can end two more after that.
     - alert: GangwayEngineSilent
       expr: max by (namespace, gateway, backend, server) (gangway_proxy_upstream_generate_check{result=~"silent|hung"})
       for: 10m

@@ -154,6 +154,19 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayGatewayNearConnectionLimit",alertstate="firing",severity="warning",namespace="ai",gateway="llm"}', value: 1}
 
+- name: GangwayRequestCrashesEngines
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_quarantined_requests_total{namespace="ai",gateway="llm"}', values: "0x10 1x30"}
+  - {series: 'gangway_proxy_quarantined_requests_total{namespace="ai",gateway="other"}', values: "1x40"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayRequestCrashesEngines"}
+    eval_time: 12m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayRequestCrashesEngines",alertstate="firing",severity="warning",namespace="ai",gateway="llm"}', value: 1}
+  - expr: ALERTS{alertname="GangwayRequestCrashesEngines"}
+    eval_time: 30m
+
 - name: GangwayGatewayOverloaded
   interval: 1m
   input_series:

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"net/http"
-	"regexp"
 	"strings"
 
 	"github.com/tidwall/gjson"
@@ -61,7 +60,9 @@ func (o *Operation) ReadEvent(name string, data []byte) (EventKind, *Failure) {
 // ReadError returns the Failure of a response with the status of an error. Its body can have any format.
 func ReadError(status int, body string) *Failure {
 	if _, f := readEvent("error", []byte(body)); f.Message != "" {
-		f.Status = status
+		if !fullSGLang.MatchString(f.Message) {
+			f.Status = status
+		}
 		return f
 	}
 	return &Failure{Status: status, Message: body}
@@ -96,8 +97,11 @@ func failure(event, details gjson.Result) *Failure {
 	}
 	f.Status = cmp.Or(errorStatus(details.Get("code")), errorStatus(details.Get("status")), errorStatus(details.Get("status_code")),
 		errorStatus(event.Get("code")), statusOfName(f.Code), statusOfName(details.Get("type").Str), http.StatusInternalServerError)
-	if f.EngineEnded() {
+	switch {
+	case f.EngineEnded():
 		f.Status = http.StatusInternalServerError
+	case fullSGLang.MatchString(f.Message):
+		f.Status = http.StatusServiceUnavailable
 	}
 	return f
 }
@@ -135,17 +139,3 @@ var errorNames = map[int][]string{
 func (f *Failure) ByClient() bool {
 	return f.Status < http.StatusInternalServerError && f.Status != http.StatusTooManyRequests
 }
-
-// EngineEnded reports whether the engine has died behind its API server. vLLM 0.10 sends that with the code 400.
-// Only the start of the message counts: other errors quote the request.
-func (f *Failure) EngineEnded() bool {
-	return strings.HasPrefix(f.Message, "EngineCore encountered an issue")
-}
-
-// Full reports whether the server works, and has no room for the request. A server that loads its model also responds
-// with 503, so only the text shows the difference.
-func (f *Failure) Full() bool {
-	return f.Status == http.StatusTooManyRequests || f.Status == http.StatusServiceUnavailable && noRoom.MatchString(f.Code+" "+f.Message)
-}
-
-var noRoom = regexp.MustCompile(`(?i)queue|\bfull\b|busy|overload|capacity|\bslots?\b|too many|higher priority`)

@@ -1,13 +1,10 @@
 package upstream
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
@@ -17,9 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
-
-// maxDetours limits the further servers that get a request that one has refused, as all servers of an overloaded model may.
-const maxDetours = 2
 
 // Attempts returns a transport for one request that is sent several times: to another server each time, until all had it.
 func (c *Cluster) Attempts() *Attempts { return &Attempts{cluster: c} }
@@ -47,6 +41,7 @@ type Attempts struct {
 	// pair is nil unless the model has prefill and decode. triedPrefill are the prefill servers that have failed the request.
 	pair         *pair.Request
 	triedPrefill []*state
+	suspects     suspects
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -69,44 +64,11 @@ func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	} else if a.hasTriedAll() {
 		a.tried, a.triedPrefill = nil, nil
 	}
-	ticket := queue.Of(r.Context())
 	if isFirst := a.count == 0 && a.again == 0; isFirst && c.prefill == nil {
-		a.again = ticket.Server()
+		a.again = queue.Of(r.Context()).Server()
 	}
-	repeat := c.repetition(r, content)
-	var failure error
-	for detours := 0; ; {
-		l, err := c.pick(a)
-		if err != nil {
-			if a.pair.NeedsPair() && len(c.servers) > 0 && !errors.Is(err, ErrOverloaded) {
-				a.pair.NoPair()
-			}
-			return nil, cmp.Or(failure, err)
-		}
-		ticket.MoveTo(l.id)
-		var response *http.Response
-		if a.again = 0; l.prefill != nil {
-			response, l, err = a.tryPair(r, l)
-		} else {
-			a.pair.NoPair()
-			a.tried = append(a.tried, l.state)
-			response, err = a.tryInRole(r, content, l, repeat.harmless)
-		}
-		switch _, unsent := errors.AsType[*connectError](err); {
-		case r.Context().Err() != nil, !unsent && !repeat.elsewhere(l, response, err), !content.Repeatable():
-			return response, err
-		case unsent:
-			failure = errors.Join(ErrNoServer, err)
-		case detours > 0 && (l.foundDeadEngine(response) || l.brokePair(err)): // The request may be what ends the engines.
-			return response, err
-		case detours == maxDetours, !c.hasAlternative(a):
-			return response, err
-		default:
-			if detours++; err == nil {
-				_ = response.Body.Close() // Nobody reads it.
-			}
-		}
-	}
+	d := delivery{attempts: a, cluster: c, request: r, content: content, call: engine.Of(r.Context()), repeat: c.repetition(r, content)}
+	return d.run()
 }
 
 func (a *Attempts) hasTriedAll() bool {
@@ -134,10 +96,9 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 	span := spans.StartAttempt(r.Context(), l.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
-	var attempt *engine.Attempt
 	if call != nil {
-		l.awaitsEngine = c.Model() && call.AwaitsEngine()
-		attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
+		l.awaitsEngine, l.client = c.Model() && call.AwaitsEngine(), call.Client
+		l.attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 	}
 	reuse := http1.Safe
 	if harmless {
@@ -148,9 +109,12 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 		// Only once: the request may be what ended the server.
 		c.metrics.resends.Inc()
 		response, err = a.send(r, content, l.server, http1.None)
+		if c.Model() && endingOfError(err) == unsent { // The engine has died with the request open.
+			err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)
+		}
 	}
-	if attempt != nil {
-		response, err = attempt.Follow(response, err, c.Model())
+	if l.attempt != nil {
+		response, err = l.attempt.Follow(response, err, c.Model())
 	}
 	if span.Follow(response, err); err != nil {
 		l.judge(r.Context(), content, err)
@@ -162,39 +126,4 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 	}
 	watch(response, l, content)
 	return response, nil
-}
-
-// repetition says when a request may be sent again.
-type repetition struct {
-	// harmless requests may be repeated although a server may have handled them.
-	harmless bool
-	// model says that its servers are engines, and known that it is one of their operations.
-	model, known bool
-}
-
-func (c *Cluster) repetition(r *http.Request, content *body.Body) repetition {
-	var repeat repetition
-	switch r.Method {
-	case http.MethodGet, http.MethodHead, http.MethodOptions, http.MethodTrace, http.MethodPut, http.MethodDelete:
-		repeat.harmless = true
-	}
-	if repeat.model = c.Model(); repeat.model {
-		operation := inference.Of(r.Method, r.URL.EscapedPath())
-		repeat.harmless, repeat.known = repeat.harmless || operation.Repeatable, operation.Known()
-	}
-	if (repeat.harmless || repeat.known) && content != nil && !content.Keep() {
-		return repetition{}
-	}
-	return repeat
-}
-
-// elsewhere reports whether another server should get a request after this result.
-func (r repetition) elsewhere(l *lease, response *http.Response, err error) bool {
-	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken || l.full || l.foundDeadEngine(response) {
-		return r.known || r.harmless // The client has nothing of this answer.
-	}
-	// A restarted engine answers 503 while it loads, and the endpoints show the restart only later.
-	loads := err == nil && response.StatusCode == http.StatusServiceUnavailable
-	harmless := r.harmless || l.cluster.role == balancing.Prefill
-	return r.model && harmless && (loads || l.brokePair(err))
 }

@@ -27,6 +27,9 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	if len(candidates) == 0 || request.pair.NeedsPair() {
 		return nil, ErrNoServer
 	}
+	if len(request.suspects) > 0 {
+		candidates = withoutFailing(candidates)
+	}
 	s := withID(candidates, cmp.Or(request.again, request.SessionServer))
 	if s == nil {
 		s = c.firstOf(request.Preferred, request.tried, now)
@@ -35,6 +38,15 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 		s = c.choose(c.balancer, request, candidates)
 	}
 	return c.lease(s, now), nil
+}
+
+// withoutFailing leaves out the servers that have just failed, unless all have. They fail at once and so look idle, but a request
+// that has failed at one of them has only one more attempt.
+func withoutFailing(candidates []candidate) []candidate {
+	if !slices.ContainsFunc(candidates, func(s candidate) bool { return !s.failing }) {
+		return candidates
+	}
+	return slices.DeleteFunc(candidates, func(s candidate) bool { return s.failing })
 }
 
 // choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
@@ -50,7 +51,11 @@ type state struct {
 
 	// streak is the number of failures in a row.
 	streak      int
+	doubts      doubts
 	lastFailure time.Time
+	// lastSuccess is the end of the last answer of its engine, which lastClient has got.
+	lastSuccess time.Time
+	lastClient  string
 	// ejectedFor is healthy unless the server is ejected. Then it gets one request at nextProbe, and more only if no other
 	// server is left.
 	ejectedFor fault
@@ -96,8 +101,8 @@ func (s *state) avoidedFor(now time.Time) fault {
 func (s *state) failsCheck() bool { return s.unhealthy || s.verdict.Result.IsFailure() }
 
 func (s *state) load(now time.Time) int {
-	if s.streak > 0 && now.Sub(s.lastFailure) < penaltyTime {
-		return s.active + s.streak
+	if failures := s.streak + s.doubts.count; failures > 0 && now.Sub(s.lastFailure) < penaltyTime {
+		return s.active + failures
 	}
 	return s.active
 }
@@ -108,10 +113,13 @@ type lease struct {
 	cluster *Cluster
 	// whileEjected says that it began after the ejection, and probe that it was due.
 	whileEjected, probe bool
-	// judged says that it has its verdict, and full that the server had no room for it.
-	judged, full, released bool
-	// engineEnded says that only the API server is left of the engine.
-	engineEnded bool
+	// judged says that it has its verdict, and doubted that this is a failure for which the request can be to blame.
+	judged, doubted, released bool
+	// reported is answered unless the wording of an error shows another ending.
+	reported ending
+	// attempt and client are set only for a request to a model.
+	attempt *engine.Attempt
+	client  string
 	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
 	awaitsEngine bool
 	heard        time.Duration
@@ -138,7 +146,10 @@ func (l *lease) succeeded() {
 	l.cluster.mu.Lock()
 	defer l.cluster.mu.Unlock()
 	if s := l.state; s.ejectedFor == healthy && l.showsRecovery() {
-		s.streak, s.ejections, s.inEngine = 0, 0, false
+		s.streak, s.doubts, s.ejections, s.inEngine = 0, doubts{}, 0, false
+	}
+	if l.awaitsEngine {
+		l.state.lastSuccess, l.state.lastClient = time.Now(), l.client
 	}
 	l.judged = true
 }
@@ -206,7 +217,7 @@ func (l *lease) release() {
 	delete(l.state.owed, l)
 	l.cluster.active--
 	l.cluster.load.Close(l.cluster.countedAs(), l.Address)
-	if l.probe && l.state.inEngine { // It has not reached the engine, so the next request is the probe.
+	if l.probe && l.state.inEngine && !l.doubted { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()
 	}
 }

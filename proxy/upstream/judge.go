@@ -26,8 +26,10 @@ func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
 		l.failed(unsent.fault())
 	case tcp.IsLost(err):
 		l.failed(lost)
-	default:
+	case l.attempt.HasOutput():
 		l.failed(failing)
+	default:
+		l.doubt()
 	}
 }
 
@@ -41,18 +43,23 @@ func (l *lease) Stalled() {
 func (l *lease) Failed(f *inference.Failure) {
 	switch {
 	case f.EngineEnded():
-		l.engineEnded = true
+		l.reported = dead
+		l.failed(lost)
+	case f.Stopping():
+		l.reported = stopping
 		l.failed(lost)
 	case f.Full():
-		l.full, l.judged = true, true
+		l.reported, l.judged = full, true
 	case f.ByClient():
 		l.judged = true
-	default:
+	case l.attempt.HasOutput():
 		l.failed(failing)
+	default:
+		l.doubt()
 	}
 }
 
-// noteRefusal tells a full or dead engine from one that fails a request. It returns the response that takes the place of r.
+// noteRefusal tells a full, dead or stopping engine from one that fails a request. It returns the response that takes the place of r.
 func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	var text string
 	switch {
@@ -65,17 +72,13 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	}
 	switch f := inference.ReadError(r.StatusCode, text); {
 	case f.EngineEnded() && f.ByClient():
-		// vLLM 0.10 answers embeddings so. A chat template in a request can raise the same text, so this is only one failure.
-		r.StatusCode, l.engineEnded = http.StatusInternalServerError, true
-	case f.Full(), f.EngineEnded():
+		// vLLM 0.10 answers embeddings and responses so. A chat template in a request can raise the same text.
+		r.StatusCode, l.reported = http.StatusInternalServerError, maybeDead
+	case f.Full(), f.EngineEnded(), f.Stopping():
+		r.StatusCode = f.Status
 		l.Failed(f)
 	}
 	return r
-}
-
-// foundDeadEngine reports whether the engine has died before it began to answer. r can be nil.
-func (l *lease) foundDeadEngine(r *http.Response) bool {
-	return r != nil && r.StatusCode == http.StatusInternalServerError && l.engineEnded
 }
 
 // watch judges the server by a response, and releases it when the response is closed.
@@ -85,7 +88,7 @@ func watch(r *http.Response, l *lease, request *body.Body) {
 		l.awaitsEngine = false
 	}
 	if serverError(r) {
-		l.failed(failing)
+		l.doubt()
 	} else {
 		l.answered()
 	}

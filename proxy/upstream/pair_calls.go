@@ -47,21 +47,13 @@ func (a *Attempts) tryPair(r *http.Request, l *lease) (*http.Response, *lease, e
 		return result.Response, p.decode, result.Err
 	}
 	a.tried = a.tried[:tried]
-	if result.Err != nil || serverError(result.Response) || p.prefill.full {
+	if result.Err != nil || serverError(result.Response) || p.prefill.reported == full {
 		a.triedPrefill = append(a.triedPrefill, p.prefill.state)
 	}
 	if result.Err != nil { // The call may go on.
 		return nil, p.prefillWitness, result.Err
 	}
 	return result.Response, p.prefill, nil
-}
-
-// brokePair reports whether prefill has failed without an answer, or decode in the way after which a plain request is resent.
-func (l *lease) brokePair(err error) bool {
-	if l.cluster.role == balancing.Prefill {
-		return err != nil && !errors.Is(err, context.DeadlineExceeded)
-	}
-	return l.cluster.role == balancing.Decode && errors.Is(err, http1.ErrStale)
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.

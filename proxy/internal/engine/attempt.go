@@ -5,10 +5,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"net/http"
-	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -60,13 +58,16 @@ type Attempt struct {
 	splitter sse.Splitter
 	// seen is the number of bytes that were looked at while the headers were held, and have not been read since.
 	seen int
-	// begun says that the client is entitled to this stream. failure is the body for an error that came before that.
-	begun   bool
+	// held has the start of a stream that was looked at before its headers were released, or is nil.
+	held *ahead
+	// due says that the client is entitled to what is held. failure is the body for an error that came before that.
+	due     bool
 	failure []byte
 	// awaited says that the stream is a failure if it ends now, because it has had no event.
 	awaited bool
-	// started says that its first bytes have come, and output that its first token has.
-	started, output bool
+	// started says that its first bytes have come, opened that an event other than a keep-alive has, and output that its first
+	// token has.
+	started, opened, output bool
 }
 
 // Begin starts an attempt. The caller sends the request that it returns, and passes the result to Follow.
@@ -116,47 +117,17 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 		sse.DropLength(r) // A failure can add an event.
 	}
 	if a.awaited {
-		return a.hold(readAhead(r))
+		return a.hold(r)
 	}
-	r.Body, a.begun = a, true
+	r.Body, a.due = a, true
 	return r, nil
 }
 
-// hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
-// are held can another server or a fallback take over.
-func (a *Attempt) hold(body *ahead) (*http.Response, error) {
-	if c := a.call; c.HeaderTimer != nil && c.HeaderTimer.Stop() {
-		defer c.HeaderTimer.Reset(c.HeaderTimeout)
-	}
-	var timeUp <-chan time.Time
-	if a.first == nil {
-		timer := time.NewTimer(holdTime)
-		defer timer.Stop()
-		timeUp = timer.C
-	}
-	for !a.begun && a.failure == nil && body.err == nil {
-		a.clock.start()
-		data, ok := body.more(timeUp)
-		a.clock.stop()
-		a.look(data, body.err != nil)
-		a.begun = a.begun || !ok || len(body.held) > maxHeld
-	}
-	r := body.response
-	// An answer can be empty: then nothing but its opening comes before the end.
-	if empty := a.call.Begun && errors.Is(body.err, io.EOF); a.failure == nil && (a.begun || empty) {
-		a.source, a.seen, a.begun, r.Body = body, len(body.held), true, a
-		return r, nil
-	}
-	_ = body.Close() // Nobody reads the rest.
-	if a.call.Begun = false; a.failure == nil {
-		return nil, cmp.Or(context.Cause(a.ctx), fmt.Errorf("%w: %w", ErrNoEvent, body.err))
-	}
-	r.StatusCode, r.Trailer = a.call.Failure.Status, nil
-	sse.DropLength(r)
-	r.Header.Set("Content-Type", "application/json")
-	r.ContentLength, r.Body = int64(len(a.failure)), io.NopCloser(bytes.NewReader(a.failure))
-	return r, nil
-}
+// HasOutput reports whether an event has had output of the engine. The Attempt can be nil.
+func (a *Attempt) HasOutput() bool { return a != nil && a.output }
+
+// Context returns that of the request to the server, whose cause is a timeout that has expired.
+func (a *Attempt) Context() context.Context { return a.ctx }
 
 func (a *Attempt) Read(p []byte) (int, error) {
 	a.clock.start()

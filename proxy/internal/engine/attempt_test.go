@@ -86,7 +86,7 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"an unfinished error":  {script: []any{"data: " + broken}, status: 500, body: broken, notes: "500"},
 		"an older llama.cpp":   {script: []any{`error: {"code":500,"message":"a"}` + "\n\n"}, status: 500, body: `{"error":{"code":"","message":"a","type":"server_error"}}`, notes: "500"},
 		"a client's error":     {script: []any{refused, done}, notes: "400"},
-		"an error after role":  {script: []any{role + failed + done}, notes: "500"},
+		"an error after role":  {script: []any{role + failed + done}, status: 500, body: broken, notes: "500"},
 		"an error after token": {script: []any{token, token, failed, done}, notes: "worked 500"},
 		"a late error":         {script: []any{time.Minute, failed}, headers: holdTime, notes: "500"},
 		"a comment":            {script: []any{s, comment, s, failed}, headers: s, notes: "500"},

@@ -1,7 +1,7 @@
 // Package engine follows the response of one attempt to call a model, where the status is not the whole truth.
 //
 // An engine sends the status 200 of a stream before it has looked at the prompt, and reports a failure as an event. So a
-// stream has begun only with its first event. Until then its headers are held for a moment, and a failure becomes a
+// stream has begun only with its first output. Until then its headers are held for a moment, and a failure becomes a
 // response with the status that it stands for. Retries, fallback, the health of servers and the clients' own retries then
 // treat it as any other. A later failure passes unchanged, and is noted in the Call.
 package engine
@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 )
 
 // Call is a request to a model, as the links of the data plane share it with its attempts.
@@ -21,6 +22,10 @@ type Call struct {
 	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
 	// known only where they make a difference.
 	Streams, Background bool
+	// Client tells its sender from others.
+	Client string
+	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
+	Quarantine quarantine.Request
 
 	// Failure is the one that the last attempt has reported in an event, or nil.
 	Failure *inference.Failure

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"bytes"
+	"net/http"
 
 	"github.com/tidwall/gjson"
 
@@ -34,7 +35,7 @@ func (a *Attempt) start(p []byte) (failed bool) {
 		return false
 	}
 	failed = gjson.ValidBytes(p) && a.note("", p) == inference.Failed
-	a.events, a.awaited, a.begun = false, false, true
+	a.events, a.awaited, a.due = false, false, true
 	a.clock.set(nil)
 	return failed
 }
@@ -70,6 +71,12 @@ func (a *Attempt) event(e sse.Event) inference.EventKind {
 	return a.note(e.Name(), e.Data())
 }
 
+// mayBeRefusal reports whether a failure can be that of a bad request, although it is called one of the server. SGLang ends a
+// stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it.
+func (a *Attempt) mayBeRefusal(f *inference.Failure) bool {
+	return a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
+}
+
 // note records what an event shows of the engine.
 func (a *Attempt) note(name string, data []byte) inference.EventKind {
 	c := a.call
@@ -77,18 +84,22 @@ func (a *Attempt) note(name string, data []byte) inference.EventKind {
 		return inference.Failed
 	}
 	kind, failure := c.ReadEvent(name, data)
-	if c.Failure = failure; failure != nil && a.observer != nil {
+	c.Failure = failure
+	if failure != nil && a.observer != nil {
 		a.observer.Failed(failure)
 	}
 	switch {
-	case failure != nil && !a.begun && !failure.ByClient():
-		if a.failure = bytes.Clone(data); !gjson.GetBytes(data, "error").Exists() {
+	case a.due:
+	case failure != nil && !failure.ByClient() && !a.mayBeRefusal(failure):
+		a.failure = bytes.Clone(data)
+		if !gjson.GetBytes(data, "error").Exists() {
 			a.failure = c.Dialect.Error(*failure, "")
 		}
-	case !a.begun:
-		c.Begun = c.Begun || kind != inference.KeepAlive
-		a.begun = kind != inference.Opening || a.first == nil
+	default:
+		// The client of a job in the background needs the ID in its opening at once, to be able to cancel it.
+		a.due = kind != inference.Opening || c.Background
 	}
+	a.opened = a.opened || kind != inference.KeepAlive
 	a.awaited = a.awaited && kind == inference.KeepAlive
 	a.output = a.output || kind == inference.Output
 	return kind

@@ -30,6 +30,9 @@ type events struct {
 	done bool
 }
 
+// lastEvents end the streams that have no [DONE].
+var lastEvents = map[string]bool{"message_stop": true, "response.completed": true, "response.incomplete": true}
+
 // read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
 func (s *events) read(e sse.Event, r *report) (final bool) {
 	if size, unseen := s.text(e); size > 0 {
@@ -47,6 +50,7 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 		return false
 	}
 	event := gjson.ParseBytes(data)
+	s.done = s.done || lastEvents[event.Get("type").Str]
 	if index := event.Get("index"); index.Type == gjson.Number && !event.Get("type").Exists() {
 		r.turnTo(index.Int()) // The answers of a batch. Events with a type number the blocks of one answer.
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {

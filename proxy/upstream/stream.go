@@ -1,0 +1,137 @@
+package upstream
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
+)
+
+// stream is the body of an answer whose server can still fail.
+//
+// A request can wait in an engine for longer than its headers may be held. If the engine fails meanwhile, the client has a
+// status, but no event yet, so the events of another server can follow.
+type stream struct {
+	io.ReadCloser
+	ctx   context.Context
+	call  *engine.Call
+	lease *lease
+	// pending is nil unless the request can still move. It has its own reader of the body then.
+	pending *delivery
+	// ended says that the quarantine has been told how the answer has ended.
+	ended bool
+}
+
+func (d *delivery) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
+	s := &stream{ReadCloser: answer, ctx: d.request.Context(), call: d.call, lease: l}
+	d.call.Quarantine.Identify()
+	// The calls of a pair end with the headers. So does the choice of the server that the ID of a stored response names.
+	canMove := d.repeat.harmless && d.attempts.pair == nil && d.content != nil && d.content.Repeatable()
+	if !canMove || !l.attempt.Pending() {
+		d.attempts.suspects.blameExcept(l)
+		return s
+	}
+	s.pending = new(*d)
+	s.pending.content = d.content.Clone()
+	d.call.Begun = false // An opening stays held, so the headers have to go out alone.
+	return s
+}
+
+func (s *stream) Read(p []byte) (int, error) {
+	if s.pending != nil {
+		s.awaitStart()
+	}
+	n, err := s.ReadCloser.Read(p)
+	if !s.ended && (err != nil || s.call.Failure != nil) {
+		s.end(err)
+	}
+	return n, err
+}
+
+// awaitStart waits for the next bytes of a pending stream, and moves the request if they are a failure.
+func (s *stream) awaitStart() {
+	d, l := s.pending, s.lease
+	err := l.attempt.Await()
+	if err == nil && l.attempt.Pending() {
+		return // It is a keep-alive.
+	}
+	defer s.stopPending()
+	e := endingOfStart(l, s.call.Failure, err)
+	switch {
+	case s.ctx.Err() != nil:
+		return
+	case e == answered:
+		d.attempts.suspects.blameExcept(l)
+		return
+	case err != nil:
+		l.judge(l.attempt.Context(), d.content, err)
+	}
+	s.ended = true
+	d.noteFailure(l, e, err)
+	if d.takeDetour(l, e) {
+		_ = s.ReadCloser.Close() // Nobody reads it.
+		d.attempts.Informational = nil
+		s.ReadCloser = s.continueWith(d.run())
+	}
+}
+
+func endingOfStart(l *lease, failure *inference.Failure, err error) ending {
+	switch {
+	case err != nil:
+		return endingOfError(err)
+	case failure == nil, failure.ByClient(), l.attempt.HasOutput():
+		return answered
+	}
+	return cmp.Or(l.reported, endingOfStatus(failure.Status))
+}
+
+// continueWith returns the events of the next attempt, or its failure as an event.
+func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
+	if err == nil && r.StatusCode/100 == 2 && sse.Is(r.Header) {
+		return r.Body
+	}
+	failure := &inference.Failure{Status: http.StatusBadGateway, Code: "no_event", Message: engine.ErrNoEvent.Error()}
+	if err == nil {
+		var text string
+		text, r = engine.Refusal(r)
+		_ = r.Body.Close() // Nobody reads the rest.
+		if r.StatusCode >= http.StatusBadRequest {
+			failure = inference.ReadError(r.StatusCode, text)
+		}
+	}
+	s.call.Failure = failure
+	return io.NopCloser(bytes.NewReader(s.call.Dialect.ErrorEvent(*failure)))
+}
+
+// end tells the quarantine how the answer has ended. err is that of the last read.
+func (s *stream) end(err error) {
+	s.ended = true
+	switch failure := s.call.Failure; {
+	case s.ctx.Err() != nil:
+	case failure != nil && !failure.ByClient() && !failure.Full():
+		s.call.Quarantine.Failed(s.lease.failure(failure.EngineEnded()))
+	case failure != nil:
+	case errors.Is(err, io.EOF):
+		s.call.Quarantine.Succeeded()
+	default:
+		s.call.Quarantine.Failed(s.lease.failure(true))
+	}
+}
+
+func (s *stream) stopPending() {
+	if s.pending != nil {
+		s.pending.content.Close()
+		s.pending = nil
+	}
+}
+
+func (s *stream) Close() error {
+	s.stopPending()
+	return s.ReadCloser.Close()
+}
