@@ -55,10 +55,11 @@ func HiddenFrom(unasked *payload.Request) Hidden {
 }
 
 // withoutContinuousUsage returns an event as it would be without include_usage. SGLang, whose choices have matched_stop,
-// sends its usage anyway.
+// and llama.cpp, which has timings, send their usage anyway.
 func withoutContinuousUsage(e sse.Event) sse.Event {
 	event := gjson.ParseBytes(e.Data())
-	if !event.Get("usage").IsObject() || event.Get("choices.0.matched_stop").Exists() {
+	sentAnyway := event.Get("choices.0.matched_stop").Exists() || event.Get("timings").Exists()
+	if sentAnyway || !event.Get("usage").IsObject() {
 		return e
 	}
 	rest := []byte("data: {")

@@ -48,6 +48,11 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
 	e.text, e.media = splitMedia(p.Data)
+	if o.Dialect == inference.Ollama {
+		// For SGLang's streams the estimate is final, so it leaves out what is no prompt.
+		e.text -= int64(len(p.Raw(payload.Options)) + len(p.Raw(payload.Model)))
+		e.text = max(0, e.text)
+	}
 	if o.Work != inference.Generates {
 		// A reranker reads its query with each document.
 		e.documents = max(1, o.Sequences(p))
