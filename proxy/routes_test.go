@@ -128,6 +128,10 @@ const usageOption = `,"stream_options":{"include_usage":true}`
 func TestACallIsChargedWhatTheEngineHasDone(t *testing.T) {
 	for e := range recordedTasks {
 		calls := recordedCalls(t, e)
+		for i := range calls {
+			// Each answer is as long as its limit, which would cap a wrong estimate of Ollama's streams at the truth.
+			calls[i].Request = strings.Replace(calls[i].Request, `"num_predict":64`, `"num_predict":6400`, 1)
+		}
 		for _, c := range calls {
 			t.Run(string(e)+c.Path, func(t *testing.T) {
 				// The data plane must ask for the usage itself.
