@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net/http"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -47,8 +48,8 @@ func (f *fleet) waitEntryAndWorker(t *testing.T, old []corev1.Pod) (pods []corev
 		if len(pods) != 2 {
 			return fmt.Errorf("there are %d Pods", len(pods))
 		}
-		for i, p := range pods {
-			isOld := old != nil && old[i].UID == p.UID
+		for _, p := range pods {
+			isOld := slices.ContainsFunc(old, func(o corev1.Pod) bool { return o.UID == p.UID })
 			if isOld || !isReady(p) {
 				return fmt.Errorf("%s is old: %t, and Ready: %t", p.Name, isOld, isReady(p))
 			}

@@ -11,8 +11,10 @@ const [ip, port] = address.split(":");
 const lookup = dns.lookup;
 dns.lookup = (_name, ...rest) => lookup(ip, ...rest);
 
-const gpt = new OpenAI({ baseURL: `http://${host}:${port}/v1`, apiKey: "none", maxRetries: 0 });
-const claude = new Anthropic({ baseURL: `http://${host}:${port}`, apiKey: "none", maxRetries: 0 });
+// vLLM repeats the ID of a request in its errors, and the Gateway would give each request another one.
+const options = { apiKey: "none", maxRetries: 0, defaultHeaders: { "X-Request-Id": "sdk" } };
+const gpt = new OpenAI({ baseURL: `http://${host}:${port}/v1`, ...options });
+const claude = new Anthropic({ baseURL: `http://${host}:${port}`, ...options });
 
 const model = "llm", prompt = "hello", tokens = 4;
 const conversation = { model, messages: [{ role: "user", content: prompt }], max_tokens: tokens };

@@ -104,10 +104,10 @@ def refusal(call: Callable[[str], Result]) -> Result:
 
 
 address, host = sys.argv[1:]
-gpt = openai.OpenAI(base_url=f"http://{address}/v1", api_key="none", max_retries=0, default_headers={"Host": host})
-claude = anthropic.Anthropic(
-    base_url=f"http://{address}", api_key="none", max_retries=0, default_headers={"Host": host}
-)
+# vLLM repeats the ID of a request in its errors, and the Gateway would give each request another one.
+headers = {"Host": host, "X-Request-Id": "sdk"}
+gpt = openai.OpenAI(base_url=f"http://{address}/v1", api_key="none", max_retries=0, default_headers=headers)
+claude = anthropic.Anthropic(base_url=f"http://{address}", api_key="none", max_retries=0, default_headers=headers)
 results = {
     "chat": chat(),
     "chat, streamed": streamed_chat(),

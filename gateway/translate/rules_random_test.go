@@ -140,7 +140,7 @@ func TestRandomRoutes(t *testing.T) {
 		original := route.DeepCopy()
 		translate := func() ruleSet { return (&builder{index: newIndex(resources)}).rules(newRouteObject(route)) }
 		set := translate()
-		if diff := cmp.Diff(set, translate(), cmp.AllowUnexported(ruleSet{}, rankedRoute{}, routeObject{}, policyTarget{}, onEnvoy{}, backend{}, podPorts{})); diff != "" {
+		if diff := cmp.Diff(set, translate(), cmp.AllowUnexported(ruleSet{}, rankedRoute{}, routeObject{}, policyTarget{}, onEnvoy{}, backend{}, podPorts{}, modelPort{})); diff != "" {
 			t.Errorf("the result differs for the same HTTPRoute:\n%s", diff)
 		}
 		if diff := cmp.Diff(original, route, cmpopts.EquateEmpty()); diff != "" {

@@ -169,7 +169,7 @@ func (c *cluster) write(a action.Action) *action.Fault {
 		}
 	}
 	if api := schedulers.APIOf(a.Object); api != nil {
-		return write(c, c.gangs[api], a, gang.Object(a.Object))
+		return write(c, c.gangs[api], a, a.Object)
 	}
 	switch o := a.Object.(type) {
 	case *corev1.Pod:

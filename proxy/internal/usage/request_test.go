@@ -44,7 +44,7 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"vertex_generate", `{"instances":[{},{}],"parameters":{"sampling_params":{"max_new_tokens":5,"n":3}}}`, 30},
 		{"chat/completions/batch", `{"messages":[[{}],[{}]],"max_tokens":5}`, 10},
 		{"rerank", `{"query":"123456","documents":["a","b","c"]}`, 4},
-		{"api/chat", `{"options":{"num_predict":5}}`, 5 - 5}, // The options are no prompt.
+		{"api/chat", `{"options":{"num_predict":5}}`, 0}, // Five tokens of output, less the five of the options, which are no prompt.
 		{"responses", `{"max_tokens":5}`, 1000},
 		{"invocations", `{"max_tokens":5}`, 5},
 		{"embeddings/", `{"input":"a"}`, 0},
