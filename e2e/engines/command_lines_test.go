@@ -53,11 +53,11 @@ var podVariables = map[string]string{
 }
 
 var (
-	codeBlock = regexp.MustCompile("(?ms)^ *```(\\w*)\n(.*?)^ *```")
+	codeBlock = regexp.MustCompile("(?m)^ *```(\\w*)\n((?:.*\n)*?) *```")
 	// omission is the line that ends an excerpt.
 	omission = regexp.MustCompile(`(?m)^ +\.\.\.$`)
 	// appliedManifest is a here-document for kubectl.
-	appliedManifest = regexp.MustCompile(`(?ms)-f - <<'?END'?\n(.*?)^END$`)
+	appliedManifest = regexp.MustCompile(`(?m)-f - <<'?END'?\n((?:.*\n)*?)END$`)
 )
 
 // documentedCommandLines returns those of the samples, the demo's manifests and the pages.

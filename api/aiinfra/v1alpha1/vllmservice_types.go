@@ -49,7 +49,7 @@ type VLLMServiceList struct {
 // VLLMServiceSpec is the desired state of a VLLMService.
 type VLLMServiceSpec struct {
 	// Image of vLLM's OpenAI-compatible server.
-	// +kubebuilder:example=vllm/vllm-openai:latest
+	// +kubebuilder:example=vllm/vllm-openai:v0.36.0
 	// +kubebuilder:validation:MinLength=1
 	Image string `json:"image"`
 

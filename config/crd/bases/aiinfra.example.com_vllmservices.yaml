@@ -1575,8 +1575,8 @@ spec:
                 type: boolean
               image:
                 description: 'Image of vLLM''s OpenAI-compatible server. Limits: 1
-                  or more characters. Example: vllm/vllm-openai:latest'
-                example: vllm/vllm-openai:latest
+                  or more characters. Example: vllm/vllm-openai:v0.36.0'
+                example: vllm/vllm-openai:v0.36.0
                 minLength: 1
                 type: string
               imagePullSecrets:
