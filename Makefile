@@ -133,7 +133,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-serv
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/node_modules/.package-lock.json
-	$(GOTEST) -count=1 -parallel=8 -v ./e2e/gateway -run=^TestVLLM
+	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-engines
 e2e-engines: need-root vllm llama-server need-iproute ## Test what Gangway believes of vLLM and llama.cpp: their routes, failures and flags; requires root
@@ -142,7 +142,7 @@ e2e-engines: need-root vllm llama-server need-iproute ## Test what Gangway belie
 .PHONY: e2e-sglang
 e2e-sglang: need-root sglang programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=sglang
-	$(GOTEST) -count=1 -v ./e2e/gateway -run=^TestSGLang
+	$(GOTEST) -count=1 -timeout=60m -v ./e2e/gateway -run=^TestSGLang
 
 e2e-traefik-gateway: need-root programs build traefik need-iproute ## Only those through traefik
 	@# All Gateways share the ports of one traefik.

@@ -32,6 +32,8 @@ func runsOnTheNodesOfTheGuide(t *testing.T, e *realEngine) {
 		if err := nodes.Kill(&first[1]); err != nil {
 			t.Fatal(err)
 		}
+		// The entry would also end by itself, but only minutes after its next request.
+		waitReplacedFor(t, &first[1], "Recreating", fmt.Sprintf("of Pod %q restarted", first[1].Name))
 		f.waitEntryAndWorker(t, first)
 		if after := ask(); before.Texts[0] == "" || after.Texts[0] != before.Texts[0] {
 			t.Errorf("the new Pods answer %+v, and the old ones answered %+v", after, before)

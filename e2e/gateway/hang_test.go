@@ -106,13 +106,19 @@ func podURL(pod *corev1.Pod) string {
 // waitReplaced waits until a Pod is gone, and an Event with a reason that ends so blames its engine.
 func waitReplaced(t *testing.T, pod *corev1.Pod, reason string) {
 	t.Helper()
+	waitReplacedFor(t, pod, reason, fmt.Sprintf("the engine of Pod %q", pod.Name))
+}
+
+// waitReplacedFor waits until a Pod is gone, and an Event with a reason that ends so names a cause.
+func waitReplacedFor(t *testing.T, pod *corev1.Pod, reason, cause string) {
+	t.Helper()
 	gangwaytesting.Eventually(t, pod.Name+" is replaced", func(ctx context.Context) error {
 		now, events := &corev1.Pod{}, &corev1.EventList{}
 		if err := errors.Join(client.IgnoreNotFound(k8s.Get(ctx, client.ObjectKeyFromObject(pod), now)), k8s.List(ctx, events, client.InNamespace(pod.Namespace))); err != nil {
 			return err
 		}
 		blames := func(e corev1.Event) bool {
-			return strings.HasSuffix(e.Reason, reason) && strings.Contains(e.Message, fmt.Sprintf("the engine of Pod %q", pod.Name))
+			return strings.HasSuffix(e.Reason, reason) && strings.Contains(e.Message, cause)
 		}
 		if hasEvent := slices.ContainsFunc(events.Items, blames); now.UID == pod.UID || !hasEvent {
 			return fmt.Errorf("it exists: %t, and has the Event: %t", now.UID == pod.UID, hasEvent)

@@ -68,6 +68,12 @@ type unitHistory struct {
 	wasReady bool
 	// allReadySince is as in Input, for the Pods of the unit.
 	allReadySince time.Time
+	// loadedSince is when its Pods with probes had all become Ready; zero for unknown.
+	loadedSince time.Time
+}
+
+func (d *decision) historyOf(pods []*state.Pod, wasReady bool) unitHistory {
+	return unitHistory{wasReady: wasReady, allReadySince: d.allReadySince(pods), loadedSince: loadedSince(pods)}
 }
 
 // check detects one kind of failure of a Pod; nil for none.
@@ -121,7 +127,7 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 	for _, list := range [...][]corev1.ContainerStatus{p.Status.ContainerStatuses, p.Status.InitContainerStatuses} {
 		for i := range list {
 			c := &list[i]
-			if c.RestartCount == 0 || !countsRestarts(p, c.Name) || !isRestartFailure(p, lastTermination(c), unit.allReadySince, grace, now) || p.IsPlannedRestart(c) {
+			if !isRestarting(p, c) || !countsRestarts(p, c.Name) || !isRestartFailure(p, lastTermination(c), unit, grace, now) || p.IsPlannedRestart(c) {
 				continue
 			}
 			return &failure{
@@ -152,14 +158,50 @@ func countsRestarts(p *state.Pod, container string) bool {
 // Otherwise a failed readiness probe today would count as a failure because of a restart yesterday.
 //
 // If the Pod is Ready, the restart counts only without a grace period and while it is recent. In addition,
-// it must not belong to the start of the Pod: either the Pod was Ready when the container terminated, or
-// all Pods of its unit had been Ready before, and no manager observed the restart.
-func isRestartFailure(p *state.Pod, end, allReadySince time.Time, grace time.Duration, now time.Time) bool {
-	if p.Ready {
-		unobserved := !allReadySince.IsZero() && end.After(allReadySince.Add(state.ReadinessLag))
-		return grace == 0 && now.Sub(end) < resetAfter && (unobserved || end.After(p.ReadySince()))
+// it must not belong to the start of the unit, which one of three things shows.
+func isRestartFailure(p *state.Pod, end time.Time, unit unitHistory, grace time.Duration, now time.Time) bool {
+	if !p.Ready {
+		return end.IsZero() || !end.Before(p.ReadySince().Add(-state.ReadinessLag))
 	}
-	return end.IsZero() || !end.Before(p.ReadySince().Add(-state.ReadinessLag))
+	if grace != 0 || now.Sub(end) >= resetAfter {
+		return false
+	}
+	stayedReady := end.After(p.ReadySince())
+	allGroupsWereReady := !unit.allReadySince.IsZero() && end.After(unit.allReadySince.Add(state.ReadinessLag))
+	othersHadLoaded := !hasProbes(p) && !unit.loadedSince.IsZero() && end.After(unit.loadedSince)
+	return stayedReady || allGroupsWereReady || othersHadLoaded
+}
+
+// hasProbes reports whether a Pod can run without being Ready. One without probes, such as a worker, is Ready again as soon
+// as its container has restarted.
+func hasProbes(p *state.Pod) bool {
+	return slices.ContainsFunc(p.Spec.Containers, func(c corev1.Container) bool { return c.ReadinessProbe != nil || c.StartupProbe != nil })
+}
+
+// loadedSince returns when the last of the Pods with probes became Ready; zero if there is none, or if one is not Ready.
+func loadedSince(pods []*state.Pod) (since time.Time) {
+	for _, p := range pods {
+		if !hasProbes(p) {
+			continue
+		}
+		if !p.Ready {
+			return time.Time{}
+		}
+		if p.ReadySince().After(since) {
+			since = p.ReadySince()
+		}
+	}
+	return since
+}
+
+// isRestarting reports whether a container has restarted, or is about to. The kubelet counts a restart only when the
+// container runs again, and by then the Pod can be Ready.
+func isRestarting(p *state.Pod, c *corev1.ContainerStatus) bool {
+	if c.RestartCount > 0 {
+		return true
+	}
+	isInit := slices.ContainsFunc(p.Spec.InitContainers, func(init corev1.Container) bool { return init.Name == c.Name })
+	return !isInit && exitlog.Last(c) != nil
 }
 
 // lastTermination returns when a container last terminated or, if that is unknown, last started; zero for

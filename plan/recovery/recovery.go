@@ -242,7 +242,7 @@ func (d *decision) replacePods() {
 
 // recreateGroup implements the policy ServingGroupRecreate: any failure recreates the whole group.
 func (d *decision) recreateGroup() {
-	unit := unitHistory{groupWasReady(d.Replicas), d.allReadySince(d.pods())}
+	unit := d.historyOf(d.pods(), groupWasReady(d.Replicas))
 	var first *failure
 	for i := range d.Replicas {
 		first = earlier(first, d.failureOf(&d.Replicas[i], unit))
@@ -266,7 +266,7 @@ func (d *decision) recreateRoleReplicas() {
 	}
 	for i := range d.Replicas {
 		r := &d.Replicas[i]
-		f := d.failureOf(r, unitHistory{replicaWasReady(r.Pods, r.Size), d.allReadySince(r.Pods)})
+		f := d.failureOf(r, d.historyOf(r.Pods, replicaWasReady(r.Pods, r.Size)))
 		if f == nil || !d.ready(r.ID, f) {
 			continue
 		}
