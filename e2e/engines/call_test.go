@@ -57,10 +57,11 @@ func (c *call) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// What differs between two runs: IDs, times and the measurements of llama.cpp.
+// What differs between two runs: IDs, times, the measurements of llama.cpp, and the folder of the clone.
 var (
 	randomID    = regexp.MustCompile(`[0-9a-zA-Z]{32}|[0-9a-f]{16,}`)
 	measurement = regexp.MustCompile(`("(?:created|created_at|completed_at|\w+_ms|\w+_per_second)": ?)[\d.e+-]+`)
+	engineFile  = regexp.MustCompile(`"/[^"]*/(bin/(?:vllm|sglang)/)`)
 )
 
 // soFar returns the answer without what differs between two runs.
@@ -70,8 +71,12 @@ func (c *call) soFar() recorded.Answer {
 	a := c.answer
 	a.Body = randomID.ReplaceAllString(a.Body, "0123456789abcdef")
 	a.Body = measurement.ReplaceAllString(a.Body, "${1}1")
+	a.Body = withoutClone(a.Body)
 	return a
 }
+
+// withoutClone makes the paths of an engine's files relative.
+func withoutClone(body string) string { return engineFile.ReplaceAllString(body, `"$1`) }
 
 func (c *call) hasEnded() bool { return c.soFar().End != recorded.Hangs }
 

@@ -97,5 +97,5 @@ func (s *server) ask(t *testing.T, method, path, body string) recorded.Answer {
 	if err != nil {
 		t.Fatalf("%s %s: %v", method, path, err)
 	}
-	return recorded.Answer{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: string(text)}
+	return recorded.Answer{Status: response.StatusCode, ContentType: response.Header.Get("Content-Type"), Body: withoutClone(string(text))}
 }

@@ -3,7 +3,7 @@ bad request:
   chat/completions:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 1973, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
@@ -13,7 +13,7 @@ bad request:
   chat/completions, streamed:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 1973, in openai_v1_chat_completions\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
@@ -23,7 +23,7 @@ bad request:
   completions:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 1963, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}'
@@ -32,7 +32,7 @@ bad request:
   completions, streamed:
     body: '{"object":"error","message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 1963, in openai_v1_completions\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}'
@@ -51,7 +51,7 @@ bad request:
   responses:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 2219, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
@@ -60,7 +60,7 @@ bad request:
   responses, streamed:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/wt/lead/bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/sglang/env/lib/python3.13/site-packages/sglang/srt/entrypoints/http_server.py\",
       line 2219, in v1_responses_request\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'

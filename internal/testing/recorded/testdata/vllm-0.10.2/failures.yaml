@@ -3,7 +3,7 @@ bad request:
   chat/completions:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 668, in create_chat_completion\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
@@ -13,7 +13,7 @@ bad request:
   chat/completions, streamed:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 668, in create_chat_completion\n    POST /v1/chat/completions [{''type'':
       ''float_parsing'', ''loc'': (''body'', ''temperature''), ''msg'': ''Input should
       be a valid number, unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad
@@ -23,7 +23,7 @@ bad request:
   completions:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 709, in create_completion\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
@@ -32,7 +32,7 @@ bad request:
   completions, streamed:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 709, in create_completion\n    POST /v1/completions [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
@@ -49,7 +49,7 @@ bad request:
   responses:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 580, in create_responses\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
@@ -58,7 +58,7 @@ bad request:
   responses, streamed:
     body: '{"error":{"message":"1 validation error:\n  {''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
-      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"/tmp/base/bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
+      unable to parse string as a number'', ''input'': ''hot''}\n\n  File \"bin/vllm/env/lib/python3.11/site-packages/vllm/entrypoints/utils.py\",
       line 580, in create_responses\n    POST /v1/responses [{''type'': ''float_parsing'',
       ''loc'': (''body'', ''temperature''), ''msg'': ''Input should be a valid number,
       unable to parse string as a number'', ''input'': ''hot''}]","type":"Bad Request","param":null,"code":400}}'
