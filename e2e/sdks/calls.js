@@ -11,8 +11,7 @@ const [ip, port] = address.split(":");
 const lookup = dns.lookup;
 dns.lookup = (_name, ...rest) => lookup(ip, ...rest);
 
-// vLLM repeats the ID of a request in its errors, and the Gateway would give each request another one.
-const options = { apiKey: "none", maxRetries: 0, defaultHeaders: { "X-Request-Id": "sdk" } };
+const options = { apiKey: "none", maxRetries: 0 };
 const gpt = new OpenAI({ baseURL: `http://${host}:${port}/v1`, ...options });
 const claude = new Anthropic({ baseURL: `http://${host}:${port}`, ...options });
 
@@ -50,7 +49,8 @@ async function ofEvents(events) {
 
 const ofResponse = (r) => answer(r.output_text, r.usage);
 const ofMessage = (m) => answer(m.content.map((block) => block.text).join(""), m.usage);
-const ofError = (e) => ({ error: e.constructor.name, status: e.status, text: e.message });
+// Anthropic's SDK puts the header Request-Id into e.message, and only the Gateway sends one.
+const ofError = (e) => ({ error: e.constructor.name, status: e.status, text: JSON.stringify(e.error) });
 
 const chat = (more) => gpt.chat.completions.create({ ...conversation, ...more }).then(ofChoices);
 const streamedChat = (more) => gpt.chat.completions.create({ ...conversation, ...streamed, ...more }).then(ofChunks);

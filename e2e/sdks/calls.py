@@ -100,12 +100,12 @@ def refusal(call: Callable[[str], Result]) -> Result:
     try:
         return call("absent")
     except (openai.APIStatusError, anthropic.APIStatusError) as e:
-        return {"error": type(e).__name__, "status": e.status_code, "text": e.message}
+        # Anthropic's SDK puts the header Request-Id into e.message, and only the Gateway sends one.
+        return {"error": type(e).__name__, "status": e.status_code, "text": json.dumps(e.body)}
 
 
 address, host = sys.argv[1:]
-# vLLM repeats the ID of a request in its errors, and the Gateway would give each request another one.
-headers = {"Host": host, "X-Request-Id": "sdk"}
+headers = {"Host": host}
 gpt = openai.OpenAI(base_url=f"http://{address}/v1", api_key="none", max_retries=0, default_headers=headers)
 claude = anthropic.Anthropic(base_url=f"http://{address}", api_key="none", max_retries=0, default_headers=headers)
 results = {
