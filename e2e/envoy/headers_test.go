@@ -14,7 +14,8 @@ import (
 
 func TestServerLearnsOnlyWhatTrustedProxiesSay(t *testing.T) {
 	const (
-		peer  = "127.0.0.1"
+		// For a peer at 127.0.0.1, Envoy reports an address of its machine instead.
+		peer  = "127.0.0.2"
 		three = "192.0.2.1, 192.0.2.2, 198.51.100.3"
 	)
 	for _, c := range []struct {
@@ -42,7 +43,8 @@ func TestServerLearnsOnlyWhatTrustedProxiesSay(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			d := start(t, c.proxies)
 			d.apply(t, httpGateway, echoService(t, "llm"), route("llm", to("llm")))
-			r := d.await(t, request{url: base + "/path", header: map[string]string{
+			fromPeer := d.clientAt(peer)
+			r := d.await(t, request{client: fromPeer, url: base + "/path", header: map[string]string{
 				"X-Forwarded-For": c.sent, "X-Forwarded-Host": "public.example.com", "X-Forwarded-Proto": "https", "X-Forwarded-User": "admin",
 				"X-Real-IP": "192.0.2.9", "Forwarded": "for=192.0.2.9", "X-Envoy-Original-Path": "/forged",
 			}}, http.StatusOK)
@@ -62,7 +64,7 @@ func TestServerLearnsOnlyWhatTrustedProxiesSay(t *testing.T) {
 				}
 				return nil
 			})
-			checkHeaders(t, d.send(t, request{url: base}).received.Header,
+			checkHeaders(t, d.send(t, request{client: fromPeer, url: base}).received.Header,
 				map[string]string{"X-Forwarded-For": peer, "X-Forwarded-Host": "llm.example.com", "X-Forwarded-Proto": "http"})
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -62,6 +63,19 @@ type response struct {
 }
 
 func (d *dataPlane) client() *http.Client { return modelserver.NewHTTPClient(nil, d.address) }
+
+// clientAt returns a client whose connections come from an IP address of this machine.
+func (d *dataPlane) clientAt(ip string) *http.Client {
+	client, dialer := d.client(), net.Dialer{LocalAddr: &net.TCPAddr{IP: net.ParseIP(ip)}}
+	client.Transport.(*http.Transport).DialContext = func(ctx context.Context, network, host string) (net.Conn, error) {
+		_, port, err := net.SplitHostPort(host)
+		if err != nil {
+			return nil, err
+		}
+		return dialer.DialContext(ctx, network, d.address(port))
+	}
+	return client
+}
 
 func (d *dataPlane) try(ctx context.Context, r request) (response, error) {
 	method := http.MethodGet
