@@ -35,7 +35,13 @@ tour() {
     if [[ -x bin/llama-server && -z ${MODEL:-} ]]; then say "Its models are tiny and generated, so they are fast, and answer with random letters."; fi
     source hack/demo/models.sh
     source hack/demo/keys.sh
-    if [[ -x bin/llama-server ]]; then source hack/demo/load.sh; else say "Left out: a full model, since the stand-in answers at once."; fi
+    if [[ ! -x bin/llama-server ]]; then
+      say "Left out: a full model, since the stand-in answers at once."
+    elif [[ -n ${MODEL:-} ]]; then
+      say "Left out: a full model, since a trained model on the CPU is too slow for a flood of requests. To see it, leave out MODEL."
+    else
+      source hack/demo/load.sh
+    fi
   fi
   source hack/demo/gang.sh
   source hack/demo/vllmservice.sh
