@@ -223,18 +223,18 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 .PHONY: bench-autoscaling bench-picking bench-first-token bench-queue bin/random.gguf
 bench-autoscaling: ## Replicas and waiting under the autoscaler and an HPA, with their picture; TRACE=FILE.jsonl adds a day
 	@mkdir -p bin
-	GANGWAY_VARIANTS= go test -vet=off -count=1 -v -run=TestScaling ./proxy/upstream -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
+	GANGWAY_VARIANTS= go test -vet=off -count=1 -v -run=TestScaling ./proxy/internal/upstream -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
 bench-picking: ## Cache hits, load and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
-	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/upstream -prompts='$(abspath $(TRACE))'
+	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
 bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
-	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/upstream -prompts='$(abspath $(TRACE))'
+	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/queue
 	go test -vet=off -run='^$$' -bench=Queue -benchtime=1x ./cmd/gangway-proxy
 	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'

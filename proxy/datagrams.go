@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
 // maxSessions limits the memory and the ports that datagrams with false sender addresses can use.

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
-	"github.com/gangway-serving/gangway/proxy/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
 // failure is an error of the data plane itself as its client sees it. It names no server.

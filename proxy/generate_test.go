@@ -14,7 +14,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -103,7 +102,7 @@ func TestEnginesOfBothRolesAreChecked(t *testing.T) {
 	b.apply(t, b.snapshot)
 	want := slices.Sorted(slices.Values([]string{b.addresses["pa1"], b.addresses["da1"]}))
 	gangwaytesting.Eventually(t, "the report names the frozen engines", func(context.Context) error {
-		return gangwaytesting.Equal(demand.Report{b.snapshot.Backends[0].Name: {Hung: want}}, hidden.Of(b.Proxy).Sample())
+		return gangwaytesting.Equal(demand.Report{b.snapshot.Backends[0].Name: {Hung: want}}, b.upstream.Load().Sample())
 	})
 	for range 4 {
 		b.post(http.StatusOK, "chat/completions", pairedChat)
@@ -126,7 +125,7 @@ func TestAServerThatFailsItsProbeStaysCheckedAndGetsNoRequests(t *testing.T) {
 	unready := snapshot(nil, balancing.Server{Address: address})
 	b := &engines{registry: prometheus.NewRegistry()}
 	b.observed = newObserved(t, unready, func(o *Options) { o.Registry = b.registry })
-	hung := func() []string { return hidden.Of(b.Proxy).Sample()[unready.Backends[0].Name].Hung }
+	hung := func() []string { return b.upstream.Load().Sample()[unready.Backends[0].Name].Hung }
 
 	// Not even the only server of a model gets a request, although it passes the check.
 	b.expectMetric(t, "gangway_proxy_upstream_generate_check", fmt.Sprintf(`code="",result="working",server=%q} 1`, address))

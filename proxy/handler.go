@@ -10,8 +10,8 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
-	"github.com/gangway-serving/gangway/proxy/upstream"
 )
 
 // exchange is one request and its response.

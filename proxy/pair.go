@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
-	"github.com/gangway-serving/gangway/proxy/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
 var errNoPair = &failure{

@@ -3,6 +3,7 @@
 package proxy
 
 import (
+	"context"
 	"errors"
 	"net"
 	"net/netip"
@@ -10,21 +11,20 @@ import (
 	"sync/atomic"
 	"time"
 
+	"google.golang.org/grpc"
+
 	"github.com/gangway-serving/gangway/internal/egress"
-	"github.com/gangway-serving/gangway/internal/hidden"
-	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/picker"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
-	"github.com/gangway-serving/gangway/proxy/upstream"
 )
 
 // Proxy has a server for each Listener.
 type Proxy struct {
-	counted
 	options   Options
 	limits    *limits
 	pickers   *picker.Clients
@@ -50,9 +50,6 @@ type Proxy struct {
 	// latest has the backends in force, also for the servers of listeners that were removed.
 	latest atomic.Pointer[config]
 }
-
-// counted lets the program report the load.
-type counted = hidden.Field[*load.Counts]
 
 // socket is an open address.
 type socket interface {
@@ -81,14 +78,13 @@ func New(o Options) *Proxy {
 	}
 	o = o.WithDefaults()
 	l, ofClusters := newLimits(&o), upstream.NewMetrics(o.Registry)
-	l.load = hidden.Of(ofClusters)
+	l.load = ofClusters.Load()
 	p := &Proxy{
 		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
 		metrics: newMetrics(o.Registry, l), upstream: ofClusters, tokenPolicies: newTokenPolicies(&o),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
 		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(), quarantine: quarantine.NewList(o.Registry),
 	}
-	hidden.Set(p, l.load)
 	return p
 }
 
@@ -178,6 +174,11 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 		return nil, err
 	}
 	return newServer(listener, p), nil
+}
+
+// ReportLoad tells the control plane the load of this node once a second, and follows its advice, until ctx is done.
+func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
+	p.upstream.Load().Report(ctx, controlPlane, node, p.options.Log)
 }
 
 // Failures returns the reasons why listeners could not be opened, by name.

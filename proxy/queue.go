@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
@@ -60,7 +59,7 @@ func (p *Proxy) queuedBackends() map[string]queue.Backend {
 	for name, c := range p.table.Clusters {
 		if canWait(c) {
 			backends[name] = queue.Backend{
-				Queue: c.Balancing.Queue, Sleep: c.ScaleToZero, Ready: hasReadyServer(p.table, c), Servers: hidden.Of(p.clusters[name]),
+				Queue: c.Balancing.Queue, Sleep: c.ScaleToZero, Ready: hasReadyServer(p.table, c), Servers: p.clusters[name].QueueServers(),
 				Share: p.limits.load.Of(name).Share,
 			}
 		}

@@ -16,9 +16,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
-	"github.com/gangway-serving/gangway/proxy/upstream"
 )
 
 const (

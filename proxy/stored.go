@@ -13,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
-	"github.com/gangway-serving/gangway/proxy/upstream"
 )
 
 var errPinnedServer = &failure{status: http.StatusServiceUnavailable, code: "no_server", message: "the server that stored the response accepts no connections"}

@@ -11,7 +11,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus/collectors"
 
 	"github.com/gangway-serving/gangway/internal/command"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
@@ -67,7 +66,7 @@ func runProxy(ctx context.Context, o options) error {
 		logger.Info("Stops when the open requests are complete", "timeout", o.drainTimeout.String())
 		p.Close()
 	}()
-	go hidden.Of(p).Report(connected, connection, o.node, logger)
+	go p.ReportLoad(connected, connection, o.node)
 	client.Run(connected)
 	logger.Info("Stopped")
 	return nil

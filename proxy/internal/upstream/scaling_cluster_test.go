@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/autoscale"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
@@ -146,8 +145,8 @@ func (m *simulatedModel) control(reports []demand.Plane) (next []demand.Plane) {
 	}
 	for i, p := range m.planes {
 		name := fmt.Sprint(i)
-		next = append(next, demand.Plane{Name: name, Report: hidden.Of(p.metrics).Sample()})
-		hidden.Of(p.metrics).Advise(demand.Advice{"llm": {Others: demand.Others(reports, name, "llm")}})
+		next = append(next, demand.Plane{Name: name, Report: p.metrics.Load().Sample()})
+		p.metrics.Load().Advise(demand.Advice{"llm": {Others: demand.Others(reports, name, "llm")}})
 	}
 	return next
 }
@@ -170,9 +169,9 @@ func (m *simulatedModel) configure() {
 	for i := range m.planes {
 		p := &m.planes[i]
 		p.clusters = Clusters(table, p.clusters, p.metrics)
-		counts := hidden.Of(p.metrics).Of("llm")
+		counts := p.metrics.Load().Of("llm")
 		p.queues.Configure(map[string]queue.Backend{"llm": {
-			Queue: m.queue, Servers: hidden.Of(p.clusters["llm"]), Share: counts.Share,
+			Queue: m.queue, Servers: p.clusters["llm"].QueueServers(), Share: counts.Share,
 		}})
 	}
 }
@@ -210,7 +209,7 @@ func (m *simulatedModel) send(ctx context.Context, p *simulatedPlane, j job) {
 
 func (m *simulatedModel) lease(ctx context.Context, p *simulatedPlane, ticket *queue.Ticket) (*lease, error) {
 	if !ticket.Admitted() {
-		done := hidden.Of(p.metrics).Of("llm").Wait(demand.Main)
+		done := p.metrics.Load().Of("llm").Wait(demand.Main)
 		err := ticket.Wait(ctx, 0)
 		if done(); err != nil {
 			return nil, err

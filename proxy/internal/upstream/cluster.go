@@ -12,12 +12,10 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -40,7 +38,6 @@ type Cluster struct {
 	role    string
 	prefill *Cluster
 	load    *load.Backend
-	queued
 	*shared
 }
 
@@ -109,7 +106,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 	}
 	if m != nil {
-		m.requests().Prune()
+		m.Load().Prune()
 		m.clusters.Store(new(slices.Collect(maps.Values(all))))
 	}
 	return clusters
@@ -150,13 +147,12 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		c = newVersion(settings, "", servers, last, m)
 	}
 	c.endpoints = endpoints
-	hidden.Set[queue.Servers](c, queueServers{c})
 	return c
 }
 
 // newVersion gives the servers their states, from last as far as that can be.
 func newVersion(settings *routing.Cluster, role string, servers []server, last *Cluster, m *Metrics) *Cluster {
-	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.requests().Of(settings.Name)}
+	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.Load().Of(settings.Name)}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time

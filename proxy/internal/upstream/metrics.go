@@ -6,7 +6,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
@@ -15,11 +14,8 @@ type Metrics struct {
 	connectionFailures, ejections, resends prometheus.Counter
 	// clusters are those in force.
 	clusters atomic.Pointer[[]*Cluster]
-	counted
+	load     load.Counts
 }
-
-// counted has the requests of the Clusters.
-type counted = hidden.Field[*load.Counts]
 
 // NewMetrics returns Metrics, and registers them if registry is not nil.
 func NewMetrics(registry prometheus.Registerer) *Metrics {
@@ -31,7 +27,6 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		ejections:          counter("upstream_ejections_total", "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row."),
 		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
 	}
-	hidden.Set(m, &load.Counts{})
 	m.clusters.Store(new([]*Cluster))
 	if registry != nil {
 		registry.MustRegister(checkCollector{m})
@@ -47,10 +42,10 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	return m
 }
 
-// requests also works without Metrics.
-func (m *Metrics) requests() *load.Counts {
+// Load returns the count of the work of all Clusters. The Metrics can be nil.
+func (m *Metrics) Load() *load.Counts {
 	if m == nil {
 		return &load.Counts{}
 	}
-	return hidden.Of(m)
+	return &m.load
 }

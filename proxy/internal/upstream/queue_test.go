@@ -9,7 +9,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -47,7 +46,7 @@ func newFleet(t *testing.T, servers, slots int, queued bool) *fleet {
 		if f.planes[i] = (plane{c, queue.New(1 << 40)}); queued {
 			f.planes[i].queues.Configure(map[string]queue.Backend{"llm": {
 				Queue:   balancing.Queue{RequestsPerServer: slots, MaxWaiting: 1e6, Timeout: 24 * time.Hour},
-				Servers: hidden.Of(c), Share: c.load.Share,
+				Servers: c.QueueServers(), Share: c.load.Share,
 			}})
 		}
 	}
@@ -65,9 +64,9 @@ func (f *fleet) divideSlots() {
 		}
 		for i, p := range f.planes {
 			var advice demand.BackendAdvice
-			requests := hidden.Of(p.metrics).Sample()["llm"].Requests[demand.Main]
+			requests := p.metrics.Load().Sample()["llm"].Requests[demand.Main]
 			advice.Others = []int{requests.Open + requests.Waiting}
-			hidden.Of(f.planes[1-i].metrics).Advise(demand.Advice{"llm": advice})
+			f.planes[1-i].metrics.Load().Advise(demand.Advice{"llm": advice})
 		}
 	}
 }

@@ -4,12 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
-// queued gives the queue of a Cluster its servers.
-type queued = hidden.Field[queue.Servers]
+// QueueServers returns the servers as the queue of the Cluster sees them.
+func (c *Cluster) QueueServers() queue.Servers { return queueServers{c} }
 
 // queueServers implements queue.Servers.
 type queueServers struct{ *Cluster }
