@@ -258,7 +258,8 @@ deflake: need-gcc need-redis need-assets ## Find flaky tests: ten runs in random
 lint: export GOGC := 200
 # The linter caches findings with absolute paths. Another clone that read them would miss nolint comments and rules by path.
 lint fmt: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
-lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules for imports
+lint: golangci-lint ## Run golangci-lint, which includes go vet and the rules for imports, and check the headers of if and switch
+	go run ./hack/sideeffects
 	@# With --build-tags, each run would analyze all dependencies again.
 	GOFLAGS="$$GOFLAGS -tags=inference,browser,rust" bin/assets/golangci-lint run
 	GOFLAGS="$$GOFLAGS -tags=kind" bin/assets/golangci-lint run ./e2e/...
