@@ -22,6 +22,7 @@ func withAlias(t target, next handler) handler {
 		if err := a.Resolve(&outgoing{e, r}); err != nil && !unreadable(err) {
 			return nil, err
 		}
+		e.readsAnswer = true
 		response, err := next(e, r)
 		if err == nil {
 			a.Restore(response)

@@ -86,6 +86,12 @@ func attempt(e *exchange, r *http.Request) (*http.Response, error) {
 	if e.config.table != e.server.latest.Load().table && e.cluster != nil && e.cluster.Model() {
 		e.useLatestServers() // The drain of a server may have ended while the body arrived, or between two attempts.
 	}
+	e.attempts.Span, e.attempts.Decompress = e.span, e.readsAnswer
+	if i := e.inference; i != nil {
+		e.attempts.Call, e.attempts.Operation = &i.call, &i.call.Operation
+	} else if e.toModel() {
+		e.attempts.Operation = new(e.operation(r.Method))
+	}
 	return e.attempts.RoundTrip(r)
 }
 

@@ -52,6 +52,8 @@ type exchange struct {
 	record   record
 	// span is nil while tracing is off.
 	span *spans.Request
+	// readsAnswer says that a link reads or edits the answer.
+	readsAnswer bool
 	// replied says that the response is not that of a server.
 	replied bool
 	// err says why the response is incomplete, or not that of a server.
@@ -91,7 +93,7 @@ func (s *server) begin(w http.ResponseWriter, r *http.Request) *exchange {
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
 	e := &exchange{server: s, config: s.config.Load(), conn: connOf(r), grpc: isGRPC(r), json: usesJSON(r)}
-	e.ctx, e.span = s.tracer.Start(r)
+	e.ctx, e.span = r.Context(), s.tracer.Start(r)
 	e.anthropic = r.Header["Anthropic-Version"] != nil
 	e.conn.received(r)
 	e.out = responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: s.options.BodyTimeout}

@@ -74,12 +74,13 @@ func withInference(t target, next handler) handler {
 			e.span.AsksModel(&i.call.Operation, e.requestedModel(r))
 		}
 		if exact {
+			e.readsAnswer = true
 			if err := i.prepare(r); err != nil {
 				return nil, err
 			}
 		}
 		i.sent = time.Now()
-		response, err := next(e, r.WithContext(engine.With(r.Context(), &i.call)))
+		response, err := next(e, r)
 		if i.unasked = nil; e.record.Cluster != t.destination.Cluster { // A fallback has answered.
 			e.server.metrics.models.close(i.series)
 			i.series = e.server.metrics.models.open(e.record.Cluster, e.record.Route)
@@ -88,9 +89,6 @@ func withInference(t target, next handler) handler {
 		case operation.Work == inference.NoWork:
 			i.settle(usage.Tokens{})
 		case err == nil && response.StatusCode/100 == 2:
-			if exact {
-				engine.Decompress(response)
-			}
 			usage.Meter(response, i.hiddenUsage, i)
 		case err != nil && e.ctx.Err() != nil && !i.abandoned:
 			// The server has worked until the client left, or until the timeout. A stream would have shown its output.

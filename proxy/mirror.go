@@ -58,7 +58,9 @@ func (e *exchange) mirror(m *routing.Mirror, r *http.Request) {
 	}
 	// The copy continues after the response to the client, until the listener is removed or its own time-out.
 	ctx, cancel := context.WithTimeout(e.server.context, cmp.Or(e.route.Forward.Timeout, math.MaxInt64))
-	send := cluster.RoundTrip
+	attempts := cluster.Attempts()
+	attempts.Operation = new(e.operation(r.Method))
+	send := attempts.RoundTrip
 	if settings := e.config.table.Clusters[m.Cluster].Balancing.PrefillDecode; settings != nil {
 		send = e.mirrorToPair(m.Cluster, settings)
 	}

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
@@ -37,12 +39,13 @@ func withPair(t target, next handler) handler {
 		if err != nil {
 			return nil, err
 		}
-		request, err := e.server.pairedModel(settings, e.inference.series).Begin(r, p)
+		request, err := e.server.pairedModel(settings, e.inference.series).Begin(&e.inference.call, r, p)
 		if refusal, ok := errors.AsType[*pair.Refusal](err); ok {
 			return nil, &failure{status: refusal.Status, code: refusal.Code, message: refusal.Message}
 		}
 		defer request.End()
-		response, err := next(e, r.WithContext(request.Context(r.Context())))
+		e.attempts.Pair = request
+		response, err := next(e, r)
 		if e.record.Record = request.Record; request.NeedsPair() && errors.Is(err, upstream.ErrNoServer) && request.Record.Outcome == pair.NoPrefill {
 			err = fmt.Errorf("%w: %w", errNoPair, err)
 		}
@@ -60,6 +63,11 @@ func (e *exchange) mirrorToPair(name string, settings *balancing.PrefillDecode) 
 	return func(r *http.Request) (*http.Response, error) {
 		series := s.metrics.models.open(name, route)
 		defer s.metrics.models.close(series)
-		return s.pairedModel(settings, series).Mirror(r, cluster)
+		call := &engine.Call{Operation: inference.Of(r.Method, r.URL.EscapedPath())}
+		return s.pairedModel(settings, series).Mirror(call, r, func(x *pair.Request, r *http.Request) (*http.Response, error) {
+			a := cluster.Attempts()
+			a.Operation, a.Call, a.Pair = &call.Operation, call, x
+			return a.RoundTrip(r)
+		})
 	}
 }

@@ -56,6 +56,7 @@ func withProvider(t target, next handler) handler {
 }
 
 func (e *exchange) callProvider(client *provider.Client, call *provider.Call, r *http.Request) (*http.Response, error) {
+	call.Span, call.Decompress = e.span, e.readsAnswer
 	response, err := call.Do(r.Context())
 	e.record.Attempts, e.record.Endpoint = e.record.Attempts+call.Attempts, client.Host()
 	if err != nil {

@@ -11,7 +11,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -87,7 +86,7 @@ func withQueue(t target, next handler) handler {
 		}
 		ticket := limits.queues.Enter(name, request)
 		// Prefill goes on when its client leaves. Without the slot, impatient clients could give it any amount of work.
-		calls := pair.Of(r.Context())
+		calls := e.attempts.Pair
 		leave := func() { calls.AfterCalls(ticket.Leave) }
 		e.atEnd(leave)
 		if !ticket.Admitted() {
@@ -98,7 +97,8 @@ func withQueue(t target, next handler) handler {
 			e.observeWait(request.Priority, 0)
 		}
 		e.useLatestServers()
-		response, err := next(e, r.WithContext(queue.With(r.Context(), ticket)))
+		e.attempts.Ticket = ticket
+		response, err := next(e, r)
 		// The engine is done with an answer that has a length. Neither a slow client nor a reserve may keep its slot.
 		if engineWorks := err == nil && response.StatusCode/100 == 2 && response.ContentLength < 0; !engineWorks {
 			leave()
@@ -130,7 +130,7 @@ func (e *exchange) queueRequest(r *http.Request) queue.Request {
 		}
 	}
 	if a := e.attempts; a != nil {
-		request.Affinity = queue.Affinity{Pinned: affinity.Hash(affinity.Pinned(r.Context())), Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt}
+		request.Affinity = queue.Affinity{Pinned: affinity.Hash(a.Pinned), Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt}
 	}
 	return request
 }

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/stored"
@@ -65,6 +64,7 @@ func withStoredResponses(t target, next handler) handler {
 		}
 		e.json = true // OpenAI's SDKs do not say so when they delete a response.
 		r.Header.Set("Accept-Encoding", "identity")
+		e.readsAnswer = true
 		request := &storedRequest{e: e, r: r, next: next, pin: pinnedByBody}
 		if o.ResponseID != "" {
 			request.pin = pinnedByPath
@@ -177,7 +177,10 @@ func (s *storedRequest) SendTo(server stored.Server) (*http.Response, error) {
 	e, all := s.e, s.e.route.Forward.Destinations()
 	e.setDestination(&all[slices.IndexFunc(all, func(d routing.Destination) bool { return d.Cluster == server.Backend })], s.r)
 	rest := e.config.handler(target{route: e.route, destination: e.destination, pin: s.pin})
-	response, err := rest(e, s.r.WithContext(affinity.Pin(s.r.Context(), server.Address)))
+	if e.attempts != nil {
+		e.attempts.Pinned = server.Address
+	}
+	response, err := rest(e, s.r)
 	if errors.Is(err, upstream.ErrNoServer) && !errors.Is(err, upstream.ErrOverloaded) {
 		err = fmt.Errorf("%w: %w", errPinnedServer, err)
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -103,6 +104,7 @@ func (a *Attempts) Made() (count int, last string) { return a.inner.Made() }
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	a.inner.Preferred, a.inner.SessionServer, a.inner.Key = a.Preferred, a.SessionServer, a.Key
 	a.inner.Prompt, a.inner.Informational = a.Prompt, a.Informational
+	a.inner.Operation = new(inference.Of(r.Method, r.URL.EscapedPath()))
 	return a.inner.RoundTrip(r)
 }
 

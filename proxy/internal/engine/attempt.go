@@ -102,9 +102,6 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 	if r.StatusCode/100 != 2 || a.call.Work == inference.NoWork {
 		return r, nil
 	}
-	if hold && sse.Announced(r.Header) {
-		Decompress(r)
-	}
 	a.source, a.events = r.Body, sse.Is(r.Header)
 	switch {
 	case !a.events:

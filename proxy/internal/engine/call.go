@@ -7,7 +7,6 @@
 package engine
 
 import (
-	"context"
 	"net/http"
 	"time"
 
@@ -58,15 +57,4 @@ func ErrorType(status int) string {
 		return "4xx"
 	}
 	return ""
-}
-
-type callKey struct{}
-
-// With returns a context that carries the Call.
-func With(ctx context.Context, c *Call) context.Context { return context.WithValue(ctx, callKey{}, c) }
-
-// Of returns the Call of a request, or nil if the data plane does not take it for one to a model.
-func Of(ctx context.Context) *Call {
-	c, _ := ctx.Value(callKey{}).(*Call)
-	return c
 }

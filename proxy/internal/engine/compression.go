@@ -7,11 +7,21 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
-// Decompress turns a response with gzip or deflate into a plain one, so that it can be read.
+// ReadsEvents reports whether a response is a stream in which an Attempt looks for tokens and failures. The Call can be nil.
+func (c *Call) ReadsEvents(r *http.Response) bool {
+	return c != nil && c.Work != inference.NoWork && r.StatusCode/100 == 2 && sse.Announced(r.Header)
+}
+
+// Decompress turns a response with gzip or deflate into a plain one. It is called where the response arrives from a server or a
+// provider, so that nothing further up has to think of compression.
 func Decompress(r *http.Response) {
+	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
+		return
+	}
 	d := &decompressor{ReadCloser: r.Body}
 	switch strings.ToLower(r.Header.Get("Content-Encoding")) {
 	case "gzip", "x-gzip":

@@ -63,9 +63,9 @@ func cancelAfter(ctx context.Context, limit time.Duration, cancel context.Cancel
 	context.AfterFunc(ctx, func() { timer.Stop() })
 }
 
-// detach returns the context of a call that can outlive the request. It keeps the trace.
-func detach(ctx context.Context, call *engine.Call) (context.Context, context.CancelCauseFunc) {
-	return context.WithCancelCause(engine.With(context.WithoutCancel(ctx), call))
+// detach returns the context of a call that can outlive the request.
+func detach(ctx context.Context) (context.Context, context.CancelCauseFunc) {
+	return context.WithCancelCause(context.WithoutCancel(ctx))
 }
 
 // withBody returns a copy of a request.

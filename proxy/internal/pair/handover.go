@@ -58,7 +58,7 @@ type handOver struct {
 // prefill makes the first call. It returns nil if the server has answered, whatever it has said.
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver))
-	response, err := h.to.Prefill(withBody(ctx, h.request, content))
+	response, err := h.to.Prefill(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	if content.Close(); err != nil {
 		return &Result{Err: err, Role: balancing.Prefill}
 	}
@@ -129,12 +129,12 @@ func (h *handOver) release() {
 		return
 	}
 	defer h.done()
-	ctx, cancel := detach(h.request.Context(), &engine.Call{Operation: h.operation})
+	ctx, cancel := detach(h.request.Context())
 	defer cancel(nil)
 	cancelAfter(ctx, orphanTime, cancel)
 	content := copyOf(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...))
 	defer content.Close()
-	response, err := h.to.Aside(withBody(ctx, h.request, content))
+	response, err := h.to.Aside(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	if !succeeded(response, err) {
 		h.series.stranded.Inc()
 	}
@@ -147,7 +147,7 @@ func (h *handOver) release() {
 // decode makes the second call, and ends the hand-over.
 func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	client := h.request.Context()
-	ctx, cancel := detach(client, call)
+	ctx, cancel := detach(client)
 	// over is closed when an abort can do no more harm. Until then, decode can still refuse the request.
 	over := make(chan struct{})
 	closeOver := sync.OnceFunc(func() { close(over) })

@@ -25,7 +25,7 @@ type frozen struct {
 	handOvers   int
 }
 
-func (f *frozen) Prefill(r *http.Request) (*http.Response, error) {
+func (f *frozen) Prefill(_ *engine.Call, r *http.Request) (*http.Response, error) {
 	select {
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
@@ -35,9 +35,9 @@ func (f *frozen) Prefill(r *http.Request) (*http.Response, error) {
 	}
 }
 
-func (f *frozen) Decode(r *http.Request, _ func()) (*http.Response, error) { return f.Aside(r) }
+func (f *frozen) Decode(r *http.Request, _ func()) (*http.Response, error) { return f.Aside(nil, r) }
 
-func (*frozen) Aside(r *http.Request) (*http.Response, error) {
+func (*frozen) Aside(_ *engine.Call, r *http.Request) (*http.Response, error) {
 	<-r.Context().Done()
 	return nil, r.Context().Err()
 }
@@ -63,14 +63,14 @@ func TestCallsWithoutAClientEnd(t *testing.T) {
 		synctest.Test(t, func(t *testing.T) {
 			// The budget has no room for the bodies of the calls.
 			budget, servers := &body.Budget{Each: 20, Total: 20}, &frozen{prefillTime: c.prefillTime}
-			ctx, leave := context.WithCancel(engine.With(t.Context(), &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/completions")}))
+			ctx, leave := context.WithCancel(t.Context())
 			r := httptest.NewRequestWithContext(ctx, http.MethodPost, "/v1/completions", http.NoBody)
 			r.Body, _ = body.FromBytes([]byte(c.body), budget)
 			p, _ := payload.Scan([]byte(c.body), "")
 			x, _ := Model{
 				Settings: &balancing.PrefillDecode{Protocol: balancing.VLLM}, Budget: budget,
 				Series: NewMetrics(promauto.With(nil)).Series("", ""), Go: func(f func()) { go f() },
-			}.Begin(r, p)
+			}.Begin(&engine.Call{Operation: inference.Of(http.MethodPost, "/v1/completions")}, r, p)
 
 			start, ended := time.Now(), make(chan struct{})
 			time.AfterFunc(leaves, leave)

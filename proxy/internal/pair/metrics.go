@@ -72,8 +72,8 @@ func (m *Metrics) Series(model, route string) *Series {
 }
 
 // Measure counts a call to a server of a role, until it fails or its response is closed.
-func (s *Series) Measure(ctx context.Context, role string, send func() (*http.Response, error)) (*http.Response, error) {
-	start, call := time.Now(), engine.Of(ctx)
+func (s *Series) Measure(ctx context.Context, call *engine.Call, role string, send func() (*http.Response, error)) (*http.Response, error) {
+	start := time.Now()
 	s.open[role].Inc()
 	end := func(errorType string) {
 		s.open[role].Dec()

@@ -3,7 +3,6 @@ package pair
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
@@ -11,19 +10,20 @@ import (
 )
 
 // Mirror sends the copy of a request for another backend, which has passed none of the links for this model.
-func (m Model) Mirror(r *http.Request, servers http.RoundTripper) (*http.Response, error) {
-	r = r.WithContext(engine.With(r.Context(), &engine.Call{Operation: inference.Of(r.Method, r.URL.EscapedPath())}))
+// send makes its attempts, with the same call.
+func (m Model) Mirror(call *engine.Call, r *http.Request, send func(*Request, *http.Request) (*http.Response, error)) (*http.Response, error) {
+	r = new(*r)
 	defer func() { _ = r.Body.Close() }() // It can be a new one.
 	c := &mirrored{r: r, budget: m.Budget}
 	if err := transfer.Remove(c); err != nil {
 		return nil, err
 	}
-	x, err := m.Begin(r, c.payload)
+	x, err := m.Begin(call, r, c.payload)
 	if err != nil {
 		return nil, err
 	}
 	defer x.End()
-	return servers.RoundTrip(r.WithContext(x.Context(r.Context())))
+	return send(x, r)
 }
 
 // mirrored implements transfer.Request for a copy, whose body is in memory.

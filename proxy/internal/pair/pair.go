@@ -65,11 +65,11 @@ type Pair struct {
 // Servers makes the calls, and judges the servers by them. The caller closes the body of a request.
 type Servers interface {
 	// Prefill must be called once. It can outlive the attempt.
-	Prefill(r *http.Request) (*http.Response, error)
+	Prefill(call *engine.Call, r *http.Request) (*http.Response, error)
 	// Decode makes the call for the client. output is called when the engine has made something, and can be nil.
 	Decode(r *http.Request, output func()) (*http.Response, error)
 	// Aside calls any decode server that can read the cache of the prefill server. It can outlive the attempt.
-	Aside(r *http.Request) (*http.Response, error)
+	Aside(call *engine.Call, r *http.Request) (*http.Response, error)
 	// GiveUp notes that nobody waits any longer for a call that goes on, with the cause in the context.
 	GiveUp(ctx context.Context, role string)
 	// HandOver keeps the prefill server from being deleted, until done is called once.
@@ -121,10 +121,10 @@ type Model struct {
 	Go func(func())
 }
 
-// Begin plans a request that has an engine.Call in its context. p is its body without the client's transfer parameters,
-// or nil. The caller passes the request on with Context, and calls End when it has its response.
-func (m Model) Begin(r *http.Request, p *payload.Request) (x *Request, err error) {
-	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: engine.Of(r.Context()), payload: p, alone: Unsuited}
+// Begin plans a request. p is its body without the client's transfer parameters, or nil. The caller gives the result to the
+// attempts of the request, and calls End when it has the response.
+func (m Model) Begin(call *engine.Call, r *http.Request, p *payload.Request) (x *Request, err error) {
+	x = &Request{Model: m, protocol: protocols[m.Settings.Protocol], call: call, payload: p, alone: Unsuited}
 	x.calls.start = m.Go
 	// A later control plane can name another protocol. Then this data plane does what those of older releases do.
 	if x.protocol == nil || p == nil || p.Form || x.call.Work != inference.Generates {
@@ -147,19 +147,6 @@ func (x *Request) End() {
 		x.content.Close()
 	}
 	x.payload, x.content = nil, nil
-}
-
-type requestKey struct{}
-
-// Context returns one that carries the Request.
-func (x *Request) Context(parent context.Context) context.Context {
-	return context.WithValue(parent, requestKey{}, x)
-}
-
-// Of returns the Request of a context, or nil.
-func Of(ctx context.Context) *Request {
-	x, _ := ctx.Value(requestKey{}).(*Request)
-	return x
 }
 
 // WantsPair reports whether the request should go to two servers. x can be nil.

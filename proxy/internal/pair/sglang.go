@@ -62,7 +62,7 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 	defer content.Close()
 	ctx, cancelDecode := context.WithCancelCause(r.Context()) // It ends with the request.
 	ofPrefill := &engine.Call{Operation: x.call.Operation, Background: x.call.Background}
-	prefillCtx, cancelPrefill := detach(r.Context(), ofPrefill)
+	prefillCtx, cancelPrefill := detach(r.Context())
 
 	// transferred says that decode has generated something, and needs prefill no more.
 	var transferred atomic.Bool
@@ -115,7 +115,7 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 // readPrefill makes the call to prefill and reads its answer to the end. If it fails, the result is for a client that has nothing
 // yet, and the Failure for a stream that has begun.
 func readPrefill(r *http.Request, to Pair, call *engine.Call) (Result, *inference.Failure) {
-	response, err := to.Prefill(r)
+	response, err := to.Prefill(call, r)
 	_ = r.Body.Close()
 	if succeeded(response, err) {
 		_, err = io.Copy(io.Discard, response.Body)

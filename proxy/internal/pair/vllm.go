@@ -111,7 +111,7 @@ func awaitPrefill(h *handOver, streams bool) *Result {
 		waiting, stop = context.WithTimeoutCause(waiting, limit, engine.NoFirstToken(limit))
 		defer stop()
 	}
-	ctx, cancel := detach(waiting, &engine.Call{Operation: h.operation})
+	ctx, cancel := detach(waiting)
 	results := make(chan *Result)
 	h.calls.run(func() {
 		defer cancel(nil)

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 )
 
 // maxWait is the longest time between two attempts.
@@ -74,11 +74,14 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	if len(c.data) > 0 {
 		r.Body, r.GetBody = content.Clone(), func() (io.ReadCloser, error) { return content.Clone(), nil }
 	}
-	span := spans.StartAttempt(ctx, client.Host()) // A provider does not learn the IDs of a trace.
+	span := c.Span.StartAttempt(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
 	attempt, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
 	response, err := client.connections(time.Now()).RoundTrip(r)
 	if watched.timer.Stop(); err == nil {
 		watched.body, response.Body = response.Body, watched
+		if c.Decompress || c.call.ReadsEvents(response) {
+			engine.Decompress(response)
+		}
 	}
 	response, err = attempt.Follow(response, err, true)
 	if span.Follow(response, err); err != nil {

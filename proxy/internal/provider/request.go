@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/parameters"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -31,6 +32,10 @@ func (c *Client) Operations() (names []string) {
 type Call struct {
 	// Attempts is how often it was sent.
 	Attempts int
+	// Span gets a child for each attempt. Optional.
+	Span *spans.Request
+	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
+	Decompress bool
 
 	client *Client
 	call   *engine.Call

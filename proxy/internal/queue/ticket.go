@@ -184,16 +184,3 @@ func (t *Ticket) onAlarm() {
 		q.refuse(t, TimedOut)
 	}
 }
-
-type ticketKey struct{}
-
-// With returns a context that carries a Ticket to the attempts of its request.
-func With(ctx context.Context, t *Ticket) context.Context {
-	return context.WithValue(ctx, ticketKey{}, t)
-}
-
-// Of returns the Ticket in a context, or nil.
-func Of(ctx context.Context) *Ticket {
-	t, _ := ctx.Value(ticketKey{}).(*Ticket)
-	return t
-}

@@ -21,22 +21,23 @@ import (
 type Attempt struct {
 	ctx  context.Context
 	span trace.Span
+	call *engine.Call
 }
 
-// StartAttempt returns nil unless the context is that of a Request. The address is HOST or HOST:PORT.
-func StartAttempt(ctx context.Context, address string) *Attempt {
-	s, _ := ctx.Value(requestKey{}).(*Request)
+// StartAttempt begins the span of an attempt at HOST or HOST:PORT. The context and the call, which can be nil, later show how
+// the attempt has ended.
+func (s *Request) StartAttempt(ctx context.Context, call *engine.Call, address string) *Attempt {
 	if s == nil {
 		return nil
 	}
-	ctx, span := s.tracer.Start(ctx, "attempt", trace.WithSpanKind(trace.SpanKindClient))
+	ctx, span := s.tracer.Start(trace.ContextWithSpan(ctx, s.span), "attempt", trace.WithSpanKind(trace.SpanKindClient))
 	if host, port, err := net.SplitHostPort(address); err == nil {
 		number, _ := strconv.Atoi(port)
 		span.SetAttributes(semconv.ServerPort(number))
 		address = host
 	}
 	span.SetAttributes(semconv.ServerAddress(address))
-	return &Attempt{ctx, span}
+	return &Attempt{ctx, span, call}
 }
 
 // SetRole names the role of the server, if its model has prefill and decode.
@@ -119,7 +120,7 @@ func (b *responseBody) Read(p []byte) (int, error) {
 
 func (b *responseBody) Close() error {
 	err := b.ReadCloser.Close()
-	if call := engine.Of(b.attempt.ctx); call != nil && call.Failure != nil {
+	if call := b.attempt.call; call != nil && call.Failure != nil {
 		b.status = call.Failure.Status
 	}
 	b.attempt.end(b.status, b.err)

@@ -39,17 +39,14 @@ type Request struct {
 	span   trace.Span
 }
 
-type requestKey struct{}
-
-// Start continues the trace of the client, or begins one. The context is for the attempts of the request.
-func (t *Tracer) Start(r *http.Request) (context.Context, *Request) {
+// Start continues the trace of the client, or begins one.
+func (t *Tracer) Start(r *http.Request) *Request {
 	if t == nil {
-		return r.Context(), nil
+		return nil
 	}
 	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
-	ctx, span := t.tracer.Start(ctx, methodName(r.Method), trace.WithSpanKind(trace.SpanKindServer))
-	s := &Request{t.tracer, span}
-	return context.WithValue(ctx, requestKey{}, s), s
+	_, span := t.tracer.Start(ctx, methodName(r.Method), trace.WithSpanKind(trace.SpanKindServer))
+	return &Request{t.tracer, span}
 }
 
 // methodName keeps clients from inventing names of spans.

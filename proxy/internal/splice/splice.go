@@ -6,7 +6,6 @@ import (
 	"io"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
@@ -39,12 +38,13 @@ type Editor interface {
 	Edit(role Role, text string) string
 }
 
-// Answer edits the body of a response. An error is one Message, since it can have any format.
+// Answer edits the body of a response. An error is one Message, since it can have any format. A compressed body stays
+// as it is.
 func Answer(r *http.Response, e Editor) {
 	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
 		return
 	}
-	if engine.Decompress(r); sse.Compressed(r.Header) {
+	if sse.Compressed(r.Header) {
 		return
 	}
 	a := &answer{ReadCloser: r.Body, scanner: scanner{editor: e, top: Document}}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
@@ -18,8 +19,24 @@ import (
 // Attempts returns a transport for one request that is sent several times: to another server each time, until all had it.
 func (c *Cluster) Attempts() *Attempts { return &Attempts{cluster: c} }
 
-// Attempts sends one request several times.
+// Attempts sends one request several times. All of its exported fields are optional.
 type Attempts struct {
+	// Operation is what the request asks of a model. It decides whether a second server may get the request.
+	Operation *inference.Operation
+	// Call lets the attempts follow the answer of an engine, and tells the caller how that has ended.
+	Call *engine.Call
+	// Span gets a child for each attempt.
+	Span *spans.Request
+	// Pair is the plan for a model with prefill and decode.
+	Pair *pair.Request
+	// Ticket is the request's slot in the queue. It moves along to each server that is tried, also after RoundTrip has returned
+	// a stream that has not begun.
+	Ticket *queue.Ticket
+	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
+	Decompress bool
+
+	// Pinned is the address of the only server that may get the request, whatever its health.
+	Pinned string
 	// Preferred are the addresses of the servers that get the request first. Those that the Cluster does not have are
 	// ignored.
 	Preferred []string
@@ -29,7 +46,7 @@ type Attempts struct {
 	Key uint64
 	// Prompt is for prefix-aware picking. Without it, the server with the fewest open requests is chosen.
 	Prompt *prefix.Prompt
-	// Informational gets the responses with a status of 1xx while RoundTrip runs. Optional.
+	// Informational gets the responses with a status of 1xx while RoundTrip runs.
 	Informational func(status int, header http.Header)
 
 	cluster *Cluster
@@ -53,21 +70,21 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 // RoundTrip implements http.RoundTripper. The caller closes the body of the request.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	c, content := a.cluster, body.Of(r)
-	if call := engine.Of(r.Context()); call != nil && call.Corrected && len(a.tried) > 0 {
+	if call := a.Call; call != nil && call.Corrected && len(a.tried) > 0 {
 		call.Corrected, a.tried, a.again = false, a.tried[:len(a.tried)-1], affinity.Hash(a.last)
 	}
 	if a.pair = nil; c.prefill != nil {
-		a.pair = pair.Of(r.Context())
+		a.pair = a.Pair
 	}
-	if address := affinity.Pinned(r.Context()); address != "" {
-		a.pin(address)
+	if a.Pinned != "" {
+		a.pin(a.Pinned)
 	} else if a.hasTriedAll() {
 		a.tried, a.triedPrefill = nil, nil
 	}
 	if isFirst := a.count == 0 && a.again == 0; isFirst && c.prefill == nil {
-		a.again = queue.Of(r.Context()).Server()
+		a.again = a.Ticket.Server()
 	}
-	d := delivery{attempts: a, cluster: c, request: r, content: content, call: engine.Of(r.Context()), repeat: c.repetition(r, content)}
+	d := delivery{attempts: a, cluster: c, request: r, content: content, call: a.Call, repeat: c.repetition(r, a.Operation, content)}
 	return d.run()
 }
 
@@ -92,8 +109,8 @@ func (a *Attempts) pin(address string) {
 
 // try sends a request to the server of a lease, and judges the server. The lease ends with the response or the error.
 func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
-	c, call := a.cluster, engine.Of(r.Context())
-	span := spans.StartAttempt(r.Context(), l.Address)
+	c, call := a.cluster, a.Call
+	span := a.Span.StartAttempt(r.Context(), call, l.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
 	if call != nil {
@@ -112,6 +129,9 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 		if c.Model() && endingOfError(err) == unsent { // The engine has died with the request open.
 			err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)
 		}
+	}
+	if err == nil && (a.Decompress || a.pair.WantsPair() || c.Model() && call.ReadsEvents(response)) {
+		engine.Decompress(response)
 	}
 	if l.attempt != nil {
 		response, err = l.attempt.Follow(response, err, c.Model())

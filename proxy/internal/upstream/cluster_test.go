@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/testing/port"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -235,4 +236,11 @@ func TestACompleteBodyIsNotReadAgain(t *testing.T) {
 	if got := name(t, response); got != "a HTTP/1.1" {
 		t.Errorf("response of %s", got)
 	}
+}
+
+// roundTrip sends a request with its operation, as the proxy does.
+func roundTrip(c *Cluster, r *http.Request) (*http.Response, error) {
+	a := c.Attempts()
+	a.Operation = new(inference.Of(r.Method, r.URL.EscapedPath()))
+	return a.RoundTrip(r)
 }

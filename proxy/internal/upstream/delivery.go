@@ -11,7 +11,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 const (
@@ -51,7 +50,7 @@ func (d *delivery) run() (*http.Response, error) {
 			}
 			return nil, cmp.Or(noConnection, err)
 		}
-		queue.Of(ctx).MoveTo(l.id)
+		a.Ticket.MoveTo(l.id)
 		r := d.try(l)
 		switch e := r.ending(); {
 		case ctx.Err() != nil, d.content.Err() != nil:

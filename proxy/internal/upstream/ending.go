@@ -94,14 +94,14 @@ type repetition struct {
 	model, known bool
 }
 
-func (c *Cluster) repetition(r *http.Request, content *body.Body) repetition {
+func (c *Cluster) repetition(r *http.Request, operation *inference.Operation, content *body.Body) repetition {
 	var repeat repetition
 	switch r.Method {
 	case http.MethodGet, http.MethodHead, http.MethodOptions, http.MethodTrace, http.MethodPut, http.MethodDelete:
 		repeat.harmless = true
 	}
-	if repeat.model = c.Model(); repeat.model {
-		operation := inference.Of(r.Method, r.URL.EscapedPath())
+	repeat.model = c.Model()
+	if repeat.model && operation != nil {
 		repeat.harmless, repeat.known = repeat.harmless || operation.Repeatable, operation.Known()
 	}
 	if (repeat.harmless || repeat.known) && content != nil && !content.Keep() {

@@ -9,8 +9,10 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
 
 // pairCalls implements pair.Servers.
@@ -19,6 +21,7 @@ type pairCalls struct {
 	attempts *Attempts
 	cluster  *Cluster
 	request  *pair.Request
+	span     *spans.Request
 
 	prefill, decode *lease
 	// called says that decode has been called, and has the lease.
@@ -30,7 +33,7 @@ type pairCalls struct {
 
 // tryPair is try for a lease with a prefill server. It also returns the lease of the server whose result that is.
 func (a *Attempts) tryPair(r *http.Request, l *lease) (*http.Response, *lease, error) {
-	p := &pairCalls{attempts: a, cluster: a.cluster, request: a.pair, prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness()}
+	p := &pairCalls{attempts: a, cluster: a.cluster, request: a.pair, span: a.Span, prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness()}
 	p.decodeWitness.Store(l.witness())
 	count, tried := a.count, len(a.tried)
 	result := a.pair.Send(r, pair.Pair{
@@ -61,8 +64,8 @@ func (l *lease) witness() *lease {
 	return &lease{server: l.server, cluster: l.cluster, awaitsEngine: true, heard: time.Since(l.state.created)}
 }
 
-func (p *pairCalls) Prefill(r *http.Request) (*http.Response, error) {
-	return (&Attempts{cluster: p.cluster.prefill, pair: p.request}).tryInRole(r, body.Of(r), p.prefill, true)
+func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
+	return (&Attempts{Call: call, Span: p.span, cluster: p.cluster.prefill, pair: p.request}).tryInRole(r, body.Of(r), p.prefill, true)
 }
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
@@ -73,7 +76,7 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 	})
 }
 
-func (p *pairCalls) Aside(r *http.Request) (*http.Response, error) {
+func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
 	l := p.cluster.pickPartner(p.prefill.pool, []*state{p.decodeWitness.Load().state})
 	if l == nil {
@@ -82,7 +85,7 @@ func (p *pairCalls) Aside(r *http.Request) (*http.Response, error) {
 	if l == nil {
 		return nil, ErrNoServer
 	}
-	return p.callDecode(&Attempts{cluster: p.cluster, pair: p.request}, r, l, func(*lease) {})
+	return p.callDecode(&Attempts{Call: call, Span: p.span, cluster: p.cluster, pair: p.request}, r, l, func(*lease) {})
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
@@ -116,5 +119,5 @@ func (a *Attempts) tryInRole(r *http.Request, content *body.Body, l *lease, harm
 	if a.pair == nil {
 		return a.try(r, content, l, harmless)
 	}
-	return a.pair.Series.Measure(r.Context(), l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
+	return a.pair.Series.Measure(r.Context(), a.Call, l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
 }

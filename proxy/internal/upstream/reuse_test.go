@@ -110,7 +110,7 @@ func try(t *testing.T, c *Cluster, request string, size int) (string, error) {
 		}
 		r.Body = content
 	}
-	response, err := c.RoundTrip(r)
+	response, err := roundTrip(c, r)
 	if err != nil {
 		return "", err
 	}

@@ -117,7 +117,7 @@ func TestARefusedRequestWhoseBodyWasNotKeptGetsTheRefusal(t *testing.T) {
 	defer content.Close()
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, "/v1/completions", http.NoBody)
 	r.Body, r.ContentLength = content, -1
-	response, err := inOrder(cluster(routing.Cluster{Model: true}, nil, reading, answering(t))).RoundTrip(r)
+	response, err := roundTrip(inOrder(cluster(routing.Cluster{Model: true}, nil, reading, answering(t))), r)
 	if err != nil {
 		t.Fatal(err)
 	}
