@@ -136,7 +136,7 @@ func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
 		stalling(w, r)
 	}))), tokenpolicy.Config{TokensPerHour: 5000, ReservedOutputTokens: 1}))
 	// Neither the prompt nor the answer reaches the limit alone.
-	stream := expectStatus(t, b.begin(t, "80", chatText("{}"+strings.Repeat(" ", 4*3500))), http.StatusOK)
+	stream := expectStatus(t, b.begin(t, "80", chatText(`{"prompt":"`+strings.Repeat("a", 4*3500)+`"}`)), http.StatusOK)
 	if _, err := io.CopyN(io.Discard, stream.Body, int64(len(events))); err != nil {
 		t.Fatal(err)
 	}
@@ -165,7 +165,7 @@ func TestHowFarOpenRequestsExceedALimit(t *testing.T) {
 				case <-r.Context().Done():
 				}
 			}))), tokenpolicy.Config{TokensPerHour: limit, ReservedOutputTokens: reserved}))
-			question, admitted := fmt.Sprintf("%-*s", c.size, fmt.Sprintf(`{"max_tokens":%d}`, c.maxTokens)), 0
+			question, admitted := fmt.Sprintf(`%-*s"}`, c.size-2, fmt.Sprintf(`{"max_tokens":%d,"prompt":"`, c.maxTokens)), 0
 			for admitted <= c.admitted && b.startChat(t, question).StatusCode == http.StatusOK {
 				admitted++
 			}

@@ -29,6 +29,8 @@ type scanner struct {
 	// within is the key of the member whose value is being skipped.
 	within     []byte
 	linksMedia bool
+	// whiteSpace is the number of bytes that peek has skipped.
+	whiteSpace int
 }
 
 func (r *Request) scanJSON() error {
@@ -43,7 +45,7 @@ func (r *Request) scanJSON() error {
 	if s.peek(); s.at < len(s.data) {
 		return s.unexpected()
 	}
-	r.LinksMedia = s.linksMedia
+	r.LinksMedia, r.whiteSpace = s.linksMedia, s.whiteSpace
 	return nil
 }
 
@@ -60,6 +62,7 @@ func (s *scanner) peek() byte {
 		if c := s.data[s.at]; c > ' ' || c != ' ' && c != '\n' && c != '\r' && c != '\t' {
 			return c
 		}
+		s.whiteSpace++
 	}
 	return 0
 }

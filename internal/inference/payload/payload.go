@@ -124,6 +124,8 @@ type Request struct {
 	spans [len(names)]Span
 	// elements has the results of Elements.
 	elements [len(names)][]int
+	// whiteSpace is the number of such bytes outside the strings of JSON.
+	whiteSpace int
 }
 
 // Scan reads a body. Whatever is not declared as a form is read as JSON, as clients are careless about the type.
@@ -287,6 +289,7 @@ func (r *Request) apply(edit Edit) {
 			key = key[1:]
 		}
 	}
+	r.whiteSpace += whiteSpaceIn(edit.Value) - whiteSpaceIn(r.Raw(edit.Member))
 	r.Data = r.Concat(r.Data[:old.Start], []byte(key), edit.Value, r.Data[old.End:])
 	value := Span{old.Start + len(key), old.Start + len(key) + len(edit.Value)}
 	for m, s := range &r.spans {

@@ -267,7 +267,8 @@ func (b *Body) Close() error {
 	defer b.mu.Unlock()
 	if !b.closed {
 		b.closed = true
-		if b.readers--; b.readers == 0 {
+		b.readers--
+		if b.readers == 0 {
 			b.free()
 		}
 	}

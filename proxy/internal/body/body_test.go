@@ -41,7 +41,8 @@ func TestClonesGetTheCompleteBodyOrAnError(t *testing.T) {
 		if b.Repeatable() != fits || (kept == 1) != fits || budget.Used() > budget.Each {
 			t.Errorf("body %d: fits: %t, repeatable: %t, reported %d times, uses %d bytes", i, fits, b.Repeatable(), kept, budget.Used())
 		}
-		if _ = b.Close(); budget.Used() != 0 {
+		_ = b.Close()
+		if budget.Used() != 0 {
 			t.Errorf("body %d: %d bytes are still counted", i, budget.Used())
 		}
 	}

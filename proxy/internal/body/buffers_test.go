@@ -72,12 +72,14 @@ func TestLargeBuffersAreReusedUntilTheNextCollection(t *testing.T) {
 		if seen[start] {
 			break
 		}
-		if seen[start] = true; len(seen) == 50 {
+		seen[start] = true
+		if len(seen) == 50 {
 			t.Fatal("each body gets new memory")
 		}
 	}
 	idle := weak.Make(use())
-	if runtime.GC(); idle.Value() != nil {
+	runtime.GC()
+	if idle.Value() != nil {
 		t.Error("an idle buffer has survived a garbage collection")
 	}
 }
@@ -89,7 +91,8 @@ func TestMemoryFollowsWhatHasArrived(t *testing.T) {
 		reader, part := b.Clone(), make([]byte, 1000)
 		for received := int64(0); received < length; {
 			n, _ := reader.Read(part)
-			if received += int64(n); n == 0 || b.Memory() < received || b.Memory() > min(max(4*received+3, Small), length) {
+			received += int64(n)
+			if n == 0 || b.Memory() < received || b.Memory() > min(max(4*received+3, Small), length) {
 				t.Fatalf("%d of %d bytes occupy %d", received, length, b.Memory())
 			}
 		}

@@ -40,7 +40,7 @@ func (vLLM) plan(x *Request) (Outcome, error) {
 	switch {
 	case !o.HandsOver, several, scoresPrompt, promptsCanDiffer(o, p), forcesTool(p), x.call.Background:
 		return Unsuited, nil
-	case promptSize(o, p) < x.Settings.MinPromptBytes:
+	case x.Settings.MinPromptBytes > 0 && promptSize(o, p) < x.Settings.MinPromptBytes:
 		return ShortPrompt, nil
 	}
 	return "", nil
@@ -71,9 +71,9 @@ func forcesTool(p *payload.Request) bool {
 }
 
 func promptSize(o *inference.Operation, p *payload.Request) int {
-	size := len(p.Raw(payload.Tools)) + len(p.Raw(payload.System)) + len(p.Raw(payload.Instructions))
+	size := payload.TextSize(p.Raw(payload.Tools)) + payload.TextSize(p.Raw(payload.System)) + payload.TextSize(p.Raw(payload.Instructions))
 	for _, m := range o.Prompt {
-		size += len(p.Raw(m))
+		size += payload.TextSize(p.Raw(m))
 	}
 	return size
 }

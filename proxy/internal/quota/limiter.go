@@ -133,7 +133,8 @@ func (l *Limiter) sweep(now time.Time) {
 			continue
 		}
 		delete(l.counters, k)
-		if l.parts[k.Owner]--; l.parts[k.Owner] == 0 {
+		l.parts[k.Owner]--
+		if l.parts[k.Owner] == 0 {
 			delete(l.parts, k.Owner)
 		}
 	}

@@ -98,7 +98,8 @@ func TestCountersAreBounded(t *testing.T) {
 		admitted(t, l, of("bob", 0))
 		admitted(t, l, of("bob", 1))
 		time.Sleep(time.Minute)
-		if admitted(t, l, of("bob", 0)); len(l.counters) != 1 || len(l.parts) != 1 {
+		admitted(t, l, of("bob", 0))
+		if len(l.counters) != 1 || len(l.parts) != 1 {
 			t.Errorf("%d counters of %d owners are left", len(l.counters), len(l.parts))
 		}
 	})

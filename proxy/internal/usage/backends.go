@@ -52,7 +52,8 @@ func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.R
 	// or is no stream.
 	proves := call.Failure == nil && !b.knows(accepted, memoryTime)
 	call.Corrected = true
-	if r, _, err = send(false); proves && err == nil && streams(r, call) {
+	r, _, err = send(false)
+	if proves && err == nil && streams(r, call) {
 		b.learn(refused)
 	}
 	return r, err

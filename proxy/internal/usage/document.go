@@ -17,6 +17,7 @@ type document struct {
 	depth             int
 	batch             bool
 	inString, escaped bool
+	escapes           escapes
 	// start has the first bytes of a member that began in an earlier part.
 	start []byte
 	// predictions is the number of open lists if the batch is in the member of that name, as Vertex AI has it.
@@ -38,6 +39,7 @@ var structural = [256]bool{'"': true, '\\': true, '{': true, '}': true, '[': tru
 func (d *document) scan(p []byte, r *report) {
 	// from is where the current member begins in p, and textFrom where the current text does.
 	from, textFrom, i := 0, 0, 0
+	d.escapes.resume(p)
 	if d.escaped && len(p) > 0 {
 		i, d.escaped = 1, false
 	}
@@ -45,6 +47,7 @@ func (d *document) scan(p []byte, r *report) {
 		switch c := p[i]; {
 		case !structural[c]:
 		case c == '\\':
+			d.escapes.add(p[i:])
 			i++
 			d.escaped = i == len(p)
 		case c == '"':
@@ -55,7 +58,8 @@ func (d *document) scan(p []byte, r *report) {
 			d.inText, textFrom = d.inString && d.inChoices && d.announcesText(p[:i]), i+1
 		case d.inString:
 		case c == '{', c == '[':
-			if d.open(c, p[from:i], r) {
+			membersCount := d.open(c, p[from:i], r)
+			if membersCount {
 				from = i + 1
 			}
 		default:

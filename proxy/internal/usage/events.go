@@ -6,6 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
@@ -95,7 +96,8 @@ func hasCounts(p []byte) bool { return bytes.Contains(p, []byte("_token")) }
 func (s *events) text(e sse.Event) (size int, unseen []byte) {
 	// The events of a stream mostly differ only from their text on.
 	if s.offset < len(e) && bytes.HasSuffix(e[:s.offset], textKeys[s.key]) {
-		if size = stringSize(e[s.offset:]); size > 0 {
+		size = stringSize(e[s.offset:])
+		if size > 0 {
 			return size, e[s.offset:]
 		}
 	}
@@ -105,7 +107,8 @@ func (s *events) text(e sse.Event) (size int, unseen []byte) {
 	for range textKeys {
 		for rest, found := []byte(e), true; found; {
 			_, rest, found = bytes.Cut(rest, textKeys[s.key])
-			if size = stringSize(rest); size > 0 {
+			size = stringSize(rest)
+			if size > 0 {
 				s.offset = len(e) - len(rest)
 				return size, e
 			}
@@ -124,15 +127,18 @@ func repeatsText(e sse.Event) bool {
 	return strings.HasPrefix(kind, "response.") && !strings.HasSuffix(kind, ".delta")
 }
 
-// stringSize returns the size of the JSON string with which p begins, or 0.
+// stringSize returns the size in UTF-8 of the JSON string with which p begins, or 0.
 func stringSize(p []byte) (size int) {
-	if p = bytes.TrimPrefix(p, []byte(" ")); len(p) == 0 || p[0] != '"' {
+	p = bytes.TrimPrefix(p, []byte(" "))
+	if len(p) == 0 || p[0] != '"' {
 		return 0
 	}
-	for i := 1; i < len(p) && p[i] != '"'; i++ {
-		if size++; p[i] == '\\' {
-			i++
+	for i := 1; i < len(p) && p[i] != '"'; {
+		length, meant := 1, 1
+		if p[i] == '\\' {
+			length, meant = payload.EscapeSize(p[i:])
 		}
+		i, size = i+length, size+meant
 	}
 	return size
 }

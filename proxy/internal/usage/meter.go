@@ -21,6 +21,8 @@ type Result struct {
 	Stream, Complete bool
 	// Size is the number of its bytes, and Events that of its events with text.
 	Size, Events int64
+	// escapeOverhead is the part of Size that plain UTF-8 would not have needed.
+	escapeOverhead int64
 	// onlyFirst says that Input is that of the first prompt of a batch.
 	onlyFirst bool
 	// listed is the number of its objects if it is a list, in which each has its own counts.
@@ -172,6 +174,7 @@ func (m *meter) end(complete bool) {
 		r.Output += answers.tokensAfterFirst(r.Output)
 		r.onlyFirst = true
 	}
+	r.escapeOverhead = m.document.escapes.overhead
 	r.Cached = min(r.Cached, r.Input)
 	m.observer.Ended(r)
 }

@@ -47,23 +47,25 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 		return Estimate{media: 1, choices: 1}
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
-	e.text, e.media = splitMedia(p.Data)
+	media, sizeOfMedia := findMedia(p.Data)
+	e.text, e.media = int64(p.TextSize())-sizeOfMedia, media
 	if o.Dialect == inference.Ollama {
 		// For SGLang's streams the estimate is final, so it leaves out what is no prompt.
-		e.text -= int64(len(p.Raw(payload.Options)) + len(p.Raw(payload.Model)))
+		e.text -= int64(payload.TextSize(p.Raw(payload.Options)) + payload.TextSize(p.Raw(payload.Model)))
 		e.text = max(0, e.text)
 	}
 	if o.Work != inference.Generates {
 		// A reranker reads its query with each document.
 		e.documents = max(1, o.Sequences(p))
-		query, _ := splitMedia(p.Raw(payload.Query))
+		_, mediaOfQuery := findMedia(p.Raw(payload.Query))
+		query := int64(payload.TextSize(p.Raw(payload.Query))) - mediaOfQuery
 		e.text += min(query*(e.documents-1), maxCount)
 		return e
 	}
 	e.choices = min(o.Sequences(p), maxCount)
 	if m, ok := o.BatchMember(p); ok && e.choices > 1 && p.Batch(m) > 1 {
 		for _, prompt := range gjson.ParseBytes(p.Raw(m)).ForEach {
-			e.prompts.add(int64(len(cmp.Or(prompt.Str, prompt.Raw))))
+			e.prompts.add(promptSize(prompt))
 		}
 	}
 	for _, place := range o.Limits {
@@ -80,9 +82,16 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	return e
 }
 
-// splitMedia returns the size of a body without its images and sounds, and their number.
-func splitMedia(data []byte) (text, media int64) {
-	text = int64(len(data))
+// promptSize measures one prompt of a batch, which is a text or a list.
+func promptSize(prompt gjson.Result) int64 {
+	if prompt.Type == gjson.String {
+		return int64(len(prompt.Str))
+	}
+	return int64(payload.TextSize([]byte(prompt.Raw)))
+}
+
+// findMedia returns the number of images and sounds in JSON, and their size without escapes.
+func findMedia(data []byte) (count, size int64) {
 	// Each run of mediaSize includes one of these places.
 	for at := mediaSize - 1; at < len(data); at += mediaSize {
 		start := at
@@ -92,11 +101,15 @@ func splitMedia(data []byte) (text, media int64) {
 		for at < len(data) && isBase64(data[at]) {
 			at++
 		}
-		if before := bytes.TrimRight(data[:start], `": `); at-start >= mediaSize && announcesMedia(before) {
-			text, media = text-int64(at-start), media+1
+		run := data[start:at]
+		if len(run) < mediaSize || !announcesMedia(data[:start]) || escapesOtherScripts(run) {
+			continue
+		}
+		if unescaped := payload.UnescapedSize(run); unescaped >= mediaSize {
+			count, size = count+1, size+int64(unescaped)
 		}
 	}
-	return text, media
+	return count, size
 }
 
 // isBase64 includes the backslash, with which some encoders escape slashes.
@@ -104,7 +117,13 @@ func isBase64(c byte) bool {
 	return 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '/' <= c && c <= '9' || c == '+' || c == '=' || c == '\\'
 }
 
+// escapesOtherScripts tells escaped text without spaces, such as Chinese, from base64 with an escaped + or =.
+func escapesOtherScripts(run []byte) bool {
+	return bytes.Count(run, []byte(`\u`)) > bytes.Count(run, []byte(`\u00`))
+}
+
 func announcesMedia(before []byte) bool {
+	before = bytes.TrimRight(before, "\": \t\r\n")
 	return bytes.HasSuffix(before, []byte(";base64,")) || bytes.HasSuffix(before, []byte("data"))
 }
 
@@ -146,10 +165,13 @@ func (e Estimate) Complete(r Result, worked time.Duration) Tokens {
 		t.Output = max(t.Output, e.backgroundOutput())
 		return t
 	}
-	if r.HasOutput || r.HasInput && r.Complete || r.Stream && !r.Complete || e.choices == 0 {
+	reportsNoOutput := r.HasInput && r.Complete
+	cutBeforeOutput := r.Stream && !r.Complete
+	if r.HasOutput || reportsNoOutput || cutBeforeOutput || e.choices == 0 {
 		return t
 	}
-	if t.Output = r.Size / bytesPerToken; r.Size == 0 {
+	t.Output = (r.Size - r.escapeOverhead) / bytesPerToken
+	if r.Size == 0 {
 		t.Output = int64(worked.Seconds() * tokensPerSecond)
 	}
 	if e.output > 0 {

@@ -49,11 +49,12 @@ func TestReservationBesidesTheBody(t *testing.T) {
 		{"invocations", `{"max_tokens":5}`, 5},
 		{"embeddings/", `{"input":"a"}`, 0},
 	} {
-		text := len(tc.body)
+		text := tc.body
 		if strings.Contains(tc.body, "base64") {
-			text -= 2 * len(image)
+			text = strings.ReplaceAll(text, image, "")
 		}
-		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Likely(1000)) - (text+3)/4 - templateTokens; got != tc.want {
+		text = strings.NewReplacer(`\/`, "/", " ", "").Replace(text)
+		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Likely(1000)) - (len(text)+3)/4 - templateTokens; got != tc.want {
 			t.Errorf("%.80s: got %d, want %d", tc.body, got, tc.want)
 		}
 	}
@@ -127,6 +128,44 @@ func TestAnswersInTheBackgroundCount(t *testing.T) {
 	} {
 		if got := OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Complete(tc.seen, 0); got.Output != tc.want {
 			t.Errorf("%s %s, %+v: got %d, want %d", tc.path, tc.body, tc.seen, got.Output, tc.want)
+		}
+	}
+}
+
+// respell writes JSON as another encoder might.
+var respell = strings.NewReplacer("Ж", `\u0416`, "船", `\u8239`, "🚢", `\ud83d\udea2`, "+", `\u002B`, "/", `\/`, `":`, "\":\n    ", "[", "[ ").Replace
+
+func TestAnEstimateDoesNotDependOnTheSpelling(t *testing.T) {
+	fill := strings.NewReplacer("TEXT", strings.Repeat("Ж船🚢", 500), "IMAGE", strings.Repeat("iV+/", 2000), "ICON", strings.Repeat("iV+/", 900)).Replace
+	for _, tc := range []struct{ path, body string }{
+		{"/v1/chat/completions", `{"messages":[{"content":"TEXT"},{"url":"data:image/png;base64,IMAGE"}]}`},
+		{"/v1/messages", `{"messages":[{"data":"TEXT"},{"data":"IMAGE"},{"data":"ICON"}]}`},
+		{"/v1/completions", `{"prompt":["TEXT","Ж",[1,2]]}`},
+		{"/v1/rerank", `{"query":"TEXT","documents":["Ж","船"]}`},
+		{"/api/generate", `{"model":"a/b","prompt":"TEXT","options":{"stop":["Ж"]}}`},
+	} {
+		plain := fill(tc.body)
+		if got, want := OfRequest(post(tc.path), scan(t, respell(plain))), OfRequest(post(tc.path), scan(t, plain)); got != want {
+			t.Errorf("%s: got %+v, want %+v", tc.body, got, want)
+		}
+	}
+}
+
+func TestAnAnswerWithoutCountsCostsTheSameWithEscapes(t *testing.T) {
+	cost := func(text string, stream bool, partSize int) int64 {
+		answer := `{"choices":[{"text":"` + text + `"}]}`
+		if stream {
+			answer = data(answer)
+		}
+		_, seen := pass(t, answer, stream, false, partSize)
+		return OfSize(0).Complete(seen, 0).Output
+	}
+	text := strings.Repeat("Ж船🚢/", 50)
+	for _, stream := range []bool{false, true} {
+		for _, partSize := range []int{1, 5, 4096} {
+			if got, want := cost(respell(text), stream, partSize), cost(text, stream, partSize); got != want || got < 100 {
+				t.Errorf("stream %t, parts of %d bytes: got %d tokens, want %d", stream, partSize, got, want)
+			}
 		}
 	}
 }

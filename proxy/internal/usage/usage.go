@@ -48,7 +48,8 @@ func (r *report) turnTo(index int64) {
 		r.others = map[int64]Tokens{}
 	}
 	next := r.others[index]
-	if delete(r.others, index); len(r.others) < maxAnswers {
+	delete(r.others, index)
+	if len(r.others) < maxAnswers {
 		r.others[r.index] = r.Tokens
 	}
 	r.rest, r.Tokens, r.index = r.total().plus(next, -1), next, index
@@ -74,7 +75,8 @@ func (r *report) member(name string, value gjson.Result) {
 	case name == "timings": // llama.cpp
 		r.hasTimings = true
 		set(&r.Cached, value.Get("cache_n"))
-		if !r.official && set(&r.Input, value.Get("prompt_n")) {
+		if prompt := value.Get("prompt_n"); !r.official && isCount(prompt) {
+			set(&r.Input, prompt)
 			r.Input += r.Cached
 			r.hasInput, r.hasOutput = true, set(&r.Output, value.Get("predicted_n"))
 		}
@@ -104,9 +106,9 @@ func (r *report) usage(u gjson.Result) {
 			set(&total, value)
 		case "completion_tokens", "output_tokens":
 			// Some servers have both, and one is 0.
-			if n := absent; set(&n, value) {
-				output = max(output, n)
-			}
+			n := absent
+			set(&n, value)
+			output = max(output, n)
 		case "cache_read_input_tokens":
 			set(&r.cacheRead, value)
 			set(&r.Cached, value)
@@ -158,9 +160,11 @@ func sumOf(iterations gjson.Result) (sum Tokens) {
 
 // set stores a value if it is a count, and reports whether it is.
 func set(count *int64, value gjson.Result) bool {
-	ok := value.Type == gjson.Number && value.Num >= 0
+	ok := isCount(value)
 	if ok {
 		*count = int64(min(value.Num, maxCount))
 	}
 	return ok
 }
+
+func isCount(value gjson.Result) bool { return value.Type == gjson.Number && value.Num >= 0 }

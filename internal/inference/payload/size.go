@@ -1,0 +1,86 @@
+package payload
+
+import (
+	"bytes"
+	"encoding/hex"
+	"math/bits"
+	"unicode/utf16"
+	"unicode/utf8"
+)
+
+// MaxEscape is the length of the longest escape in a string of JSON.
+const MaxEscape = len(`\u0000`)
+
+// TextSize returns the TextSize of the whole body, or the size of a form.
+func (r *Request) TextSize() int {
+	if r.Form {
+		return len(r.Data)
+	}
+	return UnescapedSize(r.Data) - r.whiteSpace
+}
+
+// TextSize returns the size of a JSON value without the white space between its parts, and with its strings in plain UTF-8.
+//
+// Use it wherever a size stands for a number of tokens. Encoders spell the same prompt very differently: Python's writes
+// six bytes for a Cyrillic letter, where JavaScript's writes two.
+func TextSize(value []byte) int { return UnescapedSize(value) - whiteSpaceIn(value) }
+
+// whiteSpaceIn counts the white space outside the strings of a value.
+func whiteSpaceIn(value []byte) int {
+	s := scanner{data: value}
+	for s.peek() != 0 {
+		if s.data[s.at] == '"' {
+			s.text()
+		} else {
+			s.at++
+		}
+	}
+	return s.whiteSpace
+}
+
+// UnescapedSize returns the size that a piece of JSON would have with each escape replaced by its character.
+func UnescapedSize(data []byte) int {
+	size := len(data)
+	for {
+		next := bytes.IndexByte(data, '\\')
+		if next < 0 {
+			return size
+		}
+		data = data[next:]
+		for len(data) > 0 && data[0] == '\\' {
+			length, meant := EscapeSize(data)
+			data, size = data[length:], size-length+meant
+		}
+		skipped, escapes := countShortEscapes(data[:min(len(data), denseRun)])
+		data, size = data[skipped:], size-escapes
+	}
+}
+
+// countShortEscapes counts escapes such as \n, and stops before it reaches \u or \\. It looks at eight bytes at a time,
+// which beats a search for each escape where a prompt contains code.
+func countShortEscapes(data []byte) (skipped, escapes int) {
+	for ; len(data) > 8; data, skipped = data[8:], skipped+8 {
+		backslashes := equalBytes(data, '\\')
+		if backslashes&(equalBytes(data[1:], 'u')|equalBytes(data[1:], '\\')) != 0 {
+			break
+		}
+		escapes += bits.OnesCount64(backslashes)
+	}
+	return skipped, escapes
+}
+
+// EscapeSize returns the length of the escape with which data begins, and the size in UTF-8 of what it stands for.
+func EscapeSize(data []byte) (length, size int) {
+	if len(data) < MaxEscape || data[1] != 'u' {
+		return min(len(`\n`), len(data)), 1
+	}
+	var code [2]byte
+	if _, err := hex.Decode(code[:], data[len(`\u`):MaxEscape]); err != nil {
+		return len(`\u`), 1
+	}
+	r := rune(code[0])<<8 | rune(code[1])
+	if utf16.IsSurrogate(r) {
+		return MaxEscape, utf8.UTFMax / 2 // It is one half of a character.
+	}
+	return MaxEscape, utf8.RuneLen(r)
+}
