@@ -35,7 +35,7 @@ type Conn struct {
 	pool *Pool
 	// socket is raw, or TLS around it.
 	socket io.ReadWriter
-	raw    *net.TCPConn
+	raw    net.Conn
 	limit  io.LimitedReader
 	reader *bufio.Reader
 
@@ -51,7 +51,7 @@ func newConn(p *Pool, socket net.Conn) *Conn {
 	if secure, ok := socket.(*tls.Conn); ok {
 		socket = secure.NetConn()
 	}
-	c.raw, c.reader = socket.(*net.TCPConn), bufio.NewReaderSize(&c.limit, readBuffer)
+	c.raw, c.reader = socket, bufio.NewReaderSize(&c.limit, readBuffer)
 	return c
 }
 
@@ -67,7 +67,8 @@ func (c *Conn) quiet() bool {
 			return false
 		}
 	}
-	return c.reader.Buffered() == 0 && tcp.Quiet(c.raw)
+	socket, isTCP := c.raw.(*net.TCPConn)
+	return isTCP && c.reader.Buffered() == 0 && tcp.Quiet(socket)
 }
 
 // RoundTrip sends a request and closes its body. The connection returns to its Pool at the end of the response.

@@ -53,7 +53,7 @@ type Pool struct {
 	sweeping                bool
 }
 
-// NewPool returns a Pool without connections. dial must return a *net.TCPConn, or a *tls.Conn around one.
+// NewPool returns a Pool without connections. It reuses only a *net.TCPConn, or a *tls.Conn around one.
 func NewPool(dial func(context.Context) (net.Conn, error), idleTimeout time.Duration) *Pool {
 	return &Pool{dial: dial, idleTimeout: idleTimeout, afterOther: idleList{survived: settled}}
 }

@@ -12,6 +12,10 @@ import (
 // LostAfter is the usual value of Dialer.LostAfter.
 const LostAfter = 20 * time.Second
 
+// DialContext opens the connections of all Dialers. The simulation replaces it with a network in memory, because a simulated
+// clock stands still while a goroutine waits for a real socket.
+var DialContext = (*net.Dialer).DialContext
+
 // Dialer opens connections.
 type Dialer struct {
 	// Timeout limits the time to connect.
@@ -29,12 +33,14 @@ func (d Dialer) Dial(ctx context.Context, address string) (net.Conn, error) {
 		Control:         d.Control,
 		KeepAliveConfig: net.KeepAliveConfig{Enable: true, Idle: d.LostAfter / 2, Interval: d.LostAfter / 10, Count: 5},
 	}
-	conn, err := dialer.DialContext(ctx, "tcp", address)
+	conn, err := DialContext(&dialer, ctx, "tcp", address)
 	if err != nil {
 		return nil, err
 	}
 	// Keep-alive probes are sent only while no data are on their way.
-	limitRetransmissions(conn.(*net.TCPConn), d.LostAfter)
+	if socket, ok := conn.(*net.TCPConn); ok {
+		limitRetransmissions(socket, d.LostAfter)
+	}
 	return conn, nil
 }
 
