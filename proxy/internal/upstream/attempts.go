@@ -1,15 +1,12 @@
 package upstream
 
 import (
-	"errors"
-	"fmt"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
@@ -50,15 +47,14 @@ type Attempts struct {
 	Informational func(status int, header http.Header)
 
 	cluster *Cluster
-	tried   []*state
-	count   int
-	last    string
+	// tried are the servers that the next attempt skips, and triedPrefill the prefill servers that have failed the request.
+	tried, triedPrefill []*state
+	// count is how often the request was sent, and last the address of the server that got it last.
+	count int
+	last  string
 	// again is the ID of a server that gets the request before all others, or 0.
-	again uint64
-	// pair is nil unless the model has prefill and decode. triedPrefill are the prefill servers that have failed the request.
-	pair         *pair.Request
-	triedPrefill []*state
-	suspects     suspects
+	again    uint64
+	suspects suspects
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
@@ -69,81 +65,66 @@ func (a *Attempts) Made() (count int, last string) { return a.count, a.last }
 
 // RoundTrip implements http.RoundTripper. The caller closes the body of the request.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
-	c, content := a.cluster, body.Of(r)
-	if call := a.Call; call != nil && call.Corrected && len(a.tried) > 0 {
-		call.Corrected, a.tried, a.again = false, a.tried[:len(a.tried)-1], affinity.Hash(a.last)
+	content := body.Of(r)
+	d := delivery{
+		attempts: a, sender: a.sender(), request: r, content: content, call: a.Call,
+		repeat: a.cluster.repetition(r, a.Operation, content),
 	}
-	if a.pair = nil; c.prefill != nil {
-		a.pair = a.Pair
-	}
-	if a.Pinned != "" {
-		a.pin(a.Pinned)
-	} else if a.hasTriedAll() {
+	a.returnIfCorrected()
+	switch {
+	case a.Pinned != "":
+		a.skipAllButPinned()
+	case d.sender.hasTriedAll():
 		a.tried, a.triedPrefill = nil, nil
 	}
-	if isFirst := a.count == 0 && a.again == 0; isFirst && c.prefill == nil {
-		a.again = a.Ticket.Server()
-	}
-	d := delivery{attempts: a, cluster: c, request: r, content: content, call: a.Call, repeat: c.repetition(r, a.Operation, content)}
+	a.startAtSlot()
 	return d.run()
 }
 
-func (a *Attempts) hasTriedAll() bool {
-	if a.pair.NeedsPair() && len(a.tried)+len(a.triedPrefill) > 0 {
-		found, _ := a.cluster.hasPair(a)
-		return !found
+// sender returns the way in which the attempts are made. A later version of the Cluster can have lost its prefill role.
+func (a *Attempts) sender() sender {
+	if a.Pair != nil && a.cluster.prefill != nil {
+		return pairSender{a}
 	}
-	return len(a.tried) >= len(a.cluster.servers)
+	return plainSender{a}
 }
 
-// pin leaves a request only the server at an address, whatever its health: all others count as tried. As with a session,
-// the balancer is not asked.
-func (a *Attempts) pin(address string) {
-	a.tried, a.SessionServer = nil, affinity.Hash(address)
+// returnIfCorrected sends a corrected request back to the server that has refused only its form.
+func (a *Attempts) returnIfCorrected() {
+	if a.Call == nil || !a.Call.Corrected || len(a.tried) == 0 {
+		return
+	}
+	a.Call.Corrected = false
+	a.tried = a.tried[:len(a.tried)-1]
+	a.again = affinity.Hash(a.last)
+}
+
+// skipAllButPinned makes all other servers count as tried. As with a session, the balancer is not asked.
+func (a *Attempts) skipAllButPinned() {
+	a.tried, a.SessionServer = nil, affinity.Hash(a.Pinned)
 	for _, s := range a.cluster.servers {
-		if s.Address != address {
+		if s.Address != a.Pinned {
 			a.tried = append(a.tried, s.state)
 		}
 	}
 }
 
-// try sends a request to the server of a lease, and judges the server. The lease ends with the response or the error.
-func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
-	c, call := a.cluster, a.Call
-	span := a.Span.StartAttempt(r.Context(), call, l.Address)
-	span.SetRole(c.role)
-	r = span.Propagate(r)
-	if call != nil {
-		l.awaitsEngine, l.client = c.Model() && call.AwaitsEngine(), call.Client
-		l.attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
+// startAtSlot sends the first attempt to the server on which the queue has given the request a slot. The queue does not choose
+// pairs.
+func (a *Attempts) startAtSlot() {
+	isFirst := a.count == 0 && a.again == 0
+	if isFirst && a.cluster.prefill == nil {
+		a.again = a.Ticket.Server()
 	}
-	reuse := http1.Safe
-	if harmless {
-		reuse = http1.Any
+}
+
+// leaseNext leases the server of the next attempt, and moves the request's slot there.
+func (a *Attempts) leaseNext(s sender) (*lease, error) {
+	l, err := s.pick()
+	if err != nil {
+		return nil, err
 	}
-	response, err := a.send(r, content, l.server, reuse)
-	if harmless && errors.Is(err, http1.ErrStale) && content.Repeatable() {
-		// Only once: the request may be what ended the server.
-		c.metrics.resends.Inc()
-		response, err = a.send(r, content, l.server, http1.None)
-		if c.Model() && endingOfError(err) == unsent { // The engine has died with the request open.
-			err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)
-		}
-	}
-	if err == nil && (a.Decompress || a.pair.WantsPair() || c.Model() && call.ReadsEvents(response)) {
-		engine.Decompress(response)
-	}
-	if l.attempt != nil {
-		response, err = l.attempt.Follow(response, err, c.Model())
-	}
-	if span.Follow(response, err); err != nil {
-		l.judge(r.Context(), content, err)
-		l.release()
-		return nil, fmt.Errorf("%s: %w", l.Address, err)
-	}
-	if c.Model() {
-		response = l.noteRefusal(response)
-	}
-	watch(response, l, content)
-	return response, nil
+	a.again = 0
+	a.Ticket.MoveTo(l.id)
+	return l, nil
 }

@@ -15,16 +15,11 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if limit := c.settings.Balancing.MaxInflight; limit > 0 && c.active >= limit {
+	if c.isOverloaded() {
 		return nil, ErrOverloaded
 	}
-	if c.prefill != nil && request.pair.WantsPair() {
-		if l := c.pickPair(request, now); l != nil {
-			return l, nil
-		}
-	}
 	candidates := c.candidates(request.tried, now)
-	if len(candidates) == 0 || request.pair.NeedsPair() {
+	if len(candidates) == 0 {
 		return nil, ErrNoServer
 	}
 	if len(request.suspects) > 0 {
@@ -38,6 +33,12 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 		s = c.choose(c.balancer, request, candidates)
 	}
 	return c.lease(s, now), nil
+}
+
+// isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
+func (c *Cluster) isOverloaded() bool {
+	limit := c.settings.Balancing.MaxInflight
+	return limit > 0 && c.active >= limit
 }
 
 // withoutFailing leaves out the servers that have just failed, unless all have. They fail at once and so look idle, but a request
@@ -93,10 +94,6 @@ func (c *Cluster) Continues(sessionServer uint64) bool {
 // hasAlternative reports whether a request has a healthy server left to try. The others may not suit a request for which an
 // endpoint picker has named some.
 func (c *Cluster) hasAlternative(request *Attempts) bool {
-	if request.pair.NeedsPair() {
-		_, isHealthy := c.hasPair(request)
-		return isHealthy
-	}
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()

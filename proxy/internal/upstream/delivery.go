@@ -2,15 +2,11 @@ package upstream
 
 import (
 	"cmp"
-	"context"
 	"errors"
 	"net/http"
-	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 )
 
 const (
@@ -18,14 +14,12 @@ const (
 	maxDetours = 2
 	// maxFailures is the number of servers that may fail in a way that the request can have caused.
 	maxFailures = 2
-	// lifeCheckTimeout is how long a server gets to say that its engine has died. A dead one says so at once.
-	lifeCheckTimeout = time.Second
 )
 
 // delivery takes a request from server to server, until one answers it or it may go no further.
 type delivery struct {
 	attempts *Attempts
-	cluster  *Cluster
+	sender   sender
 	request  *http.Request
 	// content is the body of the request, or nil.
 	content *body.Body
@@ -37,31 +31,25 @@ type delivery struct {
 }
 
 func (d *delivery) run() (*http.Response, error) {
-	a, ctx := d.attempts, d.request.Context()
 	var noConnection error
 	for {
 		if err := d.checkQuarantine(); err != nil {
 			return nil, err
 		}
-		l, err := d.cluster.pick(a)
+		l, err := d.attempts.leaseNext(d.sender)
 		if err != nil {
-			if a.pair.NeedsPair() && len(d.cluster.servers) > 0 && !errors.Is(err, ErrOverloaded) {
-				a.pair.NoPair()
-			}
 			return nil, cmp.Or(noConnection, err)
 		}
-		a.Ticket.MoveTo(l.id)
-		r := d.try(l)
+		r := d.sender.attempt(d.request, d.content, l, d.repeat.harmless)
 		switch e := r.ending(); {
-		case ctx.Err() != nil, d.content.Err() != nil:
+		case d.request.Context().Err() != nil, d.content.Err() != nil:
 			return r.response, r.err
 		case e == answered:
 			return d.deliver(r), nil
 		case e == unsent && d.content.Repeatable():
 			noConnection = errors.Join(ErrNoServer, r.err)
 		default:
-			d.noteFailure(r.lease, e, r.err)
-			d.notePartner(l, r.lease, e)
+			d.noteFailure(r, e)
 			if !d.takeDetour(r.lease, e) {
 				return r.response, r.err
 			}
@@ -72,26 +60,14 @@ func (d *delivery) run() (*http.Response, error) {
 	}
 }
 
-func (d *delivery) try(l *lease) result {
-	a := d.attempts
-	a.again = 0
-	if l.prefill != nil {
-		response, decisive, err := a.tryPair(d.request, l)
-		return result{decisive, response, err}
-	}
-	a.pair.NoPair()
-	a.tried = append(a.tried, l.state)
-	response, err := a.tryInRole(d.request, d.content, l, d.repeat.harmless)
-	return result{l, response, err}
-}
-
 // takeDetour reports whether another server gets the request after an ending at the server of a lease.
 func (d *delivery) takeDetour(l *lease, e ending) bool {
 	if e.mayBeCausedByRequest() {
 		d.failures++
 	}
 	withinLimits := d.detours < maxDetours && d.failures < maxFailures
-	if withinLimits && d.repeat.allows(e, l.cluster.role) && d.content.Repeatable() && d.cluster.hasAlternative(d.attempts) {
+	mayRepeat := d.repeat.allows(e, l.cluster.role) && d.content.Repeatable()
+	if withinLimits && mayRepeat && d.sender.hasAlternative() {
 		d.detours++
 		return true
 	}
@@ -109,62 +85,12 @@ func (d *delivery) client() string {
 // runsEngine reports whether the request reaches an engine, and so can end it.
 func (d *delivery) runsEngine() bool { return d.repeat.model && d.call != nil && d.call.AwaitsEngine() }
 
-func (d *delivery) checkQuarantine() error {
-	if !d.runsEngine() {
-		return nil
-	}
-	return d.call.Quarantine.Check(d.request.Context())
-}
-
-// noteFailure keeps what later attempts need to know of an ending at the server of a lease.
-func (d *delivery) noteFailure(l *lease, e ending, err error) {
+// noteFailure keeps what later attempts need to know of a failed one.
+func (d *delivery) noteFailure(r result, e ending) {
 	if d.repeat.model && e.isUnexplained() {
-		d.attempts.suspects.add(l)
+		d.attempts.suspects.add(r.lease)
 	}
-	if d.runsEngine() && e.mayBeCausedByRequest() {
-		d.call.Quarantine.Failed(l.failure(showsDeath(e, err)))
-	}
-}
-
-// notePartner also counts the other server of a pair whose attempt has failed. SGLang's get a request at once, so it can end both.
-func (d *delivery) notePartner(picked, failed *lease, e ending) {
-	if picked.prefill == nil || !d.attempts.pair.NeedsPair() || !d.runsEngine() || !e.mayBeCausedByRequest() {
-		return
-	}
-	partner := picked.prefill
-	if failed.cluster == partner.cluster {
-		partner = picked
-	}
-	d.call.Quarantine.Failed(partner.failure(false))
-}
-
-// showsDeath reports whether an ending leaves no doubt that the server has died.
-func showsDeath(e ending, err error) bool {
-	_, refusesConnections := errors.AsType[*connectError](err)
-	mayHaveClosedAnIdleConnection := errors.Is(err, http1.ErrStale) && !refusesConnections
-	return e == dead || e == broken && !mayHaveClosedAnIdleConnection
-}
-
-// failure returns the entry for the quarantine of a request that has failed at the server.
-func (l *lease) failure(died bool) quarantine.Failure {
-	c, s := l.cluster, l.server
-	return quarantine.Failure{Address: s.Address, Died: died, HasDied: func(ctx context.Context) bool { return c.hasDied(ctx, s) }}
-}
-
-// hasDied asks the path at which vLLM, SGLang and llama.cpp say that their engine is dead, or loads after a restart.
-func (c *Cluster) hasDied(ctx context.Context, s *server) bool {
-	limited, cancel := context.WithTimeout(ctx, lifeCheckTimeout)
-	defer cancel()
-	r, err := http.NewRequestWithContext(limited, http.MethodGet, "http://"+s.Address+"/health", nil) //nolint:gocritic // The transports take nil for no body.
-	if err != nil {
-		return false
-	}
-	response, err := c.sendCheck(r, s)
-	if err != nil {
-		return ctx.Err() == nil && endingOfError(err) == unsent
-	}
-	defer response.Body.Close()
-	return serverError(response)
+	d.reportToQuarantine(r, e)
 }
 
 // deliver returns the response of the server that has answered.

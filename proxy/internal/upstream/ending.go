@@ -39,7 +39,10 @@ const (
 
 // result is that of one attempt. It has a response or an error.
 type result struct {
-	lease    *lease
+	// lease is that of the server which has responded or failed.
+	lease *lease
+	// partner is that of a second server which got the request at the same time, as those of SGLang's pairs do, or nil.
+	partner  *lease
 	response *http.Response
 	err      error
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
@@ -24,39 +23,26 @@ type pairCalls struct {
 	span     *spans.Request
 
 	prefill, decode *lease
-	// called says that decode has been called, and has the lease.
-	called bool
+	// calledDecode says that the call to decode has taken over its lease.
+	calledDecode bool
 	// A lease belongs to the goroutine of its call. These stand in for them in others.
 	prefillWitness *lease
 	decodeWitness  atomic.Pointer[lease]
 }
 
-// tryPair is try for a lease with a prefill server. It also returns the lease of the server whose result that is.
-func (a *Attempts) tryPair(r *http.Request, l *lease) (*http.Response, *lease, error) {
-	p := &pairCalls{attempts: a, cluster: a.cluster, request: a.pair, span: a.Span, prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness()}
+// newPairCalls takes the lease of a decode server that has a prefill server.
+func newPairCalls(a *Attempts, l *lease) *pairCalls {
+	p := &pairCalls{
+		attempts: a, cluster: a.cluster, request: a.Pair, span: a.Span,
+		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(),
+	}
 	p.decodeWitness.Store(l.witness())
-	count, tried := a.count, len(a.tried)
-	result := a.pair.Send(r, pair.Pair{
-		Servers: p, PrefillAddress: p.prefill.Address, BootstrapPort: p.prefill.bootstrapPort, FirstToken: a.cluster.settings.Balancing.Timeouts.FirstToken,
-	})
-	if !p.called {
-		a.count, a.last = count+1, ""
-		l.release()
-	}
-	if result.Role == balancing.Decode {
-		if errors.Is(result.Err, http1.ErrStale) { // It may only have closed that connection.
-			a.tried = a.tried[:len(a.tried)-1]
-		}
-		return result.Response, p.decode, result.Err
-	}
-	a.tried = a.tried[:tried]
-	if result.Err != nil || serverError(result.Response) || p.prefill.reported == full {
-		a.triedPrefill = append(a.triedPrefill, p.prefill.state)
-	}
-	if result.Err != nil { // The call may go on.
-		return nil, p.prefillWitness, result.Err
-	}
-	return result.Response, p.prefill, nil
+	return p
+}
+
+// detached returns the Attempts of a call that can outlive the request, and so must not use those of the request.
+func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Attempts {
+	return &Attempts{Call: call, Span: p.span, Pair: p.request, Decompress: true, cluster: c}
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
@@ -65,11 +51,11 @@ func (l *lease) witness() *lease {
 }
 
 func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
-	return (&Attempts{Call: call, Span: p.span, cluster: p.cluster.prefill, pair: p.request}).tryInRole(r, body.Of(r), p.prefill, true)
+	return p.detached(p.cluster.prefill, call).tryInRole(r, body.Of(r), p.prefill, true)
 }
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
-	p.called = true
+	p.calledDecode = true
 	return p.callDecode(p.attempts, r, p.decode, func(l *lease) {
 		p.decode, l.output, l.heard = l, output, time.Since(l.state.created) // It is not to blame for the time of prefill.
 		p.decodeWitness.Store(l.witness())
@@ -85,7 +71,7 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 	if l == nil {
 		return nil, ErrNoServer
 	}
-	return p.callDecode(&Attempts{Call: call, Span: p.span, cluster: p.cluster, pair: p.request}, r, l, func(*lease) {})
+	return p.callDecode(p.detached(p.cluster, call), r, l, func(*lease) {})
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
@@ -93,12 +79,12 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 func (p *pairCalls) callDecode(a *Attempts, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
-		a.tried = append(a.tried, l.state)
 		response, err := a.tryInRole(r, body.Of(r), l, false)
 		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil {
 			return response, err
 		}
-		if l = p.cluster.pickPartner(l.pool, a.tried); l == nil {
+		l = p.cluster.pickPartner(l.pool, a.tried)
+		if l == nil {
 			return nil, err
 		}
 	}
@@ -116,8 +102,5 @@ func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.
 
 // tryInRole is try with the metrics of the server's role.
 func (a *Attempts) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
-	if a.pair == nil {
-		return a.try(r, content, l, harmless)
-	}
-	return a.pair.Series.Measure(r.Context(), a.Call, l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
+	return a.Pair.Series.Measure(r.Context(), a.Call, l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
 }

@@ -70,19 +70,25 @@ func (c *Cluster) countedAs() demand.Role {
 	return demand.Main
 }
 
-// pickPair returns the lease of a decode server with that of its prefill server, or nil. The caller holds the mutex.
-func (c *Cluster) pickPair(request *Attempts, now time.Time) *lease {
+// pickPair returns the lease of a decode server with that of its prefill server.
+func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
+	now := time.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.isOverloaded() {
+		return nil, ErrOverloaded
+	}
 	c.prefill.mu.Lock()
 	defer c.prefill.mu.Unlock()
 	prefill, decode := c.pairCandidates(request, now)
 	if len(prefill) == 0 {
-		return nil
+		return nil, ErrNoServer
 	}
 	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), now)
 	decode = slices.DeleteFunc(decode, func(d candidate) bool { return d.pool != first.pool })
 	second := c.lease(c.choose(leastRequest{}, request, decode), now)
 	second.prefill = first
-	return second
+	return second, nil
 }
 
 // pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
@@ -98,7 +104,7 @@ func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, dec
 		}
 		prefill = c.prefill.partnersOf(decode, request.triedPrefill, now)
 		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
-		switch needed := request.pair.NeedsPair(); {
+		switch needed := request.Pair.NeedsPair(); {
 		case len(prefill) > 0 && (needed || prefill[0].rank(now) == 0):
 			return prefill, decode
 		case !needed:

@@ -44,7 +44,7 @@ func chatFor(t testing.TB, c *Cluster, text []byte) *Attempts {
 	}
 	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, c.Attempts()
 	r := (&http.Request{Body: body.New(http.NoBody, 0, &body.Budget{})}).WithContext(t.Context())
-	if a.pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p); err != nil {
+	if a.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p); err != nil {
 		t.Fatal(err)
 	}
 	a.Prompt = prefix.Of(&call.Operation, nil, p)
@@ -58,7 +58,7 @@ func picks(t *testing.T, c *Cluster, session string) map[string]int {
 	for range 24 {
 		a := chatFor(t, c, []byte("{}"))
 		a.SessionServer = affinity.Hash(session)
-		switch l, err := c.pick(a); {
+		switch l, err := a.sender().pick(); {
 		case err != nil:
 			counts["none"]++
 		case l.prefill == nil:
@@ -109,7 +109,7 @@ func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
 	for protocol, want := range map[string]string{balancing.VLLM: "da1", balancing.SGLang: "pa1+da1"} {
 		c := paired(protocol, nil, "pa1", "da1")
 		for range balancing.DefaultOutliers.Failures {
-			l, _ := c.pick(chatFor(t, c, []byte("{}")))
+			l, _ := chatFor(t, c, []byte("{}")).sender().pick()
 			if l.prefill == nil {
 				t.Fatal("one client that gives up has ejected the server")
 			}
@@ -141,7 +141,7 @@ func replayPairs(t testing.TB, calls []call, groups, each int, chat bool) replay
 	for _, c := range calls {
 		open, text = stillRunning(open, c.Millisecond), c.appendBody(text[:0], chat)
 		plane := planes[random.IntN(len(planes))]
-		l, err := plane.pick(chatFor(t, plane, text))
+		l, err := chatFor(t, plane, text).sender().pick()
 		if err != nil {
 			t.Fatal(err)
 		}

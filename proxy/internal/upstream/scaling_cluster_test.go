@@ -221,9 +221,10 @@ func (m *simulatedModel) lease(ctx context.Context, p *simulatedPlane, ticket *q
 	if c.prefill == nil {
 		return c.pick(&Attempts{again: ticket.Server()})
 	}
-	c.mu.Lock()
-	l := c.pickPair(&Attempts{}, time.Now())
-	c.mu.Unlock()
+	l, err := c.pickPair(&Attempts{})
+	if err != nil {
+		return nil, err
+	}
 	ticket.MoveTo(l.id)
 	return l, nil
 }

@@ -31,8 +31,8 @@ type stream struct {
 func (d *delivery) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: answer, ctx: d.request.Context(), call: d.call, lease: l}
 	d.call.Quarantine.Identify()
-	// The calls of a pair end with the headers. So does the choice of the server that the ID of a stored response names.
-	canMove := d.repeat.harmless && d.attempts.pair == nil && d.content != nil && d.content.Repeatable()
+	// Only a harmless request moves: the server that the ID of a stored response names is settled with the headers.
+	canMove := d.repeat.harmless && d.sender.canMoveStream() && d.content != nil && d.content.Repeatable()
 	if !canMove || !l.attempt.Pending() {
 		d.attempts.suspects.blameExcept(l)
 		return s
@@ -73,7 +73,7 @@ func (s *stream) awaitStart() {
 		l.judge(l.attempt.Context(), d.content, err)
 	}
 	s.ended = true
-	d.noteFailure(l, e, err)
+	d.noteFailure(result{lease: l, err: err}, e)
 	if d.takeDetour(l, e) {
 		_ = s.ReadCloser.Close() // Nobody reads it.
 		d.attempts.Informational = nil
