@@ -132,6 +132,12 @@ linters:
           deny:
             - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: status is made of translations and reports}
             - {pkg: github.com/gangway-serving/gangway/gateway/store, desc: status is made of translations and reports}
+        gateway-autoscaler:
+          files: ["${base-path}/gateway/autoscaler/**", "!$test"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: the autoscaler knows routes only by their load}
+            - {pkg: github.com/gangway-serving/gangway/gateway/translate, desc: the autoscaler knows routes only by their load}
+            - {pkg: github.com/gangway-serving/gangway/gateway/store, desc: the autoscaler knows routes only by their load}
         gateway-data-planes:
           files: ["${base-path}/gateway/{identity,infra,nodes}/**", "!$test"]
           deny:
@@ -232,9 +238,6 @@ linters:
       - path: _test\.go
         linters: [revive]
         text: "^dot-imports"
-      # unused does not follow the generic interface through which package hidden reaches a Field, its aliases and their embeddings.
-      - linters: [unused]
-        source: '\bField\[|^\t(autoscaled|counted|load|queued|viewer)$'
       # The planner's tests may use the clock and golden files.
       - path-except: ^plan/
         linters: [forbidigo]

@@ -18,7 +18,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/controllers/internal/drains"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/spec/memory"
@@ -233,7 +232,7 @@ func (r *ModelServingReconciler) emit(ctx context.Context, ms *workloadv1alpha1.
 		log.Info("transition", "reason", e.Reason, "message", e.Message, "warning", e.Type == corev1.EventTypeWarning)
 		r.writer.Emit(ms, "Reconcile", e)
 		if e.Reason == workloadv1alpha1.EventDrainTimeout {
-			drains.Timeouts.WithLabelValues(ms.Namespace, ms.Name).Inc()
+			metrics.RecordDrainTimeout(ms)
 		}
 	}
 }

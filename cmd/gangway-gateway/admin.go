@@ -7,7 +7,7 @@ import (
 
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
+	"github.com/gangway-serving/gangway/gateway/adminserver"
 	"github.com/gangway-serving/gangway/gateway/identity"
 )
 

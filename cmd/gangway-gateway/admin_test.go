@@ -17,7 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
+	"github.com/gangway-serving/gangway/gateway/adminserver"
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"

@@ -11,8 +11,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/adminserver"
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/autoscaler"
+	"github.com/gangway-serving/gangway/gateway/adminserver"
+	"github.com/gangway-serving/gangway/gateway/autoscaler"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/identity"
 	"github.com/gangway-serving/gangway/gateway/infra"
@@ -22,8 +22,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/hidden"
-	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
 // addComponents adds everything that the manager runs.
@@ -47,7 +45,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the status: %w", err)
 	}
-	loads := hidden.Of(writer)
+	loads := writer.Loads()
 	if err := mgr.Add(loads.Metrics(metrics.Registry)); err != nil {
 		return fmt.Errorf("add the metrics of reports: %w", err)
 	}
@@ -58,8 +56,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the admin API: %w", err)
 	}
-	var objects *source.Source
-	objects, err = source.SetupWithManager(mgr, source.Options{
+	objects, err := source.SetupWithManager(mgr, source.Options{
 		Translate:   translate.Options{ControllerName: controllerName, Limits: translate.Limits(o.Limits)},
 		Namespace:   o.namespace,
 		SettleDelay: o.SettleDelay.Duration,
@@ -67,7 +64,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		Store:       configurations,
 		OnResult:    writer.Publish,
 		OnPublish: func(r *translate.Resources, result *translate.Result, published map[types.NamespacedName]*xds.Resources) {
-			loads.Publish(r, result, hidden.Of(objects))
+			loads.Publish(r, result)
 			api.Publish(r, result, published)
 		},
 	}, metrics.Registry)
@@ -75,10 +72,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		return fmt.Errorf("set up the source: %w", err)
 	}
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}
-	server.Observer = struct {
-		discovery.Observer
-		exchange.Advisor
-	}{dataPlanes, loads}
+	server.Observer = loads.WithAdvice(dataPlanes)
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("add the xDS server: %w", err)
 	}

@@ -11,7 +11,6 @@ import (
 	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/controllers/internal/drains"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -60,6 +59,10 @@ var (
 		Help: "Number of open requests for which deletions and in-place updates wait.",
 	}, byModelServing)
 
+	drainTimeouts = prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: prefix + "modelserving_drain_timeouts_total",
+		Help: "Number of Pods that still had open requests at the end of maxDrainSeconds.",
+	}, []string{"namespace", "name"})
 	recoveries = prometheus.NewCounterVec(prometheus.CounterOpts{
 		Name: prefix + "recoveries_total",
 		Help: "Number of ServingGroups and role replicas that were recreated after a failure, by recovery policy.",
@@ -90,7 +93,7 @@ var (
 
 func init() {
 	crmetrics.Registry.MustRegister(groupsDesired, groupsWanted, groupsAvailable, groupsServing, groupsUpdated, rolloutInProgress,
-		gangPendingSince, drainingRequests, drains.Timeouts, recoveries, writes, writeFailures, planDuration, passDuration)
+		gangPendingSince, drainingRequests, drainTimeouts, recoveries, writes, writeFailures, planDuration, passDuration)
 	// increase() does not count the first recovery of a series that starts with it.
 	for _, policy := range []workloadv1alpha1.RecoveryPolicy{workloadv1alpha1.RecoverRole, workloadv1alpha1.RecoverServingGroup} {
 		recoveries.WithLabelValues(string(policy))
@@ -105,6 +108,11 @@ func RecordWrite(a action.Action, kind string) {
 // RecordWriteFailure counts a write that failed.
 func RecordWriteFailure(f action.Fault, kind string) {
 	writeFailures.WithLabelValues(string(f.Action.Verb), kind, string(f.Kind)).Inc()
+}
+
+// RecordDrainTimeout counts a Pod that still had open requests at the end of its drain.
+func RecordDrainTimeout(ms *workloadv1alpha1.ModelServing) {
+	drainTimeouts.WithLabelValues(ms.Namespace, ms.Name).Inc()
 }
 
 // ObservePlan records how long a controller took to compute a plan.
@@ -138,7 +146,7 @@ func ReportStatus(ms *workloadv1alpha1.ModelServing, status *workloadv1alpha1.Mo
 		open += float64(o.Count)
 	}
 	drainingRequests.WithLabelValues(values...).Set(open)
-	drains.Timeouts.WithLabelValues(values...) // So that increase() counts the first one.
+	drainTimeouts.WithLabelValues(values...) // So that increase() counts the first one.
 
 	rolling := 0.0
 	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
@@ -176,7 +184,7 @@ func DeleteModelServing(name types.NamespacedName) {
 	} {
 		gauge.DeleteLabelValues(name.Namespace, name.Name)
 	}
-	drains.Timeouts.DeleteLabelValues(name.Namespace, name.Name)
+	drainTimeouts.DeleteLabelValues(name.Namespace, name.Name)
 }
 
 // waitsForQueue reports whether Pods or a rollout wait for a queue. A closed queue alone leaves a model Ready.

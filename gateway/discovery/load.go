@@ -9,16 +9,12 @@ import (
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
 
 // loadLifetime is how long the load of a data plane counts without a further report. A frozen one keeps its connection.
 const loadLifetime = 10 * demand.Interval
-
-// load is a part of the Report.
-type load = hidden.Field[demand.Stored]
 
 // handleLoad answers the reports of load of a data plane, if the Observer is also an exchange.Advisor.
 func (s *Server) handleLoad(ctx context.Context, stream exchange.Stream) error {

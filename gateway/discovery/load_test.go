@@ -11,7 +11,6 @@ import (
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 )
@@ -20,7 +19,7 @@ import (
 type loadJournal struct{ journal }
 
 func (j *loadJournal) Report(r Report) {
-	stored := hidden.Of(&r)
+	stored := r.Load
 	j.add("%d backends, missing=%t", len(stored.ByModel), stored.ByModel == nil && !stored.Awaited)
 }
 

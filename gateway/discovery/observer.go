@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/hidden"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // maxReason is the maximum length of an error in a Report. The API server limits the conditions that contain it.
@@ -26,7 +26,8 @@ type Report struct {
 	Healthy *bool `json:"healthy,omitempty"`
 	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
 	Demand map[string]string `json:"demand,omitempty"`
-	load
+	// Load has the requests for each model. A Lease has its fields beside those of the Report.
+	Load demand.Stored `json:"-"`
 }
 
 // Observer gets the state of all connected data planes. Its methods must return at once.
@@ -45,8 +46,7 @@ func (d *dataPlane) observe(change func()) {
 	if d.Observer == nil || d.nodes[d.node] != d {
 		return
 	}
-	r := Report{Node: d.node, Version: d.inForce, Errors: maps.Clone(d.refusals)}
-	hidden.Set(&r, d.load)
+	r := Report{Node: d.node, Version: d.inForce, Errors: maps.Clone(d.refusals), Load: d.load}
 	if d.own != nil {
 		r.Healthy, r.Demand = &d.own.Healthy, d.own.Demand
 		var listeners []string

@@ -12,7 +12,6 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -40,7 +39,7 @@ func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
 	}
 	r := &s.Report
 	r.Node = lease.Namespace + "/" + lease.Labels[gatewayv1.GatewayNameLabelKey] + "/" + lease.Name
-	hidden.Set(r, s.Stored)
+	r.Load = s.Stored
 	if ptr.Deref(lease.Spec.HolderIdentity, "") != "" || lease.Spec.RenewTime == nil {
 		return r, time.Time{}, nil
 	}
@@ -49,7 +48,7 @@ func Read(lease *coordinationv1.Lease) (*discovery.Report, time.Time, error) {
 
 // write changes a Lease only if that is necessary. replica is the name of this replica.
 func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, replica string, now time.Time) error {
-	holder, load := ptr.Deref(lease.Spec.HolderIdentity, ""), hidden.Of(&r)
+	holder, load := ptr.Deref(lease.Spec.HolderIdentity, ""), r.Load
 	wasConnected, hasFallenSilent := holder != "", load.CanReport && load.ByModel == nil
 	switch {
 	case hasFallenSilent && wasConnected && holder != replica:

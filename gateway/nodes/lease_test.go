@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/api/validation"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -20,7 +19,7 @@ var busy = [demand.Roles]demand.Requests{{Open: 120, Waiting: 34, Finished: 12.3
 func store(t *testing.T, lease *coordinationv1.Lease, replica string, connected bool, load demand.Stored) demand.Stored {
 	t.Helper()
 	var r discovery.Report
-	hidden.Set(&r, load)
+	r.Load = load
 	if err := write(lease, r, connected, replica, time.Now()); err != nil {
 		t.Fatal(err)
 	}
@@ -28,7 +27,7 @@ func store(t *testing.T, lease *coordinationv1.Lease, replica string, connected 
 	if err != nil {
 		t.Fatal(err)
 	}
-	return hidden.Of(read)
+	return read.Load
 }
 
 func TestLoadOfADataPlaneThatConnectsAnew(t *testing.T) {

@@ -36,7 +36,6 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/internal/hidden"
 )
 
 const (
@@ -117,7 +116,7 @@ func (r *Registry) Report(report discovery.Report) {
 	r.change(report.Node, func(n *node) {
 		refused := len(report.Errors) > 0 && !maps.Equal(report.Errors, n.Errors)
 		unhealthy := !ptr.Deref(report.Healthy, true) && ptr.Deref(n.Healthy, true)
-		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(hidden.Of(&report).ByModel, hidden.Of(n).ByModel)
+		otherDemand := !maps.Equal(report.Demand, n.Demand) || !reflect.DeepEqual(report.Load.ByModel, n.Load.ByModel)
 		n.Report, n.connected, n.urgent = report, true, n.urgent || refused || unhealthy || otherDemand
 	})
 }

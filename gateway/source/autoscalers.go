@@ -6,14 +6,10 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers;rolescalingadapters,verbs=list;watch
-
-// autoscaled has the last result of autoscalers.models. Only Options.OnPublish may read it.
-type autoscaled = hidden.Field[sets.Set[string]]
 
 // autoscalers tell each replica whose requests the leader needs.
 type autoscalers struct {

@@ -12,22 +12,17 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 func TestAutoscaledModelsAreFollowed(t *testing.T) {
-	var source atomic.Pointer[Source]
 	var last atomic.Value
 	last.Store([]string{})
 	f := newFixture(t, server, func(o *Options) {
-		o.OnPublish = func(*translate.Resources, *translate.Result, map[types.NamespacedName]*xds.Resources) {
-			if s := source.Load(); s != nil {
-				last.Store(sets.List(hidden.Of(s)))
-			}
+		o.OnPublish = func(r *translate.Resources, _ *translate.Result, _ map[types.NamespacedName]*xds.Resources) {
+			last.Store(sets.List(r.AutoscaledModels))
 		}
 	})
-	source.Store(f.Source)
 	expect := func(want ...string) {
 		t.Helper()
 		gangwaytesting.Eventually(t, "the autoscaled models", func(context.Context) error {

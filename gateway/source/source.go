@@ -25,7 +25,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/hidden"
 )
 
 // readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool.
@@ -64,7 +63,6 @@ type Source struct {
 	plugins    *plugins.Loader
 	kinds      []watcher
 	objects
-	autoscaled
 	published map[types.NamespacedName]*xds.Resources
 	limited   map[translate.RouteName]string
 	// wholeGateways are by the pointers of the informer.
@@ -211,7 +209,7 @@ func (s *Source) build(ctx context.Context) error {
 	}
 	r.Pods = append(r.Pods, pods...)
 	s.addPolicies(r)
-	hidden.Set(s, s.autoscalers.models())
+	r.AutoscaledModels = s.autoscalers.models()
 	references := s.references(r)
 	if r.Secrets, err = s.secrets.objects(ctx, references); err != nil {
 		return err

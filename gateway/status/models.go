@@ -22,7 +22,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/nodes"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -33,13 +32,13 @@ import (
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list;watch
 
-// viewer lets the program use the load of models.
-type viewer = hidden.Field[*fleet.View]
+// Loads returns the load of models in all data planes, which the Writer reads from their Leases.
+func (w *Writer) Loads() fleet.Loads { return w.loads }
 
 // routesOfLease returns the HTTPRoutes of the models whose Pods a data plane reports on.
 func (w *Writer) routesOfLease(_ context.Context, lease *coordinationv1.Lease) (requests []reconcile.Request) {
 	if report := w.loads.Read(lease); report != nil {
-		for model, l := range hidden.Of(report).ByModel {
+		for model, l := range report.Load.ByModel {
 			if isModel := strings.Count(model, "/") == 2; isModel && len(l.Draining)+len(l.Hung) > 0 {
 				requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(model)})
 			}
@@ -55,7 +54,7 @@ var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		lease := o.(*coordinationv1.Lease)
 		report, until, err := nodes.Read(lease)
 		if err == nil {
-			hidden.Set(report, demand.Stored{})
+			report.Load = demand.Stored{}
 		}
 		return []any{report, until, lease.Spec.HolderIdentity}
 	}

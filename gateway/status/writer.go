@@ -32,7 +32,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
-	"github.com/gangway-serving/gangway/internal/hidden"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,7 +49,6 @@ type Options struct {
 
 // Writer writes the last published translation.
 type Writer struct {
-	viewer
 	loads   *fleet.View
 	options Options
 	client  client.Client
@@ -127,7 +125,6 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 		replicas = w.live
 	}
 	w.loads = fleet.New(dataPlanes, replicas, o.Namespace, func(model string) { w.sleepers.add(models.RouteOf(model)) })
-	hidden.Set(w, w.loads)
 	w.sleepers.planes = &w.loads.Planes
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err

@@ -64,6 +64,9 @@ type Resources struct {
 	// FrontendValidations have the listeners with tls.frontendValidation, a field of older CRDs that the Go type lacks.
 	// Like its Gateway, an entry must not change.
 	FrontendValidations map[*gatewayv1.Gateway][]gatewayv1.SectionName
+	// AutoscaledModels are the targets of ModelAutoscalers, as KIND/NAMESPACE/NAME. They change no configuration, but the
+	// control plane counts their requests.
+	AutoscaledModels sets.Set[string]
 }
 
 // Options configure the translation.

@@ -79,18 +79,6 @@ func goChanges(recorded []byte, current []*types.Package) ([]string, error) {
 	return lines, nil
 }
 
-// goAdditions returns the exported names that are new since a result of encodeGoAPI. Those of the Kubernetes APIs are
-// left out, because new fields and kinds need them.
-func goAdditions(recorded []byte, current []*types.Package) ([]string, error) {
-	released, err := decodeGoAPI(recorded)
-	if err != nil {
-		return nil, err
-	}
-	return goDiff(released, current, func(change string, _ bool) bool {
-		return strings.HasSuffix(change, ": added") && !strings.HasPrefix(strings.TrimPrefix(change, "package "), "api/")
-	}), nil
-}
-
 func goDiff(released, current []*types.Package, selects func(change string, compatible bool) bool) []string {
 	var lines []string
 	report := apidiff.ModuleChanges(&apidiff.Module{Path: module, Packages: released}, &apidiff.Module{Path: module, Packages: current})

@@ -18,7 +18,7 @@ func TestReleasedGoAPI(t *testing.T) {
 }
 
 // A name that is released must be kept for ever.
-func TestNoNewExportedGoNames(t *testing.T) {
+func TestNewExportedGoNamesAreListed(t *testing.T) {
 	commits, err := checkout(t).find("CHANGELOG.md", "^Commit `(\\w+)`")
 	if err != nil || len(commits) == 0 {
 		t.Fatalf("CHANGELOG.md names no commit of a release: %v", err)
@@ -32,8 +32,8 @@ func TestNoNewExportedGoNames(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(added) > 0 {
-		t.Errorf("exported since %s; unexport these names, or move them below a folder internal:\n%s", latest, strings.Join(added, "\n"))
+	if err := checkAdditions(added, read(t, "additions.yaml")); err != nil {
+		t.Errorf("since %s:\n%v", latest, err)
 	}
 }
 

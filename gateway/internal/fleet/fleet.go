@@ -13,7 +13,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/cache"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/gateway/translate"
@@ -39,9 +38,9 @@ func New(dataPlanes, live client.Reader, namespace string, changed func(model st
 	}}
 }
 
-// Publish is called after each translation, with the keys of the models that have an autoscaler.
-func (v *View) Publish(r *translate.Resources, result *translate.Result, autoscaled sets.Set[string]) {
-	next := newIndex(r, result, autoscaled)
+// Publish is called after each translation.
+func (v *View) Publish(r *translate.Resources, result *translate.Result) {
+	next := newIndex(r, result)
 	last := v.index.Swap(next)
 	if last == nil {
 		last = &index{}
@@ -87,7 +86,7 @@ func (v *View) reportsOf(ctx context.Context, key string) (_ []demand.Plane, mis
 func reports(planes []Plane) []demand.Plane {
 	all := make([]demand.Plane, 0, len(planes))
 	for _, p := range planes {
-		next, deleted := demand.Plane{Name: p.Name, CanReport: p.load.CanReport}, p.pod.DeletionTimestamp
+		next, deleted := demand.Plane{Name: p.Name, CanReport: p.Load.CanReport}, p.pod.DeletionTimestamp
 		switch {
 		case deleted != nil && time.Now().After(deleted.Time):
 			continue // Its grace period is over. On a lost node, it would be missing for ever.
@@ -95,16 +94,16 @@ func reports(planes []Plane) []demand.Plane {
 			next.Missing = "is not connected to the control plane"
 		case deleted == nil && !isReady(p.pod):
 			next.Missing = "is not ready"
-		case !p.load.CanReport:
+		case !p.Load.CanReport:
 			next.Missing = "has not reported its requests; Envoy and releases before 0.3.0 never do"
-		case p.load.TooLarge:
+		case p.Load.TooLarge:
 			next.Missing = "has a report that is too large for its Lease; divide its models among more Gateways"
-		case p.load.ByModel == nil:
+		case p.Load.ByModel == nil:
 			next.Missing = "has stopped reporting"
 		case p.Doubted:
-			next.Report, next.Missing = p.load.ByModel, "has not reported to the new leader of the control plane yet"
+			next.Report, next.Missing = p.Load.ByModel, "has not reported to the new leader of the control plane yet"
 		default:
-			next.Report = p.load.ByModel
+			next.Report = p.Load.ByModel
 		}
 		all = append(all, next)
 	}

@@ -102,7 +102,7 @@ func (b *bed) publish() {
 	}
 	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
 	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
-	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods}, result, b.autoscaled)
+	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
 }
 
 // start adds a data plane without requests.

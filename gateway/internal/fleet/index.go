@@ -10,7 +10,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -60,7 +59,7 @@ type routedModel struct {
 	hasQueue bool
 }
 
-func newIndex(r *translate.Resources, result *translate.Result, autoscaled sets.Set[string]) *index {
+func newIndex(r *translate.Resources, result *translate.Result) *index {
 	x := &index{models: map[string]*model{}, routed: map[types.NamespacedName]map[string]*routedModel{}, envoy: map[types.NamespacedName]bool{}}
 	owners := map[types.NamespacedName]string{}
 	for _, s := range r.Services {
@@ -77,7 +76,7 @@ func newIndex(r *translate.Resources, result *translate.Result, autoscaled sets.
 		}
 	}
 	for key, m := range x.models {
-		m.isCounted = m.isCounted || autoscaled.Has(key)
+		m.isCounted = m.isCounted || r.AutoscaledModels.Has(key)
 	}
 	x.addPods(r.Pods)
 	return x

@@ -17,8 +17,6 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/gateway/nodes"
-	"github.com/gangway-serving/gangway/internal/hidden"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -53,8 +51,7 @@ type Plane struct {
 	// Doubted says that the Report may be from before a restart of the control plane.
 	Doubted bool
 
-	pod  *corev1.Pod
-	load demand.Stored
+	pod *corev1.Pod
 }
 
 type parsed struct {
@@ -90,7 +87,6 @@ func (p *Planes) Of(ctx context.Context, gateways ...types.NamespacedName) (all 
 			plane := Plane{Name: name.String(), Report: &discovery.Report{}, pod: pod}
 			if report := p.Read(lease); report != nil {
 				plane.Report, plane.Replica, plane.Doubted = report, ptr.Deref(lease.Spec.HolderIdentity, ""), p.doubts(lease)
-				plane.load = hidden.Of(report)
 			}
 			all = append(all, plane)
 		}

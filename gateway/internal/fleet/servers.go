@@ -23,7 +23,7 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	}
 	planes, err := v.Of(ctx, x.models[key].gateways...)
 	drains := x.models[key].draining
-	isWatched = len(drains) > 0 || slices.ContainsFunc(planes, func(p Plane) bool { return len(p.load.ByModel[key].Hung) > 0 })
+	isWatched = len(drains) > 0 || slices.ContainsFunc(planes, func(p Plane) bool { return len(p.Load.ByModel[key].Hung) > 0 })
 	if err == nil && isWatched {
 		err = v.CheckReplicas(ctx, planes)
 	}

@@ -17,8 +17,8 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 
-	"github.com/gangway-serving/gangway/cmd/gangway-gateway/internal/admin"
 	"github.com/gangway-serving/gangway/gateway/config"
+	"github.com/gangway-serving/gangway/gateway/internal/admin"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 )

@@ -27,7 +27,7 @@ import (
 )
 
 const (
-	translations = "../../../../gateway/translate/testdata/"
+	translations = "../../translate/testdata/"
 	objectsFile  = "testdata/objects.yaml"
 	modelsFile   = "testdata/models.yaml"
 	mistakesFile = "testdata/mistakes.yaml"

@@ -372,7 +372,7 @@ func TestStartsWithoutTheCRD(t *testing.T) {
 	_, err = autoscalers.Read(t.Context(), mgr.GetAPIReader(), b.namespace)
 	b.must(err)
 
-	server.InstallCRDFiles(t, "../../../../config/crd/bases/gangway.dev_modelautoscalers.yaml")
+	server.InstallCRDFiles(t, "../../config/crd/bases/gangway.dev_modelautoscalers.yaml")
 	b.autoscale("a", modelServing)
 	gangwaytesting.Eventually(t, "the model grows", func(context.Context) error { return gangwaytesting.Equal(3, b.get("a").Status.DesiredReplicas) })
 }

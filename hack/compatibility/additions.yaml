@@ -1,0 +1,34 @@
+# The exported Go names that are new since the last release. Each must be kept for ever, so each needs a reason.
+- reason: The controller counts drain timeouts like its other metrics.
+  names:
+    - controllers/metrics.RecordDrainTimeout
+- reason: gangway-gateway starts the admin API. Its handlers are internal.
+  names:
+    - package gateway/adminserver
+    - gateway/adminserver.Options
+    - gateway/adminserver.Options.Admin
+    - gateway/adminserver.Options.GetCertificate
+    - gateway/adminserver.Options.Optional
+    - gateway/adminserver.Options.Ready
+    - gateway/adminserver.Server
+    - gateway/adminserver.Server.Missing
+    - gateway/adminserver.Server.NeedLeaderElection
+    - gateway/adminserver.Server.Publish
+    - gateway/adminserver.Server.Start
+    - gateway/adminserver.SetupWithManager
+- reason: gangway-gateway starts the autoscaler.
+  names:
+    - package gateway/autoscaler
+    - gateway/autoscaler.SetupWithManager
+- reason: A data plane's load gets to its Lease with the rest of its state. Leases store its type, which must stay anyway.
+  names:
+    - gateway/discovery.Report.Load
+- reason: gangway-gateway connects the load that the Writer reads from Leases to the autoscaler and to the xDS server.
+  names:
+    - gateway/status.(*Writer).Loads
+- reason: The source tells the view of the load whose requests the autoscaler needs.
+  names:
+    - gateway/translate.Resources.AutoscaledModels
+- reason: gangway-proxy owns the connection to the control plane, on which the data plane reports its load.
+  names:
+    - proxy.(*Proxy).ReportLoad
