@@ -41,7 +41,8 @@ func decodeVirtualHost(body []byte, last item) (*routev3.VirtualHost, error) {
 	}
 	v.Routes = make([]*routev3.Route, len(routes))
 	for i, r := range routes {
-		if v.Routes[i] = known[string(r)]; v.Routes[i] == nil {
+		v.Routes[i] = known[string(r)]
+		if v.Routes[i] == nil {
 			v.Routes[i] = &routev3.Route{}
 			if err := proto.Unmarshal(r, v.Routes[i]); err != nil {
 				return nil, fmt.Errorf("routes[%d]: %w", i, err)

@@ -21,7 +21,8 @@ func TestUnchangedRoutesAreDecodedOnce(t *testing.T) {
 			t.Fatal(err)
 		}
 		next := item{Resource: &discoveryv3.Resource{Name: want.GetName(), Resource: body}}
-		if next.message, err = decode(next.Resource, last); err != nil || !proto.Equal(want, next.message) {
+		next.message, err = decode(next.Resource, last)
+		if err != nil || !proto.Equal(want, next.message) {
 			t.Fatalf("got %v, want %v: %v", next.message, want, err)
 		}
 		if before, ok := last.message.(*routev3.VirtualHost); ok {

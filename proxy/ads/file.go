@@ -50,7 +50,8 @@ func read(file string) (state, error) {
 	}
 	var s state
 	for _, r := range byType {
-		if s, err = s.change(r); err != nil {
+		s, err = s.change(r)
+		if err != nil {
 			return nil, err
 		}
 	}

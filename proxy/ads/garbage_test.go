@@ -56,7 +56,8 @@ func FuzzResource(f *testing.F) {
 		for _, r := range set.Resources {
 			f.Add(i, r.GetResource().GetValue())
 		}
-		if complete, err = complete.change(&discoveryv3.DeltaDiscoveryResponse{TypeUrl: typeURL, Resources: set.Resources}); err != nil {
+		complete, err = complete.change(&discoveryv3.DeltaDiscoveryResponse{TypeUrl: typeURL, Resources: set.Resources})
+		if err != nil {
 			f.Fatal(err)
 		}
 	}

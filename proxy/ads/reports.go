@@ -44,7 +44,8 @@ func (r *reports) send(ctx context.Context) {
 		r.Log.Info("The control plane does not accept reports of this data plane", "reason", status.Convert(err).Message())
 	}
 	// The configuration is more important, so ADS goes on. The next call tries again: a model may wait to be woken.
-	if r.last, r.failed = next, err != nil; r.failed {
+	r.last, r.failed = next, err != nil
+	if r.failed {
 		r.last, r.stream = nil, nil
 	}
 }

@@ -103,7 +103,8 @@ func (t *Table) compileCluster(source *clusterv3.Cluster, last *Cluster) (*Clust
 	}
 	var missing []string
 	var err error
-	if c.TLS, err = t.compileUpstreamTLS(source.GetTransportSocket(), &missing); err == nil && len(missing) > 0 && last != nil {
+	c.TLS, err = t.compileUpstreamTLS(source.GetTransportSocket(), &missing)
+	if err == nil && len(missing) > 0 && last != nil {
 		c = last
 	}
 	return c, err
@@ -122,7 +123,8 @@ func compileEndpoints(source *endpointv3.ClusterLoadAssignment) (*Endpoints, err
 				continue
 			}
 			var err error
-			if s.Address, err = address(endpoint.GetEndpoint().GetAddress(), corev3.SocketAddress_TCP); err != nil {
+			s.Address, err = address(endpoint.GetEndpoint().GetAddress(), corev3.SocketAddress_TCP)
+			if err != nil {
 				return nil, err
 			}
 			e.Servers = append(e.Servers, s)

@@ -17,7 +17,8 @@ import (
 const defaultSessionTimeout = time.Minute
 
 func (l *Listener) compileUDP(source *listenerv3.Listener) (err error) {
-	if l.Address, err = address(source.GetAddress(), corev3.SocketAddress_UDP); err != nil {
+	l.Address, err = address(source.GetAddress(), corev3.SocketAddress_UDP)
+	if err != nil {
 		return err
 	}
 	if len(source.GetListenerFilters()) != 1 || len(source.GetFilterChains()) > 0 {

@@ -28,7 +28,8 @@ type headerSource interface {
 }
 
 func compileHeaders(s headerSource) (request, response HeaderChanges, err error) {
-	if request, err = compileHeaderChanges("request_headers_to", s.GetRequestHeadersToAdd(), s.GetRequestHeadersToRemove()); err != nil {
+	request, err = compileHeaderChanges("request_headers_to", s.GetRequestHeadersToAdd(), s.GetRequestHeadersToRemove())
+	if err != nil {
 		return nil, nil, err
 	}
 	response, err = compileHeaderChanges("response_headers_to", s.GetResponseHeadersToAdd(), s.GetResponseHeadersToRemove())

@@ -75,7 +75,8 @@ func (t *Table) compileListener(source *listenerv3.Listener) (l *Listener, missi
 		err := l.compileUDP(source)
 		return l, nil, err
 	}
-	if l.Address, err = address(source.GetAddress(), corev3.SocketAddress_TCP); err != nil {
+	l.Address, err = address(source.GetAddress(), corev3.SocketAddress_TCP)
+	if err != nil {
 		return nil, nil, err
 	}
 	for i, f := range source.GetListenerFilters() {
@@ -180,7 +181,8 @@ func (t *Table) compileManager(config *anypb.Any, missing *[]string) (*Chain, er
 		c.WebSocket = true
 	}
 	name := m.GetRds().GetRouteConfigName()
-	if c.Routes = t.routes[name]; c.Routes == nil {
+	c.Routes = t.routes[name]
+	if c.Routes == nil {
 		*missing = append(*missing, "RouteConfiguration "+name)
 	}
 	return c, nil

@@ -43,7 +43,8 @@ func compileMatch(m *routev3.RouteMatch) (matcher, error) {
 			return ok && (rest == "" || rest[0] == '/')
 		}
 	case *routev3.RouteMatch_SafeRegex:
-		if c.path, err = compileRegex(p.SafeRegex); err != nil {
+		c.path, err = compileRegex(p.SafeRegex)
+		if err != nil {
 			return matcher{}, fmt.Errorf("match.safe_regex: %w", err)
 		}
 	default:

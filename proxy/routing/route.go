@@ -97,7 +97,8 @@ func compileRoute(r *routev3.Route, o options) (*Route, error) {
 	}
 	c := &Route{Name: r.GetName(), ResponseHeaders: response, matcher: m}
 	c.Filters, c.Closed = filterRefs(r.GetMetadata()), mark(r.GetMetadata(), "closed").GetStringValue()
-	if c.CORS, err = compileCORS(r.GetTypedPerFilterConfig()); err != nil {
+	c.CORS, err = compileCORS(r.GetTypedPerFilterConfig())
+	if err != nil {
 		return nil, err
 	}
 	switch a := r.GetAction().(type) {
@@ -109,7 +110,8 @@ func compileRoute(r *routev3.Route, o options) (*Route, error) {
 		}
 		c.Response = &Response{Status: int(a.DirectResponse.GetStatus()), Body: dataSource(a.DirectResponse.GetBody())}
 	case *routev3.Route_Route:
-		if c.Forward, err = compileForward(r.GetMatch(), a.Route); err == nil {
+		c.Forward, err = compileForward(r.GetMatch(), a.Route)
+		if err == nil {
 			c.Forward.changeHeaders(request, response, o)
 			err = readSettings(r.GetMetadata(), "session", &c.Forward.Session)
 			c.Forward.TimeoutField = cmp.Or(mark(r.GetMetadata(), "timeout").GetStringValue(), "request")
@@ -151,10 +153,12 @@ func compileForward(m *routev3.RouteMatch, a *routev3.RouteAction) (*Forward, er
 		f.Timeout = a.GetTimeout().AsDuration()
 	}
 	var err error
-	if f.Retry, err = compileRetry(a.GetRetryPolicy()); err != nil {
+	f.Retry, err = compileRetry(a.GetRetryPolicy())
+	if err != nil {
 		return nil, err
 	}
-	if f.Path, err = compilePathChange(m, a.GetPrefixRewrite(), "", a.GetRegexRewrite()); err != nil {
+	f.Path, err = compilePathChange(m, a.GetPrefixRewrite(), "", a.GetRegexRewrite())
+	if err != nil {
 		return nil, err
 	}
 	for _, p := range a.GetRequestMirrorPolicies() {
@@ -173,10 +177,12 @@ func compileForward(m *routev3.RouteMatch, a *routev3.RouteAction) (*Forward, er
 	}
 	for i, w := range a.GetWeightedClusters().GetClusters() {
 		d := Destination{Cluster: w.GetName(), weight: uint64(w.GetWeight().GetValue())}
-		if d.RequestHeaders, d.ResponseHeaders, err = compileHeaders(w); err != nil {
+		d.RequestHeaders, d.ResponseHeaders, err = compileHeaders(w)
+		if err != nil {
 			return nil, fmt.Errorf("weighted_clusters.clusters[%d]: %w", i, err)
 		}
-		if d.Picker, err = compilePicker(w.GetTypedPerFilterConfig()); err != nil {
+		d.Picker, err = compilePicker(w.GetTypedPerFilterConfig())
+		if err != nil {
 			return nil, fmt.Errorf("weighted_clusters.clusters[%d]: %w", i, err)
 		}
 		f.destinations, f.weight = append(f.destinations, d), f.weight+d.weight

@@ -219,7 +219,8 @@ func compileHost(v *routev3.VirtualHost, o options, last *host) (*host, error) {
 		r := known[source]
 		if r == nil {
 			var err error
-			if r, err = compileRoute(source, o); err != nil {
+			r, err = compileRoute(source, o)
+			if err != nil {
 				return nil, fmt.Errorf("routes[%d] %q: %w", i, source.GetName(), err)
 			}
 		}

@@ -103,7 +103,8 @@ func (t *Table) compileListeners(listeners []*listenerv3.Listener, last *Table) 
 		names[l.Name] = true
 		if len(missing) > 0 {
 			t.Missing = append(t.Missing, missing...)
-			if l = last.Listeners[l.key()]; l == nil {
+			l = last.Listeners[l.key()]
+			if l == nil {
 				continue
 			}
 		}

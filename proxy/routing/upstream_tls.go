@@ -54,7 +54,8 @@ func (t *Table) compileUpstreamTLS(socket *corev3.TransportSocket, missing *[]st
 	if validation.GetTrustChainVerification() != tlsv3.CertificateValidationContext_VERIFY_TRUST_CHAIN {
 		return nil, errors.New("transport_socket: trust_chain_verification is not supported for clusters; remove it")
 	}
-	if v.names = validation.GetMatchTypedSubjectAltNames(); len(v.names) == 0 {
+	v.names = validation.GetMatchTypedSubjectAltNames()
+	if len(v.names) == 0 {
 		return nil, errors.New("transport_socket: match_typed_subject_alt_names is empty; add the names of the servers")
 	}
 	for i, name := range v.names {
