@@ -17,6 +17,7 @@ type Server struct {
 	*exec.Cmd
 	// URL has a timeout that suffices on a busy machine.
 	URL  string
+	Port string
 	args []string
 }
 
@@ -28,7 +29,7 @@ func Start(t testing.TB, args ...string) *Server {
 		t.Fatal(err)
 	}
 	p := strconv.Itoa(number)
-	s := &Server{URL: "redis://127.0.0.1:" + p + "?timeout=1m"}
+	s := &Server{URL: "redis://127.0.0.1:" + p + "?timeout=1m", Port: p}
 	s.args = append([]string{"--bind", "127.0.0.1", "--port", p, "--save", "", "--dir", t.TempDir()}, args...)
 	s.Restart(t)
 	t.Cleanup(s.Kill)

@@ -55,9 +55,11 @@ func (l *Limiter) catchUp(k Key) bool {
 	c.backlog.sending.Lock()
 	defer c.backlog.sending.Unlock()
 	for {
-		switch d, owed, limits := l.nextStep(c); {
+		d, owed, limits := l.nextStep(c)
+		switch {
 		case d != nil:
-			if !l.resolve(c, d) {
+			answered := l.resolve(c, d)
+			if !answered {
 				return false
 			}
 		case owed == buckets{}:
@@ -99,7 +101,8 @@ func (l *Limiter) resolve(c *counter, d *doubt) bool {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if c.backlog.doubts = c.backlog.doubts[1:]; executed {
+	c.backlog.doubts = c.backlog.doubts[1:]
+	if executed {
 		c.backlog.owed.add(d.add, -1)
 	}
 	return true
@@ -108,7 +111,8 @@ func (l *Limiter) resolve(c *counter, d *doubt) bool {
 // catchUpAll sends all backlogs, since the next request of a client can go to another process.
 func (l *Limiter) catchUpAll(ctx context.Context) {
 	for _, k := range l.takeBehind() {
-		if ctx.Err() != nil || !l.catchUp(k) {
+		sent := ctx.Err() == nil && l.catchUp(k)
+		if !sent {
 			l.mu.Lock()
 			l.behind = true
 			l.mu.Unlock()

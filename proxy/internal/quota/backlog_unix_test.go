@@ -24,6 +24,9 @@ import (
 // slow has room for all requests of a test, and drains by one token a second.
 var slow = Limits{Rates: [limitCount]int64{TokensPerMinute: 60}, Burst: 1e9}
 
+// alice is in the last shard of a cluster of two.
+var alice = Key{Owner: "alice"}
+
 // outage is a Limiter whose server can pause.
 type outage struct {
 	*Limiter
@@ -36,9 +39,14 @@ type outage struct {
 
 func newOutage(t *testing.T) *outage {
 	server := redis.Start(t)
-	s := open(t, strings.Replace(server.URL, "=1m", "=500ms", 1), "")
+	return newOutageBehind(t, server.URL, server)
+}
+
+// newOutageBehind takes the URL of a store, and its server that has the counter of alice.
+func newOutageBehind(t *testing.T, url string, server *redis.Server) *outage {
+	s := open(t, strings.Replace(url, "=1m", "=500ms", 1), "")
 	awaitUp(t, s)
-	return &outage{NewLimiter(s), t, server, open(t, server.URL, ""), time.Now()}
+	return &outage{NewLimiter(s), t, server, open(t, url, ""), time.Now()}
 }
 
 func (o *outage) signal(s syscall.Signal) {
@@ -48,7 +56,7 @@ func (o *outage) signal(s syscall.Signal) {
 }
 
 func (o *outage) reserve(tokens int64) *Reservation {
-	res, _ := o.Reserve(Request{Key: Key{Owner: "alice"}, Limits: slow, Tokens: tokens})
+	res, _ := o.Reserve(Request{Key: alice, Limits: slow, Tokens: tokens})
 	return res
 }
 
@@ -56,12 +64,12 @@ func (o *outage) reserve(tokens int64) *Reservation {
 func (o *outage) expect(used, settled float64) {
 	o.t.Helper()
 	gangwaytesting.Eventually(o.t, "the server has the counts", func(context.Context) error {
-		state, _, err := o.other.apply(Key{Owner: "alice"}, slow, change{})
+		state, _, err := o.other.apply(alice, slow, change{})
 		got, drained := state[TokensPerMinute], time.Since(o.start).Seconds()
 		o.mu.Lock()
 		defer o.mu.Unlock()
 		differs := max(math.Abs(got.used-used), math.Abs(got.settled-settled)) > drained
-		if err == nil && (differs || !o.counter(Key{Owner: "alice"}, time.Now()).backlog.empty()) {
+		if err == nil && (differs || !o.counter(alice, time.Now()).backlog.empty()) {
 			return fmt.Errorf("got %+v, want %v and %v without a backlog", got, used, settled)
 		}
 		return err
@@ -99,7 +107,14 @@ func TestChangesDuringAPauseCountOnce(t *testing.T) {
 
 func TestParallelRequestsAcrossPauses(t *testing.T) {
 	t.Parallel()
-	o := newOutage(t)
+	t.Run("one server", func(t *testing.T) { testParallelRequestsAcrossPauses(t, newOutage(t)) })
+	t.Run("cluster", func(t *testing.T) {
+		servers := redis.StartCluster(t, 2)
+		testParallelRequestsAcrossPauses(t, newOutageBehind(t, servers[0].URL, servers[1]))
+	})
+}
+
+func testParallelRequestsAcrossPauses(t *testing.T, o *outage) {
 	var total atomic.Int64
 	var clients sync.WaitGroup
 	ctx, stop := context.WithCancel(t.Context())
@@ -130,7 +145,7 @@ func TestWhatHasDrainedIsNotOwed(t *testing.T) {
 	o.signal(syscall.SIGSTOP)
 	o.reserve(1).Settle(5000)
 	o.mu.Lock()
-	o.counters[Key{Owner: "alice"}].changed = time.Now().Add(-time.Hour)
+	o.counters[alice].changed = time.Now().Add(-time.Hour)
 	o.mu.Unlock()
 	o.signal(syscall.SIGCONT)
 	o.expect(1400, 1400)
@@ -139,14 +154,12 @@ func TestWhatHasDrainedIsNotOwed(t *testing.T) {
 func TestWithdrawnCommandHasNoEffect(t *testing.T) {
 	t.Parallel()
 	s := open(t, redis.Start(t).URL, "")
-	s.stop() // No probe takes the writer.
-	s.tasks.Wait()
-	w := <-s.writers
-	if executed, err := s.withdraw(&doubt{writer: writer{w.key, w.number + 1}}); executed || err != nil {
+	w := s.writers.next(slotOf(alice.storeKey()))
+	if executed, err := s.withdraw(&doubt{writer: writer{w.key, w.slot, w.number + 1}}); executed || err != nil {
 		t.Fatalf("got %v: %v", executed, err)
 	}
-	s.release(w)
-	if _, _, err := s.apply(Key{Owner: "alice"}, slow, change{}); err == nil || !strings.Contains(err.Error(), "withdrawn") {
+	s.writers.release(w)
+	if _, _, err := s.apply(alice, slow, change{}); err == nil || !strings.Contains(err.Error(), "withdrawn") {
 		t.Errorf("a command that arrives late gets %v", err)
 	}
 }
@@ -156,9 +169,15 @@ var releasedScript string
 
 func TestCountersAreSharedWithTheLastRelease(t *testing.T) {
 	t.Parallel()
-	o := newOutage(t)
-	conn := o.other.pool.Load().Get()
-	defer conn.Close()
+	// A cluster with one shard may announce an address at which clients cannot reach it.
+	oneShard := redis.StartCluster(t, 1, "--cluster-announce-port", strings.TrimPrefix(gangwaytesting.FreeAddress(t), "127.0.0.1:"))[0]
+	for name, server := range map[string]*redis.Server{"one server": redis.Start(t), "cluster with one shard": oneShard} {
+		t.Run(name, func(t *testing.T) { testCountersAreSharedWithTheLastRelease(t, newOutageBehind(t, server.URL, server)) })
+	}
+}
+
+func testCountersAreSharedWithTheLastRelease(t *testing.T, o *outage) {
+	conn := o.server.Connect(t)
 	released := func(used, settled int) {
 		if _, err := redigo.NewScript(1, releasedScript).Do(conn, "gangway:quota:alice:", 0, 0, 0, 0, 0, 1, 6e10, 0, used, settled, 0, 0, 0, 0, 0); err != nil {
 			t.Fatal(err)

@@ -2,16 +2,9 @@ package quota
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	_ "embed" // for the script
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
-	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -19,6 +12,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/gomodule/redigo/redis"
 
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
@@ -36,17 +30,20 @@ var (
 const (
 	keyPrefix     = "gangway:quota:"
 	probeInterval = time.Second
-	connections   = 32
 )
 
-// Store is a Valkey or Redis server. After an error no request waits for it, until it has answered a probe.
+// Store is a Valkey or Redis server, or a cluster of them. After an error no request waits for the Store, until it has
+// answered a probe.
 type Store struct {
-	address     storeurl.URL
-	credentials string
-	log         logr.Logger
-	// pool is nil while the server is down.
-	pool    atomic.Pointer[redis.Pool]
-	writers chan writer
+	dialer dialer
+	log    logr.Logger
+	// shards is nil while the Store is down.
+	shards atomic.Pointer[shards]
+	// probedSlot is the hash slot of the command with which the last outage began. If probes went to a healthy shard, requests
+	// would wait for a broken one again after each of them.
+	probedSlot atomic.Uint32
+	diagnosis  diagnosis
+	writers    writers
 	// open ends with Close, which waits for the tasks.
 	open  context.Context
 	stop  context.CancelFunc
@@ -56,12 +53,10 @@ type Store struct {
 // OpenStore returns after one attempt to connect. credentials is empty, or a directory that can have the files username,
 // password, ca.crt, tls.crt and tls.key. They are read for each connection.
 func OpenStore(address storeurl.URL, credentials string, log logr.Logger) *Store {
-	s := &Store{address: address, credentials: credentials, log: log.WithValues("address", address.Address), writers: make(chan writer, connections)}
+	s := &Store{dialer: dialer{address, credentials}, log: log.WithValues("address", address.Address)}
 	s.open, s.stop = context.WithCancel(context.Background())
-	if err := s.probe(); err != nil {
-		s.logFailure(err)
-	}
-	s.repeat(func(context.Context) { _ = s.probe() }) // The first failure is in the log.
+	s.check()
+	s.repeat(func(context.Context) { s.check() })
 	return s
 }
 
@@ -80,7 +75,15 @@ func (s *Store) repeat(task func(context.Context)) {
 }
 
 // Up reports whether counters are shared. The Store can be nil.
-func (s *Store) Up() bool { return s != nil && s.pool.Load() != nil }
+func (s *Store) Up() bool { return s != nil && s.shards.Load() != nil }
+
+// Failure returns why probes fail, or nothing. The Store can be nil.
+func (s *Store) Failure() storefailure.Reason {
+	if s == nil {
+		return ""
+	}
+	return s.diagnosis.reason()
+}
 
 // Close ends the probes and the connections. The Store can be nil.
 func (s *Store) Close() {
@@ -89,34 +92,40 @@ func (s *Store) Close() {
 	}
 	s.stop()
 	s.tasks.Wait()
-	if pool := s.pool.Swap(nil); pool != nil {
-		_ = pool.Close() // Nothing is lost.
+	servers := s.shards.Swap(nil)
+	if servers != nil {
+		servers.close()
+	}
+}
+
+// check probes the Store, and logs the error behind each new Failure.
+func (s *Store) check() {
+	err := s.probe()
+	changed := s.diagnosis.update(reasonOf(err))
+	if changed && err != nil {
+		s.log.Error(err, "The store of rate limits fails its probes; limits hold for each data plane", "reason", s.Failure())
 	}
 }
 
 // probe writes, because a server that is full or has become a replica still answers a ping. It starts with new
-// connections after a failure: the name may lead to another server by now.
+// connections after a failure: the name may lead to another server by now, and a shard may have another primary.
 func (s *Store) probe() error {
-	pool := s.pool.Load()
-	down := pool == nil
-	if down {
-		pool = &redis.Pool{DialContext: s.dial, MaxIdle: connections, MaxActive: connections, Wait: true, IdleTimeout: 10 * time.Second}
+	servers := s.shards.Load()
+	wasDown := servers == nil
+	if wasDown {
+		servers = newShards(s.dialer)
 	}
-	_, err := s.run(pool, Key{Owner: "probe"}, Limits{}, change{})
-	if down && err == nil {
-		s.pool.Store(pool)
+	_, err := s.run(servers, Key{Owner: "probe", Part: hashSlot(s.probedSlot.Load()).tag()}, Limits{}, change{})
+	if wasDown && err == nil {
+		s.shards.Store(servers)
 		s.log.Info("The store of rate limits is available; limits hold for all data planes together")
 	}
 	return err
 }
 
-func (s *Store) logFailure(err error) {
-	s.log.Error(err, "The store of rate limits is not available; limits hold for each data plane")
-}
-
 // apply returns a *doubt if it has failed after sending its command.
 func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
-	reply, err := s.run(s.pool.Load(), k, l, c)
+	reply, err := s.run(s.shards.Load(), k, l, c)
 	if err != nil {
 		return state, false, err
 	}
@@ -126,10 +135,17 @@ func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err er
 	return state, reply[0] == 1, nil
 }
 
-func (s *Store) run(pool *redis.Pool, k Key, l Limits, c change) (reply []float64, err error) {
-	err = s.use(pool, func(ctx context.Context, conn redis.Conn) error {
-		w := s.nextWriter()
-		args := []any{keyPrefix + k.Owner + ":" + k.Part, w.key}
+// storeKey is the same in all releases, whose data planes share a store during an upgrade.
+func (k Key) storeKey() string { return keyPrefix + k.Owner + ":" + k.Part }
+
+// run executes apply.lua.
+func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, error) {
+	key := k.storeKey()
+	slot := slotOf(key)
+	var reply []float64
+	err := s.use(servers, slot, func(ctx context.Context, conn redis.Conn) (err error) {
+		w := s.writers.next(slot)
+		args := []any{key, w.key}
 		for i := range limitCount {
 			args = append(args, l.perSecond(i), l.capacity(i), c.needs[i], c.add[i].used, c.add[i].settled)
 		}
@@ -137,100 +153,41 @@ func (s *Store) run(pool *redis.Pool, k Key, l Limits, c change) (reply []float6
 		if want := 1 + 2*int(limitCount); err == nil && len(reply) != want {
 			err = fmt.Errorf("the reply has %d numbers instead of %d", len(reply), want)
 		}
-		if err != nil {
+		if err != nil && !mustResend(err) {
 			return &doubt{err, w, c.add}
 		}
-		s.release(w)
-		return nil
+		s.writers.release(w)
+		return err
 	})
 	return reply, err
 }
 
 // withdraw reports whether a command has changed its counter. If not, it never will.
 func (s *Store) withdraw(d *doubt) (executed bool, err error) {
-	err = s.use(s.pool.Load(), func(ctx context.Context, conn redis.Conn) error {
+	err = s.use(s.shards.Load(), d.slot, func(ctx context.Context, conn redis.Conn) error {
 		executed, err = redis.Bool(withdrawScript.DoContext(ctx, conn, d.key, d.number, writerLifetime))
 		return err
 	})
 	return executed, err
 }
 
-// use runs a command, and gives up the pool if that fails.
-func (s *Store) use(pool *redis.Pool, command func(context.Context, redis.Conn) error) error {
-	if pool == nil {
+// use runs a command. If that fails, the Store is down.
+func (s *Store) use(servers *shards, slot hashSlot, c command) error {
+	if servers == nil {
 		return errDown
 	}
-	// It is not that of the request: a client that disconnects still pays.
-	ctx, cancel := context.WithTimeout(context.Background(), s.address.Timeout)
+	// The context is not that of the request, because a client that disconnects still pays.
+	ctx, cancel := context.WithTimeout(context.Background(), s.dialer.url.Timeout)
 	defer cancel()
-	conn, err := pool.GetContext(ctx)
+	err := servers.do(ctx, slot, c)
 	if err == nil {
-		err = command(ctx, conn)
-		_ = conn.Close() // It goes back to the pool.
+		return nil
 	}
-	if err != nil {
-		if s.pool.CompareAndSwap(pool, nil) {
-			s.logFailure(err)
-		}
-		_ = pool.Close() // Its connections are of no use.
+	wasUp := s.shards.CompareAndSwap(servers, nil)
+	if wasUp {
+		s.probedSlot.Store(uint32(slot))
+		s.log.Error(err, "The store of rate limits is not available; limits hold for each data plane")
 	}
+	servers.close()
 	return err
-}
-
-func (s *Store) dial(ctx context.Context) (redis.Conn, error) {
-	username, usernameErr := s.credential("username")
-	password, passwordErr := s.credential("password")
-	config, configErr := s.tlsConfig()
-	if err := errors.Join(usernameErr, passwordErr, configErr); err != nil {
-		return nil, err
-	}
-	a := s.address
-	return redis.DialContext(ctx, "tcp", a.Address, redis.DialDatabase(a.Database),
-		redis.DialUsername(username), redis.DialPassword(password), redis.DialUseTLS(a.TLS), redis.DialTLSConfig(config),
-		redis.DialTLSHandshakeTimeout(a.Timeout), redis.DialReadTimeout(a.Timeout), redis.DialWriteTimeout(a.Timeout))
-}
-
-func (s *Store) tlsConfig() (*tls.Config, error) {
-	authorities, err := s.credential("ca.crt")
-	if err != nil {
-		return nil, err
-	}
-	config := &tls.Config{MinVersion: tls.VersionTLS12, GetClientCertificate: s.clientCertificate}
-	if authorities != "" {
-		if config.RootCAs = x509.NewCertPool(); !config.RootCAs.AppendCertsFromPEM([]byte(authorities)) {
-			return nil, errors.New("ca.crt has no certificate in PEM format")
-		}
-	}
-	return config, nil
-}
-
-// clientCertificate returns an empty one if there is none that the server would take, since it may be optional. The
-// Secret can be the server's own, with a certificate that is not for clients.
-func (s *Store) clientCertificate(request *tls.CertificateRequestInfo) (*tls.Certificate, error) {
-	chain, chainErr := s.credential("tls.crt")
-	key, keyErr := s.credential("tls.key")
-	if err := errors.Join(chainErr, keyErr); err != nil || key == "" {
-		return &tls.Certificate{}, err
-	}
-	pair, err := tls.X509KeyPair([]byte(chain), []byte(key))
-	if err != nil {
-		return nil, fmt.Errorf("tls.crt and tls.key must be a certificate and its key in PEM format: %w", err)
-	}
-	usages := pair.Leaf.ExtKeyUsage
-	if forClients := len(usages) == 0 || slices.Contains(usages, x509.ExtKeyUsageClientAuth); !forClients || request.SupportsCertificate(&pair) != nil {
-		return &tls.Certificate{}, nil
-	}
-	return &pair, nil
-}
-
-// credential returns the text of a file, or "" if there is none.
-func (s *Store) credential(name string) (string, error) {
-	if s.credentials == "" {
-		return "", nil
-	}
-	text, err := os.ReadFile(filepath.Join(s.credentials, name))
-	if errors.Is(err, fs.ErrNotExist) {
-		return "", nil
-	}
-	return strings.Trim(string(text), "\uFEFF\r\n"), err
 }

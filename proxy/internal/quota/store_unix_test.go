@@ -25,6 +25,7 @@ import (
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 )
 
@@ -85,7 +86,8 @@ func TestStoreThatHangs(t *testing.T) {
 	}
 	l, r := NewLimiter(s), request(TokensPerHour, 10, 1)
 	admitted(t, l, r).Settle(100)
-	if refused(t, l, r); s.Up() {
+	refused(t, l, r)
+	if s.Up() {
 		t.Error("requests still wait for the store")
 	}
 	if err := server.Process.Signal(syscall.SIGCONT); err != nil {
@@ -120,7 +122,7 @@ func TestStoreWithTLSAndCredentialsThatArriveLater(t *testing.T) {
 	}
 	write("tls.crt", forClient.certificate)
 	write("tls.key", forServer.key)
-	if err := s.probe(); err == nil || !strings.Contains(err.Error(), "tls.crt and tls.key") {
+	if err := s.probe(); err == nil || !strings.Contains(err.Error(), "tls.crt and tls.key") || reasonOf(err) != storefailure.TLSFailed {
 		t.Errorf("with the key of another certificate, got %v", err)
 	}
 	write("tls.key", forClient.key)
@@ -130,6 +132,11 @@ func TestStoreWithTLSAndCredentialsThatArriveLater(t *testing.T) {
 	write("tls.key", forServer.key)
 	if !start("--requirepass", "a b", "--tls-auth-clients", "optional").Up() {
 		t.Error("the Secret of the server does not work where a certificate is optional")
+	}
+
+	write("ca.crt", forClient.certificate)
+	if _, err := s.dialer.dial(t.Context(), s.dialer.url.Address); reasonOf(err) != storefailure.TLSFailed {
+		t.Errorf("with another authority, got %v", err)
 	}
 }
 

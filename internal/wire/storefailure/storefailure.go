@@ -1,0 +1,44 @@
+// Package storefailure has the reasons why a data plane cannot use the store of rate limits.
+//
+// A data plane reports a reason instead of its error. The text of an error can quote a password, and has port numbers that
+// change with each attempt, whereas the status of a policy is for other teams to read and must come to rest.
+package storefailure
+
+// Reason is empty while the store works. Leases store the values, and conditions show them.
+type Reason string
+
+// Explain says what each Reason means.
+const (
+	Unreachable     Reason = "Unreachable"
+	TLSFailed       Reason = "TLSFailed"
+	AccessDenied    Reason = "AccessDenied"
+	InvalidDatabase Reason = "InvalidDatabase"
+	ReadOnly        Reason = "ReadOnly"
+	OutOfMemory     Reason = "OutOfMemory"
+	ClusterDown     Reason = "ClusterDown"
+	Other           Reason = "StoreError"
+)
+
+var explanations = map[Reason]string{
+	Unreachable: "the server, or a shard of its cluster, does not answer in time; check that it runs, that data planes can reach it, " +
+		"and that the URL begins with rediss:// if and only if it has TLS",
+	TLSFailed: "the TLS handshake fails; check the host in the URL, and ca.crt, tls.crt and tls.key in the Secret that rateLimitStoreSecret names",
+	AccessDenied: "the server denies access; check username and password in the Secret that rateLimitStoreSecret names, " +
+		"and that this user may run scripts on the keys gangway:quota:*",
+	InvalidDatabase: "the server does not have the database of the URL; leave its number out",
+	ReadOnly:        "the server is a replica; use an address that leads to the primary",
+	OutOfMemory:     "the server is out of memory; raise its maxmemory",
+	ClusterDown:     "the cluster does not serve all hash slots; check it with valkey-cli --cluster check",
+	Other:           "a command fails; check that the server is Valkey, or Redis 6 or later, and that it allows scripts",
+}
+
+// Known returns Other for a Reason that this release does not have.
+func Known(r Reason) Reason {
+	if r != "" && explanations[r] == "" {
+		return Other
+	}
+	return r
+}
+
+// Explain returns what is wrong, and the way out.
+func Explain(r Reason) string { return explanations[Known(r)] }
