@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 // loadLifetime is how long the load of a data plane counts without a further report. A frozen one keeps its connection.
@@ -54,7 +55,7 @@ func (s *Server) answerLoad(ctx context.Context, advisor exchange.Advisor, m *ex
 	}
 	byModel, advice, err := advisor.Advise(ctx, m)
 	if err == nil {
-		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true})
+		d.setLoad(demand.Stored{ByModel: byModel, CanReport: true, StoreFailure: storefailure.Known(m.StoreFailure)})
 	}
 	return advice, err
 }

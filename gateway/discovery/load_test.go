@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 // loadJournal notes the load in each Report, and accepts all of it.
@@ -66,5 +67,27 @@ func TestTheFirstLoadIsAwaitedOnlyForItsLifetime(t *testing.T) {
 		expect(t, "a new connection", slices.Compact(j.read()), "0 backends, missing=false")
 		time.Sleep(loadLifetime + time.Second)
 		expect(t, "without a report", j.read(), "0 backends, missing=true")
+	})
+}
+
+// storeJournal notes the failure of the store in each Report.
+type storeJournal struct{ loadJournal }
+
+func (j *storeJournal) Report(r Report) { j.add("failure=%s", r.Load.StoreFailure) }
+
+func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
+	variants(t, func(t *testing.T, f *fixture, connect func() player) {
+		j := &storeJournal{}
+		f.Observer = j
+		f.publish("a")
+		accept(all(connect()))
+		j.read()
+		local := peer.NewContext(t.Context(), &peer.Peer{Addr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}})
+		for _, reason := range []storefailure.Reason{storefailure.ReadOnly, storefailure.ReadOnly, "any text", ""} {
+			if _, err := f.answerLoad(local, j, &exchange.Message{Node: node.GetId(), StoreFailure: reason}); err != nil {
+				t.Fatal(err)
+			}
+		}
+		expect(t, "the reports", j.read(), "failure=ReadOnly", "failure=StoreError", "failure=")
 	})
 }

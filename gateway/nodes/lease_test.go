@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 var busy = [demand.Roles]demand.Requests{{Open: 120, Waiting: 34, Finished: 12.34}}
@@ -66,5 +67,16 @@ func TestALoadThatDoesNotFitIsMissing(t *testing.T) {
 		if err := validation.ValidateAnnotationsSize(lease.Annotations); err != nil || got.TooLarge == fits || (len(got.ByModel) == models) != fits {
 			t.Errorf("of %d models, %d are stored; too large: %t, error: %v", models, len(got.ByModel), got.TooLarge, err)
 		}
+	}
+}
+
+func TestStoreFailureOutlastsANewConnectionUntilItsFirstReport(t *testing.T) {
+	lease := &coordinationv1.Lease{}
+	store(t, lease, "a", true, demand.Stored{CanReport: true, ByModel: demand.Report{}, StoreFailure: storefailure.ReadOnly})
+	if got := store(t, lease, "b", true, demand.Stored{Awaited: true}); got.StoreFailure != storefailure.ReadOnly {
+		t.Errorf("before the first report, got %+v", got)
+	}
+	if got := store(t, lease, "b", true, demand.Stored{CanReport: true, ByModel: demand.Report{}}); got.StoreFailure != "" {
+		t.Errorf("after a report without a failure, got %+v", got)
 	}
 }

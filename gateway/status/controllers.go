@@ -16,6 +16,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 )
@@ -50,7 +51,12 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		if strings.HasSuffix(kind.name, "Route") {
 			s = scope.RouteStatus
 		}
-		errs = append(errs, newController(s, kind.name, kind.example).WatchesRawSource(&kind.trigger).Complete(w.reconcileEntries(kind)))
+		builder := newController(s, kind.name, kind.example).WatchesRawSource(&kind.trigger)
+		if kind.name == gangwayv1alpha1.TokenPolicyKind {
+			ofStore := handler.EnqueueRequestsFromMapFunc(w.policiesOfLease)
+			builder = builder.WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofStore, beyondLoad))
+		}
+		errs = append(errs, builder.Complete(w.reconcileEntries(kind)))
 	}
 	return errors.Join(errs...)
 }

@@ -72,14 +72,19 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
+		recheck, err := w.addStoreFailures(ctx, request.Namespace, ours)
+		if err != nil {
+			return reconcile.Result{}, err
+		}
 		current := entriesOf(o)
 		next := w.mergeEntries(current, ours, kind.limit)
-		if equality.Semantic.DeepEqual(current, next) {
-			return reconcile.Result{}, nil
+		if !equality.Semantic.DeepEqual(current, next) {
+			setEntries(o, next)
+			if _, err := w.update(ctx, o); err != nil {
+				return reconcile.Result{}, err
+			}
 		}
-		setEntries(o, next)
-		_, err := w.update(ctx, o)
-		return reconcile.Result{}, err
+		return reconcile.Result{RequeueAfter: recheck}, nil
 	}
 }
 

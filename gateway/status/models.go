@@ -54,7 +54,7 @@ var beyondLoad = predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
 		lease := o.(*coordinationv1.Lease)
 		report, until, err := nodes.Read(lease)
 		if err == nil {
-			report.Load = demand.Stored{}
+			report.Load = demand.Stored{StoreFailure: report.Load.StoreFailure}
 		}
 		return []any{report, until, lease.Spec.HolderIdentity}
 	}

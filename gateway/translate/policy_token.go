@@ -15,6 +15,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -100,7 +101,7 @@ func (b *builder) describeCounters(c *tokenpolicy.Config, gateway types.Namespac
 	switch {
 	case !c.Limits():
 	case b.parameter(gateway, "rateLimitStore") != "":
-		notes = append(notes, "Limits hold for all data planes together while the rateLimitStore is available.")
+		notes = append(notes, conditions.SharedLimitsNote)
 	default:
 		notes = append(notes, "Limits hold for each data plane; set the Gateway's parameter rateLimitStore to share them.")
 	}

@@ -13,4 +13,9 @@ const (
 	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model. Other
 	// routes do not have it.
 	Shadowed = "gangway.dev/Shadowed"
+	// StoreUnavailable is True on a TokenPolicy while a data plane cannot use the store of its limits. Otherwise a policy
+	// does not have it. Package storefailure has its reasons.
+	StoreUnavailable = "gangway.dev/StoreUnavailable"
+	// SharedLimitsNote is in the message of Accepted of a TokenPolicy that uses a store, unless it has StoreUnavailable.
+	SharedLimitsNote = "Limits hold for all data planes together while the rateLimitStore is available."
 )

@@ -3,6 +3,8 @@ package demand
 import (
 	"maps"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 // Interval is the time between two Reports of a data plane.
@@ -70,6 +72,8 @@ type Stored struct {
 	CanReport bool `json:"reportsLoad,omitempty"`
 	// TooLarge says that ByModel is nil because it does not fit into the Lease.
 	TooLarge bool `json:"loadTooLarge,omitempty"`
+	// StoreFailure says why the data plane cannot use the store of rate limits.
+	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
 }

@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 const (
@@ -27,6 +28,8 @@ type Message struct {
 	// Node is the same as in ADS: NAMESPACE/GATEWAY/POD.
 	Node   string        `json:"node"`
 	Report demand.Report `json:"report"`
+	// StoreFailure says why the data plane cannot use the store of rate limits.
+	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
 }
 
 // Validate returns an error if a number cannot be one of requests.

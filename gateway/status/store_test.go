@@ -1,0 +1,115 @@
+package status_test
+
+import (
+	"context"
+	"testing"
+	"time"
+
+	coordinationv1 "k8s.io/api/coordination/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+)
+
+// storeBed has a Gateway with a rateLimitStore, one data plane, and a TokenPolicy with a limit.
+type storeBed struct {
+	*bed
+	policy *gangwayv1alpha1.TokenPolicy
+}
+
+func newStoreBed(t *testing.T) storeBed {
+	b := storeBed{newBed(t), &gangwayv1alpha1.TokenPolicy{}}
+	b.gateway()
+	b.dataPlane()
+	const spec = `{targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}], requestsPerMinute: 60}`
+	if err := yaml.UnmarshalStrict([]byte(spec), &b.policy.Spec); err != nil {
+		t.Fatal(err)
+	}
+	b.policy.Namespace, b.policy.Name = b.ns, "limits"
+	b.create(b.policy)
+	b.publishWithStore("redis://valkey")
+	b.expectNoFailure(conditions.SharedLimitsNote)
+	return b
+}
+
+func (b storeBed) publishWithStore(url string) {
+	r := b.read()
+	r.Policies = []metav1.Object{b.policy.DeepCopy()}
+	r.Parameters = map[types.NamespacedName]map[string]string{{Namespace: b.ns, Name: "llm"}: {"rateLimitStore": url}}
+	b.translate(r)
+}
+
+func (b storeBed) report(version string, failure storefailure.Reason) {
+	load := demand.Stored{CanReport: true, ByModel: demand.Report{}, StoreFailure: failure}
+	b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: version, Load: load})
+}
+
+func (b storeBed) conditions() []metav1.Condition {
+	if len(b.policy.Status.Ancestors) == 0 {
+		return nil
+	}
+	return b.policy.Status.Ancestors[0].Conditions
+}
+
+func (b storeBed) expectFailure(want string) {
+	b.Helper()
+	b.expect(b.policy, b.conditions, conditions.StoreUnavailable, want)
+	b.expect(b.policy, b.conditions, "Accepted", "True Accepted: The TokenPolicy is accepted. Limits hold for each data plane, because")
+}
+
+func (b storeBed) expectNoFailure(note string) {
+	b.Helper()
+	b.expect(b.policy, b.conditions, "Accepted", note)
+	if c := meta.FindStatusCondition(b.conditions(), conditions.StoreUnavailable); c != nil {
+		b.Errorf("the policy still has %+v", c)
+	}
+}
+
+func TestPolicyShowsAStoreThatFailsUntilItIsBack(t *testing.T) {
+	t.Parallel()
+	b := newStoreBed(t)
+	b.report("1", storefailure.AccessDenied)
+	b.expectFailure("True AccessDenied: The data plane pod-0 cannot use the Gateway's rateLimitStore: the server denies access; check username")
+
+	written := b.policy.ResourceVersion
+	b.report("2", storefailure.AccessDenied)
+	b.publishWithStore("redis://valkey")
+	gangwaytesting.Consistently(t, time.Second, "the status is at rest", func(context.Context) error {
+		b.get(b.policy)
+		return gangwaytesting.Equal(written, b.policy.ResourceVersion)
+	})
+
+	b.report("2", "a reason of a later release")
+	b.expectFailure("True StoreError")
+	b.report("2", "")
+	b.expectNoFailure(conditions.SharedLimitsNote)
+}
+
+func TestStoreFailureEndsWithTheStoreOrWithTheDataPlane(t *testing.T) {
+	t.Parallel()
+	b := newStoreBed(t)
+	b.report("1", storefailure.Unreachable)
+	b.expectFailure("True Unreachable")
+	b.publishWithStore("")
+	b.expectNoFailure("set the Gateway's parameter rateLimitStore")
+	b.publishWithStore("redis://valkey")
+	b.expectFailure("True Unreachable")
+
+	// The data plane has been disconnected for almost the five minutes in which its report counts.
+	lease := &coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "pod-0"}}
+	patch := client.MergeFrom(lease.DeepCopy())
+	lease.Spec.HolderIdentity, lease.Spec.RenewTime = new(""), &metav1.MicroTime{Time: time.Now().Add(-298 * time.Second)}
+	if err := b.client.Patch(t.Context(), lease, patch); err != nil {
+		t.Fatal(err)
+	}
+	b.expectNoFailure(conditions.SharedLimitsNote)
+}
