@@ -30,7 +30,8 @@ func TestTokenIsValidOnlyAsItWasIssued(t *testing.T) {
 	token := r.Header.Get("X-Chat")
 	for i := range len(token) - 1 { // The last character has unused bits.
 		for _, changed := range []string{token[:i], token[:i] + "A" + token[i+1:]} {
-			if r.Header.Set("X-Chat", changed); changed != token && sessions.Server(r, start) != 0 {
+			r.Header.Set("X-Chat", changed)
+			if changed != token && sessions.Server(r, start) != 0 {
 				t.Errorf("%s is accepted for %s", changed, token)
 			}
 		}

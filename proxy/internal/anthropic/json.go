@@ -84,7 +84,8 @@ func (v value) oneOf(names ...string) string {
 
 // each calls f for the items of an optional array.
 func (v value) each(f func(value)) {
-	if v.require(!v.set() || v.IsArray(), "an array"); !v.IsArray() {
+	v.require(!v.set() || v.IsArray(), "an array")
+	if !v.IsArray() {
 		return
 	}
 	v.ForEach(func(i, item gjson.Result) bool {
@@ -97,7 +98,8 @@ func (v value) member(name string) value { return value{v.Get(name), v.path + ".
 
 // members calls f for those of an object.
 func (v value) members(f func(name string, member value)) {
-	if v.require(v.IsObject(), "an object"); *v.err != nil {
+	v.require(v.IsObject(), "an object")
+	if *v.err != nil {
 		return
 	}
 	v.ForEach(func(key, item gjson.Result) bool {

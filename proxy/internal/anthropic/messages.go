@@ -33,7 +33,8 @@ func addMessages(out *list, messages value, instruction, cache string) {
 			current, blocks = role, content
 		}
 	})
-	if endTurn(); len(turns) == 0 {
+	endTurn()
+	if len(turns) == 0 {
 		messages.fail("has no content from a user; add such a message")
 	}
 	if instruction != "" {
@@ -49,7 +50,8 @@ func addMessages(out *list, messages value, instruction, cache string) {
 }
 
 func message(m value) (role string, blocks list) {
-	switch role = m.member("role").oneOf("system", "developer", "user", "assistant", "tool"); role {
+	role = m.member("role").oneOf("system", "developer", "user", "assistant", "tool")
+	switch role {
 	case "user":
 		return role, content(m.object("role", "content")["content"], "text", "image_url", "file")
 	case "assistant":

@@ -59,7 +59,8 @@ func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wante
 	wanted.JSON = instruction != ""
 	addOutputConfig(&out, schema, in["reasoning_effort"])
 	addTools(&out, in)
-	if addMessages(&out, in["messages"], instruction, cache); err != nil {
+	addMessages(&out, in["messages"], instruction, cache)
+	if err != nil {
 		return nil, wanted, err
 	}
 	return fmt.Appendf(nil, "{%s}", out), wanted, nil
@@ -119,7 +120,8 @@ func responseFormat(format value) (schema []byte, instruction string) {
 		given, about := in["schema"], in["description"].Str
 		given.require(given.IsObject(), "a JSON schema")
 		var unenforceable error
-		if schema = strictSchema(value{Result: given.Result, err: &unenforceable}, about, 0); unenforceable != nil {
+		schema = strictSchema(value{Result: given.Result, err: &unenforceable}, about, 0)
+		if unenforceable != nil {
 			return nil, fmt.Sprintf(onlyJSON, "JSON that has the schema "+given.Raw, about)
 		}
 	}
@@ -198,7 +200,8 @@ func tool(v value) (out list) {
 	case !schema.Get("type").Exists():
 		schema.Result = gjson.Parse(`{"type":"object",` + schema.Raw[1:])
 	}
-	if schema = withoutAlternatives(schema); !f["strict"].boolean() {
+	schema = withoutAlternatives(schema)
+	if !f["strict"].boolean() {
 		out.addf(`"input_schema":%s`, schema.Raw)
 		return out
 	}

@@ -74,7 +74,8 @@ func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 		case "thinking":
 			reasoning.WriteString(block.Get("thinking").Str)
 		case "tool_use":
-			if calls = append(calls, toolCall(block, cmp.Or(block.Get("input").Raw, "{}"))); len(calls) > maxToolCalls {
+			calls = append(calls, toolCall(block, cmp.Or(block.Get("input").Raw, "{}")))
+			if len(calls) > maxToolCalls {
 				return nil, ErrInvalid
 			}
 		}
@@ -84,7 +85,8 @@ func Response(data []byte, wanted Wanted, now time.Time) ([]byte, error) {
 		answer["content"] = new(fence).strip(text.String())
 	}
 	if len(calls) > 0 {
-		if answer["tool_calls"] = calls; text.Len() == 0 {
+		answer["tool_calls"] = calls
+		if text.Len() == 0 {
 			answer["content"] = nil
 		}
 	}

@@ -171,7 +171,8 @@ func FuzzAnswers(f *testing.F) {
 		last := ""
 		for line := range strings.Lines(string(got)) {
 			if chunk, ok := strings.CutPrefix(line, "data: "); ok {
-				if last = chunk; chunk != "[DONE]\n" && !json.Valid([]byte(chunk)) {
+				last = chunk
+				if chunk != "[DONE]\n" && !json.Valid([]byte(chunk)) {
 					t.Errorf("a chunk is %s", chunk)
 				}
 			}

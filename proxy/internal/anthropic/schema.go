@@ -23,7 +23,8 @@ var (
 // strictSchema returns a JSON schema in the subset that Anthropic enforces. As in its SDKs, objects are closed, and the
 // constraints that it would refuse become a part of the description. about is what the request says about the whole schema.
 func strictSchema(schema value, about string, depth int) []byte {
-	if schema.require(schema.IsObject(), "a JSON schema"); depth > maxSchemaDepth {
+	schema.require(schema.IsObject(), "a JSON schema")
+	if depth > maxSchemaDepth {
 		schema.fail(fmt.Sprintf("is nested more than %d schemas deep; use $defs", maxSchemaDepth))
 	}
 	var out, others list
@@ -50,14 +51,17 @@ func strictSchema(schema value, about string, depth int) []byte {
 		}
 	})
 	if hasProperties || !alternatives && strings.Contains(schema.Get("type").Raw, `"object"`) {
-		if out.addf(`"additionalProperties":false`); !hasProperties && schema.Get("additionalProperties").Type != gjson.False {
+		out.addf(`"additionalProperties":false`)
+		if !hasProperties && schema.Get("additionalProperties").Type != gjson.False {
 			schema.fail("is an object with any keys, for which the Anthropic API could only return {}; list its properties")
 		}
 	}
-	if about += "\n\n" + schema.Get("description").Str; len(others) > 0 {
+	about += "\n\n" + schema.Get("description").Str
+	if len(others) > 0 {
 		about += "\n\n{" + string(others) + "}"
 	}
-	if about = strings.TrimSpace(about); about != "" {
+	about = strings.TrimSpace(about)
+	if about != "" {
 		out.addf(`"description":%s`, encode(about))
 	}
 	return fmt.Appendf(nil, "{%s}", out)

@@ -88,7 +88,8 @@ func Refusal(r *http.Response) (text string, _ *http.Response) {
 // Keep closes the response of an error and returns a copy in memory, or nil if its body is too long, slow or incomplete.
 func Keep(r *http.Response) *http.Response {
 	a := readUpTo(r, maxHeld)
-	if _ = a.Close(); !errors.Is(a.err, io.EOF) {
+	_ = a.Close()
+	if !errors.Is(a.err, io.EOF) {
 		return nil
 	}
 	a.response.Body, a.response.Trailer = io.NopCloser(bytes.NewReader(a.held)), nil

@@ -96,7 +96,8 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 
 // Follow returns the result that takes the place of r and err. With hold, it waits a moment for a stream to begin.
 func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
-	if a.clock.stop(); err != nil {
+	a.clock.stop()
+	if err != nil {
 		return nil, cmp.Or(context.Cause(a.ctx), err)
 	}
 	if r.StatusCode/100 != 2 || a.call.Work == inference.NoWork {
@@ -110,7 +111,8 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 		a.clock.set(a.first)
 	}
 	a.awaited = a.events && hold && a.call.Known()
-	if a.awaited || a.events && a.clock.cancel != nil {
+	canTimeOut := a.events && a.clock.cancel != nil
+	if a.awaited || canTimeOut {
 		sse.DropLength(r) // A failure can add an event.
 	}
 	if a.awaited {

@@ -12,15 +12,21 @@ import (
 
 // look reads the next bytes of the response. last says that no others follow.
 func (a *Attempt) look(p []byte, last bool) {
-	if a.events && !a.started && a.start(p) {
+	if a.events && !a.started {
+		failed := a.start(p)
+		if failed {
+			return
+		}
+	}
+	hasOutput := len(p) > 0
+	if a.events {
+		hasOutput = a.onlyTokens(p) || a.split(p, last)
+	}
+	if !hasOutput {
 		return
 	}
-	switch {
-	case !a.events && len(p) > 0:
-	case a.events && (a.onlyTokens(p) || a.split(p, last)):
+	if a.events {
 		a.clock.set(a.between)
-	default:
-		return
 	}
 	if a.observer != nil {
 		a.observer.Worked()
@@ -31,7 +37,8 @@ func (a *Attempt) look(p []byte, last bool) {
 // also send that, plain text or lines of JSON as a stream of events.
 func (a *Attempt) start(p []byte) (failed bool) {
 	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
-	if a.started = len(p) > 0; sse.CanBegin(p) {
+	a.started = len(p) > 0
+	if sse.CanBegin(p) {
 		return false
 	}
 	failed = gjson.ValidBytes(p) && a.note("", p) == inference.Failed
@@ -46,7 +53,9 @@ const maxPing = 100
 // onlyTokens reports whether a text is whole events that need no closer look. Nearly every read of a stream is.
 func (a *Attempt) onlyTokens(p []byte) bool {
 	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
-	return a.output && a.call.Failure == nil && whole && len(p) > maxPing && p[0] != ':' && !inference.MayFail(p)
+	isGenerating := a.output && a.call.Failure == nil
+	mayBeKeepAlive := len(p) <= maxPing || p[0] == ':'
+	return isGenerating && whole && !mayBeKeepAlive && !inference.MayFail(p)
 }
 
 // split reads the events that p completes, and reports whether one of them is output.
@@ -57,7 +66,9 @@ func (a *Attempt) split(p []byte, last bool) (output bool) {
 	}
 	tooLarge := a.splitter.Split(p, each) != nil
 	// The last event can lack its blank line, as can a comment that keeps the connection open.
-	if rest := a.splitter.Rest(); tooLarge || last && gjson.ValidBytes(sse.Event(rest).Data()) || sse.OnlyComments(rest) {
+	rest := a.splitter.Rest()
+	isLastEvent := last && gjson.ValidBytes(sse.Event(rest).Data())
+	if tooLarge || isLastEvent || sse.OnlyComments(rest) {
 		_ = each(rest)
 		a.splitter = sse.Splitter{}
 	}

@@ -16,7 +16,9 @@ import (
 // hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
 // are held can a fallback take over.
 func (a *Attempt) hold(r *http.Response) (*http.Response, error) {
-	if c := a.call; c.HeaderTimer != nil && c.HeaderTimer.Stop() {
+	c := a.call
+	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()
+	if paused {
 		defer c.HeaderTimer.Reset(c.HeaderTimeout)
 	}
 	var timeUp <-chan time.Time
@@ -47,7 +49,7 @@ func (a *Attempt) hold(r *http.Response) (*http.Response, error) {
 // if the stream ends before that.
 func (a *Attempt) await(timeUp <-chan time.Time) error {
 	body := a.held
-	for inTime := true; inTime && !a.due && a.failure == nil && body.err == nil; {
+	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
 		var data []byte
 		a.clock.start()
 		data, inTime = body.more(timeUp)
@@ -58,11 +60,14 @@ func (a *Attempt) await(timeUp <-chan time.Time) error {
 	a.seen = len(body.held)
 	// An answer can be empty: then nothing but its opening comes before the end.
 	a.due = a.due || a.opened && errors.Is(body.err, io.EOF)
-	if a.due || a.failure != nil || body.err == nil {
+	if a.isDecided() || body.err == nil {
 		return nil
 	}
 	return cmp.Or(context.Cause(a.ctx), fmt.Errorf("%w: %w", ErrNoEvent, body.err))
 }
+
+// isDecided reports whether the held bytes show what the client gets: the stream, or an error in its place.
+func (a *Attempt) isDecided() bool { return a.due || a.failure != nil }
 
 // Pending reports whether the stream of another server could still take the place of this one, although its headers have been
 // released. That holds while the client is due nothing but keep-alives, and only if each Read comes after Await.
@@ -70,7 +75,8 @@ func (a *Attempt) Pending() bool {
 	if a.held == nil || !a.events || a.call.Failure != nil {
 		return false
 	}
-	return !a.due || !a.opened && len(a.splitter.Rest()) == 0
+	onlyKeepAlives := !a.opened && len(a.splitter.Rest()) == 0
+	return !a.due || onlyKeepAlives
 }
 
 // Await returns when a Pending stream can be read without waiting. If it has failed instead, the result is an error, or the

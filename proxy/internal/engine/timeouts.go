@@ -55,7 +55,8 @@ func (c *clock) start() {
 }
 
 func (c *clock) stop() {
-	if c.timer != nil && c.timer.Stop() {
+	wasRunning := c.timer != nil && c.timer.Stop()
+	if wasRunning {
 		c.left -= time.Since(c.since)
 	}
 }

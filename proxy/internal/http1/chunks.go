@@ -30,7 +30,8 @@ func (b *chunks) Read(p []byte) (n int, _ error) {
 	if b.err != nil {
 		return 0, b.err
 	}
-	if n, b.err = b.data.Read(p); errors.Is(b.err, io.EOF) {
+	n, b.err = b.data.Read(p)
+	if errors.Is(b.err, io.EOF) {
 		if err := b.readTrailer(); err != nil {
 			b.err = err
 		}

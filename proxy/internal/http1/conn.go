@@ -63,7 +63,10 @@ func (c *Conn) quiet() bool {
 	if _, ok := c.socket.(*tls.Conn); ok {
 		// With a deadline in the past, TLS returns only what is in its own buffers.
 		_ = c.raw.SetReadDeadline(time.Unix(1, 0))
-		if _, err := c.reader.Peek(1); !errors.Is(err, os.ErrDeadlineExceeded) || c.raw.SetReadDeadline(time.Time{}) != nil {
+		if _, err := c.reader.Peek(1); !errors.Is(err, os.ErrDeadlineExceeded) {
+			return false
+		}
+		if err := c.raw.SetReadDeadline(time.Time{}); err != nil {
 			return false
 		}
 	}
@@ -244,11 +247,14 @@ func (x *call) Close() error {
 }
 
 func (x *call) end(complete bool) {
-	switch {
-	case x.ended.Swap(true):
-	case x.detach() && complete && x.sent.Load():
+	hadEnded := x.ended.Swap(true)
+	if hadEnded {
+		return
+	}
+	isOpen := x.detach()
+	if isOpen && complete && x.sent.Load() {
 		x.conn.pool.put(x.conn)
-	default:
+	} else {
 		x.conn.close()
 	}
 }

@@ -79,7 +79,8 @@ func withBody(ctx context.Context, r *http.Request, content *body.Body) *http.Re
 // keep ends the response of a call that has failed, and returns a copy in memory.
 func keep(r *http.Response) Result {
 	status := r.StatusCode
-	if r = engine.Keep(r); r == nil {
+	r = engine.Keep(r)
+	if r == nil {
 		return Result{Err: fmt.Errorf("the prefill server responded with status %d and a body that is too long or incomplete", status), Role: balancing.Prefill}
 	}
 	return Result{Response: r, Role: balancing.Prefill}

@@ -20,7 +20,8 @@ import (
 
 // members returns those of the top level in their order, with the bytes of their values, as encoding/json reads them.
 func members(data []byte) (all []member, ok bool) {
-	if data = bytes.TrimPrefix(data, []byte("\ufeff")); !json.Valid(data) {
+	data = bytes.TrimPrefix(data, []byte("\ufeff"))
+	if !json.Valid(data) {
 		return nil, false
 	}
 	decoder := json.NewDecoder(bytes.NewReader(data))

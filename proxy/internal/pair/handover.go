@@ -59,7 +59,8 @@ type handOver struct {
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
 	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver))
 	response, err := h.to.Prefill(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
-	if content.Close(); err != nil {
+	content.Close()
+	if err != nil {
 		return &Result{Err: err, Role: balancing.Prefill}
 	}
 	if response.StatusCode/100 != 2 {
@@ -87,11 +88,12 @@ func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 	}
 	answer := body.New(io.LimitReader(response.Body, maxAnswer), response.ContentLength, budget)
 	defer answer.Close()
-	if answer.Load() != nil && answer.Err() != nil {
+	if err := answer.Load(); err != nil && answer.Err() != nil {
 		return false, answer.Err()
 	}
 	data, complete := answer.Borrow()
-	if readable = complete && isJSON(data); readable {
+	readable = complete && isJSON(data)
+	if readable {
 		h.read(data)
 	}
 	return readable, nil

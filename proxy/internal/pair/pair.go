@@ -131,7 +131,8 @@ func (m Model) Begin(call *engine.Call, r *http.Request, p *payload.Request) (x 
 		return x, nil
 	}
 	x.call.ReadBody(p)
-	if x.alone, err = x.protocol.plan(x); err != nil {
+	x.alone, err = x.protocol.plan(x)
+	if err != nil {
 		return nil, err
 	}
 	x.content = body.Of(r).Clone()

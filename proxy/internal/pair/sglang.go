@@ -80,7 +80,8 @@ func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
 
 	response, err := to.Decode(withBody(ctx, r, content), func() { transferred.Store(true) })
 	if engine.Interrupted(ctx) != nil {
-		if <-ended; err == nil {
+		<-ended
+		if err == nil {
 			_ = response.Body.Close() // Nobody reads it.
 		}
 		return prefillResult

@@ -40,7 +40,8 @@ func usageOf(usage gjson.Result) prefillUsage {
 // insert puts the counts into each usage of a response. A short one keeps a length, and so reaches the client in one write.
 func (u prefillUsage) insert(r *http.Response) (*http.Response, error) {
 	short := r.ContentLength > 0 && r.ContentLength <= body.Small && !sse.Compressed(r.Header)
-	if splice.Answer(r, u); !short {
+	splice.Answer(r, u)
+	if !short {
 		return r, nil
 	}
 	defer r.Body.Close()

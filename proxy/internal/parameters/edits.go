@@ -36,7 +36,8 @@ func (e Edits) Object(object gjson.Result) []byte {
 	values, nested := map[string]string{}, map[string]Edits{}
 	for path := range e {
 		name, rest, deeper := strings.Cut(path, ".")
-		if values[name] = e[name]; deeper {
+		values[name] = e[name]
+		if deeper {
 			if nested[name] == nil {
 				nested[name] = Edits{}
 			}
@@ -89,7 +90,8 @@ func EditItems(name string, array gjson.Result, edit func(gjson.Result) string) 
 	items, changed := []byte("["), false
 	for _, item := range array.ForEach {
 		text := edit(item)
-		if changed = changed || text != item.Raw; text != "" {
+		changed = changed || text != item.Raw
+		if text != "" {
 			items = append(append(items, text...), ',')
 		}
 	}

@@ -101,7 +101,8 @@ func renameLimit(edits Edits, request gjson.Result) {
 	if !older.Exists() {
 		return
 	}
-	if edits[olderLimit] = ""; request.Get(newerLimit).Type == gjson.Null {
+	edits[olderLimit] = ""
+	if request.Get(newerLimit).Type == gjson.Null {
 		edits[newerLimit] = older.Raw
 	}
 }

@@ -78,7 +78,8 @@ func TestACommonPrefixSpreadsAlikeOnTwoDataPlanes(t *testing.T) {
 			for i := range 200 {
 				prompt := promptOf(t, request(100+i))
 				first := planes[0].Pick(prompt, servers)
-				if counts[first]++; planes[1].Pick(prompt, servers) != first {
+				counts[first]++
+				if planes[1].Pick(prompt, servers) != first {
 					t.Fatalf("%s of %d bytes: the data planes disagree on request %d", name, size, i)
 				}
 			}

@@ -59,7 +59,8 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 		text, start := bytes.TrimRight(r.Raw(m), "] \t\r\n"), 0
 		for _, end := range r.Elements(m) {
 			leading := preamble == len(h.marks)
-			if h.add(text[start:end]); leading && h.size <= shortPreamble && isSystem(text[start:end]) {
+			h.add(text[start:end])
+			if leading && h.size <= shortPreamble && isSystem(text[start:end]) {
 				preamble = len(h.marks)
 			}
 			start = end

@@ -77,14 +77,16 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	span := c.Span.StartAttempt(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
 	attempt, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
 	response, err := client.connections(time.Now()).RoundTrip(r)
-	if watched.timer.Stop(); err == nil {
+	watched.timer.Stop()
+	if err == nil {
 		watched.body, response.Body = response.Body, watched
 		if c.Decompress || c.call.ReadsEvents(response) {
 			engine.Decompress(response)
 		}
 	}
 	response, err = attempt.Follow(response, err, true)
-	if span.Follow(response, err); err != nil {
+	span.Follow(response, err)
+	if err != nil {
 		cancel(err)
 		return nil, err
 	}

@@ -24,7 +24,8 @@ func (c *Call) setJSON(p *payload.Request) (err error) {
 	}
 	data = parameters.Adapt(parameters.Dropped(config, operation).Apply(data), config.Format, operation)
 	if c.translated {
-		if data, c.wanted, err = anthropic.Request(data, config); err != nil {
+		data, c.wanted, err = anthropic.Request(data, config)
+		if err != nil {
 			return err
 		}
 	} else if operation == inference.Messages {

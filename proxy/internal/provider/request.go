@@ -105,7 +105,8 @@ func (c *Client) newCall(of *engine.Call, method string, h http.Header, changes 
 // useAnthropic prepares for the Messages API. A client of that API selects its version and its betas itself.
 func (c *Call) useAnthropic(r *http.Request) {
 	c.header.Set("Anthropic-Version", anthropic.Version)
-	if c.translated = c.call.Dialect != inference.Anthropic; c.translated {
+	c.translated = c.call.Dialect != inference.Anthropic
+	if c.translated {
 		c.path = inference.Messages
 		return
 	}

@@ -48,7 +48,8 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	for i := 0; i < len(p) && s.top != Message; i++ {
 		if !s.inString {
 			inObject := s.holds == Object
-			switch s.between(p[i]); {
+			s.between(p[i])
+			switch {
 			case inObject && s.depth <= s.outside:
 				s.held = append(s.held, p[done:i]...)
 				out, done = s.endObject(out, p[i] == '}'), i
@@ -61,7 +62,8 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 		if s.wantsName {
 			s.name = append(s.name, p[i:min(end, i+maxName-len(s.name))]...)
 		}
-		if i = end; end == len(p) {
+		i = end
+		if end == len(p) {
 			break
 		}
 		if s.holds != Other && s.holds != Object {
@@ -76,7 +78,8 @@ func (s *scanner) scan(p []byte, last bool) (out []byte, changed bool) {
 	if s.holds == Other {
 		return append(out, p[done:]...), true
 	}
-	switch s.held = append(s.held, p[done:]...); {
+	s.held = append(s.held, p[done:]...)
+	switch {
 	case !last && len(s.held) <= maxHeld:
 	case s.holds == Object:
 		out = s.endObject(out, false)

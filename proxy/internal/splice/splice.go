@@ -74,12 +74,14 @@ func (a *answer) Read(p []byte) (int, error) {
 		var n int
 		n, a.err = a.ReadCloser.Read(p)
 		var changed bool
-		if a.pending, changed = a.scanner.scan(p[:n], a.err != nil); !changed {
+		a.pending, changed = a.scanner.scan(p[:n], a.err != nil)
+		if !changed {
 			return n, a.err
 		}
 	}
 	n := copy(p, a.pending)
-	if a.pending = a.pending[n:]; len(a.pending) > 0 {
+	a.pending = a.pending[n:]
+	if len(a.pending) > 0 {
 		return n, nil
 	}
 	a.pending = nil // A stream waits most of the time, and needs no buffer then.

@@ -73,7 +73,8 @@ func (s *Splitter) Split(p []byte, f func(Event) error) error {
 			n = s.end(p)
 		}
 		if n == 0 {
-			if s.rest = append(s.rest, p...); len(s.rest) > MaxEvent {
+			s.rest = append(s.rest, p...)
+			if len(s.rest) > MaxEvent {
 				return ErrTooLarge
 			}
 			return nil
@@ -101,7 +102,8 @@ func (s *Splitter) end(p []byte) int {
 			return at + 1
 		}
 		n := bytes.IndexByte(p[at:], '\n')
-		if s.inLine = n < 0; s.inLine {
+		s.inLine = n < 0
+		if s.inLine {
 			break
 		}
 		at += n + 1

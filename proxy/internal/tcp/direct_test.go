@@ -23,7 +23,8 @@ func TestDirectBehavesLikeTheConnection(t *testing.T) {
 			return nil, nil, nil, err
 		}
 		defer l.Close()
-		if a, err = (Dialer{LostAfter: LostAfter}).Dial(t.Context(), l.Addr().String()); err == nil {
+		a, err = (Dialer{LostAfter: LostAfter}).Dial(t.Context(), l.Addr().String())
+		if err == nil {
 			b, err = l.Accept()
 		}
 		return directConn{a, Direct(a)}, directConn{b, Direct(b)}, func() { _, _ = a.Close(), b.Close() }, err

@@ -118,8 +118,11 @@ type finding struct {
 
 func (c *Check) examine(ctx context.Context) finding {
 	v, late := c.ask(ctx)
-	if v == (Verdict{Busy, http.StatusServiceUnavailable}) && c.standsStill(ctx) {
-		return finding{Verdict: Verdict{Silent, v.Status}}
+	if v == (Verdict{Busy, http.StatusServiceUnavailable}) {
+		isFrozen := c.standsStill(ctx)
+		if isFrozen {
+			return finding{Verdict: Verdict{Silent, v.Status}}
+		}
 	}
 	if !late {
 		return finding{Verdict: v}
@@ -137,7 +140,8 @@ func (c *Check) examine(ctx context.Context) finding {
 		return silent
 	}
 	before := c.counters
-	if c.counters = counters; before != "" && before != counters {
+	c.counters = counters
+	if before != "" && before != counters {
 		return finding{Verdict: Verdict{Result: Busy}}
 	}
 	return silent
@@ -179,7 +183,8 @@ func (c *Check) ask(ctx context.Context) (v Verdict, late bool) {
 		case v := <-r.answer:
 			return v, false
 		case v := <-earlier:
-			if c.dropOldest(); !v.Result.IsFailure() || v.isUnreachedByProxy() {
+			c.dropOldest()
+			if !v.Result.IsFailure() || v.isUnreachedByProxy() {
 				return v, false
 			}
 		case <-timeUp:
@@ -209,7 +214,8 @@ func (c *Check) decide(found finding) {
 	} else if c.silentSince.IsZero() {
 		c.silentSince = c.decided
 	}
-	if c.failures++; !found.Result.IsFailure() {
+	c.failures++
+	if !found.Result.IsFailure() {
 		c.failures = 0
 	} else if c.failures < threshold {
 		return

@@ -41,7 +41,9 @@ func (c *Check) requestToken(ctx context.Context) Verdict {
 	}
 	// vLLM lists its adapters after the model.
 	first := gjson.GetBytes(models, "data.0")
-	if c.judgesItself.Store(first.Get("owned_by").Str == "sglang"); c.judgesItself.Load() {
+	isSGLang := first.Get("owned_by").Str == "sglang"
+	c.judgesItself.Store(isSGLang)
+	if isSGLang {
 		return c.askSGLang(ctx)
 	}
 	if status == http.StatusUnauthorized {
@@ -91,7 +93,8 @@ func (c *Check) judge(status int, body []byte, err error) Verdict {
 	f := inference.ReadError(status, string(body))
 	if status/100 == 2 {
 		// vLLM 0.10 refuses an API that its model lacks with status 200.
-		if _, f = new(inference.Operation).ReadEvent("", body); f == nil {
+		_, f = new(inference.Operation).ReadEvent("", body)
+		if f == nil {
 			c.Proven.Store(true)
 			return Verdict{Result: Working}
 		}

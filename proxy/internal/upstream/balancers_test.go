@@ -48,7 +48,8 @@ func TestANewServerTakesOnlyItsShareOfTheKeys(t *testing.T) {
 	for i := range 5000 {
 		request := &Attempts{Key: affinity.Hash(fmt.Sprint("user-", i))}
 		before, after := choice(four, request), choice(five, request)
-		if counts[after]++; before != after && after != "4" {
+		counts[after]++
+		if before != after && after != "4" {
 			t.Fatalf("key %d moves from server %s to %s", i, before, after)
 		}
 	}
@@ -95,7 +96,8 @@ func TestOutlierSettings(t *testing.T) {
 		}
 		for percent, want := range map[int]int{0: 0, 30: 1, 100: 4} {
 			c := with(percent)
-			if simulate(c, 100, 4); c.ejected() != want {
+			simulate(c, 100, 4)
+			if c.ejected() != want {
 				t.Errorf("%d%%: %d servers are ejected, want %d", percent, c.ejected(), want)
 			}
 		}
@@ -145,7 +147,8 @@ func TestHealthCheckThresholds(t *testing.T) {
 		if choice(c, &Attempts{}) != checked.Address {
 			t.Error("the last server gets no requests")
 		}
-		if c = cluster(routing.Cluster{HTTP2: http2}, c, checked); c.ejected() != 0 {
+		c = cluster(routing.Cluster{HTTP2: http2}, c, checked)
+		if c.ejected() != 0 {
 			t.Error("the server is unhealthy without a check")
 		}
 		<-abandoned

@@ -93,7 +93,9 @@ func (c *Cluster) checkPath(ctx context.Context, s *server) {
 			threshold = settings.HealthyThreshold
 		}
 		c.mu.Lock()
-		if contrary++; passed != s.state.unhealthy || ctx.Err() != nil {
+		contrary++
+		confirmsState := passed != s.state.unhealthy
+		if confirmsState || ctx.Err() != nil {
 			contrary = 0
 		} else if contrary >= threshold {
 			contrary, s.state.unhealthy, s.state.since = 0, !passed, time.Now()
@@ -121,7 +123,8 @@ func (c *Cluster) passes(ctx context.Context, s *server) bool {
 
 // sendCheck takes no lease, so a check is no load, and keeps no model awake.
 func (c *Cluster) sendCheck(r *http.Request, s *server) (*http.Response, error) {
-	if r.Host = s.Address; c.settings.TLS != nil && c.settings.TLS.ServerName != "" {
+	r.Host = s.Address
+	if c.settings.TLS != nil && c.settings.TLS.ServerName != "" {
 		r.Host = c.settings.TLS.ServerName
 	}
 	r.Header.Set("User-Agent", "gangway-health-check")

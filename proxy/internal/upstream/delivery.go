@@ -50,7 +50,8 @@ func (d *delivery) run() (*http.Response, error) {
 			noConnection = errors.Join(ErrNoServer, r.err)
 		default:
 			d.noteFailure(r, e)
-			if !d.takeDetour(r.lease, e) {
+			movesOn := d.takeDetour(r.lease, e)
+			if !movesOn {
 				return r.response, r.err
 			}
 			if r.err == nil {

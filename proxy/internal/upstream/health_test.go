@@ -67,10 +67,12 @@ func TestAtMostHalfOfTheServersAreEjected(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		var c *Cluster
 		for n := 5; n > 0; n-- {
-			if c = cluster(routing.Cluster{}, c, numbered(n)...); c.ejected() > n/2 {
+			c = cluster(routing.Cluster{}, c, numbered(n)...)
+			if c.ejected() > n/2 {
 				t.Errorf("%d of the remaining %d servers are ejected", c.ejected(), n)
 			}
-			if simulate(c, 200, n); c.ejected() != n/2 {
+			simulate(c, 200, n)
+			if c.ejected() != n/2 {
 				t.Errorf("%d of %d servers are ejected", c.ejected(), n)
 			}
 		}

@@ -95,7 +95,8 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 // both mutexes.
 func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, decode []candidate) {
 	for skipped := slices.Clip(request.tried); ; {
-		if decode = c.candidates(skipped, now); len(decode) == 0 {
+		decode = c.candidates(skipped, now)
+		if len(decode) == 0 {
 			return nil, nil
 		}
 		session := cmp.Or(request.again, request.SessionServer)
@@ -125,7 +126,9 @@ func (c *Cluster) partnersOf(decode []candidate, tried []*state, now time.Time) 
 	}, len(c.settings.Balancing.PrefillDecode.Servers))
 	for _, d := range decode {
 		p := &pools[d.pool]
-		if p.servers, p.load = p.servers+1, p.load+d.load; !d.failing {
+		p.servers++
+		p.load += d.load
+		if !d.failing {
 			p.working++
 		}
 	}

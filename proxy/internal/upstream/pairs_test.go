@@ -44,7 +44,8 @@ func chatFor(t testing.TB, c *Cluster, text []byte) *Attempts {
 	}
 	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, c.Attempts()
 	r := (&http.Request{Body: body.New(http.NoBody, 0, &body.Budget{})}).WithContext(t.Context())
-	if a.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p); err != nil {
+	a.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p)
+	if err != nil {
 		t.Fatal(err)
 	}
 	a.Prompt = prefix.Of(&call.Operation, nil, p)

@@ -102,7 +102,8 @@ func try(t *testing.T, c *Cluster, request string, size int) (string, error) {
 	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 	defer cancel()
 	r := httptest.NewRequestWithContext(ctx, method, path, http.NoBody)
-	if r.ContentLength = int64(size); size > 0 {
+	r.ContentLength = int64(size)
+	if size > 0 {
 		content := body.New(strings.NewReader(strings.Repeat("x", size)), int64(size), &body.Budget{Each: 1 << 20, Total: 1 << 20})
 		defer content.Close()
 		if size <= body.Small {

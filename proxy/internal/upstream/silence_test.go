@@ -57,7 +57,8 @@ func TestWhenAServerIsSilent(t *testing.T) {
 		withModel(t, 3, func(c *Cluster) {
 			l := ask(c, "0")
 			tc.before(c, l)
-			if giveUp(l, tc.waits); c.ejected() != tc.ejected || (ask(c, "0").Address != "0") != (tc.ejected == 1) {
+			giveUp(l, tc.waits)
+			if c.ejected() != tc.ejected || (ask(c, "0").Address != "0") != (tc.ejected == 1) {
 				t.Errorf("%s: %d servers are ejected", name, c.ejected())
 			}
 		})
@@ -68,10 +69,12 @@ func TestALongPromptEndsTheEjectionWithItsFirstToken(t *testing.T) {
 	withModel(t, 3, func(c *Cluster) {
 		patient := ask(c, "0")
 		giveUp(ask(c, "0"), time.Second)
-		if patient.answered(); c.ejected() != 1 {
+		patient.answered()
+		if c.ejected() != 1 {
 			t.Error("headers have ended the ejection")
 		}
-		if patient.Worked(); c.ejected() != 0 || c.servers[0].state.streak != 0 {
+		patient.Worked()
+		if c.ejected() != 0 || c.servers[0].state.streak != 0 {
 			t.Error("the server is still avoided")
 		}
 	})
@@ -111,7 +114,8 @@ func TestAnEjectionWithoutATrialExpires(t *testing.T) {
 	withModel(t, 2, func(c *Cluster) {
 		giveUp(ask(c, "0"), time.Second)
 		time.Sleep(time.Hour)
-		if giveUp(ask(c, "1"), time.Second); ask(c, "1").Address != "0" {
+		giveUp(ask(c, "1"), time.Second)
+		if ask(c, "1").Address != "0" {
 			t.Error("the retry goes to the silent server")
 		}
 	})

@@ -74,7 +74,8 @@ func (s *stream) awaitStart() {
 	}
 	s.ended = true
 	d.noteFailure(result{lease: l, err: err}, e)
-	if d.takeDetour(l, e) {
+	movesOn := d.takeDetour(l, e)
+	if movesOn {
 		_ = s.ReadCloser.Close() // Nobody reads it.
 		d.attempts.Informational = nil
 		s.ReadCloser = s.continueWith(d.run())

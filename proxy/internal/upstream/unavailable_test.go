@@ -101,7 +101,8 @@ func TestARefusedRequestGoesOnlyToServersOfItsPicker(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if name(t, response); response.StatusCode != want {
+		name(t, response)
+		if response.StatusCode != want {
 			t.Errorf("status %d with %d picked servers, want %d", response.StatusCode, len(picked), want)
 		}
 	}
@@ -121,7 +122,8 @@ func TestARefusedRequestWhoseBodyWasNotKeptGetsTheRefusal(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if name(t, response); response.StatusCode != http.StatusServiceUnavailable {
+	name(t, response)
+	if response.StatusCode != http.StatusServiceUnavailable {
 		t.Errorf("status %d", response.StatusCode)
 	}
 }
