@@ -12,6 +12,7 @@
 package tokencheck
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"sync/atomic"
@@ -134,16 +135,12 @@ func (c *Check) examine(ctx context.Context) finding {
 	if c.judgesItself.Load() {
 		return silent
 	}
-	counters := c.readProgress(ctx)
-	if counters == "" {
-		silent.doubtful = c.Server.Owes(c.oldest.sent)
-		return silent
-	}
-	before := c.counters
-	c.counters = counters
-	if before != "" && before != counters {
+	before, now := c.counters, c.readProgress(ctx)
+	c.counters = cmp.Or(now.counters, before)
+	if before != "" && before != c.counters {
 		return finding{Verdict: Verdict{Result: Busy}}
 	}
+	silent.doubtful = now.incomplete && c.Server.Owes(c.oldest.sent)
 	return silent
 }
 
@@ -152,7 +149,7 @@ func (c *Check) examine(ctx context.Context) finding {
 // front of an idle engine.
 func (c *Check) standsStill(ctx context.Context) bool {
 	before := c.counters
-	c.counters = c.readProgress(ctx)
+	c.counters = c.readProgress(ctx).counters
 	return before != "" && before == c.counters
 }
 

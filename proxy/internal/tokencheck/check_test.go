@@ -21,9 +21,11 @@ import (
 
 // engine has one slot, which requests get in the order of their arrival. Its API server answers also while it is frozen.
 type engine struct {
-	// owner is as in /v1/models. metric is a counter that it shows, and slots says that it answers /slots.
+	// owner is as in /v1/models. metric is a counter that it shows.
 	owner, metric string
-	slots         bool
+	// slots is its answer at /slots, in which COUNT grows while it works. With slotsHang, a frozen engine gives none.
+	slots     string
+	slotsHang bool
 	// answers replace those for a path: a status and a body. "*" is for all POSTs without an entry.
 	answers map[string]string
 	// delay is the time that those take.
@@ -117,11 +119,16 @@ func (e *engine) answer(r *http.Request) string {
 		return `200{"data":[{"id":"base","owned_by":"` + e.owner + `"},{"id":"adapter"}]}`
 	case path == "/metrics" && e.metric != "":
 		return fmt.Sprintf("200process_cpu_seconds_total %d\n%s %d\n", time.Now().Unix(), e.metric, cmp.Or(stopped, time.Now()).Unix())
-	case path == "/slots" && e.slots, path == "/health_generate" && e.owner == "sglang":
+	case path == "/slots" && e.slots != "":
+		if frozen && e.slotsHang {
+			return ""
+		}
+		return "200" + strings.ReplaceAll(e.slots, "COUNT", fmt.Sprint(cmp.Or(stopped, time.Now()).Unix()))
+	case path == "/health_generate" && e.owner == "sglang":
 		if frozen {
 			return ""
 		}
-		return `200[{"is_processing":true}]`
+		return "200"
 	case r.Method == http.MethodGet:
 		return "404"
 	case e.occupy(r.Context(), time.Second):
@@ -154,13 +161,18 @@ func expect(t *testing.T, what, got, want string) {
 	}
 }
 
+const generatingSlot = `[{"is_processing":false},{"is_processing":true,"id_task":7,"next_token":[{"has_next_token":true,"n_decoded":COUNT}]}]`
+
 // showingProgress returns engines that show whether they work.
 func showingProgress() map[string]*engine {
 	return map[string]*engine{
 		"vLLM":                    {metric: `vllm:generation_tokens_total{engine="0"}`},
 		"vLLM in a long prompt":   {metric: `vllm:kv_cache_usage_perc{engine="0"}`},
 		"llama.cpp with metrics":  {metric: "llamacpp:n_decode_total"},
-		"llama.cpp":               {slots: true},
+		"llama.cpp":               {slots: generatingSlot},
+		"llama.cpp in a prompt":   {slots: `[{"is_processing":true,"n_prompt_tokens_processed":COUNT,"next_token":[{"n_decoded":0}]}]`},
+		"llama.cpp that embeds":   {slots: `[{"is_processing":true,"id_task":COUNT,"next_token":[{"n_decoded":0}]}]`},
+		"an older llama.cpp":      {slots: generatingSlot, slotsHang: true},
 		"SGLang, also for decode": {owner: "sglang", answers: map[string]string{"*": "400"}},
 	}
 }
@@ -173,7 +185,7 @@ func TestAFrozenEngineIsAvoidedAfterTwoChecksAndThenHung(t *testing.T) {
 			expect(t, name, run(2), "ww")
 			e.freeze()
 			want := "wssshh"
-			if e.slots {
+			if e.slotsHang {
 				want = "wsshhh" // Each check also waits for /slots.
 			}
 			expect(t, name+", frozen", run(6), want)
@@ -328,6 +340,22 @@ func TestAFullQueueDoesNotHideAFrozenEngine(t *testing.T) {
 			time.Sleep(time.Second)
 			e.freeze()
 			expect(t, c.name+", frozen", run(9), c.frozen)
+		})
+	}
+}
+
+func TestAnOpenRequestExcusesUnchangedSlotsOnlyInAnUncountedPrompt(t *testing.T) {
+	for slots, want := range map[string]string{
+		generatingSlot: "wssshh",
+		`[{"is_processing":true,"n_prompt_tokens_processed":512,"next_token":[{"n_decoded":0}]}]`: "wssshh",
+		`[{"is_processing":true,"next_token":[{"has_next_token":true,"n_decoded":0}]}]`:           "wsssss",
+		`[{"is_processing":true,"next_token":{"has_next_token":false,"n_decoded":9}}]`:            "wsssss",
+	} {
+		e := &engine{slots: slots}
+		watch(t, e, func(t *testing.T, _ *Check, run func(int) string) {
+			e.change(func() { e.owed = time.Now() })
+			e.freeze()
+			expect(t, slots, run(6), want)
 		})
 	}
 }

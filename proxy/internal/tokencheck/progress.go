@@ -5,7 +5,7 @@ import (
 	"context"
 	"net/http"
 	"regexp"
-	"time"
+	"slices"
 
 	"github.com/tidwall/gjson"
 )
@@ -14,13 +14,20 @@ import (
 // takes memory for each of its chunks.
 var counter = regexp.MustCompile(`^(vllm:(generation_tokens_total|prompt_tokens_total|(kv|gpu)_cache_usage_perc)|llamacpp:n_decode_total)[ {]`)
 
-// readProgress returns a text that changes while the engine works, or "" for an engine that does not show that.
-func (c *Check) readProgress(ctx context.Context) string {
+// progress is one reading of an engine's counters.
+type progress struct {
+	// counters is a text that changes while the engine works. It is empty for an engine that does not show that.
+	counters string
+	// incomplete says that the engine may be doing work which the counters leave out.
+	incomplete bool
+}
+
+func (c *Check) readProgress(ctx context.Context) progress {
 	ctx, cancel := context.WithTimeout(ctx, c.Settings.Timeout)
 	defer cancel()
 	_, metrics, err := c.exchange(ctx, "/metrics", nil)
 	if err != nil {
-		return ""
+		return progress{incomplete: true}
 	}
 	var counters []byte
 	for line := range bytes.Lines(metrics) {
@@ -29,11 +36,37 @@ func (c *Check) readProgress(ctx context.Context) string {
 		}
 	}
 	if len(counters) > 0 {
-		return string(counters)
+		return progress{counters: string(counters)}
 	}
-	// llama.cpp has no metrics by default. The loop that runs its model also answers this, so each answer is progress.
-	if status, slots, _ := c.exchange(ctx, "/slots", nil); status == http.StatusOK && gjson.GetBytes(slots, "0.is_processing").Exists() {
-		return time.Now().String()
+	// llama.cpp has no metrics by default.
+	status, slots, err := c.exchange(ctx, "/slots", nil)
+	if err != nil || status != http.StatusOK {
+		return progress{incomplete: true}
 	}
-	return ""
+	return progressOfSlots(gjson.ParseBytes(slots))
+}
+
+// progressOfSlots returns the task and the token counts of each slot of llama.cpp. The answer itself is no progress, because
+// newer versions also give it while a step of the model hangs.
+func progressOfSlots(slots gjson.Result) progress {
+	if !slots.Get("0.is_processing").Exists() {
+		return progress{incomplete: true}
+	}
+	return progress{
+		counters:   slots.Get("#.[id_task,n_prompt_tokens_processed,next_token]").Raw,
+		incomplete: slices.ContainsFunc(slots.Array(), readsPromptUncounted),
+	}
+}
+
+// readsPromptUncounted reports whether a slot is in a prompt, in an older version that counts only generated tokens. Until the
+// prompt is read, next_token still describes the end of the slot's last answer.
+func readsPromptUncounted(slot gjson.Result) bool {
+	if !slot.Get("is_processing").Bool() || slot.Get("n_prompt_tokens_processed").Exists() {
+		return false
+	}
+	next := slot.Get("next_token")
+	if next.IsArray() {
+		next = next.Get("0")
+	}
+	return next.Get("n_decoded").Int() == 0 || next.Get("has_next_token").Type == gjson.False
 }
