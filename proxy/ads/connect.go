@@ -89,7 +89,8 @@ func (f files) read() (*tls.Config, error) {
 		return nil, fmt.Errorf("read the CA of the control plane: %w", err)
 	}
 	roots := x509.NewCertPool()
-	if !roots.AppendCertsFromPEM(bundle) {
+	found := roots.AppendCertsFromPEM(bundle)
+	if !found {
 		return nil, fmt.Errorf("read the CA of the control plane: %s has no certificate in PEM format", file)
 	}
 	return &tls.Config{Certificates: []tls.Certificate{certificate}, RootCAs: roots, MinVersion: tls.VersionTLS13}, nil

@@ -20,7 +20,8 @@ func compileSecret(source *tlsv3.Secret) (*secret, error) {
 			return nil, errors.New("validation_context: all fields but trusted_ca must be set where the Secret is used, in default_validation_context")
 		}
 		authorities := x509.NewCertPool()
-		if !authorities.AppendCertsFromPEM([]byte(dataSource(c.GetTrustedCa()))) {
+		found := authorities.AppendCertsFromPEM([]byte(dataSource(c.GetTrustedCa())))
+		if !found {
 			return nil, errors.New("validation_context: trusted_ca has no certificate in PEM format; add one")
 		}
 		return &secret{authorities: authorities}, nil
