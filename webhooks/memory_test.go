@@ -26,7 +26,8 @@ func TestMemoryIsCheckedForAllModels(t *testing.T) {
 	sized := func(name string, groups int32) *workloadv1alpha1.ModelServing {
 		return gangwaytesting.MakeModelServing(name).Replicas(groups).Role(gangwaytesting.MakeRole("main").Obj()).Obj()
 	}
-	stored := cachedModels{all: []workloadv1alpha1.ModelServing{*sized("other", 30_000), *sized("llm", 5000)}}
+	stored := cachedModels{all: []workloadv1alpha1.ModelServing{*sized("other", 30_000), *sized("llm", 5000), *sized("without-pods", 4000)}}
+	stored.all[0].Status.Replicas, stored.all[1].Status.Replicas = 30_000, 5000
 	c := &clusterReader{cached: stored, memoryLimit: 1 << 30}
 	for name, tc := range map[string]struct {
 		ms, old  *workloadv1alpha1.ModelServing

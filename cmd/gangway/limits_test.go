@@ -10,6 +10,8 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -47,6 +49,19 @@ func TestModelWaitsForTheMemoryOfOthers(t *testing.T) {
 	awaitReady(t, second, "hold 16 beside those of the other models")
 	must(t, server.Client.Delete(t.Context(), first))
 	awaitReady(t, second, "ServingGroup")
+}
+
+func TestReplicasBeyondAQuotaLeaveTheMemoryToOthers(t *testing.T) {
+	t.Setenv("GOMEMLIMIT", "128MiB")
+	in := startInjector(t)
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: in.ns, Name: "no-pods"}}
+	quota.Spec.Hard = corev1.ResourceList{corev1.ResourcePods: resource.MustParse("0")}
+	must(t, server.Client.Create(t.Context(), quota))
+	quota.Status = corev1.ResourceQuotaStatus{Hard: quota.Spec.Hard, Used: quota.Spec.Hard}
+	must(t, server.Client.Status().Update(t.Context(), quota))
+	// The manager holds 41 Pods of this size, so the second model reaches the quota only if the first takes no memory.
+	awaitReady(t, in.createSized(t, "first", 25, 256<<10), "exceeded quota")
+	awaitReady(t, in.createSized(t, "second", 25, 256<<10), "exceeded quota")
 }
 
 // createSized creates a model with groups of one Pod, whose template has an argument of so many bytes.

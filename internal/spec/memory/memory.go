@@ -54,41 +54,84 @@ func (l Limit) CheckStored(ms *workloadv1alpha1.ModelServing, pods, existing int
 	if l <= 0 || pods <= existing*3/2 {
 		return nil
 	}
-	others := l.Others(ms, all())
+	models := all()
+	others := l.Others(ms, models) + l.beingCreated(ms, models)
 	if isStarted(ms) && l.Check(&ms.Spec, pods/2, others/2) == nil {
 		return nil
 	}
 	return l.Check(&ms.Spec, pods, others)
 }
 
-// Others returns the bytes of the models that have a claim to the memory before ms has: those that have been started, and
-// those that were created first. A model that sleeps or was refused counts only with the groups that it has.
+// Others returns the bytes that the Pods of the other models take. Replicas without Pods take none. Otherwise a team could
+// keep all others from growing by asking for more than its quota allows.
 func (l Limit) Others(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
 	for i := range all {
-		other := &all[i]
-		order := cmp.Or(other.CreationTimestamp.Compare(ms.CreationTimestamp.Time), cmp.Compare(other.UID, ms.UID))
-		isItself, isLater := other.Namespace == ms.Namespace && other.Name == ms.Name, order > 0 && !ms.CreationTimestamp.IsZero()
-		if isItself || isLater && !isStarted(other) {
-			continue
-		}
-		need := func(groups int32) int64 {
-			return Need(&other.Spec, min(size.TotalPods(&other.Spec, groups), math.MaxInt32))
-		}
-		if wanted := need(ptr.Deref(other.Spec.Replicas, 1)); wanted <= l.room() && !isHeld(other) {
-			bytes += wanted
-		} else {
-			bytes += min(need(other.Status.Replicas), l.room())
+		if other := &all[i]; !isSame(other, ms) {
+			bytes += l.used(other)
 		}
 	}
 	return bytes
 }
 
+// beingCreated returns the bytes of the Pods that other models are getting at this moment, and that their status does not
+// count yet. Without them, models that are applied together would each find the memory free. Of two new models, the older
+// one goes first.
+func (l Limit) beingCreated(ms *workloadv1alpha1.ModelServing, all []workloadv1alpha1.ModelServing) (bytes int64) {
+	for i := range all {
+		other := &all[i]
+		goesFirst := isStarted(other) || isOlder(other, ms)
+		if isSame(other, ms) || !goesFirst || !isCreatingPods(other) {
+			continue
+		}
+		pods := size.TotalPods(&other.Spec, ptr.Deref(other.Spec.Replicas, 1))
+		// A model that cannot fit even alone will be refused.
+		if wanted := Need(&other.Spec, min(pods, math.MaxInt32)); wanted <= l.room() {
+			bytes += max(wanted-l.used(other), 0)
+		}
+	}
+	return bytes
+}
+
+func (l Limit) used(ms *workloadv1alpha1.ModelServing) int64 {
+	return min(Need(&ms.Spec, min(existingPods(ms), math.MaxInt32)), l.room())
+}
+
+// existingPods estimates the Pods of a model from its status. It counts role replicas where the status has them, because
+// status.replicas includes a ServingGroup from its first Pod on.
+func existingPods(ms *workloadv1alpha1.ModelServing) int64 {
+	if len(ms.Status.Roles) == 0 {
+		return size.TotalPods(&ms.Spec, ms.Status.Replicas)
+	}
+	var pods int64
+	for _, observed := range ms.Status.Roles {
+		for i := range ms.Spec.Template.Roles {
+			if role := &ms.Spec.Template.Roles[i]; role.Name == observed.Name {
+				pods += int64(observed.Replicas) * (1 + int64(role.WorkerReplicas))
+			}
+		}
+	}
+	return max(pods, int64(ms.Status.Replicas))
+}
+
+func isSame(a, b *workloadv1alpha1.ModelServing) bool {
+	return a.Namespace == b.Namespace && a.Name == b.Name
+}
+
+func isOlder(a, b *workloadv1alpha1.ModelServing) bool {
+	return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.UID, b.UID)) < 0
+}
+
 func isStarted(ms *workloadv1alpha1.ModelServing) bool { return ms.Status.CurrentRevision != "" }
 
-// isHeld reports whether a model gets no Pods at present.
-func isHeld(ms *workloadv1alpha1.ModelServing) bool {
+// isCreatingPods reports whether nothing is known to keep a model from getting its missing Pods. A quota, a policy or a
+// closed queue shows as another reason of Ready once the controller has seen the spec.
+func isCreatingPods(ms *workloadv1alpha1.ModelServing) bool {
+	if ms.DeletionTimestamp != nil || meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep) {
+		return false
+	}
 	ready := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionReady)
-	return ready != nil && ready.Reason == workloadv1alpha1.ReasonInvalidSpec || meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep)
+	isSpecNew := ready == nil || ms.Status.ObservedGeneration < ms.Generation
+	return isSpecNew || ready.Reason == workloadv1alpha1.ReasonGroupsCreating
 }
 
 func largestTemplate(spec *workloadv1alpha1.ModelServingSpec) int64 {

@@ -41,6 +41,8 @@ func TestModelsShareTheMemory(t *testing.T) {
 	}
 	asleep := metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionTrue}
 	refused := metav1.Condition{Type: workloadv1alpha1.ConditionReady, Reason: workloadv1alpha1.ReasonInvalidSpec}
+	overQuota := metav1.Condition{Type: workloadv1alpha1.ConditionReady, Reason: workloadv1alpha1.ReasonCreateFailed}
+	creating := metav1.Condition{Type: workloadv1alpha1.ConditionReady, Reason: workloadv1alpha1.ReasonGroupsCreating}
 	ms := newModel("llm", 2, 6000)
 	for name, tc := range map[string]struct {
 		ms, other model
@@ -50,6 +52,8 @@ func TestModelsShareTheMemory(t *testing.T) {
 		"the other was first":          {ms, newModel("other", 1, 4001), false},
 		"the other came later":         {ms, newModel("other", 3, 6000), true},
 		"a later one has been started": {ms, started(newModel("other", 3, 6000), 0), false},
+		"the other is over its quota":  {ms, started(newModel("other", 1, 10000), 10, overQuota), true},
+		"the other is getting Pods":    {ms, started(newModel("other", 1, 10000), 10, creating), false},
 		"the other sleeps":             {ms, started(newModel("other", 1, 6000), 0, asleep), true},
 		"the other was refused":        {ms, started(newModel("other", 1, 9000), 4000, refused), true},
 		"it was refused but has Pods":  {ms, started(newModel("other", 1, 9000), 5000, refused), false},
@@ -58,6 +62,24 @@ func TestModelsShareTheMemory(t *testing.T) {
 	} {
 		if err := limit.CheckStored(&tc.ms, 6000, 0, func() []model { return []model{tc.ms, tc.other} }); (err == nil) != tc.passes {
 			t.Errorf("%s: got %v", name, err)
+		}
+	}
+}
+
+func TestOnlyReplicasWithPodsTakeMemory(t *testing.T) {
+	type status = workloadv1alpha1.ModelServingStatus
+	other := workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Name: "other"}}
+	other.Spec.Replicas = new(int32(10))
+	other.Spec.Template.Roles = []workloadv1alpha1.Role{{Name: "main", Replicas: new(int32(1000)), WorkerReplicas: 1}}
+	for pods, observed := range map[int64]status{
+		0:     {},
+		6:     {Replicas: 1, Roles: []workloadv1alpha1.RoleStatus{{Name: "main", Replicas: 3}}},
+		20000: {Replicas: 10, Roles: []workloadv1alpha1.RoleStatus{{Name: "main", Replicas: 10000}}},
+	} {
+		other.Status = observed
+		got := Limit(1<<30).Others(&workloadv1alpha1.ModelServing{}, []workloadv1alpha1.ModelServing{other})
+		if want := Need(&other.Spec, pods); got != want {
+			t.Errorf("with %d Pods: got %d bytes, want %d", pods, got, want)
 		}
 	}
 }
