@@ -5,6 +5,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -30,12 +31,21 @@ func VLLMService(v, old *aiinfrav1alpha1.VLLMService, observed route.Input) (fie
 	return validating.VLLMServiceUpdate(v, old, clusterState(observed))
 }
 
+// installedClass is the name of the GatewayClass that is installed with Gangway.
+const installedClass = "gangway"
+
 func clusterState(observed route.Input) validating.ClusterState {
-	return validating.ClusterState{
-		GatewayAPI: validating.Present,
-		// A Gateway that was not found may exist: files are incomplete, and users may not read all Gateways.
-		GatewayHidden: observed.Gateway == nil,
-		Gateway:       observed.Gateway, NamespaceLabels: observed.NamespaceLabels, Claims: observed.Claims,
-		ControllerName: observed.ControllerName,
+	state := validating.ClusterState{GatewayAPI: validating.Present, NamespaceLabels: observed.NamespaceLabels, Claims: observed.Claims}
+	// A Gateway that was not found may exist: files are incomplete, and users may not read all Gateways. The forecast then
+	// gets an assumed Gateway without a name, which says nothing about the real one.
+	if observed.Gateway == nil || observed.Gateway.Name == "" {
+		state.GatewayHidden = true
+		return state
 	}
+	state.Gateway, state.ControllerName = observed.Gateway, observed.ControllerName
+	// The GatewayClass is rarely among a team's manifests, and many users may not read it.
+	if state.ControllerName == "" && observed.Gateway.Spec.GatewayClassName == installedClass {
+		state.ControllerName = names.GatewayController
+	}
+	return state
 }

@@ -12,13 +12,14 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // followAdapters does with an accepted ModelServing what the webhook and the controller do for the existing
 // RoleScalingAdapters: the first keeps the replicas of their roles, the second then sets the numbers that they ask for.
-func (p *planner) followAdapters(ctx context.Context, result *applied) error {
+func (p *planner) followAdapters(ctx context.Context, result *applied, scalers autoscalers.Set) error {
 	if result.after == nil || result.after.GroupVersionKind() != modelServingKind {
 		return nil
 	}
@@ -33,7 +34,7 @@ func (p *planner) followAdapters(ctx context.Context, result *applied) error {
 		return err
 	}
 	if result.before != nil && result.before.GetUID() == manifestUID {
-		if _, err := scaleRoles(result.before, 0, all); err != nil {
+		if err := p.scaleEarlierManifest(ctx, result.before, all); err != nil {
 			return err
 		}
 	}
@@ -55,8 +56,29 @@ func (p *planner) followAdapters(ctx context.Context, result *applied) error {
 			return err
 		}
 	}
+	for i := range all {
+		result.warnings = append(result.warnings, autoscaleAdapter(scalers, &all[i], ms)...)
+	}
 	later, err := scaleRoles(result.after, serving, all)
 	result.warnings = append(result.warnings, later...)
+	return err
+}
+
+// scaleEarlierManifest gives the roles of a manifest, and its adapters, the numbers that they must have got since it was
+// applied.
+func (p *planner) scaleEarlierManifest(ctx context.Context, manifest *unstructured.Unstructured, all []gangwayv1alpha1.RoleScalingAdapter) error {
+	ms, _, err := typed[workloadv1alpha1.ModelServing](applied{after: manifest})
+	if err != nil {
+		return err
+	}
+	scalers, err := autoscalers.Read(ctx, p.applier.reader, ms.Namespace)
+	if err != nil {
+		return err
+	}
+	for i := range all {
+		autoscaleAdapter(scalers, &all[i], ms)
+	}
+	_, err = scaleRoles(manifest, 0, all)
 	return err
 }
 

@@ -51,6 +51,10 @@ type applied struct {
 	unchecked bool
 }
 
+func (a applied) isBeingDeleted() bool {
+	return a.before != nil && a.before.GetDeletionTimestamp() != nil
+}
+
 func (a *applier) apply(ctx context.Context, local *unstructured.Unstructured) (applied, error) {
 	result := applied{before: &unstructured.Unstructured{}}
 	result.before.SetGroupVersionKind(local.GroupVersionKind())

@@ -21,7 +21,8 @@ import (
 )
 
 const long = `Show what kubectl apply would do with ModelServings and VLLMServices: whether they are accepted, which Pods are
-created, recreated or deleted, in which order, and how much of a model stays available.
+created, recreated or deleted, in which order, and how much of a model stays available. ModelAutoscalers are checked too,
+and their minReplicas and maxReplicas apply to the models.
 
 The command changes nothing. It asks the API server in a dry run, reads the existing objects, and then runs Gangway's
 planner until nothing is left to do. It assumes that new Pods fit on the nodes and become Ready. With -o wide, it prints
@@ -109,28 +110,27 @@ func (o *options) run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	models, others, err := selectModels(input)
+	planned, others, err := selectPlanned(input)
 	if err != nil {
 		return err
 	}
 	if len(others) > 0 {
-		o.note("only ModelServings and VLLMServices are considered, not " + cli.Shorten(others, 3))
+		o.note("only models and ModelAutoscalers are planned, not " + cli.Shorten(others, 3))
 	}
 	namespace, enforced, err := o.Config.ToRawKubeConfigLoader().Namespace()
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	for _, obj := range models {
+	for _, obj := range planned {
 		if err := setNamespace(obj, namespace, enforced); err != nil {
 			return err
 		}
 	}
-	planner, err := o.planner(namespace)
+	planner, err := o.planner(ctx, namespace, input)
 	if err != nil {
 		return err
 	}
-	planner.applier.input = input
-	plan, err := o.plan(ctx, planner, models)
+	plan, err := o.plan(ctx, planner, planned)
 	if err != nil {
 		return err
 	}
@@ -140,14 +140,13 @@ func (o *options) run(ctx context.Context) error {
 	return plan.exit()
 }
 
-func (o *options) plan(ctx context.Context, p *planner, models []*unstructured.Unstructured) (Plan, error) {
-	plan := Plan{Objects: make([]Object, 0, len(models))}
-	for _, local := range models {
-		object, err := p.plan(ctx, local)
-		if err != nil {
-			return plan, err
-		}
-		plan.Objects = append(plan.Objects, object)
+func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Unstructured) (Plan, error) {
+	plan, err := p.planAll(ctx, input)
+	if err != nil {
+		return plan, err
+	}
+	for _, text := range p.skipped {
+		o.note(text)
 	}
 	for _, reason := range p.applier.notAsked {
 		o.note(reason + ", so the webhooks and policies of the cluster did not check it")
@@ -160,15 +159,15 @@ func (o *options) plan(ctx context.Context, p *planner, models []*unstructured.U
 var embeddedSchemas = sync.OnceValues(admission.NewSchemas)
 
 // planner returns a planner for the cluster or, with --from-dir, for files.
-func (o *options) planner(namespace string) (*planner, error) {
+func (o *options) planner(ctx context.Context, namespace string, input []*unstructured.Unstructured) (*planner, error) {
 	schemas, err := embeddedSchemas()
 	if err != nil {
 		return nil, err
 	}
-	a := &applier{schemas: schemas, warnings: &warnings{}, serverSide: o.serverSide, forceConflicts: o.forceConflicts, fieldManager: o.manager()}
+	a := &applier{input: input, schemas: schemas, warnings: &warnings{}, serverSide: o.serverSide, forceConflicts: o.forceConflicts, fieldManager: o.manager()}
 	var source observe.Source
 	if o.fromDir != "" {
-		source, err = directory(o.fromDir, namespace, schemas)
+		source, err = directory(ctx, o.fromDir, namespace, schemas, input)
 	} else {
 		source, err = o.cluster(a)
 	}

@@ -25,7 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
-// manifestUID is the UID of a ModelServing or VLLMService that was not read from a cluster: it is the manifest that was
+// manifestUID is the UID of a model or a ModelAutoscaler that was not read from a cluster: it is the manifest that was
 // applied before. Its Pods are not in the directory either, so they are assumed to be complete and Ready.
 const manifestUID types.UID = "manifest"
 
@@ -35,17 +35,19 @@ const manifestAge = 24 * time.Hour
 // clusterScoped are the kinds without a namespace that the planners read.
 var clusterScoped = []string{"Namespace", "Node", "GatewayClass"}
 
-// directory returns the objects below a directory.
-func directory(dir, namespace string, schemas admission.Schemas) (observe.Source, error) {
-	all, err := readDir(dir)
+// directory returns the objects below a directory. The Gateways and GatewayClasses of the input replace those of the
+// directory, because they are applied together with the models.
+func directory(ctx context.Context, dir, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (observe.Source, error) {
+	existing, err := readDir(dir)
 	if err != nil {
 		return nil, err
 	}
+	all := append(gatewaysIn(input), existing...) // Of two objects with one name, the first is read.
 	for _, obj := range all {
 		if obj.GetNamespace() == "" && !slices.Contains(clusterScoped, obj.GetKind()) {
 			obj.SetNamespace(namespace)
 		}
-		if kind := obj.GroupVersionKind(); kind != modelServingKind && kind != vllmServiceKind {
+		if !isPlanned(obj) {
 			continue
 		}
 		if obj.GetUID() == "" {
@@ -56,8 +58,26 @@ func directory(dir, namespace string, schemas admission.Schemas) (observe.Source
 		if _, err := schemas.Default(obj); err != nil {
 			return nil, fmt.Errorf("read %s %q below %s: %w", obj.GetKind(), obj.GetName(), dir, err)
 		}
+		if obj.GetUID() == manifestUID && obj.GroupVersionKind() == autoscalerKind {
+			delete(obj.Object, "status") // The default status would say that the autoscaler does not work yet.
+		}
 	}
-	return observe.Files(all)
+	source, err := observe.Files(all)
+	if err != nil {
+		return nil, err
+	}
+	return source, autoscaleManifests(ctx, source, all)
+}
+
+func gatewaysIn(all []*unstructured.Unstructured) []*unstructured.Unstructured {
+	var gateways []*unstructured.Unstructured
+	for _, obj := range all {
+		kind := obj.GroupVersionKind()
+		if kind.Group == gatewayv1.GroupName && (kind.Kind == "Gateway" || kind.Kind == "GatewayClass") {
+			gateways = append(gateways, obj)
+		}
+	}
+	return gateways
 }
 
 // markManifest makes an object look like one that was stored by kubectl apply.

@@ -14,6 +14,7 @@ import (
 	"k8s.io/cli-runtime/pkg/resource"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 )
@@ -21,6 +22,7 @@ import (
 var (
 	modelServingKind = workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.ModelServingKind)
 	vllmServiceKind  = aiinfrav1alpha1.GroupVersion.WithKind(aiinfrav1alpha1.VLLMServiceKind)
+	autoscalerKind   = gangwayv1alpha1.GroupVersion.WithKind("ModelAutoscaler")
 )
 
 // readInput reads the objects that the flags select in the same way as kubectl apply. The objects are not sent to a
@@ -96,17 +98,23 @@ func syntaxAdvice(message string) string {
 	return ""
 }
 
-// selectModels splits the objects into ModelServings and VLLMServices, and a description of each other object.
-func selectModels(all []*unstructured.Unstructured) (models []*unstructured.Unstructured, others []string, err error) {
+// isPlanned reports whether the command shows what happens to an object.
+func isPlanned(obj *unstructured.Unstructured) bool {
+	kind := obj.GroupVersionKind()
+	return kind == modelServingKind || kind == vllmServiceKind || kind == autoscalerKind
+}
+
+// selectPlanned splits the objects into the planned ones, and a description of each other object.
+func selectPlanned(all []*unstructured.Unstructured) (planned []*unstructured.Unstructured, others []string, err error) {
 	for _, obj := range all {
-		if kind := obj.GroupVersionKind(); kind == modelServingKind || kind == vllmServiceKind {
-			models = append(models, obj)
+		if isPlanned(obj) {
+			planned = append(planned, obj)
 		} else {
-			others = append(others, fmt.Sprintf("%s %q", kind.Kind, obj.GetName()))
+			others = append(others, fmt.Sprintf("%s %q", obj.GetKind(), obj.GetName()))
 		}
 	}
-	if len(models) > 0 {
-		return models, others, nil
+	if len(planned) > 0 {
+		return planned, others, nil
 	}
 	if len(others) == 0 {
 		return nil, nil, errors.New("the input contains no objects; it must contain a ModelServing or a VLLMService")

@@ -30,7 +30,7 @@ var knownKinds = append([]schema.GroupVersionKind{modelServingKind, vllmServiceK
 var gatewayKinds = []schema.GroupVersionKind{
 	gangwayv1alpha1.GroupVersion.WithKind("AIService"),
 	gangwayv1alpha1.GroupVersion.WithKind("BackendLBPolicy"),
-	gangwayv1alpha1.GroupVersion.WithKind("ModelAutoscaler"),
+	autoscalerKind,
 	gangwayv1alpha1.GroupVersion.WithKind("TokenPolicy"),
 	gangwayv1alpha1.GroupVersion.WithKind("WasmPlugin"),
 }

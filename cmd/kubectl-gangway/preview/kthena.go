@@ -26,7 +26,7 @@ func (o *options) planMove(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	p, err := o.planner(namespace)
+	p, err := o.planner(ctx, namespace, nil)
 	if err != nil {
 		return err
 	}

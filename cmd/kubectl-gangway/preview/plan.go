@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
@@ -22,7 +23,8 @@ import (
 
 // Plan is what happens if the input is applied.
 type Plan struct {
-	// Objects are the ModelServings and VLLMServices, in the order of the input.
+	// Objects are the ModelServings and VLLMServices, in the order of the input. They are followed by the other models
+	// that a ModelAutoscaler of the input scales, and by these ModelAutoscalers.
 	Objects []Object `json:"objects"`
 }
 
@@ -42,7 +44,7 @@ const (
 	TakenOver Result = "taken over"
 )
 
-// Object is what happens to a ModelServing or VLLMService and to its Pods.
+// Object is what happens to a ModelServing or VLLMService and to its Pods, or to a ModelAutoscaler.
 type Object struct {
 	Kind      string `json:"kind"`
 	Namespace string `json:"namespace"`
@@ -79,44 +81,77 @@ type planner struct {
 	applier  *applier
 	observer *observe.Observer
 	now      time.Time
+	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
+	autoscalers []gangwayv1alpha1.ModelAutoscaler
+	// skipped says which objects of the input could not be planned, and why.
+	skipped []string
 }
 
-func (p *planner) plan(ctx context.Context, local *unstructured.Unstructured) (Object, error) {
-	o := newObject(local)
-	result, err := p.applier.apply(ctx, local)
+// planAll plans the ModelAutoscalers first, because their limits apply to the models.
+func (p *planner) planAll(ctx context.Context, input []*unstructured.Unstructured) (Plan, error) {
+	plan := Plan{Objects: make([]Object, 0, len(input))}
+	autoscalers, err := p.planAutoscalers(ctx, input)
 	if err != nil {
-		return o, err
+		return plan, err
 	}
-	if err := p.followAutoscalers(ctx, &result); err != nil {
-		return o, err
-	}
-	if err := p.followAdapters(ctx, &result); err != nil {
-		return o, err
-	}
-	o.Errors, o.Warnings = append(o.Errors, result.errors...), append(o.Warnings, result.warnings...)
-	if result.after == nil {
-		o.Result = Rejected
-		return o, nil
-	}
-	deleted := result.before != nil && result.before.GetDeletionTimestamp() != nil
-	if deleted {
-		o.Warnings = append(o.Warnings, "the object is being deleted, so the change has no effect; apply it again when the object no longer exists")
-	}
-	o.Result = Created
-	if result.before != nil {
-		o.Result = Unchanged
-		if o.Changes = changes(result.before, result.after); len(o.Changes) > 0 {
-			o.Result = Configured
+	for _, local := range input {
+		if local.GroupVersionKind() == autoscalerKind {
+			continue
 		}
+		result, err := p.applier.apply(ctx, local)
+		if err != nil {
+			return plan, err
+		}
+		model, err := p.planModel(ctx, local, result)
+		if err != nil {
+			return plan, err
+		}
+		plan.Objects = append(plan.Objects, model)
 	}
+	plan.Objects, err = p.appendScaledModels(ctx, plan.Objects)
+	plan.Objects = append(plan.Objects, autoscalers...)
+	return plan, err
+}
+
+func (p *planner) planModel(ctx context.Context, local *unstructured.Unstructured, result applied) (Object, error) {
+	scalers, err := p.followAutoscalers(ctx, &result)
+	if err != nil {
+		return Object{}, err
+	}
+	if err := p.followAdapters(ctx, &result, scalers); err != nil {
+		return Object{}, err
+	}
+	o := describeApplied(local, result)
 	switch {
-	case deleted:
+	case o.Result == Rejected, result.isBeingDeleted():
 	case local.GroupVersionKind() == vllmServiceKind:
 		err = p.vllmService(ctx, result, &o)
 	default:
 		err = p.modelServing(ctx, result, &o)
 	}
 	return o, err
+}
+
+// describeApplied returns what kubectl apply does with the object itself, without what the controllers do next.
+func describeApplied(local *unstructured.Unstructured, result applied) Object {
+	o := newObject(local)
+	o.Errors, o.Warnings = append(o.Errors, result.errors...), append(o.Warnings, result.warnings...)
+	if result.after == nil {
+		o.Result = Rejected
+		return o
+	}
+	if result.isBeingDeleted() {
+		o.Warnings = append(o.Warnings, "the object is being deleted, so the change has no effect; apply it again when the object no longer exists")
+	}
+	o.Result = Created
+	if result.before != nil {
+		o.Result = Unchanged
+		o.Changes = changes(result.before, result.after)
+		if len(o.Changes) > 0 {
+			o.Result = Configured
+		}
+	}
+	return o
 }
 
 func (p *planner) modelServing(ctx context.Context, result applied, o *Object) error {

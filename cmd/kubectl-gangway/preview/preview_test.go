@@ -194,3 +194,25 @@ func TestUnknownGatewayIsNotTakenForAnotherImplementation(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+func TestOnlyGatewaysOfOtherClassesGetWarningsAboutModels(t *testing.T) {
+	withoutCluster(t)
+	gateway := func(class string) string {
+		return manifestOf("gateway.networking.k8s.io/v1", "Gateway", "gatewayClassName: "+class+", listeners: [{name: http, protocol: HTTP, port: 80}]")
+	}
+	model := modelWith("replicas: 2, gatewayRef: {name: llm, sectionName: http, host: llm.example.com, models: [qwen], aliases: [chat]}")
+	for name, tc := range map[string]struct {
+		existing, input string
+		warns           bool
+	}{
+		"Gangway's own":                 {gateway("gangway"), model, false},
+		"one that is in no file":        {"", model, false},
+		"another class":                 {gateway("istio"), model, true},
+		"another class in the input":    {"", gateway("istio") + model, true},
+		"the input moves it to Gangway": {gateway("istio"), gateway("gangway") + model, false},
+	} {
+		if got := planManifests(t, tc.existing, tc.input); got.code != 2 || strings.Contains(got.stdout, "Warning") != tc.warns {
+			t.Errorf("%s: want warnings: %t, got:\n%v", name, tc.warns, got)
+		}
+	}
+}

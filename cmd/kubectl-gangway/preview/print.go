@@ -73,6 +73,9 @@ func (p *printer) headline(o *Object) {
 		kind = cli.VLLMService
 	}
 	name := p.style.Bold(kind.Argument(o.Name))
+	if o.Kind == autoscalerKind.Kind {
+		name = p.style.Bold("modelautoscaler/" + o.Name)
+	}
 	if o.Namespace != p.namespace {
 		name += " in namespace " + o.Namespace
 	}
