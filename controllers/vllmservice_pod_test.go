@@ -22,6 +22,11 @@ func TestHubModelWithVolumesAndAnnotations(t *testing.T) {
 	v := vllmService("qwen")
 	v.Spec.ModelPath, v.Spec.Storage = "Qwen/Qwen3-0.6B", aiinfrav1alpha1.Storage{}
 	v.Spec.PodAnnotations = map[string]string{"removed": "1"}
+	v.Spec.Command = []string{"vllm", "serve"}
+	v.Spec.PodSecurityContext = &corev1.PodSecurityContext{FSGroup: new(int64(2000))}
+	v.Spec.TopologySpreadConstraints = []corev1.TopologySpreadConstraint{{
+		MaxSkew: 1, TopologyKey: corev1.LabelTopologyZone, WhenUnsatisfiable: corev1.DoNotSchedule, MatchLabelKeys: []string{"pod-template-hash"},
+	}}
 	// The API server adds defaults to these.
 	v.Spec.InitContainers = []corev1.Container{{Name: "prepare", Image: "example.com/prepare"}}
 	v.Spec.Volumes = []corev1.Volume{

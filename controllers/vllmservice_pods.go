@@ -41,7 +41,7 @@ func vllmPods(mgr ctrl.Manager, namespaces []string) (cache.Cache, error) {
 	return pods, nil
 }
 
-// keepStatus drops the spec of a Pod and most of its metadata.
+// keepStatus drops most of the spec and the metadata of a Pod.
 func keepStatus(obj any) (any, error) {
 	pod, ok := obj.(*corev1.Pod)
 	if !ok {
@@ -54,6 +54,7 @@ func keepStatus(obj any) (any, error) {
 		kept.Labels[key] = pod.Labels[key]
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
+	kept.DeletionGracePeriodSeconds, kept.Spec.NodeName = pod.DeletionGracePeriodSeconds, pod.Spec.NodeName
 	return kept, nil
 }
 

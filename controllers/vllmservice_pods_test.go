@@ -1,6 +1,9 @@
 package controllers_test
 
 import (
+	"context"
+	"fmt"
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -10,20 +13,26 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/apply"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 )
+
+func podOfReplicaSet(ns, name, replicaSet string) *corev1.Pod {
+	pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
+		Namespace: ns, Name: name, Labels: map[string]string{names.LabelVLLMService: "qwen", "pod-template-hash": "abc"},
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}},
+	}}
+	pod.Spec.Containers = []corev1.Container{{Name: "vllm", Image: "vllm"}}
+	return pod
+}
 
 func TestAVLLMServiceDeletesOnlyThePodsOfItsDeployment(t *testing.T) {
 	t.Parallel()
 	for replicaSet, want := range map[string]bool{"qwen-abc": true, "qwen-other-abc": false} {
 		c, ns := shared.Client, shared.Namespace(t, nil)
 		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "qwen", UID: "qwen"}}
-		pod := &corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-			Namespace: ns, Name: "pod", Labels: map[string]string{names.LabelVLLMService: "qwen", "pod-template-hash": "abc"},
-			OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: replicaSet, UID: "set", Controller: new(true)}},
-		}}
-		pod.Spec.Containers = []corev1.Container{{Name: "vllm", Image: "vllm"}}
+		pod := podOfReplicaSet(ns, "pod", replicaSet)
 		if err := c.Create(t.Context(), pod); err != nil {
 			t.Fatal(err)
 		}
@@ -35,4 +44,45 @@ func TestAVLLMServiceDeletesOnlyThePodsOfItsDeployment(t *testing.T) {
 			t.Errorf("a Pod of %s: %d left, faults %v, error %v", replicaSet, len(left.Items), faults, err)
 		}
 	}
+}
+
+func TestAVLLMServiceRemovesRejectedAndLostPods(t *testing.T) {
+	t.Parallel()
+	r := newRouteEnv(t)
+	r.createBoundPVC()
+	v := vllmService("qwen")
+	r.create(v)
+	r.waitForObject(deploymentOf(v))
+	createPod := func(name string, phase corev1.PodPhase) *corev1.Pod {
+		pod := podOfReplicaSet(v.Namespace, name, "qwen-abc")
+		pod.Spec.NodeName = "deleted-node"
+		r.create(pod)
+		pod.Status.Phase = phase
+		if err := r.client.Status().Update(t.Context(), pod); err != nil {
+			t.Fatal(err)
+		}
+		return pod
+	}
+	for _, name := range []string{"rejected-c", "rejected-b", "rejected-a"} {
+		createPod(name, corev1.PodFailed)
+	}
+	createPod("loading", corev1.PodPending)
+	if err := r.client.Delete(t.Context(), createPod("lost", corev1.PodRunning), client.GracePeriodSeconds(1)); err != nil {
+		t.Fatal(err)
+	}
+	gangwaytesting.Eventually(r, "only the current Pod and the last rejected one", func(ctx context.Context) error {
+		var pods corev1.PodList
+		if err := r.client.List(ctx, &pods, client.InNamespace(v.Namespace)); err != nil {
+			return err
+		}
+		var left []string
+		for _, pod := range pods.Items {
+			left = append(left, pod.Name)
+		}
+		if !slices.Equal(left, []string{"loading", "rejected-a"}) {
+			return fmt.Errorf("the Pods are %v", left)
+		}
+		return nil
+	})
+	r.waitForCondition(v, "Available", metav1.ConditionFalse, "ReplicasNotReady", `Pod "loading": its containers have not started yet`)
 }

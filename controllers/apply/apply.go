@@ -270,7 +270,8 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 // deletesPodOfDeployment is the one write to an object that the owner controls only through others.
 func (r *run) deletesPodOfDeployment(a action.Action) bool {
 	name := r.owner.GetName()
-	return a.Verb == action.Delete && a.Object.GetLabels()[names.LabelVLLMService] == name && owner.IsPodOf(a.Object, names.Deployment(name))
+	deletes := a.Verb == action.Delete || a.Verb == action.ForceDelete
+	return deletes && a.Object.GetLabels()[names.LabelVLLMService] == name && owner.IsPodOf(a.Object, names.Deployment(name))
 }
 
 func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (metav1.Object, bool, *fault) {

@@ -92,7 +92,7 @@ func (g *ModelServings) Snapshot(ctx context.Context, ms *workloadv1alpha1.Model
 	if err := g.addMissingRevisions(ctx, &s, unread.MissingRevisions()); err != nil {
 		return s, err
 	}
-	s.Nodes, err = g.nodes(ctx, unread.Pods, drain.Nodes(&ms.Status))
+	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, unread.Pods, drain.Nodes(&ms.Status))
 	return s, err
 }
 
@@ -144,30 +144,30 @@ func (g *ModelServings) list(ctx context.Context, ms *workloadv1alpha1.ModelServ
 	return nil
 }
 
-// nodes returns the Nodes of terminating Pods, and those with some other names.
-func (g *ModelServings) nodes(ctx context.Context, pods []*corev1.Pod, others []string) (map[string]*corev1.Node, error) {
-	var nodes map[string]*corev1.Node
+// readNodes returns the Nodes of terminating Pods, and those with some other names.
+func readNodes(ctx context.Context, cache, live client.Reader, pods []*corev1.Pod, others []string) (map[string]*corev1.Node, error) {
 	wanted := sets.New(others...)
 	for _, pod := range pods {
 		if pod.DeletionTimestamp != nil && pod.Spec.NodeName != "" {
 			wanted.Insert(pod.Spec.NodeName)
 		}
 	}
+	var nodes map[string]*corev1.Node
+	if len(wanted) > 0 {
+		nodes = map[string]*corev1.Node{}
+	}
 	for name := range wanted {
 		node := &corev1.Node{}
-		err := g.Cache.Get(ctx, client.ObjectKey{Name: name}, node)
+		err := cache.Get(ctx, client.ObjectKey{Name: name}, node)
 		if apierrors.IsNotFound(err) {
 			// Pods of a deleted Node are force deleted, so a stale cache is not enough.
-			err = g.Live.Get(ctx, client.ObjectKey{Name: name}, node)
+			err = live.Get(ctx, client.ObjectKey{Name: name}, node)
 		}
 		switch {
 		case apierrors.IsNotFound(err):
 			continue
 		case err != nil:
 			return nil, fmt.Errorf("get Node %q: %w", name, err)
-		}
-		if nodes == nil {
-			nodes = map[string]*corev1.Node{}
 		}
 		nodes[name] = node
 	}

@@ -52,6 +52,9 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
+	if s.Nodes, err = readNodes(ctx, g.Cache, g.Live, s.Pods, nil); err != nil {
+		return fail(err)
+	}
 	if s.ServiceMonitorInstalled, err = g.Monitors(ctx); err != nil {
 		return fail(err)
 	}

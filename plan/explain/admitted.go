@@ -1,8 +1,6 @@
 package explain
 
 import (
-	"strings"
-
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -26,9 +24,14 @@ func asWritten[T action.Object](observed T, stages [][]action.Action, conditions
 	return observed
 }
 
-// isOverwritten reports whether an observed condition says that a policy defeats an object. Ready repeats the reason of the route.
-func isOverwritten(c *metav1.Condition) bool {
-	return c != nil && (c.Reason == workloadv1alpha1.ReasonOverwritten || strings.HasPrefix(c.Message, workloadv1alpha1.ReasonOverwritten+": "))
+// isOverwritten reports whether the observed condition Ready says that a policy defeats an object. If that object is the
+// route of a ModelServing, the reason is in RouteReady.
+func isOverwritten(ready *metav1.Condition, observed []metav1.Condition) bool {
+	cause := ready
+	if ready != nil && ready.Reason == workloadv1alpha1.ReasonRouteNotReady {
+		cause = meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
+	}
+	return cause != nil && cause.Reason == workloadv1alpha1.ReasonOverwritten
 }
 
 func overwritten(kind, name string, observed []metav1.Condition) (out []Finding) {

@@ -118,7 +118,7 @@ func isWriteFailure(c *metav1.Condition) bool {
 
 // ready returns the condition Ready of the objects as they are now.
 func (x *explanation) ready() metav1.Condition {
-	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady); (isWriteFailure(c) || isOverwritten(c)) && len(x.plan.Sequences) > 0 {
+	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady); (isWriteFailure(c) || isOverwritten(c, x.ms.Status.Conditions)) && len(x.plan.Sequences) > 0 {
 		return *c
 	}
 	return ptr.Deref(meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionReady), metav1.Condition{})

@@ -1,6 +1,7 @@
 package explain_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -9,10 +10,12 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/plan/explain"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -237,5 +240,20 @@ func TestHistoryContainsTheEventsOfThePodAndItsUnits(t *testing.T) {
 	want := []string{"ModelServing ms RoleCreating", "ModelServing ms RoleRunning", "Pod ms-0-a-1-0 Evicted", "PodGroup ms-0 Unschedulable", "ModelServing ms RoleRecreating"}
 	if diff := cmp.Diff(want, got); diff != "" {
 		t.Errorf("history (-want +got):\n%s", diff)
+	}
+}
+
+func TestRejectedPodsOfVLLMServiceAreOneFindingAfterTheCurrentPod(t *testing.T) {
+	v := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Name: "qwen"}}
+	s := vllm.Snapshot{VLLMService: v, Route: route.ForVLLMService(v), Deployment: vllm.Deployment(v)}
+	for name, phase := range map[string]corev1.PodPhase{"a": corev1.PodFailed, "b": corev1.PodFailed, "loading": corev1.PodRunning} {
+		s.Pods = append(s.Pods, &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: corev1.PodSpec{NodeName: "gpu-1"}, Status: corev1.PodStatus{Phase: phase}})
+	}
+	a := explain.VLLMService(s, explain.Observed{Now: fixture.StartTime})
+	if !strings.Contains(a.Summary, `Pod "loading"`) {
+		t.Errorf("the summary is %q", a.Summary)
+	}
+	if last := a.Findings[len(a.Findings)-1]; strings.Join(last.Names, " ") != "a b" || !strings.Contains(last.Advice, "kubectl cordon gpu-1") {
+		t.Errorf("the last finding is %+v", last)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
@@ -36,7 +37,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		s.Deployment = asWritten(s.Deployment, sequence.Stages, v.Status.Conditions, aiinfrav1alpha1.ConditionDeploymentReady, v.Generation)
 	}
 	p := vllm.Compute(s, o.Now)
-	if ready := meta.FindStatusCondition(v.Status.Conditions, aiinfrav1alpha1.ConditionReady); isOverwritten(ready) {
+	if ready := meta.FindStatusCondition(v.Status.Conditions, aiinfrav1alpha1.ConditionReady); isOverwritten(ready, v.Status.Conditions) {
 		meta.SetStatusCondition(&p.Status.Conditions, *ready)
 		p.Status.Message = ready.Message
 	}
@@ -65,12 +66,34 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 			Next: describeSequence(p.Sequences, sequenceOf[c.Type]),
 		})
 	}
+	var finished []*corev1.Pod
 	for _, pod := range sorted(s.Pods) {
-		if f, ready := x.podFinding(pod); !ready {
+		if (&state.Pod{Pod: pod}).IsFinished() {
+			finished = append(finished, pod)
+		} else if f, ready := x.podFinding(pod); !ready {
 			a.Findings = append(a.Findings, f)
 		}
 	}
+	if len(finished) > 0 {
+		a.Findings = append(a.Findings, finishedPodsFinding(finished, describeSequence(p.Sequences, "cleanup")))
+	}
 	return a
+}
+
+// finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
+func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
+	newest := slices.MaxFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+	f := Finding{Subject: "Pod", State: "ended, and no longer counted as a replica", Next: next}
+	for _, pod := range pods {
+		f.Names = append(f.Names, pod.Name)
+	}
+	if _, cause, _ := status.DiagnosePods([]*corev1.Pod{newest}); cause != "" {
+		f.Why = []string{cause}
+	}
+	if node := newest.Spec.NodeName; node != "" {
+		f.Advice = fmt.Sprintf("if more Pods end on node %q, keep them off it with kubectl cordon %s", node, node)
+	}
+	return f
 }
 
 // VLLMServicePod answers why a Pod of a VLLMService is as it is. known is false if it does not exist and there are no

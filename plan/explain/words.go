@@ -20,6 +20,7 @@ var writeReasons = map[string]string{
 	"Hung":             "its engine produces no tokens (healthCheck.replaceAfter)",
 	"FinishRemoval":    "an earlier deletion is not complete",
 	"Unwanted":         "the spec does not require it",
+	"Finished":         "a Deployment replaces Pods that have ended, but does not delete them",
 	"NotWanted":        "the spec does not require it",
 	"StuckTerminating": "the node does not respond or no longer exists",
 	"Drift":            "there is a difference to the spec, or a change by another client",

@@ -9,14 +9,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/status"
 )
 
 // result is the status, reason and message of a condition.
@@ -112,15 +110,21 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 		return pending(v1alpha1.ReasonTerminating, fmt.Sprintf("the previous Deployment %q is still being deleted", name))
 	}
 	_, changed := deploymentUpdate(s.VLLMService, d)
-	if changed && !isOverwritten(faults, "Deployment") || d.Status.ObservedGeneration < d.Generation {
+	needsUpdate := changed && !isOverwritten(faults, "Deployment")
+	isStatusStale := d.Status.ObservedGeneration < d.Generation
+	if needsUpdate || isStatusStale {
 		return pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf("Deployment %q is being updated", name))
 	}
-	return checkRollout(d, ptr.Deref(s.VLLMService.Spec.Replicas, 1))
+	return checkRollout(d, s.replicas())
+}
+
+func isRolledOut(d *appsv1.Deployment, desired int32) bool {
+	return d.Status.UpdatedReplicas == desired && d.Status.Replicas == desired && d.Status.AvailableReplicas == desired
 }
 
 func checkRollout(d *appsv1.Deployment, desired int32) result {
 	st := d.Status
-	if st.UpdatedReplicas == desired && st.Replicas == desired && st.AvailableReplicas == desired {
+	if isRolledOut(d, desired) {
 		return passed(v1alpha1.ReasonRolledOut, fmt.Sprintf("Deployment %q: %d of %d replicas are updated and available", d.Name, desired, desired))
 	}
 	for i := range st.Conditions {
@@ -169,8 +173,8 @@ func checkService(s Snapshot, faults []action.Fault) result {
 
 // checkAvailable reports how many replicas are Ready and, when some are not, the first problem of the Pods.
 func checkAvailable(s Snapshot, deployment result) result {
-	desired, ready := ptr.Deref(s.VLLMService.Spec.Replicas, 1), int32(0)
-	if s.Deployment != nil && s.Route.Owner.Owns(s.Deployment) {
+	desired, ready := s.replicas(), int32(0)
+	if s.ownsDeployment() {
 		ready = min(s.Deployment.Status.ReadyReplicas, desired)
 	}
 	message := fmt.Sprintf("%d of %d replicas are Ready", ready, desired)
@@ -180,7 +184,7 @@ func checkAvailable(s Snapshot, deployment result) result {
 	case desired > 0 && ready == desired:
 		return passed(v1alpha1.ReasonReplicasReady, message)
 	}
-	reason, details, transient := status.DiagnosePods(s.Pods)
+	reason, details, transient := diagnosePods(s)
 	if details != "" {
 		message += "; " + details
 	}

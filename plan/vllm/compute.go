@@ -38,14 +38,15 @@ func Compute(s Snapshot, now time.Time) Plan {
 	p.addSequence("monitoring", serviceMonitorActions(s))
 	hung := findHangs(s, now)
 	p.addSequence("recovery", hung.actions())
-	if left := hung.until.Sub(now); left > 0 && (p.RequeueAfter == 0 || left < p.RequeueAfter) {
-		p.RequeueAfter = left
-	}
+	p.requeueWithin(hung.until.Sub(now))
+	lost, recheck := forceDeleteLostPods(s, now)
+	p.addSequence("cleanup", append(deleteFinishedPods(s), lost...))
+	p.requeueWithin(recheck)
 	p.Status = newStatus(s, routed, nil, now)
 	p.Events = conditionEvents(s.VLLMService.Status.Conditions, p.Status.Conditions)
 	if slices.ContainsFunc(p.Status.Conditions, func(c metav1.Condition) bool { return c.Reason == v1alpha1.ReasonNameConflict }) {
 		// There may be no event of the other object: not all kinds and labels are watched.
-		p.RequeueAfter = conflictRetry
+		p.requeueWithin(conflictRetry)
 	}
 	return p
 }
@@ -75,8 +76,17 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }
 
+// requeueWithin asks for another pass after d at the latest. It ignores a time that has already passed.
+func (p *Plan) requeueWithin(d time.Duration) {
+	isEarlier := p.RequeueAfter == 0 || d < p.RequeueAfter
+	if d > 0 && isEarlier {
+		p.RequeueAfter = d
+	}
+}
+
 func (p *Plan) addSequence(name string, stages ...[]action.Action) {
-	if stages = action.Stages(stages...); len(stages) > 0 {
+	stages = action.Stages(stages...)
+	if len(stages) > 0 {
 		p.Sequences = append(p.Sequences, action.Sequence{Name: name, Stages: stages})
 	}
 }

@@ -76,7 +76,7 @@ func templateHash(v *v1alpha1.VLLMService, version defaultsVersion) string {
 
 // podDefaultsStatus returns what defaultsFor needs in the next pass.
 func podDefaultsStatus(s Snapshot) v1alpha1.PodDefaultsStatus {
-	if s.Deployment == nil || !s.Route.Owner.Owns(s.Deployment) {
+	if !s.ownsDeployment() {
 		// An old Deployment may still appear: from a backup, or when it gets its label or owner back.
 		return s.VLLMService.Status.PodDefaults
 	}

@@ -69,7 +69,8 @@ func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version
 	}
 }
 
-// podAnnotations returns those of the spec and of other clients, such as kubectl rollout restart.
+// podAnnotations returns the annotations of the Pod template: spec.podAnnotations, and what other clients have added,
+// such as kubectl rollout restart.
 func podAnnotations(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService) map[string]string {
 	annotations := maps.Clone(d.Spec.Template.Annotations)
 	if annotations == nil {
@@ -103,6 +104,11 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 			c.TerminationMessagePolicy = cmp.Or(c.TerminationMessagePolicy, corev1.TerminationMessageFallbackToLogsOnError)
 		}
 	}
+	for i := range s.TopologySpreadConstraints {
+		// Without a selector, the scheduler would count no Pods, and the constraint would spread nothing.
+		c := &s.TopologySpreadConstraints[i]
+		c.LabelSelector = cmp.Or(c.LabelSelector, &metav1.LabelSelector{MatchLabels: selector(v)})
+	}
 	return corev1.PodSpec{
 		InitContainers:     s.InitContainers,
 		Containers:         []corev1.Container{container(v, s, end, version)},
@@ -124,7 +130,8 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		EnableServiceLinks:            ptr.To(false),
 		DNSPolicy:                     corev1.DNSClusterFirst,
 		RestartPolicy:                 corev1.RestartPolicyAlways,
-		SecurityContext:               &corev1.PodSecurityContext{},
+		SecurityContext:               cmp.Or(s.PodSecurityContext, &corev1.PodSecurityContext{}),
+		TopologySpreadConstraints:     s.TopologySpreadConstraints,
 		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
 	}
 }
@@ -138,6 +145,7 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		Name:            containerName,
 		Image:           s.Image,
 		ImagePullPolicy: poddefaults.PullPolicy(s.Image),
+		Command:         s.Command,
 		Args:            arguments(v, end, version),
 		Ports: []corev1.ContainerPort{{
 			Name: names.PortHTTP, ContainerPort: port(v), Protocol: corev1.ProtocolTCP,

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hang"
@@ -21,24 +20,22 @@ const (
 	scheduleTime = time.Minute
 )
 
-// hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong verdict cannot take all.
+// hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong report cannot stop
+// the whole model.
 type hangs struct {
 	pods []*corev1.Pod
 	// awaited is a Pod that starts or stops, and so holds up the next deletion; "" for none.
 	awaited string
-	// until is when this changes without an event; zero for never.
+	// until is when the report of the Gateway expires; zero if there is none.
 	until time.Time
 }
 
 func findHangs(s Snapshot, now time.Time) hangs {
 	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
 	h := hangs{pods: hang.Pods(report, s.Pods, now), until: hang.Expiry(report, now)}
-	isForeign := func(pod *corev1.Pod) bool {
-		return s.Deployment == nil || !s.Route.Owner.Owns(s.Deployment) || !owner.IsPodOf(pod, s.Deployment.Name)
-	}
-	h.pods = slices.DeleteFunc(h.pods, isForeign)
+	h.pods = slices.DeleteFunc(h.pods, func(pod *corev1.Pod) bool { return !s.ownsPod(pod) })
 	deadline := time.Duration(progressDeadlineSeconds(s.VLLMService)) * time.Second
-	for _, pod := range s.Pods {
+	for _, pod := range currentPods(s) {
 		if now.Before(holdsUntil(pod, deadline)) {
 			h.awaited = max(h.awaited, pod.Name)
 		}
@@ -46,8 +43,8 @@ func findHangs(s Snapshot, now time.Time) hangs {
 	return h
 }
 
-// holdsUntil returns how long a Pod holds up deletions. One without a node may need the GPUs of an engine that hangs: an
-// autoscaler adds it just then.
+// holdsUntil returns until when a Pod that starts or stops delays the next deletion. An unschedulable Pod does so only
+// briefly: autoscalers add Pods when an engine hangs, and the new Pod may be waiting for the GPUs of that very engine.
 func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
 	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
 	case pod.DeletionTimestamp != nil:
@@ -65,14 +62,14 @@ func (h hangs) actions() []action.Action {
 	if len(h.pods) == 0 || h.awaited != "" {
 		return nil
 	}
-	// Its open requests would keep it for all of its grace period.
+	// The requests of a hung engine never end, so a normal deletion would take the whole grace period.
 	return []action.Action{{Verb: action.Delete, Object: h.pods[0], Reason: reasonHung, GracePeriodSeconds: 1, Event: &action.Event{
 		Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ConditionEnginesHung, Field: h.pods[0].Name,
 		Message: "deleting a Pod: " + hang.Cause(h.pods[0].Name),
 	}}}
 }
 
-// describe sets the condition EnginesHung if there are any.
+// describe sets the condition EnginesHung if any engine hangs.
 func (h hangs) describe(all *conditions) {
 	if len(h.pods) == 0 {
 		return

@@ -7,7 +7,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -15,16 +14,11 @@ import (
 )
 
 func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
-	now := time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	pod := func(name string, age time.Duration) *gangwaytesting.PodWrapper {
-		return &gangwaytesting.PodWrapper{Pod: corev1.Pod{ObjectMeta: metav1.ObjectMeta{
-			Name: name, CreationTimestamp: metav1.NewTime(now.Add(-age)), Labels: map[string]string{"pod-template-hash": "abc"},
-			OwnerReferences: []metav1.OwnerReference{{Kind: "ReplicaSet", Name: "qwen-abc", Controller: new(true)}},
-		}}}
+	ready := func(name string) *gangwaytesting.PodWrapper {
+		return ownPod(name, time.Hour).Ready(now.Add(-time.Minute))
 	}
-	ready := func(name string) *gangwaytesting.PodWrapper { return pod(name, time.Hour).Ready(now.Add(-time.Minute)) }
 	unschedulable := func(age time.Duration) *gangwaytesting.PodWrapper {
-		p := pod("other", age)
+		p := ownPod("other", age)
 		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse}}
 		return p
 	}
@@ -35,15 +29,17 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 	}{
 		"the others are Ready":     {ready("other"), 0, "a", "the same holds for b"},
 		"one stops":                {ready("other").Terminating(now), 0, "", `waits for Pod "other"`},
-		"one starts":               {pod("other", time.Minute), 0, "", `waits for Pod "other"`},
-		"one has missed its start": {pod("other", 24*time.Hour), 0, "a", "the same holds for b"},
+		"one starts":               {ownPod("other", time.Minute), 0, "", `waits for Pod "other"`},
+		"one has missed its start": {ownPod("other", 24*time.Hour), 0, "a", "the same holds for b"},
 		"one waits for a node":     {unschedulable(time.Second), 0, "", `waits for Pod "other"`},
 		"one finds no node":        {unschedulable(time.Minute), 0, "a", "the same holds for b"},
-		"one fails its probe":      {pod("other", 2*time.Minute).Ready(now.Add(-time.Minute)).NotReady(now), 0, "a", "the same holds for b"},
+		"one fails its probe":      {ownPod("other", 2*time.Minute).Ready(now.Add(-time.Minute)).NotReady(now), 0, "a", "the same holds for b"},
+		"one was rejected":         {rejectedPod("other", time.Second), 0, "a", "the same holds for b"},
 		"the report is old":        {ready("other"), time.Minute, "", ""},
 	} {
 		s := readySnapshot()
-		s.Pods = []*corev1.Pod{ready("b").Obj(), pod("a", 2*time.Minute).Ready(now.Add(-90 * time.Second)).NotReady(now.Add(-time.Minute)).Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
+		s.Deployment.Status.AvailableReplicas = 1
+		s.Pods = []*corev1.Pod{ready("b").Obj(), ownPod("a", 2*time.Minute).Ready(now.Add(-90 * time.Second)).NotReady(now.Add(-time.Minute)).Obj(), c.other.Obj(), ready("0-of-another-owner").Obj()}
 		s.Pods[3].OwnerReferences[0].Name = "qwen-other-abc"
 		report := &servers.Report{Time: now.Add(-c.age), Hung: []string{servers.Key(s.Pods[0]), servers.Key(s.Pods[1]), servers.Key(s.Pods[3])}}
 		parent := &s.Route.HTTPRoute.Status.Parents[0]
@@ -51,7 +47,8 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		p, deleted, message := Compute(s, now), "", ""
 		for _, sequence := range p.Sequences {
 			for _, a := range sequence.Stages[0] {
-				if deleted += a.Object.GetName(); a.Event == nil || a.GracePeriodSeconds != 1 {
+				deleted += a.Object.GetName()
+				if a.Event == nil || a.GracePeriodSeconds != 1 {
 					t.Errorf("%s: the write is %+v", name, a)
 				}
 			}

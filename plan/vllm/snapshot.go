@@ -17,6 +17,7 @@ import (
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -39,6 +40,10 @@ type Snapshot struct {
 	// Pods are those that match the Deployment's selector, in any order.
 	Pods []*corev1.Pod
 
+	// Nodes are the nodes of the terminating Pods; a node that is missing does not exist. If the map is nil, nothing is
+	// known about nodes, and no Pod is force deleted.
+	Nodes map[string]*corev1.Node
+
 	// ServiceMonitorInstalled: the cluster serves the kind ServiceMonitor.
 	ServiceMonitorInstalled bool
 
@@ -46,9 +51,17 @@ type Snapshot struct {
 	Route route.Input
 }
 
+// ownsDeployment reports whether the Deployment exists and the VLLMService controls it.
+func (s Snapshot) ownsDeployment() bool {
+	return s.Deployment != nil && s.Route.Owner.Owns(s.Deployment)
+}
+
+// replicas returns the desired number of Pods.
+func (s Snapshot) replicas() int32 { return ptr.Deref(s.VLLMService.Spec.Replicas, 1) }
+
 // Plan is what one pass over a VLLMService does.
 type Plan struct {
-	// Sequences are independent of one another: workload, route, monitoring, recovery.
+	// Sequences are independent of one another: workload, route, monitoring, recovery, cleanup.
 	Sequences []action.Sequence
 	// Status is the complete status after all actions have succeeded.
 	Status aiinfrav1alpha1.VLLMServiceStatus

@@ -26,8 +26,8 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		Address:            routed.Address,
 		Host:               (*v1alpha1.HostStatus)(hosts.RecordOf(routed)),
 	}
-	if d := s.Deployment; d != nil && s.Route.Owner.Owns(d) {
-		st.Replicas, st.ReadyReplicas = d.Status.Replicas, d.Status.ReadyReplicas
+	if s.ownsDeployment() {
+		st.Replicas, st.ReadyReplicas = s.Deployment.Status.Replicas, s.Deployment.Status.ReadyReplicas
 	}
 	if s.Route.Ref != nil {
 		st.GatewayRefName, st.GatewayRefNamespace = s.Route.Ref.Name, s.Route.Ref.Namespace
@@ -49,7 +49,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	storage, available := checkStorage(s.PVC, v), checkAvailable(s, deployment)
 	if available.status == metav1.ConditionTrue && deployment.status != metav1.ConditionTrue {
 		// With a surge, the old Pods stay available while the new ones fail.
-		if _, details, transient := status.DiagnosePods(s.Pods); details != "" && !transient {
+		if _, details, transient := status.DiagnosePods(currentPods(s)); details != "" && !transient {
 			deployment.message += "; " + details
 		}
 	}

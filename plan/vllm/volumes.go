@@ -1,6 +1,7 @@
 package vllm
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -33,8 +34,10 @@ func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 			Name: volumeModel, MountPath: storage.MountPath, SubPath: storage.SubPath, ReadOnly: readOnly,
 		})
 	}
-	// The processes of vLLM exchange data there, and a container has only 64 MiB.
-	if s.ShmSize != nil || version >= defaultsStart && !s.HostIPC && !mounts(s, shmPath) {
+	// The processes of vLLM exchange data in /dev/shm, of which a container gets only 64 MiB by default.
+	hasSharedMemory := s.HostIPC || mounts(s, shmPath)
+	getsDefaultShm := version >= defaultsStart && !hasSharedMemory
+	if s.ShmSize != nil || getsDefaultShm {
 		addEmptyDir(s, volumeShm, shmPath, corev1.EmptyDirVolumeSource{Medium: corev1.StorageMediumMemory, SizeLimit: s.ShmSize})
 	}
 	if version >= defaultsStart {
@@ -42,42 +45,74 @@ func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 	}
 }
 
+// addWritableDirectories gives vLLM places to download and compile to, where the image has none that it can write.
 func addWritableDirectories(s *v1alpha1.VLLMServiceSpec) {
-	security := ptr.Deref(s.SecurityContext, corev1.SecurityContext{})
-	readOnly := ptr.Deref(security.ReadOnlyRootFilesystem, false)
-	// The official images are made for root. Others may keep their packages in the home of their user.
-	otherUser := ptr.Deref(security.RunAsUser, 0) != 0 && vllmspec.IsOfficialImage(s.Image)
-	homeless := otherUser || readOnly && vllmspec.IsOfficialImage(s.Image)
-	if readOnly && !mounts(s, tmpPath) {
+	if hasReadOnlyRoot(s) && !mounts(s, tmpPath) {
 		addEmptyDir(s, volumeTmp, tmpPath, corev1.EmptyDirVolumeSource{})
 	}
-	if otherUser {
+	if runsAsUnknownUser(s) {
 		addEnv(s, "USER", "vllm") // PyTorch fails for a user without a name.
 	}
-	needed := homeless || (!vllmspec.IsPath(s.ModelPath) || readOnly) && !hasEnv(s, "XDG_CACHE_HOME")
-	if !hasVolume(s, vllmspec.CacheVolume) && (!needed || hasOwnCache(s)) {
+	if !needsCacheVolume(s) {
 		return
 	}
 	if !mounts(s, cachePath) {
 		addEmptyDir(s, vllmspec.CacheVolume, cachePath, corev1.EmptyDirVolumeSource{})
 	}
-	// HF_HOME and VLLM_CACHE_ROOT default to folders in it. Setting them would override envFrom and the image.
+	// HF_HOME and VLLM_CACHE_ROOT default to folders below XDG_CACHE_HOME. Setting them would override envFrom and the image.
 	addEnv(s, "XDG_CACHE_HOME", cachePath)
-	if homeless {
-		addEnv(s, "HOME", cachePath) // Triton and FlashInfer compile to it.
+	if needsWritableHome(s) {
+		addEnv(s, "HOME", cachePath) // Triton and FlashInfer write their compiled kernels to the home directory.
 	}
+}
+
+func hasReadOnlyRoot(s *v1alpha1.VLLMServiceSpec) bool {
+	return s.SecurityContext != nil && ptr.Deref(s.SecurityContext.ReadOnlyRootFilesystem, false)
+}
+
+// runsAsUnknownUser reports whether the image has no account for the user. The official images are made for root.
+func runsAsUnknownUser(s *v1alpha1.VLLMServiceSpec) bool {
+	ofContainer := ptr.Deref(s.SecurityContext, corev1.SecurityContext{}).RunAsUser
+	ofPod := ptr.Deref(s.PodSecurityContext, corev1.PodSecurityContext{}).RunAsUser
+	user := ptr.Deref(cmp.Or(ofContainer, ofPod), 0)
+	return user != 0 && vllmspec.IsOfficialImage(s.Image)
+}
+
+// needsWritableHome is true only for official images. Other images may keep their packages in the home directory, and
+// would not find them in another one.
+func needsWritableHome(s *v1alpha1.VLLMServiceSpec) bool {
+	return vllmspec.IsOfficialImage(s.Image) && (runsAsUnknownUser(s) || hasReadOnlyRoot(s))
+}
+
+func needsCacheVolume(s *v1alpha1.VLLMServiceSpec) bool {
+	switch {
+	case hasVolume(s, vllmspec.CacheVolume):
+		return true
+	case hasOwnCache(s):
+		return false
+	case needsWritableHome(s):
+		return true
+	case hasEnv(s, "XDG_CACHE_HOME"):
+		return false
+	}
+	downloadsModel := !vllmspec.IsPath(s.ModelPath)
+	return downloadsModel || hasReadOnlyRoot(s)
 }
 
 // hasOwnCache reports whether the model may already be in the place where vLLM looks by default.
 func hasOwnCache(s *v1alpha1.VLLMServiceSpec) bool {
-	elsewhere := vllmspec.IsPath(s.ModelPath) || hasEnv(s, "HF_HOME") || hasEnv(s, "HF_HUB_CACHE") || hasEnv(s, "XDG_CACHE_HOME")
-	return hasEnv(s, "HOME") || hasEnv(s, "HF_HUB_OFFLINE") && !elsewhere || mounts(s, "/root") ||
-		slices.ContainsFunc(s.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.Contains(m.MountPath, "/.cache") })
+	movesHubCache := hasEnv(s, "HF_HOME") || hasEnv(s, "HF_HUB_CACHE") || hasEnv(s, "XDG_CACHE_HOME")
+	usesDefaultHubCache := !vllmspec.IsPath(s.ModelPath) && !movesHubCache
+	isModelInImage := usesDefaultHubCache && hasEnv(s, "HF_HUB_OFFLINE")
+	hasOwnHome := hasEnv(s, "HOME") || mounts(s, "/root")
+	mountsCache := slices.ContainsFunc(s.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.Contains(m.MountPath, "/.cache") })
+	return isModelInImage || hasOwnHome || mountsCache
 }
 
 // addEmptyDir mounts an emptyDir, or the volume of the user that has its name.
 func addEmptyDir(s *v1alpha1.VLLMServiceSpec, name, at string, dir corev1.EmptyDirVolumeSource) {
-	// With a size, the API server reports the duplicate, so that the size is not lost.
+	// A volume with a size is added even if its name is taken. The API server then rejects the duplicate, which is better
+	// than silently ignoring the size.
 	if !hasVolume(s, name) || dir.SizeLimit != nil {
 		s.Volumes = append(s.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: &dir}})
 	}

@@ -147,6 +147,14 @@ type VLLMServiceSpec struct {
 	// +kubebuilder:default={}
 	EngineArgs EngineArgs `json:"engineArgs,omitempty"`
 
+	// Command replaces the entrypoint of the image. It must start vLLM's server with the arguments that Gangway appends:
+	// the model, the flags of the other fields, and extraArgs.
+	// Since: Gangway 0.4.0.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:example={vllm,serve}
+	Command []string `json:"command,omitempty"`
+
 	// ExtraArgs are appended unchanged to the arguments of vLLM.
 	// +optional
 	// +listType=atomic
@@ -202,6 +210,12 @@ type VLLMServiceSpec struct {
 	// +optional
 	Affinity *corev1.Affinity `json:"affinity,omitempty"`
 
+	// TopologySpreadConstraints of the Pods. A constraint without a labelSelector counts the Pods of this VLLMService.
+	// Since: Gangway 0.4.0.
+	// +optional
+	// +listType=atomic
+	TopologySpreadConstraints []corev1.TopologySpreadConstraint `json:"topologySpreadConstraints,omitempty"`
+
 	// ServiceAccountName of the Pods.
 	// +optional
 	// +kubebuilder:example=model-reader
@@ -210,6 +224,11 @@ type VLLMServiceSpec struct {
 	// SecurityContext of the vLLM container.
 	// +optional
 	SecurityContext *corev1.SecurityContext `json:"securityContext,omitempty"`
+
+	// PodSecurityContext is the securityContext of the Pods, for settings such as fsGroup.
+	// Since: Gangway 0.4.0.
+	// +optional
+	PodSecurityContext *corev1.PodSecurityContext `json:"podSecurityContext,omitempty"`
 
 	// PriorityClassName of the Pods.
 	// +optional

@@ -31,7 +31,17 @@ var servesImage = regexp.MustCompile(`^vllm/vllm-openai(:latest|:nightly)?$|(^|/
 // api_server module, the entrypoint of other images, ignores a first argument and serves its default model.
 func TakesPositionalModel(s *v1alpha1.VLLMServiceSpec) bool {
 	_, repeated := extraArg(s, "--model")
-	return servesImage.MatchString(s.Image) && !repeated && !strings.HasPrefix(s.ModelPath, "-")
+	return runsVLLMServe(s) && !repeated && !strings.HasPrefix(s.ModelPath, "-")
+}
+
+// serveCommand matches "vllm serve" with any path, also behind a wrapper or in the script of a shell.
+var serveCommand = regexp.MustCompile(`\bvllm\s+serve(\s|$)`)
+
+func runsVLLMServe(s *v1alpha1.VLLMServiceSpec) bool {
+	if len(s.Command) > 0 {
+		return serveCommand.MatchString(strings.Join(s.Command, " "))
+	}
+	return servesImage.MatchString(s.Image)
 }
 
 // GPUs returns how many GPUs one Pod needs for the parallel sizes. It is 1 if workers can be on other nodes.

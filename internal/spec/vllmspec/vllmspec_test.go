@@ -43,3 +43,22 @@ func TestGPUs(t *testing.T) {
 		}
 	}
 }
+
+func TestCommandDecidesHowTheModelIsPassed(t *testing.T) {
+	for _, tc := range []struct {
+		image      string
+		command    []string
+		positional bool
+	}{
+		{"vendor/engine:1", []string{"vllm", "serve"}, true},
+		{"vendor/engine:1", []string{"tini", "--", "/opt/venv/bin/vllm", "serve"}, true},
+		{"vendor/engine:1", []string{"sh", "-c", `ulimit -n 65536; exec vllm serve "$@"`, "vllm"}, true},
+		{"vllm/vllm-openai:v0.36.0", []string{"python3", "-m", "vllm.entrypoints.openai.api_server"}, false},
+		{"vllm/vllm-openai:v0.36.0", []string{"/start.sh"}, false},
+	} {
+		spec := &v1alpha1.VLLMServiceSpec{Image: tc.image, Command: tc.command, ModelPath: "Qwen/Qwen3-0.6B"}
+		if got := TakesPositionalModel(spec); got != tc.positional {
+			t.Errorf("%q: got %t, want %t", tc.command, got, tc.positional)
+		}
+	}
+}

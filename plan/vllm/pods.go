@@ -1,0 +1,116 @@
+package vllm
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/recovery"
+	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/status"
+)
+
+// This file removes the Pods that a Deployment leaves behind. It replaces a Pod that a node has rejected or evicted, but
+// never deletes it, and a node with a broken GPU rejects several Pods in a second. A Pod on a lost node stays Terminating,
+// keeps its volumes, and blocks a rollout with the strategy Recreate.
+
+const (
+	reasonFinished = "Finished"
+	reasonStuck    = "StuckTerminating"
+	// nodeCheck is how often the node of a terminating Pod is checked. Changes of nodes start no pass for a VLLMService.
+	nodeCheck = 30 * time.Second
+)
+
+// ownsPod reports whether a Pod belongs to the Deployment of the VLLMService. Its label alone does not prove that.
+func (s Snapshot) ownsPod(pod *corev1.Pod) bool {
+	return s.ownsDeployment() && owner.IsPodOf(pod, s.Deployment.Name)
+}
+
+func isFinished(pod *corev1.Pod) bool { return (&state.Pod{Pod: pod}).IsFinished() }
+
+// currentPods returns the Pods that run, or that still can.
+func currentPods(s Snapshot) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(s.Pods), isFinished)
+}
+
+// finishedPods returns the Pods in phase Failed or Succeeded that are not being deleted yet, the newest first.
+func finishedPods(s Snapshot) []*corev1.Pod {
+	var finished []*corev1.Pod
+	for _, pod := range s.Pods {
+		if isFinished(pod) && pod.DeletionTimestamp == nil {
+			finished = append(finished, pod)
+		}
+	}
+	slices.SortFunc(finished, func(a, b *corev1.Pod) int {
+		return cmp.Or(b.CreationTimestamp.Compare(a.CreationTimestamp.Time), cmp.Compare(a.Name, b.Name))
+	})
+	return finished
+}
+
+// diagnosePods explains why replicas are missing. A finished Pod is the answer only until its replacement exists.
+func diagnosePods(s Snapshot) (reason, message string, transient bool) {
+	reason, message, transient = status.DiagnosePods(currentPods(s))
+	if finished := finishedPods(s); reason == "" && len(finished) > 0 {
+		return status.DiagnosePods(finished[:1])
+	}
+	return reason, message, transient
+}
+
+// deleteFinishedPods deletes the finished Pods of the Deployment. The newest one stays until all replicas are available,
+// so that people can read its status and its log.
+func deleteFinishedPods(s Snapshot) []action.Action {
+	finished := slices.DeleteFunc(finishedPods(s), func(pod *corev1.Pod) bool { return !s.ownsPod(pod) })
+	if len(finished) > 0 && !hasRecovered(s) {
+		finished = finished[1:]
+	}
+	var deletions []action.Action
+	for _, pod := range finished {
+		_, cause, _ := status.DiagnosePods([]*corev1.Pod{pod})
+		deletions = append(deletions, action.Action{Verb: action.Delete, Object: pod, Reason: reasonFinished, Event: &action.Event{
+			Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ReasonPodFailed,
+			Message: fmt.Sprintf("deleting a Pod that has ended on node %q: %s", pod.Spec.NodeName, cause),
+		}})
+	}
+	return deletions
+}
+
+// hasRecovered reports whether all replicas are Ready. It counts Pods, because the status of the Deployment still has the
+// old number just after a failure.
+func hasRecovered(s Snapshot) bool {
+	ready := int32(0)
+	for _, pod := range currentPods(s) {
+		if state.IsReady(pod) && pod.DeletionTimestamp == nil {
+			ready++
+		}
+	}
+	return ready >= s.replicas() && isRolledOut(s.Deployment, s.replicas())
+}
+
+// forceDeleteLostPods force deletes the terminating Pods of lost nodes, by the same rule as for a ModelServing. recheck is
+// when to look at the other terminating Pods again; 0 if there are none.
+func forceDeleteLostPods(s Snapshot, now time.Time) (deletions []action.Action, recheck time.Duration) {
+	if s.Nodes == nil {
+		return nil, 0
+	}
+	for _, pod := range s.Pods {
+		if pod.DeletionTimestamp == nil || !s.ownsPod(pod) {
+			continue
+		}
+		due, isLost := recovery.Stuck(pod, s.Nodes)
+		if isLost && !now.Before(due) {
+			deletions = append(deletions, action.Action{Verb: action.ForceDelete, Object: pod, Reason: reasonStuck})
+			continue
+		}
+		recheck = cmp.Or(recheck, nodeCheck)
+		if isLost {
+			recheck = min(recheck, due.Sub(now))
+		}
+	}
+	return deletions, recheck
+}
