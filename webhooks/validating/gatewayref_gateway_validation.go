@@ -75,7 +75,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 	if role, _ := findRole(ms, in.Backend.Selector[names.LabelRole]); role != nil {
 		exposed.servers = role.EntryTemplate.Spec.Containers
 	}
-	return errs, slices.Concat(warnings, exposed.warnings(s), prefillDecodeWarnings(ms, s))
+	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), exposed.warnings(s), prefillDecodeWarnings(ms, s))
 }
 
 func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorList, []Warning) {
@@ -87,9 +87,9 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, (*workloadv1alpha1.HostStatus)(v.Status.Host)}, s)
 	exposed := exposure{
 		paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove,
-		servers: []corev1.Container{{Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
+		servers: []corev1.Container{{Command: v.Spec.Command, Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
 	}
-	return errs, slices.Concat(warnings, servedModelWarnings(&v.Spec), exposed.warnings(s))
+	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), servedModelWarnings(&v.Spec), exposed.warnings(s))
 }
 
 // validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields

@@ -68,6 +68,8 @@ func pathFix(entry string) string {
 	switch {
 	case len(entry) > maxPathLength:
 		return "remove " + characters(len(entry)-maxPathLength) + ": the maximum is " + strconv.Itoa(maxPathLength)
+	case strings.Contains(strings.TrimSpace(entry), " /"):
+		return "it cannot have several paths: write " + flowList(listItems(entry))
 	case strings.Contains(entry, "://"):
 		reason = "it cannot have a scheme or a host"
 	case strings.ContainsAny(entry, "*{"):

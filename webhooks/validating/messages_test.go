@@ -30,6 +30,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, pathMessages()...)
 	cases = append(cases, prefillMessages()...)
 	cases = append(cases, vllmServiceMessages()...)
+	cases = append(cases, spellingMessages()...)
 
 	var b strings.Builder
 	seen := sets.New[string]()

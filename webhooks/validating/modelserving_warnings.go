@@ -63,6 +63,7 @@ func modelServingWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) []W
 		warnings = append(warnings, warnSchedulerEmpty.warn(spec.Child("schedulerName"),
 			"remove the field to schedule each ServingGroup as a gang with Volcano"))
 	}
+	warnings = append(warnings, schedulerNameWarnings(ms.Spec.SchedulerName, spec)...)
 	warnings = append(warnings, modelServingSchedulerWarnings(s)...)
 	warnings = append(warnings, gangWarnings(ms, spec.Child("template", "gangPolicy", "minRoleReplicas"))...)
 	warnings = append(warnings, serviceLinkWarnings(ms)...)

@@ -54,7 +54,7 @@ var (
 		Fix:         "use another path",
 	})
 	warnPodTopologyKey = newRule(Rule{
-		ID: "pod-topology-key", Effect: Warns, Field: "*Template.spec.topologySpreadConstraints[].topologyKey",
+		ID: "pod-topology-key", Effect: Warns, Field: "[*Template.]spec.topologySpreadConstraints[].topologyKey",
 		Requirement: "no node can have a label with this key",
 		Example:     "topologyKey: a zone",
 		Fix:         "use for example topology.kubernetes.io/zone",
@@ -100,8 +100,20 @@ func templateWarnings(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.
 		checkMounts(c, at)
 		warnIf(c.RestartPolicy != nil && *c.RestartPolicy != corev1.ContainerRestartPolicyAlways, warnPodRestartPolicy, at.Child("restartPolicy"))
 	}
-	for i, c := range spec.TopologySpreadConstraints {
-		warnIf(c.TopologyKey != "" && len(validation.IsQualifiedName(c.TopologyKey)) > 0, warnPodTopologyKey, at.Child("topologySpreadConstraints").Index(i).Child("topologyKey"))
+	return slices.Concat(warnings,
+		topologyKeyWarnings(spec.TopologySpreadConstraints, at),
+		containerCommandLineWarnings(spec.InitContainers, at.Child("initContainers")),
+		containerCommandLineWarnings(spec.Containers, at.Child("containers")))
+}
+
+func topologyKeyWarnings(constraints []corev1.TopologySpreadConstraint, spec *field.Path) []Warning {
+	var warnings []Warning
+	for i, c := range constraints {
+		isInvalid := c.TopologyKey != "" && len(validation.IsQualifiedName(c.TopologyKey)) > 0
+		if isInvalid && len(warnings) < maxErrors {
+			at := spec.Child("topologySpreadConstraints").Index(i).Child("topologyKey")
+			warnings = append(warnings, warnPodTopologyKey.warn(at, "%s", warnPodTopologyKey.Fix))
+		}
 	}
 	return warnings
 }

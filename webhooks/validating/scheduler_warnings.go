@@ -1,6 +1,13 @@
 package validating
 
-import "github.com/gangway-serving/gangway/plan/names"
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/plan/names"
+)
 
 var (
 	warnQueue = newRule(Rule{
@@ -31,4 +38,28 @@ func schedulerWarnings(s ClusterState, annotations string, toField fieldMapper) 
 
 func modelServingSchedulerWarnings(s ClusterState) []Warning {
 	return schedulerWarnings(s, "metadata.annotations", func(_, field string) string { return field })
+}
+
+var warnSchedulerSpelling = newRule(Rule{
+	ID: "scheduler-spelling", Effect: Warns, Field: "spec.schedulerName",
+	Requirement: "Pods stay Pending unless a scheduler has exactly this name",
+	Example:     "schedulerName: Volcano",
+	Fix:         "use the name that the message suggests",
+})
+
+// meantSchedulers maps what people call the two usual schedulers, in lower case, to their names.
+var meantSchedulers = map[string]string{
+	names.SchedulerVolcano:      names.SchedulerVolcano,
+	"volcano-scheduler":         names.SchedulerVolcano,
+	corev1.DefaultSchedulerName: corev1.DefaultSchedulerName,
+	"default":                   corev1.DefaultSchedulerName,
+	"kube-scheduler":            corev1.DefaultSchedulerName,
+}
+
+func schedulerNameWarnings(name string, spec *field.Path) []Warning {
+	meant, known := meantSchedulers[strings.ToLower(strings.TrimSpace(name))]
+	if !known || meant == name {
+		return nil
+	}
+	return []Warning{warnSchedulerSpelling.warn(spec.Child("schedulerName"), "replace %q with %q", clip(name), meant)}
 }

@@ -14,6 +14,7 @@ type fieldPair struct{ template, vllmService string }
 var vllmServiceFields = []fieldPair{
 	{"labels", "spec.labels"},
 	{"annotations", "spec.podAnnotations"},
+	{"spec.securityContext.", "spec.podSecurityContext."},
 	{"spec.containers[0].ports[0]", "spec.port"},
 	{"spec.containers[0].args", "spec.extraArgs"},
 	{"spec.containers[0].startupProbe.httpGet.", "spec.startupProbe."},

@@ -96,7 +96,8 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService) []Warning {
 	spec, s := field.NewPath("spec"), &v.Spec
 	return slices.Concat(
-		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), gpuWarnings(s, spec))
+		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), gpuWarnings(s, spec),
+		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
 }
 
 func validateServiceName(name string) field.ErrorList {

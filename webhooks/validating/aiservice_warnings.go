@@ -1,0 +1,46 @@
+package validating
+
+import (
+	"strings"
+
+	"github.com/agext/levenshtein"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+)
+
+var warnProviderSpelling = newRule(Rule{
+	ID: "provider-spelling", Effect: Warns, Field: "spec.provider (AIService)",
+	Requirement: `only the exact names "anthropic" and "ollama" select the format of their provider`,
+	Example:     "provider: Anthropic",
+	Fix:         "use the exact name, or set spec.format",
+})
+
+// AIService returns the warnings for an AIService. The rules that reject one are in its CRD.
+func AIService(service *gangwayv1alpha1.AIService) []Warning {
+	spec, s := field.NewPath("spec"), &service.Spec
+	var warnings []Warning
+	if meant := meantProvider(s.Provider); s.Format == "" && meant != s.Provider {
+		warnings = append(warnings, warnProviderSpelling.warn(spec.Child("provider"),
+			"%q gets requests in OpenAI's format: use %q, or set spec.format", clip(s.Provider), meant))
+	}
+	if looksLikeList(s.Model) {
+		warnings = append(warnings, warnListInString.warn(spec.Child("model"),
+			"the provider is asked for %q: create one AIService for each model", clip(s.Model)))
+	}
+	return warnings
+}
+
+// meantProvider returns the provider with a format of its own that a name resembles, or else the name itself.
+func meantProvider(name string) string {
+	const maxTypos = 2
+	lower := strings.ToLower(clip(name))
+	switch {
+	case strings.Contains(lower, aiservice.Anthropic), lower == "claude", levenshtein.Distance(lower, aiservice.Anthropic, nil) <= maxTypos:
+		return aiservice.Anthropic
+	case strings.Contains(lower, aiservice.Ollama): // Typos do not count here, because "llama" is another thing.
+		return aiservice.Ollama
+	}
+	return name
+}

@@ -1,0 +1,109 @@
+package validating
+
+import (
+	gopath "path"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+)
+
+const argumentFields = "spec.{command,extraArgs}[], *.{containers,initContainers}[].{command,args}[]"
+
+var (
+	warnJoinedArguments = newRule(Rule{
+		ID: "arguments-in-one-string", Effect: Warns, Field: argumentFields,
+		Requirement: "each entry is passed as one argument, and is not split at spaces or commas",
+		Example:     `extraArgs: ["--seed 1"]`,
+		Fix:         "write each flag and each value as an entry of its own",
+	})
+	warnTypographicDash = newRule(Rule{
+		ID: "typographic-dash", Effect: Warns, Field: argumentFields,
+		Requirement: "a flag starts with hyphens, which word processors turn into a dash",
+		Example:     "extraArgs: [\u2014enforce-eager]",
+		Fix:         "type two hyphens",
+	})
+)
+
+var (
+	// flagWithSpace matches "--seed 1", and a flag with white space around it.
+	flagWithSpace = regexp.MustCompile(`^--?[A-Za-z][-\w.]*[\s\p{Zs}]|^[\s\p{Zs}]+--[A-Za-z]`)
+	// flagWithMoreFlags matches "--seed=1 --enforce-eager" and "--a,--b". A value that is JSON, quoted or itself a flag
+	// can contain anything.
+	flagWithMoreFlags = regexp.MustCompile(`^--?[A-Za-z][-\w.]*(=[^-\s"'{\[]\S*)?[\s,]+--[A-Za-z]`)
+	flagWithDash      = regexp.MustCompile(`^[\x{2010}-\x{2015}\x{2212}]+-?([A-Za-z])`)
+	// word matches one argument of a command line. JSON and quoted texts stay whole.
+	word = regexp.MustCompile(`(?s)(\{.*\}|'[^']*'|"[^"]*"|[^\s\p{Zs}])+`)
+)
+
+// multiValueFlags take several values in vLLM, each as an argument of its own. With a comma, the server starts, and
+// then refuses the requests.
+var multiValueFlags = []string{"--served-model-name", "--lora-modules"}
+
+var shells = []string{"sh", "bash", "ash", "dash", "zsh"}
+
+func isShell(program string) bool { return slices.Contains(shells, gopath.Base(program)) }
+
+func containerCommandLineWarnings(containers []corev1.Container, path *field.Path) []Warning {
+	var warnings []Warning
+	for i := 0; i < len(containers) && len(warnings) < maxErrors; i++ {
+		c, at := &containers[i], path.Index(i)
+		warnings = append(warnings, commandWarnings(c.Command, at.Child("command"))...)
+		// The script of a shell may split its arguments.
+		if !slices.ContainsFunc(c.Command, isShell) {
+			warnings = append(warnings, argumentWarnings(c.Args, at.Child("args"))...)
+		}
+	}
+	return warnings
+}
+
+func commandWarnings(command []string, path *field.Path) []Warning {
+	if len(command) > 0 && strings.ContainsAny(command[0], " ,") {
+		return []Warning{joinedArguments(path.Index(0), command[0], splitArguments(strings.ReplaceAll(command[0], ",", " ")))}
+	}
+	return argumentWarnings(command, path)
+}
+
+func argumentWarnings(args []string, path *field.Path) []Warning {
+	var warnings []Warning
+	previous := ""
+	for i := 0; i < len(args) && len(warnings) < maxErrors; i++ {
+		arg := args[i]
+		flag, value, _ := strings.Cut(arg, "=")
+		switch {
+		case flagWithSpace.MatchString(arg), flagWithMoreFlags.MatchString(arg):
+			warnings = append(warnings, joinedArguments(path.Index(i), arg, splitArguments(arg)))
+		case flagWithDash.MatchString(arg):
+			warnings = append(warnings, warnTypographicDash.warn(path.Index(i),
+				"replace %q with %q", clip(arg), clip(flagWithDash.ReplaceAllString(arg, "--$1"))))
+		case joinsValues(flag, value):
+			warnings = append(warnings, joinedArguments(path.Index(i), arg, append([]string{flag}, listItems(value)...)))
+		case joinsValues(previous, arg):
+			warnings = append(warnings, joinedArguments(path.Index(i), arg, listItems(arg)))
+		}
+		previous = arg
+	}
+	return warnings
+}
+
+// joinsValues reports whether one argument has several values of a flag.
+func joinsValues(flag, value string) bool {
+	takesSeveral := slices.Contains(multiValueFlags, strings.ReplaceAll(flag, "_", "-"))
+	isJSON := strings.Contains(value, "{")
+	return takesSeveral && !isJSON && len(listItems(value)) > 1
+}
+
+func joinedArguments(path *field.Path, entry string, meant []string) Warning {
+	return warnJoinedArguments.warn(path, "replace %q with %s", clip(entry), flowList(meant))
+}
+
+// splitArguments returns the first arguments that the author of a command line has meant: enough for a message.
+func splitArguments(line string) []string {
+	words := word.FindAllString(strings.ReplaceAll(clipDetail(line), ",--", " --"), maxListed+1)
+	for i := range words {
+		words[i] = strings.Trim(words[i], `'",`)
+	}
+	return words
+}

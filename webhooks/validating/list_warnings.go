@@ -1,0 +1,70 @@
+package validating
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+)
+
+var warnListInString = newRule(Rule{
+	ID: "list-in-one-string", Effect: Warns, Field: "spec.gatewayRef.{paths,models,aliases}[], spec.modelName, spec.model (AIService)",
+	Requirement: "the text looks like a list, but counts as one value",
+	Example:     `paths: ["/v1,/health"]`,
+	Fix:         "write each value as an entry of its own",
+})
+
+// listItems splits a text at the characters with which people write a list in one line.
+func listItems(text string) []string {
+	return strings.FieldsFunc(strings.Trim(text, "[]"), func(r rune) bool {
+		return strings.ContainsRune(`,;|"'`, r) || unicode.IsSpace(r)
+	})
+}
+
+func looksLikeList(text string) bool {
+	hasSeparator := strings.ContainsAny(text, ",;|")
+	hasBrackets := strings.HasPrefix(text, "[") && strings.HasSuffix(text, "]")
+	return hasSeparator || hasBrackets
+}
+
+func gatewayRefListWarnings(paths, models, aliases *[]string) []Warning {
+	path := field.NewPath("spec", "gatewayRef")
+	return slices.Concat(
+		listEntryWarnings(paths, path.Child("paths")),
+		listEntryWarnings(models, path.Child("models")),
+		listEntryWarnings(aliases, path.Child("aliases")))
+}
+
+func listEntryWarnings(list *[]string, path *field.Path) []Warning {
+	var warnings []Warning
+	for i, entry := range ptr.Deref(list, nil) {
+		if looksLikeList(entry) && len(warnings) < maxErrors {
+			warnings = append(warnings, warnListInString.warn(path.Index(i),
+				"requests match only %q as a whole: write %s", clip(entry), flowList(listItems(entry))))
+		}
+	}
+	return warnings
+}
+
+func modelNameWarnings(name string, path *field.Path) []Warning {
+	if !looksLikeList(name) && len(strings.Fields(name)) < 2 {
+		return nil
+	}
+	return []Warning{warnListInString.warn(path,
+		"clients must send %q as a whole: keep one name, and list the others in gatewayRef.aliases", clip(name))}
+}
+
+// flowList returns a list as it can be pasted into a manifest. A long list is cut.
+func flowList(items []string) string {
+	var quoted []string
+	for _, item := range items[:min(len(items), maxListed)] {
+		quoted = append(quoted, strconv.Quote(clip(item)))
+	}
+	if len(items) > maxListed {
+		quoted = append(quoted, "...")
+	}
+	return "[" + strings.Join(quoted, ", ") + "]"
+}
