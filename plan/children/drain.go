@@ -39,7 +39,7 @@ func isPrefill(ms *workloadv1alpha1.ModelServing, role string) bool {
 func hasPreStop(c *corev1.Container) bool { return c.Lifecycle != nil && c.Lifecycle.PreStop != nil }
 
 // addDrainHook delays SIGTERM, after which engines do not complete their streams. Gangway deletes the other Pods of a group after
-// those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all get the hook.
+// those that get requests, but a node drain evicts them all at once. So with an evictionStrategy, all Pods get the hook.
 // The workers of a prefill server always do: they hold parts of its hand-overs, and a decode engine can crash if these vanish.
 func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	seconds := DrainSeconds(ms)
@@ -47,11 +47,12 @@ func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) 
 		return
 	}
 	getsRequests := id.Index == 0 && id.Role == route.ForModelServing(ms).Backend.Selector[names.LabelRole]
-	protected := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
-	if !getsRequests && !protected && !isPrefill(ms, id.Role) || Drains(ms, pod) {
+	hasEvictionStrategy := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
+	needsHook := getsRequests || hasEvictionStrategy || isPrefill(ms, id.Role)
+	if !needsHook || Drains(ms, pod) {
 		return
 	}
-	// The container with the port may be a proxy in front of the engine.
+	// Every container gets the hook, because the container with the port may be a proxy in front of the engine.
 	for i := range pod.Spec.Containers {
 		if c := &pod.Spec.Containers[i]; !hasPreStop(c) {
 			c.Lifecycle = ptr.To(ptr.Deref(c.Lifecycle, corev1.Lifecycle{}))

@@ -51,8 +51,14 @@ type value struct {
 }
 
 func (v *value) matches(current map[string]string) bool {
+	if !v.known {
+		return true
+	}
 	got, exists := current[v.key]
-	return !v.known || (got == v.value && exists == (v.value != ""))
+	if v.value == "" {
+		return !exists
+	}
+	return got == v.value
 }
 
 func (v *value) set(in *map[string]string) {

@@ -14,19 +14,29 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// HeadlessServices reports which Services the replicas of a role have. A role without a workerTemplate has none. Revisions
-// do not store an unused one, so the spec decides about a role without workers.
+// HeadlessServices reports which Services the replicas of a role have. A role without a workerTemplate has none.
 func HeadlessServices(ms *workloadv1alpha1.ModelServing, t revision.Template, role string) (entry, discovery bool) {
-	for i := range t.Roles {
-		entry = entry || t.Roles[i].WorkerReplicas > 0 && t.Roles[i].Name == role
+	if !hasWorkerTemplate(ms, t, role) {
+		return false, false
 	}
-	for i := range ms.Spec.Template.Roles {
-		r := &ms.Spec.Template.Roles[i]
-		entry = entry || r.WorkerTemplate != nil && r.Name == role
-	}
-	return entry, entry && slices.ContainsFunc(t.Plugins, func(p workloadv1alpha1.PluginSpec) bool {
+	return true, slices.ContainsFunc(t.Plugins, func(p workloadv1alpha1.PluginSpec) bool {
 		return p.Name == plugins.HeadlessService && plugins.Applies(p, role, true)
 	})
+}
+
+// hasWorkerTemplate also asks the spec, because a revision does not store the workerTemplate of a role without workers.
+func hasWorkerTemplate(ms *workloadv1alpha1.ModelServing, t revision.Template, role string) bool {
+	for i := range t.Roles {
+		if r := &t.Roles[i]; r.Name == role && r.WorkerReplicas > 0 {
+			return true
+		}
+	}
+	for i := range ms.Spec.Template.Roles {
+		if r := &ms.Spec.Template.Roles[i]; r.Name == role && r.WorkerTemplate != nil {
+			return true
+		}
+	}
+	return false
 }
 
 // DiscoveryService builds the headless Service that selects all Pods of a role replica.

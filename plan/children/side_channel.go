@@ -13,7 +13,8 @@ import (
 // This is not part of the revision, so it restarts no Pod.
 func addSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) {
 	settings := prefilldecode.Of(ms)
-	if settings.Protocol != workloadv1alpha1.ProtocolVLLM || id.Role != settings.PrefillRole && id.Role != settings.DecodeRole {
+	isPrefillOrDecode := id.Role == settings.PrefillRole || id.Role == settings.DecodeRole
+	if settings.Protocol != workloadv1alpha1.ProtocolVLLM || !isPrefillOrDecode {
 		return
 	}
 	for i := range pod.Spec.Containers {

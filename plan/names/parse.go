@@ -21,14 +21,19 @@ func ParsePod(modelServing, pod string) (group int, role string, replica, index 
 		return 0, "", 0, 0, false
 	}
 	role, middle, ok := cutLast(rest)
-	if word := strings.TrimLeftFunc(role, unicode.IsDigit); !ok || word == "" || word[0] < 'a' || word[0] > 'z' {
+	if !ok || !startsLikeRole(role) {
 		return 0, "", 0, 0, false
 	}
-	var g, r, n bool
-	group, g = ordinalAfter("", first)
-	replica, r = ordinalAfter("", middle)
-	index, n = ordinalAfter("", last)
-	return group, role, replica, index, g && r && n
+	group, isGroup := ordinalAfter("", first)
+	replica, isReplica := ordinalAfter("", middle)
+	index, isIndex := ordinalAfter("", last)
+	return group, role, replica, index, isGroup && isReplica && isIndex
+}
+
+// startsLikeRole reports whether a letter follows the digits, if any, at the start of a name.
+func startsLikeRole(name string) bool {
+	rest := strings.TrimLeftFunc(name, unicode.IsDigit)
+	return rest != "" && 'a' <= rest[0] && rest[0] <= 'z'
 }
 
 func cutLast(s string) (before, after string, ok bool) {

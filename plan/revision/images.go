@@ -30,7 +30,10 @@ func copyImages(into, from *workloadv1alpha1.PodTemplateSpec) {
 		c, next := &into.Spec.Containers[i], &from.Spec.Containers[i]
 		// The default of the pull policy depends on the tag, and a Pod keeps the one it has. Always fits every tag.
 		policy := cmp.Or(c.ImagePullPolicy, poddefaults.PullPolicy(c.Image))
-		if policy == cmp.Or(next.ImagePullPolicy, poddefaults.PullPolicy(next.Image)) || policy == corev1.PullAlways && c.ImagePullPolicy+next.ImagePullPolicy == "" {
+		nextPolicy := cmp.Or(next.ImagePullPolicy, poddefaults.PullPolicy(next.Image))
+		areDefaults := c.ImagePullPolicy == "" && next.ImagePullPolicy == ""
+		keepsAlways := areDefaults && policy == corev1.PullAlways
+		if policy == nextPolicy || keepsAlways {
 			c.Image, c.ImagePullPolicy = next.Image, next.ImagePullPolicy
 		}
 	}

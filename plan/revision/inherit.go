@@ -35,7 +35,7 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 	effective, onlyKthena := plugins.Effective(ms.Spec.Plugins), true
 	for _, r := range owned {
 		var d struct{ Plugins, Roles []json.RawMessage }
-		if json.Unmarshal(r.Data.Raw, &d) == nil && len(d.Plugins) > 0 {
+		if err := json.Unmarshal(r.Data.Raw, &d); err == nil && len(d.Plugins) > 0 {
 			return owned // Only the status was lost, as in a restore from a backup.
 		}
 		onlyKthena = onlyKthena && len(d.Roles) == 0
@@ -47,7 +47,9 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 		if onlyKthena && decodeKthena(r.Data.Raw).SchedulerName != ms.Spec.SchedulerName {
 			in.SchedulerName = ms.Spec.SchedulerName
 		}
-		if raw, err := json.Marshal(in); err == nil && string(raw) != nothing && r.Annotations[annotationInherited] == "" {
+		raw, err := json.Marshal(in)
+		inheritsSomething := err == nil && string(raw) != nothing
+		if inheritsSomething && r.Annotations[annotationInherited] == "" {
 			all[i] = r.DeepCopy()
 			metav1.SetMetaDataAnnotation(&all[i].ObjectMeta, annotationInherited, string(raw))
 		}
@@ -55,10 +57,14 @@ func Inherit(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 	return all
 }
 
-// addInherited ignores a malformed annotation.
+// addInherited completes the data with what Inherit has recorded. It ignores a malformed annotation.
 func (d *data) addInherited(rev *appsv1.ControllerRevision) {
+	raw := rev.Annotations[annotationInherited]
+	if raw == "" || raw == nothing {
+		return
+	}
 	var in inherited
-	if raw := rev.Annotations[annotationInherited]; raw != "" && raw != nothing && json.Unmarshal([]byte(raw), &in) == nil {
+	if err := json.Unmarshal([]byte(raw), &in); err == nil {
 		d.SchedulerName, d.Plugins = cmp.Or(in.SchedulerName, d.SchedulerName), in.Plugins
 	}
 }

@@ -21,7 +21,7 @@ func decodeKthena(raw []byte) data {
 		// Data is the format of earlier versions, which do not store the scheduler. See Inherit.
 		Data []roleData `json:"data"`
 	}
-	if json.Unmarshal(raw, &k) != nil {
+	if err := json.Unmarshal(raw, &k); err != nil {
 		return data{}
 	}
 	if len(k.Data) > 0 {

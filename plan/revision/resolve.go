@@ -126,7 +126,10 @@ func preferred(owned []*appsv1.ControllerRevision, inUse string, matches func(*a
 		if (r.DeletionTimestamp == nil) != (found.DeletionTimestamp == nil) {
 			return r.DeletionTimestamp == nil
 		}
-		return r.Revision > found.Revision || (r.Revision == found.Revision && r.Name < found.Name)
+		if r.Revision != found.Revision {
+			return r.Revision > found.Revision
+		}
+		return r.Name < found.Name
 	}
 	for _, r := range owned {
 		if matches(r) && (found == nil || better(r)) {
@@ -147,7 +150,8 @@ func RestoreLabels(modelServing string, rev *appsv1.ControllerRevision) *appsv1.
 	if restored == nil {
 		restored = map[string]string{}
 	}
-	if maps.Copy(restored, labels(modelServing, rev.Name)); maps.Equal(restored, rev.Labels) {
+	maps.Copy(restored, labels(modelServing, rev.Name))
+	if maps.Equal(restored, rev.Labels) {
 		return rev
 	}
 	rev = rev.DeepCopy()
@@ -200,7 +204,7 @@ func currentReplicas(t Template) map[string]int32 {
 // malformed.
 func RecordedReplicas(rev *appsv1.ControllerRevision) map[string]int32 {
 	var all map[string]int32
-	if json.Unmarshal([]byte(rev.Annotations[annotationRoleReplicas]), &all) != nil {
+	if err := json.Unmarshal([]byte(rev.Annotations[annotationRoleReplicas]), &all); err != nil {
 		return nil
 	}
 	return all

@@ -113,7 +113,8 @@ func Decode(rev *appsv1.ControllerRevision) (Template, error) {
 	}
 	fromKthena := len(d.Roles) == 0
 	if fromKthena {
-		if d = decodeKthena(rev.Data.Raw); len(d.Roles) == 0 {
+		d = decodeKthena(rev.Data.Raw)
+		if len(d.Roles) == 0 {
 			return Template{}, fmt.Errorf("decode data of ControllerRevision %q: there are no roles", rev.Name)
 		}
 	}

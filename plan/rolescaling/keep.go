@@ -25,7 +25,8 @@ func Keep(ms, old *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.Rol
 		if i < 0 || d.Ready.Reason != gangwayv1alpha1.ReasonScaled {
 			continue
 		}
-		sent, kept := ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1), ptr.Deref(old.Spec.Template.Roles[roleIndex(old, role)].Replicas, 1)
+		sent := ptr.Deref(ms.Spec.Template.Roles[i].Replicas, 1)
+		kept := ptr.Deref(old.Spec.Template.Roles[roleIndex(old, role)].Replicas, 1)
 		if d.Change != nil && d.Change.To == sent {
 			continue
 		}

@@ -63,7 +63,7 @@ func Compute(ms *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleS
 		d := &out[i]
 		role := d.Adapter.Spec.Role
 		if other, ok := oldest[role]; ok {
-			d.not(gangwayv1alpha1.ReasonOtherAdapter, "RoleScalingAdapter %q is older and scales role %q: delete one of the two", other, role)
+			d.notReady(gangwayv1alpha1.ReasonOtherAdapter, "RoleScalingAdapter %q is older and scales role %q: delete one of the two", other, role)
 			continue
 		}
 		oldest[role] = d.Adapter.Name
@@ -75,7 +75,7 @@ func Compute(ms *workloadv1alpha1.ModelServing, adapters []gangwayv1alpha1.RoleS
 func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 	spec := &d.Adapter.Spec
 	if ms == nil || ms.DeletionTimestamp != nil {
-		d.not(gangwayv1alpha1.ReasonModelServingNotFound, "ModelServing %q does not exist: create it, or delete this RoleScalingAdapter", spec.ModelServing)
+		d.notReady(gangwayv1alpha1.ReasonModelServingNotFound, "ModelServing %q does not exist: create it, or delete this RoleScalingAdapter", spec.ModelServing)
 		return
 	}
 	roles := ms.Spec.Template.Roles
@@ -85,7 +85,7 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 		for _, r := range roles {
 			existing = append(existing, r.Name)
 		}
-		d.not(gangwayv1alpha1.ReasonRoleNotFound, "ModelServing %q has no role %q, only %s: create a RoleScalingAdapter for one of them",
+		d.notReady(gangwayv1alpha1.ReasonRoleNotFound, "ModelServing %q has no role %q, only %s: create a RoleScalingAdapter for one of them",
 			ms.Name, spec.Role, strings.Join(existing, ", "))
 		return
 	}
@@ -97,32 +97,33 @@ func (d *Decision) decide(ms *workloadv1alpha1.ModelServing) {
 			d.Replicas = r.Replicas
 		}
 	}
-	groups, now := int64(ptr.Deref(ms.Spec.Replicas, 1)), ptr.Deref(roles[i].Replicas, 1)
+	groups, current := int64(ptr.Deref(ms.Spec.Replicas, 1)), ptr.Deref(roles[i].Replicas, 1)
 	if groups == 0 {
 		d.ready(gangwayv1alpha1.ReasonScaledToZero, "ModelServing %q has no ServingGroup; role %q is scaled when it has one", ms.Name, spec.Role)
 		return
 	}
-	wanted, later := now, now
+	wanted, whenAllServe := current, current
 	if spec.Replicas == nil {
-		d.Initial = ptr.To(int32(min(groups*int64(now), math.MaxInt32)))
+		d.Initial = ptr.To(int32(min(groups*int64(current), math.MaxInt32)))
 	} else {
-		spread := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
+		perGroup := func(groups int64) int32 { return int32((int64(*spec.Replicas) + groups - 1) / groups) }
 		serving := cmp.Or(int64(ms.Status.ServingReplicas), groups)
-		later = spread(groups)
-		wanted = max(later, min(now, spread(serving)))
+		whenAllServe = perGroup(groups)
+		// The number rises at once. It falls only as far as the groups that serve still add up to spec.replicas.
+		wanted = max(whenAllServe, min(current, perGroup(serving)))
 	}
-	if wanted != now {
-		d.Change = &Change{Role: spec.Role, Index: i, From: now, To: wanted}
+	if wanted != current {
+		d.Change = &Change{Role: spec.Role, Index: i, From: current, To: wanted}
 	}
 	d.ready(gangwayv1alpha1.ReasonScaled, "replicas of role %q in each ServingGroup: %d", spec.Role, wanted)
-	if later != wanted {
-		d.Ready.Message += fmt.Sprintf(", and %d when all %d ServingGroups serve", later, groups)
+	if whenAllServe != wanted {
+		d.Ready.Message += fmt.Sprintf(", and %d when all %d ServingGroups serve", whenAllServe, groups)
 	}
 }
 
 // Reject replaces the condition because the API server has rejected the change.
 func (d *Decision) Reject(message string) {
-	d.not(gangwayv1alpha1.ReasonUpdateRejected, "role %q keeps %d replicas in each ServingGroup instead of %d: %s",
+	d.notReady(gangwayv1alpha1.ReasonUpdateRejected, "role %q keeps %d replicas in each ServingGroup instead of %d: %s",
 		d.Change.Role, d.Change.From, d.Change.To, message)
 }
 
@@ -130,7 +131,7 @@ func (d *Decision) ready(reason, format string, args ...any) {
 	d.set(metav1.ConditionTrue, reason, format, args...)
 }
 
-func (d *Decision) not(reason, format string, args ...any) {
+func (d *Decision) notReady(reason, format string, args ...any) {
 	d.set(metav1.ConditionFalse, reason, format, args...)
 }
 

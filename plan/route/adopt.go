@@ -10,8 +10,8 @@ import (
 // Adopt returns the write that makes o the controller of an object that has none and has the given labels, as after a
 // restore from a backup or a deletion with --cascade=orphan. For other objects it returns nothing.
 func (o Owner) Adopt(obj action.Object, own map[string]string) []action.Action {
-	if metav1.GetControllerOfNoCopy(obj) != nil || obj.GetDeletionTimestamp() != nil ||
-		!labels.SelectorFromValidatedSet(own).Matches(labels.Set(obj.GetLabels())) {
+	isOrphan := metav1.GetControllerOfNoCopy(obj) == nil && obj.GetDeletionTimestamp() == nil
+	if !isOrphan || !labels.SelectorFromValidatedSet(own).Matches(labels.Set(obj.GetLabels())) {
 		return nil
 	}
 	adopted := obj.DeepCopyObject().(action.Object)

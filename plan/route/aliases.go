@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
-// addAliases makes further names of the first model. It skips what admission rejects.
+// addAliases adds the aliases to Models, as further names of the first model. It skips duplicates, and aliases without a
+// model, both of which admission rejects.
 func (in *Input) addAliases(aliases *[]string) {
 	if aliases == nil || len(in.Models) == 0 {
 		return
@@ -18,12 +19,14 @@ func (in *Input) addAliases(aliases *[]string) {
 	in.Models, in.aliases = slices.Clone(in.Models), reach.Aliases{}
 	for _, name := range *aliases {
 		if !slices.Contains(in.Models, name) {
-			in.Models, in.aliases[name] = append(in.Models, name), in.Models[0]
+			in.Models = append(in.Models, name)
+			in.aliases[name] = in.Models[0]
 		}
 	}
 }
 
-// keepServing adds names of the HTTPRoute that the spec has dropped. An alias keeps its model.
+// keepServing keeps names in the HTTPRoute that the spec has dropped, until another object takes them over. If such a
+// name is an alias, it still stands for the same model.
 func (in *Input) keepServing(names []string) {
 	if len(names) == 0 {
 		return
@@ -38,7 +41,8 @@ func (in *Input) keepServing(names []string) {
 func setAliases(r *gatewayv1.HTTPRoute, in Input) {
 	matched := maps.Clone(in.aliases)
 	maps.DeleteFunc(matched, func(alias, _ string) bool { return !slices.Contains(in.Models, alias) })
-	if delete(r.Annotations, reach.AnnotationAliases); len(matched) > 0 {
+	delete(r.Annotations, reach.AnnotationAliases)
+	if len(matched) > 0 {
 		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationAliases, matched.String())
 	}
 }

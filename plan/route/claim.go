@@ -31,7 +31,8 @@ func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition) (p
 	case record != nil:
 		past.Record = *record
 	case ready != nil:
-		// With these reasons, an HTTPRoute serves nothing.
+		// The status is from a release without status.host, so the HTTPRoute shows what the object holds. A route that
+		// the listener has not accepted holds nothing.
 		past.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
 	}
 	past.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
@@ -40,9 +41,13 @@ func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition) (p
 
 // routedNames returns the models that the object's HTTPRoute matches on its host.
 func routedNames(in Input) (names []string) {
+	if !in.ownsRoute() {
+		return nil
+	}
 	r := in.HTTPRoute
-	if r == nil || !in.Owner.Owns(r) || !slices.Equal(r.Spec.Hostnames, []gatewayv1.Hostname{gatewayv1.Hostname(in.Ref.Host)}) ||
-		!slices.ContainsFunc(r.Spec.ParentRefs, func(p gatewayv1.ParentReference) bool { return isGatewayRef(p, in) }) {
+	isOnHost := slices.Equal(r.Spec.Hostnames, []gatewayv1.Hostname{gatewayv1.Hostname(in.Ref.Host)})
+	isOnListener := slices.ContainsFunc(r.Spec.ParentRefs, func(p gatewayv1.ParentReference) bool { return isGatewayRef(p, in) })
+	if !isOnHost || !isOnListener {
 		return nil
 	}
 	for _, rule := range r.Spec.Rules {
@@ -58,18 +63,23 @@ func routedNames(in Input) (names []string) {
 }
 
 // HostOwner returns the claim that decides who else may use a host: the first of the namespace that came to it first.
-// There must be one.
+// claims must not be empty.
 func HostOwner(claims []Claim) Claim {
-	standing := func(c Claim) int {
+	const (
+		ofFirstNamespace = iota
+		guest
+		notAdmitted
+	)
+	precedence := func(c Claim) int {
 		switch {
 		case c.past == nil || !c.past.Record.Admitted:
-			return 2
+			return notAdmitted
 		case len(c.past.Record.AdmittedBy) > 0:
-			return 1
+			return guest
 		}
-		return 0
+		return ofFirstNamespace
 	}
-	return slices.MinFunc(claims, func(a, b Claim) int { return cmp.Or(cmp.Compare(standing(a), standing(b)), compareAge(a, b)) })
+	return slices.MinFunc(claims, func(a, b Claim) int { return cmp.Or(cmp.Compare(precedence(a), precedence(b)), compareAge(a, b)) })
 }
 
 // Allows reports whether the owner of a host shares it with the objects of a namespace.
@@ -84,7 +94,7 @@ func (c Claim) wants() []string {
 	return c.Models
 }
 
-// share returns what the object gets of its host, and the rival of its conflict.
+// share returns what the object gets of its host, and, if it does not get everything, the claim that is in its way.
 func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Claim) {
 	claims := []Claim{in.Claim()}
 	for _, c := range in.Claims {

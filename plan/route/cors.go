@@ -33,8 +33,9 @@ func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
 		MaxAge:        cmp.Or(c.MaxAge, defaultMaxAge),
 	}
 	if c.AllowCredentials {
-		// Browsers then take * for the name of a header.
-		filter.AllowCredentials, filter.ExposeHeaders = new(true), listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
+		// With credentials, browsers take "*" literally, so the default has to name each header.
+		filter.AllowCredentials = new(true)
+		filter.ExposeHeaders = listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
 	}
 	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
 }
@@ -42,7 +43,8 @@ func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
 // corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.
 func corsHint(in Input) string {
 	hasFilters := func(r gatewayv1.HTTPRouteRule) bool { return len(r.Filters) > 0 }
-	if in.cors == nil || in.HTTPRoute != nil && slices.ContainsFunc(in.HTTPRoute.Spec.Rules, hasFilters) {
+	isStored := in.HTTPRoute != nil && slices.ContainsFunc(in.HTTPRoute.Spec.Rules, hasFilters)
+	if in.cors == nil || isStored {
 		return ""
 	}
 	return "; if this lasts, its CRD refuses gatewayRef.cors: install Gateway API 1.5 or later, or remove the field"

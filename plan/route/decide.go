@@ -91,7 +91,8 @@ func decide(in Input) Output {
 		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
 	}
 	out := output(in, ready, 0, service, put)
-	if out.planned = hosts.Plan(got.Record); len(got.Leaving) > 0 {
+	out.planned = hosts.Plan(got.Record)
+	if len(got.Leaving) > 0 {
 		out.RequeueAfter = handoverCheck
 	}
 	if ready.Status == metav1.ConditionTrue {
@@ -100,8 +101,8 @@ func decide(in Input) Output {
 	return out
 }
 
-// sharedRouteActions is routeActions for the names that the object gets. One that is taken does not withdraw the others,
-// which may be in use.
+// sharedRouteActions is routeActions for the names that the object gets. If another object holds one of its names,
+// the route keeps the remaining names, because clients may be using them.
 func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Condition) {
 	if len(got.Record.Models)+len(got.Leaving) == 0 {
 		return deleteRoute(in), metav1.Condition{}
@@ -130,7 +131,7 @@ func routeReady(status metav1.ConditionStatus, reason, message string) metav1.Co
 // routeName returns the name of the owned HTTPRoute after the stages; "" when there is none.
 func routeName(in Input, stages [][]action.Action) string {
 	name := ""
-	if in.HTTPRoute != nil && in.Owner.Owns(in.HTTPRoute) {
+	if in.ownsRoute() {
 		name = in.HTTPRoute.Name
 	}
 	for _, stage := range stages {
@@ -138,7 +139,8 @@ func routeName(in Input, stages [][]action.Action) string {
 			if _, ok := a.Object.(*gatewayv1.HTTPRoute); !ok {
 				continue
 			}
-			if name = a.Object.GetName(); a.Verb == action.Delete {
+			name = a.Object.GetName()
+			if a.Verb == action.Delete {
 				name = ""
 			}
 		}
@@ -146,9 +148,12 @@ func routeName(in Input, stages [][]action.Action) string {
 	return name
 }
 
+// ownsRoute reports whether the HTTPRoute exists and the owner controls it.
+func (in Input) ownsRoute() bool { return in.HTTPRoute != nil && in.Owner.Owns(in.HTTPRoute) }
+
 // deleteRoute deletes the HTTPRoute if the owner controls it.
 func deleteRoute(in Input) []action.Action {
-	if in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) || in.HTTPRoute.DeletionTimestamp != nil {
+	if !in.ownsRoute() || in.HTTPRoute.DeletionTimestamp != nil {
 		return nil
 	}
 	return []action.Action{{Verb: action.Delete, Object: in.HTTPRoute, Reason: reasonRouteWithdrawn}}
@@ -156,7 +161,8 @@ func deleteRoute(in Input) []action.Action {
 
 // deleteService deletes the Service if it depends on the gatewayRef and the owner controls it.
 func deleteService(in Input) []action.Action {
-	if !in.Backend.Managed || in.Service == nil || !in.Owner.Owns(in.Service) || in.Service.DeletionTimestamp != nil {
+	isOwned := in.Service != nil && in.Owner.Owns(in.Service)
+	if !in.Backend.Managed || !isOwned || in.Service.DeletionTimestamp != nil {
 		return nil
 	}
 	return []action.Action{{Verb: action.Delete, Object: in.Service, Reason: reasonRouteWithdrawn}}

@@ -58,7 +58,8 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
 		in.addAliases(ref.Aliases)
-		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == workloadv1alpha1.TransferParamsRemove
+		in.paths = ptr.Deref(ref.Paths, nil)
+		in.removeTransferParams = ref.TransferParams == workloadv1alpha1.TransferParamsRemove
 		in.cors = ref.CORS
 		if t := ref.Timeouts; t != nil {
 			in.Timeouts = newTimeouts(t.Request, t.BackendRequest)
@@ -120,7 +121,8 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
 		in.addAliases(ref.Aliases)
-		in.paths, in.removeTransferParams = ptr.Deref(ref.Paths, nil), ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove
+		in.paths = ptr.Deref(ref.Paths, nil)
+		in.removeTransferParams = ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove
 		in.cors = (*workloadv1alpha1.GatewayCORS)(ref.CORS)
 		if t := ref.Timeouts; t != nil {
 			in.Timeouts = newTimeouts(t.Request, t.BackendRequest)

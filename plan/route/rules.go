@@ -57,7 +57,8 @@ func httpRouteMatches(models, paths []string) (matches []gatewayv1.HTTPRouteMatc
 	return matches
 }
 
-// setReach records in annotations what matches cannot say: the match "/" is also that of a gatewayRef without paths.
+// setReach tells Gangway's own Gateway, in annotations, whether the operator paths are open and whether transfer parameters
+// are removed. The matches cannot say the former: a gatewayRef without paths, which closes them, also matches "/".
 func setReach(r *gatewayv1.HTTPRoute, in Input) {
 	delete(r.Annotations, reach.AnnotationOperatorPaths)
 	delete(r.Annotations, reach.AnnotationTransferParams)

@@ -31,9 +31,10 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 	return c
 }
 
-// reportedIdle accepts the condition of an earlier generation, so that a change of the route wakes nothing.
+// reportedIdle returns the condition by which the Gateway says whether the model is idle, or nil. The condition may be for
+// an earlier generation of the route, so that a change of the route wakes nothing.
 func reportedIdle(in Input) *metav1.Condition {
-	if in.HTTPRoute == nil || !in.Owner.Owns(in.HTTPRoute) {
+	if !in.ownsRoute() {
 		return nil
 	}
 	for _, p := range in.HTTPRoute.Status.Parents {

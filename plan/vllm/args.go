@@ -23,7 +23,7 @@ func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaults
 		}
 	}
 	if version >= defaultsStart && vllmspec.TakesPositionalModel(&v.Spec) {
-		args = args[1:]
+		args = args[1:] // Without "--model", the path is the positional argument.
 	}
 	if e.GPUMemoryUtilization != "" {
 		args = append(args, "--gpu-memory-utilization", e.GPUMemoryUtilization)

@@ -11,27 +11,35 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// conditionEvents reports every condition with a new status or reason. Ready repeats the message of another
-// condition, so it is reported only when it becomes True, or when no other condition has its message, as for a
-// problem of the Service.
+// conditionEvents reports every condition with a new status or reason. A problem that several conditions share is
+// reported once, by the first of them. So Ready has an Event when it becomes True, and for a problem that has no
+// condition of its own, such as one of the Service.
 func conditionEvents(before, after []metav1.Condition) []action.Event {
 	var events []action.Event
-	reported := map[string]bool{}
+	described := map[string]bool{}
 	for _, c := range after {
+		// HostClaimed only repeats the spec, and each deletion for EnginesHung has an Event of its own.
 		if c.Type == route.ConditionHostClaimed || c.Type == workloadv1alpha1.ConditionEnginesHung {
-			continue // The first only repeats the spec, and each deletion for the second has an Event.
+			continue
 		}
-		old := meta.FindStatusCondition(before, c.Type)
-		changed := old == nil || old.Status != c.Status || old.Reason != c.Reason
-		isReady := c.Type == v1alpha1.ConditionReady
-		// The Deployment itself reports the normal changes of its replicas.
-		routine := c.Type == v1alpha1.ConditionAvailable && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonReplicasNotReady)
-		if changed && !routine && (!reported[c.Message] || isReady && c.Status == metav1.ConditionTrue) {
+		saysReady := c.Type == v1alpha1.ConditionReady && c.Status == metav1.ConditionTrue
+		isRepetition := described[c.Message] && !saysReady
+		if hasChanged(c, before) && !isRoutine(c) && !isRepetition {
 			events = append(events, action.Event{Type: eventType(c), Reason: c.Reason, Message: c.Message, Field: "status.conditions{" + c.Type + "}"})
 		}
-		reported[c.Message] = true
+		described[c.Message] = true
 	}
 	return events
+}
+
+func hasChanged(c metav1.Condition, before []metav1.Condition) bool {
+	old := meta.FindStatusCondition(before, c.Type)
+	return old == nil || old.Status != c.Status || old.Reason != c.Reason
+}
+
+// isRoutine is true for the normal changes of the replicas, which the Deployment reports itself.
+func isRoutine(c metav1.Condition) bool {
+	return c.Type == v1alpha1.ConditionAvailable && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonReplicasNotReady)
 }
 
 // eventType returns Warning for conditions that need an action by a user.

@@ -41,7 +41,8 @@ func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termin
 	case vllmshutdown.ImageSupport(s.Image) == vllmshutdown.Supported:
 		t.shutdownSeconds = defaultShutdownSeconds
 	default:
-		// Also without a gatewayRef, so that adding one restarts no Pod.
+		// This vLLM may not wait for its requests, so the Pod sleeps longer. It does so without a gatewayRef too, so that
+		// adding one restarts no Pod.
 		t.sleepSeconds = defaultDrainSeconds
 	}
 	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {

@@ -25,7 +25,8 @@ func TestReadOnlyPodGetsAHomeUnlessThatHidesItsModel(t *testing.T) {
 		for _, name := range tc.env {
 			addEnv(s, name, "1")
 		}
-		if addVolumes(s, latestDefaults); hasEnv(s, "HOME") != tc.want || mounts(s, cachePath) != tc.want {
+		addVolumes(s, latestDefaults)
+		if hasEnv(s, "HOME") != tc.want || mounts(s, cachePath) != tc.want {
 			t.Errorf("%+v: got %v and %v", tc, s.Env, s.VolumeMounts)
 		}
 	}

@@ -16,8 +16,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Expiry returns when a report that names engines becomes too old: they may have recovered while no control plane ran. It is
-// zero for other reports.
+// Expiry returns when a report of hung engines becomes too old to act on, because the engines may have recovered while no
+// control plane ran. It is zero for a report that has expired, or that names no engine.
 func Expiry(report *servers.Report, now time.Time) time.Time {
 	if report == nil || len(report.Hung) == 0 {
 		return time.Time{}
@@ -28,7 +28,7 @@ func Expiry(report *servers.Report, now time.Time) time.Time {
 	return time.Time{}
 }
 
-// Pods returns those that hang and are not being deleted, sorted by name.
+// Pods returns the Pods whose engines hang and that are not being deleted, sorted by name.
 func Pods(report *servers.Report, pods []*corev1.Pod, now time.Time) (hung []*corev1.Pod) {
 	if Expiry(report, now).IsZero() {
 		return nil

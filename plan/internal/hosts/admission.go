@@ -12,15 +12,16 @@ import (
 type host struct {
 	// members are in the order of their arrival, those that were admitted in this decision last.
 	members []*claimant
-	// owners has the results of ownersOf.
+	// owners caches the results of ownersOf.
 	owners map[string][]*claimant
 }
 
-// admit keeps the members that were not evicted, and then lets in those whom the owners allow.
+// admit returns the host with its members: the earlier members whose admission still stands, and then the new objects that
+// the owners allow.
 func admit(all []*claimant) *host {
 	h := &host{owners: map[string][]*claimant{}}
 	for _, c := range all {
-		if c.Unrecorded && len(c.Routed) > 0 {
+		if c.Unrecorded && c.hasRoute() {
 			c.Record = h.inferRecord(c)
 		}
 		if c.Record.Admitted {
@@ -28,22 +29,27 @@ func admit(all []*claimant) *host {
 		}
 	}
 	for _, c := range slices.Clone(h.members) {
-		if h.evicts(c) {
+		if h.isRevoked(c) {
 			c.Past = Past{}
 			h.members = slices.DeleteFunc(h.members, func(m *claimant) bool { return m == c })
 			clear(h.owners)
 		}
 	}
-	// Those with a route were admitted by a plan whose status was not written.
-	for _, hasRoute := range []bool{true, false} {
-		for _, c := range all {
-			if !c.Record.Admitted && hasRoute == (len(c.Routed) > 0) && h.refusal(c) == nil {
-				h.add(c)
-			}
+	// Objects with a route go first: an earlier plan has admitted them, and the manager stopped before it wrote their status.
+	for _, c := range all {
+		if c.hasRoute() {
+			h.addIfAllowed(c)
+		}
+	}
+	for _, c := range all {
+		if !c.hasRoute() {
+			h.addIfAllowed(c)
 		}
 	}
 	return h
 }
+
+func (c *claimant) hasRoute() bool { return len(c.Routed) > 0 }
 
 // inferRecord lets an object keep what it served under an earlier release, which compared only equal hosts.
 func (h *host) inferRecord(c *claimant) Record {
@@ -56,7 +62,11 @@ func (h *host) inferRecord(c *claimant) Record {
 	return record
 }
 
-func (h *host) add(c *claimant) {
+// addIfAllowed makes a new object a member if the owners allow its namespace, and records which of them have admitted it.
+func (h *host) addIfAllowed(c *claimant) {
+	if c.Record.Admitted || h.refusal(c) != nil {
+		return
+	}
 	c.Record = Record{Admitted: true}
 	for _, owner := range h.ownersOf(c.Host) {
 		if owner.Namespace != c.Namespace || owner.isGuest() {
@@ -72,31 +82,31 @@ func (h *host) add(c *claimant) {
 // isGuest is false in the namespace that came to the host first.
 func (c *claimant) isGuest() bool { return len(c.Record.AdmittedBy) > 0 }
 
-// evicts reports whether an owner that has let a member in does not allow it any more. No other owner can remove it, so
+// isRevoked reports whether an owner that has let a member in does not allow it any more. No other owner can remove it, so
 // nothing stops when an object is deleted and the host passes to the next.
-func (h *host) evicts(c *claimant) bool {
+func (h *host) isRevoked(c *claimant) bool {
 	return c.isGuest() && slices.ContainsFunc(h.ownersOf(c.Host), func(owner *claimant) bool {
 		return slices.Contains(c.Record.AdmittedBy, owner.UID) && !owner.Allows(c.Namespace)
 	})
 }
 
-// sponsors returns the next AdmittedBy of a member. The namespace that came first keeps its say over guests when it
-// replaces its objects. A guest that inherits the host gets none over those who are there.
-func (h *host) sponsors(c *claimant) []types.UID {
+// admittedBy returns the next AdmittedBy of a member. The namespace that came first can still revoke the admission of
+// guests after it has replaced its own objects. A guest that inherits the host cannot remove the members that are there.
+func (h *host) admittedBy(c *claimant) []types.UID {
 	if !c.isGuest() {
 		return nil
 	}
-	var sponsors []types.UID
+	var admittedBy []types.UID
 	for _, owner := range h.ownersOf(c.Host) {
 		takesOver := !owner.isGuest() && owner.Allows(c.Namespace)
 		if takesOver || slices.Contains(c.Record.AdmittedBy, owner.UID) {
-			sponsors = append(sponsors, owner.UID)
+			admittedBy = append(admittedBy, owner.UID)
 		}
 	}
-	if len(sponsors) == 0 {
+	if len(admittedBy) == 0 {
 		return c.Record.AdmittedBy
 	}
-	return sponsors
+	return admittedBy
 }
 
 // refusal returns why an object can get nothing that it does not have yet, or nil.
@@ -133,16 +143,17 @@ func (h *host) ownersOf(name string) []*claimant {
 // is the one that gets the requests.
 func (h *host) ownerOf(name string) *claimant {
 	covering := slices.DeleteFunc(slices.Clone(h.members), func(m *claimant) bool { return !hostpattern.Covers(m.Host, name) })
-	var founder *claimant
+	var first *claimant
 	for _, m := range covering {
-		if !m.isGuest() && (founder == nil || founder.isWiderThan(m)) {
-			founder = m
+		isNarrowest := first == nil || first.isWiderThan(m)
+		if !m.isGuest() && isNarrowest {
+			first = m
 		}
 	}
-	if founder == nil {
+	if first == nil {
 		return covering[0]
 	}
-	return covering[slices.IndexFunc(covering, func(m *claimant) bool { return m.Namespace == founder.Namespace && !m.isGuest() })]
+	return covering[slices.IndexFunc(covering, func(m *claimant) bool { return m.Namespace == first.Namespace && !m.isGuest() })]
 }
 
 func (c *claimant) isWiderThan(other *claimant) bool {

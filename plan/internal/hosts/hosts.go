@@ -4,6 +4,9 @@
 // it holds in its status, which tenants cannot write, and what is recorded stays with it. The order in which objects came
 // to the host decides only about what nobody holds. Hosts that overlap count as one, where they do.
 //
+// An object that may use a host is a member. The owner is the first member of the namespace that came to the host first.
+// Its allowedNamespaces admit the members of other namespaces, which are guests.
+//
 // Each object is planned on its own, from the claims of all: first who is admitted (admission.go), then who gets each of
 // its names (names.go).
 package hosts
@@ -77,9 +80,10 @@ const (
 	HidesModels
 )
 
-// claimant is a Claim during one decision. Its Record changes when it is admitted or evicted.
+// claimant is a Claim during one decision. Its Record changes when it is admitted, or its admission is revoked.
 type claimant struct {
 	Claim
+	// rank is the index of the Claim, and so the order of arrival.
 	rank int
 }
 
@@ -93,17 +97,17 @@ func Divide(claims []Claim, own int) Share {
 	h, self := admit(all), all[own]
 	refusal := h.refusal(self)
 	if !self.Record.Admitted {
-		// A second default would not get the host with a permission either.
+		// If the host has a default already, report that. Asking the owner for permission would not help a second default.
 		if i := slices.IndexFunc(h.members, (*claimant).isDefault); i >= 0 && self.isDefault() {
 			return Share{Conflict: &Conflict{Taken, h.members[i].rank, Default}}
 		}
 		return Share{Conflict: refusal}
 	}
-	share := Share{Record: Record{Admitted: true, AdmittedBy: h.sponsors(self)}, Leaving: h.leaving(self)}
+	share := Share{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
 	for _, name := range self.Wants {
 		conflict := refusal
-		if refusal == nil || self.titleTo(name) > wanted {
-			conflict = h.contest(self, name)
+		if refusal == nil || self.priorityFor(name) > wanted {
+			conflict = h.conflictOver(self, name)
 		}
 		switch {
 		case conflict == nil:

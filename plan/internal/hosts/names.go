@@ -7,23 +7,28 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 )
 
-// title is the right of an object to a name. The greater one wins, and of equal ones that of the first on the host.
-type title int
+// priority is how strong the claim of an object to a name is. The higher priority wins. Among equal priorities, the object
+// that came to the host first wins.
+type priority int
 
 const (
-	none title = iota
-	// wanted: only the spec has it.
+	none priority = iota
+	// wanted: only the spec has the name.
 	wanted
-	// routed: the manager has stopped between the HTTPRoute and the status.
+	// routed: the HTTPRoute has the name, but the manager stopped before it wrote the status.
 	routed
+	// standby: the object is next in line for a name that another object of its namespace has.
 	standby
-	// recorded counts even if the spec has dropped the name, since the HTTPRoute can still have it.
+	// recorded: the status has the name. This counts even if the spec has dropped the name, since the HTTPRoute can still have it.
 	recorded
+	// served: both the status and the HTTPRoute have the name.
 	served
 )
 
-func (c *claimant) titleTo(name string) title {
-	switch isRecorded, isRouted := slices.Contains(c.Record.Models, name), slices.Contains(c.Routed, name); {
+func (c *claimant) priorityFor(name string) priority {
+	isRecorded := slices.Contains(c.Record.Models, name)
+	isRouted := slices.Contains(c.Routed, name)
+	switch {
 	case isRecorded && isRouted:
 		return served
 	case isRecorded:
@@ -38,48 +43,55 @@ func (c *claimant) titleTo(name string) title {
 	return wanted
 }
 
-// bid is a member that competes for a name.
-type bid struct {
+// candidate is a member that competes for a name.
+type candidate struct {
 	*claimant
-	title title
+	priority priority
 }
 
-// excludes reports whether a bid that has won keeps a weaker one from the name. Two that have it on different hosts both
+// excludes reports whether a candidate that has won keeps a weaker one from the name. Two that have it on different hosts both
 // stay: an earlier release has allowed that, and requests go to the narrower host.
-func (b bid) excludes(weaker bid) bool {
-	coexist := weaker.title >= recorded && b.Host != weaker.Host
-	return !coexist && hostpattern.Overlap(b.Host, weaker.Host)
+func (c candidate) excludes(weaker candidate) bool {
+	coexist := weaker.priority >= recorded && c.Host != weaker.Host
+	return !coexist && hostpattern.Overlap(c.Host, weaker.Host)
 }
 
-// contest returns nil if a member gets a name that it wants.
-func (h *host) contest(self *claimant, name string) *Conflict {
-	var winners []bid
-	for _, b := range h.bids(self, name) {
-		conflict := h.obstacle(b, name, winners)
-		if b.claimant == self {
+// conflictOver returns why a member does not get a name that it wants, or nil if it gets the name.
+func (h *host) conflictOver(self *claimant, name string) *Conflict {
+	var winners []candidate
+	for _, c := range h.candidates(self, name) {
+		conflict := h.conflictWithWinners(c, name, winners)
+		if c.claimant == self {
 			return conflict
 		}
 		if conflict == nil {
-			winners = append(winners, b)
+			winners = append(winners, c)
 		}
 	}
 	return h.refusal(self)
 }
 
-// bids returns those for a name, the strongest first.
-func (h *host) bids(self *claimant, name string) (bids []bid) {
+// candidates returns the members that compete for a name, the strongest first.
+func (h *host) candidates(self *claimant, name string) (candidates []candidate) {
 	for _, m := range h.members {
 		// A wider host can have lost against an object that is not among the claims, and would then block the name for ever.
 		lostElsewhere := m.Refused && m.isWiderThan(self)
-		if t := m.titleTo(name); t > wanted || t == wanted && !lostElsewhere && h.refusal(m) == nil {
-			if t == wanted && h.isLeaving(m.Namespace, name) {
-				t = standby // Both specs have changed at once.
-			}
-			bids = append(bids, bid{m, t})
+		switch p := m.priorityFor(name); {
+		case p > wanted:
+			candidates = append(candidates, candidate{m, p})
+		case p == none, lostElsewhere, h.refusal(m) != nil:
+			continue
+		case h.isLeaving(m.Namespace, name):
+			// One change has moved the name between two objects of a namespace, so no plan could record the standby.
+			candidates = append(candidates, candidate{m, standby})
+		default:
+			candidates = append(candidates, candidate{m, wanted})
 		}
 	}
-	slices.SortFunc(bids, func(a, b bid) int { return cmp.Or(cmp.Compare(b.title, a.title), cmp.Compare(a.rank, b.rank)) })
-	return bids
+	slices.SortFunc(candidates, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.rank, b.rank))
+	})
+	return candidates
 }
 
 // isLeaving reports whether a member in the namespace has given up a name that its route still has.
@@ -89,20 +101,21 @@ func (h *host) isLeaving(namespace, name string) bool {
 	})
 }
 
-// obstacle returns why a bid loses after the stronger ones have won, or nil.
-func (h *host) obstacle(b bid, name string, winners []bid) *Conflict {
+// conflictWithWinners returns why a candidate loses after the stronger ones have won, or nil.
+func (h *host) conflictWithWinners(c candidate, name string, winners []candidate) *Conflict {
 	var conflict *Conflict
 	for _, w := range winners {
-		if !w.excludes(b) {
+		if !w.excludes(c) {
 			continue
 		}
-		if w.Namespace != b.Namespace || w.title < standby {
+		if w.Namespace != c.Namespace || w.priority < standby {
 			return &Conflict{Taken, w.rank, name}
 		}
 		conflict = cmp.Or(conflict, &Conflict{StandsBy, w.rank, name})
 	}
-	if isNew := b.title == wanted || b.title == standby; conflict == nil && name == Default && isNew {
-		if i := slices.IndexFunc(h.members, b.wouldHide); i >= 0 {
+	isNewDefault := name == Default && (c.priority == wanted || c.priority == standby)
+	if conflict == nil && isNewDefault {
+		if i := slices.IndexFunc(h.members, c.wouldHide); i >= 0 {
 			return &Conflict{HidesModels, h.members[i].rank, name}
 		}
 	}
@@ -125,16 +138,23 @@ func (h *host) leaving(self *claimant) (names []string) {
 		return nil
 	}
 	for _, name := range self.Routed {
-		awaits := func(m *claimant) bool {
-			if m.Namespace != self.Namespace || !slices.Contains(m.Wants, name) || slices.Contains(m.Routed, name) {
-				return false
-			}
-			// A successor that was not planned yet has no title, and no conflict.
-			return m.titleTo(name) >= standby || !m.Refused && h.refusal(m) == nil
-		}
-		if name != Default && !slices.Contains(self.Wants, name) && slices.ContainsFunc(h.members, awaits) {
+		isGivenUp := name != Default && !slices.Contains(self.Wants, name)
+		isSuccessor := func(m *claimant) bool { return m.Namespace == self.Namespace && h.isAboutToServe(m, name) }
+		if isGivenUp && slices.ContainsFunc(h.members, isSuccessor) {
 			names = append(names, name)
 		}
 	}
 	return names
+}
+
+// isAboutToServe reports whether a member can expect a name that its HTTPRoute does not have yet.
+func (h *host) isAboutToServe(m *claimant, name string) bool {
+	if !slices.Contains(m.Wants, name) || slices.Contains(m.Routed, name) {
+		return false
+	}
+	if m.priorityFor(name) >= standby {
+		return true
+	}
+	// A member that was not planned since it asked for the name has no record of it, and reports no conflict either.
+	return !m.Refused && h.refusal(m) == nil
 }

@@ -149,7 +149,8 @@ func canonicalDownwardItems(items []corev1.DownwardAPIVolumeFile) {
 func PullPolicy(image string) corev1.PullPolicy {
 	name, _, hasDigest := strings.Cut(image, "@")
 	_, tag, hasTag := strings.Cut(name[strings.LastIndex(name, "/")+1:], ":")
-	if tag == "latest" || (!hasTag && !hasDigest) {
+	impliesLatest := !hasTag && !hasDigest
+	if tag == "latest" || impliesLatest {
 		return corev1.PullAlways
 	}
 	return corev1.PullIfNotPresent
