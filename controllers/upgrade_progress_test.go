@@ -22,6 +22,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // The models are those of TestRecordModelsInProgress in e2e. While their Pods stand still, the new manager must keep all
@@ -52,6 +53,9 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 			before := withoutMessages(ms.Status)
 			if ms.Spec.GatewayRef != nil && before.Host == nil { // The upgrade records what the route serves.
 				before.Host = &workloadv1alpha1.HostStatus{Admitted: true, Models: []string{"*"}}
+			}
+			if before.Host != nil { // It also records which host that is.
+				before.Host.Claim = route.ForModelServing(ms).Ref.ClaimKey()
 			}
 			env.get(ms)
 			if diff := cmp.Diff(before, withoutMessages(ms.Status)); diff != "" {

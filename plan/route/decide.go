@@ -39,12 +39,18 @@ var solutions = map[Reason]string{
 func Decide(in Input) Output {
 	out := decide(in)
 	if in.Ref != nil && hosts.RecordOf(out) == nil {
-		out.planned = hosts.Plan(keptRecord(in))
+		out.planned = planRecord(in, keptRecord(in))
 	}
 	if in.Unwatched && out.RequeueAfter == 0 {
 		out.RequeueAfter = retryAfter
 	}
 	return out
+}
+
+// planRecord returns the next status.host, which says what host it is about.
+func planRecord(in Input, record hosts.Record) planned {
+	record.Claim = in.Ref.ClaimKey()
+	return hosts.Plan(record)
 }
 
 func decide(in Input) Output {
@@ -91,7 +97,7 @@ func decide(in Input) Output {
 		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
 	}
 	out := output(in, ready, 0, service, put)
-	out.planned = hosts.Plan(got.Record)
+	out.planned = planRecord(in, got.Record)
 	if len(got.Leaving) > 0 {
 		out.RequeueAfter = handoverCheck
 	}

@@ -51,7 +51,7 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 		ref = *ms.Spec.GatewayRef
 		ref.Role = cmp.Or(ref.Role, prefilldecode.Of(ms).DecodeRole)
 		in.Ref = newRef(ref.Namespace, ms.Namespace, ref.Name, ref.SectionName, ref.Host)
-		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Conditions)
+		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Host, ms.Status.Conditions)
 		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions)
 		if ptr.Deref(ms.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = ref.ScaleToZero
@@ -114,8 +114,9 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 	}
 	if ref := v.Spec.GatewayRef; ref != nil {
 		in.Ref = newRef(ref.Namespace, v.Namespace, ref.Name, ref.SectionName, ref.Host)
-		in.Tenure = tenureOf(&v.ObjectMeta, in.Ref, v.Status.Conditions)
-		in.past = pastOf(in.Tenure, (*workloadv1alpha1.HostStatus)(v.Status.Host), v.Status.Conditions)
+		record := (*workloadv1alpha1.HostStatus)(v.Status.Host)
+		in.Tenure = tenureOf(&v.ObjectMeta, in.Ref, record, v.Status.Conditions)
+		in.past = pastOf(in.Tenure, record, v.Status.Conditions)
 		if ptr.Deref(v.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = (*workloadv1alpha1.ScaleToZero)(ref.ScaleToZero)
 		}

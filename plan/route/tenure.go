@@ -9,10 +9,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
-// ConditionHostClaimed records which host an object asks for, and in its lastTransitionTime since when. It is in the
-// status because tenants cannot write that, and because it must outlast the HTTPRoute and the Gateway.
+// ConditionHostClaimed records, in its lastTransitionTime, since when an object asks for the host in status.host.claim.
+// It is in the status because tenants cannot write that, and because it must outlast the HTTPRoute and the Gateway.
 const ConditionHostClaimed = "HostClaimed"
 
 // Tenure says since when an object claims its host. The zero value means since its creation.
@@ -22,22 +23,34 @@ type Tenure struct {
 	Joining bool
 }
 
-// claimMessage is compared with stored conditions. With another wording, all objects would lose their tenure.
+// claimMessage must keep its wording: earlier releases identify the host by it, also while they run beside this one.
 func claimMessage(r *Ref) string {
 	return fmt.Sprintf("asks for host %q on listener %q of Gateway %s/%s", strings.ToLower(r.Host), r.SectionName, r.Namespace, r.Name)
 }
 
-func tenureOf(o *metav1.ObjectMeta, ref *Ref, observed []metav1.Condition) Tenure {
-	switch c := meta.FindStatusCondition(observed, ConditionHostClaimed); {
-	case c == nil:
-		// RouteReady alone is from an earlier release, which went by age.
-		return Tenure{Joining: o.Generation > 1 && meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady) == nil}
-	case c.Message != claimMessage(ref):
+// isStatusFor reports whether status.host and the condition HostClaimed are about the host that the object asks for now.
+func isStatusFor(ref *Ref, record *hosts.Record, claimed *metav1.Condition) bool {
+	if record != nil && record.Claim != "" {
+		return record.Claim == ref.ClaimKey()
+	}
+	// Gangway 0.3.0 and earlier name the host only in the message.
+	return claimed.Message == claimMessage(ref)
+}
+
+func tenureOf(o *metav1.ObjectMeta, ref *Ref, record *hosts.Record, observed []metav1.Condition) Tenure {
+	claimed := meta.FindStatusCondition(observed, ConditionHostClaimed)
+	switch {
+	case claimed == nil:
+		// RouteReady without HostClaimed is from an earlier release, which gave a host to the oldest object.
+		hadRoute := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady) != nil
+		wasChanged := o.Generation > 1
+		return Tenure{Joining: wasChanged && !hadRoute}
+	case !isStatusFor(ref, record, claimed):
 		return Tenure{Joining: true}
-	case c.LastTransitionTime.Equal(&o.CreationTimestamp):
+	case claimed.LastTransitionTime.Equal(&o.CreationTimestamp):
 		return Tenure{}
 	default:
-		return Tenure{Since: c.LastTransitionTime}
+		return Tenure{Since: claimed.LastTransitionTime}
 	}
 }
 

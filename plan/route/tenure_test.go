@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 func TestAHostStaysWithTheFirstOnIt(t *testing.T) {
@@ -55,5 +56,18 @@ func TestStoredClaimsKeepTheirMeaning(t *testing.T) {
 	}}
 	if got := HostClaimed(ForModelServing(ms), 2, since.Add(time.Hour)); !got.LastTransitionTime.Equal(&since) {
 		t.Errorf("got %v, want the time %v", got, since)
+	}
+}
+
+func TestTheRecordedClaimDecidesTheTenure(t *testing.T) {
+	ms, since := modelServing(), metav1.NewTime(epoch.Add(time.Hour))
+	ms.Status.Host = hosts.RecordOf(Decide(ForModelServing(ms)))
+	ms.Status.Conditions = []metav1.Condition{{Type: ConditionHostClaimed, Message: "noise", LastTransitionTime: since}}
+	if got := ForModelServing(ms).Tenure; got != (Tenure{Since: since}) {
+		t.Errorf("on the same host: got %+v", got)
+	}
+	ms.Spec.GatewayRef.Host = "other.example.com"
+	if got := ForModelServing(ms).Tenure; !got.Joining {
+		t.Errorf("on another host: got %+v", got)
 	}
 }

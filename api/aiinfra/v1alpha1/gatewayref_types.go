@@ -120,6 +120,12 @@ const (
 
 // HostStatus records what an object holds on the host of its gatewayRef, so that no later object can take it.
 type HostStatus struct {
+	// Claim identifies the host that this record and the condition HostClaimed are about, as
+	// NAMESPACE/GATEWAY/LISTENER/HOST.
+	// Since: Gangway 0.4.0.
+	// +optional
+	Claim string `json:"claim,omitempty"`
+
 	// Admitted is true if the object may use the host.
 	// Since: Gangway 0.3.0.
 	// +optional
