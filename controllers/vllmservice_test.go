@@ -43,7 +43,7 @@ func TestVLLMServiceBecomesReady(t *testing.T) {
 		DeploymentName: "qwen", ServiceName: "qwen", HTTPRouteName: "qwen",
 		GatewayRefName: "llm", GatewayRefNamespace: r.infra, Address: "http://qwen.example.com",
 		Conditions: v.Status.Conditions, PodDefaults: aiinfrav1alpha1.PodDefaultsStatus{Version: 3},
-		Host: &aiinfrav1alpha1.HostStatus{Admitted: true, Models: []string{"*"}},
+		Host: &aiinfrav1alpha1.HostStatus{Claim: r.infra + "/llm/http/qwen.example.com", Admitted: true, Models: []string{"*"}},
 	}
 	if diff := cmp.Diff(want, v.Status); diff != "" {
 		t.Errorf("status (-want +got):\n%s", diff)

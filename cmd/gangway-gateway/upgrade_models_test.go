@@ -67,7 +67,7 @@ func TestUpgradeKeepsLoadQueuesPairsAndResponses(t *testing.T) {
 			storeWithoutLoad(t, api, gangwaytesting.RecordedObjects(t, read("gateway.yaml")))
 			controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
 			gangwaytesting.Eventually(t, "the load in the Lease of the release is reported again", func(ctx context.Context) error {
-				return errors.Join(renewLease(ctx, api), reportsLoad(ctx, api))
+				return errors.Join(renewLease(ctx, api), reportsLoad(ctx, api), reportsWithoutMessages(ctx, api))
 			})
 			startDataPlane(t, dataPlane, redistest.Start(t), "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
 			checkModels(t, responses)
@@ -120,6 +120,20 @@ func reportsLoad(ctx context.Context, api *gangwaytesting.APIServer) error {
 	}
 	return gangwaytesting.Equal(load{heldRequests, 3, 1, true},
 		load{int(autoscaler.Status.Requests), int(*model.Spec.Replicas), left, servers.Read(frozen, "frozen").IsHung(frozenPod())})
+}
+
+// reportsWithoutMessages checks that the manager needs no message to learn of the hung Pod.
+func reportsWithoutMessages(ctx context.Context, api *gangwaytesting.APIServer) error {
+	route := &gatewayv1.HTTPRoute{}
+	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "frozen"}, route); err != nil {
+		return err
+	}
+	for _, parent := range route.Status.Parents {
+		for i := range parent.Conditions {
+			parent.Conditions[i].Message = "noise"
+		}
+	}
+	return gangwaytesting.Equal(true, servers.Read(route, "frozen").IsHung(frozenPod()))
 }
 
 func checkModels(t *testing.T, responses []recordedResponse) {

@@ -3,16 +3,19 @@ package status
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"reflect"
 	"slices"
 	"strings"
 	"time"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
@@ -28,9 +31,10 @@ import (
 )
 
 // The leader tells the manager what data planes have reported to any replica: which models can sleep, and which Pods are
-// drained or hang. It does so in conditions of each model's own HTTPRoute, so it needs no permission to change models.
+// drained or hang. It does so in each model's own HTTPRoute, so it needs no permission to change models.
 
 // +kubebuilder:rbac:groups="",resources=pods,verbs=get;list;watch
+// +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=httproutes,verbs=patch
 
 // Loads returns the load of models in all data planes, which the Writer reads from their Leases.
 func (w *Writer) Loads() fleet.Loads { return w.loads }
@@ -90,8 +94,15 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if err != nil {
 		return reconcile.Result{}, err
 	}
+	switch err := w.annotate(ctx, route, report); {
+	case apierrors.IsConflict(err), apierrors.IsNotFound(err):
+		return result, nil // The change of the route starts another pass.
+	case err != nil:
+		// A policy that forbids the patch must not keep a model from waking or draining.
+		ctrl.LoggerFrom(ctx).Error(err, "The report on the servers of a model is only in the condition of its route")
+	}
 	if report != nil {
-		pods = new(report.Condition())
+		pods = new(report.ConditionFor(route))
 	}
 	if isWatched {
 		result.RequeueAfter = demand.Interval
@@ -103,6 +114,20 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 		}
 	}
 	return result, nil
+}
+
+// annotate stores a report in the annotation of a route, and updates the metadata of route from the result.
+func (w *Writer) annotate(ctx context.Context, route *gatewayv1.HTTPRoute, report *servers.Report) error {
+	annotated := route.DeepCopy()
+	report.Annotate(annotated)
+	if annotated.Annotations[servers.Annotation] == route.Annotations[servers.Annotation] {
+		return nil
+	}
+	if err := w.client.Patch(ctx, annotated, client.MergeFromWithOptions(route, client.MergeFromWithOptimisticLock{})); err != nil {
+		return fmt.Errorf("annotate HTTPRoute %q: %w", route.Name, err)
+	}
+	route.ObjectMeta = annotated.ObjectMeta
+	return nil
 }
 
 // setCondition removes the condition if c is nil.

@@ -15,6 +15,7 @@ func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *servers.Report) *g
 		Namespace: ms.Namespace, Name: names.HTTPRoute(ms.Name), OwnerReferences: []metav1.OwnerReference{names.OwnerReference(ms)},
 	}}
 	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
-	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.Condition()}}}
+	report.Annotate(route)
+	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.ConditionFor(route)}}}
 	return route
 }

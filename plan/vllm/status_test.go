@@ -10,6 +10,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -142,5 +143,33 @@ func TestPullPolicyMatchesTheAPIServersDefault(t *testing.T) {
 		if got := poddefaults.PullPolicy(image); got != want {
 			t.Errorf("pullPolicy(%q) = %s, want %s", image, got, want)
 		}
+	}
+}
+
+func TestNoDecisionReadsAMessage(t *testing.T) {
+	s := readySnapshot()
+	s.Pods = []*corev1.Pod{ownPod("hung", time.Hour).Ready(now.Add(-time.Minute)).Obj()}
+	report, httpRoute := &servers.Report{Time: now, Hung: []string{servers.Key(s.Pods[0])}}, s.Route.HTTPRoute
+	report.Annotate(httpRoute)
+	parent := &httpRoute.Status.Parents[0]
+	parent.Conditions = append(parent.Conditions, report.ConditionFor(httpRoute))
+	s.VLLMService.Status = Compute(s, now).Status
+	planAgain := func() Plan {
+		s.Route.Tenure = route.ForVLLMService(s.VLLMService).Tenure
+		return Compute(s, now.Add(time.Second))
+	}
+	want := planAgain()
+	if got := namesWritten(want, action.Delete); got != "hung" {
+		t.Fatalf("the plan deletes %q", got)
+	}
+
+	s.VLLMService.Status.Message = "noise"
+	for _, conditions := range [][]metav1.Condition{s.VLLMService.Status.Conditions, parent.Conditions} {
+		for i := range conditions {
+			conditions[i].Message = "noise"
+		}
+	}
+	if diff := cmp.Diff(want, planAgain()); diff != "" {
+		t.Errorf("the plan (-with messages +with noise):\n%s", diff)
 	}
 }

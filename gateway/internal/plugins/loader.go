@@ -171,7 +171,7 @@ func (l *Loader) run(ctx context.Context, j *job, known []byte, attempted func()
 		}
 		retry := j.Spec.Wasm.URL != "" && (result.Reason == policies.ReasonModuleNotFound || result.Reason == policies.ReasonChecksumMismatch)
 		result.Kept = retry && j.inherited
-		if result.Message != j.result.Load().Message {
+		if last := j.result.Load(); result.Reason != last.Reason || result.Message != last.Message {
 			j.result.Store(result)
 			l.changed()
 		}

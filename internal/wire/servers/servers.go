@@ -1,26 +1,18 @@
 // Package servers has what Gangway's own Gateway tells the manager about the Pods of a model: which still have requests
 // although they are being drained, and which hang.
 //
-// It is a condition of the model's HTTPRoute, so the control plane needs no permission to change models or Pods. Each entry
+// It is stored in the model's HTTPRoute, so the control plane needs no permission to change models or Pods. Each entry
 // names a Pod by its UID, and a drain also by its beginning. So an old Report says nothing about a later Pod or drain.
 package servers
 
 import (
-	"encoding/json"
-	"reflect"
 	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 )
 
 const (
-	// ConditionType is that of the condition whose message is the Report as JSON.
-	ConditionType = "gangway.dev/Servers"
 	// AnnotationServedUntil is the time from which a Pod should get no more requests. It is being drained while it has it.
 	AnnotationServedUntil = "gangway.dev/served-until"
 	// Renewal is the interval of Report.Time.
@@ -65,35 +57,4 @@ func (r *Report) Left(pod *corev1.Pod) (requests int, known bool) {
 // IsHung reports whether a Pod accepts connections, and has failed its check in all data planes for healthCheck.replaceAfter.
 func (r *Report) IsHung(pod *corev1.Pod) bool {
 	return r != nil && len(r.Hung) > 0 && slices.Contains(r.Hung, Key(pod))
-}
-
-// Condition returns the Report as a condition, without its generation and time.
-func (r *Report) Condition() metav1.Condition {
-	text, _ := json.Marshal(r) //nolint:errchkjson // It has only strings and numbers.
-	return metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: "Reported", Message: string(text)}
-}
-
-// Read returns the Report in the HTTPRoute of the model with this UID. It is nil unless the route, which can be nil, is served by
-// Gangway's own data plane.
-func Read(route *gatewayv1.HTTPRoute, model types.UID) *Report {
-	if route == nil {
-		return nil
-	}
-	if owner := metav1.GetControllerOfNoCopy(route); owner == nil || owner.UID != model {
-		return nil
-	}
-	for _, p := range route.Status.Parents {
-		c, r := meta.FindStatusCondition(p.Conditions, ConditionType), &Report{}
-		if c != nil && isParent(route, p.ParentRef) && json.Unmarshal([]byte(c.Message), r) == nil {
-			return r
-		}
-	}
-	return nil
-}
-
-// isParent is false for the entry of a Gateway that the route has left.
-func isParent(route *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference) bool {
-	return slices.ContainsFunc(route.Spec.ParentRefs, func(ref gatewayv1.ParentReference) bool {
-		return ref.Name == parent.Name && reflect.DeepEqual(ref.Namespace, parent.Namespace)
-	})
 }
