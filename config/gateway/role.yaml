@@ -165,7 +165,6 @@ rules:
   - gatewayclasses
   - gateways
   - grpcroutes
-  - httproutes
   - listenersets
   - tcproutes
   - tlsroutes
@@ -189,6 +188,15 @@ rules:
   - udproutes/status
   verbs:
   - update
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - httproutes
+  verbs:
+  - get
+  - list
+  - patch
+  - watch
 - apiGroups:
   - gateway.networking.k8s.io
   resources:

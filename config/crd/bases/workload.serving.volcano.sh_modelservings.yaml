@@ -8826,6 +8826,11 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  claim:
+                    description: 'Claim identifies the host that this record and the
+                      condition HostClaimed are about, as NAMESPACE/GATEWAY/LISTENER/HOST.
+                      Since: Gangway 0.4.0.'
+                    type: string
                   models:
                     description: 'Models are the models and aliases that it serves,
                       or "*" for the default of the host. Since: Gangway 0.3.0.'

@@ -118,6 +118,30 @@ webhooks:
     resources: [pods/eviction]
     operations: [CREATE]
     scope: Namespaced
+- name: aiservice.gangway.dev
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service:
+      name: gangway-webhook
+      namespace: gangway-system
+      path: /validate-gangway-dev-v1alpha1-aiservice
+      port: 443
+  # This webhook only warns, and Gangway 0.3.0 does not serve its path during an upgrade.
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 5
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-system, gangway-system]
+  rules:
+  - apiGroups: [gangway.dev]
+    apiVersions: [v1alpha1]
+    resources: [aiservices]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration
