@@ -167,7 +167,7 @@ func (o *options) planner(ctx context.Context, namespace string, input []*unstru
 	a := &applier{input: input, schemas: schemas, warnings: &warnings{}, serverSide: o.serverSide, forceConflicts: o.forceConflicts, fieldManager: o.manager()}
 	var source observe.Source
 	if o.fromDir != "" {
-		source, err = directory(ctx, o.fromDir, namespace, schemas, input)
+		source, err = o.directory(ctx, namespace, schemas, input)
 	} else {
 		source, err = o.cluster(a)
 	}

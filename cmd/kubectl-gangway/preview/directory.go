@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation/field"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -35,38 +36,55 @@ const manifestAge = 24 * time.Hour
 // clusterScoped are the kinds without a namespace that the planners read.
 var clusterScoped = []string{"Namespace", "Node", "GatewayClass"}
 
-// directory returns the objects below a directory. The Gateways and GatewayClasses of the input replace those of the
+// directory returns the objects below --from-dir. The Gateways and GatewayClasses of the input replace those of the
 // directory, because they are applied together with the models.
-func directory(ctx context.Context, dir, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (observe.Source, error) {
-	existing, err := readDir(dir)
+func (o *options) directory(ctx context.Context, namespace string, schemas admission.Schemas, input []*unstructured.Unstructured) (observe.Source, error) {
+	existing, err := readDir(o.fromDir)
 	if err != nil {
 		return nil, err
 	}
-	all := append(gatewaysIn(input), existing...) // Of two objects with one name, the first is read.
-	for _, obj := range all {
+	var all []*unstructured.Unstructured
+	for _, obj := range slices.Concat(gatewaysIn(input), existing) { // Of two objects with one name, the first is read.
 		if obj.GetNamespace() == "" && !slices.Contains(clusterScoped, obj.GetKind()) {
 			obj.SetNamespace(namespace)
 		}
-		if !isPlanned(obj) {
+		invalid, err := store(ctx, obj, schemas)
+		if err != nil {
+			return nil, fmt.Errorf("read %s %q below %s: %w", obj.GetKind(), obj.GetName(), o.fromDir, err)
+		}
+		// An invalid manifest is no error, because the input may be what corrects it. Kthena's CRD has other rules.
+		if len(invalid) > 0 && !o.fromKthena {
+			o.note(fmt.Sprintf("%s %q below %s cannot have been applied, so the plan leaves it out: %v", obj.GetKind(), obj.GetName(), o.fromDir, invalid[0]))
 			continue
 		}
-		if obj.GetUID() == "" {
-			if err := markManifest(obj); err != nil {
-				return nil, err
-			}
-		}
-		if _, err := schemas.Default(obj); err != nil {
-			return nil, fmt.Errorf("read %s %q below %s: %w", obj.GetKind(), obj.GetName(), dir, err)
-		}
-		if obj.GetUID() == manifestUID && obj.GroupVersionKind() == autoscalerKind {
-			delete(obj.Object, "status") // The default status would say that the autoscaler does not work yet.
-		}
+		all = append(all, obj)
 	}
 	source, err := observe.Files(all)
 	if err != nil {
 		return nil, err
 	}
 	return source, autoscaleManifests(ctx, source, all)
+}
+
+// store changes a model or a ModelAutoscaler to what a cluster would have stored. For a manifest, it also returns why the
+// CRD would have rejected it.
+func store(ctx context.Context, obj *unstructured.Unstructured, schemas admission.Schemas) (field.ErrorList, error) {
+	if !isPlanned(obj) {
+		return nil, nil
+	}
+	isManifest := obj.GetUID() == ""
+	if isManifest {
+		if err := markManifest(obj); err != nil {
+			return nil, err
+		}
+	}
+	if _, err := schemas.Default(obj); err != nil || !isManifest {
+		return nil, err
+	}
+	if obj.GroupVersionKind() == autoscalerKind {
+		delete(obj.Object, "status") // The default status would say that the autoscaler does not work yet.
+	}
+	return schemas.Validate(ctx, obj, nil), nil
 }
 
 func gatewaysIn(all []*unstructured.Unstructured) []*unstructured.Unstructured {

@@ -216,3 +216,11 @@ func TestOnlyGatewaysOfOtherClassesGetWarningsAboutModels(t *testing.T) {
 		}
 	}
 }
+
+func TestInvalidEarlierManifestIsLeftOutWithANote(t *testing.T) {
+	withoutCluster(t)
+	got := planManifests(t, modelWith(`replicas: "2"`), modelWith("replicas: 2"))
+	if got.code != 2 || !strings.Contains(got.stderr, "so the plan leaves it out: spec.replicas: Invalid value") {
+		t.Error(got)
+	}
+}
