@@ -10,7 +10,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
 	"github.com/gangway-serving/gangway/plan/internal/propose"
 	"github.com/gangway-serving/gangway/plan/internal/report"
 	"github.com/gangway-serving/gangway/plan/internal/target"
@@ -65,7 +64,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status
-	in.Base.Host = hosts.RecordOf(writes.Route)
+	in.Base.Host = writes.Route.Host
 	reported := status.Report(in)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)

@@ -52,7 +52,8 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
-	if s.Nodes, err = readNodes(ctx, g.Cache, g.Live, s.Pods, nil); err != nil {
+	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, s.Pods, nil)
+	if err != nil {
 		return fail(err)
 	}
 	if s.ServiceMonitorInstalled, err = g.Monitors(ctx); err != nil {

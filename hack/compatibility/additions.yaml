@@ -32,3 +32,12 @@
 - reason: gangway-proxy owns the connection to the control plane, on which the data plane reports its load.
   names:
     - proxy.(*Proxy).ReportLoad
+- reason: The planners of both kinds get status.host from the planner of routes.
+  names:
+    - plan/route.Output.Host
+- reason: The planner of a VLLMService needs the nodes of terminating Pods to tell which of them are lost.
+  names:
+    - plan/vllm.Snapshot.Nodes
+- reason: The webhook for AIServices calls their rules, which are listed with all others.
+  names:
+    - webhooks/validating.AIService

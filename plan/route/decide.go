@@ -38,8 +38,8 @@ var solutions = map[Reason]string{
 // Gateway's spec, a host or name that another object holds, and what the Gateway controller reports.
 func Decide(in Input) Output {
 	out := decide(in)
-	if in.Ref != nil && hosts.RecordOf(out) == nil {
-		out.planned = planRecord(in, keptRecord(in))
+	if in.Ref != nil && out.Host == nil {
+		out.Host = hostStatus(in, keptRecord(in))
 	}
 	if in.Unwatched && out.RequeueAfter == 0 {
 		out.RequeueAfter = retryAfter
@@ -47,10 +47,10 @@ func Decide(in Input) Output {
 	return out
 }
 
-// planRecord returns the next status.host, which says what host it is about.
-func planRecord(in Input, record hosts.Record) planned {
+// hostStatus returns the next status.host, which says what host it is about.
+func hostStatus(in Input, record hosts.Record) *workloadv1alpha1.HostStatus {
 	record.Claim = in.Ref.ClaimKey()
-	return hosts.Plan(record)
+	return &record
 }
 
 func decide(in Input) Output {
@@ -97,7 +97,7 @@ func decide(in Input) Output {
 		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
 	}
 	out := output(in, ready, 0, service, put)
-	out.planned = planRecord(in, got.Record)
+	out.Host = hostStatus(in, got.Record)
 	if len(got.Leaving) > 0 {
 		out.RequeueAfter = handoverCheck
 	}

@@ -136,12 +136,9 @@ type Output struct {
 	RouteName string
 	// RequeueAfter is when to plan again without an event; 0 means never.
 	RequeueAfter time.Duration
-
-	planned
+	// Host is the next status.host; nil without a gatewayRef.
+	Host *workloadv1alpha1.HostStatus
 }
-
-// planned carries status.host to the planners of both kinds.
-type planned = hosts.Planned
 
 // Reason is how a gatewayRef resolves. Every value but Resolved is a reason of RouteReady.
 type Reason string

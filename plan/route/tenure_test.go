@@ -7,7 +7,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 func TestAHostStaysWithTheFirstOnIt(t *testing.T) {
@@ -61,7 +60,7 @@ func TestStoredClaimsKeepTheirMeaning(t *testing.T) {
 
 func TestTheRecordedClaimDecidesTheTenure(t *testing.T) {
 	ms, since := modelServing(), metav1.NewTime(epoch.Add(time.Hour))
-	ms.Status.Host = hosts.RecordOf(Decide(ForModelServing(ms)))
+	ms.Status.Host = Decide(ForModelServing(ms)).Host
 	ms.Status.Conditions = []metav1.Condition{{Type: ConditionHostClaimed, Message: "noise", LastTransitionTime: since}}
 	if got := ForModelServing(ms).Tenure; got != (Tenure{Since: since}) {
 		t.Errorf("on the same host: got %+v", got)

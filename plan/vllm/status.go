@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/internal/hosts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -24,7 +23,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		LabelSelector:      labels.SelectorFromSet(selector(v)).String(),
 		HTTPRouteName:      routed.RouteName,
 		Address:            routed.Address,
-		Host:               (*v1alpha1.HostStatus)(hosts.RecordOf(routed)),
+		Host:               (*v1alpha1.HostStatus)(routed.Host),
 	}
 	if s.ownsDeployment() {
 		st.Replicas, st.ReadyReplicas = s.Deployment.Status.Replicas, s.Deployment.Status.ReadyReplicas

@@ -123,14 +123,3 @@ func Divide(claims []Claim, own int) Share {
 }
 
 func (c *claimant) isDefault() bool { return slices.Contains(c.Wants, Default) }
-
-// Planned is embedded in the output of package route, which cannot get further exported names.
-type Planned struct{ next *Record }
-
-// Plan returns a Planned with the next Record.
-func Plan(next Record) Planned { return Planned{&next} }
-
-func (p Planned) record() *Record { return p.next }
-
-// RecordOf returns status.host from the output of package route, or nil for an object without a gatewayRef.
-func RecordOf(output interface{ record() *Record }) *Record { return output.record() }
