@@ -3,10 +3,10 @@ package validating
 import (
 	"strings"
 
-	"github.com/agext/levenshtein"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/nearest"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
 
@@ -34,10 +34,10 @@ func AIService(service *gangwayv1alpha1.AIService) []Warning {
 
 // meantProvider returns the provider with a format of its own that a name resembles, or else the name itself.
 func meantProvider(name string) string {
-	const maxTypos = 2
 	lower := strings.ToLower(clip(name))
+	_, resemblesAnthropic := nearest.Name(lower, []string{aiservice.Anthropic})
 	switch {
-	case strings.Contains(lower, aiservice.Anthropic), lower == "claude", levenshtein.Distance(lower, aiservice.Anthropic, nil) <= maxTypos:
+	case strings.Contains(lower, aiservice.Anthropic), lower == "claude", resemblesAnthropic:
 		return aiservice.Anthropic
 	case strings.Contains(lower, aiservice.Ollama): // Typos do not count here, because "llama" is another thing.
 		return aiservice.Ollama
