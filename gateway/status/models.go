@@ -102,7 +102,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 		ctrl.LoggerFrom(ctx).Error(err, "The report on the servers of a model is only in the condition of its route")
 	}
 	if report != nil {
-		pods = new(report.ConditionFor(route))
+		pods = new(report.Condition())
 	}
 	if isWatched {
 		result.RequeueAfter = demand.Interval

@@ -16,6 +16,6 @@ func ReportedRoute(ms *workloadv1alpha1.ModelServing, report *servers.Report) *g
 	}}
 	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
 	report.Annotate(route)
-	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.ConditionFor(route)}}}
+	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: []metav1.Condition{report.Condition()}}}
 	return route
 }

@@ -152,7 +152,7 @@ func TestNoDecisionReadsAMessage(t *testing.T) {
 	report, httpRoute := &servers.Report{Time: now, Hung: []string{servers.Key(s.Pods[0])}}, s.Route.HTTPRoute
 	report.Annotate(httpRoute)
 	parent := &httpRoute.Status.Parents[0]
-	parent.Conditions = append(parent.Conditions, report.ConditionFor(httpRoute))
+	parent.Conditions = append(parent.Conditions, report.Condition())
 	s.VLLMService.Status = Compute(s, now).Status
 	planAgain := func() Plan {
 		s.Route.Tenure = route.ForVLLMService(s.VLLMService).Tenure

@@ -1,6 +1,7 @@
 package servers
 
 import (
+	"cmp"
 	"encoding/json"
 	"reflect"
 	"slices"
@@ -13,17 +14,13 @@ import (
 
 // A Report is stored in an annotation, because the status of an HTTPRoute has no field for it. Gangway 0.3.0 knows only
 // the message of the condition, so the message repeats the Report, and the two releases can run side by side.
+// Readers do not need that copy, so a later release can write a message for people.
 const (
 	// ConditionType is the condition that a route has while Gangway's own data plane serves it.
 	ConditionType = "gangway.dev/Servers"
 	// Annotation has the Report as JSON. An empty Report needs none. A change that earlier readers would misunderstand
 	// needs a new version in this name.
 	Annotation = "gangway.dev/servers.v1"
-
-	// reasonAnnotated says that the Annotation is current. Without this reason it is ignored: it may come from a backup,
-	// or from before a control plane of 0.3.0 became the leader.
-	reasonAnnotated = "Annotated"
-	reasonReported  = "Reported"
 
 	emptyReport = "{}"
 )
@@ -42,19 +39,9 @@ func (r *Report) Annotate(route *gatewayv1.HTTPRoute) {
 	}
 }
 
-// Condition returns the condition of a route without the Annotation, as Gangway 0.3.0 writes it. It has no generation and
-// no time.
+// Condition returns the condition that goes with the Report, without its generation and time.
 func (r *Report) Condition() metav1.Condition {
-	return metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: reasonReported, Message: r.encode()}
-}
-
-// ConditionFor is like Condition, but refers readers to the Annotation if the route has this Report there.
-func (r *Report) ConditionFor(route *gatewayv1.HTTPRoute) metav1.Condition {
-	c := r.Condition()
-	if route.Annotations[Annotation] == r.encode() {
-		c.Reason = reasonAnnotated
-	}
-	return c
+	return metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: "Reported", Message: r.encode()}
 }
 
 // Read returns the Report in the HTTPRoute of the model with this UID. It is nil unless the route, which can be nil, is served by
@@ -68,22 +55,20 @@ func Read(route *gatewayv1.HTTPRoute, model types.UID) *Report {
 	}
 	for _, p := range route.Status.Parents {
 		c := meta.FindStatusCondition(p.Conditions, ConditionType)
-		if c == nil || !isParent(route, p.ParentRef) {
-			continue
+		if c != nil && isParent(route, p.ParentRef) {
+			// A control plane of 0.3.0 leaves an outdated annotation in place, so its form comes first. An empty Report
+			// confirms no drain, and declares no Pod hung.
+			return cmp.Or(decode(c.Message), decode(route.Annotations[Annotation]), &Report{})
 		}
-		if c.Reason == reasonAnnotated {
-			return decode(route.Annotations[Annotation])
-		}
-		return decode(c.Message)
 	}
 	return nil
 }
 
-// decode returns an empty Report for a text that is not one. That confirms no drain, and declares no Pod hung.
+// decode returns nil for a text that is not a Report.
 func decode(text string) *Report {
 	r := &Report{}
 	if err := json.Unmarshal([]byte(text), r); err != nil {
-		return &Report{}
+		return nil
 	}
 	return r
 }

@@ -14,7 +14,7 @@ func reportedRoute(r *Report) (*gatewayv1.HTTPRoute, *metav1.Condition) {
 	route.OwnerReferences = []metav1.OwnerReference{{UID: "uid", Controller: new(true)}}
 	route.Spec.ParentRefs = []gatewayv1.ParentReference{{Name: "gateway"}}
 	r.Annotate(route)
-	conditions := []metav1.Condition{r.ConditionFor(route)}
+	conditions := []metav1.Condition{r.Condition()}
 	route.Status.Parents = []gatewayv1.RouteParentStatus{{ParentRef: route.Spec.ParentRefs[0], Conditions: conditions}}
 	return route, &conditions[0]
 }
@@ -37,7 +37,7 @@ func TestAnEarlierManagerFindsTheReportInTheMessage(t *testing.T) {
 
 func TestTheReportOfAnEarlierControlPlaneOverridesTheAnnotation(t *testing.T) {
 	route, c := reportedRoute(&Report{Hung: []string{"b/2"}})
-	c.Reason, c.Message = "Reported", `{"draining":{"a/1/time":0}}`
+	c.Message = `{"draining":{"a/1/time":0}}`
 	if diff := cmp.Diff(&Report{Draining: map[string]int{"a/1/time": 0}}, Read(route, "uid")); diff != "" {
 		t.Errorf("the report (-want +got):\n%s", diff)
 	}
