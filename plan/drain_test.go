@@ -82,7 +82,8 @@ func TestDrainHook(t *testing.T) {
 			var got [3]termination
 			for i, name := range []string{"ms-0-a-0-0", "ms-0-a-0-1", "ms-0-b-0-0"} {
 				pod := f.pod(name).Spec
-				if got[i].Grace = ptr.Deref(pod.TerminationGracePeriodSeconds, 0); pod.Containers[0].Lifecycle != nil {
+				got[i].Grace = ptr.Deref(pod.TerminationGracePeriodSeconds, 0)
+				if pod.Containers[0].Lifecycle != nil {
 					got[i].Sleep = pod.Containers[0].Lifecycle.PreStop.Sleep.Seconds
 				}
 			}

@@ -93,7 +93,8 @@ func TestNameIsNotUsedAgainWhileAnEvictionIsOnItsWay(t *testing.T) {
 			}
 
 			f.now = f.now.Add(time.Second)
-			if p = f.compute(); !createsPod(p, "ms-0-a-0-0") || !createsPod(p, "ms-0-a-0-1") {
+			p = f.compute()
+			if !createsPod(p, "ms-0-a-0-0") || !createsPod(p, "ms-0-a-0-1") {
 				t.Errorf("the Pods still wait: %q", writes(p))
 			}
 			if records := p.Status.Drains[0].Admitted; len(records) > 0 {

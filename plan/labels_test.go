@@ -56,7 +56,8 @@ func TestChangedLabelsAreRestored(t *testing.T) {
 	edit := func(f *fixture, pod string, l labels) {
 		w := f.pod(pod)
 		for k, v := range l {
-			if w.Labels[k] = v; v == "" {
+			w.Labels[k] = v
+			if v == "" {
 				delete(w.Labels, k)
 			}
 		}
@@ -230,7 +231,8 @@ func TestChangedLabelRestartsNoPods(t *testing.T) {
 		for _, value := range []string{"", "wrong"} {
 			f := newReadyFixture(t, oneRole(2))
 			for _, pod := range []string{"ms-0-a-0-0", "ms-1-a-0-0"} {
-				if f.pod(pod).Labels[key] = value; value == "" {
+				f.pod(pod).Labels[key] = value
+				if value == "" {
 					delete(f.pod(pod).Labels, key)
 				}
 			}

@@ -32,7 +32,8 @@ func (f *fixture) expectSelected(want ...string) {
 			got = append(got, p.Name)
 		}
 	}
-	if slices.Sort(got); !slices.Equal(got, want) {
+	slices.Sort(got)
+	if !slices.Equal(got, want) {
 		f.t.Errorf("the Service selects %v, want %v", got, want)
 	}
 }
@@ -66,7 +67,8 @@ func TestPodsGetTheSideChannelAndTheHook(t *testing.T) {
 			}
 			for _, v := range server.Env {
 				if v.Name == prefilldecode.EnvSideChannelHost {
-					if got[i] += v.Value; v.ValueFrom != nil {
+					got[i] += v.Value
+					if v.ValueFrom != nil {
 						got[i] += v.ValueFrom.FieldRef.FieldPath
 					}
 				}

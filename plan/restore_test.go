@@ -67,7 +67,8 @@ func TestLostPodOfAProtectedGroupComesBackAsItWas(t *testing.T) {
 	for i, kind := range slices.Repeat(rolloutTypes, 2) {
 		f := leftByKthena(t, kind, []string{"2", "100%"}[i/2], func(*corev1.Pod) {})
 		want := f.pod("ms-0-a-0-1").Spec.Containers[0].Env
-		if f.expectRecreated("the move", 0); f.ModelServing.Status.UpdatedReplicas != 0 {
+		f.expectRecreated("the move", 0)
+		if f.ModelServing.Status.UpdatedReplicas != 0 {
 			t.Errorf("%s: %d groups count as updated", kind, f.ModelServing.Status.UpdatedReplicas)
 		}
 		f.removePods("ms-0-a-0-0", "ms-0-a-0-1", "ms-1-a-0-0", "ms-1-a-0-1")

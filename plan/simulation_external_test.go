@@ -45,7 +45,8 @@ func (sim *simulation) editLabel(pod *corev1.Pod, key, value string) {
 		if p.Labels == nil {
 			p.Labels = map[string]string{}
 		}
-		if p.Labels[labelPrefix+key] = value; value == "-" {
+		p.Labels[labelPrefix+key] = value
+		if value == "-" {
 			delete(p.Labels, labelPrefix+key)
 		}
 	})

@@ -37,7 +37,8 @@ func (g *generator) header() string {
 func (g *generator) step(sim *simulation) string {
 	if !g.begun {
 		// One of eight clusters starts with a quota.
-		if g.begun = true; g.IntN(8) == 0 {
+		g.begun = true
+		if g.IntN(8) == 0 {
 			return fmt.Sprintf("quota %d", 1+g.IntN(14))
 		}
 	}

@@ -201,7 +201,8 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		}
 		// A pass that finishes the removal of an earlier one does not check again whether the unit is available.
 		finish := isRemoving(&sim.manager.pass.snapshot.ModelServing.Status, pod)
-		switch ok = ok && d.reason == "Rollout"; {
+		ok = ok && d.reason == "Rollout"
+		switch {
 		case !ok, isRemoving(&d.snapshot.ModelServing.Status, pod): // It was on its way out before the decision.
 		case isPaused(d.spec):
 			sim.violate("the rollout deletes Pod %s, though it is paused", pod.Name)

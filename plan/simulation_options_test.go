@@ -18,7 +18,8 @@ var allOptions = flag.Bool("options", false, "give all simulated clusters in-pla
 func (g *generator) withOptions(next func(*simulation) string) func(*simulation) string {
 	first := 4
 	return func(sim *simulation) string {
-		if first--; first < 0 && g.IntN(40) > 0 {
+		first--
+		if first < 0 && g.IntN(40) > 0 {
 			return next(sim)
 		}
 		return "set " + g.option(sim.modelServing())
@@ -91,7 +92,8 @@ func TestCoordinatedRollouts(t *testing.T) {
 				sim.step(g.podStep(sim))
 			}
 		}
-		if sim.converge(); sim.violation != nil {
+		sim.converge()
+		if sim.violation != nil {
 			t.Fatalf("seed %d, %v, %s: %v", seed, size, policy, sim.violation)
 		}
 	}

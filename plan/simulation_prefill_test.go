@@ -77,7 +77,8 @@ func TestNodeDrainsLeaveAPair(t *testing.T) {
 			}
 			sim.step(fmt.Sprint("uncordon node-", node))
 		}
-		if sim.converge(); sim.violation != nil {
+		sim.converge()
+		if sim.violation != nil {
 			t.Errorf("by %s: %v", level, sim.violation)
 		}
 		for _, old := range first {

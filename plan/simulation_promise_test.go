@@ -275,7 +275,8 @@ func (sim *simulation) checkProgress() {
 			}
 		}
 		if ready < size {
-			if partial++; size-ready <= free {
+			partial++
+			if size-ready <= free {
 				sim.violate("no progress: group %d lacks %d Pods, and %d GPUs are free", g, size-ready, free)
 			}
 		}

@@ -104,7 +104,8 @@ func (sim *simulation) reportRequests() {
 	report := &servers.Report{Draining: map[string]int{}, Time: sim.now}
 	for _, p := range sim.ownedPods() {
 		if key := servers.DrainKey(p); key != "" {
-			if report.Draining[key] = 0; sim.now.Before(g.streams[p.UID]) {
+			report.Draining[key] = 0
+			if sim.now.Before(g.streams[p.UID]) {
 				report.Draining[key] = 1
 			}
 		}

@@ -276,7 +276,8 @@ func (sim *simulation) checkShares(p *pass) {
 			if !pool.isShare || isPaused(&ms.Spec) || version == pool.version {
 				continue
 			}
-			if outdated[unit.set]++; outdated[unit.set] > pool.partition || kept != "" && kept != version || !sim.releases.accepted[version] {
+			outdated[unit.set]++
+			if outdated[unit.set] > pool.partition || kept != "" && kept != version || !sim.releases.accepted[version] {
 				sim.violate("withdrawn version: after convergence, unit %v of pool %q keeps %s", unit, pool.role, version)
 			}
 			kept = version

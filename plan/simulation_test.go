@@ -170,7 +170,8 @@ func replayLog(script []string) string {
 func parseScript(text string) []string {
 	var script []string
 	for line := range strings.Lines(text) {
-		if line = strings.TrimSpace(line); line != "" && !strings.HasPrefix(line, "#") {
+		line = strings.TrimSpace(line)
+		if line != "" && !strings.HasPrefix(line, "#") {
 			script = append(script, line)
 		}
 	}

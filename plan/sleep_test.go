@@ -61,7 +61,8 @@ func TestWakingGroupGetsRequestsWhenItServes(t *testing.T) {
 		f := newReadyFixture(t, twoRoles())
 		reportIdle(&f.Snapshot, metav1.ConditionFalse)
 		for _, p := range f.Pods {
-			if p.CreationTimestamp.Time = f.now.Add(-tc.age); tc.loading && p.Name == "ms-0-b-0-0" {
+			p.CreationTimestamp.Time = f.now.Add(-tc.age)
+			if tc.loading && p.Name == "ms-0-b-0-0" {
 				p.Status.Conditions = nil
 			}
 		}

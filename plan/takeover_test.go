@@ -100,7 +100,8 @@ func TestStoredPluginsRestartNothing(t *testing.T) {
 	f.ModelServing.Status = workloadv1alpha1.ModelServingStatus{}
 	f.expectRecreated("a restore without the status", 0)
 	f.removePods("ms-0-a-0-0", "ms-0-a-0-1")
-	if f.settle(); f.pod("ms-0-a-0-1").Spec.Subdomain != "ms-0-a-0-0-discovery" {
+	f.settle()
+	if f.pod("ms-0-a-0-1").Spec.Subdomain != "ms-0-a-0-0-discovery" {
 		t.Error("the plugin does not apply to a recovered Pod")
 	}
 	f.setImage(1, "llm:2")
@@ -133,7 +134,8 @@ func TestMalformedStoredFieldsAreIgnored(t *testing.T) {
 		if c == nil || c.Reason != workloadv1alpha1.ReasonInvalidSpec {
 			t.Errorf("%s: the condition is %v", raw, c)
 		}
-		if f.setImage(0, "llm:2"); len(f.settle().Restarted) != 4 {
+		f.setImage(0, "llm:2")
+		if len(f.settle().Restarted) != 4 {
 			t.Errorf("%s: role a is not updated in place", raw)
 		}
 	}

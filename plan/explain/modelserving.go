@@ -384,7 +384,8 @@ func (x *explanation) unusedPrefill() []Finding {
 			pods = append(pods, p.Name)
 		}
 	}
-	if slices.Sort(pods); len(pods) == 0 {
+	slices.Sort(pods)
+	if len(pods) == 0 {
 		return nil
 	}
 	return []Finding{{

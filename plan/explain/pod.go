@@ -32,7 +32,8 @@ func Pod(s state.Snapshot, o Observed, name string) (answer Answer, known bool) 
 	x := newExplanation(s, o)
 	p := position{pod: name}
 	var ok bool
-	if p.ordinal, p.role, p.replica, p.index, ok = names.ParsePod(x.ms.Name, name); ok {
+	p.ordinal, p.role, p.replica, p.index, ok = names.ParsePod(x.ms.Name, name)
+	if ok {
 		p.group, p.roleID = names.Group(x.ms.Name, p.ordinal), names.RoleReplica(p.role, p.replica)
 	}
 	past := podEvents(o.Events, name)

@@ -59,7 +59,8 @@ func (x *explanation) openRequests(pods []string) string {
 		if !slices.Contains(pods, o.Pod) {
 			continue
 		}
-		if all = append(all, facts.DescribeRequests(o.Count)+" on "+o.Pod); o.Deadline.After(last) {
+		all = append(all, facts.DescribeRequests(o.Count)+" on "+o.Pod)
+		if o.Deadline.After(last) {
 			last = o.Deadline.Time
 		}
 	}

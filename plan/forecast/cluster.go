@@ -186,7 +186,8 @@ func (c *cluster) write(a action.Action) *action.Fault {
 		return write(c, &c.pods, a, o)
 	case *corev1.Service:
 		if route.IsRouteObject(o) {
-			if c.route.Service = o; a.Verb == action.Delete {
+			c.route.Service = o
+			if a.Verb == action.Delete {
 				c.route.Service = nil
 			}
 		}

@@ -90,7 +90,8 @@ func (p pattern) shift(group, roleID string, periods int) (string, string) {
 	if !ok || u.ordinal < w.lowest-w.stride || u.ordinal > w.highest+w.stride {
 		return group, roleID
 	}
-	if u.ordinal -= periods * w.stride; p.byGroup {
+	u.ordinal -= periods * w.stride
+	if p.byGroup {
 		return u.name(), roleID
 	}
 	return group, strings.TrimPrefix(u.name(), group+"-")
@@ -117,7 +118,8 @@ func (p pattern) shiftRecords(status workloadv1alpha1.ModelServingStatus, period
 	st, later := status.DeepCopy(), time.Duration(periods)*p.duration
 	for i, was := range st.Removals {
 		r := &st.Removals[i]
-		if r.Group, r.RoleID = p.shift(was.Group, was.RoleID, periods); *r != was {
+		r.Group, r.RoleID = p.shift(was.Group, was.RoleID, periods)
+		if *r != was {
 			r.Pod = movedName(was.Pod, was.Group, was.RoleID, r.Group, r.RoleID)
 			r.CreatedUntil = metav1.NewTime(now.Truncate(time.Second).Add(-time.Second))
 		}
@@ -130,7 +132,8 @@ func (p pattern) shiftRecords(status workloadv1alpha1.ModelServingStatus, period
 		}
 	}
 	for i, was := range st.Groups {
-		if st.Groups[i].Name, _ = p.shift(was.Name, "", periods); was.Replacement != nil {
+		st.Groups[i].Name, _ = p.shift(was.Name, "", periods)
+		if was.Replacement != nil {
 			was.Replacement.Time.Time = was.Replacement.Time.Add(later)
 		}
 	}

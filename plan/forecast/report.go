@@ -56,7 +56,8 @@ func (c *cluster) report(f *Forecast) {
 		case !existed:
 			f.Created = append(f.Created, p.Name)
 		case was.UID == p.UID:
-			if f.Kept = append(f.Kept, p.Name); !sameImages(was, p) {
+			f.Kept = append(f.Kept, p.Name)
+			if !sameImages(was, p) {
 				f.Restarted = append(f.Restarted, p.Name)
 			}
 		default:

@@ -258,7 +258,8 @@ func (d *decision) recreateGroup() {
 
 // recreateRoleReplicas implements the policy RoleRecreate: it recreates the role replicas that failed.
 func (d *decision) recreateRoleReplicas() {
-	if d.escalate(); d.out.Group {
+	d.escalate()
+	if d.out.Group {
 		return
 	}
 	if rec := d.records[""]; rec != nil {

@@ -55,7 +55,8 @@ func (p *Pod) WithImagesOf(rev *Revision, role string, now time.Time) *corev1.Po
 	earlier := p.imageChange()
 	change := imageChange{Revision: rev.Hash, Time: metav1.NewTime(now), Restarts: map[string]int32{}}
 	for _, c := range p.Status.ContainerStatuses {
-		if change.Restarts[c.Name] = max(c.RestartCount, earlier.Restarts[c.Name]); changed[c.Name] {
+		change.Restarts[c.Name] = max(c.RestartCount, earlier.Restarts[c.Name])
+		if changed[c.Name] {
 			change.Restarts[c.Name] = c.RestartCount + 1
 		}
 	}

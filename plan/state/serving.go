@@ -59,7 +59,8 @@ func (v *View) IsServing(g *Group, gone Gone) bool {
 			continue
 		}
 		if rev := v.rolesOf(r); rev != tried {
-			if tried = rev; v.hasNeededRoles(g, rev, gone) {
+			tried = rev
+			if v.hasNeededRoles(g, rev, gone) {
 				return true
 			}
 		}

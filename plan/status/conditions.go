@@ -30,7 +30,8 @@ func (r *report) conditions() {
 	r.set(r.gangScheduling())
 	r.schedulingSupported()
 	r.setOptional(workloadv1alpha1.ConditionRouteReady, r.Route)
-	if r.setOptional(route.ConditionHostClaimed, r.HostClaimed); r.HostClaimed != nil {
+	r.setOptional(route.ConditionHostClaimed, r.HostClaimed)
+	if r.HostClaimed != nil {
 		// Its time changes with the host, although its status does not.
 		*meta.FindStatusCondition(r.st.Conditions, route.ConditionHostClaimed) = *r.HostClaimed
 	}

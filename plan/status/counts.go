@@ -105,7 +105,8 @@ func (r *report) observeRollout() {
 		progress = r.lastProgress(observed.LastTransitionTime.Time)
 	}
 	deadline := progress.Add(r.ProgressDeadline + time.Duration(r.ModelServing.Spec.MinReadySeconds)*time.Second)
-	if r.stalled = !r.Now.Before(deadline); !r.stalled {
+	r.stalled = !r.Now.Before(deadline)
+	if !r.stalled {
 		r.requeueAt(deadline)
 	}
 }

@@ -126,7 +126,8 @@ func (g *Group) delete(r *target.Replica, reason string) {
 		g.deleteReplica(r.Replica, reason)
 		return
 	}
-	if g.reason = reason; reason == ReasonRollout {
+	g.reason = reason
+	if reason == ReasonRollout {
 		g.dropRecoveries(nil)
 	}
 }

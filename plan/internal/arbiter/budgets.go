@@ -29,7 +29,8 @@ func (o *Outcome) openBudgets() {
 	}
 	o.Order = o.replacementOrder()
 	o.budgets[o.Pool] = o.groupBudget()
-	if o.repairing = o.down && slices.ContainsFunc(o.Groups, o.isBeingRepaired); o.down && !o.repairing {
+	o.repairing = o.down && slices.ContainsFunc(o.Groups, o.isBeingRepaired)
+	if o.down && !o.repairing {
 		o.budgets[o.Pool].AllowRepair()
 	}
 	for _, g := range o.Order {

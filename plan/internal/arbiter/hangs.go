@@ -39,7 +39,8 @@ func (o *Outcome) admitHang(p *Proposal) bool {
 	} else if wait.For = o.awaitedHangs(p); len(wait.For) > 0 {
 		wait.Reason = WaitHangs
 	}
-	if g.Recovery = &next; wait.Reason != "" {
+	g.Recovery = &next
+	if wait.Reason != "" {
 		next.Waits = append(slices.Clip(next.Waits), wait)
 		return false
 	}
@@ -81,7 +82,8 @@ func (o *Outcome) awaitedHangs(p *Proposal) []string {
 			}
 		}
 	}
-	if groups = slices.Compact(groups); isFull(o.Pool, groups) {
+	groups = slices.Compact(groups)
+	if isFull(o.Pool, groups) {
 		return groups
 	}
 	if p.Replica != nil && isFull(p.Replica.Pool, replicas) {

@@ -69,7 +69,7 @@ func newOutcome(t *target.Model) *Outcome {
 		groups[i] = Group{Group: g, Recovery: none, Replacement: g.Record.Replacement, Available: g.Available, Serving: g.Serving}
 		o.Groups[i] = &groups[i]
 		for r := range g.WantedReplicas() {
-			if r.Early {
+			if r.AwaitsDependency {
 				groups[i].hold(&r.Unit, action.Wait{Reason: action.WaitDependency})
 			}
 		}
@@ -175,7 +175,7 @@ func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
 
 func (g *Group) isWithheld(r *target.Replica) bool {
 	wait := g.WaitOf(&r.Unit)
-	return wait == action.WaitCapacity || wait == action.WaitQuota || r.Early || g.isBlocked() || g.Recovery.Blocked[r.ID]
+	return wait == action.WaitCapacity || wait == action.WaitQuota || r.AwaitsDependency || g.isBlocked() || g.Recovery.Blocked[r.ID]
 }
 
 // isBlocked reports whether no Pod may be created in a group: it has failed, or they would get the revision that it leaves.

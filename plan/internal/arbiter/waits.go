@@ -42,7 +42,8 @@ func (g *Group) postpone(p *Proposal, reason action.WaitReason) {
 		reason = action.WaitEscalation
 	case u.Pool == nil:
 		// A replica of a removed role is not shown, so its group waits for it.
-		if u = &g.Unit; reason == action.WaitGroupBudget {
+		u = &g.Unit
+		if reason == action.WaitGroupBudget {
 			reason = action.WaitRollout
 		}
 	}
@@ -111,14 +112,15 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	if len(drain.Deletions) > 0 {
 		waits = append(waits, action.Wait{Reason: action.WaitDrain, For: slices.Compact(slices.Sorted(slices.Values(drain.Deletions)))})
 	}
-	if waits = append(waits, o.terminationWaits(g)...); !g.IsKept() {
+	waits = append(waits, o.terminationWaits(g)...)
+	if !g.IsKept() {
 		return waits
 	}
 	switch {
 	case g.Target() == nil:
 		waits = append(waits, action.Wait{Reason: action.WaitRevision, For: []string{o.Revisions.NameOf(g.Hash)}})
-	case g.Relieves != "":
-		waits = append(waits, action.Wait{Reason: WaitEviction, For: []string{g.Relieves}})
+	case g.DrainedNode != "":
+		waits = append(waits, action.Wait{Reason: WaitEviction, For: []string{g.DrainedNode}})
 	case g.Outdated && o.Paused:
 		waits = append(waits, action.Wait{Reason: action.WaitPaused})
 	case g.Outdated && g.Protected:
@@ -140,7 +142,8 @@ func (o *Outcome) terminationWaits(g *Group) []action.Wait {
 			terminating.For = append(terminating.For, p.Name)
 		}
 		if at, ok := recovery.Stuck(p.Pod, o.View.Nodes); ok && o.Clock.Now.Before(at) {
-			if stuck.For = append(stuck.For, p.Name); stuck.Until.IsZero() || at.Before(stuck.Until) {
+			stuck.For = append(stuck.For, p.Name)
+			if stuck.Until.IsZero() || at.Before(stuck.Until) {
 				stuck.Until = at
 			}
 		}
@@ -164,8 +167,8 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 			waits = append(waits, action.Wait{Reason: reason, RoleID: r.ID, For: o.Awaited(g, &r.Unit)})
 		case r.Priority != target.Required && g.Target() != nil && o.Layout(g.Group).Places[r.ID].Waits:
 			waits = append(waits, action.Wait{Reason: WaitGang, RoleID: r.ID})
-		case r.Relieves != "":
-			waits = append(waits, action.Wait{Reason: WaitEviction, RoleID: r.ID, For: []string{r.Relieves}})
+		case r.DrainedNode != "":
+			waits = append(waits, action.Wait{Reason: WaitEviction, RoleID: r.ID, For: []string{r.DrainedNode}})
 		case r.Surge && r.Available:
 			waits = append(waits, action.Wait{Reason: action.WaitSurge, RoleID: r.ID})
 		case o.isKeptByPartition(r):

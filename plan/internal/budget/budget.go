@@ -28,7 +28,8 @@ type Budget struct {
 func New(minimum int, units []Unit) *Budget {
 	b := &Budget{units: units, index: make(map[string]int, len(units)), minimum: minimum}
 	for i, u := range units {
-		if b.index[u.Name] = i; u.Counts {
+		b.index[u.Name] = i
+		if u.Counts {
 			b.left++
 		}
 	}

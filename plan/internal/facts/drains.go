@@ -41,8 +41,8 @@ func (m *Model) IsFresh(r *state.Replica) bool {
 	})
 }
 
-// Reliefs maps the drained units to the stand-ins beside them.
-func (m *Model) Reliefs() map[UnitName]UnitName {
+// WaitingStandIns maps the drained units to the stand-ins beside them.
+func (m *Model) WaitingStandIns() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {
 		if s.Node == "" {
@@ -85,7 +85,7 @@ func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Rep
 		}
 	}
 	gone := func(r *state.Replica) bool { return doomed[r] || m.IsFresh(r) }
-	for drained, standIn := range m.Reliefs() {
+	for drained, standIn := range m.WaitingStandIns() {
 		g, replicas := m.FindUnit(standIn)
 		if len(replicas) == 0 || standIn.RoleID == "" && !m.View.IsServing(g, gone) || standIn.RoleID != "" && !replicas[0].IsWhole(gone) {
 			continue

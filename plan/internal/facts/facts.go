@@ -94,7 +94,8 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
 	// A restored revision would claim the Pods that still have to get the labels of another one.
-	if m.Recognized = m.recognizePods(strategy); !m.Recognized {
+	m.Recognized = m.recognizePods(strategy)
+	if !m.Recognized {
 		m.History.Restored = m.restoreRevisions()
 	}
 	return m, nil

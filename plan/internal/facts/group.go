@@ -102,7 +102,7 @@ func IsEnding(o gang.Object, g *Observed) bool {
 	}
 	api := schedulers.APIOf(o)
 	isMember := func(p *state.Pod) bool { return api.GangOf(p.Pod) == o.GetName() }
-	return !api.State(o).OutlivesDeletion || !(&Group{Observed: g}).HasPod(isMember)
+	return !api.State(o).OutlivesDeletion || !HasPod(g.Replicas, isMember)
 }
 
 // AllPods returns the Pods of the group with their role replicas.
@@ -135,7 +135,12 @@ func (g *Group) CountWhole(gone state.Gone) int {
 
 // HasPod reports whether some Pod of the group meets a condition.
 func (g *Group) HasPod(is func(*state.Pod) bool) bool {
-	return slices.ContainsFunc(g.Replicas, func(r *state.Replica) bool { return slices.ContainsFunc(r.Pods, is) })
+	return HasPod(g.Replicas, is)
+}
+
+// HasPod reports whether some Pod of some role replicas meets a condition.
+func HasPod(replicas []*state.Replica, is func(*state.Pod) bool) bool {
+	return slices.ContainsFunc(replicas, func(r *state.Replica) bool { return slices.ContainsFunc(r.Pods, is) })
 }
 
 // HasServed reports whether a Pod of the group has ever been Ready.

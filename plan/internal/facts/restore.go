@@ -76,7 +76,8 @@ func (m *Model) restoreRevision(hash string, groups []*state.Group) *appsv1.Cont
 			if r.ActivePods == 0 {
 				continue
 			}
-			if count[r.Role]++; r.Revision == hash {
+			count[r.Role]++
+			if r.Revision == hash {
 				ms.Spec.SchedulerName = r.Pods[0].Spec.SchedulerName
 			}
 			replicas[r.Role], most[r.Role] = append(replicas[r.Role], r), max(most[r.Role], count[r.Role])
@@ -94,7 +95,8 @@ func (m *Model) restoreRevision(hash string, groups []*state.Group) *appsv1.Cont
 		if own := slices.DeleteFunc(slices.Clone(observed), isOther); len(own) > 0 {
 			observed = own
 		}
-		if role.Replicas = new(most[role.Name]); !m.restoreRole(role, observed) {
+		role.Replicas = new(most[role.Name])
+		if !m.restoreRole(role, observed) {
 			return nil
 		}
 	}

@@ -67,7 +67,7 @@ func scaleDown(o *outcome) (all []proposal) {
 }
 
 func whyUnwanted(p *target.Pool, ordinal int) string {
-	if p.Ousts(ordinal) {
+	if p.IsSuperseded(ordinal) {
 		return arbiter.ReasonStandIn
 	}
 	return arbiter.ReasonScaleDown

@@ -52,7 +52,8 @@ func outrankedClaims(o *outcome) []claim {
 	lacking := map[*arbiter.Group]bool{}
 	for g, r := range o.KeptReplicas() {
 		if c := (claim{g, r}); o.GetsPods(g, r) {
-			if claims = append(claims, c); c.isEssential() {
+			claims = append(claims, c)
+			if c.isEssential() {
 				lacking[g] = true
 			}
 		}

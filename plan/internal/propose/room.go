@@ -26,7 +26,8 @@ func findReservation(o *outcome) reservation {
 		if !claims {
 			continue
 		}
-		if res.groups = append(res.groups, g.Name); at.Before(res.since) {
+		res.groups = append(res.groups, g.Name)
+		if at.Before(res.since) {
 			res.since = at
 		}
 		res.freeing = res.freeing || g.LosesReplicas() || g.TerminatingPods > 0

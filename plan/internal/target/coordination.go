@@ -5,29 +5,35 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Progress is how far a coordinated role of a group has come. It leaves out optional replicas that do not fit, and the
-// stand-ins beside drained ones.
+// Progress is how far a coordinated role of a group has come. It leaves out optional replicas that do not fit, and
+// stand-ins that have not taken over.
 type Progress struct {
-	// Old is the number of replicas that still have to start their update, of total above the partition without the surge.
-	Old, total int
-	// Starting and ready are the numbers of replicas with the new template, and wholeOld that of the others that work.
-	Starting, ready, wholeOld int
-	// Changed: the rollout changes the role. runsOld: it still has Pods with an old template.
+	// total is the number of replicas that the rollout updates. Old of them have not started their update yet.
+	total, Old int
+	// The replicas with the new template are either Starting or ready.
+	Starting, ready int
+	// wholeOld is the number of replicas that work with an old template.
+	wholeOld int
+	// Changed is true if the rollout changes the role, and runsOld if the role still has Pods with an old template.
 	Changed, runsOld bool
-	// Missing are the roles of which it needs a new replica first, and Callers those whose old replicas depend on it.
-	Missing, Callers []string
-	// limit is how many replicas may have started, because of the role Slowest.
-	Slowest string
+	// Missing are the roles that must have a new replica before this role may start.
+	Missing []string
+	// Callers are the roles whose old replicas depend on this role.
+	Callers []string
+	// limit is how many replicas may have started their update, given maxSkew and the role that is Slowest.
 	limit   int
+	Slowest string
 }
 
 func (p *Progress) started() int { return max(0, p.total-p.Old) }
 func (p *Progress) done() int    { return min(p.ready, p.started()) }
 
-// KeepsLastOld reports whether the last old replica stays for its callers. An only replica cannot: they wait for its successor.
+// KeepsLastOld reports whether the last old replica must stay for the old replicas of its callers. The only replica of a
+// role cannot stay, because the callers wait for its successor.
 func (p *Progress) KeepsLastOld() bool {
 	return p.wholeOld == 1 && len(p.Callers) > 0 && p.ready+p.Starting > 0
 }
@@ -38,7 +44,8 @@ func (p *Progress) IsAtMaxSkew() bool { return p.total-p.Old >= p.limit }
 // After returns the progress once a replica has started its update.
 func (p Progress) After(r *Replica) *Progress {
 	p.Old--
-	if p.Starting++; r.Available {
+	p.Starting++
+	if r.Available {
 		p.wholeOld--
 	}
 	return &p
@@ -51,35 +58,36 @@ func (p *Progress) holdsOthers() bool {
 }
 
 // coordinate measures the roles of a group that roleCoordination names, and sets their limits.
-func (m *Model) coordinate(g *Group) {
-	if isRolling := g.Outdated || g.Record.Replacement != nil || m.Trial.Fallback != nil; m.Coordination == nil || !isRolling {
+func coordinate(in *input, g *Group) {
+	if isRolling := g.Outdated || g.Record.Replacement != nil || in.fallbacks.Fallback != nil; in.coordination == nil || !isRolling {
 		return
 	}
-	roles := slices.DeleteFunc(slices.Clone(g.Roles), func(role *Role) bool { return !slices.Contains(m.Coordination.Roles, role.Role) })
+	roles := slices.DeleteFunc(slices.Clone(g.Roles), func(role *Role) bool { return !slices.Contains(in.coordination.Roles, role.Role) })
 	for _, role := range roles {
-		role.Progress = m.measure(g, role)
+		role.Progress = measure(in, g, role)
 	}
 	for _, role := range roles {
-		m.findDependencies(role, roles)
+		findDependencies(in, role, roles)
 	}
-	m.limitSkew(roles)
+	limitSkew(roles, in.coordination.MaxSkew)
 }
 
-func (m *Model) measure(g *Group, role *Role) *Progress {
+func measure(in *input, g *Group, role *Role) *Progress {
 	p := &Progress{}
 	for _, r := range role.Replicas {
-		if !m.DoesNotFit(r) && !r.isExtra {
-			p.count(r, !matches(role.Role, r.target, m.Update))
+		if !doesNotFit(in.Model, r) && !r.Extra {
+			p.count(r, !version.SameTemplate(role.Role, r.target, in.Update))
 		}
 	}
 	p.total = min(p.total, max(p.Old, role.Wanted-role.Limits.Partition))
-	p.Changed = p.runsOld || !matches(role.Role, m.previousRevision(g, role.Role), m.Update)
+	p.Changed = p.runsOld || !version.SameTemplate(role.Role, previousRevision(in, g, role.Role), in.Update)
 	return p
 }
 
 func (p *Progress) count(r *Replica, isOld bool) {
 	if !r.Protected {
-		if p.total++; isOld {
+		p.total++
+		if isOld {
 			p.Old++
 		}
 	}
@@ -95,46 +103,58 @@ func (p *Progress) count(r *Replica, isOld bool) {
 }
 
 // previousRevision returns the revision that a role of a group is leaving. In a rollback, that is not the current revision.
-func (m *Model) previousRevision(g *Group, role string) (previous *state.Revision) {
-	if m.current[role] != m.Update {
-		previous = m.current[role]
+func previousRevision(in *input, g *Group, role string) (previous *state.Revision) {
+	if current := in.policies.of(role).current; current != in.Update {
+		previous = current
 	}
 	for r := range g.WantedReplicas() {
 		if r.Due {
 			previous = facts.Newer(previous, r.target)
 		}
 	}
-	return cmp.Or(previous, m.Update)
+	return cmp.Or(previous, in.Update)
 }
 
-// findDependencies lets only the first role of a chain wait for new replicas. The others get no new requests before it does.
-func (m *Model) findDependencies(role *Role, all []*Role) {
-	p, first := role.Progress, role.Progress.runsOld || m.Trial.fallbacks[role.Role] != nil
-	for _, other := range all {
-		if slices.Contains(m.Coordination.DependsOn[other.Role], role.Role) {
-			if first = first && !other.Progress.Changed; other.Progress.runsOld {
-				p.Callers = append(p.Callers, other.Role)
-			}
+// findDependencies sets the Callers of a role, and the roles that are Missing for it. Only the first changed role of a chain
+// waits for new replicas of the others, because those get no requests of the new version before it does.
+func findDependencies(in *input, role *Role, all []*Role) {
+	p, hasChangedCaller := role.Progress, false
+	for _, caller := range all {
+		if !slices.Contains(in.coordination.DependsOn[caller.Role], role.Role) {
+			continue
+		}
+		hasChangedCaller = hasChangedCaller || caller.Progress.Changed
+		if caller.Progress.runsOld {
+			p.Callers = append(p.Callers, caller.Role)
 		}
 	}
+	hasOldTemplate := p.runsOld || in.fallbacks.byRole[role.Role] != nil
+	if hasChangedCaller || !hasOldTemplate {
+		return
+	}
 	for _, other := range all {
-		o := other.Progress
-		lacksNew := o.Changed && o.ready == 0 && (o.runsOld || o.Starting > 0 || m.Trial.frozen[other.Role] != nil)
-		if first && lacksNew && m.Coordination.Needs(role.Role, other.Role) {
+		if lacksNewReplica(in, other) && in.coordination.Needs(role.Role, other.Role) {
 			p.Missing = append(p.Missing, other.Role)
 		}
 	}
 }
 
+// lacksNewReplica reports whether the first whole replica with the new template of a role is still to come.
+func lacksNewReplica(in *input, role *Role) bool {
+	p := role.Progress
+	expectsReplicas := p.runsOld || p.Starting > 0 || in.fallbacks.frozen[role.Role] != nil
+	return p.Changed && p.ready == 0 && expectsReplicas
+}
+
 // limitSkew lets each role start ceil((ready fraction of the slowest role + maxSkew) x total) replicas.
-func (m *Model) limitSkew(all []*Role) {
+func limitSkew(all []*Role, maxSkew int) {
 	slowest, name := &Progress{total: 1, ready: 1}, ""
 	for _, role := range all {
 		if p := role.Progress; p.holdsOthers() && p.done()*slowest.total < slowest.done()*p.total {
 			slowest, name = p, role.Role
 		}
 	}
-	share, of := 100*slowest.done()+m.Coordination.MaxSkew*slowest.total, 100*slowest.total
+	share, of := 100*slowest.done()+maxSkew*slowest.total, 100*slowest.total
 	for _, role := range all {
 		role.Progress.limit, role.Progress.Slowest = (share*role.Progress.total+of-1)/of, name
 	}

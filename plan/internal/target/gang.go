@@ -37,7 +37,8 @@ func (m *Model) Layout(g *Group) *gang.Layout {
 func (g *Group) addLayout(l gang.Layout) {
 	all := g.layout
 	all.Create, all.Update, all.Delete = append(all.Create, l.Create...), append(all.Update, l.Update...), append(all.Delete, l.Delete...)
-	if all.Waits = all.Waits || l.Waits; l.Places != nil {
+	all.Waits = all.Waits || l.Waits
+	if l.Places != nil {
 		all.Places = l.Places
 	}
 }
@@ -123,7 +124,7 @@ func (m *Model) buildGang(g *Group, s gang.Scheduler) gang.Gang {
 		if members != nil {
 			n = members[name]
 		} else if g.Due {
-			n, _ = m.wantedReplicas(g, name)
+			n = wantedReplicas(m.Model, g, name)
 		}
 		roles[i] = gang.Role{Role: &t.Roles[i], Required: gang.Required(m.ModelServing, name, n)}
 		if g.Record.MinRoleReplicas != nil {

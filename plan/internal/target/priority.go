@@ -23,9 +23,8 @@ const (
 // IsSpare reports whether a role replica is optional and has no nodes.
 func (r *Replica) IsSpare() bool { return r.Priority == Optional && !facts.IsScheduled(r.Replica) }
 
-// DoesNotFit reports whether a role replica is spare for lack of nodes or quota.
-func (m *Model) DoesNotFit(r *Replica) bool {
-	return r.IsSpare() && (m.QuotaExceeded || m.WaitsForNodes(r.Replica))
+func doesNotFit(f *facts.Model, r *Replica) bool {
+	return r.IsSpare() && (f.QuotaExceeded || f.WaitsForNodes(r.Replica))
 }
 
 // Scheduled returns how many replicas have nodes.
@@ -34,32 +33,36 @@ func (role *Role) Scheduled() int {
 }
 
 // prioritize decides how many replicas the gang of a group requires, and which ones are optional.
-func (m *Model) prioritize(g *Group) {
+func prioritize(f *facts.Model, g *Group, hasStandIns bool) {
 	recorded := g.Record.MinRoleReplicas
-	if g.Record.MinRoleReplicas = nil; len(g.Roles) == 0 {
+	g.Record.MinRoleReplicas = nil
+	if len(g.Roles) == 0 {
 		return
 	}
-	runs := !g.Available && !g.Removing && g.Gang != nil && !g.OldGang && g.HasPod(facts.HasNode)
-	needsNone := !g.Available && m.hasRunWithoutGang(g)
+	keepsGang := g.Gang != nil && !g.OldGang && !g.Removing
+	runsIncomplete := keepsGang && !g.Available && g.HasPod(facts.HasNode)
+	needsNoMinimum := !g.Available && hasRunWithoutGang(f, g)
 	for _, role := range g.Roles {
-		if wanted, _ := m.wantedReplicas(g, role.Role); !needsNone {
-			role.Minimum = gang.Required(m.ModelServing, role.Role, wanted)
+		if !needsNoMinimum {
+			role.Minimum = gang.Required(f.ModelServing, role.Role, wantedReplicas(f, g, role.Role))
 		}
 		if was, known := recorded[role.Role]; known {
 			g.limitMinimum(role, int(was))
-		} else if runs {
+		} else if runsIncomplete {
 			g.limitMinimum(role, schedulers.APIOf(g.Gang).MinReplicas(g.Gang, role.Role, 1+g.target.Workers(role.Role)))
 		}
 	}
-	if !g.Available || len(g.Record.SurgeReplicas)+len(m.StandIns) > 0 {
-		m.rankReplicas(g)
+	// Priorities matter only where Pods may be missing. An available group can lack those of a surge or of a stand-in.
+	if !g.Available || len(g.Record.SurgeReplicas) > 0 || hasStandIns {
+		rankReplicas(f, g)
 	}
 }
 
-// hasRunWithoutGang reports whether a group is past its first creation, which is all that a minimum orders without a gang.
-func (m *Model) hasRunWithoutGang(g *Group) bool {
+// hasRunWithoutGang reports whether a group without a gang is past its first start. Its minimum only says which Pods to
+// create first, and so has no meaning afterwards.
+func hasRunWithoutGang(f *facts.Model, g *Group) bool {
 	name := g.target.Template.SchedulerName
-	hasGang := m.Schedulers.Named(name).FormsGangs(m.ModelServing, name)
+	hasGang := f.Schedulers.Named(name).FormsGangs(f.ModelServing, name)
 	return !hasGang && (g.Record.Replacement != nil || len(g.Recoveries) > 0 || g.HasServed())
 }
 
@@ -67,12 +70,12 @@ func (m *Model) hasRunWithoutGang(g *Group) bool {
 // than fits would never get a lost Pod back. The record keeps this minimum when the group is recreated.
 func (g *Group) limitMinimum(role *Role, was int) {
 	if n := max(was, role.Scheduled()); n < role.Minimum {
-		role.Minimum, g.Record.MinRoleReplicas = n, with(g.Record.MinRoleReplicas, role.Role, n)
+		role.Minimum, g.Record.MinRoleReplicas = n, withEntry(g.Record.MinRoleReplicas, role.Role, n)
 	}
 }
 
 // rankReplicas gives the highest priorities to the replicas that have come furthest.
-func (m *Model) rankReplicas(g *Group) {
+func rankReplicas(f *facts.Model, g *Group) {
 	progress := func(r *Replica) int {
 		switch {
 		case r.ActivePods == 0:
@@ -87,7 +90,7 @@ func (m *Model) rankReplicas(g *Group) {
 	}
 	for _, role := range g.Roles {
 		essential := g.Reserved(role.Role)
-		if m.View.NeedsRole(g.Observed, g.target, role.Role) {
+		if f.View.NeedsRole(g.Observed, g.target, role.Role) {
 			essential = max(essential, 1)
 		}
 		for n, r := range slices.SortedStableFunc(slices.Values(role.Replicas), func(a, b *Replica) int { return progress(b) - progress(a) }) {

@@ -140,7 +140,8 @@ func (r *Records) continueUpdate(o *arbiter.Outcome, g *arbiter.Group, old *work
 	if waitEnds := facts.IsAwaited(o.Status.OpenRequests, g.Name) && !facts.IsAwaited(r.Status.OpenRequests, g.Name); waitEnds && !old.TimedOut {
 		u.Time = metav1.NewTime(o.Clock.Now.Truncate(time.Second)) // The wait for requests does not count towards the deadline.
 	}
-	if u.TimedOut = !o.Clock.IsBefore(deadline); u.TimedOut && !old.TimedOut {
+	u.TimedOut = !o.Clock.IsBefore(deadline)
+	if u.TimedOut && !old.TimedOut {
 		r.reportUpdate(o, &u, corev1.EventTypeWarning, workloadv1alpha1.EventInPlaceUpdateTimeout,
 			fmt.Sprintf("is not complete after %s: %s is not Ready; recoveryPolicy applies", deadline.Sub(old.Time.Time), u.RoleIDs[0]))
 	}

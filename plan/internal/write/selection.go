@@ -95,7 +95,8 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 func (s *Selection) add(targets []*state.Replica, value string) bool {
 	labeled := 0
 	for _, r := range targets {
-		if s.serving[r.Entry()] = value; r.Entry().Labels[names.LabelServing] == value {
+		s.serving[r.Entry()] = value
+		if r.Entry().Labels[names.LabelServing] == value {
 			labeled++
 		}
 	}
@@ -107,7 +108,8 @@ func (s *Selection) add(targets []*state.Replica, value string) bool {
 func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*state.Replica) {
 	// The view follows this role through a rollout that renames it, as it does with the one that gets requests.
 	prefill := *o.View
-	if prefill.RequestRole = prefilldecode.Of(o.ModelServing).PrefillRole; prefill.RequestRole == "" {
+	prefill.RequestRole = prefilldecode.Of(o.ModelServing).PrefillRole
+	if prefill.RequestRole == "" {
 		return nil
 	}
 	for i, d := range decode {
@@ -221,7 +223,8 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 
 // writeSelection updates a Pod to a copy of it with a value of names.LabelServing; "" for none.
 func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
-	if delete(pod.Labels, names.LabelServing); serving != "" {
+	delete(pod.Labels, names.LabelServing)
+	if serving != "" {
 		pod.Labels[names.LabelServing] = serving
 		delete(pod.Annotations, names.AnnotationServedUntil)
 	} else if getsRequests(p) {
@@ -235,7 +238,8 @@ func (w *writer) writeSelection(p *state.Pod, pod *corev1.Pod, serving string) {
 }
 
 func setLabel(pod *corev1.Pod, key string, set bool) {
-	if delete(pod.Labels, key); set {
+	delete(pod.Labels, key)
+	if set {
 		pod.Labels[key] = names.EntryValue
 	}
 }

@@ -64,7 +64,8 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	}
 	for i, g := range o.Groups {
 		quiet := last != nil && isLeftAlone(o, g)
-		if all.Groups[i].Rests = quiet && g.Remembered && all.Selection.equalFor(g, last); all.Groups[i].Rests {
+		all.Groups[i].Rests = quiet && g.Remembered && all.Selection.equalFor(g, last)
+		if all.Groups[i].Rests {
 			continue
 		}
 		w := writer{o: o, g: g, selection: &all.Selection, earlier: earlier, Group: &all.Groups[i]}

@@ -1,0 +1,206 @@
+// Package position answers which position each unit of a pool has.
+//
+// Scaling and partitions count positions, and usually the position of a unit is its ordinal. But two kinds of units cannot
+// be replaced under their own name: a unit with a Pod that cannot stop, and a unit on a drained node that must serve until
+// its successor does. Such a successor is a stand-in: it has a free ordinal, and the position of the unit that it replaces.
+// So a drain changes neither the number of units nor what a partition protects. status.standIns records the positions.
+//
+// Take three groups, of which group 0 is on a drained node:
+//
+//  1. An eviction is refused. Group 3 is added as a stand-in in position 0. Group 0 still holds that position, so scaling
+//     does not see group 3.
+//  2. Group 3 serves, so the eviction passes. Group 3 now holds the position, and group 0 is superseded and deleted.
+//  3. Had the node been uncordoned before the eviction, group 3 would have been superseded instead.
+//
+// Decide finds the positions of the units that exist. Table.Apply finds ordinals for the positions that scaling adds.
+package position
+
+import (
+	"maps"
+	"slices"
+)
+
+// Record is the entry of a unit in status.standIns.
+type Record struct {
+	Position int
+	// Node is set while the stand-in waits to take over. It is the drained node of the unit that holds the position.
+	Node string
+}
+
+// Unit is a ServingGroup or role replica that has Pods.
+type Unit struct {
+	Ordinal int
+	// Serves is true if it can answer requests, and Stable if it has done so for minReadySeconds.
+	Serves, Stable bool
+	// Stuck is true if it cannot be completed, because a Pod that cannot stop has one of its names.
+	Stuck bool
+}
+
+// Cluster answers questions about the nodes and Pods of a pool.
+type Cluster interface {
+	// HasStuckPod reports whether a Pod that cannot stop has a name that belongs to an ordinal.
+	HasStuckPod(ordinal int) bool
+	// IsDrained reports whether a node is still cordoned, or already deleted.
+	IsDrained(node string) bool
+	// NodeToLeave returns a drained node on which a unit has a Pod, or "". recorded is a node that is known to be drained.
+	NodeToLeave(ordinal int, recorded string) string
+	// CanStart reports whether a unit that does not serve yet has nodes, and time left before the progress deadline.
+	CanStart(ordinal int) bool
+}
+
+// Place is the answer for one unit.
+type Place struct {
+	Position int
+	// DrainedNode is set for a stand-in that waits to take over from a unit on that node.
+	DrainedNode string
+	// Extra is true if another unit holds the position. Scaling and partitions do not count this one then.
+	Extra bool
+}
+
+// Table has the positions of a pool. In a nil Table, the position of each unit is its ordinal.
+type Table struct {
+	cluster Cluster
+	// units and records are indexed by ordinal.
+	units   map[int]*Unit
+	records map[int]Record
+	// holders maps each position to the ordinal of the unit that scaling sees there.
+	holders map[int]int
+	// waiting maps the ordinal of each stand-in that has not taken over yet to the ordinal of the drained unit.
+	waiting map[int]int
+	// superseded has the ordinals of the units that have lost their position.
+	superseded map[int]bool
+	// predecessors maps each ordinal that Apply has added for a stuck unit to the ordinal of that unit.
+	predecessors map[int]int
+}
+
+// Decide returns the positions of units, which are sorted by ordinal. records are those of the last plan, by ordinal.
+func Decide(units []Unit, records map[int]Record, cluster Cluster) *Table {
+	t := &Table{
+		cluster: cluster, units: map[int]*Unit{}, records: map[int]Record{},
+		holders: map[int]int{}, waiting: map[int]int{}, superseded: map[int]bool{},
+	}
+	maps.Copy(t.records, records)
+	for i, u := range units {
+		t.units[u.Ordinal] = &units[i]
+		record, isRecorded := records[u.Ordinal]
+		if u.Stuck || record.Node != "" {
+			continue
+		}
+		// If two units claim a position, the one with a record has replaced the other.
+		if position := t.positionOf(u.Ordinal); isRecorded || !t.isHeld(position) {
+			t.holders[position] = u.Ordinal
+		}
+	}
+	for _, ordinal := range sortedKeys(records) {
+		if records[ordinal].Node != "" {
+			t.resolveStandIn(ordinal)
+		}
+	}
+	for ordinal := range t.units {
+		t.superseded[ordinal] = !t.isWanted(ordinal)
+	}
+	return t
+}
+
+// resolveStandIn decides whether a stand-in takes over, keeps waiting, or is no longer needed.
+func (t *Table) resolveStandIn(ordinal int) {
+	record, standIn := t.records[ordinal], t.units[ordinal]
+	hasPods := standIn != nil
+	if t.hasOnlyStuckPods(ordinal) || hasPods && standIn.Stuck {
+		return
+	}
+	holder, isHeld := t.holders[record.Position]
+	if !isHeld {
+		t.records[ordinal] = Record{Position: record.Position}
+		if hasPods {
+			t.holders[record.Position] = ordinal
+		}
+		return
+	}
+	node := t.cluster.NodeToLeave(holder, record.Node)
+	isEvicted := node == "" && t.cluster.IsDrained(record.Node)
+	switch {
+	case hasPods && takesOver(standIn, t.units[holder], isEvicted):
+		t.holders[record.Position] = ordinal
+	case node != "":
+		t.records[ordinal] = Record{Position: record.Position, Node: node}
+		t.waiting[ordinal] = holder
+	}
+}
+
+// takesOver reports whether a stand-in gets the position of a drained unit. isEvicted means that the drained unit has lost
+// its Pods on the node. Any other failure is no reason to delete it while the stand-in still loads, or finds no nodes.
+func takesOver(standIn, drained *Unit, isEvicted bool) bool {
+	if drained.Serves {
+		return isEvicted && standIn.Stable
+	}
+	return standIn.Serves || isEvicted
+}
+
+// Of returns the place of the unit with an ordinal.
+func (t *Table) Of(ordinal int) Place {
+	if t == nil {
+		return Place{Position: ordinal}
+	}
+	place := Place{Position: t.positionOf(ordinal), Extra: t.superseded[ordinal]}
+	if t.isWaiting(ordinal) {
+		place.DrainedNode, place.Extra = t.records[ordinal].Node, true
+	}
+	return place
+}
+
+// IsSuperseded reports whether the unit with an ordinal is not wanted because another unit has its position.
+func (t *Table) IsSuperseded(ordinal int) bool {
+	return t != nil && (t.superseded[ordinal] || t.hasOnlyStuckPods(ordinal))
+}
+
+// SurgeLeft returns what the stand-ins leave of maxSurge for a rollout. A stand-in that cannot start gives way, because the
+// new template may be the cure.
+func (t *Table) SurgeLeft(maxSurge int) int {
+	if t == nil {
+		return maxSurge
+	}
+	for ordinal := range t.waiting {
+		if t.isViable(ordinal) {
+			maxSurge--
+		}
+	}
+	return max(0, maxSurge)
+}
+
+func (t *Table) positionOf(ordinal int) int {
+	if record, isRecorded := t.records[ordinal]; isRecorded {
+		return record.Position
+	}
+	return ordinal
+}
+
+func (t *Table) isHeld(position int) bool {
+	_, isHeld := t.holders[position]
+	return isHeld
+}
+
+func (t *Table) isHolder(ordinal int) bool {
+	holder, isHeld := t.holders[t.positionOf(ordinal)]
+	return isHeld && holder == ordinal
+}
+
+func (t *Table) isWaiting(ordinal int) bool {
+	_, isWaiting := t.waiting[ordinal]
+	return isWaiting
+}
+
+func (t *Table) isWanted(ordinal int) bool { return t.isHolder(ordinal) || t.isWaiting(ordinal) }
+
+func (t *Table) hasPods(ordinal int) bool { return t.units[ordinal] != nil }
+
+func (t *Table) hasOnlyStuckPods(ordinal int) bool {
+	return !t.hasPods(ordinal) && t.cluster.HasStuckPod(ordinal)
+}
+
+// isViable reports whether a unit serves, or can be expected to.
+func (t *Table) isViable(ordinal int) bool {
+	return t.hasPods(ordinal) && (t.units[ordinal].Serves || t.cluster.CanStart(ordinal))
+}
+
+func sortedKeys[V any](m map[int]V) []int { return slices.Sorted(maps.Keys(m)) }

@@ -1,0 +1,181 @@
+package target
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Which revision does a Pod get? A new Pod gets the target of its role replica, and only this file sets targets.
+//
+// With ServingGroupRollingUpdate the rules below apply to the group, and each of its role replicas gets the group's
+// revision. With RoleRollingUpdate they apply to each role replica. In order:
+//
+//  1. version.Decide: a unit with Pods keeps their revision until the rollout replaces it. A unit without Pods gets the
+//     update revision, unless a pause or the partition holds it back. A stand-in follows the drained unit.
+//  2. chooseGroupRevisions: a group is not held back if the rollout has deleted it already, or if it would have no Pods.
+//  3. awaitDependencies: no role replica gets its new template before the roles that it depends on have theirs.
+//  4. limitUnprovenGroups, limitUnprovenReplicas: until the update revision has served, it reaches only
+//     maxUnavailable + maxSurge units. The others get the fallback, which fallback.go finds.
+//
+// Rules 3 and 4 only take the update revision away, and only from units without Pods.
+
+// chooseRevisions applies version.Decide to the units of a pool. A percentage is a share of the units that count.
+func chooseRevisions[T member](in *input, p *Pool, members []T, counts func(*Unit) bool) {
+	const usualSize = 8 // A pool up to this size needs no allocation.
+	units := slices.Grow(make([]version.Unit, 0, usualSize), len(members))
+	for _, m := range members {
+		u := m.unit()
+		units = append(units, version.Unit{Origin: u.origin, Place: u.Place, Counts: counts(u)})
+	}
+	decision := version.Decide(versionPool(in, p), units)
+	p.LacksShare = decision.LacksShare
+	for i, m := range members {
+		u, choice := m.unit(), decision.Of(i)
+		u.target, u.Protected, u.Due = choice.Revision, choice.Protected, choice.Due
+	}
+}
+
+func isPinned(u *Unit) bool        { return u.origin.Pinned }
+func isInWantedGroup(u *Unit) bool { return u.group.Wanted }
+
+func versionPool(in *input, p *Pool) version.Pool {
+	return version.Pool{
+		Role: p.Role, Update: in.Update, Current: p.current, Paused: in.Paused,
+		Partition: p.Limits.Partition, IsShare: p.isShare, Surge: p.Surge,
+		UpdateIsSafe: in.fallbacks.Fallback == nil && in.coordination == nil,
+	}
+}
+
+// chooseGroupRevisions is chooseRevisions with the two exceptions for groups.
+func chooseGroupRevisions(in *input, p *Pool, groups []*Group, counts func(*Unit) bool) {
+	chooseRevisions(in, p, groups, counts)
+	for _, g := range groups {
+		if isHeld := in.Paused || g.Protected; isHeld && !g.HasPods() {
+			// A pause does not undo a step that has begun.
+			stepHasBegun := g.origin.Own == nil && !g.Protected && isReplaced(in.Model, g)
+			if stepHasBegun || onlyUpdateHasPods(in.Model, g.target) {
+				g.Hash, g.target = "", in.Update
+			}
+		}
+		g.Outdated = g.origin.Outdated
+		g.Available = isAvailable(in.Model, g, nil)
+	}
+}
+
+// onlyUpdateHasPods reports whether an older revision is not worth keeping, because all of its roles are scaled to zero
+// and those of the update revision are not.
+func onlyUpdateHasPods(f *facts.Model, older *state.Revision) bool {
+	return f.HasNoReplicas(older) && !f.HasNoReplicas(f.Update)
+}
+
+// awaitDependencies gives added and recovered replicas a template that works, while a role that they depend on has no
+// replica with its new template. A surge replica has no use for an old template, so it gets no Pods yet.
+func awaitDependencies(in *input, g *Group) {
+	for _, role := range g.Roles {
+		if role.Progress == nil || len(role.Progress.Missing) == 0 {
+			continue
+		}
+		working := replicaFallback(in, g, role.Role)
+		if working == nil {
+			continue
+		}
+		for _, r := range role.Replicas {
+			if r.ActivePods > 0 || r.target != in.Update {
+				continue
+			}
+			if r.Surge {
+				r.AwaitsDependency = true
+			} else {
+				r.target = working
+			}
+		}
+	}
+}
+
+// limitUnprovenGroups adds the groups with the update revision to the trial. Those for which it has no room get a fallback.
+func limitUnprovenGroups(in *input, trial *Trial, groups []*Group) {
+	if !trial.CoversGroups() {
+		return
+	}
+	for _, g := range byClaimToUpdate(in, groups) {
+		if g.target != in.Update {
+			continue
+		}
+		hasItAlready := g.ActivePods > 0 || g.Protected
+		// The arbiter exceeds the limit to repair a model that is down; see blocksRepair.
+		isRepair := trial.NothingServes() && isReplaced(in.Model, g)
+		if hasItAlready || isRepair || trial.Allows(&g.Unit) {
+			trial.Add(&g.Unit)
+			continue
+		}
+		g.target = groupFallback(in, g)
+		g.Outdated, g.Due = true, !in.Paused
+	}
+}
+
+// limitUnprovenReplicas does the same for role replicas. It counts those that have Pods before it admits any others.
+func limitUnprovenReplicas(in *input, trial *Trial, groups []*Group) {
+	if trial.Fallback == nil || trial.CoversGroups() {
+		return
+	}
+	var withoutPods []*Replica
+	for _, g := range byClaimToUpdate(in, groups) {
+		for _, role := range g.Roles {
+			if trial.FallbackOf(role.Role) == nil {
+				continue
+			}
+			trial.openRole(in.Model, g, role)
+			for _, r := range role.Replicas {
+				switch {
+				case r.target != in.Update, r.Surge && !isHeldBack(in.Model, r):
+				case r.ActivePods > 0:
+					trial.Add(&r.Unit)
+				default:
+					withoutPods = append(withoutPods, r)
+				}
+			}
+		}
+	}
+	for _, r := range withoutPods {
+		if !isHeldBack(in.Model, r) && !r.IsSpare() && trial.Allows(&r.Unit) {
+			trial.Add(&r.Unit)
+		} else {
+			r.target = replicaFallback(in, r.group, r.Role)
+		}
+	}
+}
+
+// isHeldBack reports whether the partition or a pause keeps the rollout from a replica. A step that has begun goes on.
+func isHeldBack(f *facts.Model, r *Replica) bool {
+	return r.Protected || f.Paused && !isReplaced(f, r.group)
+}
+
+// byClaimToUpdate returns the wanted groups in the order in which they get the room of a trial.
+func byClaimToUpdate(in *input, groups []*Group) []*Group {
+	const (
+		keepsItsRevision = iota
+		deletedForUpdate
+		added
+		lostItsPods
+	)
+	ofGroups := in.fallbacks.CoversGroups()
+	rank := func(g *Group) int {
+		switch {
+		case ofGroups && (g.ActivePods > 0 || g.Protected):
+			return keepsItsRevision
+		case isReplaced(in.Model, g), ofGroups && g.Hash == in.Update.Hash:
+			return deletedForUpdate
+		case g.Hash == "":
+			return added
+		default:
+			return lostItsPods
+		}
+	}
+	wanted := slices.DeleteFunc(slices.Clone(groups), func(g *Group) bool { return !g.Wanted })
+	slices.SortFunc(wanted, func(a, b *Group) int { return cmp.Or(rank(a)-rank(b), b.Ordinal-a.Ordinal) })
+	return wanted
+}

@@ -1,0 +1,181 @@
+// Package size answers how many units a pool has, and which positions it gains or loses to get there. The number is that
+// of the spec, plus the surge of a rollout. Package scale orders units that are otherwise equal.
+package size
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/scale"
+)
+
+// Pool is the ServingGroups of a model, or the replicas of a role in one group.
+type Pool struct {
+	// Wanted is the number of units in the spec.
+	Wanted int
+	// Surge is how many units the rollout has added so far, and MaxSurge how many it may add.
+	Surge, MaxSurge int
+	// Halted is true while the rollout can take no step, so that its surge must not grow.
+	Halted bool
+	// Settled is true if the units that stay are as available as they can be. The surge ends then, unless a unit is due.
+	Settled bool
+	// Partition is a number of positions or, with IsShare, a number of units with the current revision.
+	Partition int
+	IsShare   bool
+	// PrefersUpdated is true if scaling down keeps the work of the rollout: it removes outdated units first.
+	PrefersUpdated bool
+}
+
+// Unit is a unit that has Pods and holds a position.
+type Unit struct {
+	Position int
+	Health   Health
+	// Available is true if all of its Pods are Ready, and Terminating if all of them terminate.
+	Available, Terminating bool
+	// Progress ranks units that are not available by how much of them works, or is about to.
+	Progress int
+	// Cost is the sum of the deletion costs of its Pods.
+	Cost int64
+	// Outdated is true if it does not have the update revision, and Due if the rollout will replace it for that.
+	Outdated, Due bool
+	// HasCurrent is true if it has the current revision, so that it can be part of a share.
+	HasCurrent bool
+}
+
+// Health is the first criterion for scaling down. The lowest value goes first, even below a partition.
+type Health uint8
+
+const (
+	// Down units answer no requests.
+	Down Health = iota
+	// Stable units serve.
+	Stable
+)
+
+// Change lists what a pool gains and loses. Both lists are sorted.
+type Change struct{ Add, Remove []int }
+
+// Adds reports whether n is in Add.
+func (c Change) Adds(n int) bool {
+	_, found := slices.BinarySearch(c.Add, n)
+	return found
+}
+
+// Removes reports whether n is in Remove.
+func (c Change) Removes(n int) bool {
+	_, found := slices.BinarySearch(c.Remove, n)
+	return found
+}
+
+// Decide returns the new surge of a pool, and the positions to add and remove so that it has Wanted + surge units.
+func Decide(p Pool, units []Unit) (surge int, change Change) {
+	isDue := func(u Unit) bool { return u.Due }
+	due := countKept(units, Change{}, isDue)
+	surge = rollout.Surge(p.Surge, p.MaxSurge, due, p.Halted, due == 0 && p.Settled)
+	if surge <= p.Surge && len(units) == p.Wanted+surge {
+		return surge, Change{}
+	}
+
+	candidates := p.candidates(units)
+	isScaledDown := len(units) > p.Wanted+p.Surge
+	switch {
+	case surge == 0 && p.Surge == 0:
+		return 0, resize(candidates, p.Wanted)
+	case !isScaledDown || due == 0:
+		return surge, p.resizeSurgeFirst(units, candidates, p.Wanted+surge)
+	}
+	// The spec has shrunk during a rollout. If that removes all units that are due, no surge is needed any more.
+	if withoutSurge := resize(candidates, p.Wanted); countKept(units, withoutSurge, isDue) == 0 {
+		return 0, withoutSurge
+	}
+	return surge, resize(candidates, p.Wanted+surge)
+}
+
+// byHealth has the candidates for a removal, indexed by their Health.
+type byHealth [Stable + 1][]scale.Unit
+
+// candidates describes units for package scale. A share protects the best of the units with the current revision.
+func (p Pool) candidates(units []Unit) (all byHealth) {
+	var beyondShare Change
+	if p.IsShare {
+		var current byHealth
+		for _, u := range units {
+			if u.HasCurrent {
+				current[u.Health] = append(current[u.Health], p.candidate(u, false))
+			}
+		}
+		beyondShare = resize(current, p.Partition)
+	}
+	for _, u := range units {
+		isProtected := u.Position < p.Partition
+		if p.IsShare {
+			isProtected = u.HasCurrent && !beyondShare.Removes(u.Position)
+		}
+		all[u.Health] = append(all[u.Health], p.candidate(u, isProtected))
+	}
+	return all
+}
+
+func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
+	c := scale.Unit{
+		Ordinal: u.Position, Protected: isProtected, Down: u.Health == Down,
+		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress,
+	}
+	// Progress counts twice, so that the revision only decides between units that have come equally far.
+	if p.PrefersUpdated && !c.Down && !u.Outdated {
+		c.Size++
+	}
+	return c
+}
+
+// resize returns the change that leaves n units.
+func resize(candidates byHealth, n int) (change Change) {
+	all := slices.Concat(candidates[:]...)
+	excess := len(all) - n
+	if excess <= 0 {
+		change.Add, _ = scale.Decide(all, n)
+		return change
+	}
+	for _, equals := range candidates {
+		_, removed := scale.Decide(equals, max(0, len(equals)-excess))
+		change.Remove = append(change.Remove, removed...)
+		excess -= len(removed)
+	}
+	slices.Sort(change.Remove)
+	return change
+}
+
+// resizeSurgeFirst is like resize, but removes the positions of a surge before all others, so that a rollout leaves no gap
+// in the ordinals. It does not do so if that would leave the pool less healthy.
+func (p Pool) resizeSurgeFirst(units []Unit, candidates byHealth, n int) Change {
+	all := slices.Concat(candidates[:]...)
+	for i := range all {
+		all[i].Surge, all[i].Down = all[i].Ordinal >= p.Wanted, false
+	}
+	var surgeFirst Change
+	surgeFirst.Add, surgeFirst.Remove = scale.Decide(all, n)
+	healthiest := resize(candidates, n)
+
+	keepsFewer := func(is func(Unit) bool) bool {
+		return countKept(units, surgeFirst, is) < min(p.Wanted, countKept(units, healthiest, is))
+	}
+	for health := Down + 1; health <= Stable; health++ {
+		if keepsFewer(func(u Unit) bool { return u.Health >= health }) {
+			return healthiest
+		}
+	}
+	if keepsFewer(func(u Unit) bool { return u.Available }) {
+		return healthiest
+	}
+	return surgeFirst
+}
+
+// countKept returns how many of the units that a change keeps meet a condition.
+func countKept(units []Unit, change Change, is func(Unit) bool) (n int) {
+	for _, u := range units {
+		if is(u) && !change.Removes(u.Position) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,135 @@
+package target
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/target/size"
+	"github.com/gangway-serving/gangway/plan/internal/target/version"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// This file describes pools to package size.
+
+// groupsSize returns the surge of the groups, and the positions that they gain and lose.
+func groupsSize(in *input, pool *Pool, observed []*Group) (surge int, positions size.Change) {
+	existing := slices.DeleteFunc(holders(observed), func(g *Group) bool { return !g.HasPods() })
+	p := sizePool(in, pool, int(in.Status.SurgeReplicas))
+	// Groups whose roles have partitions are outdated because the user wants that.
+	p.PrefersUpdated = p.PrefersUpdated && !in.policies.hasRolePartition()
+	if pool.Wanted > 0 {
+		p.MaxSurge = pool.positions.SurgeLeft(pool.Limits.MaxSurge)
+		anyDue := slices.ContainsFunc(existing, func(g *Group) bool { return g.Due })
+		p.Settled = p.Surge > 0 && !anyDue && groupsAreSettled(in.Model, existing, p)
+	}
+	revisions := versionPool(in, pool)
+	units := make([]size.Unit, len(existing))
+	for i, g := range existing {
+		u := sizeUnit(&revisions, &g.Unit)
+		u.Available, u.Terminating = g.Available, g.ActivePods == 0
+		u.Health = groupHealth(in.Model, g)
+		if !g.Available && g.HoldsNodes() {
+			u.Progress = 1 + g.CountWhole(nil) // A group that loads is worth more than one that waits for nodes.
+		}
+		for _, r := range g.Replicas {
+			u.Cost += r.Cost
+		}
+		units[i] = u
+	}
+	return size.Decide(p, units)
+}
+
+// roleSize does the same for a role, whose Replicas are still the observed ones.
+func roleSize(in *input, g *Group, role *Role) (surge int, positions size.Change) {
+	existing := slices.DeleteFunc(holders(role.Replicas), func(r *Replica) bool { return !r.HasPods() })
+	p := sizePool(in, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
+	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
+		p.MaxSurge = min(role.positions.SurgeLeft(role.Limits.MaxSurge), role.Wanted)
+		p.Settled = p.MaxSurge > 0 && replicasAreSettled(in.Model, existing, p)
+	}
+	revisions := versionPool(in, &role.Pool)
+	units := make([]size.Unit, len(existing))
+	for i, r := range existing {
+		u := sizeUnit(&revisions, &r.Unit)
+		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
+		u.Health = replicaHealth(in.Model, r.Replica)
+		if facts.IsScheduled(r.Replica) {
+			u.Progress = 1
+		}
+		units[i] = u
+	}
+	return size.Decide(p, units)
+}
+
+func sizePool(in *input, p *Pool, surge int) size.Pool {
+	isProven := in.fallbacks.byRole[p.Role] == nil
+	return size.Pool{
+		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare,
+		Halted: in.Paused || in.Refusal != nil, PrefersUpdated: isProven && !in.Paused,
+	}
+}
+
+func sizeUnit(revisions *version.Pool, u *Unit) size.Unit {
+	return size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
+}
+
+func groupHealth(f *facts.Model, g *Group) size.Health {
+	if g.Serving {
+		return size.Stable
+	}
+	return size.Down
+}
+
+func replicaHealth(f *facts.Model, r *state.Replica) size.Health {
+	if r.Available {
+		return size.Stable
+	}
+	return size.Down
+}
+
+// groupsAreSettled reports whether a rollout no longer needs its surge groups: all groups exist, and the lowest ones, as
+// many as the spec wants, are as available as they can be. A surge group takes the place of a group that finds no room.
+func groupsAreSettled(f *facts.Model, existing []*Group, p size.Pool) bool {
+	canGetPods := !f.HasNoReplicas(f.Update) && !f.QuotaExceeded
+	if len(existing) < p.Wanted+p.Surge && canGetPods {
+		return false
+	}
+	settled := 0
+	for _, g := range existing {
+		switch {
+		case settled == p.Wanted:
+			return true
+		case slices.ContainsFunc(g.Replicas, f.IsFresh):
+			return false
+		case g.Available, g.Serving && f.LacksOnlyRoom(g.Observed):
+			settled++
+		case !f.LacksCapacity(g.Observed, g.target):
+			return false
+		}
+	}
+	return true
+}
+
+// replicasAreSettled is groupsAreSettled for the replicas of a role.
+func replicasAreSettled(f *facts.Model, existing []*Replica, p size.Pool) bool {
+	lacksRoom := func(r *Replica) bool { return f.WaitsForNodes(r.Replica) || !r.Complete && f.QuotaExceeded }
+	active, stable, anyStarting := 0, 0, false
+	for _, r := range existing {
+		if r.ActivePods == 0 {
+			continue
+		}
+		active++
+		if r.IsWhole(f.IsFresh) {
+			stable++
+		} else if stable < p.Wanted && !lacksRoom(r) {
+			anyStarting = true
+		}
+	}
+	allExist := active >= p.Wanted+p.Surge || f.QuotaExceeded
+	return allExist && !anyStarting
+}
+
+// isWanted reports whether a pool has a unit after a change of its ordinals.
+func isWanted(ordinals size.Change, ordinal int, hasPods bool) bool {
+	return ordinals.Adds(ordinal) || hasPods && !ordinals.Removes(ordinal)
+}
