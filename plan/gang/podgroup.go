@@ -1,5 +1,8 @@
 // Package gang builds a Volcano PodGroup for each ServingGroup, so that the scheduler places either
 // all required Pods of the group or none.
+//
+// Deprecated: The planner does not use this package, which remains for programs that were written against it. Use
+// plan.Compute, whose plans have the gangs of all supported schedulers.
 package gang
 
 import (

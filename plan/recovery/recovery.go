@@ -1,4 +1,5 @@
-// Package recovery decides what to recreate when Pods fail.
+// Package recovery decides what to recreate when Pods fail. It is the home of these rules; the stage
+// internal/propose only turns its Output into proposals.
 //
 // A unit is what the recovery policy recreates: a ServingGroup or a role replica. A recovery consists of
 // many deletions, and the manager can restart between any two of them. A missing Pod does not show
@@ -250,10 +251,13 @@ func (d *decision) recreateGroup() {
 	if rec := d.records[""]; rec != nil && rec.Lost && first == nil {
 		first = &failure{what: "a Pod was deleted", due: d.Now, podDeleted: true}
 	}
-	if first == nil || !d.ready("", first) {
+	if first == nil {
 		return
 	}
-	d.recoverGroup(workloadv1alpha1.EventGroupRecreating, first)
+	isPostponed := d.postpone("", first)
+	if !isPostponed {
+		d.recoverGroup(workloadv1alpha1.EventGroupRecreating, first)
+	}
 }
 
 // recreateRoleReplicas implements the policy RoleRecreate: it recreates the role replicas that failed.
@@ -268,7 +272,11 @@ func (d *decision) recreateRoleReplicas() {
 	for i := range d.Replicas {
 		r := &d.Replicas[i]
 		f := d.failureOf(r, d.historyOf(r.Pods, replicaWasReady(r.Pods, r.Size)))
-		if f == nil || !d.ready(r.ID, f) {
+		if f == nil {
+			continue
+		}
+		isPostponed := d.postpone(r.ID, f)
+		if isPostponed {
 			continue
 		}
 		rec := d.records.Add(d.Group, r.ID, cmp.Or(r.Revision, d.Revision), f.exit, d.Now)
@@ -299,15 +307,15 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 	return first
 }
 
-// ready reports whether a failed unit can be recreated now. If not, it blocks the unit and records a
-// deleted Pod, which later snapshots do not show.
-func (d *decision) ready(unit string, f *failure) bool {
+// postpone blocks a failed unit whose grace period or back-off is not over, and reports whether it did. It also records a
+// deleted Pod, which later snapshots would not show.
+func (d *decision) postpone(unit string, f *failure) bool {
 	at, waits, reason := f.due, action.WaitGracePeriod, "its recreation waits for the grace period"
 	if notBefore := d.records.NotBefore(unit); notBefore.After(at) {
 		at, waits, reason = notBefore, action.WaitBackOff, "its recreation waits for the back-off"
 	}
 	if !d.Now.Before(at) {
-		return true
+		return false
 	}
 	if rec := d.records[unit]; rec != nil && f.podDeleted {
 		rec.Lost = true
@@ -315,7 +323,7 @@ func (d *decision) ready(unit string, f *failure) bool {
 	d.requeueAt(at)
 	d.out.Waits = append(d.out.Waits, action.Wait{Reason: waits, RoleID: unit, Until: at, Cause: f.what})
 	d.block(unit, f.what+"; "+reason)
-	return false
+	return true
 }
 
 // recoverGroup recreates the whole group and deletes the records of its role replicas.

@@ -109,7 +109,11 @@ func (v *View) IsFront(r *Replica) bool {
 	}
 	own := v.Revisions.Get(r.Revision)
 	at := slices.IndexFunc(update.Template.Roles, func(role workloadv1alpha1.Role) bool { return role.Name == v.RequestRole })
-	return own != nil && own.Workers(v.RequestRole) < 0 && at >= 0 && at < len(own.Template.Roles) && own.Template.Roles[at].Name == r.Role
+	isRenamed := own != nil && own.Workers(v.RequestRole) < 0
+	if !isRenamed || at < 0 {
+		return false
+	}
+	return at < len(own.Template.Roles) && own.Template.Roles[at].Name == r.Role
 }
 
 // RequestTargets returns the role replicas whose entry Pods get requests: the whole ones in serving groups. If there are

@@ -1,5 +1,8 @@
 // Package state holds the observed objects of a ModelServing: a snapshot of all of them, and a view that
-// sorts them into ServingGroups, roles and role replicas and computes their state.
+// sorts them into ServingGroups, roles and role replicas and says which of them serve.
+//
+// These are the types that the planner shares with its callers. What it concludes from them, with the clock and the
+// history, is in internal/facts. New questions belong there.
 package state
 
 import (

@@ -11,16 +11,15 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// conditions sets every condition, from the counts and the first problem found.
-func (r *report) conditions() {
+// setConditions sets every condition, from the counts and the first problem found.
+func (r *report) setConditions() {
 	r.st.Conditions = slices.Clone(r.old.Conditions)
-	found := r.diagnose()
+	found := r.diagnose(r.Groups)
 	// During a rollout the transient problems are those of the rollout itself.
-	if found != nil && found.transient && r.isRolling() {
+	if found != nil && found.transient && r.rollout.rolling {
 		found = nil
 	}
 	update := r.updateInProgress()
@@ -77,7 +76,7 @@ func condition(conditionType string, status bool, reason, message string) metav1
 
 func (r *report) updateInProgress() metav1.Condition {
 	const t = workloadv1alpha1.ConditionUpdateInProgress
-	if !r.updating {
+	if !r.rollout.updating {
 		if outdated := r.outdatedGroups(); outdated > 0 {
 			return condition(t, false, workloadv1alpha1.ReasonUpToDate,
 				fmt.Sprintf("no ServingGroup waits for revision %s; the partition keeps %d at an earlier revision", r.st.UpdateRevision, outdated))
@@ -88,11 +87,11 @@ func (r *report) updateInProgress() metav1.Condition {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.Paused:
 		reason, note = workloadv1alpha1.ReasonRolloutPaused, "; the rollout is paused"
-	case r.waitsFor != "":
-		reason, note = workloadv1alpha1.ReasonScaledToZero, "; the rollout continues when there are "+r.waitsFor
+	case r.rollout.waitsFor != "":
+		reason, note = workloadv1alpha1.ReasonScaledToZero, "; the rollout continues when there are "+r.rollout.waitsFor
 	case refusal != nil:
 		reason, note = refusal.Reason, "; the rollout waits: "+refusal.Message
-	case r.stalled:
+	case r.rollout.stalled:
 		reason, note = workloadv1alpha1.ReasonRolloutStalled, fmt.Sprintf("; no progress for %s", r.ProgressDeadline)
 	case len(r.st.OpenRequests) > 0:
 		note = fmt.Sprintf("; Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
@@ -123,14 +122,6 @@ func (r *report) surplusPod() string {
 	return ""
 }
 
-// leaving says what the Pods of a group do that Gangway is deleting.
-func (r *report) leaving(g *Group) string {
-	if facts.IsAwaited(r.st.OpenRequests, g.Name) {
-		return "waits for the open requests of its ServingGroup"
-	}
-	return "is terminating"
-}
-
 func (r *report) available(found *problem) metav1.Condition {
 	const t = workloadv1alpha1.ConditionAvailable
 	switch {
@@ -149,9 +140,9 @@ func (r *report) progressing(found *problem, update metav1.Condition) metav1.Con
 	const t = workloadv1alpha1.ConditionProgressing
 	surplus := r.surplusPod()
 	switch {
-	case r.stalled:
+	case r.rollout.stalled:
 		return condition(t, false, workloadv1alpha1.ReasonRolloutStalled, update.Message)
-	case r.isRolling():
+	case r.rollout.rolling:
 		return condition(t, true, workloadv1alpha1.ReasonRollingUpdate, update.Message)
 	case found != nil:
 		return condition(t, true, found.reason, found.message)
@@ -170,10 +161,10 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 	switch {
 	case !r.allAvailable() && found != nil:
 		return condition(t, false, found.reason, found.message)
-	case r.isRolling() && found != nil:
+	case r.rollout.rolling && found != nil:
 		// With a surge, the old groups stay available while a new one fails.
 		return condition(t, false, update.Reason, update.Message+"; "+found.message)
-	case r.isRolling():
+	case r.rollout.rolling:
 		return condition(t, false, update.Reason, update.Message)
 	case !r.allAvailable():
 		return condition(t, false, workloadv1alpha1.ReasonGroupsCreating, r.availability())
@@ -214,4 +205,20 @@ func (r *report) gangScheduling() metav1.Condition {
 		return condition(t, false, workloadv1alpha1.ReasonGroupsCreating, fmt.Sprintf("the gang of ServingGroup %q is not scheduled yet", waiting))
 	}
 	return condition(t, true, workloadv1alpha1.ReasonGangScheduled, "the gangs of all ServingGroups are scheduled")
+}
+
+// schedulingSupported sets or removes the condition SchedulingSupported.
+func (r *report) schedulingSupported() {
+	const t = workloadv1alpha1.ConditionSchedulingSupported
+	var ignored []string
+	for _, f := range r.scheduler().Ignored(r.ModelServing) {
+		if f.Certain {
+			ignored = append(ignored, f.String())
+		}
+	}
+	if len(ignored) == 0 {
+		meta.RemoveStatusCondition(&r.st.Conditions, t)
+		return
+	}
+	r.set(condition(t, false, workloadv1alpha1.ReasonFeatureIgnored, strings.Join(ignored, ". ")))
 }

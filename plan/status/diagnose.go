@@ -24,21 +24,34 @@ type problem struct {
 	transient bool
 }
 
+// diagnoser finds out why groups are not available.
+type diagnoser struct {
+	*Input
+	// nextCheck is the earliest time at which an answer changes without an event, or zero.
+	nextCheck time.Time
+}
+
+func (d *diagnoser) requeueAt(t time.Time) {
+	if d.nextCheck.IsZero() || t.Before(d.nextCheck) {
+		d.nextCheck = t
+	}
+}
+
 // check returns one kind of problem of a group; nil when the group does not have it.
-type check func(*report, *Group) *problem
+type check func(*diagnoser, *Group) *problem
 
 // checks start with the most specific problem. The first check that finds one, in the group with the
 // lowest ordinal, is reported.
 var checks = []check{
-	(*report).queueRefuses,
-	(*report).gangPending,
-	(*report).unschedulable,
+	(*diagnoser).queueRefuses,
+	(*diagnoser).gangPending,
+	(*diagnoser).unschedulable,
 	eachPod(podFailed),
 	eachPod(imagePull),
 	eachPod(configError),
 	eachPod(initFailed),
 	eachPod(crashLooping),
-	(*report).stuckTerminating,
+	(*diagnoser).stuckTerminating,
 	recovering,
 	terminating,
 	creating,
@@ -46,16 +59,16 @@ var checks = []check{
 }
 
 // diagnose returns the first problem of the groups that are desired and not available.
-func (r *report) diagnose() *problem {
+func (d *diagnoser) diagnose(groups []Group) *problem {
 	var unavailable []*Group
-	for i := range r.Groups {
-		if g := &r.Groups[i]; (g.Kept || g.Recreating) && !g.Available {
+	for i := range groups {
+		if g := &groups[i]; (g.Kept || g.Recreating) && !g.Available {
 			unavailable = append(unavailable, g)
 		}
 	}
 	for _, check := range checks {
 		for _, g := range unavailable {
-			if p := check(r, g); p != nil {
+			if p := check(d, g); p != nil {
 				if !strings.Contains(p.message, g.PendingRecovery) {
 					p.message += "; " + g.PendingRecovery
 				}
@@ -74,7 +87,7 @@ func (r *report) diagnose() *problem {
 
 // eachPod checks those Pods of a group that are neither Ready nor being deleted.
 func eachPod(checkPod func(*state.Pod) *problem) check {
-	return func(_ *report, g *Group) *problem {
+	return func(_ *diagnoser, g *Group) *problem {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
 				if p.Ready || p.IsTerminating() {
@@ -140,7 +153,8 @@ func crashed(p *state.Pod, list []corev1.ContainerStatus, what, reason string) *
 		// A crash from before the Pod was last Ready is not why it is not Ready now.
 		again := c.RestartCount > 0 && !c.Ready && hasCrashed && !last.FinishedAt.Time.Before(p.ReadySince().Add(-state.ReadinessLag))
 		failing := c.State.Terminated != nil && c.State.Terminated.ExitCode != 0
-		if !waiting && (!again && !failing || p.IsPlannedRestart(c)) {
+		isCrash := (again || failing) && !p.IsPlannedRestart(c)
+		if !waiting && !isCrash {
 			continue
 		}
 		var details []string
@@ -184,18 +198,18 @@ func podFailed(p *state.Pod) *problem {
 const stuckAfter = 30 * time.Second
 
 // stuckTerminating reports an object that is not removed, and whose name its replacement needs.
-func (r *report) stuckTerminating(g *Group) *problem {
-	for _, pg := range r.schedulers().OfGroup(g.Name, g.PodGroup) {
-		if facts.IsEnding(pg, g.Group) && r.isStuck(pg) {
+func (d *diagnoser) stuckTerminating(g *Group) *problem {
+	for _, pg := range d.schedulers().OfGroup(g.Name, g.PodGroup) {
+		if facts.IsEnding(pg, g.Group) && d.isStuck(pg) {
 			return stuckProblem("PodGroup", pg, "the API server has not removed it")
 		}
 	}
 	for _, replica := range g.Replicas {
-		if replica.Service != nil && r.isStuck(replica.Service) {
+		if replica.Service != nil && d.isStuck(replica.Service) {
 			return stuckProblem("Service", replica.Service, "the API server has not removed it")
 		}
 		for _, p := range replica.Pods {
-			if r.isStuck(p) {
+			if d.isStuck(p) {
 				return stuckProblem("Pod", p, fmt.Sprintf("the kubelet of node %q has not stopped it", p.Spec.NodeName))
 			}
 		}
@@ -204,14 +218,14 @@ func (r *report) stuckTerminating(g *Group) *problem {
 }
 
 // isStuck reports whether an object has been terminating for too long.
-func (r *report) isStuck(o metav1.Object) bool {
+func (d *diagnoser) isStuck(o metav1.Object) bool {
 	deleted := o.GetDeletionTimestamp()
 	if deleted == nil {
 		return false
 	}
 	at := deleted.Add(stuckAfter)
-	if r.Now.Before(at) {
-		r.requeueAt(at)
+	if d.Now.Before(at) {
+		d.requeueAt(at)
 		return false
 	}
 	return true
@@ -226,7 +240,7 @@ func stuckProblem(kind string, o metav1.Object, why string) *problem {
 		"%s %q is stuck in Terminating: %s; its replacement needs the same name", kind, o.GetName(), why)}
 }
 
-func recovering(_ *report, g *Group) *problem {
+func recovering(_ *diagnoser, g *Group) *problem {
 	message := cmp.Or(g.PendingRecovery, g.ActiveRecovery)
 	if message == "" {
 		return nil
@@ -237,13 +251,13 @@ func recovering(_ *report, g *Group) *problem {
 	}
 }
 
-func terminating(r *report, g *Group) *problem {
+func terminating(d *diagnoser, g *Group) *problem {
 	for _, replica := range g.Replicas {
 		for _, p := range replica.Pods {
 			if p.IsTerminating() {
 				return &problem{
 					reason: workloadv1alpha1.ReasonPodTerminating, transient: true,
-					message: fmt.Sprintf("Pod %q %s; its replacement needs the same name", p.Name, r.leaving(g)),
+					message: fmt.Sprintf("Pod %q %s; its replacement needs the same name", p.Name, d.leaving(g)),
 				}
 			}
 		}
@@ -251,7 +265,7 @@ func terminating(r *report, g *Group) *problem {
 	return nil
 }
 
-func creating(_ *report, g *Group) *problem {
+func creating(_ *diagnoser, g *Group) *problem {
 	if g.Creates == 0 {
 		return nil
 	}
@@ -287,4 +301,12 @@ func joinReason(reason, message string) string {
 	default:
 		return reason + ": " + message
 	}
+}
+
+// leaving says what the Pods of a group do that Gangway is deleting.
+func (d *diagnoser) leaving(g *Group) string {
+	if facts.IsAwaited(d.Base.OpenRequests, g.Name) {
+		return "waits for the open requests of its ServingGroup"
+	}
+	return "is terminating"
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // gangScheduled returns how many Pods of a group have a node, and how many its gang requires.
-func (r *report) gangScheduled(g *Group) (scheduled, required int) {
-	main, scheduler := r.gangOf(g)
+func (d *diagnoser) gangScheduled(g *Group) (scheduled, required int) {
+	main, scheduler := d.gangOf(g)
 	if main == nil {
 		return 0, 0
 	}
@@ -32,8 +32,8 @@ const evaluationTime = 3 * time.Second
 
 // awaitsEvaluation reports whether Volcano may not have evaluated the complete gang yet, because a Pod was
 // created a moment ago. Volcano reports an incomplete gang as unschedulable, which is not a problem.
-func (r *report) awaitsEvaluation(g *Group) bool {
-	if !r.hasGang(g) {
+func (d *diagnoser) awaitsEvaluation(g *Group) bool {
+	if !d.hasGang(g) {
 		return false
 	}
 	var newest metav1.Time
@@ -45,17 +45,17 @@ func (r *report) awaitsEvaluation(g *Group) bool {
 		}
 	}
 	at := newest.Add(evaluationTime)
-	if newest.IsZero() || !r.Now.Before(at) {
+	if newest.IsZero() || !d.Now.Before(at) {
 		return false
 	}
-	r.requeueAt(at)
+	d.requeueAt(at)
 	return true
 }
 
 // gangPending reports a gang that is not scheduled, with the scheduler's message about the gang or one of its
 // Pods.
-func (r *report) gangPending(g *Group) *problem {
-	scheduled, required := r.gangScheduled(g)
+func (d *diagnoser) gangPending(g *Group) *problem {
+	scheduled, required := d.gangScheduled(g)
 	switch {
 	case scheduled >= required:
 		return nil
@@ -66,7 +66,7 @@ func (r *report) gangPending(g *Group) *problem {
 	case g.ActivePods < required:
 		return nil
 	}
-	main, scheduler := r.gangOf(g)
+	main, scheduler := d.gangOf(g)
 	message, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))
 	if message == "" {
 		for _, r := range g.Replicas {
@@ -80,13 +80,13 @@ func (r *report) gangPending(g *Group) *problem {
 	if message != "" {
 		message = withObstacles(message, obstacles)
 	}
-	if p := r.notProcessed(g); message == "" && p != nil {
+	if p := d.notProcessed(g); message == "" && p != nil {
 		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running", p.Spec.SchedulerName)
 		if queue := scheduler.State(main).Queue; queue != "" {
 			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
 		}
 	}
-	if message == "" || r.awaitsEvaluation(g) {
+	if message == "" || d.awaitsEvaluation(g) {
 		return nil
 	}
 	return &problem{reason: workloadv1alpha1.ReasonGangPending, message: fmt.Sprintf(
@@ -109,34 +109,34 @@ const schedulerTimeout = 30 * time.Second
 
 // notProcessed returns a Pod that no scheduler has processed in time: no scheduler of that name is
 // running, or the queue of its gang does not exist or is closed.
-func (r *report) notProcessed(g *Group) *state.Pod {
+func (d *diagnoser) notProcessed(g *Group) *state.Pod {
 	for _, replica := range g.Replicas {
 		for _, p := range replica.Pods {
 			if p.IsTerminating() || p.IsFinished() || p.Spec.NodeName != "" || p.Condition(corev1.PodScheduled) != nil {
 				continue
 			}
 			at := p.CreationTimestamp.Add(schedulerTimeout)
-			if !r.Now.Before(at) {
+			if !d.Now.Before(at) {
 				return p
 			}
-			r.requeueAt(at)
+			d.requeueAt(at)
 		}
 	}
 	return nil
 }
 
 // unschedulable reports a Pod that its scheduler cannot place. Pods of an incomplete gang are ignored.
-func (r *report) unschedulable(g *Group) *problem {
-	found := eachPod(unschedulable)(r, g)
-	if p := r.notProcessed(g); found == nil && p != nil {
+func (d *diagnoser) unschedulable(g *Group) *problem {
+	found := eachPod(unschedulable)(d, g)
+	if p := d.notProcessed(g); found == nil && p != nil {
 		found = &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf(
 			"Pod %q: scheduler %q has not processed it; check that the scheduler is running", p.Name, p.Spec.SchedulerName)}
 	}
-	main, scheduler := r.gangOf(g)
+	main, scheduler := d.gangOf(g)
 	if found == nil || main == nil {
 		return found
 	}
-	if g.ActivePods < scheduler.State(main).MinPods || r.awaitsEvaluation(g) {
+	if g.ActivePods < scheduler.State(main).MinPods || d.awaitsEvaluation(g) {
 		return nil
 	}
 	_, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))

@@ -14,72 +14,72 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// events reports what is new in the status. The planner reports recoveries, creations and deletions
-// itself.
-func (r *report) events() {
-	r.rolloutEvents()
-	for _, c := range [...]struct{ condition, reason string }{
-		{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonGangPending},
-		{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotFound},
-		{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotOpen},
-		{workloadv1alpha1.ConditionSchedulingSupported, workloadv1alpha1.ReasonFeatureIgnored},
-	} {
-		if message, isNew := r.newReason(c.condition, c.reason); isNew {
-			r.addEvent(corev1.EventTypeWarning, c.reason, message)
+// transitionEvents reports what is new in a status. The planner reports recoveries, creations and deletions itself.
+func transitionEvents(in *Input, st *workloadv1alpha1.ModelServingStatus, progress rolloutState) []action.Event {
+	return slices.Concat(sleepEvents(in), rolloutEvents(in, st, progress.updating), warnings(&in.ModelServing.Status, st), roleEvents(in, st))
+}
+
+func normalEvent(reason, message string) []action.Event {
+	return []action.Event{{Type: corev1.EventTypeNormal, Reason: reason, Message: message}}
+}
+
+// warningReasons get an Event when their condition had another reason before.
+var warningReasons = []struct{ condition, reason string }{
+	{workloadv1alpha1.ConditionUpdateInProgress, workloadv1alpha1.ReasonRolloutStalled},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonGangPending},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotFound},
+	{workloadv1alpha1.ConditionGangSchedulingReady, workloadv1alpha1.ReasonQueueNotOpen},
+	{workloadv1alpha1.ConditionSchedulingSupported, workloadv1alpha1.ReasonFeatureIgnored},
+}
+
+func warnings(old, st *workloadv1alpha1.ModelServingStatus) (events []action.Event) {
+	for _, w := range warningReasons {
+		was, is := meta.FindStatusCondition(old.Conditions, w.condition), meta.FindStatusCondition(st.Conditions, w.condition)
+		hadReason, hasReason := was != nil && was.Reason == w.reason, is != nil && is.Reason == w.reason
+		if hasReason && !hadReason {
+			events = append(events, action.Event{Type: corev1.EventTypeWarning, Reason: w.reason, Message: is.Message})
 		}
 	}
-	r.roleEvents()
+	return events
 }
 
-// newReason reports whether a condition has the given reason and had another one before.
-func (r *report) newReason(conditionType, reason string) (message string, isNew bool) {
-	c := meta.FindStatusCondition(r.st.Conditions, conditionType)
-	if c == nil || c.Reason != reason {
-		return "", false
-	}
-	old := meta.FindStatusCondition(r.old.Conditions, conditionType)
-	return c.Message, old == nil || old.Reason != reason
-}
-
-func (r *report) rolloutEvents() {
-	const t = workloadv1alpha1.ConditionUpdateInProgress
-	wasUpdating := meta.IsStatusConditionTrue(r.old.Conditions, t)
+func rolloutEvents(in *Input, st *workloadv1alpha1.ModelServingStatus, updating bool) []action.Event {
+	wasUpdating := meta.IsStatusConditionTrue(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
+	starts := updating && (!wasUpdating || in.hasNewRevision())
+	ends := wasUpdating && !updating
 	switch {
-	case r.updating && (!wasUpdating || r.hasNewRevision()):
-		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutStarted,
-			fmt.Sprintf("rolling out revision %s", r.st.UpdateRevision))
-	case r.updating || !wasUpdating:
-	case r.outdatedGroups() == 0 && r.st.ServingReplicas > 0:
-		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutCompleted,
-			fmt.Sprintf("revision %s is rolled out", r.st.UpdateRevision))
-	case slices.ContainsFunc(r.Groups, r.runsUpdate):
-		r.addEvent(corev1.EventTypeNormal, workloadv1alpha1.EventRolloutCompleted,
-			fmt.Sprintf("revision %s is rolled out as far as the partition allows", r.st.UpdateRevision))
-	}
-	if message, isNew := r.newReason(t, workloadv1alpha1.ReasonRolloutStalled); isNew {
-		r.addEvent(corev1.EventTypeWarning, workloadv1alpha1.ReasonRolloutStalled, message)
+	case starts:
+		return normalEvent(workloadv1alpha1.EventRolloutStarted, fmt.Sprintf("rolling out revision %s", st.UpdateRevision))
+	case ends && in.outdatedGroups() == 0 && st.ServingReplicas > 0:
+		return normalEvent(workloadv1alpha1.EventRolloutCompleted, fmt.Sprintf("revision %s is rolled out", st.UpdateRevision))
+	case ends && slices.ContainsFunc(in.Groups, in.runsUpdate):
+		return normalEvent(workloadv1alpha1.EventRolloutCompleted,
+			fmt.Sprintf("revision %s is rolled out as far as the partition allows", st.UpdateRevision))
+	default:
+		return nil
 	}
 }
 
 // runsUpdate reports whether a group keeps a whole replica of the update revision.
-func (r *report) runsUpdate(g Group) bool {
+func (in *Input) runsUpdate(g Group) bool {
 	return g.Kept && slices.ContainsFunc(g.Replicas, func(replica *state.Replica) bool {
-		return replica.IsWhole(g.ToDelete) && replica.Revision == r.Update.Hash
+		return replica.IsWhole(g.ToDelete) && replica.Revision == in.Update.Hash
 	})
 }
 
 // roleEvents reports each role whose replicas have all become Ready.
-func (r *report) roleEvents() {
-	for i := range r.st.Roles {
-		role := &r.st.Roles[i]
-		desired := int32(r.Replicas) * ptr.Deref(r.ModelServing.Spec.Template.Roles[i].Replicas, 1)
+func roleEvents(in *Input, st *workloadv1alpha1.ModelServingStatus) (events []action.Event) {
+	old := &in.ModelServing.Status
+	for i := range st.Roles {
+		role := &st.Roles[i]
+		desired := int32(in.Replicas) * ptr.Deref(in.ModelServing.Spec.Template.Roles[i].Replicas, 1)
 		if desired == 0 || role.ReadyReplicas < desired {
 			continue
 		}
 		wasReady := int32(0)
-		for j := range r.old.Roles {
-			if r.old.Roles[j].Name == role.Name {
-				wasReady = r.old.Roles[j].ReadyReplicas
+		for j := range old.Roles {
+			if old.Roles[j].Name == role.Name {
+				wasReady = old.Roles[j].ReadyReplicas
 			}
 		}
 		if wasReady < desired {
@@ -87,12 +87,13 @@ func (r *report) roleEvents() {
 			if desired == 1 {
 				message = fmt.Sprintf("the replica of role %s is Ready", role.Name)
 			}
-			r.out.Events = append(r.out.Events, action.Event{
+			events = append(events, action.Event{
 				Type: corev1.EventTypeNormal, Reason: workloadv1alpha1.EventRoleRunning, Field: names.RoleField(role.Name),
 				Message: message,
 			})
 		}
 	}
+	return events
 }
 
 // FormatReplicas returns "1 replica", "2 replicas" and so on.

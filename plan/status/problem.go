@@ -16,10 +16,9 @@ type Problem struct {
 // conditions report only one of them. The messages do not describe recoveries that are not due yet.
 func Problems(in Input) map[string]Problem {
 	problems := map[string]Problem{}
+	d := &diagnoser{Input: &in}
 	for i := range in.Groups {
-		r := &report{Input: in, old: &in.ModelServing.Status, st: &in.Base}
-		r.Groups = in.Groups[i : i+1]
-		if p := r.diagnose(); p != nil {
+		if p := d.diagnose(in.Groups[i : i+1]); p != nil {
 			message := strings.TrimSuffix(p.message, "; "+in.Groups[i].PendingRecovery)
 			problems[in.Groups[i].Name] = Problem{Reason: p.reason, Message: message, Transient: p.transient}
 		}

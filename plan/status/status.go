@@ -1,5 +1,6 @@
 // Package status computes the status of a ModelServing: counts, conditions and the Events that report
-// their transitions. It makes no decisions, and no decision depends on its messages.
+// their transitions. It makes no decisions, and no decision depends on its messages. It is the home of
+// these rules; the stage internal/report only translates a plan into an Input, and adds what that type cannot carry.
 //
 // A condition's message names the first problem, the most specific one first, and repeats the message
 // of the kubelet or the scheduler. It contains no times and nothing else that changes from pass to pass
@@ -93,34 +94,19 @@ type Output struct {
 
 // Report computes the complete status.
 func Report(in Input) Output {
-	r := &report{Input: in, old: &in.ModelServing.Status}
-	r.st = &r.out.Status
-	*r.st = in.Base
-	r.count()
-	r.conditions()
-	r.sleep()
-	r.events()
-	return r.out
-}
-
-type report struct {
-	Input
-	old *workloadv1alpha1.ModelServingStatus
-	st  *workloadv1alpha1.ModelServingStatus
-	out Output
-	// updating: groups wait for the update revision, or have it and are not available yet.
-	updating bool
-	stalled  bool
-	// waitsFor is what was scaled to zero, and so has frozen the rollout; "" for nothing.
-	waitsFor string
-}
-
-func (r *report) requeueAt(t time.Time) {
-	if r.out.RequeueAt.IsZero() || t.Before(r.out.RequeueAt) {
-		r.out.RequeueAt = t
+	st := count(&in)
+	r := &report{diagnoser: diagnoser{Input: &in}, rollout: observeRollout(&in, st.Roles), old: &in.ModelServing.Status, st: &st}
+	if r.rollout.rolling && !r.rollout.stalled {
+		r.requeueAt(r.rollout.deadline)
 	}
+	r.setConditions()
+	r.setAsleep()
+	return Output{Status: st, Events: transitionEvents(&in, &st, r.rollout), RequeueAt: r.nextCheck}
 }
 
-func (r *report) addEvent(eventType, reason, message string) {
-	r.out.Events = append(r.out.Events, action.Event{Type: eventType, Reason: reason, Message: message})
+// report turns the counts, the state of the rollout and the diagnosis into the conditions of st.
+type report struct {
+	diagnoser
+	rollout rolloutState
+	old, st *workloadv1alpha1.ModelServingStatus
 }

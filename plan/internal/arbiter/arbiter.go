@@ -1,5 +1,11 @@
-// Package arbiter rules on proposals. It alone allows a disruption (gates.go, hangs.go, eviction.go) and names what a unit waits for
-// (waits.go). Its rulings are the Outcome, which other packages only read.
+// Package arbiter accepts or postpones proposals. No other package allows a disruption.
+//
+//	gates.go     the conditions for a step of a rollout, and for an escalation
+//	budgets.go   which units maxUnavailable protects, and which ones count toward it
+//	hangs.go     the limits on recoveries from engines that hang
+//	eviction.go  the answer to an eviction
+//	replace.go   what an accepted step of a rollout does; inplace.go says whether it can keep the Pods
+//	outcome.go   the result, which other packages only read; waits.go names what each unit waits for
 package arbiter
 
 import (
@@ -49,7 +55,7 @@ type Proposal struct {
 	// The unit is Replica or, without one, Group. Group is nil for a Pod that belongs to none.
 	Group   *Group
 	Replica *target.Replica
-	// CanWait: it must pass the gates.
+	// CanWait is true if the proposal must pass the gates.
 	CanWait bool
 	// Hung, unless nil, is the role replica whose engine is the reason. The proposal must then pass the limits for hangs.
 	Hung *target.Replica
@@ -59,6 +65,9 @@ type Proposal struct {
 	Recovery *recovery.Output
 	// For are the groups to which a Withhold leaves the nodes.
 	For []string
+
+	// isFree is true if the gates have let it pass only because the unit is not in use.
+	isFree bool
 }
 
 func (p *Proposal) unit() *target.Unit {
@@ -71,31 +80,28 @@ func (p *Proposal) unit() *target.Unit {
 // Proposer makes proposals in view of the rulings on those before it.
 type Proposer func(*Outcome) []Proposal
 
-// Decide hears the proposers in order. The budgets count what the forced ones leave.
+// Decide rules on the proposals of each proposer in turn. The forced ones come first, so that the budgets count only what
+// scaling and failures have left.
 func Decide(t *target.Model, forced, chosen []Proposer) *Outcome {
 	o := newOutcome(t)
-	o.hear(forced)
-	o.openBudgets()
-	o.hear(chosen)
+	o.rule(forced, func(p *Proposal) bool { return p.Hung == nil || admitHang(o, p) })
+
+	keeper := newGatekeeper(o)
+	o.Order, o.budgets = keeper.order, keeper.budgets
+	o.rule(chosen, func(p *Proposal) bool { return !p.CanWait || keeper.admit(p) })
 	return o
 }
 
-func (o *Outcome) hear(proposers []Proposer) {
+func (o *Outcome) rule(proposers []Proposer, admit func(*Proposal) bool) {
 	for _, propose := range proposers {
 		proposals := propose(o)
 		for i := range proposals {
-			if p := &proposals[i]; o.allows(p) {
-				o.accept(p)
+			isAdmitted := admit(&proposals[i])
+			if isAdmitted {
+				o.accept(&proposals[i])
 			}
 		}
 	}
-}
-
-func (o *Outcome) allows(p *Proposal) bool {
-	if p.Hung != nil {
-		return o.admitHang(p)
-	}
-	return !p.CanWait || o.admit(p)
 }
 
 func (o *Outcome) accept(p *Proposal) {

@@ -11,128 +11,154 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// openBudgets counts what is left after scaling, recoveries and admitted evictions.
-func (o *Outcome) openBudgets() {
-	if !slices.ContainsFunc(o.Groups, func(g *Group) bool { return g.Outdated || g.Recovery.EscalationDue }) {
-		return
-	}
-	o.doomed, o.down = o.DoomedReplicas(), !slices.ContainsFunc(o.Groups, o.Serves)
-	// If the spec wants no replica that gets requests, no new group ever takes them from an old one.
-	wantsRequests := o.down || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
-	o.uncounted = o.UncountedReplicas(o.doomed)
-	for _, r := range o.RequestTargets() {
-		g := o.Group(r.Group.Ordinal)
-		g.inUse = wantsRequests && !g.HalfReplaced
-	}
-	for _, g := range o.Groups {
-		g.inUse = g.inUse || o.Serves(g)
-	}
-	o.Order = o.replacementOrder()
-	o.budgets[o.Pool] = o.groupBudget()
-	o.repairing = o.down && slices.ContainsFunc(o.Groups, o.isBeingRepaired)
-	if o.down && !o.repairing {
-		o.budgets[o.Pool].AllowRepair()
-	}
-	for _, g := range o.Order {
-		for _, role := range g.Roles {
-			if slices.ContainsFunc(role.Replicas, func(r *target.Replica) bool { return r.Due }) {
-				o.budgets[&role.Pool] = o.roleBudget(g, role)
-			}
-		}
-	}
+// capacity is what a model has left after scaling, recoveries and admitted evictions.
+type capacity struct {
+	// inUse has the groups that serve or get requests. Their deletion draws on the budget, and all others are free.
+	inUse map[*Group]bool
+	// doomed role replicas are about to be deleted, and uncounted ones cannot be relied on. Neither count toward a budget.
+	doomed, uncounted map[*state.Replica]bool
+	// isDown is true if no group serves.
+	isDown bool
 }
 
-func (o *Outcome) replacementOrder() []*Group {
+func measureCapacity(o *Outcome) capacity {
+	c := capacity{inUse: make(map[*Group]bool, len(o.Groups)), doomed: o.DoomedReplicas()}
+	c.uncounted = o.UncountedReplicas(c.doomed)
+	for _, g := range o.Groups {
+		if o.Serves(g) {
+			c.inUse[g] = true
+		}
+	}
+	c.isDown = len(c.inUse) == 0
+	// If the spec wants no replica that gets requests, no new group would ever take them from an old one.
+	wantsRequests := c.isDown || revision.RoleReplicas(o.ModelServing, o.Update.Template, o.View.RequestRole) > 0
+	for _, r := range o.RequestTargets() {
+		if g := o.Group(r.Group.Ordinal); wantsRequests && !g.HalfReplaced {
+			c.inUse[g] = true
+		}
+	}
+	return c
+}
+
+// isUnreliable reports whether a role replica counts toward no budget, even if it is whole.
+func (c *capacity) isUnreliable(r *state.Replica) bool { return c.doomed[r] || c.uncounted[r] }
+
+// servesWithout reports whether a group serves with its reliable role replicas, even if it loses one more. lost may be nil.
+func (c *capacity) servesWithout(o *Outcome, g *Group, lost *state.Replica) bool {
+	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || c.isUnreliable(r) })
+}
+
+// replacementOrder returns the groups that are kept so far, first those whose loss costs least.
+func replacementOrder(o *Outcome, c *capacity) []*Group {
+	const (
+		leftOver = iota
+		broken
+		withoutNodes // It frees no nodes, so its replacement may never show whether the revision works.
+		inUse
+	)
 	cost := make(map[*Group]int, len(o.Groups))
 	kept := slices.DeleteFunc(slices.Clone(o.Groups), func(g *Group) bool { return !g.IsKept() })
 	for _, g := range kept {
 		switch {
-		case g.inUse:
-			cost[g] = 2 + g.CountWhole(g.Gone)
+		case c.inUse[g]:
+			cost[g] = inUse + g.CountWhole(g.Gone)
 		case o.Trial.IsLeftOver(g.Group):
-			cost[g] = -1
-		case !g.HoldsNodes():
-			cost[g] = 1 // It frees no nodes, so its replacement may never show whether the revision works.
+			cost[g] = leftOver
+		case g.HoldsNodes():
+			cost[g] = broken
+		default:
+			cost[g] = withoutNodes
 		}
 	}
 	slices.SortFunc(kept, func(a, b *Group) int { return cmp.Or(cost[a]-cost[b], b.Ordinal-a.Ordinal) })
 	return kept
 }
 
-func (o *Outcome) groupBudget() *budget.Budget {
+// groupBudget keeps replicas - maxUnavailable groups. order is the result of replacementOrder.
+func groupBudget(o *Outcome, c *capacity, order []*Group) *budget.Budget {
 	var next *Group
-	if i := slices.IndexFunc(o.Order, func(g *Group) bool { return g.Due && g.inUse }); i >= 0 {
-		next = o.Order[i]
+	if i := slices.IndexFunc(order, func(g *Group) bool { return g.Due && c.inUse[g] }); i >= 0 {
+		next = order[i]
 	}
-	var units []budget.Unit
+	units := make([]budget.Unit, 0, len(o.Groups))
 	for _, g := range o.Groups {
 		if g.Wanted {
-			units = append(units, budget.Unit{Name: g.Key, InUse: g.inUse, Counts: o.counts(g, next)})
+			units = append(units, budget.Unit{Name: g.Key, InUse: c.inUse[g], Counts: groupCounts(o, c, g, next)})
 		}
 	}
 	return budget.New(o.Pool.Limits.MinAvailable(o.Pool.Wanted), units)
 }
 
-// roleBudget leaves out optional replicas that do not fit.
-func (o *Outcome) roleBudget(g *Group, role *target.Role) *budget.Budget {
+// roleBudget does the same for the replicas of a role. It leaves out optional replicas that do not fit, which would use up
+// the budget for ever.
+func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget.Budget {
 	var units []budget.Unit
 	for _, r := range role.Replicas {
-		if whole := r.IsWhole(g.Gone); !o.DoesNotFit(r) {
-			units = append(units, budget.Unit{Name: r.Key, InUse: whole, Counts: whole && !o.doomed[r.Replica] && !o.uncounted[r.Replica]})
+		if o.DoesNotFit(r) {
+			continue
 		}
+		isWhole := r.IsWhole(g.Gone)
+		units = append(units, budget.Unit{Name: r.Key, InUse: isWhole, Counts: isWhole && !c.isUnreliable(r.Replica)})
 	}
 	return budget.New(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
 }
 
-// counts reports whether a group counts toward the minimum of the budget. next is the next group in use that the rollout
-// replaces; nil for none.
-func (o *Outcome) counts(g, next *Group) bool {
+// groupCounts reports whether a group counts toward the minimum of the budget. next is the next group in use that the
+// rollout replaces, or nil.
+func groupCounts(o *Outcome, c *capacity, g, next *Group) bool {
 	isNew := next != nil && !g.Outdated
 	switch {
-	case !g.inUse:
-		// It wants no Pods. That stands in for a serving group only if the spec wants none either.
+	case !c.inUse[g]:
+		// A group that wants no Pods is available. It makes up for a serving group only if the spec wants no Pods either.
 		return o.StaysAvailable(g) && o.HasNoReplicas(o.Update)
 	case g.isBlocked():
 		return false
-	case o.down:
+	case c.isDown:
+		// Old groups that answer in spite of their probes are all that the model has. A new group must do better.
 		return !isNew
 	default:
-		return o.servesWithout(g, nil) && (!isNew || o.canTakeOver(g, next))
+		return c.servesWithout(o, g, nil) && (!isNew || canTakeOver(c, g, next))
 	}
 }
 
 // canTakeOver reports whether a new group that serves is strong enough for the rollout to replace the next one. It need
-// not be available, because optional replicas may never fit. In a full cluster groups differ in size, so it is also
-// enough that all of its replicas with nodes are whole, if these are as many as its predecessor had.
-func (o *Outcome) canTakeOver(g, next *Group) bool {
-	gone := func(r *state.Replica) bool { return g.Gone(r) || o.uncounted[r] }
+// not be available, because optional replicas may never fit.
+func canTakeOver(c *capacity, g, next *Group) bool {
+	gone := func(r *state.Replica) bool { return g.Gone(r) || c.uncounted[r] }
 	for _, role := range g.Roles {
-		switch whole := g.WholeReplicas(role.Role, gone); {
-		case g.Gang != nil && whole < role.Minimum:
+		whole := g.WholeReplicas(role.Role, gone)
+		if g.Gang != nil && whole < role.Minimum {
 			return false
-		case whole >= min(len(role.Replicas), next.WholeReplicas(role.Role, next.Gone)):
-		case g.Surge, whole < role.Scheduled(), whole < g.Reserved(role.Role):
+		}
+		if whole >= min(len(role.Replicas), next.WholeReplicas(role.Role, next.Gone)) {
+			continue
+		}
+		// In a full cluster groups differ in size. It is then enough that the group uses all nodes that its predecessor had.
+		usesItsNodes := whole >= role.Scheduled() && whole >= g.Reserved(role.Role)
+		if g.Surge || !usesItsNodes {
 			return false
 		}
 	}
 	return true
 }
 
-// isBeingRepaired reports whether a group is, or is about to be, started anew and has the capacity for it.
-func (o *Outcome) isBeingRepaired(g *Group) bool {
+// isBeingRepaired reports whether a group starts anew, or is about to, and has the capacity for that.
+func isBeingRepaired(o *Outcome, g *Group) bool {
 	if !g.IsKept() {
 		return g.Wanted
 	}
-	return (o.IsReplaced(g.Group) || !g.Outdated && o.isStarting(g)) && !o.LacksCapacity(g.Observed, g.Target())
+	startsAnew := o.IsReplaced(g.Group) || !g.Outdated && isStarting(o, g)
+	return startsAnew && !o.LacksCapacity(g.Observed, g.Target())
 }
 
 // isStarting reports whether the Pods of a group that are not Ready are all new, and so may still become Ready.
-func (o *Outcome) isStarting(g *Group) bool {
+func isStarting(o *Outcome, g *Group) bool {
 	for r, p := range g.AllPods() {
 		if p.Ready || p.IsTerminating() || g.Gone(r) {
 			continue
 		}
-		if p.HasBeenReady() || facts.HasRestarted(p.Status.ContainerStatuses) || !o.Clock.IsBefore(p.CreationTimestamp.Add(o.Deadline)) {
+		hasRun := p.HasBeenReady() || facts.HasRestarted(p.Status.ContainerStatuses)
+		if hasRun || !o.Clock.IsBefore(p.CreationTimestamp.Add(o.Deadline)) {
 			return false
 		}
 	}

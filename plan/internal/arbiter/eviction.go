@@ -19,6 +19,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	}
 	doomed := m.DoomedReplicas()
 	uncounted := m.UncountedReplicas(doomed)
+	// before and after select the role replicas that are gone without the eviction, and with it.
 	before := func(r *state.Replica) bool { return doomed[r] }
 	after := func(r *state.Replica) bool { return doomed[r] || r == victim || m.RecreatesGroups() }
 	counted := func(gone state.Gone) state.Gone {
@@ -29,7 +30,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) budget.Unit {
 			return budget.Unit{Name: g.Name, InUse: m.View.IsServing(g, before), Counts: m.View.IsServing(g, counted(before))}
 		})
-		if !b.Take(g.Name) {
+		if !b.Allows(g.Name) {
 			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
 		}
 	}
@@ -43,7 +44,8 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 				return budget.Unit{Name: r.ID, InUse: r.IsWhole(before), Counts: r.IsWhole(counted(before))}
 			})
 		}
-		if !roles[r.Role].Take(r.ID) {
+		isAllowed := roles[r.Role].Take(r.ID)
+		if !isAllowed {
 			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, and roleMinAvailable is %d",
 				r.Role, g.Name, g.WholeReplicas(r.Role, counted(after)), minRoles[r.Role])
 		}

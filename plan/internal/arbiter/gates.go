@@ -6,48 +6,86 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/internal/budget"
+	"github.com/gangway-serving/gangway/plan/internal/target"
 )
 
 // gates decide on a proposal that can wait. The first one that is closed names the wait.
-var gates = []func(*Outcome, *Proposal) action.WaitReason{queueGate, coordinationGate, poolGate, groupGate, proofGate}
+var gates = []func(*gatekeeper, *Proposal) action.WaitReason{queueGate, coordinationGate, poolGate, groupGate, proofGate}
+
+// gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
+type gatekeeper struct {
+	outcome *Outcome
+	capacity
+	order   []*Group
+	budgets map[*target.Pool]*budget.Budget
+	// isRepairing is true once a group starts anew. A model that is down may exceed its limits for one group at a time.
+	isRepairing bool
+}
+
+func newGatekeeper(o *Outcome) *gatekeeper {
+	k := &gatekeeper{outcome: o}
+	needsBudget := func(g *Group) bool { return g.Outdated || g.Recovery.EscalationDue }
+	if !slices.ContainsFunc(o.Groups, needsBudget) {
+		return k
+	}
+	k.capacity = measureCapacity(o)
+	k.order = replacementOrder(o, &k.capacity)
+	k.budgets = map[*target.Pool]*budget.Budget{o.Pool: groupBudget(o, &k.capacity, k.order)}
+	for _, g := range k.order {
+		for _, role := range g.Roles {
+			if slices.ContainsFunc(role.Replicas, func(r *target.Replica) bool { return r.Due }) {
+				k.budgets[&role.Pool] = roleBudget(o, &k.capacity, g, role)
+			}
+		}
+	}
+	if k.isDown {
+		k.isRepairing = slices.ContainsFunc(o.Groups, func(g *Group) bool { return isBeingRepaired(o, g) })
+		if !k.isRepairing {
+			k.budgets[o.Pool].AllowRepair()
+		}
+	}
+	return k
+}
 
 // admit lets a proposal draw on the budgets if all gates are open. Otherwise its unit waits.
-func (o *Outcome) admit(p *Proposal) bool {
+func (k *gatekeeper) admit(p *Proposal) bool {
 	for _, gate := range gates {
-		if wait := gate(o, p); wait != "" {
+		if wait := gate(k, p); wait != "" {
 			p.Group.postpone(p, wait)
 			return false
 		}
 	}
 	u, r := p.unit(), p.Replica
-	if o.stopsGroup(p) {
-		o.budgets[o.Pool].Take(p.Group.Key)
+	p.isFree = !k.isInUse(p)
+	if k.stopsGroup(p) {
+		k.budgets[k.outcome.Pool].Take(p.Group.Key)
 	}
-	if b := o.budgets[u.Pool]; b != nil {
+	if b := k.budgets[u.Pool]; b != nil {
 		b.Take(u.Key)
 	}
-	if progress := o.Progress(u.Pool); progress != nil && !o.DoesNotFit(r) {
-		o.progress[u.Pool] = progress.After(r)
+	if progress := k.outcome.Progress(u.Pool); progress != nil && !k.outcome.DoesNotFit(r) {
+		k.outcome.progress[u.Pool] = progress.After(r)
 	}
 	if isTried(p) {
-		o.Trial.Add(u)
-		o.repairing = true
+		k.outcome.Trial.Add(u)
+		k.isRepairing = true
 	}
 	return true
 }
 
 // queueGate deletes nothing that would not come back.
-func queueGate(o *Outcome, _ *Proposal) action.WaitReason {
-	return waitIf(o.Refusal != nil, action.WaitQueue)
+func queueGate(k *gatekeeper, _ *Proposal) action.WaitReason {
+	return waitIf(k.outcome.Refusal != nil, action.WaitQueue)
 }
 
 // coordinationGate keeps the roles of a group in step. A role that is down is repaired at once.
-func coordinationGate(o *Outcome, p *Proposal) action.WaitReason {
-	switch progress, r := o.Progress(p.unit().Pool), p.Replica; {
+func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	progress, r := k.outcome.Progress(p.unit().Pool), p.Replica
+	switch {
 	case progress == nil:
 		return ""
-	case len(progress.Missing) > 0 && o.Trial.FallbackOf(r.Role) != nil:
+	case len(progress.Missing) > 0 && k.outcome.Trial.FallbackOf(r.Role) != nil:
 		return action.WaitDependency // It would come back with the fallback.
 	case !r.Available && p.Group.WholeReplicas(r.Role, nil) == 0:
 		return ""
@@ -56,32 +94,32 @@ func coordinationGate(o *Outcome, p *Proposal) action.WaitReason {
 	case r.Available && progress.KeepsLastOld():
 		return action.WaitCallers
 	default:
-		return waitIf(progress.IsAtMaxSkew() && !o.DoesNotFit(r), action.WaitSkew)
+		return waitIf(progress.IsAtMaxSkew() && !k.outcome.DoesNotFit(r), action.WaitSkew)
 	}
 }
 
 // poolGate applies the maxUnavailable of the unit's own pool.
-func poolGate(o *Outcome, p *Proposal) action.WaitReason {
-	b := o.budgets[p.unit().Pool]
+func poolGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	b := k.budgets[p.unit().Pool]
 	return waitIf(b != nil && !b.Allows(p.unit().Key), action.WaitRollout)
 }
 
 // groupGate applies the maxUnavailable of groups to a role replica without which its group does not serve.
-func groupGate(o *Outcome, p *Proposal) action.WaitReason {
-	return waitIf(o.stopsGroup(p) && !o.budgets[o.Pool].Allows(p.Group.Key), action.WaitGroupBudget)
+func groupGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	return waitIf(k.stopsGroup(p) && !k.budgets[k.outcome.Pool].Allows(p.Group.Key), action.WaitGroupBudget)
 }
 
 // proofGate limits a revision on which nothing serves yet.
-func proofGate(o *Outcome, p *Proposal) action.WaitReason {
+func proofGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	if !isTried(p) {
 		return ""
 	}
-	allowed := o.Trial.Allows(p.unit())
+	allowed := k.outcome.Trial.Allows(p.unit())
 	if p.Replica != nil {
-		return waitIf(!allowed || o.Trial.WouldBeSpare(p.Replica), action.WaitUnproven)
+		return waitIf(!allowed || k.outcome.Trial.WouldBeSpare(p.Replica), action.WaitUnproven)
 	}
 	// A group without Pods is due only because the trial had no room for it.
-	return waitIf(p.Group.ActivePods == 0 || !allowed && !o.blocksRepair(p.Group), action.WaitUnproven)
+	return waitIf(p.Group.ActivePods == 0 || !allowed && !k.blocksRepair(p.Group), action.WaitUnproven)
 }
 
 func waitIf(closed bool, reason action.WaitReason) action.WaitReason {
@@ -94,17 +132,27 @@ func waitIf(closed bool, reason action.WaitReason) action.WaitReason {
 // isTried reports whether a proposal puts a unit on trial. A surge replica is an extra, which a bad revision cannot cost.
 func isTried(p *Proposal) bool { return p.Verb == Replace && (p.Replica == nil || !p.Replica.Surge) }
 
-// stopsGroup reports whether the deletion of a role replica draws on the budget of groups. Where a group gets requests
-// without serving, its probes do not show which replicas it can spare.
-func (o *Outcome) stopsGroup(p *Proposal) bool {
-	g, r := p.Group, p.Replica
-	return r != nil && g.inUse && (r.Available || o.down) && !o.servesWithout(g, r.Replica)
+// isInUse reports whether the unit of a proposal may be answering requests. Where a group gets requests without serving,
+// its probes do not show which replicas it can spare, so all of them are in use.
+func (k *gatekeeper) isInUse(p *Proposal) bool {
+	if p.Replica == nil {
+		return k.inUse[p.Group]
+	}
+	return p.Replica.Available || k.isDown && k.inUse[p.Group]
+}
+
+// stopsGroup reports whether the deletion of a role replica draws on the budget of groups.
+func (k *gatekeeper) stopsGroup(p *Proposal) bool {
+	if p.Replica == nil || !k.inUse[p.Group] {
+		return false
+	}
+	return k.isInUse(p) && !k.servesWithout(k.outcome, p.Group, p.Replica.Replica)
 }
 
 // blocksRepair reports whether a broken group may hold the nodes that a model that is down needs for its trial. A group
 // that broke after the revision was created has until the progress deadline to come back.
-func (o *Outcome) blocksRepair(g *Group) bool {
-	if !o.Trial.NothingServes() || o.repairing || !g.HoldsNodes() {
+func (k *gatekeeper) blocksRepair(g *Group) bool {
+	if !k.outcome.Trial.NothingServes() || k.isRepairing || !g.HoldsNodes() {
 		return false
 	}
 	broke := []time.Time{{}}
@@ -118,10 +166,6 @@ func (o *Outcome) blocksRepair(g *Group) bool {
 		}
 	}
 	last := slices.MaxFunc(broke, time.Time.Compare)
-	return !last.After(o.History.Update.CreationTimestamp.Time) || !o.Clock.IsBefore(last.Add(o.Deadline))
-}
-
-// servesWithout reports whether a group still serves if it also loses a role replica, and those that count toward no budget.
-func (o *Outcome) servesWithout(g *Group, lost *state.Replica) bool {
-	return o.View.IsServing(g.Observed, func(r *state.Replica) bool { return r == lost || g.Gone(r) || o.doomed[r] || o.uncounted[r] })
+	brokeBeforeUpdate := !last.After(k.outcome.History.Update.CreationTimestamp.Time)
+	return brokeBeforeUpdate || !k.outcome.Clock.IsBefore(last.Add(k.outcome.Deadline))
 }

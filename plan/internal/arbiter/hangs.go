@@ -23,7 +23,7 @@ import (
 const WaitHangs action.WaitReason = "Hangs"
 
 // admitHang records the recovery if the back-off and the budget allow it. Otherwise its unit waits.
-func (o *Outcome) admitHang(p *Proposal) bool {
+func admitHang(o *Outcome, p *Proposal) bool {
 	g, unit := p.Group, ""
 	if p.Replica != nil {
 		unit = p.Replica.ID
@@ -36,19 +36,19 @@ func (o *Outcome) admitHang(p *Proposal) bool {
 	wait := action.Wait{RoleID: unit, Cause: hang.Cause(p.Hung.Entry().Name)}
 	if at := records.NotBefore(unit); o.Clock.IsBefore(at) {
 		wait.Reason, wait.Until = action.WaitBackOff, at
-	} else if wait.For = o.awaitedHangs(p); len(wait.For) > 0 {
-		wait.Reason = WaitHangs
+	} else if awaited := awaitedHangs(o, p); len(awaited) > 0 {
+		wait.Reason, wait.For = WaitHangs, awaited
 	}
 	g.Recovery = &next
 	if wait.Reason != "" {
 		next.Waits = append(slices.Clip(next.Waits), wait)
 		return false
 	}
-	o.recordHang(p, records, wait.Cause)
+	recordHang(o, p, records, wait.Cause)
 	return true
 }
 
-func (o *Outcome) recordHang(p *Proposal, records backoff.Records, cause string) {
+func recordHang(o *Outcome, p *Proposal, records backoff.Records, cause string) {
 	g, out, revision := p.Group, p.Group.Recovery, o.Revisions.NameOf(o.HashToRecover(p.Group.Group))
 	event, verb := recovery.Event{Reason: workloadv1alpha1.EventRoleRecreating}, "recreating"
 	if p.Replica == nil {
@@ -68,13 +68,13 @@ func (o *Outcome) recordHang(p *Proposal, records backoff.Records, cause string)
 }
 
 // awaitedHangs returns the units that have used up the budget of a proposal, or nil if it has room.
-func (o *Outcome) awaitedHangs(p *Proposal) []string {
+func awaitedHangs(o *Outcome, p *Proposal) []string {
 	isFull := func(pool *target.Pool, units []string) bool { return len(units) >= max(1, pool.Limits.MaxUnavailable) }
 	var groups, replicas []string
 	for _, g := range o.Groups {
 		for _, record := range g.Recovery.Records {
 			switch {
-			case !o.isRecoveringFromHang(g, &record):
+			case !isRecoveringFromHang(o, g, &record):
 			case g != p.Group:
 				groups = append(groups, g.Name)
 			case p.Replica != nil && names.RoleOf(record.RoleID) == p.Replica.Role:
@@ -92,8 +92,9 @@ func (o *Outcome) awaitedHangs(p *Proposal) []string {
 	return nil
 }
 
-// isRecoveringFromHang is false from the progress deadline on, so that a replacement without nodes holds up no other for ever.
-func (o *Outcome) isRecoveringFromHang(g *Group, record *workloadv1alpha1.RecoveryStatus) bool {
+// isRecoveringFromHang reports whether a unit was recreated after a hang and is not back yet. That ends at the progress
+// deadline, so that a replacement without nodes does not hold up the others for ever.
+func isRecoveringFromHang(o *Outcome, g *Group, record *workloadv1alpha1.RecoveryStatus) bool {
 	isBack := record.RoleID == "" && o.IsSettled(g)
 	for r := range g.WantedReplicas() {
 		if slices.Contains(g.Recovery.Pods, r.Entry()) {

@@ -32,10 +32,6 @@ type Outcome struct {
 	budgets  map[*target.Pool]*budget.Budget
 	progress map[*target.Pool]*target.Progress
 	pods     map[*Group][]Proposal
-	// doomed and uncounted role replicas count toward no budget.
-	doomed, uncounted map[*state.Replica]bool
-	// down: no group serves. repairing: one is being started anew nevertheless.
-	down, repairing bool
 }
 
 // Group is a ServingGroup with the rulings so far.
@@ -49,8 +45,8 @@ type Group struct {
 	// Available and Serving leave out the replicas of NewUpdate, but no deletions.
 	Available, Serving bool
 
-	// inUse: it serves or gets requests, so that its deletion draws on the budget. updatesWhole: NewUpdate is for the group.
-	inUse, updatesWhole bool
+	// updatesWhole is true if NewUpdate is for the whole group.
+	updatesWhole bool
 	// reason is why the group is deleted, and replicas why role replicas are.
 	reason   string
 	replicas map[*state.Replica]string
@@ -62,7 +58,7 @@ type Group struct {
 func newOutcome(t *target.Model) *Outcome {
 	o := &Outcome{
 		Model: t, Groups: make([]*Group, len(t.Groups)), Trial: t.Trial.Clone(),
-		budgets: map[*target.Pool]*budget.Budget{}, progress: map[*target.Pool]*target.Progress{}, pods: map[*Group][]Proposal{},
+		progress: map[*target.Pool]*target.Progress{}, pods: map[*Group][]Proposal{},
 	}
 	groups, none := make([]Group, len(t.Groups)), &recovery.Output{}
 	for i, g := range t.Groups {
@@ -139,7 +135,10 @@ func (o *Outcome) Serves(g *Group) bool {
 
 // StaysAvailable reports whether a group is available after the deletions.
 func (o *Outcome) StaysAvailable(g *Group) bool {
-	return g.Available && !g.IsDeleted() && len(g.Recovery.Pods) == 0 && (!g.LosesReplicas() || o.IsAvailable(g.Group, g.Gone))
+	if !g.Available || g.IsDeleted() || len(g.Recovery.Pods) > 0 {
+		return false
+	}
+	return !g.LosesReplicas() || o.IsAvailable(g.Group, g.Gone)
 }
 
 // IsSettled reports whether a group stays as available as the capacity of the cluster lets it be.
@@ -162,20 +161,26 @@ func (o *Outcome) Progress(p *target.Pool) *target.Progress {
 
 // GetsPods reports whether Pods of a role replica are missing and can be created now.
 func (o *Outcome) GetsPods(g *Group, r *target.Replica) bool {
-	if r.Target() == nil || r.Complete || r.Removing || g.Gone(r.Replica) || g.isWithheld(r) {
+	if r.Complete || r.Target() == nil {
+		return false
+	}
+	if isDeleted := r.Removing || g.Gone(r.Replica); isDeleted || g.isWithheld(r) {
 		return false
 	}
 	// A Pod that came before the others are gone would join a replica that is still draining.
 	drains := slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.Removing && p.DeletionTimestamp == nil })
 	for range r.MissingPods() {
-		return !drains && !r.HasPodsOfOtherTemplate() && !g.OldPods && !o.WaitsForGang(g.Group, r)
+		awaitsOldPods := drains || r.HasPodsOfOtherTemplate() || g.OldPods
+		return !awaitsOldPods && !o.WaitsForGang(g.Group, r)
 	}
 	return false
 }
 
 func (g *Group) isWithheld(r *target.Replica) bool {
 	wait := g.WaitOf(&r.Unit)
-	return wait == action.WaitCapacity || wait == action.WaitQuota || r.AwaitsDependency || g.isBlocked() || g.Recovery.Blocked[r.ID]
+	yieldsToOthers := wait == action.WaitCapacity || wait == action.WaitQuota
+	isBlocked := g.isBlocked() || g.Recovery.Blocked[r.ID]
+	return yieldsToOthers || isBlocked || r.AwaitsDependency
 }
 
 // isBlocked reports whether no Pod may be created in a group: it has failed, or they would get the revision that it leaves.

@@ -16,8 +16,9 @@ func (m *Model) IsDrained(name string) bool {
 	return node == nil || drain.IsCordoned(node)
 }
 
-// DrainedNode returns a node that some role replicas must leave; "" for none. An eviction from it was refused recently,
-// or it is the recorded one. So a drain that times out while a model loads loses nothing.
+// DrainedNode returns a cordoned node that some role replicas must leave, or "". That is a node from which the eviction of
+// one of their Pods was refused recently, or the node that status.standIns has recorded. The record keeps a stand-in
+// loading when kubectl drain times out.
 func (m *Model) DrainedNode(replicas []*state.Replica, recorded string) string {
 	for _, r := range replicas {
 		for _, p := range r.Pods {
@@ -41,7 +42,7 @@ func (m *Model) IsFresh(r *state.Replica) bool {
 	})
 }
 
-// WaitingStandIns maps the drained units to the stand-ins beside them.
+// WaitingStandIns maps the drained units to the stand-ins that wait to take over from them.
 func (m *Model) WaitingStandIns() map[UnitName]UnitName {
 	all := map[UnitName]UnitName{}
 	for _, s := range m.Status.StandIns {
@@ -53,14 +54,34 @@ func (m *Model) WaitingStandIns() map[UnitName]UnitName {
 			drained = UnitName{s.Group, names.RoleReplica(names.RoleOf(s.RoleID), int(s.Position))}
 		}
 		for _, other := range m.Status.StandIns {
-			samePool := s.RoleID == "" && other.RoleID == "" || s.Group == other.Group && s.RoleID != "" && other.RoleID != "" && names.RoleOf(s.RoleID) == names.RoleOf(other.RoleID)
-			if samePool && other.Position == s.Position && other.Node == "" {
+			// The drained unit may itself be a stand-in from an earlier drain.
+			if inSamePool(s, other) && other.Position == s.Position && other.Node == "" {
 				drained = UnitName{other.Group, other.RoleID}
 			}
 		}
 		all[drained] = UnitName{s.Group, s.RoleID}
 	}
 	return all
+}
+
+func inSamePool(a, b workloadv1alpha1.StandInStatus) bool {
+	if a.RoleID == "" || b.RoleID == "" {
+		return a.RoleID == b.RoleID
+	}
+	return a.Group == b.Group && names.RoleOf(a.RoleID) == names.RoleOf(b.RoleID)
+}
+
+// unitServes reports whether a group serves, or a role replica is whole.
+func (m *Model) unitServes(name UnitName, gone state.Gone) bool {
+	g, replicas := m.FindUnit(name)
+	switch {
+	case len(replicas) == 0:
+		return false
+	case name.RoleID == "":
+		return m.View.IsServing(g, gone)
+	default:
+		return replicas[0].IsWhole(gone)
+	}
 }
 
 // FindUnit returns the group of a unit and its role replicas; nil if it has no objects.
@@ -86,11 +107,10 @@ func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Rep
 	}
 	gone := func(r *state.Replica) bool { return doomed[r] || m.IsFresh(r) }
 	for drained, standIn := range m.WaitingStandIns() {
-		g, replicas := m.FindUnit(standIn)
-		if len(replicas) == 0 || standIn.RoleID == "" && !m.View.IsServing(g, gone) || standIn.RoleID != "" && !replicas[0].IsWhole(gone) {
+		if !m.unitServes(standIn, gone) {
 			continue
 		}
-		_, replicas = m.FindUnit(drained)
+		_, replicas := m.FindUnit(drained)
 		for _, r := range replicas {
 			uncounted[r] = true
 		}

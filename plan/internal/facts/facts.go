@@ -1,4 +1,7 @@
 // Package facts reads a snapshot: what exists, which revision it has, and how healthy it is. It decides nothing.
+//
+// It is the home of every question about the observed objects that needs the clock or the history. Package state only
+// sorts the objects into groups and role replicas, and says which of them serve at this moment.
 package facts
 
 import (

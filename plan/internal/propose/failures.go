@@ -15,6 +15,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/status"
 )
 
+// The rules for failures are in package recovery. This file only describes a group to it.
+
 // decideRecovery applies the recovery policy to a group, without an escalation; nil if there is nothing to record.
 func decideRecovery(o *outcome, g *arbiter.Group, lost map[*arbiter.Group][]*target.Replica) *recovery.Output {
 	switch {
@@ -43,7 +45,9 @@ func recoveryInput(o *outcome, g *arbiter.Group, lost []*target.Replica) recover
 			replica.Size = 1 + r.Target().Workers(r.Role)
 		}
 		// A group that serves is not given up for a late in-place update, because the rollout has moved on to others.
-		if spared := g.Serving && o.RecreatesGroups(); r.Update != nil && !spared && !o.Clock.Now.Before(o.UpdateDeadline(r.Update)) {
+		isSpared := g.Serving && o.RecreatesGroups()
+		isLate := r.Update != nil && !o.Clock.Now.Before(o.UpdateDeadline(r.Update))
+		if isLate && !isSpared {
 			replica.MissedDeadline = o.UpdateDeadline(r.Update)
 		}
 		in.Replicas = append(in.Replicas, replica)
@@ -68,6 +72,8 @@ func findDeletedPods(o *outcome) map[*arbiter.Group][]*target.Replica {
 	return lost
 }
 
+// likeliestDeleted returns the incomplete replicas of a role that have most likely lost a Pod. had is the last status of
+// the role, and has is how many of its replicas are complete now.
 func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (deleted []claim) {
 	var claims []claim
 	var units []recovery.Incomplete

@@ -34,7 +34,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The proposers, in the order in which they are heard. Each sees what the ones before it have left.
+// The proposers, in the order in which the arbiter rules on them. Each sees what the ones before it have left.
 var (
 	// Forced follow from the spec and from failures, whatever the budgets of the rollout are.
 	Forced = []arbiter.Proposer{scaleDown, failures, hangs}
@@ -111,7 +111,10 @@ func hangs(o *outcome) (all []proposal) {
 		return nil
 	}
 	for g, r := range o.KeptReplicas() {
-		if !o.IsHung(r.Replica) || r.Entry().Updating || r.Entry().Removing || r.Target() == nil {
+		if !o.IsHung(r.Replica) || r.Target() == nil {
+			continue
+		}
+		if stopsAnyway := r.Entry().Updating || r.Entry().Removing; stopsAnyway {
 			continue
 		}
 		p := proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRecovery, Group: g, Replica: r, Hung: r}
@@ -230,7 +233,8 @@ func quota(o *outcome) (all []proposal) {
 // strays deletes the workers that a role replica has too many of, and Pods whose names no unit uses.
 func strays(o *outcome) (all []proposal) {
 	for g, r := range o.KeptReplicas() {
-		if r.Target() == nil || r.Due || g.Due || r.Removing || g.Gone(r.Replica) {
+		isDue, isDeleted := r.Due || g.Due, r.Removing || g.Gone(r.Replica)
+		if r.Target() == nil || isDue || isDeleted {
 			continue
 		}
 		workers := r.Target().Workers(r.Role)

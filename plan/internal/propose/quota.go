@@ -67,7 +67,8 @@ func outrankedClaims(o *outcome) []claim {
 	}
 	// Groups are written in parallel, so optional replicas wait if another group lacks essential Pods.
 	return slices.DeleteFunc(claims, func(c claim) bool {
-		return c.isEssential() || len(lacking) == 0 || len(lacking) == 1 && lacking[c.g]
+		noOtherGroupLacks := len(lacking) == 0 || len(lacking) == 1 && lacking[c.g]
+		return c.isEssential() || noOtherGroupLacks
 	})
 }
 
@@ -77,8 +78,8 @@ func hasRejectedPods(o *outcome) bool {
 	return r != nil && (r.Reason == workloadv1alpha1.ReasonCreateFailed || r.Reason == workloadv1alpha1.ReasonNameConflict)
 }
 
-// holdsQuotaInVain reports whether an optional replica, or else its gang, has Pods that were never Ready, and whether their
-// deletion leaves the choice of their revision as it is.
+// holdsQuotaInVain reports whether an optional replica, or else its whole gang, has only Pods that were never Ready. It is
+// false if the deletion of these Pods would change their revision against the will of the user.
 func (c claim) holdsQuotaInVain(o *outcome) bool {
 	switch {
 	case !c.g.Due && !o.IsRecreatedUnchanged(c.g.Group):

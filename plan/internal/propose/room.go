@@ -15,8 +15,10 @@ type reservation struct {
 	// groups are their names, and since is the start of the oldest claim.
 	groups []string
 	since  time.Time
-	// freeing: their old Pods still have nodes. forProven: one of them recovers on a proven revision during a trial.
-	freeing, forProven bool
+	// freeing is true while their old Pods still have the nodes.
+	freeing bool
+	// forProven is true if one of the groups recovers on a proven revision while the update revision is unproven.
+	forProven bool
 }
 
 func findReservation(o *outcome) reservation {
@@ -39,7 +41,9 @@ func findReservation(o *outcome) reservation {
 // appliesTo reports whether a role replica yields: it is optional, or unproven while a proven one waits. A replica that has
 // failed since the claim frees the nodes that it needs.
 func (res *reservation) appliesTo(o *outcome, g *arbiter.Group, r *target.Replica) bool {
-	return r.Priority == target.Optional && !lastRecovery(g, r).After(res.since) || res.forProven && o.Trial.IsAtRisk(g.Group)
+	yieldsAsOptional := r.Priority == target.Optional && !lastRecovery(g, r).After(res.since)
+	yieldsAsUnproven := res.forProven && o.Trial.IsAtRisk(g.Group)
+	return yieldsAsOptional || yieldsAsUnproven
 }
 
 // wouldTake reports whether a Pod competes for the nodes. Once they are free, one that the scheduler has not refused may be
@@ -56,10 +60,15 @@ func claimsNodes(o *outcome, g *arbiter.Group) (since time.Time, claims bool) {
 		return since, false
 	}
 	lacks, noRoom := lacksNodes(o, g)
-	if r := g.Replacement; r != nil && lacks && len(r.ScheduledReplicas) > 0 && o.Clock.IsBefore(r.Time.Add(o.DrainLimit+o.Deadline)) {
+	if !lacks {
+		return since, false
+	}
+	r := g.Replacement
+	rolloutFreedNodes := r != nil && len(r.ScheduledReplicas) > 0
+	if rolloutFreedNodes && o.Clock.IsBefore(r.Time.Add(o.DrainLimit+o.Deadline)) {
 		return r.Time.Time, true
 	}
-	if !lacks || noRoom {
+	if noRoom {
 		return since, false
 	}
 	since = lastFailure(g)

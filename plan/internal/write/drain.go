@@ -1,6 +1,7 @@
 package write
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -21,30 +22,57 @@ import (
 //
 // A prefill server gets requests itself, and drains as they do. It still comes after the decode servers, which read from it.
 
-// deleteUnits deletes the Pods whose turn it is, and notes what the others wait for.
-func (w *writer) deleteUnits() {
-	if !w.g.LosesReplicas() && w.g.TerminatingPods == 0 {
-		return
+// drainer answers whose turn it is among the Pods of a group that have to stop. It changes nothing.
+type drainer struct {
+	o         *arbiter.Outcome
+	g         *arbiter.Group
+	selection *Selection
+	// earlier are the removals that earlier plans have started.
+	earlier removals
+}
+
+// deletions is the next step in the deletion of the units of a group.
+type deletions struct {
+	// conditional deletions fail if their Pod has changed, which then stops all others. due are those others.
+	conditional, due []action.Action
+	// awaited are the Pods for whose requests the remaining deletions wait.
+	awaited []string
+}
+
+func (d *drainer) nextDeletions() (next deletions) {
+	if !d.g.LosesReplicas() && d.g.TerminatingPods == 0 {
+		return next
 	}
-	front := w.drainingFront()
-	for _, r := range w.g.Replicas {
-		failed := w.hasFailed(r)
+	front := d.drainingFront()
+	for _, r := range d.g.Replicas {
+		failed := d.hasFailed(r)
 		for _, p := range r.Pods {
-			reason := w.reason(r, p)
+			reason := d.reason(r, p)
 			if reason == "" || p.DeletionTimestamp != nil {
 				continue
 			}
-			a := action.Action{Verb: action.Delete, Object: p.Pod, Reason: reason, IfUnchanged: w.g.IsPrecondition(p)}
-			a.GracePeriodSeconds = w.gracePeriod(r, p, failed)
+			a := action.Action{Verb: action.Delete, Object: p.Pod, Reason: reason, IfUnchanged: d.g.IsPrecondition(p)}
+			a.GracePeriodSeconds = d.gracePeriod(r, p, failed)
 			if a.IfUnchanged {
-				w.preconditions = append(w.preconditions, a)
-			} else if awaited := w.deletionWaitsFor(r, p, front, failed); awaited != "" {
-				w.Deletions = append(w.Deletions, awaited)
+				next.conditional = append(next.conditional, a)
+			} else if pod := d.deletionWaitsFor(r, p, front, failed); pod != "" {
+				next.awaited = append(next.awaited, pod)
 			} else {
-				w.deletes = append(w.deletes, a)
+				next.due = append(next.due, a)
 			}
 		}
 	}
+	return next
+}
+
+// reason returns why this plan or an earlier one deletes a Pod with its unit; "" if none does.
+func (d *drainer) reason(r *state.Replica, p *state.Pod) string {
+	if !p.Removing {
+		return d.g.Reason(r)
+	}
+	keys := keysOf(r, p)
+	// Gangway 0.1 recorded no reasons.
+	return cmp.Or(d.earlier[keys[0]].Reason, d.earlier[keys[1]].Reason, d.earlier[keys[2]].Reason, reasonFinishRemoval)
 }
 
 // gracePeriod cuts Gangway's hook short where no request is left, because it would only delay the replacement. If the Pod
@@ -53,30 +81,43 @@ func (w *writer) deleteUnits() {
 //
 // A report of no requests does not shorten it: a Service that ignores the label sends some until the deletion, and a shorter
 // grace period would also take the time after SIGTERM.
-func (w *writer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
+func (d *drainer) gracePeriod(r *state.Replica, p *state.Pod, failed bool) int64 {
 	hasHook := p.Annotations[names.AnnotationDrainHook] != ""
-	if w.hangs(r) || hasHook && (failed || w.isIdleAtItsTurn(r, p) || w.judge(r, p) == timedOut) {
-		return 1
+	const shortest, unchanged = 1, 0
+	switch {
+	case d.hangs(r):
+		return shortest
+	case !hasHook:
+		return unchanged
+	case failed, d.isIdleAtItsTurn(r, p), d.judge(r, p) == timedOut:
+		return shortest
+	default:
+		return unchanged
 	}
-	return 0
 }
 
-func (w *writer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
-	return !p.HasBeenReady() || p.Index > 0 || !w.o.View.IsFront(r) && !w.g.IsKept()
+// isIdleAtItsTurn reports whether a Pod has no requests left once the Pods before it have drained: it never had any, or
+// gets them only through those Pods.
+func (d *drainer) isIdleAtItsTurn(r *state.Replica, p *state.Pod) bool {
+	return !p.HasBeenReady() || p.Index > 0 || !d.o.View.IsFront(r) && !d.g.IsKept()
 }
 
 // deletionWaitsFor returns the Pod for which the deletion of a Pod waits; "" for none.
-func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
+func (d *drainer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, failed bool) string {
 	switch {
-	case w.o.MakesRoom && w.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
+	case d.o.MakesRoom && d.reason(r, p) == arbiter.ReasonRollout && facts.HasNode(p):
+		// Its node would go to one of the pending Pods that this plan deletes.
 		return p.Name
-	case !failed && front != "" && !w.o.View.IsFront(r):
+	case !failed && front != "" && !d.o.View.IsFront(r):
 		return front
-	case p.Index > 0 && w.isDraining(r):
+	case p.Index > 0 && d.isDraining(r):
 		return r.Entry().Name
-	case w.judge(r, p) == awaited:
+	case d.judge(r, p) == awaited:
 		return p.Name
-	case w.selection.serving[p] != "", !failed && !children.Drains(w.o.ModelServing, p.Pod) && w.mayHaveRequests(r, p):
+	case d.selection.serving[p] != "":
+		// It keeps getting requests until its successor has the label.
+		return p.Name
+	case !failed && !children.Drains(d.o.ModelServing, p.Pod) && d.mayHaveRequests(r, p):
 		// Without a hook, the Pod must finish its requests before it is deleted.
 		return p.Name
 	}
@@ -84,9 +125,9 @@ func (w *writer) deletionWaitsFor(r *state.Replica, p *state.Pod, front string, 
 }
 
 // drainingFront returns the first entry Pod of the group that gets no more requests, and may still finish some; "" for none.
-func (w *writer) drainingFront() (first string) {
-	for _, r := range w.g.Replicas {
-		if w.o.View.IsFront(r) && (w.isDraining(r) || w.hasLeftService(r)) && first == "" {
+func (d *drainer) drainingFront() (first string) {
+	for _, r := range d.g.Replicas {
+		if d.o.View.IsFront(r) && (d.isDraining(r) || d.hasLeftService(r)) && first == "" {
 			first = r.Entry().Name
 		}
 	}
@@ -94,36 +135,39 @@ func (w *writer) drainingFront() (first string) {
 }
 
 // hasLeftService reports whether an entry Pod that stays has just lost its label, because the group no longer serves.
-func (w *writer) hasLeftService(r *state.Replica) bool {
+func (d *drainer) hasLeftService(r *state.Replica) bool {
 	p := r.Entry()
-	return p != nil && !p.IsTerminating() && w.selection.serving[p] == "" && !w.hasFailed(r) && w.mayHaveRequests(r, p)
+	if p == nil || p.IsTerminating() {
+		return false
+	}
+	return d.selection.serving[p] == "" && !d.hasFailed(r) && d.mayHaveRequests(r, p)
 }
 
 // isDraining reports whether the entry Pod of a role replica is being deleted, by anyone, or updated, and may still finish requests.
-func (w *writer) isDraining(r *state.Replica) bool {
+func (d *drainer) isDraining(r *state.Replica) bool {
 	switch p := r.Entry(); {
-	case p == nil || !p.HasBeenReady() || w.hasFailed(r):
+	case p == nil || !p.HasBeenReady() || d.hasFailed(r):
 		return false
 	case p.DeletionTimestamp != nil:
-		return w.o.Clock.IsBefore(p.DeletionTimestamp.Time)
-	case w.reason(r, p) != "":
+		return d.o.Clock.IsBefore(p.DeletionTimestamp.Time)
+	case d.reason(r, p) != "":
 		return true
 	case p.AwaitsImages:
-		return w.mayHaveRequests(r, p) || w.o.Clock.IsBefore(w.o.UpdateDeadline(r.Update))
+		return d.mayHaveRequests(r, p) || d.o.Clock.IsBefore(d.o.UpdateDeadline(r.Update))
 	case p.Updating:
 		until, runs := p.RunsOldImage()
-		return runs && w.o.Clock.IsBefore(until)
+		return runs && d.o.Clock.IsBefore(until)
 	default:
 		return false
 	}
 }
 
 // hasFailed reports whether a role replica cannot finish any request. A failed probe alone does not show that.
-func (w *writer) hasFailed(r *state.Replica) bool {
-	if w.hangs(r) {
+func (d *drainer) hasFailed(r *state.Replica) bool {
+	if d.hangs(r) {
 		return true
 	}
-	if own := w.o.Revisions.Get(r.Revision); own != nil && len(r.Pods) <= own.Workers(r.Role) {
+	if own := d.o.Revisions.Get(r.Revision); own != nil && len(r.Pods) <= own.Workers(r.Role) {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
@@ -132,36 +176,39 @@ func (w *writer) hasFailed(r *state.Replica) bool {
 		case p.IsFinished(), c != nil && c.Name == p.Spec.Containers[0].Name:
 			return true
 		case p.DeletionTimestamp != nil:
-			return p.Index > 0 && !children.Drains(w.o.ModelServing, p.Pod)
+			return p.Index > 0 && !children.Drains(d.o.ModelServing, p.Pod)
+		case p.Ready:
+			return false
 		default:
-			return !p.Ready && (!facts.HasNode(p) || facts.HasRestarted(p.Status.ContainerStatuses) && w.reason(r, p) == arbiter.ReasonRecovery)
+			hasCrashed := facts.HasRestarted(p.Status.ContainerStatuses) && d.reason(r, p) == arbiter.ReasonRecovery
+			return hasCrashed || !facts.HasNode(p)
 		}
 	})
 }
 
 // hangs reports whether the engine of a role replica hangs. The report of that ends when the data planes no longer check it.
-func (w *writer) hangs(r *state.Replica) bool {
+func (d *drainer) hangs(r *state.Replica) bool {
 	p := r.Entry()
 	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.LastExit == hang.Cause(p.Name) }
-	isRecovered := p != nil && p.Removing && (w.reason(r, p) == arbiter.ReasonRecovery || w.reason(r, p) == arbiter.ReasonReplacePod)
-	return w.o.IsHung(r) || isRecovered && slices.ContainsFunc(w.g.Recoveries, isCause)
+	isRecovered := p != nil && p.Removing && (d.reason(r, p) == arbiter.ReasonRecovery || d.reason(r, p) == arbiter.ReasonReplacePod)
+	return d.o.IsHung(r) || isRecovered && slices.ContainsFunc(d.g.Recoveries, isCause)
 }
 
 // mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago, or the Gateway may still have some.
-func (w *writer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
-	last, hasServed := w.servedUntil(p)
-	return hasServed && w.o.Clock.IsBefore(last.Add(w.drainTime())) || w.judge(r, p) == awaited
+func (d *drainer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
+	last, hasServed := d.servedUntil(p)
+	return hasServed && d.o.Clock.IsBefore(last.Add(d.drainTime())) || d.judge(r, p) == awaited
 }
 
 // servedUntil returns when a Pod last got requests.
-func (w *writer) servedUntil(p *state.Pod) (last time.Time, hasServed bool) {
+func (d *drainer) servedUntil(p *state.Pod) (last time.Time, hasServed bool) {
 	if getsRequests(p) {
-		return w.o.Clock.Now, true
+		return d.o.Clock.Now, true
 	}
 	last, err := time.Parse(time.RFC3339, p.Annotations[names.AnnotationServedUntil])
 	return last, err == nil
 }
 
-func (w *writer) drainTime() time.Duration {
-	return time.Duration(children.DrainSeconds(w.o.ModelServing)) * time.Second
+func (d *drainer) drainTime() time.Duration {
+	return time.Duration(children.DrainSeconds(d.o.ModelServing)) * time.Second
 }

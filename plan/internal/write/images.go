@@ -13,55 +13,59 @@ import (
 // A kubelet starts the new container as soon as the old one has stopped. If a new entry then meets an old worker, it fails
 // when that worker stops, and loads the model again. So workers stop as early as the requests of their entry allow.
 
-// changeImages updates the Pods whose turn it is, and notes what the others wait for.
-func (w *writer) changeImages() {
-	if !w.g.IsUpdating() {
-		return
+// nextImageUpdates returns the updates of the Pods whose turn it is. waits maps the other role replicas to the Pod that
+// they wait for.
+func (d *drainer) nextImageUpdates() (updates []action.Action, waits map[string]string) {
+	if !d.g.IsUpdating() {
+		return nil, nil
 	}
-	front := w.drainingFront()
-	w.Images = map[string]string{}
-	for r, p := range w.g.AllPods() {
-		if !p.AwaitsImages || w.g.Gone(r) {
+	front := d.drainingFront()
+	waits = map[string]string{}
+	for r, p := range d.g.AllPods() {
+		if !p.AwaitsImages || d.g.Gone(r) {
 			continue
 		}
-		if awaited := w.updateWaitsFor(r, p, front); awaited != "" {
-			w.Images[r.ID] = awaited
+		if awaited := d.updateWaitsFor(r, p, front); awaited != "" {
+			waits[r.ID] = awaited
 			continue
 		}
-		pod := p.WithImagesOf(w.o.Revisions.Get(p.Revision()), r.Role, w.o.Clock.Now)
-		w.labels = append(w.labels, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonInPlace, Optional: true})
+		pod := p.WithImagesOf(d.o.Revisions.Get(p.Revision()), r.Role, d.o.Clock.Now)
+		updates = append(updates, action.Action{Verb: action.Update, Object: pod, Reason: action.ReasonInPlace, Optional: true})
 	}
+	return updates, waits
 }
 
 // updateWaitsFor returns the Pod for which the new images of a Pod wait; "" for none.
-func (w *writer) updateWaitsFor(r *state.Replica, p *state.Pod, front string) string {
+func (d *drainer) updateWaitsFor(r *state.Replica, p *state.Pod, front string) string {
 	switch {
-	case front != "" && !w.o.View.IsFront(r):
+	case front != "" && !d.o.View.IsFront(r):
 		return front
-	case p.Index > 0 && w.needsWorkers(r), isSelected(p), w.mayHaveRequests(r, p):
+	case p.Index > 0 && d.needsWorkers(r), isSelected(p), d.mayHaveRequests(r, p):
 		return r.Pods[0].Name
 	case p.Index == 0 && hasStopped(p):
-		return w.oldWorker(r)
+		return d.oldWorker(r)
 	}
 	return ""
 }
 
 // needsWorkers reports whether an entry Pod may still finish requests with them.
-func (w *writer) needsWorkers(r *state.Replica) bool {
-	return w.isDraining(r) && !hasStopped(r.Entry()) && !w.isDrained(r.Entry())
+func (d *drainer) needsWorkers(r *state.Replica) bool {
+	return d.isDraining(r) && !hasStopped(r.Entry()) && !d.isDrained(r.Entry())
 }
 
 // isDrained reports whether an entry Pod has got its images after a drain, and has no hook that gives its requests more time.
-func (w *writer) isDrained(p *state.Pod) bool {
+func (d *drainer) isDrained(p *state.Pod) bool {
 	waitsLonger := func(c corev1.Container) bool {
 		if c.Lifecycle == nil || c.Lifecycle.PreStop == nil {
 			return false
 		}
 		sleep := c.Lifecycle.PreStop.Sleep
-		return sleep == nil || sleep.Seconds > children.DrainSeconds(w.o.ModelServing)
+		return sleep == nil || sleep.Seconds > children.DrainSeconds(d.o.ModelServing)
 	}
-	_, hasServed := w.servedUntil(p)
-	return hasServed && w.drainTime() > 0 && p.Updating && !p.AwaitsImages && !slices.ContainsFunc(p.Spec.Containers, waitsLonger)
+	_, hasServed := d.servedUntil(p)
+	hadDrain := hasServed && d.drainTime() > 0
+	hasNewImages := p.Updating && !p.AwaitsImages
+	return hadDrain && hasNewImages && !slices.ContainsFunc(p.Spec.Containers, waitsLonger)
 }
 
 // hasStopped reports whether a container of a Pod has stopped for an earlier update, and has not started again.
@@ -70,9 +74,9 @@ func hasStopped(p *state.Pod) bool {
 }
 
 // oldWorker returns a worker that has not stopped for its new images; "" for none.
-func (w *writer) oldWorker(r *state.Replica) string {
+func (d *drainer) oldWorker(r *state.Replica) string {
 	for _, p := range r.Pods {
-		if until, runs := p.RunsOldImage(); p.Index > 0 && (p.AwaitsImages || runs && w.o.Clock.IsBefore(until)) {
+		if until, runs := p.RunsOldImage(); p.Index > 0 && (p.AwaitsImages || runs && d.o.Clock.IsBefore(until)) {
 			return p.Name
 		}
 	}

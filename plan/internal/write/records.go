@@ -34,7 +34,7 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 	for i, g := range o.Groups {
 		st.Recoveries = append(st.Recoveries, g.Recovery.Records...)
 		st.OpenRequests, r.Events = append(st.OpenRequests, w.Groups[i].OpenRequests...), append(r.Events, w.Groups[i].Events...)
-		for _, key := range w.Groups[i].takenBack {
+		for _, key := range w.Groups[i].canceled {
 			delete(earlier, key)
 		}
 		if len(earlier) > 0 {
@@ -81,7 +81,8 @@ func groupRecords(o *arbiter.Outcome) (records []workloadv1alpha1.GroupStatus) {
 		if g.Replacement != nil && (o.StaysAvailable(g) || !rolling && o.IsSettled(g)) {
 			record.Replacement = nil
 		}
-		if g.Wanted && (record.Replacement != nil || len(record.MinRoleReplicas)+len(record.SurgeReplicas) > 0) {
+		hasContent := record.Replacement != nil || len(record.MinRoleReplicas)+len(record.SurgeReplicas) > 0
+		if g.Wanted && hasContent {
 			records = append(records, record)
 		}
 	}

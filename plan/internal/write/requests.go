@@ -43,16 +43,16 @@ const (
 )
 
 // judge returns the verdict for a Pod of a role replica.
-func (w *writer) judge(r *state.Replica, p *state.Pod) verdict {
-	if !w.followsReports(r, p) {
+func (d *drainer) judge(r *state.Replica, p *state.Pod) verdict {
+	if !d.followsReports(r, p) {
 		return byTimer
 	}
-	since, _ := w.servedUntil(p)
-	open, known := w.o.Servers.Left(p.Pod)
+	since, _ := d.servedUntil(p)
+	open, known := d.o.Servers.Left(p.Pod)
 	switch {
-	case known && open == 0, !w.o.Clock.IsBefore(w.trustedUntil(since, open)):
+	case known && open == 0, !d.o.Clock.IsBefore(d.trustedUntil(since, open)):
 		return byTimer
-	case w.o.Clock.IsBefore(since.Add(w.o.DrainLimit)):
+	case d.o.Clock.IsBefore(since.Add(d.o.DrainLimit)):
 		return awaited
 	case open > 0:
 		return timedOut
@@ -63,24 +63,24 @@ func (w *writer) judge(r *state.Replica, p *state.Pod) verdict {
 
 // followsReports reports whether a Pod is out of service, and its requests are worth the wait. In a recovery they are not:
 // they may depend on the Pod that has failed, and the model lacks capacity meanwhile.
-func (w *writer) followsReports(r *state.Replica, p *state.Pod) bool {
-	if w.o.DrainLimit == 0 || p.DeletionTimestamp != nil || w.selection.serving[p] != "" {
+func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
+	if d.o.DrainLimit == 0 || p.DeletionTimestamp != nil || d.selection.serving[p] != "" {
 		return false
 	}
-	_, hasServed := w.servedUntil(p)
-	return hasServed && w.reason(r, p) != arbiter.ReasonRecovery && !w.hasFailed(r) && !w.cannotLoseLabel(p)
+	_, hasServed := d.servedUntil(p)
+	return hasServed && d.reason(r, p) != arbiter.ReasonRecovery && !d.hasFailed(r) && !d.cannotLoseLabel(p)
 }
 
 // cannotLoseLabel reports whether the last pass could not take a Pod out of service, so that its requests would never end.
 // A policy that is newer than a Pod can refuse each update of it, and a rollout is the way out.
-func (w *writer) cannotLoseLabel(p *state.Pod) bool {
-	c := meta.FindStatusCondition(w.o.Status.Conditions, workloadv1alpha1.ConditionReady)
+func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
+	c := meta.FindStatusCondition(d.o.Status.Conditions, workloadv1alpha1.ConditionReady)
 	return isSelected(p) && c != nil && c.Reason == workloadv1alpha1.ReasonCreateFailed && strings.Contains(c.Message, strconv.Quote(p.Name))
 }
 
 // trustedUntil returns how long the report can hold a drain that began at since, unless a newer one arrives.
-func (w *writer) trustedUntil(since time.Time, open int) time.Time {
-	report := w.o.Servers
+func (d *drainer) trustedUntil(since time.Time, open int) time.Time {
+	report := d.o.Servers
 	if open == 0 && report.Missing != "" {
 		return latest(since.Add(firstReport), report.MissingSince.Add(reportGap))
 	}
@@ -89,34 +89,35 @@ func (w *writer) trustedUntil(since time.Time, open int) time.Time {
 
 func latest(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
 
-// noteRequests lists the Pods for whose requests the group waits, and reports those whose time has just ended.
-func (w *writer) noteRequests() {
-	waits := len(w.Deletions)+len(w.Images) > 0
-	if !waits && !facts.IsAwaited(w.o.Status.OpenRequests, w.g.Name) {
-		return
+// openRequests returns the entries of the group in status.openRequests, and an Event for each drain whose time has just
+// ended. waits is true if a deletion or an update in the group waits.
+func (d *drainer) openRequests(waits bool) (requests []workloadv1alpha1.OpenRequestsStatus, timeouts []action.Event) {
+	if !waits && !facts.IsAwaited(d.o.Status.OpenRequests, d.g.Name) {
+		return nil, nil
 	}
-	for r, p := range w.g.AllPods() {
-		open, _ := w.o.Servers.Left(p.Pod)
-		last := w.lastCount(p)
-		switch v := w.judge(r, p); {
+	for r, p := range d.g.AllPods() {
+		open, _ := d.o.Servers.Left(p.Pod)
+		last := d.lastCount(p)
+		switch v := d.judge(r, p); {
 		case v == awaited && waits && open+last > 0:
-			since, _ := w.servedUntil(p)
-			w.OpenRequests = append(w.OpenRequests, workloadv1alpha1.OpenRequestsStatus{
-				Group: w.g.Name, Pod: p.Name, Count: int32(cmp.Or(open, last)), Deadline: metav1.NewTime(since.Add(w.o.DrainLimit)),
+			since, _ := d.servedUntil(p)
+			requests = append(requests, workloadv1alpha1.OpenRequestsStatus{
+				Group: d.g.Name, Pod: p.Name, Count: int32(cmp.Or(open, last)), Deadline: metav1.NewTime(since.Add(d.o.DrainLimit)),
 			})
 		case v == timedOut && last > 0:
-			w.Events = append(w.Events, action.Event{
-				Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.EventDrainTimeout, Field: names.UnitField(w.g.Name, r.ID),
+			timeouts = append(timeouts, action.Event{
+				Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.EventDrainTimeout, Field: names.UnitField(d.g.Name, r.ID),
 				Message: fmt.Sprintf("the drain of Pod %q ends after %s with %s; to let them finish, raise gatewayRef.maxDrainSeconds",
-					p.Name, w.o.DrainLimit, facts.DescribeRequests(int32(open))),
+					p.Name, d.o.DrainLimit, facts.DescribeRequests(int32(open))),
 			})
 		}
 	}
+	return requests, timeouts
 }
 
 // lastCount returns the open requests of a Pod as the status has them.
-func (w *writer) lastCount(p *state.Pod) int {
-	for _, o := range w.o.Status.OpenRequests {
+func (d *drainer) lastCount(p *state.Pod) int {
+	for _, o := range d.o.Status.OpenRequests {
 		if o.Pod == p.Name {
 			return int(o.Count)
 		}
@@ -124,22 +125,23 @@ func (w *writer) lastCount(p *state.Pod) int {
 	return 0
 }
 
-// takeBack notes the units that were scaled down and are wanted again, if the role replicas that they have left are intact.
-// Otherwise their replacements would wait for the open requests, and then load the model.
-func (w *writer) takeBack() {
-	if len(w.OpenRequests) == 0 || len(w.deletes) > 0 || w.g.LosesReplicas() || !w.g.Wanted {
-		return
+// cancelableRemovals returns the units that were scaled down, are wanted again, and are still intact. If their removal
+// went on, the replacements would wait for the open requests, and then load the model.
+func (d *drainer) cancelableRemovals() (keys []removalKey) {
+	if d.g.LosesReplicas() || !d.g.Wanted {
+		return nil
 	}
-	isScaledDown := func(key removalKey) bool { return w.earlier[key].Reason == arbiter.ReasonScaleDown }
+	isScaledDown := func(key removalKey) bool { return d.earlier[key].Reason == arbiter.ReasonScaleDown }
 	isTouched := func(r *state.Replica) bool {
-		return w.hasFailed(r) || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.DeletionTimestamp != nil })
+		return d.hasFailed(r) || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.DeletionTimestamp != nil })
 	}
-	if key := (removalKey{group: w.g.Name}); isScaledDown(key) && !slices.ContainsFunc(w.g.Replicas, isTouched) {
-		w.takenBack = append(w.takenBack, key)
+	if key := (removalKey{group: d.g.Name}); isScaledDown(key) && !slices.ContainsFunc(d.g.Replicas, isTouched) {
+		keys = append(keys, key)
 	}
-	for r := range w.g.WantedReplicas() {
-		if key := (removalKey{group: w.g.Name, roleID: r.ID}); isScaledDown(key) && !isTouched(r.Replica) {
-			w.takenBack = append(w.takenBack, key)
+	for r := range d.g.WantedReplicas() {
+		if key := (removalKey{group: d.g.Name, roleID: r.ID}); isScaledDown(key) && !isTouched(r.Replica) {
+			keys = append(keys, key)
 		}
 	}
+	return keys
 }

@@ -84,8 +84,7 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 	}
 	if s.joining {
 		for _, g := range o.Groups {
-			w := writer{o: o, g: g, selection: &s, earlier: earlier}
-			w.keepPredecessors(vacant)
+			s.keepPredecessors(&drainer{o: o, g: g, selection: &s, earlier: earlier}, vacant)
 		}
 	}
 	return s
@@ -118,7 +117,8 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 		}
 		g := o.Group(d.Group.Ordinal)
 		for _, r := range d.Group.Replicas {
-			if r.IsWhole(g.Gone) && prefill.IsFront(r) && !o.View.IsFront(r) && !prefilldecode.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
+			isPrefill := prefill.IsFront(r) && !o.View.IsFront(r)
+			if isPrefill && r.IsWhole(g.Gone) && !prefilldecode.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
 				targets = append(targets, r)
 			}
 		}
@@ -126,15 +126,19 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 	return targets
 }
 
-// keepPredecessors leaves the label on the working Pods that are about to go or, if no successor has their value of it yet, on all.
-func (w *writer) keepPredecessors(vacant map[string]bool) {
-	for _, r := range w.g.Replicas {
+// keepPredecessors leaves the label on the working Pods of a group that are about to stop. vacant has the values of the
+// label that no successor has yet. All working Pods keep such a value, so that the model never has no endpoint.
+func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
+	for _, r := range d.g.Replicas {
 		p := r.Entry()
-		if p == nil || !state.IsReady(p.Pod) || !isSelected(p) || w.selection.serving[p] == names.EntryValue {
+		isEndpoint := p != nil && state.IsReady(p.Pod) && isSelected(p)
+		if !isEndpoint || s.serving[p] == names.EntryValue {
 			continue
 		}
-		if value := p.Labels[names.LabelServing]; (vacant[value] || p.AwaitsImages || w.reason(r, p) != "") && !w.hasFailed(r) {
-			w.selection.serving[p] = value
+		value := p.Labels[names.LabelServing]
+		isAboutToStop := p.AwaitsImages || d.reason(r, p) != ""
+		if (vacant[value] || isAboutToStop) && !d.hasFailed(r) {
+			s.serving[p] = value
 		}
 	}
 }
@@ -211,8 +215,11 @@ func (w *writer) updateLabelsOf(r *state.Replica, p *state.Pod) {
 	if stays && w.awaitsReadiness(r, p) {
 		serving = names.EntryValue
 	}
+	selectionChanges := func() bool {
+		return serving != p.Labels[names.LabelServing] || stays && counted != hasLabel(p, names.LabelCounted)
+	}
 	switch {
-	case id.Entry && (serving != p.Labels[names.LabelServing] || stays && counted != hasLabel(p, names.LabelCounted)):
+	case id.Entry && selectionChanges():
 		pod := id.Restore(p.Pod)
 		setLabel(pod, names.LabelCounted, counted)
 		w.writeSelection(p, pod, serving)

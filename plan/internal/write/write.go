@@ -14,7 +14,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/target"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Values of action.Action.Reason besides those of proposals.
@@ -48,8 +47,8 @@ type Group struct {
 	OpenRequests []workloadv1alpha1.OpenRequestsStatus
 	Events       []action.Event
 
-	// takenBack are its removals that end without a deletion.
-	takenBack []removalKey
+	// canceled are its removals that end without a deletion.
+	canceled []removalKey
 }
 
 // Sequences returns the writes for the groups and the route. last is the Selection of the plan for which the Memo was filled;
@@ -68,13 +67,13 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 		if all.Groups[i].Rests {
 			continue
 		}
-		w := writer{o: o, g: g, selection: &all.Selection, earlier: earlier, Group: &all.Groups[i]}
+		w := writer{drainer: drainer{o: o, g: g, selection: &all.Selection, earlier: earlier}, Group: &all.Groups[i]}
 		stages := w.stages()
 		add(g.Name, stages)
 		w.Rests, all.Creates = quiet && len(stages) == 0, all.Creates+w.Creates
 	}
 
-	strays := writer{o: o}
+	strays := writer{drainer: drainer{o: o}}
 	strays.deleteSingly(func(arbiter.Proposal) bool { return true })
 	for _, pg := range o.UnexpectedGangs() {
 		strays.delete(pg, arbiter.ReasonUnwanted)
@@ -96,39 +95,46 @@ func isLeftAlone(o *arbiter.Outcome, g *arbiter.Group) bool {
 			return false
 		}
 	}
-	isUpToDate := g.Available && g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods && g.Record.MinRoleReplicas == nil
+	isUpdated := g.Target() == o.Update && !g.Outdated && !g.HasUnknownPods
+	isComplete := g.Available && g.Record.MinRoleReplicas == nil
+	losesObjects := g.LosesReplicas() || len(g.Surplus)+len(o.PodDeletions(g)) > 0
 	hasStuckPods := o.Stuck.Units[facts.UnitName{Group: g.Name}] // Its gangs count them, and the Memo would not see them go.
-	return isUpToDate && !hasStuckPods && !g.LosesReplicas() && len(g.Surplus)+len(o.PodDeletions(g)) == 0 && g.IsUntroubled()
+	if losesObjects || hasStuckPods {
+		return false
+	}
+	return isUpdated && isComplete && g.IsUntroubled()
 }
 
-// writer collects the writes for one group.
+// writer collects the writes for one group, in a list for each stage.
 type writer struct {
-	o         *arbiter.Outcome
-	g         *arbiter.Group
-	selection *Selection
-	earlier   removals
+	drainer
 	*Group
 
-	preconditions, prefillLabels, labels, deletes, gang, services, last []action.Action
-	pods                                                                [target.Optional + 1][]action.Action
+	prefillLabels, labels, deletes, gang, services, last []action.Action
+	// pods are indexed by their priority.
+	pods [target.Optional + 1][]action.Action
 }
 
 // stages puts labels and deletions first, then the PodGroup, the headless Services and the Pods by priority. The PodGroup
 // of a group that is deleted follows its Pods.
 func (w *writer) stages() [][]action.Action {
 	w.deleteSingly(func(p arbiter.Proposal) bool { return p.Reason == arbiter.ReasonStuck })
-	w.deleteUnits()
+	next := w.nextDeletions()
+	w.deletes = append(w.deletes, next.due...)
+	w.Deletions = next.awaited
 	switch {
 	case w.g.IsKept():
 		w.completeGroup()
 	case len(w.Deletions) == 0:
 		w.deleteRest()
 	}
-	w.changeImages()
-	w.noteRequests()
-	w.takeBack()
+	w.labels, w.Images = w.nextImageUpdates()
+	w.OpenRequests, w.Events = w.openRequests(len(w.Deletions)+len(w.Images) > 0)
+	if onlyWaits := len(w.OpenRequests) > 0 && len(w.deletes) == 0; onlyWaits {
+		w.canceled = w.cancelableRemovals()
+	}
 	w.updateLabels()
-	return action.Stages(w.preconditions, w.prefillLabels, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
+	return action.Stages(next.conditional, w.prefillLabels, w.labels, w.deletes, w.gang, w.services, w.pods[target.Required], w.pods[target.Needed], w.pods[target.Optional], w.last)
 }
 
 func (w *writer) delete(o action.Object, reason string) {
@@ -224,14 +230,4 @@ func (w *writer) createPods(r *target.Replica) {
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++
 	}
-}
-
-// reason returns why this plan or an earlier one deletes a Pod with its unit; "" if none does.
-func (w *writer) reason(r *state.Replica, p *state.Pod) string {
-	if !p.Removing {
-		return w.g.Reason(r)
-	}
-	keys := keysOf(r, p)
-	// Gangway 0.1 recorded no reasons.
-	return cmp.Or(w.earlier[keys[0]].Reason, w.earlier[keys[1]].Reason, w.earlier[keys[2]].Reason, reasonFinishRemoval)
 }

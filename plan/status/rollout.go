@@ -1,0 +1,151 @@
+package status
+
+import (
+	"slices"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// rolloutState is how a rollout stands.
+type rolloutState struct {
+	// updating is true while groups wait for the update revision, or have it and are not available yet.
+	updating bool
+	// waitsFor names what was scaled to zero and has thereby frozen the rollout, or is "".
+	waitsFor string
+	// rolling is true if the rollout is in progress and may take steps: it is neither paused nor frozen.
+	rolling bool
+	// deadline is when a rolling rollout must have made progress again. It is stalled from then on.
+	deadline time.Time
+	stalled  bool
+}
+
+// observeRollout returns the state of the rollout. roles are those of the new status.
+func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutState) {
+	was := meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionUpdateInProgress)
+	wasUpdating := was != nil && was.Status == metav1.ConditionTrue
+	wasFrozen := wasUpdating && was.Reason == workloadv1alpha1.ReasonScaledToZero
+	for i := range in.Groups {
+		if g := &in.Groups[i]; g.hasStepsLeft() || wasUpdating && g.isComingBack() {
+			s.updating = true
+		}
+	}
+	// A rollout does not end only because scaling has removed its old Pods.
+	if wasUpdating {
+		s.waitsFor = frozenBy(in, roles, s.updating, wasFrozen)
+		s.updating = s.updating || s.waitsFor != "" || in.isPausedWithoutOldGroups()
+	}
+	s.rolling = s.updating && !in.Paused && s.waitsFor == ""
+	if !s.rolling {
+		return s
+	}
+
+	progress := in.Now
+	if wasUpdating && !wasFrozen && !in.hasNewRevision() {
+		progress = in.lastProgress(was.LastTransitionTime.Time)
+	}
+	s.deadline = progress.Add(in.ProgressDeadline + time.Duration(in.ModelServing.Spec.MinReadySeconds)*time.Second)
+	s.stalled = !in.Now.Before(s.deadline)
+	return s
+}
+
+// hasStepsLeft reports whether the rollout is deleting a group, or has yet to replace Pods of it.
+func (g *Group) hasStepsLeft() bool {
+	isDeletedForUpdate := g.Recreating && !g.Recovering && g.Outdated
+	return isDeletedForUpdate || g.Kept && g.AwaitsUpdate
+}
+
+// isComingBack reports whether a group that may have been replaced is not yet as available as it can be.
+func (g *Group) isComingBack() bool {
+	isBack := g.Available || g.Settled
+	return g.Recreating || g.Kept && !g.Outdated && !isBack
+}
+
+// isPausedWithoutOldGroups reports whether a pause would give added groups the current revision, although none has it now.
+func (in *Input) isPausedWithoutOldGroups() bool {
+	isUnfinished := !in.hasNewRevision() && in.CurrentRevision != in.Update.Name
+	return in.Paused && isUnfinished && in.outdatedGroups() == 0
+}
+
+// frozenBy names what a rollout needs more than zero of in order to go on, or returns "".
+func frozenBy(in *Input, roles []workloadv1alpha1.RoleStatus, hasOtherWork, wasFrozen bool) string {
+	isSameRollout := !in.hasNewRevision()
+	if isSameRollout && in.Replicas == 0 {
+		return "ServingGroups"
+	}
+	spec := in.ModelServing.Spec.Template.Roles
+	hasReplicas := func(role workloadv1alpha1.Role) bool { return ptr.Deref(role.Replicas, 1) != 0 }
+	allAtZero := isSameRollout && !slices.ContainsFunc(spec, hasReplicas)
+	for i, role := range roles {
+		if !hasReplicas(spec[i]) && (allAtZero || needsRole(in, role, hasOtherWork, wasFrozen)) {
+			return "replicas of role " + role.Name
+		}
+	}
+	return ""
+}
+
+// needsRole reports whether the rollout can do nothing more before a role at zero has replicas again.
+func needsRole(in *Input, role workloadv1alpha1.RoleStatus, hasOtherWork, wasFrozen bool) bool {
+	isUnproven := role.FallbackRevision != ""
+	switch {
+	case role.CurrentRevision == "":
+		return isUnproven // Whole groups are replaced, and none of them proves anything without the role.
+	case hasOtherWork:
+		return false
+	case isUnproven:
+		return true
+	}
+	hadReplicas := slices.ContainsFunc(in.ModelServing.Status.Roles, func(old workloadv1alpha1.RoleStatus) bool {
+		return old.Name == role.Name && old.Replicas > 0
+	})
+	isUnfinished := role.CurrentRevision != in.Update.Name && !in.hasNewRevision()
+	return isUnfinished && (hadReplicas || wasFrozen)
+}
+
+func (in *Input) outdatedGroups() (n int) {
+	for i := range in.Groups {
+		if in.Groups[i].Kept && in.Groups[i].Outdated {
+			n++
+		}
+	}
+	return n
+}
+
+func (in *Input) hasNewRevision() bool {
+	return in.ModelServing.Status.UpdateRevision != in.Update.Name && in.ModelServing.Status.UpdateRevision != in.Update.Hash
+}
+
+// lastProgress returns the last time at which a Pod was deleted or updated, or a Pod of the update revision was created
+// or became Ready, but not a time before start.
+func (in *Input) lastProgress(start time.Time) time.Time {
+	last := start
+	progress := func(t time.Time) {
+		if t.After(last) {
+			last = t
+		}
+	}
+	for _, u := range in.Base.InPlaceUpdates {
+		progress(u.Time.Time)
+	}
+	for i := range in.Groups {
+		for _, replica := range in.Groups[i].Replicas {
+			for _, p := range replica.Pods {
+				if p.DeletionTimestamp != nil {
+					progress(p.DeletionTimestamp.Time)
+				}
+				if p.Revision() != in.Update.Hash {
+					continue
+				}
+				progress(p.CreationTimestamp.Time)
+				if p.Ready {
+					progress(p.ReadySince())
+				}
+			}
+		}
+	}
+	return last
+}
