@@ -85,6 +85,7 @@ func (p Plan) StatusAfter(s state.Snapshot, faults []action.Fault, now time.Time
 		return p.Status, p.Events
 	}
 	planned := write.Withdraw(s.ModelServing, p.Status, p.Sequences, faults)
+	planned.UndrainablePods = write.UndrainablePods(faults)
 	if schedulers.Of(gang.Support(s.Gang)).Refusal() != nil {
 		// The status says already why the scheduler's webhook refuses new gangs.
 		faults = slices.DeleteFunc(slices.Clone(faults), func(f action.Fault) bool {

@@ -30,7 +30,7 @@ func TestEvictionCountsWhatTheRecoveryTakes(t *testing.T) {
 
 func TestEvictionOfAGroupThatDoesNotServe(t *testing.T) {
 	f := newReadyFixture(t, twoRoles().Replicas(2))
-	f.pod("ms-0-a-0-1").NotReady(f.now)
+	f.pod("ms-0-a-0-1").NotReady(f.now.Add(-probeGrace))
 	for pod, want := range map[string]bool{"ms-0-a-0-0": true, "ms-0-b-0-0": true, "ms-1-b-0-0": false} {
 		if got := plan.CheckEviction(f.Snapshot, pod, plan.EvictionMinimum{Groups: 2}, f.now); got.Allowed != want {
 			t.Errorf("%s: %+v, want allowed: %t", pod, got, want)

@@ -7,7 +7,7 @@
 // its writes. So each plan derives everything again, in stages. Each is a package in internal that reads those before it:
 //
 //	facts    what exists, its revision and its health
-//	target   which units should exist, and the revision of each. A unit is a ServingGroup or a role replica; the
+//	target   the position, the number and the revision of the units. A unit is a ServingGroup or a role replica; the
 //	         rollout type only decides which of the two is "due" when it is outdated
 //	propose  what to delete, replace or withhold, and why
 //	arbiter  accepts a proposal, or names its wait: queue, coordination, budget of its pool, budget of groups, proof
@@ -18,6 +18,13 @@
 // any stage may ask the clock for the next plan, and a role replica whose in-place update the arbiter starts is from then
 // on read as starting. The logs of the two cases below are testdata/rollouts/worked-*.golden.
 //
+// # Where to look
+//
+//	Which revision does a Pod get?   internal/target/revisions.go
+//	Why was a Pod deleted?           internal/propose/propose.go
+//	What does a rollout wait for?    internal/arbiter/gates.go
+//	When does a unit count as down?  internal/facts/health.go
+//
 // # A wrong image
 //
 // Four groups serve on v1, with maxUnavailable 2. The spec changes to v2, which never starts.
@@ -26,7 +33,7 @@
 //     accepts 3 and 2; then only two serve, so 1 and 0 wait for the budget.
 //  2. Groups 3 and 2 are empty. The trial has room for two, so target gives them v2, and write creates their Pods.
 //  3. A Pod of group 0 fails. Its recovery asks no budget. The trial is full, so target gives the new Pod v1.
-//  4. The spec changes to v3. Groups 3 and 2 do not serve, so they are replaced first, and at no cost to the budget.
+//  4. The spec changes to v3. Groups 3 and 2 have never served, so they are replaced first, and at no cost to the budget.
 //
 // # A rollout of roles
 //

@@ -194,6 +194,32 @@ func TestDrainGoesOnIfAPolicyRefusesToChangeThePod(t *testing.T) {
 	}
 }
 
+// The condition Ready names only one of several faults, and only for people.
+func TestDrainGoesOnWhicheverFaultTheConditionsReport(t *testing.T) {
+	f := newReportedFixture(t)
+	f.setReplicas(1)
+	p := f.expectWrites(unselect)
+	p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{
+		{Action: action.Action{Verb: action.Create, Object: &f.pod("ms-0-b-0-0").Pod}, Kind: action.NameConflict, Message: "taken"},
+		{Action: p.Sequences[0].Stages[0][0], Kind: action.Refused, Message: "denied"},
+	}, f.now)
+	f.storeStatus(p)
+	f.Snapshot = withNoise(f.Snapshot)
+	f.expectWrites(unselect, "ms-1/1: Delete Pod "+drainedEntry+" (ScaleDown)")
+}
+
+func TestAPodWithoutAHookDoesNotWaitForALabelThatItCannotLose(t *testing.T) {
+	f := newReportedFixture(t)
+	pod := f.pod(drainedEntry)
+	pod.Spec.Containers[0].Lifecycle = nil
+	delete(pod.Annotations, names.AnnotationDrainHook)
+	f.setReplicas(1)
+	p := f.expectWrites(unselect)
+	p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{{Action: p.Sequences[0].Stages[0][0], Kind: action.Refused}}, f.now)
+	f.storeStatus(p)
+	f.expectWrites(unselect, "ms-1/1: Delete Pod "+drainedEntry+" (ScaleDown)")
+}
+
 func TestFailureEndsTheWaitForRequests(t *testing.T) {
 	f := newReportedFixture(t)
 	f.startScaleDown()

@@ -36,6 +36,12 @@ type simulation struct {
 	stuckPods map[types.UID]bool
 	// sickPods are the UIDs of Pods that do not become Ready again.
 	sickPods map[types.UID]bool
+	// probeFailures is when the probe of each Pod last began to fail.
+	probeFailures map[types.UID]time.Time
+	// hasLackedRoom is true once nodes or a quota were limited.
+	hasLackedRoom bool
+	// checksProofs is set by the step check-proofs.
+	checksProofs bool
 	// gpus is how many Pods fit on the nodes; 0 for any number.
 	gpus int
 	// lastRequest is when a pass last saw that a Pod got requests.
@@ -94,12 +100,13 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		hungPods:        map[types.UID]bool{},
 		stuckPods:       map[types.UID]bool{},
 		sickPods:        map[types.UID]bool{},
+		probeFailures:   map[types.UID]time.Time{},
 		lastRequest:     map[types.UID]time.Time{},
 		mostScheduled:   map[string]int32{},
 		specHashes:      map[string]map[string]string{},
 		noFaults:        true,
 		failures:        newFailures(),
-		releases:        releases{map[string]bool{}, map[string]string{}},
+		releases:        releases{map[string]bool{}, map[string]bool{}, map[string]string{}},
 		hasBeenReady:    map[types.UID]bool{},
 		roleReplicas:    map[string]int{},
 		templates:       map[string]decodedRevision{},

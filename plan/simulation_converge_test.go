@@ -261,7 +261,7 @@ func (sim *simulation) checkHistory(ms *workloadv1alpha1.ModelServing, update *a
 		update.Labels[names.LabelRevision]: true,
 		hashOf(ms.Status.CurrentRevision):  true,
 	}
-	used[hashOf(ms.Status.FallbackRevision)] = true
+	used[hashOf(ms.Status.FallbackRevision)], used[hashOf(ms.Status.LastServedRevision)] = true, true
 	for _, r := range ms.Status.Roles {
 		used[hashOf(r.CurrentRevision)], used[hashOf(r.FallbackRevision)] = true, true
 	}

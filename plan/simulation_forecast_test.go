@@ -61,7 +61,8 @@ func changeSpec(sim *simulation, g *generator, changes []string) (predicted fore
 		sim.step("set " + change)
 	}
 	in.Snapshot.ModelServing = sim.modelServing()
-	if predicted, err = forecast.Run(in); err != nil {
+	predicted, err = forecast.Run(in)
+	if err != nil {
 		return predicted, observed, err
 	}
 	versions := sim.stores[modelServings]

@@ -112,6 +112,10 @@ func (m *manager) startPass() {
 		l.next(&p.plan.Sequences[i])
 		p.sequences = append(p.sequences, l)
 	}
+	// A second plan is expensive. Recoveries beside a Gateway are rare, and have the most records.
+	if m.passes%24 == 12 || p.report != nil && len(ms.Status.Recoveries) > 0 {
+		m.sim.checkIgnoresMessages(p)
+	}
 	m.sim.plannedFor = ms
 	m.sim.checkSpread(p)
 	m.sim.onPassStarted(p)

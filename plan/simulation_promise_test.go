@@ -113,7 +113,7 @@ func (sim *simulation) checkUnproven(pod *corev1.Pod) {
 	if reached[groupOf(pod)] || len(reached) < most {
 		return
 	}
-	serving := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) }).serving
+	serving := sim.capacityOf(ms, sim.withoutBriefFailures(p.snapshot.Pods), func(pod *corev1.Pod) bool { return isRemoving(&ms.Status, pod) }).serving
 	proven := slices.Collect(maps.Values(serving))
 	// There is nothing to fall back on if the revisions that serve are lost.
 	known := slices.ContainsFunc(p.snapshot.Revisions, func(r *appsv1.ControllerRevision) bool { return slices.Contains(proven, hashOf(r.Name)) })
@@ -229,21 +229,26 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 	}
 	minimum := int(*ms.Spec.Replicas) - 1
 	verdict := plan.CheckEviction(s, pod.Name, plan.EvictionMinimum{Groups: minimum}, sim.now)
-	serving := func(victim *corev1.Pod) map[int]string {
+	serving := func(all []*corev1.Pod, victim *corev1.Pod) map[int]string {
 		isHit := func(p *corev1.Pod) bool {
-			return p == victim || sim.isEvicted(ms, p) || !isRemoving(&ms.Status, p) && (p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed)
+			return victim != nil && p.UID == victim.UID || sim.isEvicted(ms, p) || !isRemoving(&ms.Status, p) && (p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed)
 		}
-		return sim.capacityOf(ms, s.Pods, func(p *corev1.Pod) bool {
+		return sim.capacityOf(ms, all, func(p *corev1.Pod) bool {
 			return isRemoving(&ms.Status, p) || isHit(p) || ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup &&
 				slices.ContainsFunc(s.Pods, func(other *corev1.Pod) bool { return groupOf(other) == groupOf(p) && isHit(other) })
 		}).serving
 	}
-	before, after := serving(nil), serving(pod)
+	before, after := serving(s.Pods, nil), serving(s.Pods, pod)
+	healed := sim.withoutBriefFailures(s.Pods)
+	loaded := serving(healed, nil)
+	stopsLoaded := len(serving(healed, pod)) < len(loaded) && !hasRestarted(s.Pods, groupOf(pod)) && len(ms.Status.Recoveries)+len(ms.Status.InPlaceUpdates) == 0
 	switch {
-	case !verdict.Allowed && before[groupOf(pod)] == "":
+	case !verdict.Allowed && loaded[groupOf(pod)] == "":
 		sim.violate("eviction refused: %s, but the group of Pod %s does not serve", verdict.Reason, pod.Name)
 	case verdict.Allowed && len(after) < min(len(before), minimum) && (verdict.Spends || !sim.groups[groupOf(pod)].failed && !isRemoving(&ms.Status, pod)):
 		sim.violate("eviction admitted: Pod %s leaves %d serving groups, fewer than %d", pod.Name, len(after), minimum)
+	case verdict.Allowed && stopsLoaded && len(after) < minimum:
+		sim.violate("eviction admitted: the group of Pod %s has only just failed a probe, and %d others serve", pod.Name, len(after))
 	case verdict.Spends:
 		updateObject(sim, ms, func(ms *workloadv1alpha1.ModelServing) {
 			ms.Status.Evictions = append(ms.Status.Evictions, workloadv1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: sim.timestamp()})

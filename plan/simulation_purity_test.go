@@ -30,6 +30,29 @@ func (m *manager) checkPure(s state.Snapshot) plan.Plan {
 	return first
 }
 
+// withNoise returns a snapshot in whose status every text for people is replaced.
+func withNoise(s state.Snapshot) state.Snapshot {
+	s.ModelServing = s.ModelServing.DeepCopy()
+	st := &s.ModelServing.Status
+	for i := range st.Conditions {
+		st.Conditions[i].Message = "noise"
+	}
+	for i := range st.Recoveries {
+		st.Recoveries[i].LastExit = "noise"
+	}
+	return s
+}
+
+// checkIgnoresMessages checks that no write of a pass depends on a message in the status.
+func (sim *simulation) checkIgnoresMessages(p *pass) {
+	decisions := func(p plan.Plan) []any {
+		return []any{p.Before, p.Sequences, p.After, p.Status.Removals, p.RequeueAfter}
+	}
+	if noisy := plan.Compute(withNoise(p.snapshot), sim.now); !reflect.DeepEqual(decisions(noisy), decisions(p.plan)) {
+		sim.violate("messages change the plan:\n%s\n%s", render(p.plan), render(noisy))
+	}
+}
+
 // semanticallyEqual tries the stricter comparison first, which is several times faster.
 func semanticallyEqual(a, b any) bool {
 	return reflect.DeepEqual(a, b) || apiequality.Semantic.DeepEqual(a, b)

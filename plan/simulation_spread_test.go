@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,6 +23,8 @@ import (
 type releases struct {
 	// accepted are the versions that the model began with, or that the user has let become its only one.
 	accepted map[string]bool
+	// proven are the versions that a pass has seen serve for minReadySeconds.
+	proven map[string]bool
 	// doubtful has the version that never starts and came while another one worked, by role or, for groups, "".
 	doubtful map[string]string
 }
@@ -48,9 +51,13 @@ func (sim *simulation) poolsOf(p *pass) (all []unitPool) {
 	}
 	for _, r := range ms.Spec.Template.Roles {
 		n := int(*r.Replicas)
+		unavailable, surge := scaled(r.MaxUnavailable, n, false, 1), scaled(r.MaxSurge, n, true, 0)
+		if surge == 0 {
+			unavailable = max(1, unavailable)
+		}
 		all = append(all, unitPool{
-			r.Name, r.Name + sim.roleHashes(ms)[r.Name], n, scaled(r.Partition, n, true, 0), max(1, scaled(r.MaxUnavailable, n, false, 1)),
-			scaled(r.MaxSurge, n, true, 0), isShare(r.Partition), isBroken(r),
+			r.Name, r.Name + sim.roleHashes(ms)[r.Name], n, scaled(r.Partition, n, true, 0), unavailable, surge,
+			isShare(r.Partition), isBroken(r),
 		})
 	}
 	return all
@@ -126,6 +133,9 @@ func (sim *simulation) checkSpread(p *pass) {
 			}
 		}
 		sim.checkFinishedWork(p, pool, before, after)
+		sim.checkProof(p, pool, before, after)
+		sim.checkBriefFailures(p, pool)
+		sim.checkScaleDownOrder(p, pool)
 	}
 	isCompleted := func(e action.Event) bool { return e.Reason == workloadv1alpha1.EventRolloutCompleted }
 	if slices.ContainsFunc(p.plan.Events, isCompleted) && *ms.Spec.Replicas == 0 {
@@ -229,7 +239,7 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 		if isReplica {
 			unit, whole = member{g, number(ordinal)}, p.availability[r.Group+"/"+r.RoleID]
 		}
-		if before[unit] != pool.version || !whole {
+		if before[unit] != pool.version || !whole || !sim.stableUnits(p, pool, time.Second, noPod)[unit] {
 			continue
 		}
 		outdated := 0

@@ -38,6 +38,9 @@ import (
 //	kubelets                    each Pod takes the next step in its life
 //	rounds N                    both, N times; under a quota, "run" does not end
 //	sicken POD                  the Pod is not Ready from now on
+//	overload                    the same for all Pods that are Ready
+//	heal                        all these Pods can become Ready again
+//	check-proofs                the model has served, and from now on has room, replicas and no partition; see checkProof
 //	evict POD                   the webhook is asked for an eviction; a later "delete" carries it out
 //	expect serving N, expect ready|pods|requests|restarted N [TEXT]  check the number of groups, or of Pods with TEXT in name or image
 //	expect updated N, expect condition 0|1 TYPE REASON, expect events N TEXT  check the status and the Events
@@ -91,6 +94,16 @@ func (sim *simulation) step(line string) {
 		}
 	case "kubelets":
 		sim.runKubelets()
+	case "overload":
+		for _, p := range sim.ownedPods() {
+			if isReady(p) {
+				sim.step("sicken " + p.Name)
+			}
+		}
+	case "heal":
+		clear(sim.sickPods)
+	case "check-proofs":
+		sim.checksProofs = len(sim.releases.proven) > 0
 	case "gpus":
 		sim.gpus = number(f[1])
 	case "expect":
@@ -151,6 +164,9 @@ func (sim *simulation) step(line string) {
 		if !sim.standInStep(f) && !sim.gatewayStep(f) {
 			sim.podStep(f)
 		}
+	}
+	if sim.gpus > 0 || slices.Contains(f, "quota") {
+		sim.hasLackedRoom = true
 	}
 	if f[0] != "do" && f[0] != "pass" {
 		sim.updateRecords(cause(f[0]))
@@ -244,6 +260,7 @@ func (sim *simulation) changePod(verb string, pod *corev1.Pod) {
 			// The planner cannot distinguish this from a restart shortly before.
 			sim.recordFailure(pod, slices.ContainsFunc(pod.Status.ContainerStatuses, func(c corev1.ContainerStatus) bool { return c.RestartCount > 0 }))
 			change(func(p *gangwaytesting.PodWrapper) { p.NotReady(t()) })
+			sim.probeFailures[pod.UID] = t()
 		}
 	case "restart":
 		if running && !terminating {

@@ -98,7 +98,15 @@ func runSeed(seed uint64) ([]string, error) {
 	if seed%2 == 1 || seed%8 == 4 {
 		next = withOwnGateway(seed, next)
 	}
-	sim := newSimulation(makeModelServing(script[0]))
+	if seed%11 == 3 {
+		script[0] += " minReady=20"
+	}
+	return runSteps(script[0], next, length)
+}
+
+// runSteps runs a cluster for a number of steps that next draws, and lets it converge.
+func runSteps(header string, next func(*simulation) string, length int) ([]string, error) {
+	script, sim := []string{header}, newSimulation(makeModelServing(header))
 	err := runGuarded(sim, func() {
 		for len(script) <= length && sim.violation == nil {
 			line := next(sim)
@@ -115,12 +123,16 @@ func runSeed(seed uint64) ([]string, error) {
 func simulate(t *testing.T, seed uint64) bool {
 	t.Helper()
 	script, err := runSeed(seed)
-	if err == nil {
-		return true
+	if err != nil {
+		reportViolation(t, seed, script, err)
 	}
+	return err == nil
+}
+
+func reportViolation(t *testing.T, seed uint64, script []string, err error) {
+	t.Helper()
 	script = shrink(script, kindOfFailure(err))
 	t.Errorf("seed %d: %v\nscript:\n%s\nthe run:\n%s", seed, err, strings.Join(script, "\n"), replayLog(script))
-	return false
 }
 
 // runGuarded returns a panic as an error.

@@ -79,7 +79,7 @@ func TestGroupDeletedBeforePauseGetsUpdateRevision(t *testing.T) {
 // Between the snapshot and the deletion, the group may become Ready.
 func TestUnavailableGroupIsDeletedOnlyIfUnchanged(t *testing.T) {
 	f := newReadyFixture(t, twoReplicas(2).Role(gangwaytesting.MakeRole("b").Obj()))
-	f.pod("ms-1-b-0-0").NotReady(f.now)
+	f.pod("ms-1-b-0-0").NotReady(f.now.Add(-probeGrace))
 	recovery := workloadv1alpha1.RecoveryStatus{Group: "ms-1", RoleID: "b-0", Count: 2, LastRecoveryTime: metav1.NewTime(f.now)}
 	f.ModelServing.Status.Recoveries = []workloadv1alpha1.RecoveryStatus{recovery}
 	f.setImage(0, "registry.example/llm:2")

@@ -40,6 +40,9 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 		if w.Reason == action.WaitDrain || w.Reason == action.WaitImages {
 			s.WaitsFor = cmp.Or(x.openRequests(w.For), s.WaitsFor)
 		}
+		if seconds := x.ms.Spec.MinReadySeconds; w.Reason == action.WaitUnproven && seconds > 0 {
+			s.WaitsFor += fmt.Sprintf("; the proof takes %d s (minReadySeconds)", seconds)
+		}
 		if !w.Until.IsZero() {
 			s.At = ptr.To(metav1.NewTime(w.Until))
 		}

@@ -7,7 +7,8 @@
 //   - New Pods fit on the nodes and in the quotas, and become Ready. The exception are new Pods with a template whose
 //     existing Pods all fail, for example because their image does not exist: they fail in the same way.
 //   - Pods that are starting become Ready. Pods that have a problem, or that have not become Ready within
-//     progressDeadlineSeconds, stay as they are until the planner deletes them.
+//     progressDeadlineSeconds, stay as they are until the planner deletes them. So do Pods that have been Ready and
+//     now fail their probes: the forecast lets their grace time pass.
 //   - A queue that is closed or missing stays so, and its new Pods get no nodes.
 //   - Gateway controllers accept the HTTPRoute.
 //   - Requests end within gatewayRef.drainSeconds.

@@ -19,6 +19,8 @@ type rolloutState struct {
 	waitsFor string
 	// rolling is true if the rollout is in progress and may take steps: it is neither paused nor frozen.
 	rolling bool
+	// resumed is the new status.rolloutResumeTime.
+	resumed *metav1.Time
 	// deadline is when a rolling rollout must have made progress again. It is stalled from then on.
 	deadline time.Time
 	stalled  bool
@@ -45,8 +47,13 @@ func observeRollout(in *Input, roles []workloadv1alpha1.RoleStatus) (s rolloutSt
 	}
 
 	progress := in.Now
-	if wasUpdating && !wasFrozen && !in.hasNewRevision() {
-		progress = in.lastProgress(was.LastTransitionTime.Time)
+	if wasUpdating {
+		// A pause is no lack of progress. The condition stays True throughout, so its own time cannot show the new start.
+		s.resumed = in.ModelServing.Status.RolloutResumeTime.DeepCopy()
+		if wasFrozen || was.Reason == workloadv1alpha1.ReasonRolloutPaused || in.hasNewRevision() {
+			s.resumed = new(metav1.NewTime(in.Now.Truncate(time.Second)))
+		}
+		progress = in.lastProgress(ptr.Deref(s.resumed, was.LastTransitionTime).Time)
 	}
 	s.deadline = progress.Add(in.ProgressDeadline + time.Duration(in.ModelServing.Spec.MinReadySeconds)*time.Second)
 	s.stalled = !in.Now.Before(s.deadline)

@@ -96,6 +96,7 @@ type Output struct {
 func Report(in Input) Output {
 	st := count(&in)
 	r := &report{diagnoser: diagnoser{Input: &in}, rollout: observeRollout(&in, st.Roles), old: &in.ModelServing.Status, st: &st}
+	st.RolloutResumeTime = r.rollout.resumed
 	if r.rollout.rolling && !r.rollout.stalled {
 		r.requeueAt(r.rollout.deadline)
 	}

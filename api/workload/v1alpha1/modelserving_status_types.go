@@ -49,6 +49,25 @@ type ModelServingStatus struct {
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
 
+	// LastServedRevision is the name of the ControllerRevision on which a ServingGroup last served for minReadySeconds. It
+	// becomes the fallback if the template changes while no ServingGroup serves. With RoleRollingUpdate, each role has its own.
+	// Since: Gangway 0.4.0.
+	// +optional
+	LastServedRevision string `json:"lastServedRevision,omitempty"`
+
+	// RolloutResumeTime is when the rollout in progress went on after a pause, after zero replicas, or with another template.
+	// The time before it does not count toward progressDeadlineSeconds.
+	// Since: Gangway 0.4.0.
+	// +optional
+	RolloutResumeTime *metav1.Time `json:"rolloutResumeTime,omitempty"`
+
+	// OrdinalPartitions lists the percentage partitions that still protect the lowest ordinals, as in Gangway 0.2.0, so that
+	// the upgrade replaces no Pod. An entry ends when its partition or its template changes.
+	// Since: Gangway 0.4.0.
+	// +optional
+	// +listType=atomic
+	OrdinalPartitions []OrdinalPartitionStatus `json:"ordinalPartitions,omitempty"`
+
 	// PluginsRecorded is true once the ControllerRevisions record spec.plugins. Until then, those of Kthena and of
 	// earlier versions count as having the plugins of the spec, so that no Pod restarts.
 	// Since: Gangway 0.2.0.
@@ -93,6 +112,13 @@ type ModelServingStatus struct {
 	// +optional
 	// +listType=atomic
 	OpenRequests []OpenRequestsStatus `json:"openRequests,omitempty"`
+
+	// UndrainablePods lists the Pods that keep getting requests, because a policy refuses the removal of their
+	// label. Their deletion does not wait for open requests.
+	// Since: Gangway 0.4.0.
+	// +optional
+	// +listType=atomic
+	UndrainablePods []string `json:"undrainablePods,omitempty"`
 
 	// Evictions lists the evictions that Gangway has admitted and whose Pods still exist. Rollouts and other evictions
 	// do not count on these Pods.
@@ -166,6 +192,25 @@ type RoleStatus struct {
 	// Since: Gangway 0.3.0.
 	// +optional
 	FallbackRevision string `json:"fallbackRevision,omitempty"`
+
+	// LastServedRevision is set with RoleRollingUpdate. It is the name of the ControllerRevision with the template on which a
+	// replica was last Ready for minReadySeconds.
+	// Since: Gangway 0.4.0.
+	// +optional
+	LastServedRevision string `json:"lastServedRevision,omitempty"`
+}
+
+// OrdinalPartitionStatus records a percentage partition that keeps the meaning that it had in Gangway 0.2.0.
+type OrdinalPartitionStatus struct {
+	// Role is the role that has the partition. Empty: it is the partition of the ServingGroups.
+	// +optional
+	Role string `json:"role,omitempty"`
+
+	// Partition is the percentage at the time of the upgrade.
+	Partition string `json:"partition"`
+
+	// TemplateHash is the hash of the update revision, or of the role's template in it, at that time.
+	TemplateHash string `json:"templateHash"`
 }
 
 // RecoveryStatus records the recoveries of one unit: a ServingGroup or a role replica.
@@ -202,6 +247,11 @@ type RecoveryStatus struct {
 	// After a hang, it names the Pod. Since: Gangway 0.3.0.
 	// +optional
 	LastExit string `json:"lastExit,omitempty"`
+
+	// HungPod is the name of the Pod whose engine hung, if that caused the last recovery.
+	// Since: Gangway 0.4.0.
+	// +optional
+	HungPod string `json:"hungPod,omitempty"`
 }
 
 // RemovalStatus records a deletion by Gangway. It is written before the first Pod is deleted, and

@@ -92,7 +92,8 @@ type ModelServingSpec struct {
 	RevisionHistoryLimit *int32 `json:"revisionHistoryLimit,omitempty"`
 
 	// MinReadySeconds is how long a ServingGroup or role replica must have served before rollouts and evictions count on
-	// it. It gets requests at once. Use it for a load balancer that takes time to add a Pod.
+	// it, before it proves its revision, and before scaling down prefers it. It gets requests at once. Use it for a load
+	// balancer that takes time to add a Pod, or for versions that may fail under their first requests.
 	// Since: Gangway 0.3.0.
 	// +optional
 	// +kubebuilder:example=60

@@ -8889,6 +8889,12 @@ spec:
                 description: LabelSelector selects one Pod of each ServingGroup. The
                   scale subresource reports it.
                 type: string
+              lastServedRevision:
+                description: 'LastServedRevision is the name of the ControllerRevision
+                  on which a ServingGroup last served for minReadySeconds. It becomes
+                  the fallback if the template changes while no ServingGroup serves.
+                  With RoleRollingUpdate, each role has its own. Since: Gangway 0.4.0.'
+                type: string
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
                   this status is based on.
@@ -8926,6 +8932,33 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              ordinalPartitions:
+                description: 'OrdinalPartitions lists the percentage partitions that
+                  still protect the lowest ordinals, as in Gangway 0.2.0, so that
+                  the upgrade replaces no Pod. An entry ends when its partition or
+                  its template changes. Since: Gangway 0.4.0.'
+                items:
+                  description: OrdinalPartitionStatus records a percentage partition
+                    that keeps the meaning that it had in Gangway 0.2.0.
+                  properties:
+                    partition:
+                      description: Partition is the percentage at the time of the
+                        upgrade.
+                      type: string
+                    role:
+                      description: 'Role is the role that has the partition. Empty:
+                        it is the partition of the ServingGroups.'
+                      type: string
+                    templateHash:
+                      description: TemplateHash is the hash of the update revision,
+                        or of the role's template in it, at that time.
+                      type: string
+                  required:
+                  - partition
+                  - templateHash
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               pluginsRecorded:
                 description: 'PluginsRecorded is true once the ControllerRevisions
                   record spec.plugins. Until then, those of Kthena and of earlier
@@ -8947,6 +8980,10 @@ spec:
                       type: integer
                     group:
                       description: Group is the name of the ServingGroup.
+                      type: string
+                    hungPod:
+                      description: 'HungPod is the name of the Pod whose engine hung,
+                        if that caused the last recovery. Since: Gangway 0.4.0.'
                       type: string
                     lastExit:
                       description: 'LastExit is the exit code and the last error line
@@ -9042,6 +9079,12 @@ spec:
                         With ServingGroupRollingUpdate, it is set only while the role
                         is scaled to zero. Since: Gangway 0.3.0.'
                       type: string
+                    lastServedRevision:
+                      description: 'LastServedRevision is set with RoleRollingUpdate.
+                        It is the name of the ControllerRevision with the template
+                        on which a replica was last Ready for minReadySeconds. Since:
+                        Gangway 0.4.0.'
+                      type: string
                     name:
                       description: Name of the role.
                       type: string
@@ -9070,6 +9113,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - name
                 x-kubernetes-list-type: map
+              rolloutResumeTime:
+                description: 'RolloutResumeTime is when the rollout in progress went
+                  on after a pause, after zero replicas, or with another template.
+                  The time before it does not count toward progressDeadlineSeconds.
+                  Since: Gangway 0.4.0.'
+                format: date-time
+                type: string
               servingReplicas:
                 description: 'ServingReplicas is the number of ServingGroups that
                   can answer requests: for each role that they need, they have a replica
@@ -9110,6 +9160,14 @@ spec:
                   has added above spec.replicas.
                 format: int32
                 type: integer
+              undrainablePods:
+                description: 'UndrainablePods lists the Pods that keep getting requests,
+                  because a policy refuses or reverts the removal of their label.
+                  Their deletion does not wait for open requests. Since: Gangway 0.4.0.'
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               updateRevision:
                 description: UpdateRevision is the name of the ControllerRevision
                   of the current spec. With --status-revision=hash, it is the hash

@@ -13,11 +13,12 @@ import (
 
 // capacity is what a model has left after scaling, recoveries and admitted evictions.
 type capacity struct {
-	// inUse has the groups that serve or get requests. Their deletion draws on the budget, and all others are free.
+	// inUse has the groups that serve, have only just failed a probe, or get requests. Their deletion draws on the
+	// budget, and all others are free.
 	inUse map[*Group]bool
 	// doomed role replicas are about to be deleted, and uncounted ones cannot be relied on. Neither count toward a budget.
 	doomed, uncounted map[*state.Replica]bool
-	// isDown is true if no group serves.
+	// isDown is true if no group serves, and none has only just stopped.
 	isDown bool
 }
 
@@ -25,7 +26,7 @@ func measureCapacity(o *Outcome) capacity {
 	c := capacity{inUse: make(map[*Group]bool, len(o.Groups)), doomed: o.DoomedReplicas()}
 	c.uncounted = o.UncountedReplicas(c.doomed)
 	for _, g := range o.Groups {
-		if o.Serves(g) {
+		if o.Serves(g) || o.IsGroupLoaded(g.Observed, g.Gone) {
 			c.inUse[g] = true
 		}
 	}
@@ -97,8 +98,9 @@ func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget.Bu
 		if o.DoesNotFit(r) {
 			continue
 		}
-		isWhole := r.IsWhole(g.Gone)
-		units = append(units, budget.Unit{Name: r.Key, InUse: isWhole, Counts: isWhole && !c.isUnreliable(r.Replica)})
+		inUse := o.StaysLoaded(g, r.Replica)
+		counts := r.IsWhole(g.Gone) && !c.isUnreliable(r.Replica)
+		units = append(units, budget.Unit{Name: r.Key, InUse: inUse, Counts: counts})
 	}
 	return budget.New(role.Limits.MinAvailable(min(len(units), role.Wanted)), units)
 }
@@ -117,20 +119,21 @@ func groupCounts(o *Outcome, c *capacity, g, next *Group) bool {
 		// Old groups that answer in spite of their probes are all that the model has. A new group must do better.
 		return !isNew
 	default:
-		return c.servesWithout(o, g, nil) && (!isNew || canTakeOver(c, g, next))
+		return c.servesWithout(o, g, nil) && (!isNew || canTakeOver(o, c, g, next))
 	}
 }
 
 // canTakeOver reports whether a new group that serves is strong enough for the rollout to replace the next one. It need
 // not be available, because optional replicas may never fit.
-func canTakeOver(c *capacity, g, next *Group) bool {
+func canTakeOver(o *Outcome, c *capacity, g, next *Group) bool {
 	gone := func(r *state.Replica) bool { return g.Gone(r) || c.uncounted[r] }
 	for _, role := range g.Roles {
 		whole := g.WholeReplicas(role.Role, gone)
 		if g.Gang != nil && whole < role.Minimum {
 			return false
 		}
-		if whole >= min(len(role.Replicas), next.WholeReplicas(role.Role, next.Gone)) {
+		lost := facts.Count(next.OfRole(role.Role), func(r *state.Replica) bool { return o.StaysLoaded(next, r) })
+		if whole >= min(len(role.Replicas), lost) {
 			continue
 		}
 		// In a full cluster groups differ in size. It is then enough that the group uses all nodes that its predecessor had.
@@ -157,8 +160,7 @@ func isStarting(o *Outcome, g *Group) bool {
 		if p.Ready || p.IsTerminating() || g.Gone(r) {
 			continue
 		}
-		hasRun := p.HasBeenReady() || facts.HasRestarted(p.Status.ContainerStatuses)
-		if hasRun || !o.Clock.IsBefore(p.CreationTimestamp.Add(o.Deadline)) {
+		if !o.IsFirstStart(p) {
 			return false
 		}
 	}

@@ -11,7 +11,7 @@ import (
 )
 
 // Evict rules on the eviction of a Pod, which must leave minGroups serving, and minRoles whole in its group. spends reports
-// whether it takes a whole role replica. refusal is what it waits for; "" if it is allowed.
+// whether it takes a loaded role replica. refusal is what it waits for; "" if it is allowed.
 func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (spends bool, refusal string) {
 	g, victim := m.FindReplica(pod)
 	if victim == nil || victim.HasPods() && victim.ActivePods == 0 {
@@ -25,10 +25,11 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	counted := func(gone state.Gone) state.Gone {
 		return func(r *state.Replica) bool { return gone(r) || uncounted[r] }
 	}
-	lost := slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return !r.IsWhole(before) || !after(r) })
+	isInUse := func(r *state.Replica) bool { return m.IsLoaded(r) && !before(r) }
+	lost := slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return !isInUse(r) || !after(r) })
 	if len(lost) > 0 && !m.View.IsServing(g, counted(after)) {
 		b := budgetOf(minGroups, m.View.Groups, func(g *state.Group) budget.Unit {
-			return budget.Unit{Name: g.Name, InUse: m.View.IsServing(g, before), Counts: m.View.IsServing(g, counted(before))}
+			return budget.Unit{Name: g.Name, InUse: m.IsGroupLoaded(g, before), Counts: m.View.IsServing(g, counted(before))}
 		})
 		if !b.Allows(g.Name) {
 			return false, refuse(b, g.Name, "ServingGroup %s would stop serving, which leaves %d, and minAvailable is %d", g.Name, b.LeftWithout(g.Name), minGroups)
@@ -41,7 +42,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	for _, r := range lost {
 		if roles[r.Role] == nil {
 			roles[r.Role] = budgetOf(minRoles[r.Role], g.OfRole(r.Role), func(r *state.Replica) budget.Unit {
-				return budget.Unit{Name: r.ID, InUse: r.IsWhole(before), Counts: r.IsWhole(counted(before))}
+				return budget.Unit{Name: r.ID, InUse: isInUse(r), Counts: r.IsWhole(counted(before))}
 			})
 		}
 		isAllowed := roles[r.Role].Take(r.ID)

@@ -65,9 +65,9 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 		b.Take(u.Key)
 	}
 	if progress := k.outcome.Progress(u.Pool); progress != nil && !k.outcome.DoesNotFit(r) {
-		k.outcome.progress[u.Pool] = progress.After(r)
+		k.outcome.progress[u.Pool] = progress.After(k.outcome.IsLoaded(r.Replica))
 	}
-	if isTried(p) {
+	if p.Verb == Replace {
 		k.outcome.Trial.Add(u)
 		k.isRepairing = true
 	}
@@ -87,11 +87,11 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 		return ""
 	case len(progress.Missing) > 0 && k.outcome.Trial.FallbackOf(r.Role) != nil:
 		return action.WaitDependency // It would come back with the fallback.
-	case !r.Available && p.Group.WholeReplicas(r.Role, nil) == 0:
+	case !slices.ContainsFunc(p.Group.OfRole(r.Role), k.outcome.IsLoaded):
 		return ""
 	case len(progress.Missing) > 0:
 		return action.WaitDependency
-	case r.Available && progress.KeepsLastOld():
+	case k.outcome.IsLoaded(r.Replica) && progress.KeepsLastOld():
 		return action.WaitCallers
 	default:
 		return waitIf(progress.IsAtMaxSkew() && !k.outcome.DoesNotFit(r), action.WaitSkew)
@@ -111,7 +111,7 @@ func groupGate(k *gatekeeper, p *Proposal) action.WaitReason {
 
 // proofGate limits a revision on which nothing serves yet.
 func proofGate(k *gatekeeper, p *Proposal) action.WaitReason {
-	if !isTried(p) {
+	if p.Verb != Replace {
 		return ""
 	}
 	allowed := k.outcome.Trial.Allows(p.unit())
@@ -129,16 +129,13 @@ func waitIf(closed bool, reason action.WaitReason) action.WaitReason {
 	return ""
 }
 
-// isTried reports whether a proposal puts a unit on trial. A surge replica is an extra, which a bad revision cannot cost.
-func isTried(p *Proposal) bool { return p.Verb == Replace && (p.Replica == nil || !p.Replica.Surge) }
-
 // isInUse reports whether the unit of a proposal may be answering requests. Where a group gets requests without serving,
 // its probes do not show which replicas it can spare, so all of them are in use.
 func (k *gatekeeper) isInUse(p *Proposal) bool {
 	if p.Replica == nil {
 		return k.inUse[p.Group]
 	}
-	return p.Replica.Available || k.isDown && k.inUse[p.Group]
+	return k.outcome.IsLoaded(p.Replica.Replica) || k.isDown && k.inUse[p.Group]
 }
 
 // stopsGroup reports whether the deletion of a role replica draws on the budget of groups.
@@ -149,10 +146,12 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 	return k.isInUse(p) && !k.servesWithout(k.outcome, p.Group, p.Replica.Replica)
 }
 
-// blocksRepair reports whether a broken group may hold the nodes that a model that is down needs for its trial. A group
-// that broke after the revision was created has until the progress deadline to come back.
+// blocksRepair reports whether a broken group may hold the nodes or the quota that a model which is down needs to try the
+// update revision. A group that broke after the revision was created has until the progress deadline to come back.
 func (k *gatekeeper) blocksRepair(g *Group) bool {
-	if !k.outcome.Trial.NothingServes() || k.isRepairing || !g.HoldsNodes() {
+	needsRepair := k.isDown && k.outcome.Trial.NothingServes() && !k.isRepairing
+	holdsRoom := g.HoldsNodes() || k.outcome.QuotaExceeded
+	if !needsRepair || !holdsRoom {
 		return false
 	}
 	broke := []time.Time{{}}

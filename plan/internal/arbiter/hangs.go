@@ -28,7 +28,8 @@ func admitHang(o *Outcome, p *Proposal) bool {
 	if p.Replica != nil {
 		unit = p.Replica.ID
 	}
-	waitsAlready := slices.ContainsFunc(g.Recovery.Waits, func(w action.Wait) bool { return w.RoleID == unit && hang.IsCause(w.Cause) })
+	// Several engines of a group can hang, and each of them proposes to recreate the group.
+	waitsAlready := p.Replica == nil && g.hasPostponedHang
 	if g.Gone(p.Hung.Replica) || slices.Contains(g.Recovery.Pods, p.Hung.Entry()) || waitsAlready {
 		return false
 	}
@@ -41,6 +42,7 @@ func admitHang(o *Outcome, p *Proposal) bool {
 	}
 	g.Recovery = &next
 	if wait.Reason != "" {
+		g.hasPostponedHang = true
 		next.Waits = append(slices.Clip(next.Waits), wait)
 		return false
 	}
@@ -58,6 +60,7 @@ func recordHang(o *Outcome, p *Proposal, records backoff.Records, cause string) 
 		event.RoleID, revision = p.Replica.ID, cmp.Or(o.Revisions.NameOf(p.Replica.Revision), revision)
 	}
 	record := records.Add(g.Name, event.RoleID, revision, cause, o.Clock.Now)
+	record.HungPod = p.Hung.Entry().Name
 	if p.Verb == DeletePod {
 		verb, out.Pods = "replacing a Pod of", append(slices.Clip(out.Pods), p.Hung.Entry())
 	} else if p.Replica != nil {
@@ -109,5 +112,5 @@ func isRecoveringFromHang(o *Outcome, g *Group, record *workloadv1alpha1.Recover
 			isBack = isBack || hangsAgain
 		}
 	}
-	return hang.IsCause(record.LastExit) && !isBack && o.Clock.IsBefore(record.LastRecoveryTime.Add(o.Deadline))
+	return record.HungPod != "" && !isBack && o.Clock.IsBefore(record.LastRecoveryTime.Add(o.Deadline))
 }

@@ -47,6 +47,8 @@ type Group struct {
 
 	// updatesWhole is true if NewUpdate is for the whole group.
 	updatesWhole bool
+	// hasPostponedHang is true if Recovery has a wait for the recovery from a hang.
+	hasPostponedHang bool
 	// reason is why the group is deleted, and replicas why role replicas are.
 	reason   string
 	replicas map[*state.Replica]string
@@ -132,6 +134,9 @@ func (g *Group) IsPrecondition(p *state.Pod) bool { return slices.Contains(g.pre
 func (o *Outcome) Serves(g *Group) bool {
 	return g.Serving && (!g.LosesReplicas() || o.View.IsServing(g.Observed, g.Gone))
 }
+
+// StaysLoaded reports whether a role replica is whole or has only just failed a probe, and this plan does not delete it.
+func (o *Outcome) StaysLoaded(g *Group, r *state.Replica) bool { return !g.Gone(r) && o.IsLoaded(r) }
 
 // StaysAvailable reports whether a group is available after the deletions.
 func (o *Outcome) StaysAvailable(g *Group) bool {

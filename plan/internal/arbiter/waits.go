@@ -19,6 +19,9 @@ const WaitEviction action.WaitReason = "Eviction"
 // WaitEvicting holds back the missing Pods of a role replica while an eviction of their predecessors could hit them.
 const WaitEvicting action.WaitReason = "Evicting"
 
+// WaitProbeGrace keeps an outdated unit whose probes have just failed under the protection of the budget.
+const WaitProbeGrace action.WaitReason = "ProbeGrace"
+
 // Drain is what open requests delay in a group.
 type Drain struct {
 	// Deletions are the Pods for whose requests deletions wait.
@@ -131,7 +134,7 @@ func (o *Outcome) Waits(g *Group, drain Drain) (waits []action.Wait) {
 	if reason := g.WaitOf(&g.Unit); reason != "" {
 		waits = append(waits, action.Wait{Reason: reason, For: o.Awaited(g, &g.Unit)})
 	}
-	return slices.Concat(waits, o.replicaWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
+	return slices.Concat(waits, o.replicaWaits(g), o.graceWaits(g), o.evictionWaits(g), g.Recovery.Waits, g.updateWaits(drain))
 }
 
 // terminationWaits are for the objects that must no longer exist before a group can be completed or deleted.
@@ -177,6 +180,19 @@ func (o *Outcome) replicaWaits(g *Group) (waits []action.Wait) {
 	}
 	if quota {
 		waits = append(waits, action.Wait{Reason: action.WaitQuota})
+	}
+	return waits
+}
+
+// graceWaits are for the role replicas with failed probes whose replacement, or that of their group, waits for a budget.
+func (o *Outcome) graceWaits(g *Group) (waits []action.Wait) {
+	groupWaits := !g.Serving && g.WaitOf(&g.Unit) == action.WaitRollout
+	for r := range g.WantedReplicas() {
+		own := g.WaitOf(&r.Unit)
+		waitsForBudget := groupWaits || own == action.WaitRollout || own == action.WaitGroupBudget
+		if waitsForBudget && o.ReplicaHealth(r.Replica) == facts.Unready {
+			waits = append(waits, action.Wait{Reason: WaitProbeGrace, RoleID: r.ID, Until: o.GraceEnd(r.Replica)})
+		}
 	}
 	return waits
 }

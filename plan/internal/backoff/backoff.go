@@ -60,6 +60,7 @@ func (rs Records) Add(group, unit, revision, exit string, now time.Time) *worklo
 	r.LastRecoveryTime = metav1.NewTime(now.Truncate(time.Second))
 	r.Revision = revision
 	r.LastExit = exit
+	r.HungPod = ""
 	r.Lost = false
 	return r
 }

@@ -9,10 +9,10 @@ package budget
 // Unit is the state of a unit that the spec wants.
 type Unit struct {
 	Name string
-	// InUse: it serves or gets requests. Other units are free to disrupt, so that broken ones never block their repair.
+	// InUse: it is loaded or gets requests. Other units are free to disrupt, so that broken ones never block their repair.
 	InUse bool
-	// Counts: it counts toward the minimum. A unit in use does not if it is being evicted, or is new and cannot take
-	// over from an old one yet.
+	// Counts: it counts toward the minimum. A unit in use does not if it fails a probe, is being evicted, or is new
+	// and cannot take over from an old one yet.
 	Counts bool
 }
 

@@ -2,7 +2,6 @@ package facts
 
 import (
 	"slices"
-	"time"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
@@ -32,14 +31,6 @@ func (m *Model) DrainedNode(replicas []*state.Replica, recorded string) string {
 		}
 	}
 	return ""
-}
-
-// IsFresh reports whether a role replica has been whole for less than minReadySeconds.
-func (m *Model) IsFresh(r *state.Replica) bool {
-	return m.Spec.MinReadySeconds > 0 && r.Available && slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
-		// The time of a condition is rounded down to a second.
-		return m.Clock.IsBefore(p.ReadySince().Add(time.Duration(m.Spec.MinReadySeconds)*time.Second + time.Second))
-	})
 }
 
 // WaitingStandIns maps the drained units to the stand-ins that wait to take over from them.

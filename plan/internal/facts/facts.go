@@ -94,6 +94,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
 	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {
+		r.HungPod = hungPodOf(r)
 		m.recoveries[r.Group] = append(m.recoveries[r.Group], r)
 	}
 	// A restored revision would claim the Pods that still have to get the labels of another one.

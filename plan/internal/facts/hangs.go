@@ -2,10 +2,12 @@ package facts
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -73,4 +75,14 @@ func (m *Model) lacksOtherRole(g *Observed, own *state.Replica) bool {
 	assumed.Replicas[slices.Index(g.Replicas, own)] = &whole
 	isNew := func(r *state.Replica) bool { return r.Role != own.Role && slices.ContainsFunc(r.Pods, m.isRecent) }
 	return !m.View.IsServing(&assumed, isNew)
+}
+
+// hungPodOf returns the Pod whose hang caused a recovery, or "". Gangway 0.3.0 recorded that Pod only in this sentence.
+func hungPodOf(r workloadv1alpha1.RecoveryStatus) string {
+	rest, hasPrefix := strings.CutPrefix(r.LastExit, `the engine of Pod "`)
+	pod, hasSuffix := strings.CutSuffix(rest, `" accepts requests, but produces no tokens`)
+	if r.HungPod == "" && hasPrefix && hasSuffix {
+		return pod
+	}
+	return r.HungPod
 }

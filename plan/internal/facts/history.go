@@ -29,7 +29,8 @@ type History struct {
 
 func readHistory(ms *workloadv1alpha1.ModelServing, stored []*appsv1.ControllerRevision) (h History, err error) {
 	h.Stored, h.Objects = stored, revision.Inherit(ms, stored)
-	if h.Update, h.IsNew, h.CollisionCount, err = revision.Resolve(ms, h.Objects); err != nil {
+	h.Update, h.IsNew, h.CollisionCount, err = revision.Resolve(ms, h.Objects)
+	if err != nil {
 		return h, err
 	}
 	if old := h.named(h.Update.Name); old != nil && old != h.Update && old.Revision == h.Update.Revision {

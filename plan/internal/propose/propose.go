@@ -55,7 +55,7 @@ func scaleDown(o *outcome) (all []proposal) {
 		}
 		for _, r := range g.Surplus {
 			switch {
-			case !r.HasPods(), r.Due && r.Available:
+			case !r.HasPods(), r.Due && o.IsLoaded(r.Replica):
 			case r.Pool == nil:
 				all = append(all, proposal{Verb: arbiter.Delete, Reason: arbiter.ReasonRollout, Group: g, Replica: r})
 			default:

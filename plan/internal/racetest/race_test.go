@@ -28,7 +28,8 @@ func TestConcurrentPlansOfSharedObjects(t *testing.T) {
 			for i := range results {
 				wg.Go(func() {
 					var err error
-					if results[i], err = forecast.Run(in); err != nil {
+					results[i], err = forecast.Run(in)
+					if err != nil {
 						t.Error(err)
 					}
 				})

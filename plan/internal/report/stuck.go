@@ -35,6 +35,7 @@ func AddStuckPods(o *arbiter.Outcome, out *status.Output) {
 		Message:            status.TruncateMessage(strings.Join(causes, "; ") + "; replacements get other names"),
 		ObservedGeneration: o.Generation, LastTransitionTime: metav1.NewTime(o.Clock.Now.Truncate(time.Second)),
 	}
+	// The comparison only keeps the same text from being shown twice.
 	if old := meta.FindStatusCondition(o.Status.Conditions, t); old == nil || old.Message != c.Message {
 		out.Events = append(out.Events, action.Event{Type: corev1.EventTypeWarning, Reason: t, Message: c.Message})
 	}

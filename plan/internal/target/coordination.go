@@ -14,10 +14,10 @@ import (
 type Progress struct {
 	// total is the number of replicas that the rollout updates. Old of them have not started their update yet.
 	total, Old int
-	// The replicas with the new template are either Starting or ready.
+	// The replicas with the new template are Starting until they have been ready for minReadySeconds.
 	Starting, ready int
-	// wholeOld is the number of replicas that work with an old template.
-	wholeOld int
+	// loadedOld is the number of replicas that work with an old template.
+	loadedOld int
 	// Changed is true if the rollout changes the role, and runsOld if the role still has Pods with an old template.
 	Changed, runsOld bool
 	// Missing are the roles that must have a new replica before this role may start.
@@ -35,18 +35,18 @@ func (p *Progress) done() int    { return min(p.ready, p.started()) }
 // KeepsLastOld reports whether the last old replica must stay for the old replicas of its callers. The only replica of a
 // role cannot stay, because the callers wait for its successor.
 func (p *Progress) KeepsLastOld() bool {
-	return p.wholeOld == 1 && len(p.Callers) > 0 && p.ready+p.Starting > 0
+	return p.loadedOld == 1 && len(p.Callers) > 0 && p.ready+p.Starting > 0
 }
 
 // IsAtMaxSkew reports whether the role may start no more replicas.
 func (p *Progress) IsAtMaxSkew() bool { return p.total-p.Old >= p.limit }
 
 // After returns the progress once a replica has started its update.
-func (p Progress) After(r *Replica) *Progress {
+func (p Progress) After(wasLoaded bool) *Progress {
 	p.Old--
 	p.Starting++
-	if r.Available {
-		p.wholeOld--
+	if wasLoaded {
+		p.loadedOld--
 	}
 	return &p
 }
@@ -76,7 +76,7 @@ func measure(in *input, g *Group, role *Role) *Progress {
 	p := &Progress{}
 	for _, r := range role.Replicas {
 		if !doesNotFit(in.Model, r) && !r.Extra {
-			p.count(r, !version.SameTemplate(role.Role, r.target, in.Update))
+			p.count(r, in.ReplicaHealth(r.Replica), !version.SameTemplate(role.Role, r.target, in.Update))
 		}
 	}
 	p.total = min(p.total, max(p.Old, role.Wanted-role.Limits.Partition))
@@ -84,7 +84,7 @@ func measure(in *input, g *Group, role *Role) *Progress {
 	return p
 }
 
-func (p *Progress) count(r *Replica, isOld bool) {
+func (p *Progress) count(r *Replica, health facts.Health, isOld bool) {
 	if !r.Protected {
 		p.total++
 		if isOld {
@@ -92,12 +92,12 @@ func (p *Progress) count(r *Replica, isOld bool) {
 		}
 	}
 	switch {
-	case !isOld && r.Available:
+	case !isOld && health == facts.Stable:
 		p.ready++
 	case !isOld:
 		p.Starting++
-	case r.Available:
-		p.wholeOld++
+	case health > facts.Down:
+		p.loadedOld++
 	}
 	p.runsOld = p.runsOld || isOld || r.HasPodsOfOtherTemplate() || slices.ContainsFunc(r.Pods, func(p *state.Pod) bool { return p.AwaitsImages })
 }

@@ -29,7 +29,7 @@ func findCurrent(f *facts.Model, observed []*Group, role, name string) *state.Re
 			case version.SameTemplate(role, own, named):
 				return named
 			case !g.origin.Outdated, version.SameTemplate(role, own, f.Update):
-			case r.Available && g.Serving:
+			case f.IsLoaded(r) && f.GroupHealth(&g.Group) > facts.Down:
 				working = firstCreated(f, working, own)
 			default:
 				oldest = firstCreated(f, oldest, own)

@@ -13,10 +13,11 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// The update revision is unproven until a unit serves on it. Meanwhile the rest of the model recovers and grows on a
-// fallback: an older revision that is known to work. This file finds it, and trial.go limits the update revision.
+// The update revision is unproven until a unit has served on it for minReadySeconds. Meanwhile the rest of the model
+// recovers and grows on a fallback: an older revision that is known to work. chooseFallback is the rule for both groups and
+// roles, and trial.go limits the update revision.
 
-// fallbacks are empty if the update revision is proven, or if no older revision is known to work.
+// fallbacks has the answers for a model. A pool has no fallback if the update revision is proven, or if nothing has served.
 type fallbacks struct {
 	// Fallback is the newest of the fallbacks, or nil.
 	Fallback *state.Revision
@@ -24,12 +25,17 @@ type fallbacks struct {
 	byRole map[string]*state.Revision
 	// frozen has the fallbacks of the roles that were scaled to zero while their templates were unproven.
 	frozen map[string]*state.Revision
-	// serving has, by hash, the older revisions on which a group serves.
-	serving map[string]*state.Revision
+	// lastServed has the revisions that served last, with the keys of byRole.
+	lastServed map[string]*state.Revision
+	// older maps the hash of each older revision to the best health of its groups.
+	older map[string]facts.Health
 }
 
 func newFallbacks(f *facts.Model) fallbacks {
-	all := fallbacks{byRole: map[string]*state.Revision{}, frozen: map[string]*state.Revision{}, serving: map[string]*state.Revision{}}
+	all := fallbacks{
+		byRole: map[string]*state.Revision{}, frozen: map[string]*state.Revision{},
+		lastServed: map[string]*state.Revision{}, older: map[string]facts.Health{},
+	}
 	for i := range f.Update.Template.Roles {
 		role := &f.Update.Template.Roles[i]
 		_, isRescaled := f.History.Rescaled[role.Name]
@@ -44,28 +50,81 @@ func newFallbacks(f *facts.Model) fallbacks {
 	return all
 }
 
-func (all *fallbacks) set(role string, rev *state.Revision) {
-	all.byRole[role] = rev
-	all.Fallback = facts.Newer(all.Fallback, rev)
+// evidence is what the units of a pool show about their revisions.
+type evidence struct {
+	// update is the best health of a unit with the update revision.
+	update facts.Health
+	// stable is the newest older revision of a stable unit, and loaded that of any unit that is not down.
+	stable, loaded *state.Revision
 }
 
-// findFallbacks takes a serving group as the proof of its revision, unless it serves only because a role on trial is at zero.
+func (e *evidence) add(health facts.Health, isUpdated bool, own *state.Revision) {
+	if isUpdated {
+		e.update = max(e.update, health)
+		return
+	}
+	if health > facts.Down {
+		e.loaded = facts.Newer(e.loaded, own)
+	}
+	if health == facts.Stable {
+		e.stable = facts.Newer(e.stable, own)
+	}
+}
+
+// chooseFallback returns the fallback of a role or, with "", of the groups, and the revision that served last. There is no
+// fallback if the update revision is proven.
+func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServed *state.Revision) {
+	recorded := recordedLastServed(f, role)
+	wasProven := version.SameTemplate(role, recorded, f.Update)
+	// A proof takes minReadySeconds, but a probe that fails briefly does not undo it.
+	if e.update == facts.Stable || wasProven && e.update > facts.Down {
+		return nil, f.Update
+	}
+	// What serves now is the best choice. The records cover the moments in which nothing does.
+	recorded = usableFallback(f, role, recorded)
+	fallback = cmp.Or(e.stable, recordedFallback(f, role), recorded, e.loaded)
+	if wasProven && e.stable == nil {
+		return fallback, f.Update
+	}
+	return fallback, cmp.Or(e.stable, recorded)
+}
+
+// set notes the result of chooseFallback.
+func (all *fallbacks) set(role string, fallback, lastServed *state.Revision) {
+	all.byRole[role], all.lastServed[role] = fallback, lastServed
+	all.Fallback = facts.Newer(all.Fallback, fallback)
+}
+
+// setAtZero is set for a pool that wants no Pods. It needs no fallback, and remembers only that its template has served.
+func (all *fallbacks) setAtZero(f *facts.Model, role string) {
+	if version.SameTemplate(role, recordedLastServed(f, role), f.Update) {
+		all.set(role, nil, f.Update)
+	}
+}
+
+// findFallbacks judges whole groups. While a role on trial is scaled to zero, a group that serves without it proves nothing.
 func (byGroup) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 	all := newFallbacks(f)
-	if len(all.frozen) == 0 && f.HasNoReplicas(f.Update) {
+	canProve := len(all.frozen) == 0
+	if canProve && f.HasNoReplicas(f.Update) {
+		all.setAtZero(f, "")
 		return all
 	}
-	var serving *state.Revision
+	var e evidence
 	for _, g := range observed {
-		switch {
-		case !g.Serving:
-		case g.origin.Outdated:
-			all.serving[g.Hash], serving = g.origin.Own, facts.Newer(serving, g.origin.Own)
-		case len(all.frozen) == 0:
-			return all
+		health := f.GroupHealth(&g.Group)
+		if g.origin.Outdated {
+			all.older[g.Hash] = max(all.older[g.Hash], health)
+		}
+		if g.origin.Outdated || canProve {
+			e.add(health, !g.origin.Outdated, g.origin.Own)
 		}
 	}
-	all.set("", cmp.Or(serving, recordedFallback(f, ""), answeringRevision(f, observed)))
+	if e.loaded == nil && len(all.older) > 0 {
+		e.loaded = answeringRevision(f, observed)
+	}
+	fallback, lastServed := chooseFallback(f, "", e)
+	all.set("", fallback, lastServed)
 	return all
 }
 
@@ -81,48 +140,57 @@ func answeringRevision(f *facts.Model, observed []*Group) (newest *state.Revisio
 	return newest
 }
 
-// findFallbacks takes a whole replica as the proof of the template of its role.
+// findFallbacks judges each role by itself. One replica in any group proves the template of its role.
 func (byRole) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 	all := newFallbacks(f)
 	for i := range f.Update.Template.Roles {
 		role := &f.Update.Template.Roles[i]
-		working, isProven := workingRevision(f, role.Name, observed...)
-		hasReplicas := *role.Replicas > 0 || all.frozen[role.Name] != nil
-		older := cmp.Or(working, recordedFallback(f, role.Name))
-		if !isProven && hasReplicas && isAlternative(f, role.Name, older) {
-			all.set(role.Name, older)
+		if *role.Replicas == 0 && all.frozen[role.Name] == nil {
+			all.setAtZero(f, role.Name)
+			continue
 		}
+		fallback, lastServed := chooseFallback(f, role.Name, roleEvidence(f, role.Name, observed...))
+		if !isAlternative(f, role.Name, fallback) {
+			fallback = nil
+		}
+		all.set(role.Name, fallback, lastServed)
 	}
 	return all
 }
 
-// workingRevision returns the newest revision of the whole replicas of a role, unless one of them is updated.
-func workingRevision(f *facts.Model, role string, groups ...*Group) (older *state.Revision, updated bool) {
+// roleEvidence looks at the replicas of a role in some groups. Once one proves the update revision, no other matters.
+func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 	for _, g := range groups {
 		for _, r := range g.OfRole(role) {
-			switch {
-			case !r.Available:
-			case f.IsUpdated(r):
-				return nil, true
-			default:
-				older = facts.Newer(older, f.Revisions.Get(r.Revision))
+			e.add(f.ReplicaHealth(r), f.IsUpdated(r), f.Revisions.Get(r.Revision))
+			if e.update == facts.Stable {
+				return evidence{update: facts.Stable}
 			}
 		}
 	}
-	return older, false
+	return e
 }
 
 // groupFallback returns what a group gets instead of the update revision: the revision that it had, if other groups serve
 // on that, or else the fallback.
 func groupFallback(in *input, g *Group) *state.Revision {
-	return cmp.Or(in.fallbacks.serving[g.Hash], in.fallbacks.byRole[""])
+	if own := in.Revisions.Get(g.Hash); own != nil && in.fallbacks.older[g.Hash] == facts.Stable {
+		return own
+	}
+	return in.fallbacks.byRole[""]
 }
 
 // replicaFallback returns what a role replica gets instead of the update revision: the revision on which its role works in
 // the same group, or else the fallback of the role.
 func replicaFallback(in *input, g *Group, role string) *state.Revision {
-	working, _ := workingRevision(in.Model, role, g)
-	return cmp.Or(working, in.fallbacks.byRole[role])
+	e := roleEvidence(in.Model, role, g)
+	return cmp.Or(e.stable, in.fallbacks.byRole[role], e.loaded)
+}
+
+// recordedLastServed returns the lastServedRevision of a role or, with "", of the groups. A role starts with that of the
+// groups when the type of the rollout changes.
+func recordedLastServed(f *facts.Model, role string) *state.Revision {
+	return f.RevisionNamed(cmp.Or(roleStatus(f, role).LastServedRevision, f.Status.LastServedRevision))
 }
 
 // recordedFallback returns the fallback that the status has for a role or, with "", for the groups. It lets a trial go on
@@ -173,14 +241,23 @@ func (all *fallbacks) FallbackOf(role string) *state.Revision {
 	return all.byRole[role]
 }
 
+// LastServed returns the new lastServedRevision of a role or, with "", of the groups. It is nil if none has served.
+func (all *fallbacks) LastServed(role string) *state.Revision { return all.lastServed[role] }
+
 // CoversGroups reports whether whole groups are on trial, and not single roles.
 func (all *fallbacks) CoversGroups() bool { return all.byRole[""] != nil }
 
-// NothingServes reports whether a trial of groups lacks a serving group to fall back on.
-func (all *fallbacks) NothingServes() bool { return len(all.serving) == 0 }
+// NothingServes reports whether all groups of older revisions are down.
+func (all *fallbacks) NothingServes() bool {
+	for _, health := range all.older {
+		if health > facts.Down {
+			return false
+		}
+	}
+	return true
+}
 
 // IsLeftOver reports whether a group is left from an earlier trial, and will not come back with its revision.
 func (all *fallbacks) IsLeftOver(g *Group) bool {
-	_, isProven := all.serving[g.Hash]
-	return all.CoversGroups() && g.target != all.Fallback && !isProven
+	return all.CoversGroups() && g.target != all.Fallback && all.older[g.Hash] < facts.Stable
 }

@@ -34,7 +34,7 @@ func emptyGroup(f *facts.Model, ordinal int) *state.Group {
 
 // decideGroups takes the observed groups, and returns those that exist or are wanted, with their positions and revisions.
 func decideGroups(in *input, groups []*Group, wanted int) (*Pool, []*Group) {
-	pool := &Pool{Policy: in.policies.of(""), Wanted: wanted, positions: groupPositions(in)}
+	pool := &Pool{Policy: in.policies.of(""), Wanted: wanted, positions: groupPositions(in, groups)}
 	for _, g := range groups {
 		g.Pool, g.Place = pool, pool.positions.Of(g.Ordinal)
 	}

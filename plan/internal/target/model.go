@@ -31,6 +31,8 @@ type Model struct {
 	CoordinationErrors field.ErrorList
 	// StandIns is the new status.standIns.
 	StandIns []workloadv1alpha1.StandInStatus
+	// OrdinalPartitions is the new status.ordinalPartitions.
+	OrdinalPartitions []workloadv1alpha1.OrdinalPartitionStatus
 
 	policies policies
 	// gangs caches the gangs that groups of one revision share.

@@ -39,12 +39,10 @@ func (all policies) hasRolePartition() bool {
 }
 
 // readPolicies ignores the errors of malformed limits, because facts.Read has reported them.
-func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGroups int) policies {
+func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGroups int, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) policies {
 	ofGroups := &Policy{current: findCurrent(f, observed, "", f.Status.CurrentRevision)}
 	ofGroups.Limits, _ = rollout.GroupLimits(&f.Spec, wantedGroups)
-	if ofGroups.Limits.Partition > 0 {
-		ofGroups.isShare = isPercentage(f.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition)
-	}
+	ofGroups.isShare = ofGroups.Limits.Partition > 0 && isPercentage(groupPartition(f))
 	all := policies{"": ofGroups}
 
 	roles := strategy.rolledRoles(f)
@@ -58,7 +56,19 @@ func readPolicies(f *facts.Model, strategy Strategy, observed []*Group, wantedGr
 		limits, _ := rollout.RoleLimits(role, int(ptr.Deref(role.Replicas, 1)))
 		all[role.Name] = &Policy{Limits: limits, isShare: isPercentage(role.Partition), current: findCurrent(f, observed, role.Name, recorded)}
 	}
+	for _, record := range byOrdinal {
+		if p := all[record.Role]; p != nil {
+			p.isShare = false
+		}
+	}
 	return all
+}
+
+func groupPartition(f *facts.Model) *intstr.IntOrString {
+	if s := f.Spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil {
+		return s.RollingUpdateConfiguration.Partition
+	}
+	return nil
 }
 
 func isPercentage(v *intstr.IntOrString) bool { return v != nil && v.Type == intstr.String }

@@ -60,21 +60,21 @@ func mayHaveStandIns(in *input, pool poolName) bool {
 	return len(in.standIns[pool])+len(in.Stuck.Pods)+len(in.Status.Drains) > 0
 }
 
-func groupPositions(in *input) *position.Table {
+func groupPositions(in *input, observed []*Group) *position.Table {
 	var pool poolName
 	if !mayHaveStandIns(in, pool) {
 		return nil
 	}
 	var units []position.Unit
-	for _, g := range in.View.Groups {
+	for _, g := range observed {
 		if !g.HasPods() {
 			continue
 		}
 		// A group gets another ordinal only if it has nothing left. Otherwise it is enough to move the stuck role replica.
 		u := position.Unit{Ordinal: g.Ordinal, Stuck: g.ActivePods == 0 && in.Stuck.Units[facts.UnitName{Group: g.Name}]}
-		awaitsRecovery := in.RecreatesGroups() && facts.HasPod(g.Replicas, (*state.Pod).IsDeletedExternally)
+		awaitsRecovery := in.RecreatesGroups() && g.HasPod((*state.Pod).IsDeletedExternally)
 		if !awaitsRecovery {
-			u.Serves, u.Stable = in.View.IsServing(g, nil), in.View.IsServing(g, in.IsFresh)
+			u.Health = in.GroupHealth(&g.Group)
 		}
 		units = append(units, u)
 	}
@@ -91,7 +91,7 @@ func rolePositions(in *input, g *Group, role string) *position.Table {
 	for _, r := range g.OfRole(role) {
 		if r.HasPods() {
 			units = append(units, position.Unit{
-				Ordinal: r.Ordinal, Serves: r.Available, Stable: r.IsWhole(in.IsFresh),
+				Ordinal: r.Ordinal, Health: in.ReplicaHealth(r),
 				Stuck: !r.Complete && in.Stuck.Units[facts.UnitName{Group: g.Name, RoleID: r.ID}],
 			})
 		}

@@ -117,36 +117,60 @@ func limitUnprovenGroups(in *input, trial *Trial, groups []*Group) {
 	}
 }
 
-// limitUnprovenReplicas does the same for role replicas. It counts those that have Pods before it admits any others.
+// limitUnprovenReplicas does the same for role replicas.
 func limitUnprovenReplicas(in *input, trial *Trial, groups []*Group) {
 	if trial.Fallback == nil || trial.CoversGroups() {
 		return
 	}
-	var withoutPods []*Replica
-	for _, g := range byClaimToUpdate(in, groups) {
-		for _, role := range g.Roles {
-			if trial.FallbackOf(role.Role) == nil {
-				continue
-			}
-			trial.openRole(in.Model, g, role)
-			for _, r := range role.Replicas {
-				switch {
-				case r.target != in.Update, r.Surge && !isHeldBack(in.Model, r):
-				case r.ActivePods > 0:
-					trial.Add(&r.Unit)
-				default:
-					withoutPods = append(withoutPods, r)
-				}
-			}
-		}
-	}
-	for _, r := range withoutPods {
-		if !isHeldBack(in.Model, r) && !r.IsSpare() && trial.Allows(&r.Unit) {
+	for _, r := range openRoleTrials(in, trial, groups) {
+		isExcluded := isHeldBack(in.Model, r) || r.IsSpare() && trial.WouldBeSpare(r)
+		if r.ActivePods > 0 || !isExcluded && trial.Allows(&r.Unit) {
 			trial.Add(&r.Unit)
 		} else {
 			r.target = replicaFallback(in, r.group, r.Role)
 		}
 	}
+}
+
+// openRoleTrials puts the roles with a fallback on trial. It returns their replicas that have or would get the update
+// revision, in the order in which they take the room: those with Pods, those of a surge, and then the others.
+func openRoleTrials(in *input, trial *Trial, groups []*Group) []*Replica {
+	isDown := map[string]bool{}
+	for role := range trial.byRole {
+		isDown[role] = isRoleDown(in.Model, role)
+	}
+	var running, surge, others []*Replica
+	for _, g := range byClaimToUpdate(in, groups) {
+		for _, role := range g.Roles {
+			if trial.FallbackOf(role.Role) == nil {
+				continue
+			}
+			trial.openRole(in.Model, g, role, isDown[role.Role])
+			for _, r := range role.Replicas {
+				switch {
+				case r.target != in.Update:
+				case isDown[r.Role] && findsNoRoom(in.Model, r):
+					// Broken replicas may hold what this one needs, so it must not hold up their replacement.
+				case r.ActivePods > 0:
+					running = append(running, r)
+				case r.Surge:
+					surge = append(surge, r)
+				default:
+					others = append(others, r)
+				}
+			}
+		}
+	}
+	return slices.Concat(running, surge, others)
+}
+
+// findsNoRoom reports whether a replica waits for nodes. A surge replica can also lack its Pods: for want of quota, or
+// because it leaves the freed nodes to a replacement.
+func findsNoRoom(f *facts.Model, r *Replica) bool {
+	if r.Surge && !facts.IsScheduled(r.Replica) && (f.QuotaExceeded || isReplaced(f, r.group)) {
+		return true
+	}
+	return f.WaitsForNodes(r.Replica)
 }
 
 // isHeldBack reports whether the partition or a pause keeps the rollout from a replica. A step that has begun goes on.

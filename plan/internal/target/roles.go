@@ -70,7 +70,7 @@ func decideReplicas(in *input, g *Group, role *Role) {
 	resizeRole(in, g, role, ordinals)
 
 	chooseRevisions(in, &role.Pool, role.Replicas, isInWantedGroup)
-	markSurgeReplicas(role)
+	markSurgeReplicas(in.Model, role)
 }
 
 func newReplica(in *input, g *Group, role *Role, observed *state.Replica) Replica {
@@ -119,10 +119,10 @@ func inheritFromStuckReplica(g *Group, role *Role, ordinal int) {
 
 // markSurgeReplicas marks the replicas that the role could do without: those in the highest positions, apart from old
 // replicas that work.
-func markSurgeReplicas(role *Role) {
+func markSurgeReplicas(f *facts.Model, role *Role) {
 	left := role.Surge
 	for _, r := range slices.Backward(role.Replicas) {
-		isNeeded := r.Protected || r.Due && r.Available
+		isNeeded := r.Protected || r.Due && f.IsLoaded(r.Replica)
 		if left > 0 && !isNeeded && !r.Extra {
 			r.Surge = true
 			left--

@@ -6,7 +6,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // This file describes pools to package size.
@@ -27,7 +26,7 @@ func groupsSize(in *input, pool *Pool, observed []*Group) (surge int, positions 
 	for i, g := range existing {
 		u := sizeUnit(&revisions, &g.Unit)
 		u.Available, u.Terminating = g.Available, g.ActivePods == 0
-		u.Health = groupHealth(in.Model, g)
+		u.Health = in.GroupHealth(&g.Group)
 		if !g.Available && g.HoldsNodes() {
 			u.Progress = 1 + g.CountWhole(nil) // A group that loads is worth more than one that waits for nodes.
 		}
@@ -52,7 +51,7 @@ func roleSize(in *input, g *Group, role *Role) (surge int, positions size.Change
 	for i, r := range existing {
 		u := sizeUnit(&revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
-		u.Health = replicaHealth(in.Model, r.Replica)
+		u.Health = in.ReplicaHealth(r.Replica)
 		if facts.IsScheduled(r.Replica) {
 			u.Progress = 1
 		}
@@ -71,20 +70,6 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 
 func sizeUnit(revisions *version.Pool, u *Unit) size.Unit {
 	return size.Unit{Position: u.Position, Due: u.Due, Outdated: u.origin.Outdated, HasCurrent: revisions.HasCurrent(u.origin)}
-}
-
-func groupHealth(f *facts.Model, g *Group) size.Health {
-	if g.Serving {
-		return size.Stable
-	}
-	return size.Down
-}
-
-func replicaHealth(f *facts.Model, r *state.Replica) size.Health {
-	if r.Available {
-		return size.Stable
-	}
-	return size.Down
 }
 
 // groupsAreSettled reports whether a rollout no longer needs its surge groups: all groups exist, and the lowest ones, as

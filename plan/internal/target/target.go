@@ -17,6 +17,7 @@ package target
 import (
 	"k8s.io/utils/ptr"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/coordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -36,6 +37,15 @@ type input struct {
 
 // Decide returns the targets of a model.
 func Decide(f *facts.Model, strategy Strategy) *Model {
+	m := decide(f, strategy, keptOrdinalPartitions(f, strategy))
+	// This applies only to the first plan after an upgrade; see upgrade.go.
+	if found := findOrdinalPartitions(m); len(found) > 0 {
+		return decide(f, strategy, append(m.OrdinalPartitions, found...))
+	}
+	return m
+}
+
+func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) *Model {
 	sleep := sleepCondition(f, strategy)
 	wanted := int(ptr.Deref(f.Spec.Replicas, 1))
 	if isAsleep(sleep) {
@@ -45,7 +55,7 @@ func Decide(f *facts.Model, strategy Strategy) *Model {
 	roleCoordination, coordinationErrors := strategy.coordination(f)
 	in := &input{
 		Model: f, strategy: strategy, coordination: roleCoordination,
-		policies:  readPolicies(f, strategy, observed, wanted),
+		policies:  readPolicies(f, strategy, observed, wanted, byOrdinal),
 		fallbacks: strategy.findFallbacks(f, observed),
 		standIns:  readStandIns(f),
 	}
@@ -67,7 +77,7 @@ func Decide(f *facts.Model, strategy Strategy) *Model {
 
 	return &Model{
 		Model: f, Strategy: strategy, Groups: groups, Pool: pool, Trial: trial, Sleep: sleep, StandIns: standIns,
-		Coordination: roleCoordination, CoordinationErrors: coordinationErrors,
+		Coordination: roleCoordination, CoordinationErrors: coordinationErrors, OrdinalPartitions: byOrdinal,
 		policies: in.policies, gangs: map[gangKey]gang.Gang{},
 	}
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // Trial counts the units that have the update revision while it is unproven. Without a limit on them, each Pod that the
@@ -20,12 +21,14 @@ type Trial struct {
 }
 
 type poolTrial struct {
-	// room is how many more units of the pool may get the update revision.
+	// room is how many more units of the pool may get the update revision. Those of the surge take room too, because
+	// scaling changes which units they are.
 	room int
 	// safe is how many more of them may get it before their group is at risk.
 	safe int
-	// hasSpare is true if the pool has an optional replica without nodes.
-	hasSpare bool
+	// excludesSpares is true if the pool has optional replicas without nodes, and these must keep a template that works.
+	// They may not fit now, and would later take the nodes that a working replica frees when it fails.
+	excludesSpares bool
 }
 
 // newTrial returns a trial without any units. groups is the pool of the groups.
@@ -45,12 +48,11 @@ func newTrial(found fallbacks, groups *Pool) Trial {
 	return t
 }
 
-// openRole puts the replicas of a role in a group on trial.
-func (t *Trial) openRole(f *facts.Model, g *Group, role *Role) {
-	p := poolTrial{room: role.Limits.MaxUnavailable, safe: math.MaxInt, hasSpare: slices.ContainsFunc(role.Replicas, (*Replica).IsSpare)}
-	// Surge replicas are not counted. If the ordinals that the surge added went to old replicas, others take their place.
-	if !slices.ContainsFunc(role.Replicas, func(r *Replica) bool { return r.Surge }) {
-		p.room += role.Surge
+// openRole puts the replicas of a role in a group on trial. isDown is the result of isRoleDown.
+func (t *Trial) openRole(f *facts.Model, g *Group, role *Role, isDown bool) {
+	p := poolTrial{
+		room: role.Limits.MaxUnavailable + role.Surge, safe: math.MaxInt,
+		excludesSpares: !isDown && slices.ContainsFunc(role.Replicas, (*Replica).IsSpare),
 	}
 	if f.View.NeedsRole(g.Observed, g.target, role.Role) {
 		p.safe = facts.Count(role.Replicas, func(r *Replica) bool { return !r.Surge && !r.IsSpare() }) - 1
@@ -58,13 +60,25 @@ func (t *Trial) openRole(f *facts.Model, g *Group, role *Role) {
 	t.pools[&role.Pool] = p
 }
 
+// isRoleDown reports whether no group has a replica of a role that works or may still start.
+func isRoleDown(f *facts.Model, role string) bool {
+	isBroken := func(p *state.Pod) bool { return !p.Ready && !f.IsFirstStart(p) }
+	isAlive := func(r *state.Replica) bool {
+		return f.IsLoaded(r) || facts.IsScheduled(r) && !slices.ContainsFunc(r.Pods, isBroken)
+	}
+	return !slices.ContainsFunc(f.View.Groups, func(g *state.Group) bool { return slices.ContainsFunc(g.OfRole(role), isAlive) })
+}
+
+// isSurgeReplica reports whether a unit is a role replica that its group can do without, and so puts no group at risk.
+func isSurgeReplica(u *Unit) bool { return u.Surge && u.Pool.Role != "" }
+
 // Allows reports whether one more unit may get the update revision.
 func (t *Trial) Allows(u *Unit) bool {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
 		return true
 	}
-	addsRisk := p.safe <= 0 && !t.atRisk[u.group]
+	addsRisk := p.safe <= 0 && !t.atRisk[u.group] && !isSurgeReplica(u)
 	if addsRisk && len(t.atRisk) >= t.maxAtRisk {
 		return false
 	}
@@ -78,9 +92,11 @@ func (t *Trial) Add(u *Unit) {
 		return
 	}
 	p.room--
-	p.safe--
-	if p.safe < 0 {
-		t.atRisk[u.group] = true
+	if !isSurgeReplica(u) {
+		p.safe--
+		if p.safe < 0 {
+			t.atRisk[u.group] = true
+		}
 	}
 	t.pools[u.Pool] = p
 }
@@ -97,5 +113,5 @@ func (t *Trial) IsAtRisk(g *Group) bool { return t.atRisk[g] }
 
 // WouldBeSpare reports whether a replica without nodes would come back as a spare one, and so with the old template.
 func (t *Trial) WouldBeSpare(r *Replica) bool {
-	return t.pools[r.Pool].hasSpare && !facts.IsScheduled(r.Replica)
+	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
 }

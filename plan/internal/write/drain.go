@@ -11,7 +11,6 @@ import (
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -189,13 +188,16 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 // hangs reports whether the engine of a role replica hangs. The report of that ends when the data planes no longer check it.
 func (d *drainer) hangs(r *state.Replica) bool {
 	p := r.Entry()
-	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.LastExit == hang.Cause(p.Name) }
+	isCause := func(record workloadv1alpha1.RecoveryStatus) bool { return record.HungPod == p.Name }
 	isRecovered := p != nil && p.Removing && (d.reason(r, p) == arbiter.ReasonRecovery || d.reason(r, p) == arbiter.ReasonReplacePod)
 	return d.o.IsHung(r) || isRecovered && slices.ContainsFunc(d.g.Recoveries, isCause)
 }
 
 // mayHaveRequests reports whether a Pod got requests less than gatewayRef.drainSeconds ago, or the Gateway may still have some.
 func (d *drainer) mayHaveRequests(r *state.Replica, p *state.Pod) bool {
+	if d.cannotLoseLabel(p) {
+		return false // New requests keep coming, so a wait for them would never end.
+	}
 	last, hasServed := d.servedUntil(p)
 	return hasServed && d.o.Clock.IsBefore(last.Add(d.drainTime())) || d.judge(r, p) == awaited
 }

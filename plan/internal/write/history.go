@@ -101,7 +101,7 @@ func truncate(o *arbiter.Outcome, used func() map[string]bool) (deletes []action
 	return deletes
 }
 
-// usedRevisions returns the names of the update, current and fallback revision, and of those that objects and recoveries
+// usedRevisions returns the names of the revisions that the status names, and of those that objects and recoveries
 // have or get.
 func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool {
 	used := map[string]bool{o.Update.Name: true, current.Name: true}
@@ -111,9 +111,11 @@ func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool 
 		}
 	}
 	use(o.Trial.Fallback)
+	use(o.Trial.LastServed(""))
 	for i := range o.Spec.Template.Roles {
 		use(o.NextCurrent(o.Spec.Template.Roles[i].Name))
 		use(o.Trial.FallbackOf(o.Spec.Template.Roles[i].Name))
+		use(o.Trial.LastServed(o.Spec.Template.Roles[i].Name))
 	}
 	for _, g := range o.Groups {
 		use(g.Target())

@@ -45,13 +45,16 @@ func Record(o *arbiter.Outcome, w *Writes) Records {
 		}
 	}
 	st.Removals, st.Groups, st.SurgeReplicas = current.list(o.Name), groupRecords(o), int32(o.Pool.Surge)
-	st.StandIns = o.StandIns
+	st.StandIns, st.OrdinalPartitions = o.StandIns, o.OrdinalPartitions
 	// Until this is set, Pods can still be recognized by their content.
 	st.PluginsRecorded = o.History.IsStored() && (o.Status.PluginsRecorded || !o.Recognized)
-	st.FallbackRevision = nameOf(o.Trial.Fallback)
+	st.FallbackRevision, st.LastServedRevision = nameOf(o.Trial.Fallback), nameOf(o.Trial.LastServed(""))
 	for i := range o.Spec.Template.Roles {
 		role := o.Spec.Template.Roles[i].Name
-		st.Roles = append(st.Roles, workloadv1alpha1.RoleStatus{Name: role, CurrentRevision: nameOf(o.NextCurrent(role)), FallbackRevision: nameOf(o.Trial.FallbackOf(role))})
+		st.Roles = append(st.Roles, workloadv1alpha1.RoleStatus{
+			Name: role, CurrentRevision: nameOf(o.NextCurrent(role)),
+			FallbackRevision: nameOf(o.Trial.FallbackOf(role)), LastServedRevision: nameOf(o.Trial.LastServed(role)),
+		})
 	}
 	r.keepEvictions(o)
 	r.recordUpdates(o)

@@ -4,15 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
@@ -74,8 +72,21 @@ func (d *drainer) followsReports(r *state.Replica, p *state.Pod) bool {
 // cannotLoseLabel reports whether the last pass could not take a Pod out of service, so that its requests would never end.
 // A policy that is newer than a Pod can refuse each update of it, and a rollout is the way out.
 func (d *drainer) cannotLoseLabel(p *state.Pod) bool {
-	c := meta.FindStatusCondition(d.o.Status.Conditions, workloadv1alpha1.ConditionReady)
-	return isSelected(p) && c != nil && c.Reason == workloadv1alpha1.ReasonCreateFailed && strings.Contains(c.Message, strconv.Quote(p.Name))
+	_, isListed := slices.BinarySearch(d.o.Status.UndrainablePods, p.Name)
+	return isListed && isSelected(p)
+}
+
+// UndrainablePods returns status.undrainablePods after some writes have failed. The result is sorted.
+func UndrainablePods(faults []action.Fault) (pods []string) {
+	lasting := []action.FaultKind{action.Refused, action.QuotaExceeded, admitted.Defeated}
+	for _, f := range faults {
+		removesLabel := f.Action.Reason == action.ReasonSelect && f.Action.Object.GetLabels()[names.LabelServing] == ""
+		if removesLabel && slices.Contains(lasting, f.Kind) {
+			pods = append(pods, f.Action.Object.GetName())
+		}
+	}
+	slices.Sort(pods)
+	return pods
 }
 
 // trustedUntil returns how long the report can hold a drain that began at since, unless a newer one arrives.

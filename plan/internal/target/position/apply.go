@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/size"
 )
 
@@ -110,15 +111,15 @@ func (t *Table) keepStandIns(room int) int {
 	return room
 }
 
-// addStandIns adds a stand-in for each serving unit whose eviction was refused, as long as there is room.
+// addStandIns adds a stand-in for each loaded unit whose eviction was refused, as long as there is room.
 func (t *Table) addStandIns(room int) {
 	for _, position := range sortedKeys(t.holders) {
 		if room <= 0 {
 			return
 		}
 		holder := t.holders[position]
-		serves := t.hasPods(holder) && t.units[holder].Serves
-		if !serves || t.hasStandIn(position) {
+		isLoaded := t.hasPods(holder) && t.units[holder].Health > facts.Down
+		if !isLoaded || t.hasStandIn(position) {
 			continue
 		}
 		if node := t.cluster.NodeToLeave(holder, ""); node != "" {

@@ -18,6 +18,8 @@ package position
 import (
 	"maps"
 	"slices"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 )
 
 // Record is the entry of a unit in status.standIns.
@@ -30,8 +32,7 @@ type Record struct {
 // Unit is a ServingGroup or role replica that has Pods.
 type Unit struct {
 	Ordinal int
-	// Serves is true if it can answer requests, and Stable if it has done so for minReadySeconds.
-	Serves, Stable bool
+	Health  facts.Health
 	// Stuck is true if it cannot be completed, because a Pod that cannot stop has one of its names.
 	Stuck bool
 }
@@ -131,10 +132,10 @@ func (t *Table) resolveStandIn(ordinal int) {
 // takesOver reports whether a stand-in gets the position of a drained unit. isEvicted means that the drained unit has lost
 // its Pods on the node. Any other failure is no reason to delete it while the stand-in still loads, or finds no nodes.
 func takesOver(standIn, drained *Unit, isEvicted bool) bool {
-	if drained.Serves {
-		return isEvicted && standIn.Stable
+	if drained.Health > facts.Down {
+		return isEvicted && standIn.Health == facts.Stable
 	}
-	return standIn.Serves || isEvicted
+	return standIn.Health > facts.Down || isEvicted
 }
 
 // Of returns the place of the unit with an ordinal.
@@ -200,7 +201,7 @@ func (t *Table) hasOnlyStuckPods(ordinal int) bool {
 
 // isViable reports whether a unit serves, or can be expected to.
 func (t *Table) isViable(ordinal int) bool {
-	return t.hasPods(ordinal) && (t.units[ordinal].Serves || t.cluster.CanStart(ordinal))
+	return t.hasPods(ordinal) && (t.units[ordinal].Health > facts.Down || t.cluster.CanStart(ordinal))
 }
 
 func sortedKeys[V any](m map[int]V) []int { return slices.Sorted(maps.Keys(m)) }

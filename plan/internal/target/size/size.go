@@ -5,6 +5,7 @@ package size
 import (
 	"slices"
 
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/scale"
 )
@@ -29,7 +30,8 @@ type Pool struct {
 // Unit is a unit that has Pods and holds a position.
 type Unit struct {
 	Position int
-	Health   Health
+	// Health is the first criterion for scaling down. The least healthy units go first, even below a partition.
+	Health facts.Health
 	// Available is true if all of its Pods are Ready, and Terminating if all of them terminate.
 	Available, Terminating bool
 	// Progress ranks units that are not available by how much of them works, or is about to.
@@ -41,16 +43,6 @@ type Unit struct {
 	// HasCurrent is true if it has the current revision, so that it can be part of a share.
 	HasCurrent bool
 }
-
-// Health is the first criterion for scaling down. The lowest value goes first, even below a partition.
-type Health uint8
-
-const (
-	// Down units answer no requests.
-	Down Health = iota
-	// Stable units serve.
-	Stable
-)
 
 // Change lists what a pool gains and loses. Both lists are sorted.
 type Change struct{ Add, Remove []int }
@@ -92,7 +84,7 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 }
 
 // byHealth has the candidates for a removal, indexed by their Health.
-type byHealth [Stable + 1][]scale.Unit
+type byHealth [facts.Stable + 1][]scale.Unit
 
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
 func (p Pool) candidates(units []Unit) (all byHealth) {
@@ -118,7 +110,7 @@ func (p Pool) candidates(units []Unit) (all byHealth) {
 
 func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 	c := scale.Unit{
-		Ordinal: u.Position, Protected: isProtected, Down: u.Health == Down,
+		Ordinal: u.Position, Protected: isProtected, Down: u.Health == facts.Down,
 		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress,
 	}
 	// Progress counts twice, so that the revision only decides between units that have come equally far.
@@ -159,7 +151,7 @@ func (p Pool) resizeSurgeFirst(units []Unit, candidates byHealth, n int) Change 
 	keepsFewer := func(is func(Unit) bool) bool {
 		return countKept(units, surgeFirst, is) < min(p.Wanted, countKept(units, healthiest, is))
 	}
-	for health := Down + 1; health <= Stable; health++ {
+	for health := facts.Unready; health <= facts.Stable; health++ {
 		if keepsFewer(func(u Unit) bool { return u.Health >= health }) {
 			return healthiest
 		}

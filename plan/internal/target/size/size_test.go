@@ -1,0 +1,53 @@
+package size
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/gangway-serving/gangway/plan/internal/facts"
+)
+
+func TestDecide(t *testing.T) {
+	var (
+		updated = Unit{Health: facts.Stable, Available: true}
+		due     = Unit{Health: facts.Stable, Available: true, Outdated: true, Due: true}
+		current = Unit{Health: facts.Stable, Available: true, Outdated: true, HasCurrent: true}
+		cheap   = Unit{Health: facts.Stable, Available: true, Cost: -1}
+		fresh   = Unit{Health: facts.Fresh, Available: true}
+		unready = Unit{Health: facts.Unready}
+		down    = Unit{Health: facts.Down}
+		ending  = Pool{Wanted: 2, Surge: 1, MaxSurge: 1, Settled: true}
+	)
+	for name, tc := range map[string]struct {
+		pool        Pool
+		units       []Unit
+		surge       int
+		add, remove []int
+	}{
+		"at rest":                                {pool: Pool{Wanted: 1, MaxSurge: 1}, units: []Unit{updated}},
+		"up":                                     {pool: Pool{Wanted: 3}, units: []Unit{updated}, add: []int{1, 2}},
+		"the highest position goes":              {pool: Pool{Wanted: 1}, units: []Unit{updated, updated}, remove: []int{1}},
+		"a lower cost goes first":                {pool: Pool{Wanted: 1}, units: []Unit{cheap, updated}, remove: []int{0}},
+		"down goes before unready":               {pool: Pool{Wanted: 1, Partition: 1}, units: []Unit{down, unready}, remove: []int{0}},
+		"unready goes before fresh":              {pool: Pool{Wanted: 1}, units: []Unit{unready, fresh}, remove: []int{0}},
+		"fresh goes before stable":               {pool: Pool{Wanted: 1, PrefersUpdated: true}, units: []Unit{fresh, due}, remove: []int{0}},
+		"outdated goes before updated":           {pool: Pool{Wanted: 1, PrefersUpdated: true}, units: []Unit{due, updated}, remove: []int{0}},
+		"a share stays":                          {pool: Pool{Wanted: 1, Partition: 1, IsShare: true}, units: []Unit{updated, current}, remove: []int{0}},
+		"a surge is at most what is due":         {pool: Pool{Wanted: 2, MaxSurge: 2}, units: []Unit{due, updated}, surge: 1, add: []int{2}},
+		"a halted rollout adds no surge":         {pool: Pool{Wanted: 1, MaxSurge: 1, Halted: true}, units: []Unit{due}},
+		"a surge stays until the others settle":  {pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1}, units: []Unit{down, updated}, surge: 1},
+		"the surge goes, whatever it costs":      {pool: ending, units: []Unit{cheap, updated, updated}, remove: []int{2}},
+		"the surge replaces a unit that is down": {pool: ending, units: []Unit{down, updated, updated}, remove: []int{0}},
+		"scaling down leaves nothing to surge for": {
+			pool: Pool{Wanted: 1, Surge: 1, MaxSurge: 1, PrefersUpdated: true}, units: []Unit{due, due, updated}, remove: []int{0, 1},
+		},
+	} {
+		for i := range tc.units {
+			tc.units[i].Position = i
+		}
+		surge, got := Decide(tc.pool, tc.units)
+		if surge != tc.surge || !slices.Equal(got.Add, tc.add) || !slices.Equal(got.Remove, tc.remove) {
+			t.Errorf("%s: got surge %d and %+v, want %d and %+v", name, surge, got, tc.surge, Change{tc.add, tc.remove})
+		}
+	}
+}

@@ -1,0 +1,235 @@
+package plan_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A moment is not a state: a probe that fails briefly takes no protection from a unit, and a unit that has been Ready only
+// briefly proves nothing. The checks in this file are the same for groups and for the replicas of a role.
+
+// probeGrace is the time from the documentation.
+const probeGrace = 2 * time.Minute
+
+const loadedSteps = 70
+
+// loadedHeader draws a model under load: its probes fail for a few steps, while a user tries versions and an autoscaler
+// adds and removes units.
+func (g *generator) loadedHeader() string {
+	kind, limits := g.Pick("group", "role"), strings.Fields(g.Pick("0 1", "0 1", "1 0", "1 1", "2 0", "0 2"))
+	g.opening = []string{"set maxUnavailable " + limits[0], "set maxSurge " + limits[1]}
+	if kind == "role" {
+		g.opening = []string{"set roleMaxUnavailable a " + limits[0], "set roleMaxSurge a " + limits[1]}
+	}
+	g.opening = append(g.opening, "run", "tick 1m", "round", "check-proofs")
+	return fmt.Sprintf("cluster type=%s replicas=%d roles=%s minReady=%s method=%s%s", kind, 1+g.IntN(3),
+		g.Pick("a:1:0", "a:2:0", "a:3:0", "a:2:1", "a:2:0,b:1:0"), g.Pick("0", "20"), g.Pick("Recreate", "Recreate", "InPlace"), g.Pick("", " route=30"))
+}
+
+func (g *generator) loadedStep(sim *simulation) string {
+	if len(g.opening) > 0 {
+		step := g.opening[0]
+		g.opening = g.opening[1:]
+		return step
+	}
+	ms, all := sim.modelServing(), sim.ownedPods()
+	resized := func(n *int32) int { return min(5, max(1, int(*n)+number(g.Pick("1", "1", "-1")))) }
+	switch n := g.IntN(100); {
+	case n < 25 || len(all) == 0:
+		return "round"
+	case n < 45:
+		return "rounds 2"
+	case n < 55:
+		return "sicken " + all[g.IntN(len(all))].Name
+	case n < 58:
+		return "overload"
+	case n < 67:
+		return "heal"
+	case n < 75:
+		return "tick " + g.Pick("5s", "31s", "31s", "3m")
+	case n < 82:
+		g.versions++
+		return fmt.Sprintf("set image a %s%d", g.Pick("v", "broken"), g.versions)
+	case n < 92 && byRole(&ms.Spec):
+		return fmt.Sprint("set roleReplicas a ", resized(ms.Spec.Template.Roles[0].Replicas))
+	case n < 94:
+		return fmt.Sprint("set replicas ", resized(ms.Spec.Replicas))
+	case n < 98:
+		return g.Pick("delete ", "evict ") + all[g.IntN(len(all))].Name
+	default:
+		return "crash"
+	}
+}
+
+// readySince returns when the condition Ready of a Pod last changed.
+func readySince(pod *corev1.Pod) time.Time { return (&state.Pod{Pod: pod}).ReadySince() }
+
+// withoutBriefFailures returns Pods as they would be if no probe had begun to fail within probeGrace.
+func (sim *simulation) withoutBriefFailures(all []*corev1.Pod) []*corev1.Pod {
+	healed := slices.Clone(all)
+	for i, pod := range all {
+		failedAt, hasFailed := sim.probeFailures[pod.UID]
+		isBrief := hasFailed && failedAt.Equal(readySince(pod)) && sim.now.Sub(failedAt) < probeGrace
+		if isBrief && hasRunSince(pod, failedAt) {
+			healed[i] = &(&gangwaytesting.PodWrapper{Pod: *pod.DeepCopy()}).Ready(failedAt).Pod
+		}
+	}
+	return healed
+}
+
+// workingUnits returns the groups that serve or, for the pool of a role, its whole replicas.
+func (sim *simulation) workingUnits(p *pass, pool unitPool, all []*corev1.Pod, gone func(*corev1.Pod) bool) map[member]bool {
+	ms, working := p.snapshot.ModelServing, map[member]bool{}
+	isGone := func(pod *corev1.Pod) bool { return isStopping(&ms.Status, pod) || gone(pod) }
+	if pool.role == "" {
+		for g := range sim.capacityOf(ms, all, isGone).serving {
+			working[member{0, g}] = true
+		}
+		return working
+	}
+	for g, replicas := range sim.byReplica(all) {
+		for _, r := range replicas {
+			if r.role == pool.role && sim.available(r) && !slices.ContainsFunc(r.pods, isGone) {
+				working[member{g, r.ordinal}] = true
+			}
+		}
+	}
+	return working
+}
+
+// stableUnits returns those of the working units that have been Ready for minReadySeconds, and for a margin on top.
+func (sim *simulation) stableUnits(p *pass, pool unitPool, margin time.Duration, gone func(*corev1.Pod) bool) map[member]bool {
+	minReady := time.Duration(p.snapshot.ModelServing.Spec.MinReadySeconds) * time.Second
+	return sim.workingUnits(p, pool, p.snapshot.Pods, func(pod *corev1.Pod) bool {
+		return gone(pod) || minReady > 0 && sim.now.Sub(readySince(pod)) < minReady+margin
+	})
+}
+
+func noPod(*corev1.Pod) bool { return false }
+
+func countInSet(units map[member]bool, set int) (n int) {
+	for unit := range units {
+		if unit.set == set {
+			n++
+		}
+	}
+	return n
+}
+
+// removalOf returns the entry of status.removals that includes a Pod, or an empty one.
+func removalOf(st *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) workloadv1alpha1.RemovalStatus {
+	for i, r := range st.Removals {
+		if isRemoving(&workloadv1alpha1.ModelServingStatus{Removals: st.Removals[i : i+1]}, pod) {
+			return r
+		}
+	}
+	return workloadv1alpha1.RemovalStatus{}
+}
+
+// checkBriefFailures checks that a rollout takes a unit whose probes have only just failed as it would take one that
+// serves: if enough others have served for minReadySeconds.
+func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
+	// Replicas without room are no part of a role's budget. checkRoleBudget counts those.
+	mayLackRoom := pool.role != "" && sim.hasLackedRoom
+	if len(sim.probeFailures) == 0 || mayLackRoom || podsWanted(&p.snapshot.ModelServing.Spec) == 0 {
+		return
+	}
+	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
+	isForced := func(pod *corev1.Pod) bool {
+		reason := removalOf(&p.plan.Status, pod).Reason
+		return reason != "" && reason != "Rollout" || sim.hasFailedGroup(p, groupOf(pod))
+	}
+	healed := sim.withoutBriefFailures(p.snapshot.Pods)
+	before, after := sim.workingUnits(p, pool, healed, isForced), sim.workingUnits(p, pool, healed, stops)
+	stable := sim.stableUnits(p, pool, 0, stops)
+	for unit := range before {
+		if left := countInSet(stable, unit.set); !after[unit] && left < pool.wanted-pool.unavailable {
+			sim.violate("moment taken for a state: the rollout stops unit %v of pool %q, and leaves %d of %d with maxUnavailable %d",
+				unit, pool.role, left, pool.wanted, pool.unavailable)
+		}
+	}
+}
+
+// hasFailedGroup reports whether more than a probe has failed in a group. The rollout may take the place of its recovery.
+func (sim *simulation) hasFailedGroup(p *pass, group int) bool {
+	return hasRestarted(p.snapshot.Pods, group) || sim.hasFrozenEngine(p.snapshot.Pods, group)
+}
+
+// checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
+// that serve or have only just failed a probe.
+func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
+	isScaledDown := func(pod *corev1.Pod) bool {
+		r := removalOf(&p.plan.Status, pod)
+		return r.Reason == "ScaleDown" && (r.RoleID == "") == (pool.role == "")
+	}
+	if !slices.ContainsFunc(p.snapshot.Pods, isScaledDown) {
+		return
+	}
+	check := func(what string, before, after map[member]bool) {
+		for unit := range before {
+			if left := countInSet(after, unit.set); !after[unit] && left < pool.wanted {
+				sim.violate("wrong order: scaling down deletes the %s unit %v of pool %q, and keeps only %d such", what, unit, pool.role, left)
+			}
+		}
+	}
+	check("stable", sim.stableUnits(p, pool, time.Second, noPod), sim.stableUnits(p, pool, 0, isScaledDown))
+	healed := sim.withoutBriefFailures(p.snapshot.Pods)
+	hasFailed := func(pod *corev1.Pod) bool { return sim.hasFailedGroup(p, groupOf(pod)) }
+	check("loaded", sim.workingUnits(p, pool, healed, hasFailed), sim.workingUnits(p, pool, healed, isScaledDown))
+}
+
+// checkProof checks that a version which has never served for minReadySeconds stays within maxUnavailable + maxSurge, once
+// another version has. before and after are the versions of the units without and with the plan.
+func (sim *simulation) checkProof(p *pass, pool unitPool, before, after map[member]string) {
+	for unit := range sim.stableUnits(p, pool, 0, noPod) {
+		sim.releases.proven[before[unit]] = true
+	}
+	if !sim.checksProofs || sim.releases.proven[pool.version] {
+		return
+	}
+	reached := map[member]bool{}
+	for unit, version := range after {
+		if version == pool.version {
+			reached[unit] = true
+		}
+	}
+	for unit := range reached {
+		if n := countInSet(reached, unit.set); before[unit] != pool.version && n > pool.unavailable+pool.more {
+			sim.violate("no proof: %d units of pool %q get a version that has not served, with maxUnavailable %d and maxSurge %d",
+				n, pool.role, pool.unavailable, pool.more)
+		}
+	}
+}
+
+// TestModelsUnderLoad runs the clusters of loadedHeader.
+func TestModelsUnderLoad(t *testing.T) {
+	n := uint64(*seeds / 10)
+	if testing.Short() {
+		n /= 5
+	}
+	for seed := range n {
+		if script, err := runLoadedSeed(seed); err != nil {
+			reportViolation(t, seed, script, err)
+			return
+		}
+	}
+}
+
+func runLoadedSeed(seed uint64) ([]string, error) {
+	g := newGenerator(seed)
+	return runSteps(g.loadedHeader(), g.loadedStep, loadedSteps)
+}
+
+func hasRunSince(pod *corev1.Pod, t time.Time) bool {
+	running := pod.Status.ContainerStatuses[0].State.Running
+	return pod.Status.Phase == corev1.PodRunning && running != nil && running.StartedAt.Time.Before(t) && !runsOtherImage(pod)
+}
