@@ -15,11 +15,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/controllers/apply"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/children"
-	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/revision"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // benchPods is the number of Pods that are created.
@@ -92,7 +92,7 @@ func createBare(b *testing.B, qps float32, size int, onlyPods bool) time.Duratio
 	}
 	for g := range benchPods / size {
 		if !onlyPods {
-			work <- gang.Desired(ms, template, g, state.GangSupport{PodGroups: true, SubGroups: true})
+			work <- volcano.Desired(ms, gang.TemplateOf(ms, template), g, gang.Support{PodGroups: true, SubGroups: true})
 			work <- children.EntryService(ms, "main", g, 0)
 		}
 		for n := range size {

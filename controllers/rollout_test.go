@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	appsv1 "k8s.io/api/apps/v1"
@@ -375,4 +376,28 @@ func TestDeletedGroupsCountAsUnavailable(t *testing.T) {
 	if lowest := watched.stop(); lowest != 2 {
 		t.Errorf("at least %d groups were available, with maxUnavailable 2 of 4; want 2", lowest)
 	}
+}
+
+func TestRolloutKeepsGroupsWhoseProbesHaveJustFailed(t *testing.T) {
+	t.Parallel()
+	env := newTestEnv(t)
+	ms := twoRoles(2).Obj()
+	env.create(ms)
+	env.waitForAvailable(ms, 2)
+	before := env.pods(ms)
+	env.clock.freeze()
+	env.kubelet.SetReady("ms-0-decode-0-0", false)
+	env.kubelet.SetReady("ms-1-decode-0-0", false)
+	gangwaytesting.Eventually(env, "no group serves", func(context.Context) error {
+		env.get(ms)
+		return gangwaytesting.Equal(0, ms.Status.ServingReplicas)
+	})
+	env.change(ms, setImage(imageNew))
+	env.waitForCondition(ms, workloadv1alpha1.ConditionUpdateInProgress, metav1.ConditionTrue, workloadv1alpha1.ReasonRollingUpdate)
+	env.advance(time.Minute, ms)
+	env.expectSamePods(ms, before)
+
+	// The probes keep failing, so the rollout repairs the model.
+	env.advance(2*time.Minute, ms)
+	env.waitForAvailable(ms, 2)
 }

@@ -14,8 +14,9 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/plan/action"
-	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -311,7 +312,9 @@ func (sim *simulation) delete(k kind, o action.Object, force bool) {
 	})
 }
 
-func (sim *simulation) gangWanted() bool { return gang.Enabled(sim.modelServing(), sim.gang) }
+func (sim *simulation) gangWanted() bool {
+	return volcanogang.Enabled(sim.modelServing(), gang.Support(sim.gang))
+}
 
 // groupOf returns the ordinal of a Pod's group.
 func groupOf(p *corev1.Pod) int {

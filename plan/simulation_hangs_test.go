@@ -7,7 +7,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
-	"github.com/gangway-serving/gangway/plan/internal/hang"
 )
 
 // freeze makes the engine of a Pod hang until it restarts. The Pod stays Ready, and its requests are lost.
@@ -48,7 +47,7 @@ func (sim *simulation) checkHangs(p *pass) {
 		isOld := func(old workloadv1alpha1.RecoveryStatus) bool {
 			return old.Group == r.Group && old.RoleID == r.RoleID && old.Count == r.Count
 		}
-		if hang.IsCause(r.LastExit) && !slices.ContainsFunc(p.observed.Status.Recoveries, isOld) {
+		if r.HungPod != "" && !slices.ContainsFunc(p.observed.Status.Recoveries, isOld) {
 			groups = append(groups, r.Group)
 		}
 	}

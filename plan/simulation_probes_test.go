@@ -144,12 +144,13 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 		return
 	}
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
-	isForced := func(pod *corev1.Pod) bool {
+	isUnprotected := func(pod *corev1.Pod) bool {
 		reason := removalOf(&p.plan.Status, pod).Reason
-		return reason != "" && reason != "Rollout" || sim.hasFailedGroup(p, groupOf(pod))
+		isStarting := updateOf(&p.snapshot.ModelServing.Status, pod) != nil // No pass has seen it Ready with its new image.
+		return reason != "" && reason != "Rollout" || isStarting || sim.hasFailedGroup(p, groupOf(pod))
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	before, after := sim.workingUnits(p, pool, healed, isForced), sim.workingUnits(p, pool, healed, stops)
+	before, after := sim.workingUnits(p, pool, healed, isUnprotected), sim.workingUnits(p, pool, healed, stops)
 	stable := sim.stableUnits(p, pool, 0, stops)
 	for unit := range before {
 		if left := countInSet(stable, unit.set); !after[unit] && left < pool.wanted-pool.unavailable {
@@ -230,6 +231,9 @@ func runLoadedSeed(seed uint64) ([]string, error) {
 }
 
 func hasRunSince(pod *corev1.Pod, t time.Time) bool {
+	if pod.Status.ContainerStatuses[0].RestartCount > 0 {
+		t = t.Add(-state.ReadinessLag) // A failure so soon after a restart looks like its consequence.
+	}
 	running := pod.Status.ContainerStatuses[0].State.Running
-	return pod.Status.Phase == corev1.PodRunning && running != nil && running.StartedAt.Time.Before(t) && !runsOtherImage(pod)
+	return pod.Status.Phase == corev1.PodRunning && running != nil && !running.StartedAt.After(t) && !runsOtherImage(pod)
 }

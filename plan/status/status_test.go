@@ -11,10 +11,11 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gang"
+	volcanogang "github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
-	"github.com/gangway-serving/gangway/plan/gang"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -47,7 +48,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	s := &fixture{ms: ms, revisions: revisions, pods: map[string]*gangwaytesting.PodWrapper{}}
 	for g := range 2 {
-		s.podGroups = append(s.podGroups, gang.Desired(ms, revisions.Update.Template, g, volcano))
+		s.podGroups = append(s.podGroups, volcanogang.Desired(ms, gang.TemplateOf(ms, revisions.Update.Template), g, gang.Support(volcano)))
 		for n := range 2 {
 			id := children.PodID{Group: g, Role: "prefill", Index: n}
 			pod := children.Pod(ms, revisions.Update.Template, revisions.Update.Hash, id)

@@ -47,13 +47,10 @@ func Pods(report *servers.Report, pods []*corev1.Pod, now time.Time) (hung []*co
 // HasLoaded reports whether a Pod is Ready, or was and has only failed its probe since then.
 func HasLoaded(pod *corev1.Pod) bool { return state.IsReady(pod) || readiness.IsLost(pod) }
 
-const symptom = "accepts requests, but produces no tokens"
-
-// Cause describes the failure of a Pod. It is also the lastExit of its recovery, by which later plans know the reason.
-func Cause(pod string) string { return fmt.Sprintf("the engine of Pod %q %s", pod, symptom) }
-
-// IsCause reports whether a text is a result of Cause.
-func IsCause(text string) bool { return strings.HasSuffix(text, symptom) }
+// Cause describes the failure of a Pod for people.
+func Cause(pod string) string {
+	return fmt.Sprintf("the engine of Pod %q accepts requests, but produces no tokens", pod)
+}
 
 // Condition returns EnginesHung for at least one Pod, without its generation and time.
 func Condition(hung []*corev1.Pod) metav1.Condition {

@@ -361,9 +361,11 @@ spec:
                 type: object
               minReadySeconds:
                 description: 'MinReadySeconds is how long a ServingGroup or role replica
-                  must have served before rollouts and evictions count on it. It gets
+                  must have served before rollouts and evictions count on it, before
+                  it proves its revision, and before scaling down prefers it. It gets
                   requests at once. Use it for a load balancer that takes time to
-                  add a Pod. Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
+                  add a Pod, or for versions that may fail under their first requests.
+                  Since: Gangway 0.3.0. Limits: 0 or more. Example: 60'
                 example: 60
                 format: int32
                 minimum: 0
@@ -9162,8 +9164,8 @@ spec:
                 type: integer
               undrainablePods:
                 description: 'UndrainablePods lists the Pods that keep getting requests,
-                  because a policy refuses or reverts the removal of their label.
-                  Their deletion does not wait for open requests. Since: Gangway 0.4.0.'
+                  because a policy refuses the removal of their label. Their deletion
+                  does not wait for open requests. Since: Gangway 0.4.0.'
                 items:
                   type: string
                 type: array
