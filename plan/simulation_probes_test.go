@@ -146,8 +146,7 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	isUnprotected := func(pod *corev1.Pod) bool {
 		reason := removalOf(&p.plan.Status, pod).Reason
-		isStarting := updateOf(&p.snapshot.ModelServing.Status, pod) != nil // No pass has seen it Ready with its new image.
-		return reason != "" && reason != "Rollout" || isStarting || sim.hasFailedGroup(p, groupOf(pod))
+		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod)
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
 	before, after := sim.workingUnits(p, pool, healed, isUnprotected), sim.workingUnits(p, pool, healed, stops)
@@ -160,9 +159,11 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	}
 }
 
-// hasFailedGroup reports whether more than a probe has failed in a group. The rollout may take the place of its recovery.
-func (sim *simulation) hasFailedGroup(p *pass, group int) bool {
-	return hasRestarted(p.snapshot.Pods, group) || sim.hasFrozenEngine(p.snapshot.Pods, group)
+// hasNoGrace reports whether more than a probe has failed in the group of a Pod, or no pass has seen the Pod Ready since
+// its in-place update.
+func (sim *simulation) hasNoGrace(p *pass, pod *corev1.Pod) bool {
+	hasFailed := hasRestarted(p.snapshot.Pods, groupOf(pod)) || sim.hasFrozenEngine(p.snapshot.Pods, groupOf(pod))
+	return hasFailed || updateOf(&p.snapshot.ModelServing.Status, pod) != nil
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
@@ -184,8 +185,8 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	}
 	check("stable", sim.stableUnits(p, pool, time.Second, noPod), sim.stableUnits(p, pool, 0, isScaledDown))
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	hasFailed := func(pod *corev1.Pod) bool { return sim.hasFailedGroup(p, groupOf(pod)) }
-	check("loaded", sim.workingUnits(p, pool, healed, hasFailed), sim.workingUnits(p, pool, healed, isScaledDown))
+	hasNoGrace := func(pod *corev1.Pod) bool { return sim.hasNoGrace(p, pod) }
+	check("loaded", sim.workingUnits(p, pool, healed, hasNoGrace), sim.workingUnits(p, pool, healed, isScaledDown))
 }
 
 // checkProof checks that a version which has never served for minReadySeconds stays within maxUnavailable + maxSurge, once

@@ -116,7 +116,8 @@ func proofGate(k *gatekeeper, p *Proposal) action.WaitReason {
 	}
 	allowed := k.outcome.Trial.Allows(p.unit())
 	if p.Replica != nil {
-		return waitIf(!allowed || k.outcome.Trial.WouldBeSpare(p.Replica), action.WaitUnproven)
+		isInVain := k.outcome.Trial.WouldBeSpare(p.Replica) || k.outcome.Trial.FreesNoNodes(p.Replica)
+		return waitIf(!allowed || isInVain, action.WaitUnproven)
 	}
 	// A group without Pods is due only because the trial had no room for it.
 	return waitIf(p.Group.ActivePods == 0 || !allowed && !k.blocksRepair(p.Group), action.WaitUnproven)

@@ -134,6 +134,9 @@ func limitUnprovenReplicas(in *input, trial *Trial, groups []*Group) {
 
 // openRoleTrials puts the roles with a fallback on trial. It returns their replicas that have or would get the update
 // revision, in the order in which they take the room: those with Pods, those of a surge, and then the others.
+//
+// In a role that is down, a replica that finds no nodes or quota takes no room. The broken replicas may hold what it needs,
+// so it must not hold up their replacement.
 func openRoleTrials(in *input, trial *Trial, groups []*Group) []*Replica {
 	isDown := map[string]bool{}
 	for role := range trial.byRole {
@@ -149,8 +152,9 @@ func openRoleTrials(in *input, trial *Trial, groups []*Group) []*Replica {
 			for _, r := range role.Replicas {
 				switch {
 				case r.target != in.Update:
-				case isDown[r.Role] && findsNoRoom(in.Model, r):
-					// Broken replicas may hold what this one needs, so it must not hold up their replacement.
+				case isDown[r.Role] && in.WaitsForNodes(r.Replica):
+					trial.lacksNodes[r.Role] = true
+				case isDown[r.Role] && isSurgeWithoutRoom(in.Model, r):
 				case r.ActivePods > 0:
 					running = append(running, r)
 				case r.Surge:
@@ -164,13 +168,10 @@ func openRoleTrials(in *input, trial *Trial, groups []*Group) []*Replica {
 	return slices.Concat(running, surge, others)
 }
 
-// findsNoRoom reports whether a replica waits for nodes. A surge replica can also lack its Pods: for want of quota, or
-// because it leaves the freed nodes to a replacement.
-func findsNoRoom(f *facts.Model, r *Replica) bool {
-	if r.Surge && !facts.IsScheduled(r.Replica) && (f.QuotaExceeded || isReplaced(f, r.group)) {
-		return true
-	}
-	return f.WaitsForNodes(r.Replica)
+// isSurgeWithoutRoom reports whether a surge replica lacks quota, or has to leave the freed nodes to a replacement.
+func isSurgeWithoutRoom(f *facts.Model, r *Replica) bool {
+	isRoomScarce := f.QuotaExceeded || isReplaced(f, r.group)
+	return r.Surge && !facts.IsScheduled(r.Replica) && isRoomScarce
 }
 
 // isHeldBack reports whether the partition or a pause keeps the rollout from a replica. A step that has begun goes on.

@@ -18,6 +18,8 @@ type Trial struct {
 	maxAtRisk int
 	// pools has an entry for each pool with a fallback.
 	pools map[*Pool]poolTrial
+	// lacksNodes has the roles that are down, and in which a replica with the update revision waits for nodes.
+	lacksNodes map[string]bool
 }
 
 type poolTrial struct {
@@ -34,7 +36,7 @@ type poolTrial struct {
 // newTrial returns a trial without any units. groups is the pool of the groups.
 func newTrial(found fallbacks, groups *Pool) Trial {
 	t := Trial{
-		fallbacks: found, atRisk: map[*Group]bool{}, pools: map[*Pool]poolTrial{},
+		fallbacks: found, atRisk: map[*Group]bool{}, pools: map[*Pool]poolTrial{}, lacksNodes: map[string]bool{},
 		maxAtRisk: groups.Limits.MaxUnavailable + groups.Limits.MaxSurge,
 	}
 	if !t.CoversGroups() {
@@ -114,4 +116,9 @@ func (t *Trial) IsAtRisk(g *Group) bool { return t.atRisk[g] }
 // WouldBeSpare reports whether a replica without nodes would come back as a spare one, and so with the old template.
 func (t *Trial) WouldBeSpare(r *Replica) bool {
 	return t.pools[r.Pool].excludesSpares && !r.Surge && !facts.IsScheduled(r.Replica)
+}
+
+// FreesNoNodes reports whether the repair of a role waits for nodes, and the replacement of a replica would free none.
+func (t *Trial) FreesNoNodes(r *Replica) bool {
+	return t.lacksNodes[r.Role] && !facts.IsScheduled(r.Replica)
 }
