@@ -116,8 +116,11 @@ func (byGroup) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 		if g.origin.Outdated {
 			all.older[g.Hash] = max(all.older[g.Hash], health)
 		}
-		if g.origin.Outdated || canProve {
-			e.add(health, !g.origin.Outdated, g.origin.Own)
+		// A group that is only partly updated shows of neither revision that it works.
+		isOlder := g.origin.Outdated && g.origin.Own != f.Update
+		isUpdated := !g.origin.Outdated
+		if isOlder || isUpdated && canProve {
+			e.add(health, isUpdated, g.origin.Own)
 		}
 	}
 	if e.loaded == nil && len(all.older) > 0 {
@@ -133,7 +136,7 @@ func (byGroup) findFallbacks(f *facts.Model, observed []*Group) fallbacks {
 func answeringRevision(f *facts.Model, observed []*Group) (newest *state.Revision) {
 	for _, r := range f.View.RequestTargets(nil) {
 		i, _ := indexOf(observed, r.Group.Ordinal)
-		if origin := observed[i].origin; origin.Outdated {
+		if origin := observed[i].origin; origin.Outdated && origin.Own != f.Update {
 			newest = facts.Newer(newest, origin.Own)
 		}
 	}
@@ -174,7 +177,7 @@ func roleEvidence(f *facts.Model, role string, groups ...*Group) (e evidence) {
 // groupFallback returns what a group gets instead of the update revision: the revision that it had, if other groups serve
 // on that, or else the fallback.
 func groupFallback(in *input, g *Group) *state.Revision {
-	if own := in.Revisions.Get(g.Hash); own != nil && in.fallbacks.older[g.Hash] == facts.Stable {
+	if own := in.Revisions.Get(g.Hash); isAlternative(in.Model, "", own) && in.fallbacks.older[g.Hash] == facts.Stable {
 		return own
 	}
 	return in.fallbacks.byRole[""]

@@ -46,7 +46,8 @@ func newTrial(found fallbacks, groups *Pool) Trial {
 		// A model that returns from zero has no surge yet, so maxSurge would be taken from the groups that it needs.
 		t.maxAtRisk = groups.Limits.MaxUnavailable + groups.Surge
 	}
-	t.pools[groups] = poolTrial{room: t.maxAtRisk}
+	// Each group on trial is at risk, so maxAtRisk is their only limit. It counts a partly updated group just once.
+	t.pools[groups] = poolTrial{room: math.MaxInt}
 	return t
 }
 
