@@ -31,7 +31,8 @@ func chooseRevisions[T member](in *input, p *Pool, members []T, counts func(*Uni
 		u := m.unit()
 		units = append(units, version.Unit{Origin: u.origin, Place: u.Place, Counts: counts(u)})
 	}
-	decision := version.Decide(versionPool(in, p), units)
+	pool := versionPool(in, p)
+	decision := version.Decide(&pool, units)
 	p.LacksShare = decision.LacksShare
 	for i, m := range members {
 		u, choice := m.unit(), decision.Of(i)

@@ -64,14 +64,14 @@ type Decision struct {
 	// Pods then gets the current revision.
 	LacksShare bool
 
-	pool  Pool
+	pool  *Pool
 	units []Unit
 	// inShare tells for each unit whether a percentage protects it.
 	inShare []bool
 }
 
 // Decide chooses the revisions of units. A share prefers those that come first.
-func Decide(p Pool, units []Unit) Decision {
+func Decide(p *Pool, units []Unit) Decision {
 	d := Decision{pool: p, units: units}
 	if p.IsShare {
 		d.inShare, d.LacksShare = p.selectShare(units)
@@ -81,7 +81,7 @@ func Decide(p Pool, units []Unit) Decision {
 
 // Of returns the choice for units[i].
 func (d *Decision) Of(i int) Choice {
-	p, u := &d.pool, &d.units[i]
+	p, u := d.pool, &d.units[i]
 	isProtected := u.Position < p.Partition
 	if p.IsShare {
 		isProtected = d.inShare[i]

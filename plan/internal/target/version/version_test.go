@@ -74,7 +74,7 @@ func TestDecide(t *testing.T) {
 			for i, origin := range tc.units {
 				units = append(units, Unit{Origin: origin, Place: position.Place{Position: i}, Counts: true})
 			}
-			d := Decide(tc.pool, units)
+			d := Decide(&tc.pool, units)
 			var choices []string
 			for i := range units {
 				choices = append(choices, describe(d.Of(i)))
@@ -98,7 +98,7 @@ func TestAStandInFollowsTheDrainedUnit(t *testing.T) {
 		"the stand-in runs already":       {Pool{UpdateIsSafe: true}, runs(v2), "v2"},
 	} {
 		tc.pool.Update, tc.pool.Current = v3, v1
-		d := Decide(tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.standIn, Place: position.Place{DrainedNode: "node", Extra: true}}})
+		d := Decide(&tc.pool, []Unit{{Origin: runs(v2)}, {Origin: tc.standIn, Place: position.Place{DrainedNode: "node", Extra: true}}})
 		if got := describe(d.Of(1)); got != tc.want {
 			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
