@@ -75,6 +75,7 @@ func TestCreatesAllObjectsOfEachGroup(t *testing.T) {
 	if gotStatus.CurrentRevision == "" || gotStatus.CurrentRevision != gotStatus.UpdateRevision {
 		t.Errorf("revisions: current %q, update %q", gotStatus.CurrentRevision, gotStatus.UpdateRevision)
 	}
+	wantStatus.LastServedRevision = gotStatus.UpdateRevision
 	gotStatus.CurrentRevision, gotStatus.UpdateRevision, gotStatus.LabelSelector, gotStatus.Conditions = "", "", "", nil
 	if diff := cmp.Diff(wantStatus, *gotStatus); diff != "" {
 		t.Errorf("status (-want +got):\n%s", diff)

@@ -57,6 +57,13 @@ func TestUpgradeContinuesWhatIsInProgress(t *testing.T) {
 			if before.Host != nil { // It also records which host that is.
 				before.Host.Claim = route.ForModelServing(ms).Ref.ClaimKey()
 			}
+			// And it records the revision that serves, which is the fallback while the update revision is unproven.
+			switch name {
+			case "rolling", "drained":
+				before.LastServedRevision = before.UpdateRevision
+			case "surge":
+				before.LastServedRevision = before.FallbackRevision
+			}
 			env.get(ms)
 			if diff := cmp.Diff(before, withoutMessages(ms.Status)); diff != "" {
 				t.Errorf("the status of %q (-recorded +now):\n%s", name, diff)

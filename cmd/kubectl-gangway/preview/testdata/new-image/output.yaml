@@ -44,6 +44,7 @@ objects:
       currentReplicas: 3
       currentRevision: llama-7bf9cbdc75
       labelSelector: modelserving.volcano.sh/entry=true,modelserving.volcano.sh/name=llama,modelserving.volcano.sh/role-id=prefill-0
+      lastServedRevision: llama-7bf9cbdc75
       observedGeneration: 2
       pluginsRecorded: true
       replicas: 3
