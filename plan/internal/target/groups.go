@@ -82,6 +82,9 @@ func inheritFromStuckGroup(in *input, g *Group) {
 
 // markSurgeGroups marks the groups that only the rollout wants: those in the highest positions.
 func markSurgeGroups(groups []*Group, surge int) {
+	if surge == 0 {
+		return
+	}
 	for _, g := range slices.Backward(holders(groups)) {
 		if g.Wanted && surge > 0 {
 			g.Surge = true

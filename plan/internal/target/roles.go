@@ -55,7 +55,7 @@ func decideReplicas(in *input, g *Group, role *Role) {
 	}
 	existing := facts.Count(role.Replicas, func(r *Replica) bool { return r.HasPods() && !r.Extra })
 	role.Wanted = wantedReplicas(in.Model, g, role.Role)
-	if isOfOldSpec := role.Wanted != revision.RoleReplicas(in.ModelServing, g.target.Template, role.Role); isOfOldSpec {
+	if isOfOldSpec := g.Due && role.Wanted != revision.RoleReplicas(in.ModelServing, g.target.Template, role.Role); isOfOldSpec {
 		role.Wanted = max(role.Wanted, existing) // An outdated number is no reason to delete a replica.
 	}
 
