@@ -14,7 +14,7 @@ import (
 // whether it takes a loaded role replica. refusal is what it waits for; "" if it is allowed.
 func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (spends bool, refusal string) {
 	g, victim := m.FindReplica(pod)
-	if victim == nil || victim.HasPods() && victim.ActivePods == 0 {
+	if victim == nil || isTerminating(victim) {
 		return false, ""
 	}
 	doomed := m.DoomedReplicas()
@@ -53,6 +53,8 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	}
 	return len(lost) > 0, ""
 }
+
+func isTerminating(r *state.Replica) bool { return r.HasPods() && r.ActivePods == 0 }
 
 // standInKeeps reports whether a group has a stand-in with the minimum of each role.
 func standInKeeps(m *facts.Model, g *state.Group, minRoles map[string]int, gone state.Gone) bool {
