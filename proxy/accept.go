@@ -9,9 +9,11 @@ import (
 	"time"
 
 	"github.com/pires/go-proxyproto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-var errProxyHeader = &failure{message: "the connection does not begin with a header of the PROXY protocol", limit: limitProxyProtocol}
+var errProxyHeader = &request.Error{Message: "the connection does not begin with a header of the PROXY protocol", Limit: request.LimitProxyProtocol}
 
 // acceptor returns the connections for HTTP, with TLS if the current configuration has it. It waits for no client.
 type acceptor struct {
@@ -33,8 +35,8 @@ func (a acceptor) Accept() (net.Conn, error) {
 		if c.surplus {
 			time.AfterFunc(surplusTime, func() { _ = c.Close() })
 		}
-		if s.options.ProxyProtocol && s.trust.allows(c.peer) {
-			s.background(func() { s.acceptProxied(c) })
+		if s.options.ProxyProtocol && s.trust.Allows(c.peer) {
+			s.Go(func() { s.acceptProxied(c) })
 		} else if conn := s.dispatch(c); conn != nil {
 			return conn, nil
 		}
@@ -45,7 +47,7 @@ func (a acceptor) Accept() (net.Conn, error) {
 func (s *server) dispatch(c *clientConn) net.Conn {
 	switch config := s.config.Load(); {
 	case config.listener.Forwards:
-		s.background(func() { s.accept(c, config) })
+		s.Go(func() { s.accept(c, config) })
 		return nil
 	case config.listener.TLS:
 		return tls.Server(c, s.tls)
@@ -104,7 +106,7 @@ func (s *server) track(conn net.Conn, state http.ConnState) {
 
 // logUnhandled counts and logs a request that a limit ended before it reached the handler. net/http does not report them.
 func (s *server) logUnhandled(c *clientConn) {
-	var f *failure
+	var f *request.Error
 	switch read := c.read.Load(); {
 	case c.surplus:
 		s.refuse(c, s.limits.tooManyConns)
@@ -119,7 +121,7 @@ func (s *server) logUnhandled(c *clientConn) {
 		return
 	}
 	l := s.log("HTTP/1.1", s.config.Load().listener, c.peerText)
-	l.Status = f.status
+	l.Status = f.Status
 	s.metrics.requests.add("", l.Status, l.Time)
 	s.write(l, f)
 }

@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 )
 
 // AccessLog writes a line of JSON for each request, each forwarded connection and each UDP session. Requests do not wait for it: if the writer is blocked, lines are
@@ -19,52 +19,6 @@ type AccessLog struct {
 	// lines wait for the writer.
 	lines   bytes.Buffer
 	encoder *json.Encoder
-}
-
-// record is a line of the access log. It has no query and no headers with credentials.
-type record struct {
-	Time time.Time `json:"time"`
-	// Client is its IP address, as far as trusted proxies report it.
-	Client    string `json:"client,omitempty"`
-	RequestID string `json:"requestId,omitempty"`
-	TraceID   string `json:"traceId,omitempty"`
-	// Listener is set for connections and UDP sessions. They have no method, path, status and route.
-	Listener string `json:"listener,omitempty"`
-	Method   string `json:"method,omitempty"`
-	// Host is the server name of a TLS connection.
-	Host     string `json:"host,omitempty"`
-	Path     string `json:"path,omitempty"`
-	Protocol string `json:"protocol"`
-	Status   int    `json:"status,omitempty"`
-	// GRPCStatus is the number in the header or trailer grpc-status.
-	GRPCStatus string `json:"grpcStatus,omitempty"`
-	// Duration is in seconds.
-	Duration float64 `json:"duration"`
-	// FirstByte is the time in seconds until the body of the response of a server began.
-	FirstByte float64 `json:"timeToFirstByte,omitempty"`
-	// QueueDuration is the time in seconds for which it has waited for a slot, or for its model to wake.
-	QueueDuration float64 `json:"queueDuration,omitempty"`
-	// Bytes is the size of the body of the response, or of all data for the client.
-	Bytes int64 `json:"bytes"`
-	// Received is the size of all data of the client of a connection.
-	Received int64  `json:"received,omitempty"`
-	Route    string `json:"route,omitempty"`
-	Cluster  string `json:"cluster,omitempty"`
-	// Endpoint is the server of the last of the Attempts.
-	Endpoint string `json:"endpoint,omitempty"`
-	pair.Record
-	Attempts  int    `json:"attempts,omitempty"`
-	UserAgent string `json:"userAgent,omitempty"`
-	// APIClient is the name of its API key, and Limit that of a TokenPolicy which it has exceeded.
-	APIClient    string `json:"apiClient,omitempty"`
-	Limit        string `json:"limit,omitempty"`
-	InputTokens  int64  `json:"inputTokens,omitempty"`
-	OutputTokens int64  `json:"outputTokens,omitempty"`
-	CachedTokens int64  `json:"cachedTokens,omitempty"`
-	// Fallback says which backend has failed before the Cluster got the request, and how, and then the same of reserves.
-	Fallback string `json:"fallback,omitempty"`
-	// Error says why the response is incomplete, or not that of the endpoint.
-	Error string `json:"error,omitempty"`
 }
 
 const (
@@ -86,7 +40,7 @@ func NewAccessLog(w io.Writer) *AccessLog {
 }
 
 // add reports whether the record will be written.
-func (l *AccessLog) add(r *record) bool {
+func (l *AccessLog) add(r *accesslog.Record) bool {
 	for _, text := range [...]*string{&r.RequestID, &r.Method, &r.Host, &r.Path, &r.UserAgent, &r.Fallback, &r.Error} {
 		if len(*text) > maxField {
 			*text = (*text)[:maxField] + "..."

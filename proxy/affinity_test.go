@@ -112,7 +112,7 @@ func TestLimitsOfABackend(t *testing.T) {
 	})))
 	s.Backends[0].Balancing = &balancing.Settings{MaxInflight: 1, ConnectTimeout: time.Minute, IdleTimeout: time.Hour}
 	b := newBed(t, s)
-	if c := b.table.Clusters["llm"]; c.ConnectTimeout != time.Minute || c.IdleTimeout != time.Hour {
+	if c := b.config.Table.Clusters["llm"]; c.ConnectTimeout != time.Minute || c.IdleTimeout != time.Hour {
 		t.Errorf("the cluster is %+v", c)
 	}
 	stream, err := b.client(t).Get("http://llm.example.com/")

@@ -94,7 +94,7 @@ func TestWithdrawnClientsLeaveNoSeries(t *testing.T) {
 	b.expectChat(t, http.StatusOK, "{}", asBob)
 	b.apply(t, with("alice"))
 	for client, want := range map[string]int{"alice": 2 * len(tokenTypes), "bob": 0} {
-		if got := b.tokenPolicies.tokens.DeletePartialMatch(map[string]string{"client": client}); got != want {
+		if got := b.policies.Metrics.Tokens.DeletePartialMatch(map[string]string{"client": client}); got != want {
 			t.Errorf("%s has %d series, want %d", client, got, want)
 		}
 	}

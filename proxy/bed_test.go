@@ -30,6 +30,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -248,7 +249,7 @@ func echo(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	_, _ = fmt.Fprintf(w, "%s %s %s %s\n", r.Method, r.Host, r.RequestURI, body)
-	_ = r.Header.WriteSubset(w, map[string]bool{requestIDHeader: true})
+	_ = r.Header.WriteSubset(w, map[string]bool{request.IDHeader: true})
 }
 
 // trustHops applies a snapshot with this number of trusted proxies in front.

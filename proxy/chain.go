@@ -2,113 +2,105 @@ package proxy
 
 import (
 	"net/http"
-	"slices"
 
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/routing"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
+	"github.com/gangway-serving/gangway/proxy/internal/links/apikey"
+	"github.com/gangway-serving/gangway/proxy/internal/links/cors"
+	"github.com/gangway-serving/gangway/proxy/internal/links/fallback"
+	"github.com/gangway-serving/gangway/proxy/internal/links/gate"
+	"github.com/gangway-serving/gangway/proxy/internal/links/hashkey"
+	"github.com/gangway-serving/gangway/proxy/internal/links/hosted"
+	"github.com/gangway-serving/gangway/proxy/internal/links/metering"
+	"github.com/gangway-serving/gangway/proxy/internal/links/mirror"
+	"github.com/gangway-serving/gangway/proxy/internal/links/openlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/links/picker"
+	"github.com/gangway-serving/gangway/proxy/internal/links/plugins"
+	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
+	"github.com/gangway-serving/gangway/proxy/internal/links/prefill"
+	"github.com/gangway-serving/gangway/proxy/internal/links/prompt"
+	"github.com/gangway-serving/gangway/proxy/internal/links/queueing"
+	"github.com/gangway-serving/gangway/proxy/internal/links/retry"
+	"github.com/gangway-serving/gangway/proxy/internal/links/rewrite"
+	"github.com/gangway-serving/gangway/proxy/internal/links/session"
+	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/links/timeout"
+	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
+	"github.com/gangway-serving/gangway/proxy/internal/links/usageoption"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// handler returns the response to a request as soon as its headers are known. It may change the request, whose body is a
-// *body.Body or nil. It must not wait for the body of the response, but it can wrap it.
-type handler func(e *exchange, r *http.Request) (*http.Response, error)
+// newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
+func (p *Proxy) newChain() link.Chain {
+	o, queues, models := &p.options, p.limits.queues, p.metrics.models
+	return link.Chain{
+		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
+		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
+		{Link: link.Func(policycheck.Link), For: link.All},
+		{Link: apikey.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
+		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
 
-// target is where a request goes.
-type target struct {
-	route *routing.Route
-	// destination is nil if the route responds itself.
-	destination *routing.Destination
-	// pin is set for the rest of a chain, after a stored response has selected the server.
-	pin pin
-	// table is set while the chain is built.
-	table *routing.Table
+		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
+		// counts, so that a model has the same limits and prefix caches under all its names.
+		{Link: stored.New(p.providers), For: link.Balanced, Filter: filter.StoredResponses},
+		{Link: link.Func(gate.Link), For: link.Forwarded | link.Local},
+		{Link: link.Func(alias.Link), For: link.Forwarded},
+
+		// What does it cost, and has the client room for it?
+		{Link: metering.New(models, quarantine.NewList(o.Registry)), For: link.Forwarded},
+		{Link: openlimit.New(queues), For: link.Forwarded},
+		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log, o.Registry), For: link.Forwarded},
+		{Link: link.Func(timeout.Link), For: link.Forwarded, Filter: filter.Timeout},
+		{Link: fallback.New(p.providers), For: link.Balanced},
+
+		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
+		{Link: usageoption.New(), For: link.Forwarded | link.Fallback},
+		{Link: link.Func(session.Link), For: link.Balanced},
+		{Link: link.Func(hashkey.Link), For: link.Forwarded},
+		{Link: link.Func(rewrite.Link), For: link.Forwarded | link.Fallback},
+		{Link: picker.New(o.PickerTimeout, &p.limits.bodies, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
+
+		// Which server, and when? The body is final from here on.
+		{Link: link.Func(prompt.Link), For: link.Forwarded},
+		{Link: link.Func(prefill.Link), For: link.Forwarded},
+		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},
+		{Link: mirror.New(models), For: link.Balanced, Filter: filter.Mirror},
+		{Link: link.Func(retry.Link), For: link.Forwarded, Filter: filter.Retry},
+		// An AIService is last, so that no mirror gets its credential.
+		{Link: hosted.New(p.providers), For: link.Forwarded | link.Fallback, Filter: filter.Provider},
+	}
 }
 
-// links are the steps between matching a route and selecting a server, in order.
-var links = []struct {
-	// name is empty for what all data planes do.
-	name string
-	// local links also apply to routes that respond themselves.
-	local bool
-	// wrap returns next if the target does not need the link.
-	wrap func(t target, next handler) handler
-}{
-	{name: filter.CORS, wrap: withCORS, local: true},
-	{wrap: withPolicyCheck, local: true},
-	{name: filter.TokenPolicy, wrap: withAPIKeys, local: true},
-	{name: filter.Wasm, wrap: withPlugins, local: true},
-	{name: filter.StoredResponses, wrap: withStoredResponses},
-	{wrap: withGate, local: true},
-	{wrap: withAlias},
-	{wrap: withInference},
-	{wrap: withOpenLimits},
-	{wrap: withTokenLimits},
-	{name: filter.Timeout, wrap: withTimeout},
-	{wrap: unlessPinned(withFallback)},
-	{wrap: withUsageOption},
-	{wrap: unlessPinned(withSession)},
-	{wrap: withHashKey},
-	{wrap: withRewrite},
-	{name: filter.EndpointPicker, wrap: withEndpointPicker},
-	{wrap: withPrompt},
-	{wrap: withPair},
-	{wrap: withQueue},
-	{name: filter.Mirror, wrap: unlessPinned(withMirrors)},
-	{name: filter.Retry, wrap: withRetries},
-	{name: filter.Provider, wrap: withProvider},
+// endOfChain sends a request that has passed all links, or answers it.
+func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+	switch {
+	case attempt.Answer != nil:
+		return attempt.Answer()
+	case attempt.Destination == nil:
+		return responseOfRoute(req, r), nil
+	case attempt.ToModel():
+		// The drain of a server may have ended while the body arrived, or since the last retry.
+		attempt.UseLatestServers(req.Config)
+		attempt.Operation = req.Operation()
+	}
+	return attempt.RoundTrip(r)
 }
 
-// handler returns the chain of a target. It is built for its first request, so that a change of the configuration costs
-// nothing for each route.
-func (c *config) handler(t target) handler {
-	if h, ok := c.handlers.Load(t); ok {
-		return h.(handler)
-	}
-	key := t
-	t.table = c.table
-	h := handler(attempt)
-	if t.destination == nil {
-		h = respondLocally
-	}
-	for _, link := range slices.Backward(links) {
-		if link.name == filter.StoredResponses && t.pin != notPinned {
-			break
-		}
-		if link.local || t.destination != nil {
-			h = link.wrap(t, h)
-		}
-	}
-	c.handlers.Store(key, h)
-	return h
-}
-
-// attempt ends the chain of a route with backends.
-func attempt(e *exchange, r *http.Request) (*http.Response, error) {
-	if e.config.table != e.server.latest.Load().table && e.cluster != nil && e.cluster.Model() {
-		e.useLatestServers() // The drain of a server may have ended while the body arrived, or between two attempts.
-	}
-	e.attempts.Span, e.attempts.Decompress = e.span, e.readsAnswer
-	if i := e.inference; i != nil {
-		e.attempts.Call, e.attempts.Operation = &i.call, &i.call.Operation
-	} else if e.toModel() {
-		e.attempts.Operation = new(e.operation(r.Method))
-	}
-	return e.attempts.RoundTrip(r)
-}
-
-// respondLocally ends the chain of a route with a redirect or a fixed response, and that of an answer for a host.
-func respondLocally(e *exchange, r *http.Request) (*http.Response, error) {
-	if e.host != nil && e.host.answer != nil {
-		return e.host.answer(e, r)
-	}
-	h, route := http.Header{}, e.route
-	if route.Redirect == nil {
+// responseOfRoute returns the redirect or the fixed response of a route without a backend.
+func responseOfRoute(req *request.Request, r *http.Request) *http.Response {
+	h, route := http.Header{}, req.Route
+	if route.Redirect != nil {
+		h.Set("Location", route.Redirect.Location(r, req.Client.Scheme, req.Path()))
 		route.ResponseHeaders.Apply(h)
-		if broken := route.Response.Status == errBrokenRule.status && route.Response.Body == ""; broken && e.wantsDialect() {
-			return e.apiError(errBrokenRule, h), nil
-		}
-		return e.reply(route.Response.Status, h, route.Response.Body), nil
+		return req.Reply(route.Redirect.Status, h, "")
 	}
-	h.Set("Location", route.Redirect.Location(r, e.origin.scheme, e.path))
 	route.ResponseHeaders.Apply(h)
-	return e.reply(route.Redirect.Status, h, ""), nil
+	// This is how the control plane describes a rule whose backends are invalid.
+	isBrokenRule := route.Response.Status == http.StatusInternalServerError && route.Response.Body == ""
+	if isBrokenRule && req.ExpectsAPIErrors() {
+		return req.ReplyError(&request.Error{Status: route.Response.Status, Code: "no_backend", Message: "the route has no valid backend", Header: h})
+	}
+	return req.Reply(route.Response.Status, h, route.Response.Body)
 }

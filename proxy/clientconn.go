@@ -54,7 +54,8 @@ func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
 	c.setPeer(conn.RemoteAddr())
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if c.surplus = s.open >= s.limit; !c.surplus {
+	c.surplus = s.open >= s.limit
+	if !c.surplus {
 		s.open++
 		return c, true
 	}
@@ -130,6 +131,7 @@ type clientConn struct {
 	idleSince time.Time
 }
 
+// connKey is the one value in the context of a request, because net/http has no other way to tell a handler its connection.
 type connKey struct{}
 
 func withConn(ctx context.Context, c net.Conn) context.Context {
@@ -189,7 +191,10 @@ func (c *clientConn) Read(p []byte) (n int, err error) {
 	if len(c.unread) > 0 {
 		n = copy(p, c.unread)
 		c.unread = c.unread[n:]
-	} else if n, err = c.direct.Read(p); err != nil {
+	} else {
+		n, err = c.direct.Read(p)
+	}
+	if err != nil {
 		c.timedOut.Store(errors.Is(err, os.ErrDeadlineExceeded))
 	}
 	if !c.parsed.Load() {

@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -30,7 +31,8 @@ func (s *server) accept(conn *clientConn, c *config) {
 		if h.config != nil {
 			c = h.config // The handshake can take longer than a change of the configuration.
 		}
-		switch chain = h.chain; {
+		chain = h.chain
+		switch {
 		case h.passthrough():
 			first = h.received
 		case err != nil:
@@ -60,9 +62,9 @@ func (s *server) accept(conn *clientConn, c *config) {
 }
 
 // forward connects a client with a server until both have sent all data. The first data of the client were read already.
-func (s *server) forward(client net.Conn, first []byte, to *routing.Connections, c *config, l *record) error {
+func (s *server) forward(client net.Conn, first []byte, to *routing.Connections, c *config, l *accesslog.Record) error {
 	l.Cluster = to.Cluster()
-	cluster := c.clusters[l.Cluster]
+	cluster := c.Clusters[l.Cluster]
 	if cluster == nil {
 		return errNoBackend
 	}

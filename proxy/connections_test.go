@@ -23,6 +23,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 )
 
 // tcpBackend starts a server that handles connections, with TLS if it has a configuration.
@@ -364,19 +365,19 @@ func TestMetricsAndAccessLogOfConnections(t *testing.T) {
 	}
 	b.Close()
 	accessLog.Close()
-	got := map[string]record{}
+	got := map[string]accesslog.Record{}
 	for text := range strings.Lines(out.String()) {
-		var r record
+		var r accesslog.Record
 		if err := json.Unmarshal([]byte(text), &r); err != nil {
 			t.Fatal(err)
 		}
 		got[r.Listener] = r
 	}
-	want := map[string]record{
+	want := map[string]accesslog.Record{
 		"port-5432": {Listener: "port-5432", Client: "127.0.0.1", Protocol: "TCP", Cluster: "db", Endpoint: net.JoinHostPort(db.Address, strconv.Itoa(int(db.Port))), Bytes: 9, Received: 6},
 		"port-5433": {Listener: "port-5433", Client: "127.0.0.1", Protocol: "TLS", Host: "db.example.com", Cluster: "invalid-backend", Error: errNoBackend.Error()},
 	}
-	if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(record{}, "Time", "Duration")); diff != "" {
+	if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(accesslog.Record{}, "Time", "Duration")); diff != "" {
 		t.Errorf("access log (-want +got):\n%s", diff)
 	}
 	if err := testutil.GatherAndCompare(registry, strings.NewReader(`

@@ -9,6 +9,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 
@@ -24,15 +25,15 @@ type datagrams struct {
 
 	mu sync.Mutex
 	// sessions by client. It is nil after close.
-	sessions map[netip.AddrPort]*session
+	sessions map[netip.AddrPort]*udpSession
 }
 
-// session has the datagrams of a client.
-type session struct {
+// udpSession has the datagrams of a client.
+type udpSession struct {
 	client  netip.AddrPort
 	server  *upstream.Connection
 	timeout time.Duration
-	record  *record
+	record  *accesslog.Record
 	// config is the last one for which the server was valid.
 	config   *config
 	received atomic.Int64
@@ -59,7 +60,7 @@ func (d *datagrams) serve() {
 }
 
 // session returns the session of a client, or nil if there is no server.
-func (d *datagrams) session(client netip.AddrPort) *session {
+func (d *datagrams) session(client netip.AddrPort) *udpSession {
 	c := d.config.Load()
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -79,10 +80,10 @@ func (d *datagrams) session(client netip.AddrPort) *session {
 	if s != nil {
 		d.end(s)
 	}
-	s = &session{client: client, timeout: c.listener.UDP.IdleTimeout, record: d.log("UDP", c.listener, client.Addr().Unmap().String()), config: c}
+	s = &udpSession{client: client, timeout: c.listener.UDP.IdleTimeout, record: d.log("UDP", c.listener, client.Addr().Unmap().String()), config: c}
 	s.record.Cluster = c.listener.UDP.Cluster()
 	err := errNoBackend
-	if cluster := c.clusters[s.record.Cluster]; cluster != nil {
+	if cluster := c.Clusters[s.record.Cluster]; cluster != nil {
 		s.server, err = cluster.ClientSession(s.record.Client)
 	}
 	if err != nil {
@@ -97,13 +98,13 @@ func (d *datagrams) session(client netip.AddrPort) *session {
 }
 
 // validFor reports whether the server can be selected with a configuration.
-func (s *session) validFor(c *config) bool {
-	cluster := c.clusters[s.record.Cluster]
+func (s *udpSession) validFor(c *config) bool {
+	cluster := c.Clusters[s.record.Cluster]
 	return cluster != nil && c.listener.UDP.Includes(s.record.Cluster) && cluster.Serves(s.record.Endpoint)
 }
 
 // send returns an error if the server cannot get the datagram.
-func (s *session) send(datagram []byte) error {
+func (s *udpSession) send(datagram []byte) error {
 	s.received.Add(int64(len(datagram)))
 	_ = s.server.SetReadDeadline(time.Now().Add(s.timeout)) // The write returns the same error.
 	_, err := s.server.Write(datagram)
@@ -114,14 +115,14 @@ func (s *session) send(datagram []byte) error {
 }
 
 // remove ends a session, so that the next datagram of its client begins another one.
-func (d *datagrams) remove(s *session) {
+func (d *datagrams) remove(s *udpSession) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.end(s)
 }
 
 // end needs the lock.
-func (d *datagrams) end(s *session) {
+func (d *datagrams) end(s *udpSession) {
 	if d.sessions[s.client] == s {
 		delete(d.sessions, s.client)
 	}
@@ -129,7 +130,7 @@ func (d *datagrams) end(s *session) {
 }
 
 // respond sends the datagrams of the server to the client until the session ends.
-func (d *datagrams) respond(s *session) {
+func (d *datagrams) respond(s *udpSession) {
 	err := d.forward(s)
 	d.remove(s)
 	d.metrics.connections.active.Dec()
@@ -148,7 +149,7 @@ const maxDatagram = 65535
 // datagramBuffers are shared by the sessions, most of which wait.
 var datagramBuffers = sync.Pool{New: func() any { return new([maxDatagram]byte) }}
 
-func (d *datagrams) forward(s *session) error {
+func (d *datagrams) forward(s *udpSession) error {
 	raw, err := s.server.Conn.(*net.UDPConn).SyscallConn()
 	for err == nil {
 		// Read would need a buffer while it waits.
@@ -156,7 +157,8 @@ func (d *datagrams) forward(s *session) error {
 			b := datagramBuffers.Get().(*[maxDatagram]byte)
 			defer datagramBuffers.Put(b)
 			var n int
-			if n, err = syscall.Read(int(fd), b[:]); errors.Is(err, syscall.EAGAIN) {
+			n, err = syscall.Read(int(fd), b[:])
+			if errors.Is(err, syscall.EAGAIN) {
 				return false
 			}
 			if err == nil {

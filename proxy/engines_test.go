@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 const (
@@ -125,7 +126,7 @@ func TestFailuresUnderStatus200(t *testing.T) {
 	}{
 		"first":            {[]string{eventOf(engineError), doneEvent}, 500, engineError, 3, "the stream has failed with status 500 (InternalServerError)", "5xx", 0},
 		"after two tokens": {[]string{tokenEvent, tokenEvent, eventOf(engineError), doneEvent}, 200, "", 3, "the stream has failed with status 500", "5xx", 2},
-		"no event":         {nil, 502, errNoResponse.message, 3, "127.0.0.1", "5xx", 0},
+		"no event":         {nil, 502, request.ErrNoResponse.Message, 3, "127.0.0.1", "5xx", 0},
 		"a dead engine":    {[]string{tokenEvent, eventOf(deadEngine), doneEvent}, 200, "", 1, "the stream has failed with status 500", "5xx", 1},
 		"a bad request":    {[]string{eventOf(clientError), doneEvent}, 200, "", 9, "the stream has failed with status 400", "4xx", 0},
 	} {

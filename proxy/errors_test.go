@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func TestTheLogSaysWhatEndedARequest(t *testing.T) {
@@ -39,12 +40,12 @@ func TestTheLogSaysWhatEndedARequest(t *testing.T) {
 	b := newObserved(t, snapshot(backend(t, http.HandlerFunc(stalling))), func(o *Options) { o.DrainTimeout = time.Millisecond })
 	for _, sent := range []string{getRoot, "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 9\r\n\r\nhalf"} {
 		_ = b.begin(t, "80", sent).Close()
-		b.logged(t, statusDisconnected, errDisconnected.Error())
+		b.logged(t, statusDisconnected, request.ErrDisconnected.Error())
 	}
 	_ = open(t, b.client(t), "http://llm.example.com/stream").response.Body.Close()
-	b.logged(t, 200, errDisconnected.Error())
+	b.logged(t, 200, request.ErrDisconnected.Error())
 	b.begin(t, "80", "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\n\r\nzz\r\n")
-	b.logged(t, 400, errBadBody.message)
+	b.logged(t, 400, request.ErrBadBody.Message)
 	open(t, b.client(t), "http://llm.example.com/stream")
 	b.Close()
 	b.logged(t, 200, errDrained.Error())
@@ -80,7 +81,7 @@ func TestErrorsHaveTheDialectOfTheClient(t *testing.T) {
 		{"POST http://a/api/chat", "Accept: */*", `{"error":"MESSAGE"}`},
 		{"POST http://a/generate", "Accept: */*", `{"error":{"code":"missing_api_key","message":"MESSAGE","type":"invalid_request_error"}}`},
 	} {
-		message, _ := json.Marshal(errNoKey.message)
+		message, _ := json.Marshal(errNoKey.Message)
 		if _, got := do(t, b.client(t), tc.request, tc.header, "X-Request-Id: r1"); got != strings.Replace(tc.want, `"MESSAGE"`, string(message), 1)+"\n" {
 			t.Errorf("%s: got %s", tc.request, got)
 		}
@@ -95,7 +96,7 @@ func TestErrorsHaveTheDialectOfTheClient(t *testing.T) {
 }
 
 func TestEveryResponseHasTheRequestID(t *testing.T) {
-	own := func(w http.ResponseWriter, _ *http.Request) { w.Header().Set(requestIDHeader, "theirs") }
+	own := func(w http.ResponseWriter, _ *http.Request) { w.Header().Set(request.IDHeader, "theirs") }
 	for name, s := range map[string]*ir.Snapshot{
 		"a server":   snapshot(backend(t, http.NotFoundHandler())),
 		"a provider": onlyProvider(t, countingServer),
@@ -106,7 +107,7 @@ func TestEveryResponseHasTheRequestID(t *testing.T) {
 		b := newProviderBed(t, s)
 		r := b.startChat(t, providerQuestion, "Anthropic-Version", "2023-06-01")
 		id := b.logged(t, r.StatusCode, map[string]string{"no server": "no server"}[name]).RequestID
-		if got := r.Header.Get(requestIDHeader); got != id && got != name || (got == id) == (name == "theirs") || r.Header.Get("Request-Id") != id {
+		if got := r.Header.Get(request.IDHeader); got != id && got != name || (got == id) == (name == "theirs") || r.Header.Get("Request-Id") != id {
 			t.Errorf("%s: the log has %s, and the response %v", name, id, r.Header)
 		}
 	}

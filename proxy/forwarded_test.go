@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func ranges(list string) (all []netip.Prefix) {
@@ -75,8 +76,8 @@ func TestProxyProtocol(t *testing.T) {
 	if got, _ := io.ReadAll(b.begin(t, "80", getRoot)); len(got) > 0 {
 		t.Errorf("without a header: %s", got)
 	}
-	b.logged(t, 0, errProxyHeader.message)
-	b.refused(t, limitProxyProtocol, 1)
+	b.logged(t, 0, errProxyHeader.Message)
+	b.refused(t, request.LimitProxyProtocol, 1)
 }
 
 func TestOnlyTrustedPeersCanSendAProxyHeader(t *testing.T) {

@@ -3,6 +3,8 @@ package proxy
 import (
 	"net/http"
 	"sync/atomic"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 const (
@@ -12,7 +14,7 @@ const (
 	usualHeaders = 32 << 10
 )
 
-var errHeaderBudget = &failure{http.StatusServiceUnavailable, "overloaded", "the gateway has no memory left for large headers; try again, or send smaller ones", limitHeaderSize}
+var errHeaderBudget = request.Overloaded(request.LimitHeaderSize, "the gateway has no memory left for large headers; try again, or send smaller ones")
 
 // headerBudget limits the memory of all unusually large headers. There is not enough for the largest on each connection.
 type headerBudget struct {

@@ -13,6 +13,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func sleepingModel(hold time.Duration, endpoints ...ir.Endpoint) *ir.Snapshot {
@@ -65,7 +66,7 @@ func TestHeldRequestsOutlastTheirListener(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			b := newBed(t, sleepingModel(time.Hour))
 			held := b.begin(t, "80", chatText("{}"))
-			awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+			awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
 			end(b)
 			expectStatus(t, held, http.StatusOK)
 		})
@@ -79,7 +80,7 @@ func TestHeldRequestsAreRefusedBeforeTheDrainEnds(t *testing.T) {
 		b := newProviderBed(t, s)
 		b.options.DrainTimeout = shortTimeout
 		held := b.begin(t, "80", chatText("{}"))
-		awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+		awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
 		b.Close()
 		expectStatus(t, held, http.StatusServiceUnavailable)
 	}
@@ -103,7 +104,7 @@ func TestCopiesOfAHeldBodyCount(t *testing.T) {
 	s := addTokenPolicy(sleepingModel(time.Millisecond), tokenpolicy.Config{TokensPerHour: 1e9})
 	b := newBed(t, s, func(o *Options) { o.BodyBufferBudget = maxBuffered })
 	// A stream gets a copy that asks for the usage.
-	for stream, want := range map[bool]*failure{false: errHoldTimeout, true: errHoldFull} {
+	for stream, want := range map[bool]*request.Error{false: errHoldTimeout, true: errHoldFull} {
 		b.awaitFreeBudget(t)
 		prompt := fmt.Sprintf(`{"stream":%t,"prompt":%q}`, stream, strings.Repeat("x", maxBuffered/3))
 		if _, got := b.expectChat(t, http.StatusServiceUnavailable, prompt); !strings.Contains(got, want.message) {

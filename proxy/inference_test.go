@@ -17,6 +17,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 func TestClientsGetWhatTheyAskedForAndPayTheUsage(t *testing.T) {
@@ -53,14 +55,14 @@ func TestAClientThatLeavesPays(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = c.Close()
-	if r := b.logged(t, http.StatusOK, errDisconnected.Error()); r.InputTokens != int64(len(body)/4) || r.OutputTokens != 30 {
+	if r := b.logged(t, http.StatusOK, request.ErrDisconnected.Error()); r.InputTokens != int64(len(body)/4) || r.OutputTokens != 30 {
 		t.Errorf("during a stream: %+v", r)
 	}
 
 	c = b.begin(t, "80", chatText(`{"stall":true}`))
-	awaitMetric(t, "the request is open", b.metrics.models.requests, 1)
+	awaitMetric(t, "the request is open", b.metrics.models.Requests, 1)
 	_ = c.Close()
-	if r := b.logged(t, statusDisconnected, errDisconnected.Error()); r.InputTokens != 4 {
+	if r := b.logged(t, statusDisconnected, request.ErrDisconnected.Error()); r.InputTokens != 4 {
 		t.Errorf("before the response: %+v", r)
 	}
 }
@@ -101,7 +103,7 @@ func TestMetricsOfAModelWithoutAPolicy(t *testing.T) {
 	b.expectChat(t, http.StatusOK, `{"max_tokens":20,"stream":true,"stream_options":{"include_usage":true}}`)
 	b.expectChat(t, http.StatusOK, `{"max_tokens":300,"stream":true}`)
 	b.expectChat(t, http.StatusUnprocessableEntity, "{")
-	awaitMetric(t, "all have ended", b.metrics.models.requests, 0)
+	awaitMetric(t, "all have ended", b.metrics.models.Requests, 0)
 
 	for _, want := range [][3]string{
 		{"gen_ai_client_token_usage", `_sum{gen_ai_token_type="input",`, "20"},
@@ -137,8 +139,8 @@ func TestTheAnswerOfAFallbackCountsForItAndForTheClient(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 	r := b.logged(t, http.StatusOK, "")
-	got, err := testutil.CollectAndFormat(b.metrics.models.tokens, expfmt.TypeTextPlain, "gen_ai_client_token_usage")
-	if r.Fallback == "" || !strings.Contains(string(got), `_sum{gen_ai_token_type="input",model="`+modelOf(r.Cluster)+`",route="all"} 10`) {
+	got, err := testutil.CollectAndFormat(b.metrics.models.Tokens, expfmt.TypeTextPlain, "gen_ai_client_token_usage")
+	if r.Fallback == "" || !strings.Contains(string(got), `_sum{gen_ai_token_type="input",model="`+xdsname.Model(r.Cluster)+`",route="all"} 10`) {
 		t.Errorf("%+v has the metrics\n%s%v", r, got, err)
 	}
 	b.expectChat(t, http.StatusTooManyRequests, "{}") // The client's own limit is no reason to fall back.

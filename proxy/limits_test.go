@@ -10,6 +10,7 @@ import (
 	"time"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func TestLargeHeadersAreRefusedLoggedAndCounted(t *testing.T) {
@@ -34,7 +35,7 @@ func TestLargeHeadersAreRefusedLoggedAndCounted(t *testing.T) {
 		do(t, c, "GET https://llm.example.com/", "X-A: "+strings.Repeat("a", size))
 		b.logged(t, 431, cause)
 	}
-	b.refused(t, limitHeaderSize, 4)
+	b.refused(t, request.LimitHeaderSize, 4)
 }
 
 func TestLargeHeadersShareABudget(t *testing.T) {
@@ -46,9 +47,9 @@ func TestLargeHeadersShareABudget(t *testing.T) {
 		expectStatus(t, b.begin(t, "80", large+"\r\n"), 200)
 	}
 	b.begin(t, "80", large)
-	b.logged(t, 503, errHeaderBudget.message)
+	b.logged(t, 503, errHeaderBudget.Message)
 	do(t, b.client(t, (*http.Protocols).SetUnencryptedHTTP2), "GET http://a/stream", slices.Repeat([]string{"A: "}, 3000)...)
-	b.logged(t, 503, errHeaderBudget.message)
+	b.logged(t, 503, errHeaderBudget.Message)
 	expectStatus(t, b.begin(t, "80", start+"\r\n"), 200)
 }
 
@@ -65,7 +66,7 @@ func TestLargeBodiesAreRefused(t *testing.T) {
 			}
 			b.logged(t, 413, cause)
 		}
-		b.refused(t, limitBodySize, 2)
+		b.refused(t, request.LimitBodySize, 2)
 	})
 }
 
@@ -94,9 +95,9 @@ func TestSlowSendersAreRefused(t *testing.T) {
 		if strings.HasSuffix(rest, "\n") {
 			expectStatus(t, c, 408)
 		}
-		b.logged(t, 408, errSlowSender.message)
+		b.logged(t, 408, errSlowSender.Message)
 	}
-	b.refused(t, limitSlowClient, 3)
+	b.refused(t, request.LimitSlowClient, 3)
 }
 
 // trickle is an endless body that pauses for less than the timeout.
@@ -117,7 +118,7 @@ func TestUploadsWithoutALengthNeedTheMinimumRate(t *testing.T) {
 		if response, err := b.client(t, version).Do(r); err == nil {
 			response.Body.Close()
 		}
-		b.logged(t, 408, errSlowSender.message)
+		b.logged(t, 408, errSlowSender.Message)
 	})
 }
 
@@ -136,8 +137,8 @@ func TestAClientThatDoesNotReadIsDisconnected(t *testing.T) {
 		endless := func(w http.ResponseWriter, _ *http.Request) { _, _ = io.Copy(w, zeros{}) }
 		b := newObserved(t, snapshot(backend(t, http.HandlerFunc(endless))), impatient)
 		open(t, b.client(t, version), "http://llm.example.com/")
-		b.logged(t, 200, errSlowReader.message)
-		b.refused(t, limitSlowClient, 1)
+		b.logged(t, 200, request.ErrSlowReader.Message)
+		b.refused(t, request.LimitSlowClient, 1)
 	})
 }
 
@@ -165,7 +166,7 @@ func TestTooManyConnections(t *testing.T) {
 		t.Errorf("the refusal has the headers %v, close: %t", r.Header, r.Close)
 	}
 	b.logged(t, 503, "the gateway is at its limit of 2 open connections")
-	b.refused(t, limitConnections, 1)
+	b.refused(t, request.LimitConnections, 1)
 	_, _ = io.WriteString(first, getRoot)
 	expectStatus(t, first, 200)
 
@@ -191,7 +192,7 @@ func TestTooManyRequestsOnOneConnection(t *testing.T) {
 	}
 	do(t, client, "GET http://llm.example.com/stream")
 	b.logged(t, 503, "the gateway is at its limit of 2 open requests")
-	b.refused(t, limitRequests, 1)
+	b.refused(t, request.LimitRequests, 1)
 }
 
 func TestAPromptOccupiesNoMemoryDuringItsStream(t *testing.T) {

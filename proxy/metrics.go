@@ -8,6 +8,10 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/modelmetrics"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 const requestsHelp = "Number of requests that ended, by HTTPRoute (NAMESPACE/NAME) and class of the status code. " +
@@ -21,10 +25,8 @@ type metrics struct {
 	duration  prometheus.Histogram
 	firstByte prometheus.Histogram
 	refused   *prometheus.CounterVec
-	models    *modelMetrics
+	models    *modelmetrics.Metrics
 	unlogged  prometheus.Counter
-	// pickerFailures are those of endpoint pickers.
-	pickerFailures prometheus.Counter
 	// connections are those that are forwarded, and UDP sessions.
 	connections struct {
 		total  *prometheus.CounterVec
@@ -47,7 +49,6 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 		}),
 		unlogged: factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_access_log_dropped_total", Help: "Number of requests that are not in the access log because stdout was blocked."}),
 	}
-	m.pickerFailures = factory.NewCounter(prometheus.CounterOpts{Name: "gangway_proxy_picker_failures_total", Help: "Number of requests for which an endpoint picker did not select a server."})
 	m.connections.total = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_connections_total",
 		Help: connectionsHelp,
@@ -55,10 +56,10 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 	m.connections.active = factory.NewGauge(prometheus.GaugeOpts{
 		Name: "gangway_proxy_active_connections", Help: "Number of open connections without HTTP and of UDP sessions.",
 	})
-	m.models = newModelMetrics(factory)
+	m.models = modelmetrics.New(registry)
 	m.watchLimits(factory, l)
 	if registry != nil {
-		registry.MustRegister(m.requests, queueCollector{l.queues})
+		registry.MustRegister(m.requests)
 	}
 	return m
 }
@@ -66,9 +67,9 @@ func newMetrics(registry prometheus.Registerer, l *limits) *metrics {
 func (m *metrics) watchLimits(factory promauto.Factory, l *limits) {
 	m.refused = factory.NewCounterVec(prometheus.CounterOpts{
 		Name: "gangway_proxy_refused_total",
-		Help: "Number of requests and connections that were refused or ended at a limit, by reason: " + strings.Join(allLimits, ", ") + ".",
+		Help: "Number of requests and connections that were refused or ended at a limit, by reason: " + strings.Join(request.Limits, ", ") + ".",
 	}, []string{"reason"})
-	for _, limit := range allLimits {
+	for _, limit := range request.Limits {
 		m.refused.WithLabelValues(limit)
 	}
 	gauge := func(name, help string, value func() int64) {
@@ -100,7 +101,7 @@ type responses struct {
 
 // add counts a response. route is NAMESPACE/NAME/RULE/MATCH, or empty.
 func (c *requestCounter) add(route string, status int, now time.Time) {
-	route = objectOf(route)
+	route = xdsname.Route(route)
 	value, ok := c.routes.Load(route)
 	if !ok {
 		value, _ = c.routes.LoadOrStore(route, &responses{})

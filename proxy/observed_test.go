@@ -14,17 +14,18 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 )
 
 // observed is a bed whose access log can be read.
 type observed struct {
 	*bed
-	records chan record
+	records chan accesslog.Record
 }
 
 func newObserved(t *testing.T, s *ir.Snapshot, options ...func(*Options)) *observed {
 	t.Helper()
-	b := &observed{records: make(chan record, 1000)}
+	b := &observed{records: make(chan accesslog.Record, 1000)}
 	log := NewAccessLog(b)
 	t.Cleanup(log.Close)
 	b.bed = newBed(t, s, append(options, func(o *Options) { o.AccessLog = log })...)
@@ -33,7 +34,7 @@ func newObserved(t *testing.T, s *ir.Snapshot, options ...func(*Options)) *obser
 
 func (b *observed) Write(lines []byte) (int, error) {
 	for line := range bytes.Lines(lines) {
-		var r record
+		var r accesslog.Record
 		if err := json.Unmarshal(line, &r); err != nil {
 			panic(err)
 		}
@@ -43,7 +44,7 @@ func (b *observed) Write(lines []byte) (int, error) {
 }
 
 // logged checks the status and the beginning of the error in the next line, and returns it.
-func (b *observed) logged(t *testing.T, status int, cause string) record {
+func (b *observed) logged(t *testing.T, status int, cause string) accesslog.Record {
 	t.Helper()
 	select {
 	case r := <-b.records:
@@ -53,7 +54,7 @@ func (b *observed) logged(t *testing.T, status int, cause string) record {
 		return r
 	case <-time.After(waitLimit):
 		t.Fatalf("the access log has no line with status %d and the error %q", status, cause)
-		return record{}
+		return accesslog.Record{}
 	}
 }
 

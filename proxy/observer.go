@@ -6,16 +6,14 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/google/uuid"
-
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-const (
-	// statusDisconnected is the status in metrics and logs of requests whose client did not wait for a response.
-	statusDisconnected = 499
-	requestIDHeader    = "X-Request-Id"
-)
+// statusDisconnected is the status in metrics and logs of requests whose client did not wait for a response.
+const statusDisconnected = 499
 
 // observation counts and logs what a server does.
 type observation struct {
@@ -23,62 +21,55 @@ type observation struct {
 	accessLog *AccessLog
 }
 
-// start begins the record of a request.
-func (l *record) start(r *http.Request) {
-	l.Time, l.Method, l.Host, l.Path, l.Protocol, l.UserAgent = time.Now(), r.Method, r.Host, pathOf(r.URL), r.Proto, r.UserAgent()
-	if l.RequestID = r.Header.Get(requestIDHeader); l.RequestID == "" {
-		l.RequestID = uuid.NewString()
-	}
-}
-
-// addRequestID gives a response the ID of its request, unless it has one of its server.
-func (e *exchange) addRequestID(h http.Header) {
-	if h[requestIDHeader] == nil {
-		h[requestIDHeader] = []string{e.record.RequestID}
-	}
-	// Anthropic's clients look here.
-	if e.anthropic && h["Request-Id"] == nil {
-		h["Request-Id"] = []string{e.record.RequestID}
-	}
-}
-
-// age returns the seconds since the start.
-func (l *record) age() float64 { return float64(time.Since(l.Time).Microseconds()) / 1e6 }
-
 // firstByte notes that the body of the response of a server begins. Model servers send the headers before they compute.
-func (e *exchange) firstByte() {
-	e.record.FirstByte = e.record.age()
-	e.server.metrics.firstByte.Observe(e.record.FirstByte)
+func (s *observation) firstByte(l *accesslog.Record) {
+	l.FirstByte = l.Age()
+	s.metrics.firstByte.Observe(l.FirstByte)
 }
 
-// observe counts and logs a request.
-func (e *exchange) observe() {
-	l, m := &e.record, e.server.metrics
-	l.Client, l.Status = e.origin.client, cmp.Or(l.Status, statusDisconnected)
-	if e.attempts != nil {
-		// The record has those of providers, which come last.
-		count, last := e.attempts.Made()
-		l.Attempts, l.Endpoint = l.Attempts+count, cmp.Or(l.Endpoint, last)
+// observe counts, traces and logs a request that has ended.
+func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
+	l := &req.Log
+	l.Status = cmp.Or(l.Status, statusDisconnected)
+	if req.Client.GRPC {
+		h := w.Header()
+		l.GRPCStatus = cmp.Or(h.Get(request.GRPCStatusHeader), h.Get(http.TrailerPrefix+request.GRPCStatusHeader))
 	}
-	if e.grpc {
-		h := e.out.w.Header()
-		l.GRPCStatus = cmp.Or(h.Get(grpcStatus), h.Get(http.TrailerPrefix+grpcStatus))
+	if req.Span.Sampled() {
+		l.TraceID = req.Span.TraceID()
+		req.Span.End(spanResult(req))
 	}
-	if l.TraceID = e.span.TraceID(); l.TraceID != "" {
-		e.span.End(e.traced())
+	s.write(l, req.Err)
+	s.metrics.duration.Observe(l.Duration)
+	s.metrics.requests.add(l.Route, req.CountedStatus(), time.Now())
+}
+
+// spanResult returns what the span of a request says of it.
+func spanResult(req *request.Request) spans.Result {
+	l := &req.Log
+	r := spans.Result{
+		Method: l.Method, Scheme: req.Client.Scheme, Host: routing.Hostname(l.Host), Path: l.Path, Client: l.Client, UserAgent: l.UserAgent,
+		RequestID: l.RequestID, Route: l.Route, Backend: l.Cluster, APIClient: l.APIClient,
+		Status: l.Status, InputTokens: l.InputTokens, OutputTokens: l.OutputTokens, CachedTokens: l.CachedTokens,
+		ErrorType: req.ErrorType(),
 	}
-	e.server.write(l, e.err)
-	m.duration.Observe(l.Duration)
-	m.requests.add(l.Route, e.countedStatus(), time.Now())
+	if u := req.Usage; u != nil && !u.FirstToken.IsZero() {
+		r.FirstToken = u.FirstToken.Sub(l.Time).Seconds()
+	}
+	r.Failed = req.CountedStatus() >= http.StatusInternalServerError || r.ErrorType == request.ErrorIncomplete
+	if e, ok := errors.AsType[*request.Error](req.Err); ok && r.ErrorType != "" {
+		r.ErrorType = cmp.Or(e.Code, r.ErrorType)
+	}
+	return r
 }
 
 // log starts the record of a connection.
-func (*observation) log(protocol string, l *routing.Listener, client string) *record {
-	return &record{Time: time.Now(), Protocol: protocol, Listener: l.Name, Client: client}
+func (*observation) log(protocol string, l *routing.Listener, client string) *accesslog.Record {
+	return &accesslog.Record{Time: time.Now(), Protocol: protocol, Listener: l.Name, Client: client}
 }
 
 // ended counts and logs a connection.
-func (s *observation) ended(l *record, err error) {
+func (s *observation) ended(l *accesslog.Record, err error) {
 	result := "forwarded"
 	if l.Endpoint == "" {
 		result = "rejected"
@@ -88,12 +79,12 @@ func (s *observation) ended(l *record, err error) {
 }
 
 // write completes and logs a record. If its error is a refusal at a limit, it is counted.
-func (s *observation) write(l *record, err error) {
-	l.Duration = l.age()
+func (s *observation) write(l *accesslog.Record, err error) {
+	l.Duration = l.Age()
 	if err != nil {
 		l.Error = err.Error()
-		if f, ok := errors.AsType[*failure](err); ok && f.limit != "" {
-			s.metrics.refused.WithLabelValues(f.limit).Inc()
+		if f, ok := errors.AsType[*request.Error](err); ok && f.Limit != "" {
+			s.metrics.refused.WithLabelValues(f.Limit).Inc()
 		}
 	}
 	if s.accessLog != nil && !s.accessLog.add(l) {

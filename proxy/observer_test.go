@@ -17,6 +17,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 )
 
 func TestMetricsAndAccessLog(t *testing.T) {
@@ -55,9 +56,9 @@ func TestMetricsAndAccessLog(t *testing.T) {
 	if strings.Contains(out.String(), "secret") {
 		t.Errorf("the access log has credentials: %s", out.String())
 	}
-	var got []record
+	var got []accesslog.Record
 	for line := range strings.Lines(out.String()) {
-		var r record
+		var r accesslog.Record
 		if err := json.Unmarshal([]byte(line), &r); err != nil {
 			t.Fatal(err)
 		}
@@ -67,7 +68,7 @@ func TestMetricsAndAccessLog(t *testing.T) {
 		got = append(got, r)
 	}
 	endpoint := net.JoinHostPort(server.Address, strconv.Itoa(int(server.Port)))
-	want := []record{
+	want := []accesslog.Record{
 		{Path: "/v1/chat", Status: 200, Bytes: 5, Route: "ai/llm/0/0", Cluster: "llm", Endpoint: endpoint, Attempts: 1, UserAgent: "test"},
 		{Path: "/v1/models", Status: 200, Bytes: 5, Route: "ai/llm/0/0", Cluster: "llm", Endpoint: endpoint, Attempts: 1, UserAgent: "test"},
 		{
@@ -81,7 +82,7 @@ func TestMetricsAndAccessLog(t *testing.T) {
 		want[i].Client = "127.0.0.1"
 		want[i].Method, want[i].Host, want[i].Protocol = "GET", "llm.example.com", "HTTP/1.1"
 	}
-	if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(record{}, "Time", "Duration", "RequestID", "FirstByte")); diff != "" {
+	if diff := cmp.Diff(want, got, cmpopts.IgnoreFields(accesslog.Record{}, "Time", "Duration", "RequestID", "FirstByte")); diff != "" {
 		t.Errorf("access log (-want +got):\n%s", diff)
 	}
 
@@ -123,7 +124,7 @@ func TestRequestsDoNotWaitForTheAccessLog(t *testing.T) {
 	accessLog := NewAccessLog(out)
 	const atLeast = 30_000
 	written := 0
-	for accessLog.add(&record{}) {
+	for accessLog.add(&accesslog.Record{}) {
 		written++
 	}
 	if written < atLeast {

@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func vLLMEngine(t *testing.T) roleEngine   { return newNIXL(t) }
@@ -193,7 +194,7 @@ func TestARequestWaitsUntilAPairHasWoken(t *testing.T) {
 			}
 		})
 		held := b.begin(t, "80", chatText(pairedChat))
-		awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+		awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
 		b.settings.Servers = all
 		b.apply(t, b.snapshot)
 		expectStatus(t, held, http.StatusOK)
@@ -263,7 +264,7 @@ func TestADataPlaneThatStopsEndsItsHandOvers(t *testing.T) {
 	client := b.begin(t, "80", chatText(pairedChat))
 	b.take("p")
 	_ = client.Close()
-	b.logged(t, statusDisconnected, errDisconnected.Error())
+	b.logged(t, statusDisconnected, request.ErrDisconnected.Error())
 	go func() {
 		b.Close()
 		closed <- engine.unfinished()
@@ -293,9 +294,9 @@ func TestPrefillKeepsTheSlotOfAClientThatHasLeft(t *testing.T) {
 	first := b.begin(t, "80", chatText(pairedChat))
 	b.take("p")
 	_ = first.Close()
-	b.logged(t, statusDisconnected, errDisconnected.Error())
+	b.logged(t, statusDisconnected, request.ErrDisconnected.Error())
 	second := b.begin(t, "80", chatText(pairedChat))
-	awaitMetric(t, "the second request waits", b.metrics.models.waiting, 1)
+	awaitMetric(t, "the second request waits", b.metrics.models.Waiting, 1)
 	close(computed)
 	expectStatus(t, second, http.StatusOK)
 	b.take("dpd")
@@ -306,13 +307,13 @@ func TestAChangeOfTheServersKeepsTheSettingsForTLS(t *testing.T) {
 	s, roles := snapshot(), &balancing.PrefillDecode{Protocol: balancing.VLLM}
 	s.Backends[0].TLS, s.Backends[0].Balancing = &ir.BackendTLS{Unverified: true}, &balancing.Settings{PrefillDecode: roles}
 	b := newBed(t, s)
-	first := b.table.Clusters["llm"].TLS
+	first := b.config.Table.Clusters["llm"].TLS
 	roles.Servers = []balancing.Server{{Address: "127.0.0.1:1", Role: balancing.Prefill}}
-	if b.apply(t, s); b.table.Clusters["llm"].TLS != first {
+	if b.apply(t, s); b.config.Table.Clusters["llm"].TLS != first {
 		t.Error("a new server has changed the settings")
 	}
 	s.Backends[0].TLS = nil
-	if b.apply(t, s); b.table.Clusters["llm"].TLS != nil {
+	if b.apply(t, s); b.config.Table.Clusters["llm"].TLS != nil {
 		t.Error("the settings have outlasted their policy")
 	}
 }

@@ -14,6 +14,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 // nixl is vLLM with its NixlConnector. What would crash an engine or give a wrong answer fails the test.
@@ -54,7 +55,7 @@ func (n *nixl) expire() {
 func (n *nixl) serve(w http.ResponseWriter, c *roleCall) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	id, params := c.request.URL.Path+c.request.Header.Get(requestIDHeader), c.get("kv_transfer_params")
+	id, params := c.request.URL.Path+c.request.Header.Get(request.IDHeader), c.get("kv_transfer_params")
 	limit := c.get("max_completion_tokens").Int() + c.get("max_tokens").Int() + c.get("max_output_tokens").Int()
 	invalid := limit > 1000 || c.get("min_tokens").Int() > limit || c.get("temperature").Num < 0
 	overThinks := n.version >= 36 && !params.Get("do_remote_decode").Bool() && c.get("thinking.budget_tokens").Int() >= max(limit, 1)
@@ -118,7 +119,7 @@ func TestVLLMHandsOverEachOperation(t *testing.T) {
 				if want := start + stream + `,"kv_transfer_params":` + engine.params("") + "}"; calls[1].body != want {
 					t.Errorf("decode got %s, want %s", calls[1].body, want)
 				}
-				id := calls[0].request.Header.Get(requestIDHeader)
+				id := calls[0].request.Header.Get(request.IDHeader)
 				if ids[id] || !strings.HasPrefix(id, "mine-") || path == "responses" && calls[0].get("store").Raw != "false" {
 					t.Errorf("prefill got %s with the id %s, after %v", calls[0].body, id, ids)
 				}
@@ -373,7 +374,7 @@ func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
 				expectStatus(t, client, http.StatusOK)
 			}
 			if _ = client.Close(); c.role == balancing.Prefill {
-				b.logged(t, statusDisconnected, errDisconnected.Error())
+				b.logged(t, statusDisconnected, request.ErrDisconnected.Error())
 			}
 			close(left)
 			if calls := b.take(c.calls); c.role == balancing.Prefill && calls[1].get("max_tokens").Int() != 1 {
@@ -450,7 +451,7 @@ func TestARetryBeginsWithPrefill(t *testing.T) {
 			b.failFirst(c.role, c.failure)
 			b.post(http.StatusOK, "chat/completions", streamedChat)
 			calls := b.take(c.calls)
-			if last := calls[len(calls)-1]; last.request.Header.Get(requestIDHeader) == calls[0].request.Header.Get(requestIDHeader) {
+			if last := calls[len(calls)-1]; last.request.Header.Get(request.IDHeader) == calls[0].request.Header.Get(request.IDHeader) {
 				t.Error("both attempts have one id")
 			}
 			if l := b.logged(t, http.StatusOK, ""); l.Attempts != 2 || l.InputTokens != 100 {
@@ -541,11 +542,11 @@ func TestAPrefillServerIsDrainedWhenItsHandOverIsRead(t *testing.T) {
 	// All servers have one IP address. So the drain has the stream of decode too.
 	b.settings.Servers = nil
 	b.apply(t, b.snapshot)
-	b.limits.load.Advise(demand.Advice{"llm": {Draining: map[string][]string{"pod": {"127.0.0.1"}}}})
+	b.upstream.Load().Advise(demand.Advice{"llm": {Draining: map[string][]string{"pod": {"127.0.0.1"}}}})
 	awaitLeft := func(want int) {
 		t.Helper()
 		gangwaytesting.Eventually(t, "the drain is reported", func(context.Context) error {
-			return gangwaytesting.Equal(map[string]int{"pod": want}, b.limits.load.Sample()["llm"].Draining)
+			return gangwaytesting.Equal(map[string]int{"pod": want}, b.upstream.Load().Sample()["llm"].Draining)
 		})
 	}
 	awaitLeft(2)

@@ -14,41 +14,42 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/egress"
-	"github.com/gangway-serving/gangway/proxy/internal/picker"
+	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/hold"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // Proxy has a server for each Listener.
 type Proxy struct {
-	options   Options
-	limits    *limits
-	pickers   *picker.Clients
+	options  Options
+	limits   *limits
+	metrics  *metrics
+	upstream *upstream.Metrics
+	tracer   *spans.Tracer
+	chain    link.Chain
+
+	// Several links use these, or a link and the Proxy.
+	policies  *account.Policies
 	providers *provider.Clients
-	metrics   *metrics
-	upstream  *upstream.Metrics
-	plugins   *plugins
-	tracer    *spans.Tracer
+	sleepers  *hold.Models
 
-	tokenPolicies *tokenPolicies
-	usageOption   usage.Backends
-	quarantine    *quarantine.List
-
-	mu       sync.Mutex
-	table    *routing.Table
-	clusters map[string]*upstream.Cluster
-	servers  map[string]socket
+	mu sync.Mutex
+	// config is in force. Each server has a copy with its own listener.
+	config  config
+	servers map[string]socket
 	// failures are the reasons why Listeners are not open, by name.
 	failures map[string]string
 	draining sync.WaitGroup
 	// stopping says that all servers drain, and closed that they have ended.
 	stopping, closed bool
 	// latest has the backends in force, also for the servers of listeners that were removed.
-	latest atomic.Pointer[config]
+	latest atomic.Pointer[request.Config]
 }
 
 // socket is an open address.
@@ -77,14 +78,20 @@ func New(o Options) *Proxy {
 		}
 	}
 	o = o.WithDefaults()
-	l, ofClusters := newLimits(&o), upstream.NewMetrics(o.Registry)
-	l.load = ofClusters.Load()
+	l := newLimits(&o)
 	p := &Proxy{
-		options: o, limits: l, pickers: picker.NewClients(o.PickerTimeout, &l.bodies), servers: map[string]socket{},
-		metrics: newMetrics(o.Registry, l), upstream: ofClusters, tokenPolicies: newTokenPolicies(&o),
+		options:   o,
+		limits:    l,
+		metrics:   newMetrics(o.Registry, l),
+		upstream:  upstream.NewMetrics(o.Registry),
+		tracer:    spans.NewTracer(),
+		policies:  account.NewPolicies(o.Registry),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
-		plugins:   newPlugins(o.Registry), tracer: spans.NewTracer(), quarantine: quarantine.NewList(o.Registry),
+		sleepers:  hold.New(),
+		config:    config{Config: &request.Config{}},
+		servers:   map[string]socket{},
 	}
+	p.chain = p.newChain()
 	return p
 }
 
@@ -96,7 +103,7 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	if p.closed {
 		return errors.New("the proxy is closed")
 	}
-	table, err := routing.Compile(r, p.table)
+	table, err := routing.Compile(r, p.config.Table)
 	if err != nil {
 		return err
 	}
@@ -105,14 +112,13 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 			c.IdleTimeout = p.options.UpstreamIdleTimeout
 		}
 	}
-	p.tokenPolicies.configure(table)
-	p.plugins.configure(table, &p.options)
-	p.pickers.Configure(table)
+	p.policies.Configure(table)
 	p.providers.Configure(table)
-	p.table, p.clusters = table, upstream.Clusters(table, p.clusters, p.upstream)
-	p.latest.Store(&config{table: table, clusters: p.clusters})
-	p.limits.sleepers.Configure(sleepingBackends(table))
-	p.limits.queues.Configure(p.queuedBackends())
+	c := &request.Config{Table: table, Clusters: upstream.Clusters(table, p.config.Clusters, p.upstream), Latest: p.latest.Load}
+	// This comes before the links, because the requests that a queue then lets go need the new servers.
+	p.latest.Store(c)
+	handlers := p.chain.Configure(c, endOfChain)
+	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(c, handlers, p.policies)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {
@@ -126,9 +132,10 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 // open puts the Table into force. A listener whose address cannot be opened does not affect the others, and is tried
 // again later.
 func (p *Proxy) open() {
-	failures, key := map[string]string{}, responseKey(p.table)
-	for address, l := range p.table.Listeners {
-		c := &config{table: p.table, listener: l, clusters: p.clusters, plugins: p.plugins.byPolicy(), responseKey: key}
+	failures := map[string]string{}
+	for address, l := range p.config.Table.Listeners {
+		c := new(p.config)
+		c.listener = l
 		if s := p.servers[address]; s != nil {
 			s.configure(c)
 			continue
@@ -150,11 +157,11 @@ func (p *Proxy) open() {
 	}
 	p.failures = failures
 	if len(failures) > 0 {
-		table := p.table
+		table := p.config.Table
 		time.AfterFunc(reopenDelay, func() {
 			p.mu.Lock()
 			defer p.mu.Unlock()
-			if !p.closed && p.table == table {
+			if !p.closed && p.config.Table == table {
 				p.open()
 			}
 		})
@@ -167,7 +174,7 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 		if err != nil {
 			return nil, err
 		}
-		return &datagrams{conn: c, sessions: map[netip.AddrPort]*session{}, observation: observation{p.metrics, p.options.AccessLog}}, nil
+		return &datagrams{conn: c, sessions: map[netip.AddrPort]*udpSession{}, observation: observation{p.metrics, p.options.AccessLog}}, nil
 	}
 	listener, err := p.options.Listen(l.Address)
 	if err != nil {
@@ -180,6 +187,12 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
 	p.upstream.Load().Report(ctx, controlPlane, node, p.options.Log)
 }
+
+// Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
+func (p *Proxy) Demand() map[string]string { return p.sleepers.Demand() }
+
+// DemandChanged has an element after Demand has changed for another reason than Apply.
+func (p *Proxy) DemandChanged() <-chan struct{} { return p.sleepers.Changed() }
 
 // Failures returns the reasons why listeners could not be opened, by name.
 func (p *Proxy) Failures() map[string]string {
@@ -212,9 +225,7 @@ func (p *Proxy) Close() {
 	p.mu.Lock()
 	p.closed = true
 	p.mu.Unlock()
-	upstream.Clusters(&routing.Table{}, p.clusters, nil) // It ends the health checks.
-	p.tokenPolicies.store.Close()
-	p.plugins.configure(&routing.Table{}, &p.options)
-	p.pickers.Configure(&routing.Table{})
+	upstream.Clusters(&routing.Table{}, p.config.Clusters, nil) // It ends the health checks.
+	p.chain.Close()
 	p.providers.Configure(&routing.Table{})
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 const poison = `{"model":"chat","stream":true,"messages":[{"role":"user","content":"poison"}]}`
@@ -97,7 +98,7 @@ func TestAQuarantineHoldsOnlyThatRequestOfThatClient(t *testing.T) {
 	b.ask(t, "alice", "", poison)
 	b.logged(t, http.StatusBadGateway, "127.0.0.1")
 	b.logged(t, http.StatusUnprocessableEntity, "two servers of the model have died")
-	b.refused(t, limitQuarantine, 1)
+	b.refused(t, request.LimitQuarantine, 1)
 	if _, got := b.ask(t, "alice", "", streamedChat); got != answered {
 		t.Errorf("another request got %q", got)
 	}

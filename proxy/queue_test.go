@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 const endlessStream = `{"stream":true,"max_tokens":1,"stall":true}`
@@ -73,7 +74,7 @@ func TestQueueServesByPriorityAndClient(t *testing.T) {
 		b.awaitWaiting(t, 2-i)
 		last = next
 	}
-	if n := testutil.CollectAndCount(b.metrics.models.queueWait); n != 2 {
+	if n := testutil.CollectAndCount(b.metrics.models.QueueWait); n != 2 {
 		t.Errorf("waits were counted for %d priorities", n)
 	}
 }
@@ -88,14 +89,14 @@ func TestRequestsThatReachNoServerCostNoTokens(t *testing.T) {
 	if r.Header.Get("Retry-After") == "" {
 		t.Errorf("the refusal has the headers %v", r.Header)
 	}
-	awaitMetric(t, "it is counted", b.metrics.refused.WithLabelValues(limitQueueFull), 1)
+	awaitMetric(t, "it is counted", b.metrics.refused.WithLabelValues(request.LimitQueueFull), 1)
 	_ = leaving.Close()
 	b.awaitWaiting(t, 1)
 	_ = first.Close()
 	expectStatus(t, bob, http.StatusOK)
-	awaitMetric(t, "all have ended", b.metrics.models.requests, 0)
+	awaitMetric(t, "all have ended", b.metrics.models.Requests, 0)
 	for _, kind := range tokenTypes {
-		if n := testutil.ToFloat64(b.tokenPolicies.tokens.WithLabelValues("ai/p0", "alice", kind)); n != 0 {
+		if n := testutil.ToFloat64(b.policies.Metrics.Tokens.WithLabelValues("ai/p0", "alice", kind)); n != 0 {
 			t.Errorf("Alice has paid %v tokens of %s", n, kind)
 		}
 	}
@@ -229,11 +230,11 @@ func TestMaxOpenRequests(t *testing.T) {
 
 	b, _ = start(tokenpolicy.Warn)
 	b.expectChat(t, http.StatusOK, "{}", asAlice)
-	awaitMetric(t, "it is reported", b.tokenPolicies.decisions.WithLabelValues("ai/p0", "alice", "warned"), 1)
+	awaitMetric(t, "it is reported", b.policies.Metrics.Actions.WithLabelValues("ai/p0", "alice", "warned"), 1)
 
 	b, first := start(tokenpolicy.Queue)
 	second := b.begin(t, "80", chatText("{}", asAlice))
-	awaitMetric(t, "it waits", b.metrics.models.waiting, 1)
+	awaitMetric(t, "it waits", b.metrics.models.Waiting, 1)
 	_ = first.Close()
 	expectStatus(t, second, http.StatusOK)
 }

@@ -1,7 +1,6 @@
 package proxy
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -12,12 +11,15 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
+
+var errIncomplete = errors.New("the backend closed the connection before the end of the response")
 
 // respond sends a response to the client as it arrives.
 func (e *exchange) respond(r *http.Response) error {
-	e.record.Status = cmp.Or(e.record.Status, r.StatusCode)
-	maps.Copy(r.Header, e.headers)
+	e.req.Respond(r)
 	if r.StatusCode == http.StatusSwitchingProtocols {
 		return e.switchProtocols(r)
 	}
@@ -73,9 +75,12 @@ func (e *exchange) copyBody(r *http.Response) (err error) {
 	} else {
 		small := make([]byte, smallBuffer)
 		// The first event can take long. One that has come goes out together with the headers.
-		for err = e.out.write(nil, e.inference == nil || !e.inference.call.Begun); err == nil; {
+		call := e.req.Attempt.Call
+		err = e.out.write(nil, call == nil || !call.Begun)
+		for err == nil {
 			var n int
-			if n, err = e.copyPart(r, small); n == len(small) && err == nil {
+			n, err = e.copyPart(r, small)
+			if n == len(small) && err == nil {
 				err = e.copyParts(r, smallBuffer)
 			}
 		}
@@ -101,13 +106,13 @@ func (e *exchange) copyParts(r *http.Response, size int) error {
 func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 	n, err := r.Body.Read(buffer)
 	complete := errors.Is(err, io.EOF)
-	if e.record.Bytes == 0 && (n > 0 || complete) && !e.replied {
-		e.firstByte()
+	if e.req.Log.Bytes == 0 && (n > 0 || complete) && !e.req.Replied {
+		e.server.firstByte(&e.req.Log)
 	}
 	if n > 0 {
-		e.record.Bytes += int64(n)
+		e.req.Log.Bytes += int64(n)
 		// net/http sends the last part together with the end of the response.
-		if err := e.out.write(buffer[:n], !complete && e.record.Bytes != r.ContentLength); err != nil {
+		if err := e.out.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
 			return n, err
 		}
 	}
@@ -133,7 +138,7 @@ type responder struct {
 
 // inform sends an informational response.
 func (o *responder) inform(status int, h http.Header) {
-	removeHopByHop(h)
+	request.RemoveHopByHop(h)
 	maps.Copy(o.w.Header(), h)
 	o.w.WriteHeader(status)
 	clear(o.w.Header())
@@ -150,9 +155,9 @@ func (o *responder) write(p []byte, flush bool) (err error) {
 	switch {
 	case err == nil, errors.Is(err, http.ErrBodyNotAllowed):
 	case errors.Is(err, os.ErrDeadlineExceeded), o.timeout > 0 && time.Since(o.extended) >= o.timeout:
-		return errSlowReader
+		return request.ErrSlowReader
 	default:
-		return errDisconnected
+		return request.ErrDisconnected
 	}
 	if o.http2 && o.timeout > 0 {
 		// Here a deadline also ends a stream that waits for its server.

@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 )
 
 // recordedTasks has the recordings of calls that e2e/engines makes for each engine.
@@ -100,7 +101,7 @@ func TestEachRouteOfAnEngineIsClosedFreeOrCounted(t *testing.T) {
 
 // replay sends a request through a data plane with a limit of tokens. The engine has the recorded answer to the request that it
 // gets, so a request that the data plane changes needs a recording of its own. It returns the client's answer and the charge.
-func replay(t *testing.T, calls []recorded.Call, path, request string) (string, record) {
+func replay(t *testing.T, calls []recorded.Call, path, request string) (string, accesslog.Record) {
 	t.Helper()
 	engine := backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		got, _ := io.ReadAll(r.Body) // A part matches no recording.

@@ -7,17 +7,13 @@ import (
 	"fmt"
 	"net"
 	"net/http"
-	"sync"
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/picker"
-	"github.com/gangway-serving/gangway/proxy/internal/provider"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
-	"github.com/gangway-serving/gangway/proxy/internal/stored"
-	"github.com/gangway-serving/gangway/proxy/internal/upstream"
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -34,13 +30,11 @@ const (
 var keepAliveTimeout = 2 * time.Second
 
 // errDrained is why a connection or request was ended.
-var errDrained = errors.New("the listener was closed, and the drain timeout has expired")
+var errDrained = &request.Error{Message: "the listener was closed, and the drain timeout has expired"}
 
 // server serves the connections of one address.
 type server struct {
-	config atomic.Pointer[config]
-	// latest is that of the Proxy.
-	latest   *atomic.Pointer[config]
+	config   atomic.Pointer[config]
 	listener net.Listener
 	// handshaken are connections for HTTP whose handshake is complete.
 	handshaken *acceptQueue
@@ -53,39 +47,28 @@ type server struct {
 	// draining says that the server closes each connection after its next response.
 	draining atomic.Bool
 	observation
-	options   *Options
-	trust     trust
-	limits    *limits
-	pickers   *picker.Clients
-	providers *provider.Clients
+	options *Options
+	trust   request.Trust
+	limits  *limits
+	tracer  *spans.Tracer
 	// context is that of all requests.
 	context context.Context
 	cancel  context.CancelFunc
-
-	tokenPolicies *tokenPolicies
-	usageOption   *usage.Backends
-	quarantine    *quarantine.List
-	tracer        *spans.Tracer
 }
 
 // config is what a server does.
 type config struct {
-	table    *routing.Table
+	*request.Config
 	listener *routing.Listener
-	clusters map[string]*upstream.Cluster
-	plugins  map[string]*plugin
-	// responseKey is nil under a control plane that sends none.
-	responseKey *stored.Key
-	// handlers have the handler of each target.
-	handlers sync.Map
+	handlers *link.Handlers
+	models   *modelhost.Router
 }
 
 func newServer(l net.Listener, p *Proxy) *server {
 	o := &p.options
 	s := &server{
 		listener: l, handshaken: newAcceptQueue(l.Addr()), observation: observation{p.metrics, o.AccessLog},
-		options: o, trust: trust{o.TrustedHops, o.TrustedRanges}, limits: p.limits, pickers: p.pickers, providers: p.providers,
-		tokenPolicies: p.tokenPolicies, usageOption: &p.usageOption, latest: &p.latest, tracer: p.tracer, quarantine: p.quarantine,
+		options: o, trust: request.Trust{Hops: o.TrustedHops, Ranges: o.TrustedRanges}, limits: p.limits, tracer: p.tracer,
 	}
 	ctx, cancel := context.WithCancelCause(context.Background())
 	s.context, s.cancel = ctx, func() { cancel(errDrained) }
@@ -162,8 +145,11 @@ func awaitZero(n *atomic.Int64, deadline time.Time) {
 	}
 }
 
-// background runs f in a goroutine that drain waits for.
-func (s *server) background(f func()) {
+// Context ends when the drain timeout has expired.
+func (s *server) Context() context.Context { return s.context }
+
+// Go runs f in a goroutine that drain waits for.
+func (s *server) Go(f func()) {
 	s.requests.Add(1)
 	go func() {
 		defer s.requests.Add(-1)

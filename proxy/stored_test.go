@@ -256,7 +256,7 @@ func TestServerOfAResponseAcceptsNoConnections(t *testing.T) {
 	id := newBed(t, s).responses(t, "chat").create("one", "").ID
 	own.Close()
 	s.Endpoints[0].Addresses = append(s.Endpoints[0].Addresses, backend(t, other))
-	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, errPinnedServer.message)
+	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, errPinnedServer.Message)
 	if requestsOf(other) != 0 {
 		t.Error("another server got a request")
 	}

@@ -48,7 +48,7 @@ func TestTokenLimitOfEachClient(t *testing.T) {
 	b.expectChat(t, http.StatusOK, "{}", asBob)
 
 	b.apply(t, addTokenPolicy(countingSnapshot(t), tokenpolicy.Config{}, "bob"))
-	if n := testutil.CollectAndCount(b.tokenPolicies.tokens); n != len(tokenTypes) {
+	if n := testutil.CollectAndCount(b.policies.Metrics.Tokens); n != len(tokenTypes) {
 		t.Errorf("%d series for one client", n)
 	}
 }
@@ -107,7 +107,7 @@ func TestALimitThatOnlyWarns(t *testing.T) {
 func TestRequestsWaitForTheirLimit(t *testing.T) {
 	config := tokenpolicy.Config{TokensPerHour: 50, OnLimit: tokenpolicy.Queue, QueueLength: 1, QueueSeconds: 600}
 	b := newBed(t, addTokenPolicy(countingSnapshot(t), config))
-	waiting := b.metrics.models.waiting.WithLabelValues("llm", "all")
+	waiting := b.metrics.models.Waiting.WithLabelValues("llm", "all")
 	open := b.begin(t, "80", chatText(`{"stream":true,"stall":true}`))
 	expectStatus(t, open, http.StatusOK)
 
@@ -119,7 +119,7 @@ func TestRequestsWaitForTheirLimit(t *testing.T) {
 
 	patient := b.begin(t, "80", chatText("{}"))
 	awaitMetric(t, "another one waits", waiting, 1)
-	awaitMetric(t, "it counts as open", b.metrics.models.requests, 2)
+	awaitMetric(t, "it counts as open", b.metrics.models.Requests, 2)
 	// It goes to the server that has replaced the first one meanwhile.
 	replacement := backend(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusAccepted) }))
 	b.apply(t, addTokenPolicy(snapshot(replacement), config))

@@ -94,7 +94,7 @@ func TestATraceFollowsAChatThroughItsWait(t *testing.T) {
 	}
 	b := newTraced(t, limited(sleepingModel(time.Hour)))
 	held := b.begin(t, "80", chatText(privateChat, asAlice, "Traceparent: "+traceparent, "Tracestate: a=b"))
-	awaitMetric(t, "the request waits", b.metrics.models.waiting, 1)
+	awaitMetric(t, "the request waits", b.metrics.models.Waiting, 1)
 	b.apply(t, limited(sleepingModel(time.Hour, server)))
 	_, _ = io.Copy(io.Discard, expectStatus(t, held, http.StatusOK).Body)
 

@@ -7,6 +7,8 @@ import (
 	"net/http"
 	"sync"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 // timePerByte is the waiting time that a byte earns its client, who must send 500 of them a second in the long run.
@@ -60,7 +62,7 @@ func (u *upload) Read(p []byte) (int, error) {
 	case u.stopped:
 		return 0, http.ErrBodyReadAfterClose
 	default:
-		u.err = fmt.Errorf("%w: %w", errBadBody, err)
+		u.err = fmt.Errorf("%w: %w", request.ErrBadBody, err)
 	}
 	return 0, u.err
 }
@@ -85,8 +87,8 @@ func (u *upload) incomplete() bool {
 	return !u.complete
 }
 
-// stop ends the reading, and returns what was wrong with the body. The handler must call it. u can be nil.
-func (u *upload) stop() error {
+// Stop ends the reading, and returns what was wrong with the body. The handler must call it. u can be nil.
+func (u *upload) Stop() error {
 	if u == nil {
 		return nil
 	}

@@ -6,14 +6,9 @@ import (
 	"fmt"
 	"io"
 	"net/http"
-	"strings"
 
-	"golang.org/x/net/http/httpguts"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
-
-func isWebSocket(h http.Header) bool {
-	return httpguts.HeaderValuesContainsToken(h["Connection"], "Upgrade") && strings.EqualFold(h.Get("Upgrade"), "websocket")
-}
 
 // switchProtocols connects the client with the server until one of them closes its connection.
 func (e *exchange) switchProtocols(r *http.Response) error {
@@ -27,20 +22,20 @@ func (e *exchange) switchProtocols(r *http.Response) error {
 	}
 	e.conn.linger.Store(true)
 	defer client.Close()
-	defer context.AfterFunc(e.ctx, func() { _ = client.Close() })()
-	e.firstByte()
+	defer context.AfterFunc(e.req.Context, func() { _ = client.Close() })()
+	e.server.firstByte(&e.req.Log)
 	// Flush reports their errors.
 	_, _ = buffered.WriteString("HTTP/1.1 101 Switching Protocols\r\n")
 	_ = r.Header.Write(buffered)
 	_, _ = buffered.WriteString("\r\n")
 	if buffered.Flush() != nil {
-		return errDisconnected
+		return request.ErrDisconnected
 	}
 	// An error is a usual end of a WebSocket.
 	go func() {
 		_, _ = io.Copy(server, buffered.Reader)
 		_ = server.Close()
 	}()
-	e.record.Bytes, _ = io.Copy(client, server)
+	e.req.Log.Bytes, _ = io.Copy(client, server)
 	return nil
 }

@@ -1,0 +1,88 @@
+// Package account says who a client is under the TokenPolicies of its route. The link for API keys finds the accounts of a
+// request. Limits, the queue and metering read them.
+package account
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
+)
+
+// KeyHeaders are the headers in which the clients of OpenAI, Anthropic and Azure send their API key.
+var KeyHeaders = [...]string{"Authorization", "X-Api-Key", "Api-Key"}
+
+// Account is a client under one TokenPolicy.
+type Account struct {
+	*Policy
+	// Client is the name of an API key, and Issuer the policy that has this key. Both are empty without keys.
+	Issuer, Client string
+}
+
+// MaxOpen returns how many requests the client may have open, or 0 for any number.
+func (a Account) MaxOpen() int { return int(a.TermsOf(a.Client).MaxOpenRequests) }
+
+// ReadsBodies reports whether the limits of the account depend on what a request says.
+func (a Account) ReadsBodies() bool {
+	isLimited := a.Limits() || a.MaxOpen() > 0
+	scopeIsInBody := a.Scope == tokenpolicy.ScopeModel || a.Scope == tokenpolicy.ScopeUser
+	return a.LimitsTokens() || isLimited && scopeIsInBody
+}
+
+// Counter returns the key under which the limits count a request to a cluster. The payload can be nil.
+func (a Account) Counter(cluster string, isModel bool, p *payload.Request) quota.Key {
+	if a.Scope == tokenpolicy.ScopeModel {
+		key := quota.Key{Owner: a.Name + ":" + modelCounter(cluster)}
+		// The server of one model may answer to any name, so there a client could invent names to get new counters.
+		if p != nil && !isModel {
+			key.Part = p.Model
+		}
+		return key
+	}
+	key := quota.Key{Owner: a.Name + ":" + a.Issuer + ":" + a.Client}
+	if a.Scope == tokenpolicy.ScopeUser && p != nil {
+		key.Part = cmp.Or(p.Text(payload.SafetyIdentifier), p.Text(payload.User))
+	}
+	return key
+}
+
+// modelCounter is the same for a model and its Service, but not for an AIService of that name.
+func modelCounter(cluster string) string {
+	const provider = "AIService/"
+	if strings.HasPrefix(cluster, provider) {
+		return provider + xdsname.Model(cluster)
+	}
+	return xdsname.Model(cluster)
+}
+
+// Accounts has one Account for each TokenPolicy of a route, that of the Gateway first.
+type Accounts []Account
+
+// Verified returns the first account with an API key, or the zero Account. Only the first identifies the client, so that a
+// policy further down cannot split one client into many.
+func (all Accounts) Verified() Account {
+	for _, a := range all {
+		if a.Client != "" {
+			return a
+		}
+	}
+	return Account{}
+}
+
+// Priority returns the lowest priority that a policy gives the client, or 0. So no policy can raise what another has set.
+func (all Accounts) Priority() int {
+	lowest, found := 0, false
+	for _, a := range all {
+		if p := a.TermsOf(a.Client).Priority; p != nil && (!found || int(*p) < lowest) {
+			lowest, found = int(*p), true
+		}
+	}
+	return lowest
+}
+
+// ReadBodies reports whether the limits of any account depend on what a request says.
+func (all Accounts) ReadBodies() bool { return slices.ContainsFunc(all, Account.ReadsBodies) }

@@ -1,0 +1,77 @@
+package account
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
+)
+
+// Action is what a policy has done with a request that it did not simply admit.
+type Action string
+
+// The values of the label action.
+const (
+	Unauthorized Action = "unauthorized"
+	Rejected     Action = "rejected"
+	Queued       Action = "queued"
+	Warned       Action = "warned"
+)
+
+// Metrics are those by policy and client.
+type Metrics struct {
+	Actions, Tokens *prometheus.CounterVec
+}
+
+func newMetrics(registry prometheus.Registerer) *Metrics {
+	factory := promauto.With(registry)
+	return &Metrics{
+		Actions: factory.NewCounterVec(prometheus.CounterOpts{
+			Name: "gangway_proxy_token_policy_actions_total",
+			Help: "Number of requests that a TokenPolicy did not simply admit, by action: unauthorized, rejected, queued or warned.",
+		}, []string{"policy", "client", "action"}),
+		Tokens: factory.NewCounterVec(prometheus.CounterOpts{
+			Name: "gangway_proxy_token_policy_tokens_total",
+			Help: "Number of tokens that a TokenPolicy has counted for a client, by type: input, output, or cached, which is a part of input.",
+		}, []string{"policy", "client", "type"}),
+	}
+}
+
+// Count counts an action of the policy against the client.
+func (a Account) Count(action Action) {
+	a.metrics.Actions.WithLabelValues(a.Name, a.Client, string(action)).Inc()
+}
+
+// CountTokens counts what a request of the client has used.
+func (a Account) CountTokens(t usage.Tokens) {
+	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "input").Add(float64(t.Input))
+	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "output").Add(float64(t.Output))
+	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "cached").Add(float64(t.Cached))
+}
+
+// forget removes the series of the policies and clients that are gone. A client stays while any policy has its key, because
+// policies also count the clients of those above them.
+func (m *Metrics) forget(last, current byFilter) {
+	policies, clients := map[string]bool{}, map[string]bool{}
+	for _, p := range current {
+		policies[p.Name] = true
+		for _, client := range p.Keys {
+			clients[client] = true
+		}
+	}
+	for _, p := range last {
+		if !policies[p.Name] {
+			m.remove(prometheus.Labels{"policy": p.Name})
+		}
+		for _, client := range p.Keys {
+			if !clients[client] {
+				m.remove(prometheus.Labels{"client": client})
+			}
+		}
+	}
+}
+
+func (m *Metrics) remove(labels prometheus.Labels) {
+	m.Actions.DeletePartialMatch(labels)
+	m.Tokens.DeletePartialMatch(labels)
+}

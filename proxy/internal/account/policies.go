@@ -1,0 +1,86 @@
+package account
+
+import (
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strings"
+	"sync/atomic"
+
+	"github.com/prometheus/client_golang/prometheus"
+
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Policy is a TokenPolicy as it is enforced.
+type Policy struct {
+	tokenpolicy.Config
+	// Name is NAMESPACE/NAME.
+	Name string
+	Keys tokenpolicy.Keys
+	// Err says why the policy cannot be read. Its routes are closed then.
+	Err error
+
+	metrics *Metrics
+}
+
+type byFilter = map[*routing.Filter]*Policy
+
+// Policies are the TokenPolicies of the configuration in force.
+type Policies struct {
+	Metrics *Metrics
+
+	parsed atomic.Pointer[byFilter]
+	owners atomic.Pointer[Owners]
+}
+
+// NewPolicies returns Policies without a configuration. The registry can be nil.
+func NewPolicies(registry prometheus.Registerer) *Policies {
+	all := &Policies{Metrics: newMetrics(registry)}
+	all.parsed.Store(&byFilter{})
+	all.owners.Store(&Owners{})
+	return all
+}
+
+// Configure parses the policies that have changed.
+func (all *Policies) Configure(table *routing.Table) {
+	last, next := *all.parsed.Load(), byFilter{}
+	for _, f := range table.Filters {
+		if f.Name == filter.TokenPolicy {
+			next[f] = all.Of(f)
+		}
+	}
+	if maps.Equal(last, next) {
+		return
+	}
+	owners := Owners{}
+	for f, p := range next {
+		owners.Add(xdsname.Namespace(f.Policy), p.Keys)
+	}
+	all.owners.Store(&owners)
+	all.parsed.Store(&next)
+	all.Metrics.forget(last, next)
+}
+
+// Owners returns the namespaces of all API keys.
+func (all *Policies) Owners() Owners { return *all.owners.Load() }
+
+// Of returns the policy of a filter, also for a request that began under an earlier configuration.
+func (all *Policies) Of(f *routing.Filter) *Policy {
+	if p := (*all.parsed.Load())[f]; p != nil {
+		return p
+	}
+	p := &Policy{metrics: all.Metrics}
+	_, p.Name, _ = strings.Cut(f.Policy, "/")
+	err := json.Unmarshal(f.Config, &p.Config)
+	if err == nil && p.APIKeys {
+		err = json.Unmarshal(f.Secret, &p.Keys)
+	}
+	if err != nil {
+		p.Err = fmt.Errorf("read %s: %w", f.Policy, err)
+	}
+	return p
+}

@@ -1,0 +1,104 @@
+// Package alias is the link that lets clients call a model by a name that its servers do not know.
+package alias
+
+import (
+	"encoding/json"
+	"net/http"
+	"net/url"
+	"strings"
+
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/splice"
+	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Link gives servers the name of the model where a client says the alias, and the client the alias in the answer.
+func Link(t link.Target, next link.Handler) link.Handler {
+	rules := request.Rules(t.Route)
+	if rules.Alias == "" {
+		return next
+	}
+	quoted, _ := json.Marshal(rules.Alias) // It is a string.
+	a := &alias{name: rules.Alias, model: rules.Model, escaped: string(quoted[1 : len(quoted)-1])}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if attempt.GRPC {
+			return next(req, attempt, r)
+		}
+		attempt.NeedPlainResponse(r)
+		if err := a.resolve(&req.Body, r); err != nil && !request.IsUnreadable(err) {
+			return nil, err
+		}
+		response, err := next(req, attempt, r)
+		if err == nil {
+			a.restore(response)
+		}
+		return response, err
+	}
+}
+
+type alias struct {
+	name, model string
+	// escaped is the name inside of a JSON string.
+	escaped string
+}
+
+// resolve puts the model wherever a request has the alias. Another name, as from a plugin, stays.
+func (a *alias) resolve(body *request.Body, r *http.Request) error {
+	if r.Header.Get(routing.ModelHeader) == a.name {
+		r.Header.Set(routing.ModelHeader, a.model)
+	}
+	if u := r.URL; u.RawQuery != "" {
+		u.RawQuery = a.inQuery(u.RawQuery)
+	}
+	p, err := body.Payload(r)
+	if p == nil || p.Model != a.name {
+		return err
+	}
+	return body.SetPayload(r, p.With(p.ModelEdit(a.model)))
+}
+
+// inQuery keeps the order and the escapes of the other parameters.
+func (a *alias) inQuery(query string) string {
+	parameters := strings.Split(query, "&")
+	for i, parameter := range parameters {
+		if values, _ := url.ParseQuery(parameter); values.Get("model") == a.name {
+			parameters[i] = "model=" + url.QueryEscape(a.model)
+		}
+	}
+	return strings.Join(parameters, "&")
+}
+
+// restore makes the alias the model of an answer, whatever name a server or a fallback has put there.
+func (a *alias) restore(r *http.Response) {
+	kind, _, _ := strings.Cut(strings.ToLower(r.Header.Get("Content-Type")), ";")
+	isJSON := strings.HasSuffix(strings.TrimSpace(kind), "json") // Ollama streams application/x-ndjson.
+	if r.StatusCode/100 == 2 && (isJSON || sse.Announced(r.Header)) {
+		splice.Answer(r, a)
+	}
+}
+
+// Member implements splice.Editor. The events of the Responses API wrap a response, and those of Anthropic a message.
+func (*alias) Member(of splice.Role, name []byte) splice.Role {
+	switch {
+	case string(name) == "model":
+		return splice.Value
+	case of == splice.Event && (string(name) == "response" || string(name) == "message"):
+		return splice.Document
+	}
+	return splice.Other
+}
+
+var hints = [][]byte{[]byte(`model"`)}
+
+// Hints implements splice.Editor.
+func (*alias) Hints() [][]byte { return hints }
+
+// Edit implements splice.Editor.
+func (a *alias) Edit(role splice.Role, text string) string {
+	if role == splice.Value {
+		return a.escaped
+	}
+	return text
+}

@@ -1,0 +1,91 @@
+// Package fallback is the link that gives a request whose backend has failed to the AIServices of its route, in their order.
+package fallback
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// service is an AIService that can take a request.
+type service struct {
+	destination *routing.Destination
+	client      *provider.Client
+}
+
+// New returns the link.
+func New(providers *provider.Clients) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		destinations := t.Route.Forward.Reserves()
+		if len(destinations) == 0 {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			services := servicesFor(req, r.Method, destinations, providers)
+			if len(services) == 0 || body.Of(r) == nil || attempt.GRPC {
+				return next(req, attempt, r)
+			}
+			body.Of(r).Keep()
+			chosen := send(next, req, attempt, r)
+			// While the data plane stops, the answer of an AIService would be cut.
+			if chosen.backendFailed() && canRepeat(r) && !errors.Is(chosen.err, request.ErrStopping) {
+				chosen = fallBack(t, req, r, services, chosen)
+				req.Attempt = chosen.attempt
+			}
+			return chosen.response, chosen.err
+		}
+	}
+}
+
+func servicesFor(req *request.Request, method string, destinations []*routing.Destination, providers *provider.Clients) (services []service) {
+	for _, d := range destinations {
+		f := req.Config.Provider(d.Cluster)
+		if f == nil {
+			continue
+		}
+		if client := providers.Get(f); client != nil && client.Fallback && client.Serves(method, req.Operation()) {
+			services = append(services, service{d, client})
+		}
+	}
+	return services
+}
+
+// fallBack returns the result of the first service that succeeds, or else that of the last one. If the last one has refused the
+// request, the first failure stands: a client would not retry after status 400, although its own model may soon be back.
+func fallBack(t link.Target, req *request.Request, r *http.Request, services []service, first result) result {
+	req.Log.Fallback = first.describe()
+	first = first.inMemory()
+	for i, s := range services {
+		s.client.Fallbacks.Inc()
+		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)
+		isLast := i == len(services)-1 || !canRepeat(r)
+		if !next.refused() && (isLast || !next.backendFailed()) {
+			return next
+		}
+		req.Log.Fallback += "; " + next.describe()
+		if next.err == nil {
+			_ = next.response.Body.Close() // Nobody reads it.
+		}
+		if isLast {
+			break
+		}
+	}
+	return first
+}
+
+// send makes an attempt with a copy of the request, because the later links change it, and can close its body.
+func send(handler link.Handler, req *request.Request, attempt *request.Attempt, r *http.Request) result {
+	content := body.Of(r).Clone()
+	defer content.Close()
+	r = r.Clone(r.Context())
+	r.Body = content
+	response, err := handler(req, attempt, r)
+	return result{attempt, response, err}
+}
+
+func canRepeat(r *http.Request) bool { return r.Context().Err() == nil && body.Of(r).Repeatable() }

@@ -1,0 +1,58 @@
+// Package gate is the link that keeps from model servers what their clients may not send: requests for closed paths and, where a
+// route says so, the members by which engines talk to each other.
+package gate
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transfer"
+)
+
+// Link must precede all links that count a request, wake a model or send a copy.
+func Link(t link.Target, next link.Handler) link.Handler {
+	rules := request.Rules(t.Route)
+	// With prefill and decode, the data plane sets these members itself.
+	if rules.RemoveTransferParams || t.Cluster.Balancing.PrefillDecode != nil {
+		next = removeTransferParams(next)
+	}
+	hasClosedPaths := t.Config.IsEngine(t.Cluster.Name) && rules.Open != reach.AllPaths
+	if !hasClosedPaths && !rules.Unlisted {
+		return next
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if reason := rules.Refusal(r.Method, req.BackendPath()); reason != "" {
+			return nil, &request.Error{Status: http.StatusNotFound, Code: "path_closed", Message: reason}
+		}
+		return next(req, attempt, r)
+	}
+}
+
+func removeTransferParams(next link.Handler) link.Handler {
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		err := transfer.Remove(message{&req.Body, r})
+		if errors.Is(err, transfer.ErrForm) {
+			return nil, &request.Error{Status: http.StatusBadRequest, Code: "transfer_params", Message: err.Error()}
+		}
+		if err != nil {
+			return nil, err
+		}
+		return next(req, attempt, r)
+	}
+}
+
+// message implements transfer.Request.
+type message struct {
+	body *request.Body
+	r    *http.Request
+}
+
+func (m message) Header() http.Header { return m.r.Header }
+
+func (m message) Payload() (*payload.Request, error) { return m.body.Payload(m.r) }
+
+func (m message) SetPayload(p *payload.Request) error { return m.body.SetPayload(m.r, p) }

@@ -1,0 +1,104 @@
+// Package hosted is the link that sends the requests for an AIService to its provider, in place of a server.
+package hosted
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/provider"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+var (
+	errProvider   = &request.Error{Status: http.StatusBadGateway, Code: "provider_failed", Message: "the provider of the model gave no valid response"}
+	errAddress    = &request.Error{Status: http.StatusBadGateway, Code: "provider_address_refused", Message: "the Gateway does not allow the address of the provider"}
+	errCredential = &request.Error{Status: http.StatusBadGateway, Code: "provider_credential_refused", Message: provider.ErrCredential.Error(), Cause: provider.ErrCredential}
+	errLoop       = &request.Error{Status: http.StatusLoopDetected, Code: "loop_detected", Message: provider.ErrLoop.Error(), Cause: provider.ErrLoop}
+)
+
+// New returns the link.
+func New(providers *provider.Clients) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		settings := t.Config.Provider(t.Destination.Cluster)
+		if settings == nil {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			client := providers.Get(settings)
+			if client == nil {
+				return nil, request.ErrNoServer
+			}
+			namesResponse := t.Kind == link.Retrieved
+			if !namesResponse && !client.Serves(r.Method, req.Operation()) {
+				return answerAlone(req, client, r)
+			}
+			newCall := client.NewCall
+			p, err := req.Body.Payload(r)
+			switch {
+			case namesResponse: // These operations need no body.
+				newCall = client.NewCallForResponse
+			case err != nil:
+				return nil, err
+			case p == nil:
+				return nil, request.ErrNoBody
+			}
+			call, err := newCall(cmp.Or(attempt.Call, &engine.Call{Operation: *req.Operation()}), r, t.Destination.RequestHeaders, p)
+			if err != nil {
+				return nil, forClient(err)
+			}
+			call.Span, call.Decompress = attempt.Span, attempt.Decompress
+			response, err := call.Do(r.Context())
+			attempt.ProviderHost = client.Host()
+			attempt.ProviderCalls += call.Attempts
+			if err != nil {
+				return nil, forClient(err)
+			}
+			return response, nil
+		}
+	}
+}
+
+// answerAlone answers a request that the provider must not get, because it could reach the files and settings of the account.
+func answerAlone(req *request.Request, client *provider.Client, r *http.Request) (*http.Response, error) {
+	if r.Method != http.MethodGet || !strings.HasSuffix(r.URL.Path, "/models") {
+		message := "this model serves only POST /v1/" + strings.Join(client.Operations(), ", /v1/")
+		return nil, &request.Error{Status: http.StatusNotFound, Code: "unsupported_operation", Message: message}
+	}
+	model := map[string]any{"id": client.Model, "object": "model", "created": 0, "owned_by": "gangway"}
+	return req.ReplyJSON(map[string]any{"object": "list", "data": []any{model}}), nil
+}
+
+func forClient(err error) error {
+	switch refusal, refused := errors.AsType[*anthropic.FieldError](err); {
+	case refused:
+		return untranslatable(refusal)
+	case errors.Is(err, provider.ErrLoop):
+		return errLoop
+	case errors.Is(err, provider.ErrCredential):
+		return errCredential
+	case errors.Is(err, provider.ErrTimeout):
+		return request.ErrTimeout.Because(err)
+	case errors.Is(err, egress.ErrRefused):
+		return errAddress.Because(err)
+	}
+	return errProvider.Because(err)
+}
+
+// untranslatable names the field in param, as OpenAI does. The access log does not get the rule, which can quote the prompt.
+func untranslatable(refusal *anthropic.FieldError) error {
+	text, _ := json.Marshal(map[string]any{"error": map[string]string{
+		"message": refusal.Error(), "type": "invalid_request_error", "param": refusal.Field, "code": "unsupported_parameter",
+	}})
+	return &request.Error{
+		Status: http.StatusBadRequest, Format: request.Verbatim, Message: string(text) + "\n", Header: http.Header{"Content-Type": {"application/json"}},
+		Cause: fmt.Errorf("the field %s cannot be translated", refusal.Field),
+	}
+}

@@ -1,0 +1,115 @@
+// Package metering is the link that follows a request to a model, and counts its tokens: for the metrics of the model, the
+// access log, and the accounts and reservations of the client.
+package metering
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/modelmetrics"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
+)
+
+// New returns the link. It follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
+func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		toModel := t.Cluster.Model || t.Cluster.Balancing.Queue.RequestsPerServer > 0
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			isCounted := toModel || req.Client.Accounts.ReadBodies()
+			if !isCounted || attempt.GRPC || !mayRunModel(req, r) {
+				return next(req, attempt, r)
+			}
+			m := &meter{req: req}
+			m.Series = metrics.Open(attempt.Backend(), req.Route.Name)
+			identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path()}
+			m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}
+			req.Usage, attempt.Call = &m.Usage, &m.call
+			req.AtEnd(m.end)
+
+			// A request is changed only if its route has a policy or a name of a model: other servers may not have OpenAI's API.
+			mayChange := len(req.Client.Accounts) > 0 || req.Body.Scanned() != nil
+			describeInTrace(req, r)
+			if mayChange {
+				attempt.NeedPlainResponse(r)
+				if err := m.estimate(r); err != nil {
+					return nil, err
+				}
+			}
+			m.Sent = time.Now()
+			response, err := next(req, attempt, r)
+			if answered := req.Attempt.Backend(); answered != attempt.Backend() {
+				m.Series.Close()
+				m.Series = metrics.Open(answered, req.Route.Name)
+			}
+			m.follow(response, err)
+			return response, err
+		}
+	}
+}
+
+// mayRunModel is true for each POST. SGLang also generates at PUT.
+func mayRunModel(req *request.Request, r *http.Request) bool {
+	return r.Method == http.MethodPost || r.Body != nil && req.Operation().Work != inference.NoWork
+}
+
+// describeInTrace names the operation and the model in the span. It neither changes nor refuses the request.
+func describeInTrace(req *request.Request, r *http.Request) {
+	if !req.Span.Sampled() || !req.Operation().Known() {
+		return
+	}
+	model := req.Model.Name
+	if !req.Model.SelectsRoute {
+		if p, _ := req.Body.Peek(r); p != nil {
+			model = p.Model
+		}
+	}
+	req.Span.AsksModel(req.Operation(), model)
+}
+
+// estimate reads from the body what the request is likely to cost. Only a limit that is enforced refuses a body.
+func (m *meter) estimate(r *http.Request) error {
+	m.Enforced = slices.ContainsFunc(m.req.Client.Accounts, func(a account.Account) bool {
+		return a.ReadsBodies() && a.OnLimit != tokenpolicy.Warn
+	})
+	m.Estimate = usage.OfSize(r.ContentLength)
+	if content := body.Of(r); content == nil || !m.Enforced && !content.TryLoad() {
+		return content.Err()
+	}
+	if err := m.readPayload(r); m.Enforced && !request.IsUnreadable(err) {
+		return err
+	}
+	return body.Of(r).Err()
+}
+
+func (m *meter) readPayload(r *http.Request) error {
+	p, err := m.req.Body.Payload(r)
+	if request.IsUnreadable(err) {
+		data, _ := body.Of(r).Bytes()
+		m.Estimate = usage.OfSize(int64(len(data)))
+	}
+	if err != nil {
+		return err
+	}
+	if p.Ambiguous != "" {
+		return &request.Error{
+			Status: http.StatusBadRequest, Code: "ambiguous_body",
+			Message: fmt.Sprintf("the body of the request must have %q only once, and in lower case", p.Ambiguous),
+		}
+	}
+	m.Exact = true
+	if len(m.req.Client.Accounts) > 0 {
+		m.Estimate = usage.OfRequest(m.req.Operation(), p)
+		m.call.ReadBody(p)
+	}
+	return nil
+}

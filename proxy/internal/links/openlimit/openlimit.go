@@ -1,0 +1,92 @@
+// Package openlimit is the link that enforces maxOpenRequests of TokenPolicies. It comes before the other limits, so that a
+// request that waits here has reserved nothing.
+package openlimit
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// graceTime is how long a request waits before onLimit: reject refuses it. A client can have the end of its last answer
+// before the data plane has ended that request.
+const graceTime = 100 * time.Millisecond
+
+// New returns the link.
+func New(queues *queue.Queues) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		if len(t.Filters(filter.TokenPolicy)) == 0 {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			for _, a := range req.Client.Accounts {
+				if a.MaxOpen() == 0 || !mayUseModel(req, r) {
+					continue
+				}
+				if err := admit(queues, a, req, attempt, r); err != nil {
+					return nil, err
+				}
+			}
+			return next(req, attempt, r)
+		}
+	}
+}
+
+func mayUseModel(req *request.Request, r *http.Request) bool {
+	return req.Operation().Work != inference.NoWork || req.Client.MayUpgrade && request.IsWebSocket(r.Header)
+}
+
+// admit returns when the request is within the limit of an account, and counts it there until its end.
+func admit(queues *queue.Queues, a account.Account, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: a.MaxOpen(), Timeout: graceTime}
+	if a.OnLimit == tokenpolicy.Queue {
+		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second
+	}
+	key := a.Counter(attempt.Backend(), attempt.ToModel(), req.Body.Scanned())
+	ticket := queues.EnterLimit(key.Owner+"\n"+key.Part, limit, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Slot: true})
+	req.AtEnd(ticket.Leave)
+	switch {
+	case ticket.Admitted():
+		return nil
+	case a.OnLimit == tokenpolicy.Warn:
+		report(req, a, account.Warned)
+		return nil
+	case a.OnLimit == tokenpolicy.Queue:
+		report(req, a, account.Queued)
+	}
+	done := req.Waiting("open_requests")
+	err := req.Await(ticket, attempt, r)
+	done()
+	attempt.UseLatestServers(req.Config)
+	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
+		return refuse(req, a, refusal)
+	}
+	return err
+}
+
+func refuse(req *request.Request, a account.Account, refusal *queue.Refusal) error {
+	if refusal.Reason == queue.Stopped {
+		return request.ErrStopping
+	}
+	report(req, a, account.Rejected)
+	return &request.Error{
+		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API,
+		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has ended", a.MaxOpen()),
+		Header:  http.Header{"Retry-After": {request.RetryAfter(refusal)}},
+	}
+}
+
+func report(req *request.Request, a account.Account, action account.Action) {
+	req.Log.Limit = fmt.Sprintf("%s: %d open requests", a.Name, a.MaxOpen())
+	a.Count(action)
+}

@@ -1,0 +1,36 @@
+// Package prompt is the link that reads what an attempt needs of a body: its prompt, for prefix-aware picking, and how it asks
+// to be answered, for timeouts and the health of servers.
+package prompt
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Link neither changes nor refuses a request that it cannot read.
+func Link(t link.Target, next link.Handler) link.Handler {
+	picksServer := t.Destination.Picker == nil && t.Kind == link.Balanced
+	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		needsPrefix := picksServer && attempt.Cluster.UsesPrompts()
+		needsMode := attempt.Call != nil && (hasTimeouts || attempt.Call.Stores && attempt.ToModel())
+		if !needsPrefix && !needsMode {
+			return next(req, attempt, r)
+		}
+		p, err := req.PeekPrompt(r)
+		if err != nil {
+			return nil, err
+		}
+		if p != nil && needsMode {
+			attempt.Call.ReadBody(p)
+		}
+		if p != nil && needsPrefix {
+			attempt.Prompt = prefix.Of(req.Operation(), r.Header, p)
+		}
+		return next(req, attempt, r)
+	}
+}

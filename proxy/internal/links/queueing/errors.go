@@ -1,0 +1,49 @@
+package queueing
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+var (
+	errFull     = busy(request.LimitQueueFull, "the model is busy, and too many requests wait for it; try again")
+	errTimedOut = busy(request.LimitQueueTimeout, "the model is busy, and the request has waited for too long; try again")
+
+	errHoldFull      = asleep("model_loading", "the model is waking up, and too many requests wait for it; try again")
+	errHoldTimeout   = asleep("model_loading", "the model is waking up, and is not ready yet; try again")
+	errUnschedulable = asleep("model_unschedulable", "the model cannot start, because its Pods cannot be scheduled; try again later")
+)
+
+func busy(limit, message string) *request.Error {
+	return &request.Error{Status: http.StatusTooManyRequests, Code: limit, Message: message, Limit: limit}
+}
+
+func asleep(code, message string) *request.Error {
+	return &request.Error{Status: http.StatusServiceUnavailable, Code: code, Message: message, Limit: request.LimitHold}
+}
+
+// forClient returns what the client is told of a refusal.
+func forClient(r *queue.Refusal) error {
+	var e *request.Error
+	switch {
+	case r.Asleep && r.Unschedulable:
+		e = errUnschedulable
+	case r.Asleep && r.Reason == queue.Full:
+		e = errHoldFull
+	case r.Asleep:
+		e = errHoldTimeout
+	case r.Reason == queue.Stopped:
+		return request.ErrStopping
+	case r.Reason == queue.Full:
+		e = errFull
+	default:
+		e = errTimedOut
+	}
+	e = e.WithHeader("Retry-After", request.RetryAfter(r))
+	if r.Reason == queue.Stopped {
+		return e.Because(request.ErrStopping)
+	}
+	return e
+}

@@ -1,0 +1,67 @@
+// Package retry is the link for the retries of a route.
+package retry
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Link repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.
+func Link(t link.Target, next link.Handler) link.Handler {
+	policy := t.Route.Forward.Retry
+	if policy == nil {
+		return next
+	}
+	if policy.Timeout > 0 {
+		next = withHeaderTimeout(policy.Timeout, next)
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		content := body.Of(r)
+		if content != nil {
+			content.Keep()
+		}
+		for retries := 0; ; retries++ {
+			response, err := next(req, attempt, r)
+			hasFailed := err != nil || policy.Repeats(response.StatusCode)
+			mayRepeat := retries < policy.Attempts && r.Context().Err() == nil && content.Repeatable()
+			if !hasFailed || !mayRepeat {
+				return response, err
+			}
+			if err == nil {
+				_ = response.Body.Close() // Nobody reads it.
+			}
+			select {
+			case <-time.After(policy.Backoff(retries)):
+			case <-r.Context().Done():
+				return nil, r.Context().Err()
+			}
+		}
+	}
+}
+
+// withHeaderTimeout limits the time until the headers of each response.
+func withHeaderTimeout(timeout time.Duration, next link.Handler) link.Handler {
+	expired := request.RouteTimeout("backendRequest", timeout)
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		// The body of the response needs the context, so it ends only with that of the request.
+		ctx, cancel := context.WithCancelCause(r.Context())
+		timer := time.AfterFunc(timeout, func() { cancel(expired) })
+		if call := attempt.Call; call != nil {
+			call.HeaderTimer, call.HeaderTimeout = timer, timeout
+		}
+		response, err := next(req, attempt, r.WithContext(ctx))
+		inTime := timer.Stop()
+		if inTime {
+			return response, err
+		}
+		if err == nil {
+			_ = response.Body.Close() // It is incomplete.
+		}
+		return nil, expired
+	}
+}

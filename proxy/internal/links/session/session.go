@@ -1,0 +1,33 @@
+// Package session is the link for session persistence.
+package session
+
+import (
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Link sends a request to the server of its session. It starts a new session if that server is gone or avoided.
+func Link(t link.Target, next link.Handler) link.Handler {
+	sessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster)
+	if sessions == nil {
+		return next
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		cluster, wanted := attempt.Cluster, sessions.Server(r, time.Now())
+		attempt.SessionServer = wanted
+		response, err := next(req, attempt, r)
+		if err != nil {
+			return nil, err
+		}
+		_, address := attempt.Made()
+		answered := affinity.Hash(address)
+		if hasMoved := answered != 0 && answered != wanted; hasMoved && !cluster.Continues(wanted) {
+			sessions.Start(response.Header, answered, req.Client.Scheme == "https", time.Now())
+		}
+		return response, nil
+	}
+}

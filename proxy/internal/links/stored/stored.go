@@ -1,0 +1,151 @@
+// Package stored is the link that sends the requests for a stored response of OpenAI's Responses API to the server that has it.
+//
+// An engine keeps responses in the memory of one process, and a provider in one account. Data planes store nothing: the
+// client gets an id that also says where the response is. It is sealed, so that it shows neither the server nor the
+// server's own id, and is valid only for the API client that got it.
+package stored
+
+import (
+	"encoding/json"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// server is a place where responses are stored.
+type server struct {
+	backend *routing.Destination
+	// address is that of one of its servers, or the URL of its provider.
+	address string
+}
+
+const (
+	reasonForeign      = "this Gateway has not given this id to this API client; send it unchanged, with a key of the client that created the response"
+	reasonNoModel      = "no model of this host has stored it; send the id unchanged, to the host that created the response"
+	reasonGone         = "the server that stored it is gone or not ready; create a new response, with the whole conversation as its input"
+	reasonOtherBackend = "it was stored for another model or backend; use that model, or create a new response with the whole conversation as its input"
+)
+
+// notFound says why no server gets the request for a response. isPrevious says that the id is the previous_response_id.
+func notFound(id string, isPrevious bool, reason string) error {
+	field, code := "the response", "response_not_found"
+	if isPrevious {
+		// The code is that of OpenAI, after which some clients send the whole conversation.
+		field, code = "the previous_response_id", "previous_response_not_found"
+	}
+	return &request.Error{Status: http.StatusNotFound, Code: code, Message: fmt.Sprintf("%s %.128q was not found: %s", field, id, reason)}
+}
+
+// concerns reports whether a request needs the link. An id without a seal does not, nor does the preflight of a browser,
+// which has no API key.
+func concerns(method string, o *inference.Operation) bool {
+	creates := o.Stores && method == http.MethodPost
+	return creates || isSealed(o.ResponseID) && method != http.MethodOptions
+}
+
+// handle sends a request to the server of the response that it names, if any, and seals the ids of the answer.
+func (k *Key) handle(c *call) (response *http.Response, err error) {
+	t := &ids{key: k, client: c.client(), known: map[string]string{}}
+	if sealed := c.req.Operation().ResponseID; sealed != "" {
+		response, err = t.retrieve(sealed, c)
+	} else {
+		response, err = t.create(c)
+	}
+	if err == nil {
+		t.translate(response)
+	}
+	return response, err
+}
+
+// retrieve sends a request whose path names a response.
+func (t *ids) retrieve(sealed string, c *call) (*http.Response, error) {
+	id, at, reason := t.find(sealed, c)
+	if reason != "" {
+		return nil, notFound(sealed, false, reason)
+	}
+	c.req.SetTarget(c.r.Method, strings.ReplaceAll(c.req.Path(), sealed, id))
+	return c.sendTo(at, link.Retrieved)
+}
+
+// create sends a request whose body can name a previous response.
+func (t *ids) create(c *call) (*http.Response, error) {
+	p, err := c.payload()
+	if err != nil {
+		return nil, err
+	}
+	previous := previousID(p)
+	if !isSealed(previous) {
+		if previous != "" {
+			t.known[previous] = previous // The client finds it in the answer as it has sent it.
+		}
+		response, at, err := c.send()
+		t.at = locate(at, c)
+		return response, err
+	}
+	id, at, reason := t.find(previous, c)
+	if reason != "" {
+		return nil, notFound(previous, true, reason)
+	}
+	value, _ := json.Marshal(id) // It is a string.
+	if err := c.req.Body.SetPayload(c.r, p.With(payload.Edit{Member: payload.PreviousResponseID, Value: value})); err != nil {
+		return nil, err
+	}
+	t.at = locate(at, c)
+	return c.sendTo(at, link.Continued)
+}
+
+// previousID returns the previous_response_id of a body, which can be nil.
+func previousID(p *payload.Request) string {
+	if p == nil || p.Form {
+		return ""
+	}
+	return p.Text(payload.PreviousResponseID)
+}
+
+// find opens an id, and returns the server of the route that has its response, or the reason why there is none.
+//
+// Another backend will do if it leads to the same server, as for an adapter of the model or another model of the provider.
+func (t *ids) find(sealed string, c *call) (id string, found server, reason string) {
+	id, at, ok := t.key.open(sealed, t.client)
+	if !ok {
+		return "", found, reasonForeign
+	}
+	t.at, t.known[id] = at, sealed
+	model, _ := c.model()
+	reason = reasonOtherBackend
+	backends := c.req.Route.Forward.Destinations()
+	for n := range backends {
+		backend := &backends[n]
+		isOriginal := backendHash(model, backend.Cluster) == at.backend
+		addresses := c.addresses(backend.Cluster)
+		i := slices.IndexFunc(addresses, func(address string) bool { return shortHash(address) == at.server })
+		switch {
+		case i >= 0 && isOriginal:
+			return id, server{backend, addresses[i]}, ""
+		case i >= 0 && found.backend == nil:
+			found = server{backend, addresses[i]}
+		case isOriginal:
+			reason = reasonGone
+		}
+	}
+	if found.backend == nil {
+		return "", found, reason
+	}
+	return id, found, ""
+}
+
+func locate(s server, c *call) location {
+	model, pattern := c.model()
+	at := location{backend: backendHash(model, s.backend.Cluster), server: shortHash(s.address)}
+	if pattern {
+		at.model = model
+	}
+	return at
+}

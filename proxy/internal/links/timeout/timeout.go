@@ -1,0 +1,32 @@
+// Package timeout is the link for the timeout of a route.
+package timeout
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Link limits the time until the end of the response, or until a WebSocket begins.
+func Link(t link.Target, next link.Handler) link.Handler {
+	f := t.Route.Forward
+	if f.Timeout <= 0 {
+		return next
+	}
+	expired := request.RouteTimeout(f.TimeoutField, f.Timeout)
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		// The context needs no other cancel, because it ends with that of the request.
+		ctx, cancel := context.WithCancelCause(r.Context())
+		timer := time.AfterFunc(f.Timeout, func() { cancel(expired) })
+		req.Context, req.Timeout = ctx, timer
+		req.AtEnd(func() { timer.Stop() })
+		response, err := next(req, attempt, r.WithContext(ctx))
+		if err == nil && response.StatusCode == http.StatusSwitchingProtocols {
+			timer.Stop()
+		}
+		return response, err
+	}
+}

@@ -1,0 +1,36 @@
+package tokenlimit
+
+import (
+	"net/http"
+	"strconv"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// maxClientSleep is the wait from which a client should report an error. Some would sleep for an hour without a word.
+const maxClientSleep = 2 * time.Minute
+
+// usedUp returns a refusal with the headers by which OpenAI's clients back off.
+func usedUp(limit string, wait time.Duration) error {
+	seconds := strconv.FormatInt(int64(wait/time.Second)+1, 10)
+	h := http.Header{"Retry-After": {seconds}, "Retry-After-Ms": {strconv.FormatInt(wait.Milliseconds()+1, 10)}}
+	if wait > maxClientSleep {
+		h.Set("X-Should-Retry", "false")
+	}
+	return &request.Error{
+		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, Header: h,
+		Message: "the limit of " + limit + " is used up; try again in " + seconds + "s",
+	}
+}
+
+func reportBalance(req *request.Request, unit string, b quota.Balance) {
+	if b.Limit == 0 {
+		return
+	}
+	h := req.ResponseHeaders()
+	h.Set("X-Ratelimit-Limit-"+unit, strconv.FormatInt(b.Limit, 10))
+	h.Set("X-Ratelimit-Remaining-"+unit, strconv.FormatInt(b.Remaining, 10))
+	h.Set("X-Ratelimit-Reset-"+unit, b.Reset.Round(time.Millisecond).String())
+}

@@ -1,0 +1,158 @@
+// Package modelhost routes the requests of a host with many models, where the model in the body selects the route.
+//
+// Some requests are for no single model: the list of models, the preflights of browsers, and those with an unknown name. The
+// models of a host can belong to different teams, so no model's keys, plugins or state may decide these answers for the others.
+package modelhost
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/links/apikey"
+	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
+	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+var errNoModel = &request.Error{
+	Status: http.StatusBadRequest, Code: "missing_model",
+	Message: `the body of the request must have "model" as a string; GET /v1/models lists the names`,
+}
+
+// Find returns the models of the host if the route that the headers have matched is not final.
+func Find(req *request.Request, routes *routing.Routes, r *http.Request) request.Model {
+	// The messages of gRPC are no JSON, and its clients can wait for a response before they end them.
+	if req.Attempt.GRPC || req.Client.GRPC && req.Route == nil {
+		return request.Model{}
+	}
+	models, decides := routes.Models(r, req.Path())
+	h := bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: req.Route != nil}
+	if !h.Applies(r, req.Path()) {
+		return request.Model{}
+	}
+	return request.Model{SelectsRoute: true, Offered: models}
+}
+
+// Router handles the requests for which Find has found models, under one configuration.
+type Router struct {
+	config   *request.Config
+	handlers *link.Handlers
+	policies *account.Policies
+	// responseKey opens the ids of stored responses. It can be nil.
+	responseKey *stored.Key
+}
+
+// NewRouter returns a Router that passes requests on to the handlers.
+func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies) *Router {
+	return &Router{config: c, handlers: handlers, policies: policies, responseKey: stored.KeyOf(c.Table)}
+}
+
+// Handle matches a request again with the model of its body, and returns its response.
+func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	if wanted, asksForList := bymodel.ListEntry(r, req.Path()); asksForList {
+		return rt.list(req, r, wanted)
+	}
+	// A client without a valid key must not occupy the memory for bodies.
+	if err := rt.refusalByAll(req, r); err != nil && r.Body != nil {
+		return rt.refuse(req, r, err)
+	}
+	name, err := readModel(req, r)
+	if err != nil && !request.IsUnreadable(err) {
+		return rt.refuse(req, r, err)
+	}
+	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
+	if claim := rt.responseKey.Claim(r.Method, req.Operation(), req.Body.Scanned()); claim != nil {
+		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
+		name, err = claim.Model(req.Model.Offered), claim.NotFound()
+	}
+	selected := bymodel.Select(r, name)
+	if selected {
+		req.Model.Name = name
+	}
+	req.SetRoute(routes.Match(r, req.Path()), r)
+	switch {
+	case routing.IsPreflight(r):
+		return rt.preflight(req, routes, r)
+	case req.Route != nil:
+		return rt.handlers.Handle(req, r)
+	case err == nil:
+		err = errorOf(bymodel.Unmatched(r, name), name)
+	}
+	return rt.refuse(req, r, err)
+}
+
+func readModel(req *request.Request, r *http.Request) (string, error) {
+	p, err := req.Body.Payload(r)
+	if err != nil {
+		return "", err
+	}
+	if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); p != nil && !p.Form && !strings.HasSuffix(kind, "json") {
+		// With curl's default, a server would read the body as a form.
+		r.Header.Set("Content-Type", "application/json")
+	}
+	return bymodel.Name(r, p), nil
+}
+
+func errorOf(outcome bymodel.Outcome, name string) error {
+	switch outcome {
+	case bymodel.UnknownModel:
+		message := fmt.Sprintf("the model %.256q does not exist; GET /v1/models lists the names", name)
+		return &request.Error{Status: http.StatusNotFound, Code: "model_not_found", Message: message}
+	case bymodel.MissingModel:
+		return errNoModel
+	}
+	return request.ErrNoRoute
+}
+
+// refusal returns why a route would not admit a request, or nil. It has no effect on the request.
+func (rt *Router) refusal(route *routing.Route, r *http.Request) error {
+	if policycheck.Unenforced(route, rt.config.Table) != nil {
+		return request.ErrClosed
+	}
+	return apikey.Refusal(rt.policies, rt.config.Filters(route, filter.TokenPolicy), r.Header)
+}
+
+// refusalByAll returns an error if no route that a request can end up with accepts its API key.
+func (rt *Router) refusalByAll(req *request.Request, r *http.Request) (err error) {
+	for _, m := range req.Model.Offered {
+		if err = rt.refusal(m.Route, r); err == nil || errors.Is(err, request.ErrClosed) {
+			return nil
+		}
+	}
+	if req.Route != nil && rt.refusal(req.Route, r) == nil {
+		return nil
+	}
+	return err
+}
+
+// answer passes a request through the rules of access of a route, if possible of one that admits it, and then calls respond.
+func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
+	lender, admits := cmp.Or(req.Route, req.Model.Offered[0].Route), false
+	for _, m := range req.Model.Offered {
+		// The plugins of one model should neither see nor fail the requests for the others.
+		isBetter := !admits || rt.pluginCount(m.Route) < rt.pluginCount(lender)
+		if isBetter && rt.refusal(m.Route, r) == nil {
+			lender, admits = m.Route, true
+		}
+	}
+	AllowPage(req, nil, r)
+	req.SetRoute(nil, r) // The request does not count for the lender.
+	req.Route, req.Attempt.Answer = lender, respond
+	return rt.handlers.Handle(req, r)
+}
+
+func (rt *Router) refuse(req *request.Request, r *http.Request, err error) (*http.Response, error) {
+	return rt.answer(req, r, func() (*http.Response, error) { return nil, err })
+}
+
+func (rt *Router) pluginCount(route *routing.Route) int {
+	return len(rt.config.Filters(route, filter.Wasm))
+}

@@ -1,0 +1,101 @@
+package request
+
+import (
+	"cmp"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Attempt is one try of one backend. Within it, the request can go to several servers of that backend.
+type Attempt struct {
+	// Destination is nil if the data plane answers itself. Cluster is also nil if the backend does not exist.
+	Destination *routing.Destination
+	Cluster     *upstream.Cluster
+	// Attempts selects the servers and sends the request. Links set its fields.
+	upstream.Attempts
+	// GRPC says that both the client and the backend speak gRPC. The client's word is not enough: llama.cpp reads JSON
+	// whatever its type is said to be.
+	GRPC bool
+	// Sequences is the number of sequences that the attempt starts in an engine.
+	Sequences int
+	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
+	HiddenUsage usage.Hidden
+	// ProviderHost and ProviderCalls are set if the backend is an AIService.
+	ProviderHost  string
+	ProviderCalls int
+	// Answer makes the response to a request that the data plane answers for a whole host.
+	Answer func() (*http.Response, error)
+}
+
+func (a *Attempt) begin(req *Request, to *routing.Destination) {
+	a.Destination, a.Sequences = to, 1
+	a.Span, a.Informational = req.Span, req.Client.Inform
+	if cluster := req.Config.Clusters[to.Cluster]; cluster != nil {
+		a.use(cluster)
+		a.GRPC = req.Client.GRPC && cluster.HTTP2()
+	}
+}
+
+func (a *Attempt) use(cluster *upstream.Cluster) {
+	a.Cluster = cluster
+	a.MoveTo(cluster)
+}
+
+// NewAttempt returns a further attempt. It takes from an earlier one what links have found out about the request, and nothing
+// of what has happened to it. If the client gets its result, the caller makes it the Attempt of the Request.
+func (req *Request) NewAttempt(earlier *Attempt, to *routing.Destination) *Attempt {
+	a := &Attempt{}
+	a.begin(req, to)
+	a.Decompress, a.Sequences = earlier.Decompress, earlier.Sequences
+	if c := earlier.Call; c != nil {
+		a.Call = &engine.Call{Operation: c.Operation, Streams: c.Streams, Background: c.Background, Client: c.Client, Quarantine: c.Quarantine}
+	}
+	req.later = append(req.later, a)
+	return a
+}
+
+// Backend returns the name of the cluster, or "".
+func (a *Attempt) Backend() string {
+	if a.Destination == nil {
+		return ""
+	}
+	return a.Destination.Cluster
+}
+
+// ToModel reports whether the backend is a model.
+func (a *Attempt) ToModel() bool { return a.Cluster != nil && a.Cluster.Model() }
+
+// Sent returns how many times the request was sent, and where it went last.
+func (a *Attempt) Sent() (times int, last string) {
+	if a.ProviderHost != "" {
+		return a.ProviderCalls, a.ProviderHost
+	}
+	return a.Made()
+}
+
+// StreamFailure returns the error event of the response, or nil.
+func (a *Attempt) StreamFailure() *inference.Failure {
+	if a.Call == nil {
+		return nil
+	}
+	return a.Call.Failure
+}
+
+// NeedPlainResponse is for a link that reads or edits the response. It asks the server not to compress, and has the response
+// decompressed if the server does so anyway.
+func (a *Attempt) NeedPlainResponse(r *http.Request) {
+	r.Header.Set("Accept-Encoding", "identity")
+	a.Decompress = true
+}
+
+// UseLatestServers gives an attempt that has waited the servers that its backend has now.
+func (a *Attempt) UseLatestServers(c *Config) {
+	if latest := c.Latest(); latest != c && a.Cluster != nil {
+		a.use(cmp.Or(latest.Clusters[a.Backend()], a.Cluster))
+	}
+}

@@ -1,0 +1,100 @@
+package request
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Config is one version of the configuration of the data plane. It does not change.
+type Config struct {
+	Table    *routing.Table
+	Clusters map[string]*upstream.Cluster
+	// Latest returns the version that is in force now.
+	Latest func() *Config
+}
+
+// Filters returns what the policies of a route configure in the filter with a name, those of the Gateway first.
+func (c *Config) Filters(route *routing.Route, name string) []*routing.Filter {
+	var filters []*routing.Filter
+	for _, ref := range route.Filters {
+		if f := c.Table.Filters[ref.ID]; f != nil && f.Name == name {
+			filters = append(filters, f)
+		}
+	}
+	return filters
+}
+
+// Provider returns the settings of a cluster that is an AIService, or nil.
+func (c *Config) Provider(cluster string) *routing.Filter {
+	if settings := c.Table.Clusters[cluster]; settings != nil {
+		if f := c.Table.Filters[settings.Filter]; f != nil && f.Name == filter.Provider {
+			return f
+		}
+	}
+	return nil
+}
+
+// IsEngine reports whether the servers of a cluster are engines. An AIService is a model too, but has no servers.
+func (c *Config) IsEngine(cluster string) bool {
+	settings := c.Table.Clusters[cluster]
+	return settings != nil && settings.Model && c.Provider(cluster) == nil
+}
+
+// Servers returns those of a cluster, whatever their health.
+func (c *Config) Servers(cluster string) []routing.Server {
+	if settings := c.Table.Clusters[cluster]; settings != nil {
+		if endpoints := c.Table.Endpoints[settings.Service]; endpoints != nil {
+			return endpoints.Servers
+		}
+	}
+	return nil
+}
+
+// HasReadyServer reports whether a cluster can serve a request without a server that is terminating.
+func (c *Config) HasReadyServer(cluster string) bool {
+	if settings := c.Table.Clusters[cluster]; settings != nil && settings.Balancing.PrefillDecode != nil {
+		return pair.CanServe(settings.Balancing.PrefillDecode)
+	}
+	return slices.ContainsFunc(c.Servers(cluster), func(s routing.Server) bool { return !s.Draining })
+}
+
+// Sessions returns nil if the requests of a route to a cluster have no sessions.
+func (c *Config) Sessions(f *routing.Forward, cluster string) *affinity.Sessions {
+	settings := c.Table.Clusters[cluster]
+	if settings == nil || f.Session.Name == "" && settings.Balancing.Session.Name == "" {
+		return nil
+	}
+	return affinity.New(cmp.Or(f.Session, settings.Balancing.Session), cluster)
+}
+
+// destination selects the backend of a request: that of its session, or else one by weight.
+func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Destination {
+	if all := f.Destinations(); len(all) > 1 {
+		for i := range all {
+			name := all[i].Cluster
+			if s := c.Sessions(f, name); s != nil && c.Clusters[name].Continues(s.Server(r, time.Now())) {
+				return &all[i]
+			}
+		}
+	}
+	return f.Destination()
+}
+
+// Rules returns which paths and names of its model a route offers.
+func Rules(route *routing.Route) reach.Rules {
+	for _, ref := range route.Filters {
+		if rules, ok := reach.Decode(ref.ID); ok {
+			return rules
+		}
+	}
+	return reach.Rules{}
+}

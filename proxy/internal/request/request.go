@@ -1,0 +1,181 @@
+// Package request has what the links of the data plane know of a request, and all that they share.
+//
+// A Request has the facts that hold wherever it is sent: its client, route, operation and body. An Attempt has what holds for
+// one backend, so a fallback makes a new Attempt and has nothing to undo. A link that refuses a request returns an Error.
+//
+// These values belong to the goroutine that serves the request.
+package request
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/google/uuid"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/spans"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Request is one request of a client, from its arrival to the end of its response.
+type Request struct {
+	// Context ends when the client leaves, the listener has drained, or the timeout of the route expires.
+	Context  context.Context
+	Listener Listener
+	// Config was in force when the request arrived.
+	Config *Config
+	Client Client
+	// Route is nil if none matches. Model is set if the model of the request has to select the route.
+	Route *routing.Route
+	Model Model
+	Body  Body
+	// Attempt is the one whose result the client gets.
+	Attempt *Attempt
+	// Usage is nil unless the tokens of the request are counted.
+	Usage *Usage
+	// Timeout is the timer for the timeout of the route, or nil.
+	Timeout *time.Timer
+
+	// Log becomes the line in the access log. Span is nil while tracing is off.
+	Log  accesslog.Record
+	Span *spans.Request
+	// Replied says that the data plane has made the response itself.
+	Replied bool
+	// Err says why the response is incomplete, or not that of a server.
+	Err error
+
+	method, path string
+	operation    lookup
+	// first is the memory of the first attempt, which for most requests is the only one. The others are in later.
+	first Attempt
+	later []*Attempt
+
+	responseHeaders http.Header
+	cleanups        []func()
+}
+
+// Listener is where a request has arrived. Work that outlives the request belongs to it.
+type Listener interface {
+	// Context ends when the listener was removed and its drain timeout has expired.
+	Context() context.Context
+	// Go runs f in a goroutine that the drain waits for.
+	Go(f func())
+}
+
+// Client is the sender of a request.
+type Client struct {
+	Origin
+	Accounts account.Accounts
+	// GRPC, JSON and Anthropic say which errors it understands.
+	GRPC, JSON, Anthropic bool
+	// MayUpgrade says that its listener allows WebSockets.
+	MayUpgrade bool
+	// Inform sends it a response with a status of 1xx. It is nil for a client that must get none.
+	Inform func(status int, h http.Header)
+}
+
+// Name tells the client from others: by the API key that a policy has verified, or else by its address.
+func (c *Client) Name() string {
+	if a := c.Accounts.Verified(); a.Client != "" {
+		return a.Issuer + ":" + a.Client
+	}
+	return c.Address
+}
+
+// Model says how a request has found its route on a host with many models.
+type Model struct {
+	// SelectsRoute is false on other hosts, where the other fields are empty.
+	SelectsRoute bool
+	// Name is the model that the client has asked for, and Offered are those of the host.
+	Name    string
+	Offered []*routing.Model
+}
+
+// Begin reads what the headers of a request say about it and its client.
+func (req *Request) Begin(r *http.Request) {
+	req.Context = r.Context()
+	req.method = r.Method
+	req.Attempt = &req.first
+	req.Client.GRPC = isGRPC(r)
+	req.Client.JSON = usesJSON(r)
+	req.Client.Anthropic = r.Header["Anthropic-Version"] != nil
+	req.Log = accesslog.Record{
+		Time: time.Now(), RequestID: r.Header.Get(IDHeader),
+		Method: r.Method, Host: r.Host, Path: PathOf(r.URL), Protocol: r.Proto, UserAgent: r.UserAgent(),
+	}
+	if req.Log.RequestID == "" {
+		req.Log.RequestID = uuid.NewString()
+	}
+}
+
+// Path returns the canonical path, before the route rewrites it.
+func (req *Request) Path() string { return req.path }
+
+// SetTarget sets the method and the canonical path.
+func (req *Request) SetTarget(method, path string) {
+	req.method, req.path = method, path
+	req.operation.isCurrent = false
+}
+
+// SetRoute gives the request a route, which can be nil, and selects the backend of its first attempt.
+func (req *Request) SetRoute(route *routing.Route, r *http.Request) {
+	req.Route, req.Log.Route, req.first = route, "", Attempt{}
+	req.operation.isCurrent = false
+	if route == nil {
+		return
+	}
+	req.Log.Route = route.Name
+	if route.Forward != nil {
+		req.first.begin(req, req.Config.destination(route.Forward, r))
+	}
+}
+
+// BackendPath returns the escaped path that a backend gets.
+func (req *Request) BackendPath() string {
+	if req.first.Destination == nil {
+		return req.path
+	}
+	return escapePath(req.Route.Forward.Path.Apply(req.path))
+}
+
+// lookup is the operation for a method and a backend's path.
+type lookup struct {
+	inference.Operation
+	method, path string
+	isCurrent    bool
+}
+
+// Operation returns what the request asks of its backend. It is looked up once, and again only if a route or a link has
+// changed the method or the path since. The caller must not change it.
+func (req *Request) Operation() *inference.Operation {
+	found := &req.operation
+	if !found.isCurrent {
+		if path := req.BackendPath(); path != found.path || req.method != found.method {
+			*found = lookup{Operation: inference.Of(req.method, path), method: req.method, path: path}
+		}
+		found.isCurrent = true
+	}
+	return &found.Operation
+}
+
+// AtEnd calls f after the response.
+func (req *Request) AtEnd(f func()) { req.cleanups = append(req.cleanups, f) }
+
+// End calls the functions of AtEnd, and completes the Log with the client and the attempts.
+func (req *Request) End() {
+	for _, f := range req.cleanups {
+		f()
+	}
+	log := &req.Log
+	log.Client, log.APIClient = req.Client.Address, req.Client.Accounts.Verified().Client
+	log.Cluster = req.Attempt.Backend()
+	_, log.Endpoint = req.Attempt.Sent()
+	log.Attempts, _ = req.first.Sent()
+	for _, attempt := range req.later {
+		times, _ := attempt.Sent()
+		log.Attempts += times
+	}
+}

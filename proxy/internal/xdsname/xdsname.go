@@ -1,0 +1,23 @@
+// Package xdsname finds the Kubernetes objects in the names that the control plane gives to routes, clusters and policies.
+package xdsname
+
+import "strings"
+
+// Route returns NAMESPACE/NAME of the route NAMESPACE/NAME/RULE/MATCH.
+func Route(name string) string {
+	namespace, rest, _ := strings.Cut(name, "/")
+	if object, _, more := strings.Cut(rest, "/"); more {
+		return name[:len(namespace)+1+len(object)]
+	}
+	return name
+}
+
+// Model returns NAMESPACE/NAME of the cluster KIND/NAMESPACE/NAME/PORT.
+func Model(cluster string) string { return Route(cluster[strings.IndexByte(cluster, '/')+1:]) }
+
+// Namespace returns the namespace of a cluster or a policy, whose names begin with KIND/NAMESPACE/.
+func Namespace(name string) string {
+	_, rest, _ := strings.Cut(name, "/")
+	namespace, _, _ := strings.Cut(rest, "/")
+	return namespace
+}
