@@ -2,10 +2,7 @@ package payload
 
 import (
 	"bytes"
-	"encoding/hex"
 	"math/bits"
-	"unicode/utf16"
-	"unicode/utf8"
 )
 
 // MaxEscape is the length of the longest escape in a string of JSON.
@@ -74,13 +71,14 @@ func EscapeSize(data []byte) (length, size int) {
 	if len(data) < MaxEscape || data[1] != 'u' {
 		return min(len(`\n`), len(data)), 1
 	}
-	var code [2]byte
-	if _, err := hex.Decode(code[:], data[len(`\u`):MaxEscape]); err != nil {
-		return len(`\u`), 1
+	// Hexadecimal digits have the order of their characters in either case, so they need not be decoded.
+	switch digits := data[len(`\u`):MaxEscape]; {
+	case (digits[0] == 'd' || digits[0] == 'D') && digits[1] >= '8': // It is one half of a surrogate pair.
+		return MaxEscape, 2
+	case digits[0] > '0' || digits[1] >= '8': // U+0800 and above
+		return MaxEscape, 3
+	case digits[1] > '0' || digits[2] >= '8': // U+0080 and above
+		return MaxEscape, 2
 	}
-	r := rune(code[0])<<8 | rune(code[1])
-	if utf16.IsSurrogate(r) {
-		return MaxEscape, utf8.UTFMax / 2 // It is one half of a character.
-	}
-	return MaxEscape, utf8.RuneLen(r)
+	return MaxEscape, 1
 }

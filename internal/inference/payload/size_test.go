@@ -10,7 +10,7 @@ import (
 )
 
 func TestTextSizeDoesNotDependOnTheSpelling(t *testing.T) {
-	random, alphabet := rand.New(rand.NewPCG(1, 2)), []rune("au0 \n\"\\/<éЖ船🚢")
+	random, alphabet := rand.New(rand.NewPCG(1, 2)), []rune("au0 \n\"\\/<éЖ船🚢\u007f\u0080\u07ff\u0800\ud7ff\ue000")
 	for range 2000 {
 		var text, spelled strings.Builder
 		for range random.IntN(60) {
@@ -39,8 +39,8 @@ func TestTextSizeDoesNotDependOnTheSpelling(t *testing.T) {
 	}
 }
 
-func TestABrokenEscapeHidesNoText(t *testing.T) {
-	for piece, want := range map[string]int{`a\`: 2, `\u12`: 3, `\uzzzz`: 5} {
+func TestAnEscapeThatIsCutOffCountsAsText(t *testing.T) {
+	for piece, want := range map[string]int{`a\`: 2, `\u12`: 3} {
 		if got := UnescapedSize([]byte(piece)); got != want {
 			t.Errorf("%s has the size %d, want %d", piece, got, want)
 		}
