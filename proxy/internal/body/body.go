@@ -59,8 +59,8 @@ func New(source io.Reader, length int64, budget *Budget) *Body {
 // FromBytes returns a Body that takes over data, which must not be borrowed.
 func FromBytes(data []byte, budget *Budget) (*Body, error) {
 	size := int64(len(data))
-	if !budget.take(size, size) {
-		return nil, ErrNoMemory
+	if err := budget.take(size, required); err != nil {
+		return nil, err
 	}
 	b := New(http.NoBody, size, budget)
 	b.data, b.received, b.err = data[:size:size], size, io.EOF
@@ -73,8 +73,8 @@ func Concat(budget *Budget, parts ...[]byte) (*Body, error) {
 	for _, p := range parts {
 		size += int64(len(p))
 	}
-	if !budget.take(size, size) {
-		return nil, ErrNoMemory
+	if err := budget.take(size, required); err != nil {
+		return nil, err
 	}
 	b := New(http.NoBody, size, budget)
 	b.reallocate(size)
@@ -127,28 +127,28 @@ func (b *Body) WhenKept(f func()) {
 }
 
 // Load reads the complete body into memory. After ErrTooLarge and ErrNoMemory, one with a length can still be streamed.
-func (b *Body) Load() error { return b.load(true) }
+func (b *Body) Load() error { return b.load(required) }
 
 // TryLoad is Load for those who can do without the body. If it does not fit, it can always be streamed.
-func (b *Body) TryLoad() bool { return b.load(false) == nil }
+func (b *Body) TryLoad() bool { return b.load(optional) == nil }
 
-func (b *Body) load(required bool) error {
+func (b *Body) load(need need) error {
 	b.reading.Lock()
 	defer b.reading.Unlock()
 	for {
-		space, err := b.space(required)
+		space, err := b.space(need)
 		if space == nil {
 			return err
 		}
 		n, err := b.source.Read(space)
-		if err := b.add(space[:n], err, true); err != nil {
+		if err := b.add(space[:n], err, required); err != nil {
 			return err
 		}
 	}
 }
 
 // space returns where Load reads to, or nil at the end.
-func (c *content) space(required bool) ([]byte, error) {
+func (c *content) space(need need) ([]byte, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	switch {
@@ -156,11 +156,11 @@ func (c *content) space(required bool) ([]byte, error) {
 		return nil, errNotKept
 	case c.err != nil:
 		return nil, c.failure()
-	case required && c.length < 0 && len(c.data) == cap(c.data):
+	case need == required && c.length < 0 && len(c.data) == cap(c.data):
 		// Only another read shows whether more memory is needed.
 		return make([]byte, 1), nil
 	}
-	if err := c.grow(1); err != nil {
+	if err := c.grow(1, need); err != nil {
 		return nil, err
 	}
 	c.loading = true
@@ -181,6 +181,9 @@ func (b *Body) Borrow() (data []byte, ok bool) {
 	defer b.mu.Unlock()
 	return b.data, b.complete()
 }
+
+// Budget returns the Budget of the body, from which its copies should take their memory too.
+func (b *Body) Budget() *Budget { return b.budget }
 
 // Memory returns what the body and its clones take from the Budget.
 func (b *Body) Memory() int64 {
@@ -228,7 +231,7 @@ func (b *Body) Read(p []byte) (int, error) {
 	}
 	n, err := b.source.Read(p)
 	b.offset += int64(n)
-	_ = b.add(p[:n], err, false) // Then the rest is streamed.
+	_ = b.add(p[:n], err, optional) // Then the rest is streamed.
 	return n, err
 }
 
@@ -276,12 +279,13 @@ func (b *Body) Close() error {
 }
 
 // add records a result of the source. It returns an error if the Budget does not allow keeping it.
-func (c *content) add(p []byte, result error, load bool) (err error) {
+func (c *content) add(p []byte, result error, need need) (err error) {
 	c.mu.Lock()
 	c.loading = false
-	wanted := load || c.keep && (c.readers > 1 || c.onKept != nil)
+	hasLaterUse := c.readers > 1 || c.onKept != nil
+	wanted := need == required || c.keep && hasLaterUse
 	if wanted {
-		err = c.grow(len(p))
+		err = c.grow(len(p), need)
 	}
 	if wanted && err == nil {
 		c.data = append(c.data, p...)
@@ -302,7 +306,7 @@ func (c *content) add(p []byte, result error, load bool) (err error) {
 }
 
 // grow makes room for n more bytes. Memory follows what has arrived, so that announcing a large body occupies none.
-func (c *content) grow(n int) error {
+func (c *content) grow(n int, need need) error {
 	needed, have := int64(len(c.data)+n), int64(cap(c.data))
 	if needed <= have {
 		return nil
@@ -322,25 +326,26 @@ func (c *content) grow(n int) error {
 		}
 	}
 	size = max(size, needed)
-	if !c.budget.take(size-have, max(size, c.length)) {
-		return ErrNoMemory
+	if err := c.budget.take(size-have, need); err != nil {
+		return err
 	}
 	c.reallocate(size)
 	return nil
 }
 
 func (c *content) fits(size int64) error {
+	missing := size - int64(cap(c.data))
 	switch b := c.budget; {
 	case size > min(b.Each, b.Total), b.Total == 0:
 		return ErrTooLarge
-	case size-int64(cap(c.data)) > b.limit(size)-b.Used():
+	case missing > 0 && !b.Pool().HasRoom(missing) && !b.Claim().CanGrow(missing):
 		return ErrNoMemory
 	}
 	return nil
 }
 
 func (c *content) free() {
-	c.budget.used.Add(-int64(cap(c.data)))
+	c.budget.release(int64(cap(c.data)))
 	c.recycle()
 	c.data, c.keep, c.onKept = nil, false, nil
 }

@@ -1,50 +1,98 @@
 package body
 
-import "sync/atomic"
+import (
+	"sync"
 
-// Budget limits the memory of bodies.
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
+)
+
+// Budget limits the memory of bodies. A data plane has one, and derives one for each request with For.
 type Budget struct {
 	// Each is the size of the largest body that is kept, and Total that of all together.
 	Each, Total int64
 
-	used atomic.Int64
+	// setUp creates the pool of a Budget that is not derived from another one.
+	setUp sync.Once
+	pool  *pool.Pool
+	claim pool.Claim
 }
 
-// Used returns the number of bytes that bodies occupy.
-func (b *Budget) Used() int64 { return b.used.Load() }
+// For returns a Budget for the same memory whose bodies count for an owner. The holder is told if it must give them up.
+func (b *Budget) For(owner pool.Owner, holder pool.Holder) *Budget {
+	p := b.Pool()
+	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.Claim(owner, holder)}
+}
+
+// Pool returns the memory of all bodies.
+func (b *Budget) Pool() *pool.Pool {
+	b.setUp.Do(func() {
+		if b.pool == nil {
+			b.pool = pool.New(b.Total, b.headroom)
+			b.claim = b.pool.Claim(pool.Owner{}, nil)
+		}
+	})
+	return b.pool
+}
+
+// Claim returns the part of the Pool that the bodies of this Budget occupy.
+func (b *Budget) Claim() *pool.Claim {
+	b.Pool()
+	return &b.claim
+}
+
+// Used returns the number of bytes that all bodies occupy.
+func (b *Budget) Used() int64 { return b.Pool().Used() }
 
 // Resize accounts for a buffer outside of this package whose size changes.
 func (b *Budget) Resize(from, to int64) error {
 	switch {
 	case to <= from:
-		b.used.Add(to - from)
+		b.release(from - to)
+		return nil
 	case to > min(b.Each, b.Total):
 		return ErrTooLarge
-	case !b.take(to-from, to):
+	}
+	return b.take(to-from, required)
+}
+
+// headroom returns the memory that a request of this size must leave free if its owner holds the most.
+//
+// Small requests may use half of the headroom. Bodies whose model is not known yet all have the same owner, so a few
+// large and slow uploads would otherwise stop every other request to their host.
+func (b *Budget) headroom(size int64) int64 {
+	small, headroom := b.Total/256, b.Total/16
+	switch {
+	case size <= small:
+		return headroom / 2
+	case size > b.Total-headroom:
+		return 0 // It would never fit otherwise.
+	}
+	return headroom
+}
+
+// need says what happens to a request whose body gets no memory.
+type need int
+
+const (
+	// optional means that the body is streamed instead. No other request is evicted for it.
+	optional need = iota
+	// required means that the request fails.
+	required
+)
+
+func (b *Budget) take(bytes int64, need need) error {
+	grow := (*pool.Claim).TryGrow
+	if need == required {
+		grow = (*pool.Claim).Grow
+	}
+	if grown := grow(b.Claim(), bytes); !grown {
 		return ErrNoMemory
 	}
 	return nil
 }
 
-// limit returns how far a body of this size can fill the Budget. Large ones leave the last part to small ones, so that
-// a few slow uploads do not stop all other requests. Only one that would never fit otherwise gets that part.
-func (b *Budget) limit(size int64) int64 {
-	small, reserved := b.Total/256, b.Total/16
-	if size <= small || size > b.Total-reserved {
-		return b.Total
-	}
-	return b.Total - reserved
-}
-
-// take adds n bytes for a body of this size.
-func (b *Budget) take(n, size int64) bool {
-	for {
-		used := b.used.Load()
-		if used+n > b.limit(size) {
-			return false
-		}
-		if b.used.CompareAndSwap(used, used+n) {
-			return true
-		}
+func (b *Budget) release(bytes int64) {
+	if bytes > 0 {
+		b.Claim().Shrink(bytes)
 	}
 }
