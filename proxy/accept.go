@@ -32,9 +32,6 @@ func (a acceptor) Accept() (net.Conn, error) {
 			s.refuse(c, s.limits.tooManyConns)
 			continue
 		}
-		if c.surplus {
-			time.AfterFunc(surplusTime, func() { _ = c.Close() })
-		}
 		if s.options.ProxyProtocol && s.trust.Allows(c.peer) {
 			s.Go(func() { s.acceptProxied(c) })
 		} else if conn := s.dispatch(c); conn != nil {
@@ -108,7 +105,7 @@ func (s *server) track(conn net.Conn, state http.ConnState) {
 func (s *server) logUnhandled(c *clientConn) {
 	var f *request.Error
 	switch read := c.read.Load(); {
-	case c.surplus:
+	case c.surplus.Load():
 		s.refuse(c, s.limits.tooManyConns)
 		return
 	case c.overBudget.Load():

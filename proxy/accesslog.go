@@ -41,7 +41,7 @@ func NewAccessLog(w io.Writer) *AccessLog {
 
 // add reports whether the record will be written.
 func (l *AccessLog) add(r *accesslog.Record) bool {
-	for _, text := range [...]*string{&r.RequestID, &r.Method, &r.Host, &r.Path, &r.UserAgent, &r.Fallback, &r.Error} {
+	for _, text := range [...]*string{&r.RequestID, &r.Method, &r.Host, &r.Path, &r.Model, &r.UserAgent, &r.Fallback, &r.Error} {
 		if len(*text) > maxField {
 			*text = (*text)[:maxField] + "..."
 		}

@@ -30,6 +30,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -51,6 +52,7 @@ const waitLimit = 2 * time.Minute
 
 func TestMain(m *testing.M) {
 	surplusTime, lingerTime = waitLimit, waitLimit
+	tokenlimit.ReservationWait = waitLimit
 	// Only tests that wait for timeouts are parallel: others would take the CPU from them while their timers run.
 	if err := flag.Set("test.parallel", "32"); err != nil {
 		panic(err)

@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/links/retry"
 	"github.com/gangway-serving/gangway/proxy/internal/links/rewrite"
 	"github.com/gangway-serving/gangway/proxy/internal/links/session"
+	"github.com/gangway-serving/gangway/proxy/internal/links/share"
 	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
 	"github.com/gangway-serving/gangway/proxy/internal/links/timeout"
 	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
@@ -35,11 +36,13 @@ import (
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
 func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
+	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
 		{Link: link.Func(policycheck.Link), For: link.All},
 		{Link: apikey.New(p.policies), For: link.All, Filter: filter.TokenPolicy},
+		{Link: link.Func(share.Link), For: link.All},
 		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
 
 		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
@@ -51,7 +54,7 @@ func (p *Proxy) newChain() link.Chain {
 		// What does it cost, and has the client room for it?
 		{Link: metering.New(models, quarantine.NewList(o.Registry)), For: link.Forwarded},
 		{Link: openlimit.New(queues), For: link.Forwarded},
-		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, o.Log, o.Registry), For: link.Forwarded},
+		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
 		{Link: link.Func(timeout.Link), For: link.Forwarded, Filter: filter.Timeout},
 		{Link: fallback.New(p.providers), For: link.Balanced},
 
@@ -60,7 +63,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(session.Link), For: link.Balanced},
 		{Link: link.Func(hashkey.Link), For: link.Forwarded},
 		{Link: link.Func(rewrite.Link), For: link.Forwarded | link.Fallback},
-		{Link: picker.New(o.PickerTimeout, &p.limits.bodies, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
+		{Link: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
 
 		// Which server, and when? The body is final from here on.
 		{Link: link.Func(prompt.Link), For: link.Forwarded},

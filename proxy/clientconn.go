@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"container/list"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -11,106 +10,18 @@ import (
 	"net/http"
 	"net/netip"
 	"os"
-	"sync"
 	"sync/atomic"
 	"time"
-
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 )
 
-const (
-	// maxSurplus is the number of connections past the limit that can wait for their refusal, each for surplusTime. More are
-	// closed at once.
-	maxSurplus = 128
-	// minIdleTime is how long a connection must have been without a request before a new one can take its place.
-	minIdleTime = 5 * time.Second
-)
-
-// Tests extend these times.
-var (
-	surplusTime = 2 * time.Second
-	// lingerTime is how long a client can continue to send after its response.
-	lingerTime = 2 * time.Second
-)
-
-// connSet counts the connections of clients.
-type connSet struct {
-	limit   int
-	minIdle time.Duration
-	headers *headerBudget
-
-	mu            sync.Mutex
-	open, surplus int
-	// idle has the *clientConn that are between requests, the oldest first.
-	idle list.List
-}
-
-// add returns a connection that counts until it is closed. If it is surplus, it must be refused; if !ok, closed at once.
-func (s *connSet) add(conn net.Conn) (c *clientConn, ok bool) {
-	if idle := s.dispensable(); idle != nil {
-		_ = idle.Close() // Its client opens another one.
-	}
-	c = &clientConn{Conn: conn, direct: tcp.Direct(conn), set: s}
-	c.setPeer(conn.RemoteAddr())
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	c.surplus = s.open >= s.limit
-	if !c.surplus {
-		s.open++
-		return c, true
-	}
-	s.surplus++
-	return c, s.surplus <= maxSurplus
-}
-
-// dispensable returns the connection that makes room for a new one, or nil.
-func (s *connSet) dispensable() *clientConn {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if oldest := s.idle.Front(); s.open >= s.limit && oldest != nil {
-		if c := oldest.Value.(*clientConn); time.Since(c.idleSince) >= s.minIdle {
-			return c
-		}
-	}
-	return nil
-}
-
-func (s *connSet) setIdle(c *clientConn, idle bool) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if c.idle != nil {
-		s.idle.Remove(c.idle)
-		c.idle = nil
-	}
-	if idle && !c.surplus && !c.closed.Load() {
-		c.idle, c.idleSince = s.idle.PushBack(c), time.Now()
-	}
-}
-
-func (s *connSet) remove(c *clientConn) {
-	s.setIdle(c, false)
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if c.surplus {
-		s.surplus--
-	} else {
-		s.open--
-	}
-}
-
-func (s *connSet) count() int {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	return s.open
-}
+// lingerTime is how long a client can continue to send after its response. Tests extend it.
+var lingerTime = 2 * time.Second
 
 // clientConn is the connection of a client, below TLS.
 type clientConn struct {
 	net.Conn
 	direct io.ReadWriter
-	set    *connSet
-	// surplus says that it is past the limit.
-	surplus bool
+	membership
 	// peer is the address of the other end, or that in its PROXY header.
 	peer     netip.Addr
 	peerText string
@@ -125,10 +36,6 @@ type clientConn struct {
 	// These describe the headers, and why net/http gave up on them. Lines inside TLS cannot be counted.
 	read, lines, charged atomic.Int64
 	timedOut, overBudget atomic.Bool
-
-	// The mutex of the set guards these.
-	idle      *list.Element
-	idleSince time.Time
 }
 
 // connKey is the one value in the context of a request, because net/http has no other way to tell a handler its connection.
@@ -216,7 +123,7 @@ func (c *clientConn) CloseWrite() error {
 
 func (c *clientConn) Close() error {
 	c.set.headers.charge(&c.charged, 0)
-	if c.closed.Swap(true) {
+	if wasClosed := c.closed.Swap(true); wasClosed {
 		return nil
 	}
 	if !c.linger.Load() {

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -48,7 +49,9 @@ func (s *server) accept(conn *clientConn, c *config) {
 	}
 	defer conn.Close()
 	conn.endHeaders()
-	if conn.surplus {
+	l.Cluster = chain.Connections.Cluster()
+	s.limits.conns.setIdle(conn, false)
+	if fits := conn.assign(pool.OwnerOf(l.Cluster)); !fits {
 		s.ended(l, s.limits.tooManyConns)
 		return
 	}
@@ -61,9 +64,8 @@ func (s *server) accept(conn *clientConn, c *config) {
 	s.ended(l, s.forward(client, first, chain.Connections, c, l))
 }
 
-// forward connects a client with a server until both have sent all data. The first data of the client were read already.
+// forward connects a client with a server of l.Cluster until both have sent all data. The first data of the client were read already.
 func (s *server) forward(client net.Conn, first []byte, to *routing.Connections, c *config, l *accesslog.Record) error {
-	l.Cluster = to.Cluster()
 	cluster := c.Clusters[l.Cluster]
 	if cluster == nil {
 		return errNoBackend

@@ -25,6 +25,7 @@ type exchange struct {
 	out    responder
 	// upload is nil if the request has no body.
 	upload *upload
+	claims claims
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
 }
@@ -53,12 +54,12 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	s.requests.Add(1)
 	s.limits.requests.Add(1)
 	e := &exchange{server: s, conn: connOf(r)}
+	e.claims = claims{limits: s.limits, conn: e.conn}
 	e.conn.received(r)
 	e.out = responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: s.options.BodyTimeout}
 
 	req := &e.req
 	req.Listener, req.Config = s, c.Config
-	req.Body.Budget = &s.limits.bodies
 	req.Span = s.tracer.Start(r)
 	req.Begin(r)
 	// net/http answers Expect itself.
@@ -75,6 +76,7 @@ func (e *exchange) end() {
 	// This limits the time for what net/http writes after the handler.
 	e.out.setDeadline()
 	e.server.limits.conns.headers.charge(&e.charged, 0)
+	e.claims.close()
 	e.server.limits.requests.Add(-1)
 	e.server.requests.Add(-1)
 }
@@ -89,7 +91,7 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	}
 	if r.ContentLength != 0 {
 		e.upload = newUpload(r, &e.out, e.server.limits)
-		req.Body.Upload = e.upload
+		req.Body.Upload, e.claims.upload = e.upload, e.upload
 	}
 	// Answer preflights before the limits apply. A browser hides a refused preflight from the page, and the answer is as cheap
 	// as the refusal.
@@ -100,8 +102,12 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	}
 
 	defer req.Body.Release()
-	r = r.WithContext(req.Context) // net/http still needs the original.
 	err := e.server.limits.admit(e, r)
+	if err == nil {
+		err = e.claims.open(req)
+		defer e.claims.responseBegins()
+	}
+	r = r.WithContext(req.Context) // net/http still needs the original.
 	if err == nil {
 		err = e.receiveBody(r)
 	}
@@ -129,7 +135,7 @@ func (e *exchange) receiveBody(r *http.Request) error {
 	r.Body, e.req.Body.Received = content, content
 	// A small request goes to its server in one write. Without memory for it, it is streamed.
 	if isSmall := r.ContentLength > 0 && r.ContentLength <= body.Small; isSmall && !e.req.Client.GRPC {
-		if err := content.Load(); err != nil {
+		if isLoaded := content.TryLoad(); !isLoaded {
 			return content.Err()
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
@@ -24,7 +25,9 @@ type limits struct {
 	conns   connSet
 	// queues can use half of the memory for bodies and of the connections, so that other routes and clients keep working.
 	queues *queue.Queues
-	// requests are the open ones. They have the same limit as connections, of which each can have many with HTTP/2.
+	// places is the pool of open requests. It has the same limit as connections, of which each can have many with HTTP/2.
+	places *pool.Pool
+	// requests counts the open ones, also those without a place.
 	requests atomic.Int64
 
 	headersTooLarge, bodyTooLarge, tooManyConns, tooManyRequests *request.Error
@@ -42,8 +45,9 @@ func newLimits(o *Options) *limits {
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,
 		bodies:    body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
-		conns:     connSet{limit: o.MaxConnections, minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
+		conns:     connSet{limit: o.MaxConnections, pool: newPlaces(o.MaxConnections), minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
 		queues:    queues,
+		places:    newPlaces(o.MaxConnections),
 
 		headersTooLarge: &request.Error{Status: http.StatusRequestHeaderFieldsTooLarge, Code: "headers_too_large", Message: headers, Limit: request.LimitHeaderSize},
 		bodyTooLarge:    request.TooLarge(o.MaxBodySize),
@@ -52,20 +56,21 @@ func newLimits(o *Options) *limits {
 	}
 }
 
-// admit returns the limit that a request exceeds, or nil.
+// newPlaces returns a pool of connections or requests. Its last sixteenth is for those who do not hold the most.
+func newPlaces(limit int) *pool.Pool {
+	return pool.New(int64(limit), func(int64) int64 { return int64(limit / 16) })
+}
+
+// admit returns the limit of size that a request exceeds, or nil.
 func (l *limits) admit(e *exchange, r *http.Request) error {
 	size, cost := headerSize(r)
 	switch {
-	case e.conn.surplus:
-		return l.tooManyConns
 	case size > l.maxHeader:
 		return l.headersTooLarge
 	case !l.conns.headers.charge(&e.charged, cost):
 		return errHeaderBudget
 	case l.maxBody > 0 && r.ContentLength > l.maxBody:
 		return l.bodyTooLarge
-	case l.requests.Load() > int64(l.conns.limit):
-		return l.tooManyRequests
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ func New(o Options) *Proxy {
 		upstream:  upstream.NewMetrics(o.Registry),
 		tracer:    spans.NewTracer(),
 		policies:  account.NewPolicies(o.Registry),
-		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, &l.bodies, o.Registry),
+		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
 		sleepers:  hold.New(),
 		config:    config{Config: &request.Config{}},
 		servers:   map[string]socket{},

@@ -57,7 +57,7 @@ func (e *exchange) writeHeader(r *http.Response) {
 	if early {
 		e.conn.linger.Store(true)
 	}
-	if early || e.conn.surplus || e.server.draining.Load() {
+	if early || e.conn.surplus.Load() || e.conn.closing.Load() || e.server.draining.Load() {
 		// With HTTP/2, net/http sends GOAWAY instead.
 		h.Set("Connection", "close")
 	}

@@ -128,6 +128,7 @@ func TestRequestsWaitForTheirLimit(t *testing.T) {
 }
 
 func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
+	refuseAtOnce(t)
 	events := strings.Repeat(tokenEvent, 2000)
 	b := newBed(t, addTokenPolicy(snapshot(backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")
@@ -145,6 +146,7 @@ func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
 
 // The bound is that of docs/token-policy.md. All requests are open at once, and none of their tokens shows before the end.
 func TestHowFarOpenRequestsExceedALimit(t *testing.T) {
+	refuseAtOnce(t)
 	const limit, reserved = 98_000, 4096
 	for name, c := range map[string]struct{ size, maxTokens, input, output, factor, admitted int }{
 		"an agent":                   {120_000, 32_000, 30_000, 200, 1, 3},

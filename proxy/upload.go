@@ -87,6 +87,19 @@ func (u *upload) incomplete() bool {
 	return !u.complete
 }
 
+// interrupt makes a read that waits for the client fail. Any goroutine can call it, and u can be nil.
+func (u *upload) interrupt() {
+	if u == nil {
+		return
+	}
+	u.mu.Lock()
+	defer u.mu.Unlock()
+	if !u.stopped && !u.complete {
+		u.stopped = true
+		_ = u.out.control.SetReadDeadline(time.Unix(1, 0)) // Then the connection is closed already.
+	}
+}
+
 // Stop ends the reading, and returns what was wrong with the body. The handler must call it. u can be nil.
 func (u *upload) Stop() error {
 	if u == nil {

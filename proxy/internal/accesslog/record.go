@@ -36,6 +36,8 @@ type Record struct {
 	Received int64  `json:"received,omitempty"`
 	Route    string `json:"route,omitempty"`
 	Cluster  string `json:"cluster,omitempty"`
+	// Model is the name that the client has asked for, which can be an alias.
+	Model string `json:"model,omitempty"`
 	// Endpoint is the server of the last of the Attempts.
 	Endpoint string `json:"endpoint,omitempty"`
 	pair.Record

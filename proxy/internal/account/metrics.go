@@ -1,6 +1,8 @@
 package account
 
 import (
+	"cmp"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
@@ -21,11 +23,13 @@ const (
 // Metrics are those by policy and client.
 type Metrics struct {
 	Actions, Tokens *prometheus.CounterVec
+	chargeback      *chargeback
 }
 
 func newMetrics(registry prometheus.Registerer) *Metrics {
 	factory := promauto.With(registry)
 	return &Metrics{
+		chargeback: newChargeback(factory),
 		Actions: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_token_policy_actions_total",
 			Help: "Number of requests that a TokenPolicy did not simply admit, by action: unauthorized, rejected, queued or warned.",
@@ -42,8 +46,19 @@ func (a Account) Count(action Action) {
 	a.metrics.Actions.WithLabelValues(a.Name, a.Client, string(action)).Inc()
 }
 
-// CountTokens counts what a request of the client has used.
-func (a Account) CountTokens(t usage.Tokens) {
+// CountTokens counts what a request has used of the cluster that has answered it: under each policy, and once for its model.
+func (all Accounts) CountTokens(cluster string, t usage.Tokens) {
+	if len(all) == 0 {
+		return
+	}
+	for _, a := range all {
+		a.countTokens(t)
+	}
+	payer := cmp.Or(all.Verified(), all[0])
+	payer.metrics.chargeback.add(client{payer.Name, payer.Client}, cluster, t)
+}
+
+func (a Account) countTokens(t usage.Tokens) {
 	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "input").Add(float64(t.Input))
 	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "output").Add(float64(t.Output))
 	a.metrics.Tokens.WithLabelValues(a.Name, a.Client, "cached").Add(float64(t.Cached))

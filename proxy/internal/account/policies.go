@@ -53,6 +53,9 @@ func (all *Policies) Configure(table *routing.Table) {
 			next[f] = all.Of(f)
 		}
 	}
+	if len(next) > 0 {
+		all.Metrics.chargeback.setModels(table.Clusters)
+	}
 	if maps.Equal(last, next) {
 		return
 	}
@@ -63,6 +66,7 @@ func (all *Policies) Configure(table *routing.Table) {
 	all.owners.Store(&owners)
 	all.parsed.Store(&next)
 	all.Metrics.forget(last, next)
+	all.Metrics.chargeback.setClients(next)
 }
 
 // Owners returns the namespaces of all API keys.

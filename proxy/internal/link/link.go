@@ -67,6 +67,13 @@ type Target struct {
 // Filters returns what the policies of the route configure in the filter with a name, those of the Gateway first.
 func (t Target) Filters(name string) []*routing.Filter { return t.Config.Filters(t.Route, name) }
 
+// IsQueued reports whether the requests of the target pass the queue of their backend: for a slot, or for a model that wakes.
+func (t Target) IsQueued() bool {
+	hasQueue := t.Cluster.Balancing.Queue.RequestsPerServer > 0 || t.Cluster.ScaleToZero.Model != ""
+	// Without a ready server, that of a stored response is terminating, and a new server would not have the response.
+	return hasQueue && (t.Kind == Balanced || t.Config.HasReadyServer(t.Cluster.Name))
+}
+
 // Refuse returns a Handler that refuses all requests.
 func Refuse(err error) Handler {
 	return func(*request.Request, *request.Attempt, *http.Request) (*http.Response, error) { return nil, err }

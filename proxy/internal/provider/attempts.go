@@ -41,7 +41,7 @@ func (c *Call) Do(ctx context.Context) (*http.Response, error) {
 
 // repeat sends the body as it is now, until the provider does not fail or no retry is left.
 func (c *Call) repeat(ctx context.Context) (*http.Response, error) {
-	content, err := body.FromBytes(c.data, c.client.clients.bodies)
+	content, err := body.FromBytes(c.data, c.Budget)
 	if err != nil {
 		return nil, err
 	}

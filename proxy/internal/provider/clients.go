@@ -20,7 +20,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
-	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -37,7 +36,6 @@ type Clients struct {
 	Dial func(ctx context.Context, address string) (net.Conn, error)
 
 	guard               atomic.Pointer[egress.Guard]
-	bodies              *body.Budget
 	attempts, fallbacks *prometheus.CounterVec
 
 	mu sync.Mutex
@@ -46,10 +44,9 @@ type Clients struct {
 }
 
 // NewClients returns Clients that keep requests and answers within a budget. The registry is optional.
-func NewClients(guard egress.Guard, bodies *body.Budget, registry prometheus.Registerer) *Clients {
+func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 	factory := promauto.With(registry)
 	c := &Clients{
-		bodies: bodies,
 		attempts: factory.NewCounterVec(prometheus.CounterOpts{
 			Name: "gangway_proxy_provider_attempts_total",
 			Help: "Number of attempts to call an AIService (NAMESPACE/NAME), by the status code of the provider, or none.",

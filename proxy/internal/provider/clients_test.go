@@ -11,7 +11,7 @@ import (
 
 // The check is called as a function: no connection is opened.
 func TestRangesOfTheClusterFollowTheConfiguration(t *testing.T) {
-	c := NewClients(egress.Guard{Private: []netip.Prefix{netip.MustParsePrefix("34.118.224.9/32")}}, nil, nil)
+	c := NewClients(egress.Guard{Private: []netip.Prefix{netip.MustParsePrefix("34.118.224.9/32")}}, nil)
 	for _, step := range []struct {
 		ranges  string
 		refused bool

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/proxy/internal/anthropic"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/parameters"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
@@ -32,6 +33,8 @@ func (c *Client) Operations() (names []string) {
 type Call struct {
 	// Attempts is how often it was sent.
 	Attempts int
+	// Budget is that of the request, for the copies of its body and of its answer. The caller must set it.
+	Budget *body.Budget
 	// Span gets a child for each attempt. Optional.
 	Span *spans.Request
 	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.

@@ -59,7 +59,7 @@ func (c *Call) translate(r *http.Response) (*http.Response, error) {
 }
 
 func (c *Call) completion(r *http.Response) ([]byte, error) {
-	message := body.New(r.Body, r.ContentLength, c.client.clients.bodies)
+	message := body.New(r.Body, r.ContentLength, c.Budget)
 	defer message.Close()
 	if err := message.Load(); errors.Is(err, body.ErrTooLarge) {
 		return nil, errors.New("the answer is larger than maxBufferedBodySize")

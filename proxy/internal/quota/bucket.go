@@ -113,29 +113,41 @@ type Decision struct {
 	Exceeded   bool
 	Limit      Limit
 	RetryAfter time.Duration
-	// earliest is RetryAfter if all open requests took no tokens.
-	earliest time.Duration
+	// UsedUp says that Limit would have no room even without the reservations of open requests.
+	UsedUp bool
+	// Earliest is the time until no limit is used up.
+	Earliest time.Duration
 }
 
 // retryWhileOpen is the most that a client is told to wait for the estimates of open requests. They are mostly too high,
 // and clients sleep for as long as they are told.
 const retryWhileOpen = 5 * time.Second
 
-func (b *buckets) decision(l Limits, c change, ok bool) Decision {
+// decision judges a request by the buckets. added says that they have taken the request in, so that they had room for it.
+func (b *buckets) decision(r Request, added bool) Decision {
+	l := r.Limits
 	balance := func(i Limit) Balance {
 		return Balance{l.Rates[i], int64(max(0, l.capacity(i)-b[i].used)), l.drainTime(i, b[i].used)}
 	}
-	d := Decision{Requests: balance(RequestsPerMinute), Tokens: balance(TokensPerMinute).Tighter(balance(TokensPerHour)), Exceeded: !ok}
+	d := Decision{Requests: balance(RequestsPerMinute), Tokens: balance(TokensPerMinute).Tighter(balance(TokensPerHour))}
 	for i := range limitCount {
-		if ok || !b.blocks(l, c, i) {
+		excess, debt := b[i].used+1-l.capacity(i), b[i].settled+1-l.capacity(i)
+		usedUp := debt > 0
+		hasRoom := l.Rates[i] == 0 || excess <= 0 || added && r.takes(i)
+		if hasRoom || !r.isStoppedBy(i, usedUp) {
 			continue
 		}
-		latest := l.drainTime(i, b[i].used+1-l.capacity(i))
-		earliest := l.drainTime(i, b[i].settled+1-l.capacity(i))
-		d.earliest = max(d.earliest, earliest)
-		if wait := min(latest, max(earliest, retryWhileOpen)); wait >= d.RetryAfter {
-			d.Limit, d.RetryAfter = i, wait
+		earliest := l.drainTime(i, debt)
+		wait := min(l.drainTime(i, excess), max(earliest, retryWhileOpen))
+		// The client hears of a limit that is used up rather than of one that is reserved, and then of the longest wait.
+		mattersMost := usedUp
+		if usedUp == d.UsedUp {
+			mattersMost = wait >= d.RetryAfter
 		}
+		if mattersMost {
+			d.Limit, d.UsedUp = i, usedUp
+		}
+		d.Exceeded, d.RetryAfter, d.Earliest = true, max(d.RetryAfter, wait), max(d.Earliest, earliest)
 	}
 	return d
 }

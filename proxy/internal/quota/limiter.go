@@ -3,6 +3,9 @@
 // The tokens of a request are known only at its end. So a request is admitted while its buckets have any room, puts an
 // estimate in, and corrects that at its end. If no estimate is too low, a limit is exceeded by at most the last request.
 // What exceeds it is a debt that later requests wait for.
+//
+// Estimates are mostly far too high. So a Decision tells a limit that is used up from one that is only reserved, and which
+// will have room when open requests end. Requests can wait for either in the line of their counter.
 package quota
 
 import (
@@ -10,6 +13,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -33,15 +37,17 @@ const (
 // Limiter has the counters of a process.
 type Limiter struct {
 	store *Store
+	// arrivals numbers the requests, and waiting counts those in all lines.
+	arrivals atomic.Uint64
+	waiting  atomic.Int64
 
 	mu sync.Mutex
 	// With a store, counters have its last answers, from which they continue if it fails.
 	counters map[Key]*counter
 	// parts is the number of counters by owner.
-	parts  map[string]int
-	swept  time.Time
-	queues map[Key]*queue
-	queued int
+	parts map[string]int
+	swept time.Time
+	lines map[Key]*line
 	// behind says that a counter may have a backlog.
 	behind bool
 }
@@ -60,7 +66,7 @@ func (c *counter) keepUntil(t time.Time) {
 
 // NewLimiter returns a Limiter that shares its counters through a Store, unless that is nil.
 func NewLimiter(store *Store) *Limiter {
-	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, queues: map[Key]*queue{}}
+	l := &Limiter{store: store, counters: map[Key]*counter{}, parts: map[string]int{}, lines: map[Key]*line{}}
 	if store != nil {
 		store.repeat(func(ctx context.Context) {
 			if store.Up() {
@@ -71,29 +77,75 @@ func NewLimiter(store *Store) *Limiter {
 	return l
 }
 
+// Step says which part of its limits a request asks for. A request that can have to wait for a server takes Arrival before
+// that wait and Start after it, so that it has reserved no tokens in between.
+type Step int
+
+const (
+	// ArrivalAndStart is both steps with one command to the Store.
+	ArrivalAndStart Step = iota
+	// Arrival counts the request, and checks that its tokens are not used up.
+	Arrival
+	// Start reserves its tokens.
+	Start
+)
+
 // Request asks for room for one request.
 type Request struct {
 	Key    Key
 	Limits Limits
 	// Tokens is the estimate. With 0, limits of tokens do not apply.
 	Tokens int64
+	Step   Step
+	Rank   Rank
 }
 
-// Reserve returns a Reservation, or nil if a limit is exceeded.
+// takes reports whether the request adds to the bucket of a limit.
+func (r Request) takes(i Limit) bool {
+	if i == RequestsPerMinute {
+		return r.Step != Start
+	}
+	return r.Tokens > 0 && r.Step != Arrival
+}
+
+// isStoppedBy reports whether it matters to the request that a limit has no room.
+func (r Request) isStoppedBy(i Limit, usedUp bool) bool {
+	willNeedTokens := i != RequestsPerMinute && r.Tokens > 0
+	return r.takes(i) || willNeedTokens && usedUp
+}
+
+// Reserve returns a Reservation, or nil if a limit has no room or an earlier request waits for it.
 func (l *Limiter) Reserve(r Request) (*Reservation, Decision) {
 	r.Key = l.bounded(r.Key)
-	return l.reserve(r)
+	if refusal, found := l.refusalAhead(r); found {
+		return nil, refusal
+	}
+	res := l.newReservation(r)
+	c := res.open(r)
+	for i := range limitCount {
+		c.needs[i] = r.takes(i)
+	}
+	state, added := res.apply(c)
+	d := state.decision(r, added)
+	if added && !d.Exceeded {
+		return res, d
+	}
+	if added {
+		res.Cancel() // The request was counted, but its tokens are used up.
+	}
+	return nil, d
 }
 
-func (l *Limiter) reserve(r Request) (*Reservation, Decision) {
-	res := &Reservation{limiter: l, key: r.Key, limits: r.Limits}
-	c := res.hold(r.Tokens)
-	c.add[RequestsPerMinute], c.needs = bucket{1, 1}, [limitCount]bool{true, r.Tokens > 0, r.Tokens > 0}
-	state, ok := res.apply(c)
-	if !ok {
-		res = nil
-	}
-	return res, state.decision(r.Limits, c, ok)
+// Overdraw returns a Reservation whether or not there is room.
+func (l *Limiter) Overdraw(r Request) *Reservation {
+	r.Key = l.bounded(r.Key)
+	res := l.newReservation(r)
+	res.correct(res.open(r))
+	return res
+}
+
+func (l *Limiter) newReservation(r Request) *Reservation {
+	return &Reservation{limiter: l, key: r.Key, limits: r.Limits}
 }
 
 // bounded returns the key of an existing counter, whose size does not depend on the client.
@@ -146,6 +198,19 @@ type Reservation struct {
 	key     Key
 	limits  Limits
 	held    [limitCount]float64
+	// counted says that it has taken one of the requests per minute.
+	counted bool
+}
+
+// open returns the change with which the Reservation of a request begins.
+func (r *Reservation) open(wanted Request) (c change) {
+	if wanted.Step != Arrival {
+		c = r.hold(wanted.Tokens)
+	}
+	if wanted.Step != Start && r.limits.Rates[RequestsPerMinute] > 0 {
+		c.add[RequestsPerMinute], r.counted = bucket{1, 1}, true
+	}
+	return c
 }
 
 // Raise replaces an estimate that has turned out to be too low.
@@ -160,12 +225,15 @@ func (r *Reservation) Settle(tokens int64) {
 		}
 	}
 	r.correct(c)
+	r.limiter.wakeFirst(r.key)
 }
 
 // Cancel gives everything back, for a request that another limit has refused.
 func (r *Reservation) Cancel() {
 	c := r.hold(0)
-	c.add[RequestsPerMinute] = bucket{-1, -1}
+	if r.counted {
+		c.add[RequestsPerMinute] = bucket{-1, -1}
+	}
 	r.correct(c)
 }
 

@@ -36,6 +36,25 @@ func refused(t *testing.T, l *Limiter, r Request) time.Duration {
 	return d.RetryAfter
 }
 
+// await reserves after a wait in the line, if that is needed.
+func await(ctx context.Context, l *Limiter, r Request, length int, timeout time.Duration) (*Reservation, Decision) {
+	r.Rank = l.NewRank(0)
+	res, d := l.Reserve(r)
+	if res != nil {
+		return res, d
+	}
+	place, deadline := l.Join(r, d, length), time.Now().Add(timeout)
+	if place == nil {
+		return nil, d
+	}
+	defer place.Leave()
+	d = place.Await(ctx, func(d Decision) bool { return d.Earliest <= time.Until(deadline) })
+	if d.Exceeded {
+		return nil, d
+	}
+	return l.Reserve(r)
+}
+
 func TestDebtIsWaitedFor(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l, r := NewLimiter(nil), request(TokensPerHour, 3600, 1e12)
@@ -119,15 +138,15 @@ func TestQueue(t *testing.T) {
 				}
 				ctx, cancel := context.WithTimeout(t.Context(), patience)
 				defer cancel()
-				res, _ := l.Await(ctx, r, Queue{Length: 5, Timeout: 3500 * time.Millisecond}, func() bool { return true })
+				res, _ := await(ctx, l, r, 5, 3500*time.Millisecond)
 				got[i] = strconv.FormatBool(res != nil) + " " + time.Since(start).String()
 			})
 			synctest.Wait()
 		}
 		wg.Wait()
 		want := []string{"true 0s", "true 1s", "false 500ms", "true 2s", "true 3s", "false 3s", "false 0s"}
-		if !slices.Equal(got, want) || len(l.queues) > 0 || l.queued > 0 {
-			t.Errorf("got %q, want %q; %d still wait", got, want, l.queued)
+		if !slices.Equal(got, want) || len(l.lines) > 0 || l.waiting.Load() > 0 {
+			t.Errorf("got %q, want %q; %d still wait", got, want, l.waiting.Load())
 		}
 	})
 }

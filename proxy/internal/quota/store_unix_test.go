@@ -71,7 +71,7 @@ func TestSharedBucketsDrain(t *testing.T) {
 	t.Parallel()
 	l, r := NewLimiter(open(t, redis.Start(t).URL, "")), request(TokensPerHour, 3600, 1)
 	admitted(t, l, r).Settle(3600)
-	if res, d := l.Await(t.Context(), r, Queue{1, time.Minute}, func() bool { return true }); res == nil || !l.store.Up() {
+	if res, d := await(t.Context(), l, r, 1, time.Minute); res == nil || !l.store.Up() {
 		t.Errorf("got %+v, %+v", res, d)
 	}
 }

@@ -1,17 +1,23 @@
 package request
 
 import (
+	"cmp"
 	"compress/gzip"
 	"errors"
 	"net/http"
 	"slices"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 )
 
 const codeUnreadable = "unreadable_body"
+
+// maxModelName is where the name of a model is cut. A client can send any text, and a stream keeps it for long.
+const maxModelName = 256
 
 var (
 	// ErrNoBody is for a link that cannot do without a payload.
@@ -40,6 +46,8 @@ type Body struct {
 
 	versions []version
 	scanned  *payload.Request
+	// model is the one that the client has named, before a link has changed it. It outlasts Release.
+	model string
 }
 
 // Upload reads a body from its client.
@@ -102,7 +110,25 @@ func (b *Body) scan(r *http.Request) (*payload.Request, error) {
 		return nil, &Error{Status: http.StatusBadRequest, Code: codeUnreadable, Message: err.Error()}
 	}
 	p.Concat = b.concat
+	b.noteModel(p.Model)
 	return p, nil
+}
+
+// FindModel looks for the model in a body that no link has scanned, for the access log. It loads nothing.
+func (b *Body) FindModel() {
+	if b.scanned != nil || b.Received == nil {
+		return
+	}
+	if data, isInMemory := b.Received.Borrow(); isInMemory {
+		b.noteModel(gjson.GetBytes(data, "model").Str)
+	}
+}
+
+func (b *Body) noteModel(name string) {
+	if len(name) > maxModelName {
+		name = name[:maxModelName] + "..."
+	}
+	b.model = cmp.Or(b.model, name)
 }
 
 // Decompress loads the body, and replaces it if it is compressed. So the server gets the bytes that the links have read.

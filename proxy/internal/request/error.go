@@ -91,6 +91,7 @@ var (
 	ErrNoServer   = &Error{Status: http.StatusServiceUnavailable, Code: "no_server", Message: "the backend has no server that accepts connections"}
 	ErrNoResponse = &Error{Status: http.StatusBadGateway, Code: "no_response", Message: "the backend closed the connection without a response"}
 	ErrTimeout    = &Error{Status: http.StatusGatewayTimeout, Code: "timeout", Message: "the backend did not respond in time"}
+	ErrNoMemory   = Overloaded(LimitBodyBudget, "the gateway has no memory left for the body of the request; try again")
 	ErrStopping   = &Error{
 		Status: http.StatusServiceUnavailable, Code: "gateway_stopping", Header: http.Header{"Retry-After": {"1"}},
 		Message: "the gateway stopped while the request waited; try again",
@@ -102,7 +103,6 @@ var (
 
 var (
 	errLost        = &Error{Status: http.StatusBadGateway, Code: "server_lost", Message: "the server of the backend cannot be reached any more"}
-	errNoMemory    = Overloaded(LimitBodyBudget, "the gateway has no memory left for the body of the request; try again")
 	errCircuitOpen = Overloaded(LimitCircuitBreaker, "the backend has as many open requests as its policy allows; try again")
 	errQuarantined = &Error{
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
@@ -161,7 +161,7 @@ func (req *Request) Cause(err error) error {
 	case errors.Is(err, body.ErrTooLarge):
 		return TooLarge(min(req.Body.Budget.Each, req.Body.Budget.Total))
 	case errors.Is(err, body.ErrNoMemory):
-		return errNoMemory
+		return ErrNoMemory
 	case errors.Is(err, upstream.ErrOverloaded):
 		return errCircuitOpen
 	case errors.Is(err, quarantine.ErrRefused):

@@ -7,6 +7,7 @@
 package request
 
 import (
+	"cmp"
 	"context"
 	"net/http"
 	"time"
@@ -16,13 +17,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // Request is one request of a client, from its arrival to the end of its response.
 type Request struct {
-	// Context ends when the client leaves, the listener has drained, or the timeout of the route expires.
+	// Context ends when the client leaves, the listener has drained, a pool evicts the request, or the timeout of the route expires.
 	Context  context.Context
 	Listener Listener
 	// Config was in force when the request arrived.
@@ -32,6 +34,8 @@ type Request struct {
 	Route *routing.Route
 	Model Model
 	Body  Body
+	// Unassigned is set if the headers did not show for whom the request counts in the pools.
+	Unassigned Claims
 	// Attempt is the one whose result the client gets.
 	Attempt *Attempt
 	// Usage is nil unless the tokens of the request are counted.
@@ -63,6 +67,12 @@ type Listener interface {
 	Context() context.Context
 	// Go runs f in a goroutine that the drain waits for.
 	Go(f func())
+}
+
+// Claims is what a request has of the pools of the data plane.
+type Claims interface {
+	// Assign makes them count for an owner. It returns an Error if a pool is full and that owner holds the most.
+	Assign(pool.Owner) error
 }
 
 // Client is the sender of a request.
@@ -171,6 +181,7 @@ func (req *Request) End() {
 	}
 	log := &req.Log
 	log.Client, log.APIClient = req.Client.Address, req.Client.Accounts.Verified().Client
+	log.Model = cmp.Or(req.Model.Name, req.Body.model)
 	log.Cluster = req.Attempt.Backend()
 	_, log.Endpoint = req.Attempt.Sent()
 	log.Attempts, _ = req.first.Sent()

@@ -25,17 +25,35 @@ func (req *Request) Waiting(reason string) (done func()) {
 	}
 }
 
-// Await returns when a ticket is admitted or refused. It loads the body first, because only after the body does net/http
-// notice that a client has left. A body that is too large for that waits in its connection.
+// Await returns when a ticket is admitted or refused.
 func (req *Request) Await(ticket *queue.Ticket, attempt *Attempt, r *http.Request) error {
-	if content := body.Of(r); content != nil && !attempt.GRPC {
-		err := content.Load()
-		canBeStreamed := r.ContentLength >= 0 && errors.Is(err, body.ErrTooLarge)
-		if err != nil && !canBeStreamed {
-			return err
-		}
+	if err := LoadBeforeWait(attempt, r); err != nil {
+		return err
 	}
 	return ticket.Wait(r.Context(), req.Body.Memory())
+}
+
+// LoadBeforeWait loads the body, because only after the body does net/http notice that a client has left. A body that is too
+// large for that waits in its connection.
+func LoadBeforeWait(attempt *Attempt, r *http.Request) error {
+	content := body.Of(r)
+	if content == nil || attempt.GRPC {
+		return nil
+	}
+	err := content.Load()
+	if canBeStreamed := r.ContentLength >= 0 && errors.Is(err, body.ErrTooLarge); canBeStreamed {
+		return nil
+	}
+	return err
+}
+
+// PauseTimeout stops the timeout of the route, which begins anew at resume. A wait has a limit of its own.
+func (req *Request) PauseTimeout() (resume func()) {
+	wasRunning := req.Timeout != nil && req.Timeout.Stop()
+	if !wasRunning {
+		return func() {}
+	}
+	return func() { req.Timeout.Reset(req.Route.Forward.Timeout) }
 }
 
 // RetryAfter returns the seconds in which each slot of a queue gets a new request. OpenAI's clients ignore more than a minute.

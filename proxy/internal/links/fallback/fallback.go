@@ -58,8 +58,15 @@ func servicesFor(req *request.Request, method string, destinations []*routing.De
 // fallBack returns the result of the first service that succeeds, or else that of the last one. If the last one has refused the
 // request, the first failure stands: a client would not retry after status 400, although its own model may soon be back.
 func fallBack(t link.Target, req *request.Request, r *http.Request, services []service, first result) result {
-	req.Log.Fallback = first.describe()
+	reason := first.describe()
 	first = first.inMemory()
+	// A request that has got no slot has reserved no tokens yet. One that its limit has refused is refused here too.
+	for !req.ReserveTokens() {
+		if err := req.Usage.Limits.Await(r); err != nil {
+			return result{attempt: first.attempt, err: err}
+		}
+	}
+	req.Log.Fallback = reason
 	for i, s := range services {
 		s.client.Fallbacks.Inc()
 		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)

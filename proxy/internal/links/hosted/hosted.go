@@ -55,6 +55,7 @@ func New(providers *provider.Clients) link.Func {
 				return nil, forClient(err)
 			}
 			call.Span, call.Decompress = attempt.Span, attempt.Decompress
+			call.Budget = req.Body.Budget
 			response, err := call.Do(r.Context())
 			attempt.ProviderHost = client.Host()
 			attempt.ProviderCalls += call.Attempts

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/account"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
@@ -51,6 +52,7 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List) link.Func 
 				m.Series.Close()
 				m.Series = metrics.Open(answered, req.Route.Name)
 			}
+			req.Body.FindModel()
 			m.follow(response, err)
 			return response, err
 		}
@@ -95,7 +97,7 @@ func (m *meter) readPayload(r *http.Request) error {
 	p, err := m.req.Body.Payload(r)
 	if request.IsUnreadable(err) {
 		data, _ := body.Of(r).Bytes()
-		m.Estimate = usage.OfSize(int64(len(data)))
+		m.Estimate = usage.OfSize(int64(payload.UnescapedSize(data)))
 	}
 	if err != nil {
 		return err

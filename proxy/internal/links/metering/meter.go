@@ -1,6 +1,7 @@
 package metering
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -31,12 +32,18 @@ func (m *meter) follow(response *http.Response, err error) {
 		m.settle(usage.Tokens{})
 	case err == nil && response.StatusCode/100 == 2:
 		usage.Meter(response, attempt.HiddenUsage, m)
-	case wasInterrupted:
+	case wasInterrupted && !wasEvicted(m.req):
 		// The server has worked until the client left, or until the timeout. A stream would have shown its output.
 		m.Ended(usage.Result{Stream: attempt.Call.Streams})
 	default:
 		m.settle(usage.Tokens{})
 	}
+}
+
+// wasEvicted reports whether a pool has ended the request. That is a refusal, for which a client does not pay.
+func wasEvicted(req *request.Request) bool {
+	cause, ok := errors.AsType[*request.Error](context.Cause(req.Context))
+	return ok && cause.Limit != ""
 }
 
 // Generated is called with the tokens of a stream so far.
@@ -45,8 +52,8 @@ func (m *meter) Generated(output int64) {
 		m.FirstToken = time.Now()
 		m.Series.FirstToken.Observe(m.FirstToken.Sub(m.req.Log.Time).Seconds())
 	}
-	for _, r := range m.Reservations {
-		r.Cover(m.Estimate.Prompt(), output)
+	if m.Limits != nil {
+		m.Limits.Cover(m.Estimate.Prompt(), output)
 	}
 }
 
@@ -72,14 +79,12 @@ func (m *meter) settle(t usage.Tokens) {
 		return
 	}
 	m.settled = true
-	for _, r := range m.Reservations {
-		r.Settle(t.Total())
+	if m.Limits != nil {
+		m.Limits.Settle(t.Total())
 	}
 	log := &m.req.Log
 	log.InputTokens, log.OutputTokens, log.CachedTokens = t.Input, t.Output, t.Cached
-	for _, a := range m.req.Client.Accounts {
-		a.CountTokens(t)
-	}
+	m.req.Client.Accounts.CountTokens(m.req.Attempt.Backend(), t)
 }
 
 func (m *meter) end() {

@@ -170,7 +170,7 @@ func (c *Call) receiveBody(r *http.Request, sent []byte) error {
 	if equal == len(sent) && len(returned.rest) == 0 {
 		return nil
 	}
-	changed := body.New(io.MultiReader(bytes.NewReader(sent[:equal]), returned), -1, c.clients.bodies)
+	changed := body.New(io.MultiReader(bytes.NewReader(sent[:equal]), returned), -1, body.Of(r).Budget())
 	if err := changed.Load(); err != nil {
 		_ = changed.Close()
 		return err

@@ -15,7 +15,6 @@ import (
 	"google.golang.org/grpc/resolver"
 	"google.golang.org/grpc/resolver/manual"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -23,7 +22,6 @@ import (
 // Clients has a client for each picker that was called.
 type Clients struct {
 	timeout time.Duration
-	bodies  *body.Budget
 
 	mu      sync.Mutex
 	table   *routing.Table
@@ -32,8 +30,8 @@ type Clients struct {
 
 // NewClients returns Clients that wait this long for a selection, or with 0 while the picker is alive. Bodies that
 // pickers change are kept within the budget.
-func NewClients(timeout time.Duration, bodies *body.Budget) *Clients {
-	return &Clients{timeout: timeout, bodies: bodies, table: &routing.Table{}, clients: map[string]*client{}}
+func NewClients(timeout time.Duration) *Clients {
+	return &Clients{timeout: timeout, table: &routing.Table{}, clients: map[string]*client{}}
 }
 
 // Configure sets the clusters in which pickers are. The clients of others are closed after their last call.

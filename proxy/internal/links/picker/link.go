@@ -22,9 +22,9 @@ type Link struct {
 }
 
 // New returns a Link. The arguments are those of NewClients, and a registry, which can be nil.
-func New(timeout time.Duration, bodies *body.Budget, registry prometheus.Registerer) *Link {
+func New(timeout time.Duration, registry prometheus.Registerer) *Link {
 	return &Link{
-		clients: NewClients(timeout, bodies),
+		clients: NewClients(timeout),
 		failures: promauto.With(registry).NewCounter(prometheus.CounterOpts{
 			Name: "gangway_proxy_picker_failures_total", Help: "Number of requests for which an endpoint picker did not select a server.",
 		}),

@@ -64,11 +64,8 @@ func (l *Link) Configure(c *request.Config) link.Func {
 
 func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	cluster, isPinned := t.Cluster, t.Kind != link.Balanced
-	if !sleeps(cluster) && !hasQueue(cluster) {
+	if !t.IsQueued() {
 		return next
-	}
-	if isPinned && !t.Config.HasReadyServer(cluster.Name) {
-		return next // The server of the stored response is terminating, and a new server would not have the response.
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		wanted := queue.Request{
@@ -96,6 +93,9 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		} else if wanted.Slot && hasQueue(cluster) {
 			observeWait(req, wanted.Priority, 0)
 		}
+		if err := l.reserveTokens(cluster, req, attempt, r); err != nil {
+			return nil, err
+		}
 		attempt.UseLatestServers(req.Config)
 		response, err := next(req, attempt, r)
 		// The engine is done with an answer that has a length. Neither a slow client nor a fallback may keep its slot.
@@ -106,6 +106,20 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	}
 }
 
+// reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
+func (l *Link) reserveTokens(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	for !req.ReserveTokens() {
+		attempt.Ticket.Yield()
+		if err := req.Usage.Limits.Await(r); err != nil {
+			return err
+		}
+		if err := l.awaitTurn(cluster, req, attempt, r); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket, reason := attempt.Ticket, "queue"
 	if ticket.Waking() {
@@ -113,7 +127,7 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 	}
 	defer req.Waiting(reason)()
 	defer l.load.Of(cluster.Name).Wait(demand.Main)()
-	defer pauseTimeout(req)()
+	defer req.PauseTimeout()()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
 	// With one server or none, nobody has needed the prompt so far. There can be more when it is the request's turn.
 	mayPickByPrompt := cluster.Model || cluster.Balancing.Type == balancing.PrefixAware
@@ -132,13 +146,4 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 		return forClient(refusal)
 	}
 	return err
-}
-
-// pauseTimeout stops the timeout of the route, which begins anew at resume. A wait has a limit of its own.
-func pauseTimeout(req *request.Request) (resume func()) {
-	wasRunning := req.Timeout != nil && req.Timeout.Stop()
-	if !wasRunning {
-		return func() {}
-	}
-	return func() { req.Timeout.Reset(req.Route.Forward.Timeout) }
 }

@@ -12,8 +12,12 @@ import (
 // maxClientSleep is the wait from which a client should report an error. Some would sleep for an hour without a word.
 const maxClientSleep = 2 * time.Minute
 
-// usedUp returns a refusal with the headers by which OpenAI's clients back off.
-func usedUp(limit string, wait time.Duration) error {
+// rateLimited returns a refusal with the headers by which OpenAI's clients back off.
+func rateLimited(limit string, d quota.Decision) error {
+	wait, state := d.RetryAfter, "is reserved by requests that are still open"
+	if d.UsedUp {
+		state = "is used up"
+	}
 	seconds := strconv.FormatInt(int64(wait/time.Second)+1, 10)
 	h := http.Header{"Retry-After": {seconds}, "Retry-After-Ms": {strconv.FormatInt(wait.Milliseconds()+1, 10)}}
 	if wait > maxClientSleep {
@@ -21,8 +25,19 @@ func usedUp(limit string, wait time.Duration) error {
 	}
 	return &request.Error{
 		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, Header: h,
-		Message: "the limit of " + limit + " is used up; try again in " + seconds + "s",
+		Message: "the limit of " + limit + " " + state + "; try again in " + seconds + "s",
 	}
+}
+
+// reportBalances sets the headers that tell the client about its tightest limits.
+func (a *admission) reportBalances() {
+	var requests, tokens quota.Balance
+	for i := range a.counters {
+		d := &a.counters[i].decision
+		requests, tokens = requests.Tighter(d.Requests), tokens.Tighter(d.Tokens)
+	}
+	reportBalance(a.req, "Requests", requests)
+	reportBalance(a.req, "Tokens", tokens)
 }
 
 func reportBalance(req *request.Request, unit string, b quota.Balance) {

@@ -1,0 +1,27 @@
+// Package share is the link that makes a request count for its model in the pools of the data plane, on a host where only
+// the body has shown the model. Package pool has the rule.
+package share
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// Link refuses a request if a pool is full and its model holds the most of it.
+func Link(t link.Target, next link.Handler) link.Handler {
+	var owner pool.Owner
+	if t.Destination != nil {
+		owner = pool.OwnerOf(t.Destination.Cluster)
+	}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if req.Unassigned != nil {
+			if err := req.Unassigned.Assign(owner); err != nil {
+				return nil, err
+			}
+		}
+		return next(req, attempt, r)
+	}
+}
