@@ -93,11 +93,12 @@ func newFloodBed(b *testing.B, queue balancing.Queue) *floodBed {
 	}
 	go func() { // This is the work of the control plane.
 		for tick := time.Tick(demand.Interval); b.Context().Err() == nil; <-tick {
+			var reports []demand.Plane
 			for i, p := range f.planes {
-				var advice demand.BackendAdvice
-				requests := p.limits.load.Sample()["llm"].Requests[demand.Main]
-				advice.Others = []int{requests.Open + requests.Waiting}
-				f.planes[1-i].limits.load.Advise(demand.Advice{"llm": advice})
+				reports = append(reports, demand.Plane{Name: fmt.Sprint(i), Report: p.limits.load.Sample()})
+			}
+			for i, p := range f.planes {
+				p.limits.load.Advise(demand.Advice{"llm": demand.Advise(reports, reports[i].Name, "llm")})
 			}
 		}
 	}()

@@ -111,7 +111,9 @@ func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.
 type pass struct {
 	target
 	// missing says whose requests are not counted.
-	missing  string
+	missing string
+	// requests counts each once, whereas seen counts their sequences.
+	requests int
 	seen     autoscale.Observation
 	decision autoscale.Decision
 	// scaled says that the target has got the replicas of the decision, and rejection why it has not.
@@ -129,9 +131,9 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	if err != nil {
 		return p, fmt.Errorf("read the load: %w", err)
 	}
-	p.missing = total.Missing
+	p.missing, p.requests = total.Missing, p.partOf(total.Requests).All()
 	p.seen = autoscale.Observation{
-		Time: now, Requests: p.requests(total.Load), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
+		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
 		// An adapter is also refused a number that is too low, which must not keep it from getting a higher one.
 		NoRoom: p.noRoom != nil && p.serving < p.replicas,
 		Asleep: meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),

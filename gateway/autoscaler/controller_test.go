@@ -224,6 +224,18 @@ func TestFollowsTheLoadAndRests(t *testing.T) {
 	}
 }
 
+func TestFollowsSequencesWhileItsMetricCountsRequests(t *testing.T) {
+	b := newBed(t)
+	b.autoscale("a", modelServing)
+	var total demand.Total
+	total.Requests[demand.Main].Open, total.Sequences[demand.Main].Open = 2, 35
+	b.loads[demand.Key("ModelServing", b.namespace, "qwen")] = total
+	b.expect("a", 10, 4, "ReplicasLoading: 1 of 4")
+	if requests := testutil.ToFloat64(b.metrics.requests); requests != 2 {
+		t.Errorf("the metric has %g requests, want 2", requests)
+	}
+}
+
 func TestRolesFollowTheirOwnLoad(t *testing.T) {
 	b := newBed(t)
 	b.autoscale("p", adapter("prefill"))

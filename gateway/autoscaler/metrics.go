@@ -32,7 +32,7 @@ func (m *metrics) record(a *gangwayv1alpha1.ModelAutoscaler, p pass) {
 	if meta.IsStatusConditionTrue(a.Status.Conditions, gangwayv1alpha1.ConditionReady) {
 		ready = 1
 	}
-	m.requests.WithLabelValues(name).Set(float64(p.seen.All()))
+	m.requests.WithLabelValues(name).Set(float64(p.requests))
 	m.desired.WithLabelValues(name).Set(float64(p.decision.Replicas))
 	m.serving.WithLabelValues(name).Set(float64(p.serving))
 	m.ready.WithLabelValues(name).Set(ready)

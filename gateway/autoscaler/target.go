@@ -33,13 +33,13 @@ type target struct {
 	inactive, noRoom *state
 }
 
-// requests returns the part of the model's load that the target carries.
-func (t target) requests(load demand.Load) demand.Requests {
+// partOf returns the part of the model's load that the target carries.
+func (t target) partOf(load [demand.Roles]demand.Requests) demand.Requests {
 	if t.only != nil {
-		return load.Requests[*t.only]
+		return load[*t.only]
 	}
 	// A request is in one role at a time, and finishes in the main one.
-	all, prefill := load.Requests[demand.Main], load.Requests[demand.Prefill]
+	all, prefill := load[demand.Main], load[demand.Prefill]
 	all.Open, all.Waiting = all.Open+prefill.Open, all.Waiting+prefill.Waiting
 	return all
 }

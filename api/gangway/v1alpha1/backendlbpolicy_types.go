@@ -117,7 +117,7 @@ type BackendQueue struct {
 	Timeout PositiveDuration `json:"timeout,omitempty"`
 
 	// ReservedPercent is the share of the slots that requests below reservedForPriority cannot use, even while they are free.
-	// Those keep at least one slot in each data plane.
+	// At least one slot is always outside the reserve.
 	// +optional
 	// +kubebuilder:validation:Minimum=0
 	// +kubebuilder:validation:Maximum=99

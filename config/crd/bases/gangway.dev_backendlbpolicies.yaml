@@ -347,7 +347,7 @@ spec:
                   reservedPercent:
                     description: 'ReservedPercent is the share of the slots that requests
                       below reservedForPriority cannot use, even while they are free.
-                      Those keep at least one slot in each data plane. Limits: 0 to
+                      At least one slot is always outside the reserve. Limits: 0 to
                       99. Example: 25'
                     example: 25
                     format: int32

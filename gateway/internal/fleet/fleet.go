@@ -125,14 +125,15 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 		if l := m.accept(message.Report, routed.backends); !l.IsZero() {
 			byModel[key] = l
 		}
-		a := demand.BackendAdvice{Draining: m.draining}
+		var a demand.BackendAdvice
 		if routed.hasQueue {
 			planes, err := v.planesOf(ctx, m, planesOf)
 			if err != nil {
 				return nil, nil, err
 			}
-			a.Others = demand.Others(planes, node[0]+"/"+node[2], key)
+			a = demand.Advise(planes, node[0]+"/"+node[2], key)
 		}
+		a.Draining = m.draining
 		if routed.hasQueue || len(m.draining) > 0 {
 			for _, backend := range routed.backends {
 				advice[backend] = a

@@ -170,6 +170,20 @@ func TestOnlyGatewaysThatRouteToAModelReportOnIt(t *testing.T) {
 	})
 }
 
+func TestClaimsAndSequencesPassThroughLeases(t *testing.T) {
+	run(t, func(b *bed) {
+		load := open(2)
+		load.Sequences[demand.Main].Open = 9
+		load.Claims = []demand.Claim{{Priority: 1, Slots: 5}, {Slots: 4, Server: 1<<63 + 1}}
+		b.report("llm", "a", demand.Report{service: load})
+		want := demand.BackendAdvice{Claims: [][]demand.Claim{load.Claims, nil}, Own: 1, Others: []int{2}}
+		got := b.report("llm", "b", demand.Report{})[service]
+		got.Draining = nil
+		b.expect("advice", want, got)
+		b.expect("sequences", load.Sequences, b.total().Sequences)
+	})
+}
+
 func TestRequestsAreStoredOnlyForAQueueOrAnAutoscaler(t *testing.T) {
 	run(t, func(b *bed) {
 		stored := func() demand.Report {

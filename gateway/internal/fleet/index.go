@@ -181,7 +181,7 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 	}
 	l := demand.Add(loads)
 	if !m.isCounted {
-		clear(l.Requests[:])
+		l = demand.Load{Draining: l.Draining, Hung: l.Hung}
 	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
 	var hung []string

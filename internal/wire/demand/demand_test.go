@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-func TestShare(t *testing.T) {
+func TestShareByRequests(t *testing.T) {
 	for _, tc := range []struct {
 		slots  int
 		others []int
@@ -24,14 +24,14 @@ func TestShare(t *testing.T) {
 		{2, []int{50, 50, 50, 50}, 1},
 		{0, nil, 1},
 	} {
-		if got := Share(tc.slots, tc.others); got != tc.want {
-			t.Errorf("Share(%d, %v) = %d, want %d", tc.slots, tc.others, got, tc.want)
+		if got := shareByRequests(tc.slots, tc.others); got != tc.want {
+			t.Errorf("shareByRequests(%d, %v) = %d, want %d", tc.slots, tc.others, got, tc.want)
 		}
 	}
 }
 
 // Each data plane reports the most that a Smoother can leave above its true requests.
-func TestSharesLeaveNoSlotEmptyAndOverfillLittle(t *testing.T) {
+func TestSharesByRequestsLeaveNoSlotEmptyAndOverfillLittle(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 	for range 5000 {
 		slots, requests := 1+random.IntN(200), make([]int, 1+random.IntN(5))
@@ -45,7 +45,7 @@ func TestSharesLeaveNoSlotEmptyAndOverfillLittle(t *testing.T) {
 		wanted, running := 0, 0
 		for i, n := range requests {
 			others := slices.Sorted(slices.Values(slices.Delete(slices.Clone(reported), i, i+1)))
-			wanted, running = wanted+n, running+min(n, Share(slots, others))
+			wanted, running = wanted+n, running+min(n, shareByRequests(slots, others))
 		}
 		if running < min(slots, wanted) || running > slots+slots/10+2*len(requests) {
 			t.Fatalf("with %d slots and the requests %v, %d run", slots, requests, running)

@@ -35,10 +35,22 @@ type Requests struct {
 // All returns the number of requests that the role would have with enough servers.
 func (r Requests) All() int { return r.Open + r.Waiting }
 
+func (r *Requests) add(other Requests) {
+	r.Open += other.Open
+	r.Waiting += other.Waiting
+	r.Finished += other.Finished
+}
+
 // Load is that of a backend or a model.
 type Load struct {
 	// Requests are smoothed.
 	Requests [Roles]Requests `json:"requests,omitzero"`
+	// Sequences counts each of them with the sequences that it starts. It is zero if that makes no difference, and in the
+	// reports of earlier releases, so read it with InSequences.
+	Sequences [Roles]Requests `json:"sequences,omitzero"`
+	// Claims are for the slots of a queue. The list is nil without a queue and in the reports of earlier releases. If the
+	// requests need no slots, it is empty but not nil.
+	Claims []Claim `json:"claims,omitzero"`
 	// Draining has the open requests and unread hand-overs of the Pods that are being drained, by the key of the drain. Zero
 	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
 	Draining map[string]int `json:"draining,omitempty"`
@@ -49,7 +61,24 @@ type Load struct {
 
 // IsZero reports whether there is nothing to report.
 func (l *Load) IsZero() bool {
-	return l.Requests == [Roles]Requests{} && len(l.Draining)+len(l.Hung) == 0
+	return l.InSequences() == [Roles]Requests{} && len(l.Claims)+len(l.Draining)+len(l.Hung) == 0
+}
+
+// InSequences returns the requests, each counted with the sequences that it starts.
+func (l *Load) InSequences() [Roles]Requests {
+	if l.Sequences == [Roles]Requests{} {
+		return l.Requests
+	}
+	return l.Sequences
+}
+
+// SetSequences keeps the sequences if their number differs from that of the Requests. Room in a Lease is scarce.
+func (l *Load) SetSequences(sequences [Roles]Requests) {
+	for role, s := range sequences {
+		if s.All() != l.Requests[role].All() {
+			l.Sequences = sequences
+		}
+	}
 }
 
 // Report is the load of a data plane, without what is zero. It sends it by backend, and its Lease has it by model.
@@ -59,7 +88,7 @@ type Report map[string]Load
 func (r Report) OnlyRequests() Report {
 	requests := maps.Clone(r)
 	for name, l := range r {
-		requests[name] = Load{Requests: l.Requests}
+		requests[name] = Load{Requests: l.Requests, Sequences: l.Sequences, Claims: l.Claims}
 	}
 	return requests
 }
@@ -76,15 +105,4 @@ type Stored struct {
 	StoreFailure storefailure.Reason `json:"storeFailure,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
-}
-
-// Advice is the answer to a Report, by backend.
-type Advice map[string]BackendAdvice
-
-// BackendAdvice is what a data plane cannot see itself.
-type BackendAdvice struct {
-	// Others are the requests of each other data plane that has some, in ascending order. See Share.
-	Others []int `json:"others,omitempty"`
-	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
-	Draining map[string][]string `json:"draining,omitempty"`
 }

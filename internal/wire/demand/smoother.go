@@ -30,7 +30,8 @@ func (s *Smoother) Add(sample Sample) Requests {
 	s.finished += (sample.Finished - s.finished) / rateSamples
 	next := Requests{Open: s.open.add(sample.Open), Waiting: s.waiting.add(sample.Waiting)}
 	if next.Open != s.reported.Open || next.Waiting != s.reported.Waiting {
-		if s.reported = next; next.All() > 0 {
+		s.reported = next
+		if next.All() > 0 {
 			s.reported.Finished = math.Round(100*s.finished) / 100
 		}
 	}
@@ -54,7 +55,8 @@ func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 func (s *level) add(sample float64) int {
 	difference, slack := sample-float64(s.value), tolerance(s.value)
 	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
-	if s.same++; math.Abs(sample-float64(s.constant)) > 0.1 {
+	s.same++
+	if math.Abs(sample-float64(s.constant)) > 0.1 {
 		s.constant, s.same = int(math.Round(sample)), 1
 	}
 	// The number of requests of independent clients varies by its square root.
@@ -62,4 +64,32 @@ func (s *level) add(sample float64) int {
 		s.value, s.above, s.below = int(math.Round(sample)), 0, 0
 	}
 	return s.value
+}
+
+// ClaimSmoother is a Smoother for the slots of a Claim. The zero value is ready for use.
+type ClaimSmoother struct {
+	level      level
+	lastSample float64
+}
+
+// Add takes the mean number of slots in the last Interval, and returns how many to claim.
+//
+// While slots are scarce, each one that is claimed in vain stays empty although requests wait. Then the claim also follows
+// a small change as soon as two samples show it, and is rounded down.
+func (s *ClaimSmoother) Add(sample float64, scarce bool) int {
+	// A client that sends one request after another leaves short gaps, and still needs a whole slot.
+	const gaps = 0.2
+	low, high := min(sample, s.lastSample), max(sample, s.lastSample)
+	s.lastSample = sample
+	claimed := float64(s.level.add(sample))
+	if !scarce {
+		return s.level.value
+	}
+	slack := max(2*gaps, claimed/20)
+	if low+gaps >= claimed+max(1, slack) {
+		s.level = level{value: int(low + gaps)}
+	} else if high < claimed-slack {
+		s.level = level{value: int(high + gaps)}
+	}
+	return s.level.value
 }

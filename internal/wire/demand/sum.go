@@ -41,7 +41,8 @@ func Sum(planes []Plane, model string) Total {
 	var missing string
 	loads := make([]Load, len(planes))
 	for i, p := range planes {
-		if loads[i] = p.Report[model]; p.Missing != "" {
+		loads[i] = p.Report[model]
+		if p.Missing != "" {
 			missing = cmp.Or(missing, "data plane "+p.Name+" "+p.Missing)
 		}
 	}
@@ -61,12 +62,15 @@ func Sum(planes []Plane, model string) Total {
 // Add returns the sum of loads. A drain has ended only if it has in all of them; a server hangs if it does in one.
 func Add(loads []Load) Load {
 	var sum Load
+	var sequences [Roles]Requests
 	left, answers := map[string]int{}, map[string]int{}
 	for _, l := range loads {
-		for role, r := range l.Requests {
-			sum.Requests[role].Open += r.Open
-			sum.Requests[role].Waiting += r.Waiting
-			sum.Requests[role].Finished += r.Finished
+		for role := range Roles {
+			sum.Requests[role].add(l.Requests[role])
+			sequences[role].add(l.InSequences()[role])
+		}
+		if l.Claims != nil {
+			sum.Claims = append(slices.Clone(l.Claims), sum.Claims...)
 		}
 		for drain, n := range l.Draining {
 			left[drain] += n
@@ -74,6 +78,8 @@ func Add(loads []Load) Load {
 		}
 		sum.Hung = append(sum.Hung, l.Hung...)
 	}
+	sum.SetSequences(sequences)
+	sum.Claims = MergeClaims(sum.Claims)
 	for drain, n := range left {
 		if n == 0 && answers[drain] < len(loads) {
 			delete(left, drain)
@@ -85,17 +91,4 @@ func Add(loads []Load) Load {
 	slices.Sort(sum.Hung)
 	sum.Hung = slices.Compact(sum.Hung)
 	return sum
-}
-
-// Others returns what Share needs: the requests in all data planes but one. A missing report counts as none.
-func Others(planes []Plane, own, model string) (requests []int) {
-	for _, p := range planes {
-		// A request keeps its slot during its first call.
-		all := p.Report[model].Requests
-		if n := all[Main].All() + all[Prefill].All(); n > 0 && p.Name != own {
-			requests = append(requests, n)
-		}
-	}
-	slices.Sort(requests)
-	return requests
 }

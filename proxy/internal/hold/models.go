@@ -79,7 +79,8 @@ func (all *Models) Configure(backends map[string]Backend) {
 		if b.Ready && !m.hasServed {
 			m.since, m.hasServed = time.Now(), true
 		}
-		if models[name] = m; m.Backend != b {
+		models[name] = m
+		if m.Backend != b {
 			m.Backend = b
 			m.timer.Reset(m.timeLeft())
 		}

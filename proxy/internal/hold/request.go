@@ -28,19 +28,24 @@ func (all *Models) Begin(cluster string) *Request {
 		return nil
 	}
 	m := all.models[b.Model]
-	if m.open++; m.state == demand.Idle {
+	m.open++
+	if m.state == demand.Idle {
 		m.trusted = time.Now().Add(settleTime)
 	}
 	all.set(m, demand.Active)
 	return &Request{m.trusted, all, m}
 }
 
-// End begins the idle time, unless other requests are open.
+// End begins the idle time, unless other requests are open. The Request can be nil.
 func (r *Request) End() {
+	if r == nil {
+		return
+	}
 	r.all.mu.Lock()
 	defer r.all.mu.Unlock()
 	m := r.model
-	if m.open--; m.open == 0 {
+	m.open--
+	if m.open == 0 {
 		m.since, m.hasServed = time.Now(), m.Ready
 		m.timer.Reset(m.timeLeft())
 	}

@@ -1,10 +1,16 @@
-// Package load has the one count of requests in a data plane. The queue, the autoscaler and the drain all follow it.
+// Package load keeps one record for each piece of work in a data plane: a Work. The sums of these records are all that the
+// features know of load:
+//
+//   - the queue reads the slots that are held on each Server,
+//   - the balancer reads the sequences of each Server,
+//   - the other data planes get claims for slots, by priority,
+//   - the autoscaler gets the open and waiting sequences of each Backend, and
+//   - a drain ends when its servers have no work left.
 package load
 
 import (
 	"maps"
 	"sync"
-	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -21,11 +27,7 @@ func (c *Counts) Of(cluster string) *Backend {
 	defer c.mu.Unlock()
 	b := c.backends[cluster]
 	if b == nil {
-		b = &Backend{busy: map[string]int{}, hung: map[string]bool{}, drains: map[string]*drain{}}
-		b.others.Store(&[]int{})
-		for role := range b.roles {
-			b.roles[role].sampled = time.Now()
-		}
+		b = NewBackend()
 		if c.backends == nil {
 			c.backends = map[string]*Backend{}
 		}
@@ -45,7 +47,7 @@ func (c *Counts) Prune() {
 func (c *Counts) Sample() demand.Report {
 	report := demand.Report{}
 	for name, b := range c.all() {
-		if l := b.sample(time.Now()); !l.IsZero() {
+		if l := b.sample(); !l.IsZero() {
 			report[name] = l
 		}
 	}

@@ -6,21 +6,44 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// requests are those of one role.
-type requests struct {
+// role has the work for the servers of one demand.Role.
+type role struct {
+	requests, sequences traffic
+	calls               int
+}
+
+func (r *role) finish(sequences int) {
+	r.requests.finished++
+	r.sequences.finished += sequences
+}
+
+// traffic counts work in one unit: requests or sequences.
+type traffic struct {
 	open, waiting gauge
-	// finished is their number since they were sampled.
+	// finished counts from the last sample.
 	finished int
-	sampled  time.Time
 	smoother demand.Smoother
 }
 
-// sample returns what has happened since the last call.
-func (r *requests) sample(now time.Time) demand.Sample {
-	elapsed := max(now.Sub(r.sampled), time.Nanosecond).Seconds()
-	s := demand.Sample{Open: r.open.take(now) / elapsed, Waiting: r.waiting.take(now) / elapsed, Finished: float64(r.finished) / elapsed}
-	r.finished, r.sampled = 0, now
+// period is the time since the last sample.
+type period struct {
+	end     time.Time
+	seconds float64
+}
+
+func (t *traffic) sample(p period) demand.Sample {
+	s := demand.Sample{Open: t.open.mean(p), Waiting: t.waiting.mean(p), Finished: float64(t.finished) / p.seconds}
+	t.finished = 0
 	return s
+}
+
+// sampleRoles returns what to report for a period.
+func sampleRoles(main, prefill *traffic, p period) [demand.Roles]demand.Requests {
+	samples := divide(main.sample(p), prefill.sample(p))
+	return [...]demand.Requests{
+		demand.Main:    main.smoother.Add(samples[demand.Main]),
+		demand.Prefill: prefill.smoother.Add(samples[demand.Prefill]),
+	}
 }
 
 // divide gives each role its own load. A request has its place on a decode server from before its first call, so the main
@@ -34,34 +57,32 @@ func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
 	return [...]demand.Sample{demand.Main: main, demand.Prefill: prefill}
 }
 
-// gauge is a number of requests. Its samples are means over time, so that short requests count for what they cost.
+// gauge is a number whose samples are means over time, so that short requests count for what they cost.
 type gauge struct {
-	now int
-	// seconds is the sum of the times of all requests until changed.
-	seconds float64
-	changed time.Time
+	value int
+	// integral is that of the value over time, from the last sample until changed.
+	integral float64
+	changed  time.Time
 }
 
 func (g *gauge) add(n int, now time.Time) {
-	g.seconds += float64(g.now) * now.Sub(g.changed).Seconds()
-	g.now, g.changed = g.now+n, now
-}
-
-// take returns the seconds since the last call.
-func (g *gauge) take(now time.Time) (seconds float64) {
-	g.add(0, now)
-	seconds, g.seconds = g.seconds, 0
-	return seconds
-}
-
-// drain is the number of requests that was last reported for a Pod that is being drained.
-type drain struct{ reported int }
-
-// sample returns the number to report. It is 0 exactly if there are no requests, and otherwise changes only by a quarter or
-// more: a Pod with 1000 streams must not cause 1000 writes.
-func (d *drain) sample(requests int) int {
-	if difference := max(requests-d.reported, d.reported-requests); 4*difference >= d.reported {
-		d.reported = requests
+	if n != 0 {
+		g.advance(now)
+		g.value += n
 	}
-	return d.reported
+}
+
+func (g *gauge) advance(now time.Time) {
+	if g.value != 0 {
+		g.integral += float64(g.value) * now.Sub(g.changed).Seconds()
+	}
+	g.changed = now
+}
+
+// mean returns that of a period, and begins the next period.
+func (g *gauge) mean(p period) float64 {
+	g.advance(p.end)
+	mean := g.integral / p.seconds
+	g.integral = 0
+	return mean
 }

@@ -33,7 +33,10 @@ func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface
 		if err == nil {
 			failures = 0
 			c.Advise(advice)
-		} else if failures++; failures == quietFailures {
+			continue
+		}
+		failures++
+		if failures == quietFailures {
 			log.Info("The control plane does not get the load of this data plane", "reason", status.Convert(err).Message())
 		}
 	}

@@ -50,12 +50,14 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 		var c Counts
 		b := c.Of("llm")
 		for range 8 {
-			b.Open(demand.Main, first)
+			call(b, demand.Main, first)
 		}
 		expect := func(when string, after time.Duration, want int) {
 			t.Helper()
 			time.Sleep(after)
-			if got := b.Share(32); got != want {
+			advice, _ := b.Advice(time.Now())
+			share := advice.Share(&demand.Capacity{Servers: []uint64{1}, PerServer: 32}, 0, 0)
+			if got := share.Slots(); got != want {
 				t.Errorf("%s: the share is %d, want %d", when, got, want)
 			}
 		}

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -12,41 +14,76 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// pool stands for a Cluster that picks the least busy server. A request with a Prompt prefers the first one.
-type pool struct {
-	mu  sync.Mutex
-	ids []uint64
+// cluster stands for one that picks the least busy server. A request with a Prompt prefers the first one. Tests name the servers
+// by numbers from 1.
+type cluster struct {
+	counts load.Counts
+	known  []*load.Server
+
+	mu     sync.Mutex
+	usable []Usable
 }
 
-func (p *pool) set(ids ...uint64) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	p.ids = ids
+func newCluster(servers int) *cluster {
+	c := &cluster{}
+	for n := 1; n <= 8; n++ {
+		c.known = append(c.known, c.counts.Of("llm").Server(demand.Main, addressOf(n)))
+	}
+	c.set([]int{1, 2, 3, 4, 5, 6, 7, 8}[:servers]...)
+	return c
 }
 
-func (p *pool) Usable(yield func(uint64, bool)) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	for _, id := range p.ids {
-		yield(id, false)
+func addressOf(server int) string { return fmt.Sprintf("127.0.0.%d:8000", server) }
+
+func idOf(server int) uint64 { return affinity.Hash(addressOf(server)) }
+
+func (c *cluster) set(servers ...int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.usable = nil
+	for _, n := range servers {
+		c.usable = append(c.usable, Usable{Server: c.known[n-1]})
 	}
 }
 
-func (p *pool) Choose(a Affinity, load func(uint64) (int, bool)) (best uint64, only bool) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	switch {
-	case slices.Contains(p.ids, a.Session):
+func (c *cluster) putOnTrial(server int) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.usable[server-1].OnTrial = true
+}
+
+// call notes that a server gets a request, as an attempt does.
+func (c *cluster) call(t *Ticket, server int) (end func(answered bool)) {
+	t.Work().BeginCall(c.known[server-1])
+	t.NoteCall(idOf(server))
+	return t.Work().EndCall
+}
+
+func (c *cluster) AppendUsable(list []Usable) []Usable {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return append(list, c.usable...)
+}
+
+func (c *cluster) Choose(a Affinity, offer func(uint64) Offer) (best uint64, only bool) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if slices.ContainsFunc(c.usable, func(s Usable) bool { return s.ID() == a.Session }) {
 		return a.Session, true
-	case a.Prompt != nil && len(p.ids) > 0:
-		return p.ids[0], false
 	}
-	least := 0
-	for _, id := range p.ids {
-		if requests, full := load(id); !full && (best == 0 || requests < least) {
-			best, least = id, requests
+	least := math.MaxInt
+	for _, s := range c.usable {
+		o := offer(s.ID())
+		if a.Prompt != nil && o.ForPrompt {
+			return s.ID(), false
+		}
+		if sequences := s.Sequences() + o.Waiting; o.Now && sequences < least {
+			best, least = s.ID(), sequences
 		}
 	}
 	return best, false
@@ -56,7 +93,7 @@ func (p *pool) Choose(a Affinity, load func(uint64) (int, bool)) (best uint64, o
 type bed struct {
 	*Queues
 	Backend
-	pool
+	*cluster
 	t     *testing.T
 	start time.Time
 	wg    sync.WaitGroup
@@ -70,27 +107,39 @@ type bed struct {
 func simulate(t *testing.T, settings balancing.Queue, servers int, test func(*bed)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
-		settings.MaxWaiting, settings.Timeout = cmp.Or(settings.MaxWaiting, 1000), cmp.Or(settings.Timeout, time.Hour)
-		b := &bed{Queues: New(1 << 20), t: t, start: time.Now()}
-		b.Backend = Backend{Queue: settings, Ready: true, Servers: &b.pool, Share: func(slots int) int { return slots }}
-		for i := range servers {
-			b.ids = append(b.ids, uint64(i+1))
-		}
-		b.apply()
-		q := b.backends["llm"]
+		b := newBed(t, settings, servers)
+		defer b.expectNothingLeft(b.backends["llm"])
 		test(b)
-		b.wg.Wait()
-		b.Queues.mu.Lock()
-		defer b.Queues.mu.Unlock()
-		q.survey()
-		left := [...]int{
-			q.waiting, q.tickets, q.used.all, q.used.unreserved, q.clients.active, len(q.servers) - len(q.usable),
-			b.waiting, int(b.bytes), len(b.backlogged), len(b.byModel), len(b.limits),
-		}
-		if slices.ContainsFunc(left[:], func(n int) bool { return n != 0 }) {
-			t.Errorf("something is left: %v", left)
-		}
 	})
+}
+
+func newBed(t *testing.T, settings balancing.Queue, servers int) *bed {
+	settings.MaxWaiting, settings.Timeout = cmp.Or(settings.MaxWaiting, 1000), cmp.Or(settings.Timeout, time.Hour)
+	b := &bed{Queues: New(1 << 20), cluster: newCluster(servers), t: t, start: time.Now()}
+	b.Backend = Backend{Queue: settings, Ready: true, Servers: b.cluster, Load: b.counts.Of("llm")}
+	b.apply()
+	return b
+}
+
+func (b *bed) expectNothingLeft(q *queue) {
+	b.wg.Wait()
+	b.Queues.mu.Lock()
+	defer b.Queues.mu.Unlock()
+	left := []int{
+		q.waiting, q.tickets, q.clients.active, len(q.slots.moved), q.main.sequences,
+		b.waiting, int(b.bytes), len(b.backlogged), len(b.byModel), len(b.limits),
+	}
+	for _, s := range b.known {
+		left = append(left, s.Slots(), s.UnreservedSlots(), s.Sequences())
+	}
+	if slices.ContainsFunc(left, func(n int) bool { return n != 0 }) {
+		b.t.Errorf("something is left: %v", left)
+	}
+}
+
+// advise tells the data plane of the claims of one other.
+func (b *bed) advise(claims ...demand.Claim) {
+	b.counts.Advise(demand.Advice{"llm": {Claims: [][]demand.Claim{nil, claims}}})
 }
 
 func (b *bed) apply() { b.Configure(map[string]Backend{"llm": b.Backend}) }
@@ -98,13 +147,15 @@ func (b *bed) apply() { b.Configure(map[string]Backend{"llm": b.Backend}) }
 // call is a request of a test.
 type call struct {
 	Request
+	// name stands for it in the order of starts. The default is its client.
+	name string
 	size int64
-	// runs is for how long it holds its slot, and leaves when its client gives up waiting.
+	// runs is for how long it holds its slot, and leaves when its client gives up.
 	runs, leaves time.Duration
 
 	// decided is when its wait has ended, from the start of the test.
 	decided time.Duration
-	server  uint64
+	server  int
 	err     error
 }
 
@@ -127,23 +178,36 @@ func (b *bed) flood(n int, c call) (all []*call) {
 }
 
 func (b *bed) run(c *call, t *Ticket) {
+	ctx, cancel := context.WithTimeout(b.t.Context(), cmp.Or(c.leaves, 1000*time.Hour))
+	defer cancel()
 	defer t.Leave()
 	if !t.Admitted() {
-		ctx, cancel := context.WithTimeout(b.t.Context(), cmp.Or(c.leaves, 1000*time.Hour))
-		defer cancel()
+		t.TextSize = int(c.size)
 		c.err = t.Wait(ctx, c.size)
 	}
-	if c.decided, c.server = time.Since(b.start), t.Server(); c.err == nil {
-		b.startsMu.Lock()
-		b.starts = append(b.starts, c.Client)
-		b.startsMu.Unlock()
-		time.Sleep(c.runs)
+	c.decided = time.Since(b.start)
+	if c.err != nil {
+		return
+	}
+	b.startsMu.Lock()
+	b.starts = append(b.starts, cmp.Or(c.name, c.Client))
+	b.startsMu.Unlock()
+	c.server = 1 + slices.IndexFunc(b.known, func(s *load.Server) bool { return s.ID() == t.Server() })
+	if c.server != 0 {
+		end := b.call(t, c.server)
+		defer func() { end(c.err == nil) }()
+	}
+	select {
+	case <-time.After(c.runs):
+	case <-ctx.Done():
+		c.err = ctx.Err()
 	}
 }
 
 func (b *bed) expectOrder(want string) {
 	b.t.Helper()
-	if b.wg.Wait(); strings.Join(b.starts, "") != want {
+	b.wg.Wait()
+	if strings.Join(b.starts, "") != want {
 		b.t.Errorf("the order is %s, want %s", strings.Join(b.starts, ""), want)
 	}
 }

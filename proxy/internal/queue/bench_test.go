@@ -20,9 +20,9 @@ func BenchmarkBacklog(b *testing.B) {
 		for _, sessions := range []bool{false, true} {
 			b.Run(fmt.Sprintf("waiting=%d/clients=%d/sessions=%t", size.waiting, size.clients, sessions), func(b *testing.B) {
 				const servers, slots = 8, 4
-				all, ids := New(1), &pool{ids: []uint64{1, 2, 3, 4, 5, 6, 7, servers}}
+				all, c := New(1), newCluster(servers)
 				settings := balancing.Queue{RequestsPerServer: slots, MaxWaiting: size.waiting, Timeout: time.Hour}
-				all.Configure(map[string]Backend{"llm": {Queue: settings, Servers: ids, Share: func(n int) int { return n }}})
+				all.Configure(map[string]Backend{"llm": {Queue: settings, Servers: c, Load: c.counts.Of("llm")}})
 				before, running := memoryInUse(), make(chan *Ticket, size.waiting+servers*slots)
 				var wg sync.WaitGroup
 				send := func(r Request) {
@@ -36,7 +36,7 @@ func BenchmarkBacklog(b *testing.B) {
 				for i := range cap(running) {
 					r := Request{Client: fmt.Sprint(i % size.clients), Slot: true}
 					if sessions {
-						r.Session = uint64(1 + i%servers)
+						r.Session = idOf(1 + i%servers)
 					}
 					send(r)
 				}

@@ -1,6 +1,11 @@
 package queue
 
-import "time"
+import (
+	"cmp"
+	"iter"
+	"slices"
+	"time"
+)
 
 const (
 	// A request waits for the server with its prompt for a time in proportion to the work that the cache saves.
@@ -10,119 +15,179 @@ const (
 	overtakenDivisor = 10
 )
 
-// next returns the first request for which a server has room, or nil.
-func (q *queue) next() *Ticket {
-	best := q.main.first()
-	if best != nil && q.anyWithRoom(best) == nil {
-		best = nil
-	}
-	for _, s := range q.usable {
-		if t := s.line.first(); t != nil && q.hasRoom(s, t) && (best == nil || t.before(best)) {
-			best = t
-		}
-	}
-	if t := q.outOfPatience(best); t != nil {
-		t.home, t.Prompt = nil, nil
-		return t
-	}
-	return best
-}
-
-// outOfPatience returns a request that gives up the server with its prompt, and takes a slot that would otherwise go to the
-// rival, or stay empty if that is nil. While equals can use the slot, moving would only lose a cache.
-func (q *queue) outOfPatience(rival *Ticket) (first *Ticket) {
-	for _, s := range q.usable {
-		t := s.line.first()
-		if t == nil || t.onlyHome || q.hasRoom(s, t) || rival != nil && !t.outranks(rival) {
+// placeAll gives the free slots to the waiting requests.
+func (q *queue) placeAll() {
+	for {
+		next := q.next()
+		if t := q.nextToChangeServer(next); t != nil {
+			t.Prompt = nil
+			q.place(t)
 			continue
 		}
-		patience := min(time.Duration(t.size)*patiencePerByte, maxPatience)
-		if rival != nil {
-			patience /= overtakenDivisor
+		switch {
+		case next == nil:
+			return
+		case next.chosen == nil:
+			q.place(next)
+		default:
+			q.placeOn(next, next.chosen)
 		}
-		if time.Since(t.turn) >= patience && (first == nil || t.before(first)) {
+	}
+}
+
+// next returns the first request that has a use for a free slot, or nil.
+func (q *queue) next() (first *Ticket) {
+	var v vacancy
+	if t := q.main.first(); t != nil {
+		v = q.slots.vacancy(t.Priority)
+		if v.freest(t) != nil {
 			first = t
 		}
 	}
-	if first == nil || q.anyWithRoom(first) == nil {
-		return nil
+	for s, t := range q.firstInLines(&v) {
+		canKeepSlots := s.keptFor != t && v.free(s, t) > 0
+		if canKeepSlots || v.fits(s, t) {
+			first = earlier(first, t)
+		}
 	}
 	return first
 }
 
-// anyWithRoom returns nil if all servers are full for a request.
-func (q *queue) anyWithRoom(t *Ticket) *server {
-	for _, s := range q.usable {
-		if q.hasRoom(s, t) {
-			return s
+// firstInLines yields the requests that can be the next on their servers, and sets v to the vacancy for each. A vacancy can
+// take a look at all servers, so it is reused while the priority stays the same.
+func (q *queue) firstInLines(v *vacancy) iter.Seq2[*server, *Ticket] {
+	return func(yield func(*server, *Ticket) bool) {
+		for _, s := range q.slots.servers {
+			for _, t := range s.firstInLines() {
+				if t == nil {
+					continue
+				}
+				if v.share == nil || v.priority != t.Priority {
+					*v = q.slots.vacancy(t.Priority)
+				}
+				if !yield(s, t) {
+					return
+				}
+			}
 		}
 	}
-	return nil
 }
 
-// place gives a request whose turn it is a slot, or a place in the line of its server.
-func (q *queue) place(t *Ticket) {
-	if t.home == nil || t.home.slots.all == 0 {
-		t.home = q.choose(t)
+// nextToChangeServer returns a request that gives up the server that it waits for, or nil. It takes a slot that would
+// otherwise go to the rival, or stay empty if the rival is nil.
+func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
+	var v vacancy
+	for s, t := range q.firstInLines(&v) {
+		if t.tied || v.total <= 0 || v.fits(s, t) {
+			continue
+		}
+		hopeless := v.most(s) == 0 || q.slots.isStalled(s)
+		if !t.wouldChangeServer(rival, hopeless, q.slots.now) {
+			continue
+		}
+		if v.fitsAnywhere(t) || hopeless && v.soonestFree(t) != nil {
+			first = earlier(first, t)
+		}
 	}
-	if q.begins(t, t.home) {
-		q.admit(t, t.home)
+	return first
+}
+
+// wouldChangeServer reports whether a request should take the slot of a rival, which can be nil. hopeless says that its own
+// server is not expected to have a slot soon.
+func (t *Ticket) wouldChangeServer(rival *Ticket, hopeless bool, now time.Time) bool {
+	waited := now.Sub(t.turn)
+	patience := min(time.Duration(t.TextSize)*patiencePerByte, maxPatience)
+	switch {
+	case t.Prompt == nil:
+		return rival == nil || t.before(rival)
+	case rival == nil:
+		return waited >= patience
+	case t.isWellBefore(rival):
+		return waited >= patience/overtakenDivisor
+	default:
+		// While an equal can use the slot, a change would only lose a cache.
+		return hopeless && waited >= patience && t.before(rival)
+	}
+}
+
+// place chooses the server for a request whose turn it is.
+func (q *queue) place(t *Ticket) {
+	v := q.slots.vacancy(t.Priority)
+	q.placeOn(t, q.choose(t, &v))
+}
+
+// placeOn starts a request on a server, or lets it wait in a line of that server.
+func (q *queue) placeOn(t *Ticket, s *server) {
+	v := q.slots.vacancy(t.Priority)
+	if s == nil || v.fits(s, t) {
+		q.admit(t, s)
 		return
 	}
 	t.leaveLine()
-	t.home.line.add(t)
-	t.turn = time.Now()
-}
-
-// admitAnywhere reports whether a request can begin after all. It may have waited only to see whether the servers stay, or for
-// the one with its prompt, and neither is worth a refusal.
-func (q *queue) admitAnywhere(t *Ticket) bool {
-	var s *server
-	if q.survey(); t.Slot && len(q.usable) > 0 {
-		if q.anyWithRoom(t) == nil {
-			return false
-		}
-		t.Prompt = nil
-		if s = q.choose(t); !q.begins(t, s) {
-			return false
-		}
+	t.chosen, t.turn = s, q.slots.now
+	if t.tied {
+		s.tied.add(t)
+	} else {
+		s.preferring.add(t)
 	}
-	q.admit(t, s)
-	return true
+	if v.free(s, t) > 0 {
+		s.keptFor = t
+	}
 }
 
-// choose returns the server for a request for which some server has room.
-func (q *queue) choose(t *Ticket) *server {
-	// The picker tolerates an imbalance in proportion to the load. The backlog keeps it from moving conversations sooner
-	// than without a queue.
-	backlog := q.waiting / len(q.usable)
-	id, only := q.Servers.Choose(t.Affinity, func(id uint64) (int, bool) {
-		if s := q.servers[id]; s != nil {
-			return s.used.all + s.line.requests + backlog, !q.hasRoom(s, t)
+// choose returns the server for a request for which some slot is free. It returns nil if the request is tied to a server
+// that is not usable, and so has no line to wait in.
+func (q *queue) choose(t *Ticket, v *vacancy) *server {
+	hasFirstChoice := slices.ContainsFunc(q.slots.servers, func(s *server) bool { return q.slots.isFirstChoice(s) && v.fits(s, t) })
+	// With fewer slots on a server than there are data planes, equal prompts would meet on one server and leave others idle.
+	serversAreShared := q.Queue.RequestsPerServer >= len(q.slots.basis.advice.Claims)
+	// The balancer tolerates an imbalance in proportion to the load. With the backlog as a part of the load, it moves
+	// conversations no sooner than without a queue.
+	backlog := q.waiting / len(q.slots.servers)
+
+	id, only := q.Servers.Choose(t.Affinity, func(id uint64) Offer {
+		s := q.slots.server(id)
+		if s == nil {
+			return Offer{}
 		}
-		return 0, true
+		isBestChoice := !hasFirstChoice || q.slots.isFirstChoice(s)
+		return Offer{
+			Now:       isBestChoice && v.fits(s, t),
+			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),
+			Waiting:   s.tied.sequences + s.preferring.sequences + backlog,
+		}
 	})
-	if t.onlyHome = only; id == 0 {
-		return q.anyWithRoom(t)
+	t.tied = only
+	if id != 0 {
+		return q.slots.server(id)
 	}
-	return q.server(id)
+	if i := slices.IndexFunc(q.slots.servers, func(s *server) bool { return v.fits(s, t) }); i >= 0 {
+		return q.slots.servers[i]
+	}
+	return cmp.Or(v.soonestFree(t), v.freest(t))
 }
 
-// begins reports whether a request goes to the server that was chosen for it now. One that is not usable has no line.
-func (q *queue) begins(t *Ticket, s *server) bool { return s.slots.all == 0 || q.hasRoom(s, t) }
+// admitAnywhere reports whether a request that is about to be refused has begun after all. It may have waited only to see
+// whether the servers stay, or for the server with its prompt, and neither is worth a refusal.
+func (q *queue) admitAnywhere(t *Ticket) bool {
+	q.survey()
+	if !q.needsSlots(t) {
+		q.admit(t, nil)
+		return true
+	}
+	if v := q.slots.vacancy(t.Priority); v.fitsAnywhere(t) {
+		t.Prompt = nil
+		q.place(t)
+	}
+	return t.state == admitted
+}
 
-// dissolveLines returns the requests in the lines of servers to their places in the main one, so that they are placed anew.
+// dissolveLines returns the requests in the lines of servers to their places in the main line, so that they are placed anew.
 func (q *queue) dissolveLines() {
-	if q.main.requests+q.slotless.requests == q.waiting {
-		return
-	}
 	for t := range q.clients.waiting {
-		if t.Slot {
+		if t.chosen != nil {
 			t.leaveLine()
-		}
-	}
-	for t := range q.clients.waiting {
-		if t.home = nil; t.Slot {
+			t.chosen, t.tied = nil, false
 			q.main.add(t)
 		}
 	}

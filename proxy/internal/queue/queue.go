@@ -1,9 +1,10 @@
 package queue
 
 import (
-	"cmp"
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
 // reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health or of the share, and
@@ -25,71 +26,114 @@ type queue struct {
 	bytes   int64
 	review  *time.Timer
 
-	servers map[uint64]*server
-	// usable are the servers of the last survey, and slots and used their sums.
-	usable      []*server
-	usableHash  uint64
-	slots, used count
-	// slotTime is a moving average.
-	slotTime time.Duration
+	slots slots
+	// usable is the result of the last survey, and scratch the room for the next.
+	usable, scratch []Usable
 
-	// onEmpty is called when the last of its tickets has left. Optional.
 	tickets int
+	// onEmpty is called when the last of its tickets has left. Optional.
 	onEmpty func()
 }
 
-func newQueue(all *Queues) *queue {
-	return &queue{all: all, servers: map[uint64]*server{}, clients: clients{byKey: map[clientKey]*client{}, level: map[int]float64{}}}
+func newQueue(all *Queues, b Backend) *queue {
+	q := &queue{Backend: b, all: all, clients: clients{byKey: map[clientKey]*client{}, level: map[int]float64{}}}
+	q.slots.load = b.Load
+	q.slots.setServers(nil, b.Queue)
+	return q
 }
 
 func (q *queue) configure(b Backend) {
 	last := q.Backend
-	if q.Backend = b; last.isAsleep() != b.isAsleep() {
+	q.Backend = b
+	sleepChanged := last.isAsleep() != b.isAsleep()
+	if sleepChanged {
 		q.opens, q.woke = time.Time{}, time.Now()
 	}
-	q.dispatch()
-	if last.isAsleep() == b.isAsleep() && last.Sleep.Hold == b.Sleep.Hold && last.Queue.Timeout == b.Queue.Timeout {
-		return
+	if last.Queue != b.Queue {
+		q.resetServers()
 	}
-	for t := range q.clients.waiting {
-		t.setAlarm()
+	q.survey()
+	q.dispatch()
+	if sleepChanged || last.Sleep.Hold != b.Sleep.Hold || last.Queue.Timeout != b.Queue.Timeout {
+		for t := range q.clients.waiting {
+			t.setAlarm()
+		}
 	}
 }
 
-func (q *queue) isOpen() bool { return !q.isAsleep() && !time.Now().Before(q.opens) }
+// survey brings the usable servers and the shares up to date.
+func (q *queue) survey() {
+	q.scratch = q.scratch[:0]
+	if q.Queue.RequestsPerServer > 0 && !q.isAsleep() {
+		q.scratch = q.Servers.AppendUsable(q.scratch)
+	}
+	if !slices.Equal(q.scratch, q.usable) {
+		q.usable, q.scratch = q.scratch, q.usable
+		q.resetServers()
+	}
+	q.slots.update(time.Now())
+}
+
+func (q *queue) resetServers() {
+	q.dissolveLines()
+	q.slots.setServers(q.usable, q.Queue)
+}
+
+func (q *queue) isOpen() bool {
+	return !q.isAsleep() && (q.opens.IsZero() || !time.Now().Before(q.opens))
+}
+
+// needsSlots is false without a limit. It is also false without a server, since a request should then fail or fall back at once.
+func (q *queue) needsSlots(t *Ticket) bool { return t.Slot && len(q.usable) > 0 }
 
 // enter admits a request if nobody waits and there is room.
 func (q *queue) enter(r Request) *Ticket {
-	t := &Ticket{Request: r, queue: q}
-	if q.tickets++; r.NotBefore.After(q.opens) {
+	r.Sequences = max(1, r.Sequences)
+	q.tickets++
+	q.all.arrivals++
+	t := &Ticket{Request: r, queue: q, arrival: q.all.arrivals, work: q.Load.NewWork(r.Weight)}
+	if r.NotBefore.After(q.opens) {
 		q.opens = r.NotBefore
 	}
-	if t.waking = !q.isOpen(); t.waking {
+	t.waking = !q.isOpen()
+	if t.waking {
 		return t
 	}
 	if t.Slot {
 		q.survey()
 	}
-	switch {
-	case !t.Slot || len(q.usable) == 0:
+	if !q.needsSlots(t) {
 		t.state = admitted
-	case q.waiting == 0 && q.anyWithRoom(t) != nil:
-		if t.home = q.choose(t); q.begins(t, t.home) {
-			t.client = q.clients.join(&t.Request)
-			q.start(t, t.home)
-		}
+	} else if q.waiting == 0 {
+		q.tryToStart(t)
 	}
 	t.atOnce = t.state == admitted
 	return t
 }
 
+func (q *queue) tryToStart(t *Ticket) {
+	v := q.slots.vacancy(t.Priority)
+	if !v.fitsAnywhere(t) {
+		return
+	}
+	s := q.choose(t, &v)
+	if s != nil && !v.fits(s, t) {
+		t.chosen = s // The balancer remembers its choice, so it is not asked again.
+		return
+	}
+	t.client = q.clients.join(&t.Request)
+	q.start(t, s)
+}
+
 // add lets a request wait, unless it can begin. It then refuses what is beyond the limits, which need not be this request.
 func (q *queue) add(t *Ticket) {
-	all := q.all
-	all.arrivals++
-	t.state, t.arrival, t.since, t.model = waiting, all.arrivals, time.Now(), q.Sleep.Model
+	t.state, t.since, t.model = waiting, time.Now(), q.Sleep.Model
 	t.client = q.clients.join(&t.Request)
+	t.work.Wait(q.slots.neededBy(t))
 	q.clients.addWaiting(t)
+	if t.chosen != nil && !slices.Contains(q.slots.servers, t.chosen) {
+		t.chosen = nil
+	}
 	if t.Slot {
 		q.main.add(t)
 	} else {
@@ -97,49 +141,9 @@ func (q *queue) add(t *Ticket) {
 	}
 	q.countWaiting(t, 1)
 	t.setAlarm()
-	switch q.dispatch(); {
-	case t.state != waiting:
-	case all.stopped:
-		q.refuse(t, Stopped)
-	case t.size > all.maxBytes:
-		q.refuse(t, Full)
-	case q.isOverfull():
-		q.refuse(q.mostDispensable(), Full)
-	}
-	all.makeRoom()
-}
-
-func (q *queue) isOverfull() bool {
-	if q.isAsleep() || q.Queue.RequestsPerServer == 0 {
-		return q.all.byModel[q.Sleep.Model] > q.Sleep.MaxHeld
-	}
-	return q.waiting > q.Queue.MaxWaiting
-}
-
-// mostDispensable returns the newest request of the client with the longest backlog in the lowest priority.
-func (q *queue) mostDispensable() *Ticket { return q.clients.dispensable[0].newest() }
-
-// bulkiest is mostDispensable with backlogs in bytes. Otherwise one huge request would push out hundreds of small ones.
-func (q *queue) bulkiest() *Ticket {
-	return slices.MaxFunc(q.clients.dispensable, func(a, b *client) int {
-		if order := cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.bytes, b.bytes)); order != 0 {
-			return order
-		}
-		return cmp.Compare(a.newest().arrival, b.newest().arrival)
-	}).newest()
-}
-
-func (q *queue) countWaiting(t *Ticket, n int) {
-	all, bytes := q.all, int64(n)*t.size
-	q.waiting, q.bytes = q.waiting+n, q.bytes+bytes
-	all.waiting, all.bytes = all.waiting+n, all.bytes+bytes
-	if all.byModel[t.model] += n; all.byModel[t.model] == 0 {
-		delete(all.byModel, t.model)
-	}
-	if q.waiting > 0 {
-		all.backlogged[q] = struct{}{}
-	} else {
-		delete(all.backlogged, q)
+	q.dispatch()
+	if t.state == waiting {
+		q.enforceLimits(t)
 	}
 }
 
@@ -147,16 +151,12 @@ func (q *queue) countWaiting(t *Ticket, n int) {
 func (q *queue) dispatch() {
 	if q.waiting > 0 && q.isOpen() {
 		q.survey()
-		for q.slotless.requests > 0 {
-			q.admit(q.slotless.first(), nil)
+		for _, l := range [...]*line{&q.slotless, &q.main} {
+			for !l.isEmpty() && !q.needsSlots(l.first()) {
+				q.admit(l.first(), nil)
+			}
 		}
-		// Without a limit all pass. Without a server they do too, since they should fail or fall back at once.
-		for len(q.usable) == 0 && q.main.requests > 0 {
-			q.admit(q.main.first(), nil)
-		}
-		for t := q.next(); t != nil; t = q.next() {
-			q.place(t)
-		}
+		q.placeAll()
 	}
 	if q.waiting > 0 && q.review == nil && !q.isAsleep() {
 		q.review = time.AfterFunc(reviewInterval, func() {
@@ -168,64 +168,53 @@ func (q *queue) dispatch() {
 	}
 }
 
-// admit ends the wait of a request. Without a server it takes no slot.
+// admit ends the wait of a request that begins. The server can be nil.
 func (q *queue) admit(t *Ticket, s *server) {
 	q.remove(t)
-	if s != nil {
+	if q.needsSlots(t) {
 		q.start(t, s)
 	} else {
 		t.state = admitted
-		q.clients.part(t.client)
+		t.work.Release()
+		q.clients.leave(t.client)
 	}
-	close(t.decided) // The request reads its server without the mutex.
+	close(t.decided) // This comes last, because the request reads its server without the mutex.
 }
 
+// start gives a request its slots. Without a server, they are on the server that its first attempt picks.
 func (q *queue) start(t *Ticket, s *server) {
-	t.state, t.since, t.slot, t.server, t.unreserved = admitted, time.Now(), s, s.id, !q.mayUseReserve(t)
-	q.occupy(s, t, 1)
-	q.clients.start(t.client)
-}
-
-func (q *queue) finish(t *Ticket) {
-	held := time.Since(t.since)
-	q.slotTime += (held - q.slotTime) / 8
-	q.occupy(t.slot, t, -1)
-	q.clients.finish(t.client, held.Seconds())
-	q.clients.part(t.client)
-	t.slot = nil
-	q.dispatch()
-}
-
-func (q *queue) refuse(t *Ticket, reason Reason) {
-	if !q.isAsleep() && q.admitAnywhere(t) {
-		return
+	var at *load.Server
+	if s != nil {
+		at, t.server = s.Server, s.ID()
 	}
-	t.refusal = &Refusal{Reason: reason, Asleep: q.isAsleep(), Unschedulable: q.Sleep.Unschedulable, SlotTime: q.slotTime}
-	q.drop(t)
+	needed := q.slots.neededBy(t)
+	t.state, t.since, t.slots = admitted, q.slots.now, needed.Count
+	t.work.Hold(needed, at)
+	q.clients.start(t.client, t.slots, t.since)
+}
+
+// finish charges a client for the time that its request has used the slots that it has just freed.
+func (q *queue) finish(t *Ticket, used time.Duration) {
+	t.setMovedTo(0)
+	q.clients.finish(t.client, t.slots, used)
+	q.clients.leave(t.client)
+	t.slots = 0
 }
 
 // drop ends the wait of a request that does not begin.
 func (q *queue) drop(t *Ticket) {
 	q.remove(t)
 	t.state = outside
-	q.clients.part(t.client)
+	t.work.Release()
+	q.clients.leave(t.client)
 	close(t.decided)
 }
 
 func (q *queue) remove(t *Ticket) {
 	t.leaveLine()
+	t.chosen = nil
+	t.waited += time.Since(t.since)
+	t.alarm.Stop()
 	q.clients.removeWaiting(t)
 	q.countWaiting(t, -1)
-	t.alarm.Stop()
-}
-
-// deadline returns when a request has waited for too long. The time for a slot begins when the model has woken.
-func (q *queue) deadline(t *Ticket) time.Time {
-	switch {
-	case q.isAsleep(), q.Queue.RequestsPerServer == 0:
-		return t.since.Add(q.Sleep.Hold)
-	case q.woke.After(t.since):
-		return q.woke.Add(q.Queue.Timeout)
-	}
-	return t.since.Add(q.Queue.Timeout)
 }

@@ -54,7 +54,8 @@ func TestNewClientsDoNotStarveAnOldOne(t *testing.T) {
 			b.send(of(fmt.Sprint(i), 0, second))
 			time.Sleep(second * 9 / 10)
 		}
-		if b.wg.Wait(); last.decided > 30*second {
+		b.wg.Wait()
+		if last.decided > 30*second {
 			t.Errorf("its third request began at %s", last.decided)
 		}
 	})
@@ -85,7 +86,8 @@ func TestFloodersGetEqualShares(t *testing.T) {
 					b.wg.Go(func() {
 						for random := rand.New(rand.NewPCG(uint64(i), uint64(connection))); time.Since(b.start) < length; {
 							c := of(fmt.Sprint(i), 0, time.Duration(random.ExpFloat64()*float64(f.runs)))
-							if b.run(&c, b.Enter("llm", c.Request)); c.decided < length {
+							b.run(&c, b.Enter("llm", c.Request))
+							if c.decided < length {
 								served[i].Add(int64(min(c.runs, length-c.decided)))
 							}
 						}
@@ -119,22 +121,6 @@ func TestReserve(t *testing.T) {
 	})
 }
 
-func TestOneRequestGoesAheadOfAFloodInASmallShare(t *testing.T) {
-	for servers, begins := range map[int]time.Duration{1: 0, 2: time.Minute} {
-		simulate(t, balancing.Queue{RequestsPerServer: 2}, servers, func(b *bed) {
-			b.Share = func(slots int) int { return slots / 2 }
-			b.apply()
-			flood := b.flood(8, of("a", 0, time.Minute))
-			first, next := b.send(of("b", 0, second)), b.send(of("c", 0, second))
-			b.expect(first, begins, nil)
-			b.expect(next, max(begins, second), nil)
-			if flood[servers].decided < time.Minute {
-				t.Errorf("the flood has got another slot after %s", flood[servers].decided)
-			}
-		})
-	}
-}
-
 func TestWhoIsRefused(t *testing.T) {
 	simulate(t, balancing.Queue{RequestsPerServer: 1, MaxWaiting: 6}, 1, func(b *bed) {
 		long, short, low := b.flood(4, of("a", 0, second)), b.flood(2, of("b", 0, second)), b.send(of("z", -1, second))
@@ -155,7 +141,7 @@ func TestWhoIsRefused(t *testing.T) {
 
 func TestMemoryIsTakenFromTheQueueWithTheMost(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
-		b.Configure(map[string]Backend{"llm": b.Backend, "other": {Sleep: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}}})
+		b.Configure(map[string]Backend{"llm": b.Backend, "other": {Load: b.counts.Of("other"), Sleep: demand.Settings{Model: "other", Hold: second, MaxHeld: 9}}})
 		large := of("a", 5, second)
 		large.size = b.maxBytes / 4
 		flood, waking := b.flood(5, large), &call{size: b.maxBytes / 3}
@@ -205,22 +191,21 @@ func TestEndsOfAWait(t *testing.T) {
 }
 
 func TestChangesReachWaitingRequests(t *testing.T) {
-	var doubled atomic.Bool
 	for name, tc := range map[string]struct {
 		change func(*bed)
 		after  time.Duration
 	}{
 		"a new server":    {func(b *bed) { b.set(1, 2); b.apply() }, 0},
-		"more slots":      {func(b *bed) { b.Queue.RequestsPerServer = 2; b.apply() }, 0},
+		"more slots":      {func(b *bed) { b.Queue.RequestsPerServer = 4; b.apply() }, 0},
 		"no queue":        {func(b *bed) { b.Configure(nil) }, 0},
 		"no server":       {func(b *bed) { b.set(); b.apply() }, 0},
 		"the server hung": {func(b *bed) { b.set(2) }, reviewInterval},
-		"a greater share": {func(*bed) { doubled.Store(true) }, reviewInterval},
+		"a greater share": {func(b *bed) { b.advise() }, reviewInterval},
 	} {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, oneSlot, 1, func(b *bed) {
-				doubled.Store(false)
-				b.Share = func(slots int) int { return slots * map[bool]int{false: 1, true: 2}[doubled.Load()] }
+				b.Queue.RequestsPerServer = 2
+				b.advise(demand.Claim{Slots: 100})
 				b.apply()
 				waiting := b.flood(2, of("a", 0, time.Minute))[1]
 				tc.change(b)
@@ -236,9 +221,10 @@ func TestARetryTakesItsSlotAlong(t *testing.T) {
 		b.send(of("a", 0, time.Minute))
 		waiting := b.send(of("a", 0, second))
 		// Otherwise a server that fails at once would move the whole queue to the other one.
-		retried.MoveTo(2)
+		b.call(retried, 2)(false)
 		time.AfterFunc(second, retried.Leave)
-		if b.expect(waiting, second, nil); waiting.server != 1 {
+		b.expect(waiting, second, nil)
+		if waiting.server != 1 {
 			t.Errorf("it got the server %d", waiting.server)
 		}
 	})
@@ -246,11 +232,11 @@ func TestARetryTakesItsSlotAlong(t *testing.T) {
 
 func TestWaitForOneServer(t *testing.T) {
 	prompt, session := of("a", 0, second), of("a", 0, second)
-	prompt.Prompt, prompt.size, session.Session = &prefix.Prompt{}, int64(2*second/patiencePerByte), 1
+	prompt.Prompt, prompt.size, session.Session = &prefix.Prompt{}, int64(2*second/patiencePerByte), idOf(1)
 	for name, tc := range map[string]struct {
 		call
 		busyFor, begins time.Duration
-		wantServer      uint64
+		wantServer      int
 	}{
 		"a prompt waits briefly": {prompt, second, second, 1},
 		"and then moves":         {prompt, time.Minute, 2 * second, 2},
@@ -261,7 +247,8 @@ func TestWaitForOneServer(t *testing.T) {
 				b.send(of("a", 0, tc.busyFor))
 				tied, behind := b.send(tc.call), b.send(of("a", 0, second/2))
 				b.expect(behind, 0, nil)
-				if b.expect(tied, tc.begins, nil); tied.server != tc.wantServer {
+				b.expect(tied, tc.begins, nil)
+				if tied.server != tc.wantServer {
 					t.Errorf("it got the server %d", tied.server)
 				}
 			})
@@ -272,7 +259,7 @@ func TestWaitForOneServer(t *testing.T) {
 func TestOnlyASessionIsRefusedBesideAnIdleSlot(t *testing.T) {
 	short := balancing.Queue{RequestsPerServer: 1, MaxWaiting: 1, Timeout: second / 2}
 	prompt, session, early := of("a", 0, time.Minute), of("a", 0, time.Minute), of("a", 0, time.Minute)
-	prompt.Prompt, prompt.size, session.Session = &prefix.Prompt{}, int64(maxPatience/patiencePerByte), 1
+	prompt.Prompt, prompt.size, session.Session = &prefix.Prompt{}, int64(maxPatience/patiencePerByte), idOf(1)
 	simulate(t, short, 3, func(b *bed) {
 		all := b.flood(3, prompt)
 		b.expect(all[1], short.Timeout, nil)
@@ -292,7 +279,7 @@ func TestOnlyASessionIsRefusedBesideAnIdleSlot(t *testing.T) {
 	})
 }
 
-func TestAPromptLetsOnlyItsEqualsOvertake(t *testing.T) {
+func TestOnlyRequestsOfTheSamePriorityOvertakeAWaitingOne(t *testing.T) {
 	for priority, begins := range []time.Duration{5*second + second/2, 2 * second} {
 		simulate(t, oneSlot, 2, func(b *bed) {
 			c := of("a", priority, second)
@@ -320,7 +307,7 @@ func TestANewServerTakesRequestsFromTheLinesOfOthers(t *testing.T) {
 func TestTheLineOfAServerIsFairToo(t *testing.T) {
 	simulate(t, oneSlot, 2, func(b *bed) {
 		for _, c := range []call{of("a", 0, second), of("a", 0, second), of("a", 0, second), of("b", 0, second), of("C", 1, second)} {
-			c.Session = 1
+			c.Session = idOf(1)
 			b.send(c)
 		}
 		b.expectOrder("aCbaa")
@@ -385,12 +372,13 @@ func TestRandomEvents(t *testing.T) {
 			for range 300 {
 				c := of(fmt.Sprint(random.IntN(4)), random.IntN(3), some(10*second))
 				c.size = random.Int64N(b.maxBytes / 4)
+				c.Sequences = max(1, random.IntN(12)-7)
 				switch random.IntN(16) {
 				case 0:
-					b.set([]uint64{1, 2, 3, 4}[random.IntN(3):][:random.IntN(3)]...)
+					b.set([]int{1, 2, 3, 4}[random.IntN(3):][:random.IntN(3)]...)
 				case 1:
-					planes := 1 + random.IntN(3)
-					b.Queue.RequestsPerServer, b.Share = random.IntN(4), func(slots int) int { return max(1, slots/planes) }
+					b.advise(demand.Claim{Priority: random.IntN(3), Slots: random.IntN(8)})
+					b.Queue.RequestsPerServer = random.IntN(4)
 					b.setReady(random.IntN(4) > 0)
 				case 2:
 					c.Slot = false
@@ -399,13 +387,13 @@ func TestRandomEvents(t *testing.T) {
 				case 5, 6, 7:
 					c.Prompt = &prefix.Prompt{}
 				case 8, 9:
-					c.Session = 1 + random.Uint64N(4)
+					c.Session = idOf(1 + random.IntN(4))
 				case 10:
 					limited, limit := c, balancing.Queue{RequestsPerServer: 1 + random.IntN(2), MaxWaiting: 2, Timeout: second}
-					b.wg.Go(func() { b.run(&limited, b.EnterLimit(limited.Client, limit, limited.Request)) })
+					b.wg.Go(func() { b.run(&limited, b.EnterLimit(Limit{Name: limited.Client, Queue: limit}, limited.Request)) })
 				case 11:
 					retried := b.Enter("llm", c.Request)
-					retried.MoveTo(1 + random.Uint64N(5))
+					b.call(retried, 1+random.IntN(5))(false)
 					b.wg.Go(func() { time.Sleep(second); retried.Leave(); retried.Leave() })
 				}
 				calls = append(calls, b.send(c))

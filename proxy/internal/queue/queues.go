@@ -10,6 +10,9 @@
 // into a line for that server, and the next one has its turn. After a short time it takes another server, if that would
 // otherwise stay idle or serve a client that should come later.
 //
+// A request takes one slot for each of its sequences, all on one server. If too few are free at its turn, one server keeps
+// its slots for the request as they become free, and the other servers go on.
+//
 // With 2 slots, Alice sends 40 requests and then Bob one. When one of hers ends, she still holds a slot and he none, so he is
 // next. If the queue is full when he comes, her 40th is refused.
 //
@@ -17,10 +20,13 @@
 package queue
 
 import (
+	"slices"
 	"sync"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 )
 
 // Backend is a cluster whose requests can have to wait.
@@ -32,8 +38,10 @@ type Backend struct {
 	Ready bool
 
 	Servers Servers
-	// Share returns how many of the slots of all servers this data plane may fill.
-	Share func(slots int) int
+	// Load has the records of its work. It stays the same for as long as the cluster exists.
+	Load *load.Backend
+	// Owner is charged for its waiting requests.
+	Owner pool.Owner
 }
 
 func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }
@@ -71,14 +79,14 @@ func (all *Queues) Configure(backends map[string]Backend) {
 	for name, b := range backends {
 		q := last[name]
 		if q == nil {
-			q = newQueue(all)
+			q = newQueue(all, b)
 		}
 		all.backends[name] = q
 		q.configure(b)
 	}
 	for name, q := range last {
 		if all.backends[name] == nil {
-			q.configure(Backend{})
+			q.configure(Backend{Load: q.Load})
 		}
 	}
 }
@@ -89,24 +97,37 @@ func (all *Queues) Enter(cluster string, r Request) *Ticket {
 	defer all.mu.Unlock()
 	q := all.backends[cluster]
 	if q == nil {
-		q = newQueue(all)
+		q = newQueue(all, Backend{Load: load.NewBackend()})
 	}
 	return q.enter(r)
 }
 
-// EnterLimit is Enter for a limit of open requests, which is like a backend with one server.
-func (all *Queues) EnterLimit(name string, limit balancing.Queue, r Request) *Ticket {
+// Limit is one counter of open requests. It is like a backend with one server.
+type Limit struct {
+	Name string
+	balancing.Queue
+	// Owner is charged for the requests that wait.
+	Owner pool.Owner
+}
+
+// EnterLimit is Enter for a Limit. A request takes one slot there, whatever its weight.
+func (all *Queues) EnterLimit(limit Limit, r Request) *Ticket {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	q := all.limits[name]
+	q := all.limits[limit.Name]
 	if q == nil {
-		q = newQueue(all)
-		all.limits[name], q.onEmpty = q, func() { delete(all.limits, name) }
+		counter := load.NewBackend()
+		q = newQueue(all, Backend{Queue: limit.Queue, Servers: oneServer{counter.Server(demand.Main, "limit")}, Load: counter})
+		q.onEmpty = func() { delete(all.limits, limit.Name) }
+		all.limits[limit.Name] = q
 	}
-	if q.Queue != limit {
-		q.configure(Backend{Queue: limit, Servers: oneServer{}, Share: func(slots int) int { return slots }})
+	if q.Queue != limit.Queue {
+		changed := q.Backend
+		changed.Queue = limit.Queue
+		q.configure(changed)
 	}
-	return q.enter(r)
+	q.Owner = limit.Owner
+	return q.enter(Request{Client: r.Client, Priority: r.Priority, Slot: true})
 }
 
 // Stop refuses the requests that wait, and those that would: the data plane is about to end.
@@ -116,7 +137,7 @@ func (all *Queues) Stop() {
 	all.stopped = true
 	for q := range all.backlogged {
 		for q.waiting > 0 {
-			q.refuse(q.mostDispensable(), Stopped)
+			q.refuse(q.clients.withMostRequests().newest(), Stopped)
 		}
 	}
 }
@@ -131,41 +152,58 @@ func (all *Queues) Usage() map[string]Usage {
 	usage := map[string]Usage{}
 	for name, q := range all.backends {
 		if q.Queue.RequestsPerServer > 0 {
-			q.survey()
-			usage[name] = Usage{q.slots.all, q.used.all, q.waiting}
+			usage[name] = q.usage()
 		}
 	}
 	return usage
 }
 
-// makeRoom refuses requests until the others fit. It takes them from the queue that has the most, so that the flood of one model
-// locks out no other. A model that wakes keeps its maxHeldRequests.
-func (all *Queues) makeRoom() {
-	for all.bytes > all.maxBytes {
-		q := all.largest(func(q *queue) int64 { return q.bytes })
-		q.refuse(q.bulkiest(), Full)
-	}
-	if all.MaxWaiting == 0 || all.waiting <= all.MaxWaiting {
-		return
-	}
-	q := all.largest(func(q *queue) int64 {
-		if q.isAsleep() {
-			return 0
+func (q *queue) usage() Usage {
+	q.survey()
+	// The share depends on the priority. That of the highest one with requests includes the slots of the lower ones.
+	var priorities []int
+	for _, c := range q.clients.byKey {
+		if !c.isIdle() {
+			priorities = append(priorities, c.priority)
 		}
-		return int64(q.waiting)
-	})
-	if q != nil {
-		q.refuse(q.mostDispensable(), Full)
 	}
+	highest := q.Queue.ReservedFor
+	if len(priorities) > 0 {
+		highest = slices.Max(priorities)
+	}
+	v, usage := q.slots.vacancy(highest), Usage{Waiting: q.waiting}
+	for _, s := range q.slots.servers {
+		usage.Slots += v.shareOn(s).Slots
+		usage.Used += s.Slots()
+	}
+	return usage
 }
 
-// largest returns the queue with the greatest size, or nil if that is 0.
-func (all *Queues) largest(size func(*queue) int64) (largest *queue) {
-	var most int64
-	for q := range all.backlogged {
-		if n := size(q); n > most {
-			largest, most = q, n
-		}
+// Room is how heavy a request of some priority can be, in sequences.
+type Room struct {
+	// Most is the greatest number of slots that it may use on one server. It is 0 only if the backend has no queue.
+	Most int
+	// Free is the greatest number that it could take now.
+	Free int
+}
+
+// Room returns the Room in a cluster. It changes with the shares of the data planes.
+func (all *Queues) Room(cluster string, priority int) Room {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	q := all.backends[cluster]
+	if q == nil || q.Queue.RequestsPerServer == 0 {
+		return Room{}
 	}
-	return largest
+	q.survey()
+	if len(q.usable) == 0 {
+		return Room{Most: q.slots.capacity.MostOnOneServer(priority)}
+	}
+	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}}
+	room := Room{Most: 1}
+	for _, s := range q.slots.servers {
+		room.Most = max(room.Most, v.most(s))
+		room.Free = max(room.Free, v.free(s, newcomer))
+	}
+	return room
 }

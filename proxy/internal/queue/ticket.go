@@ -4,44 +4,26 @@ import (
 	"container/list"
 	"context"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 )
 
-// Request is what a queue needs to know of one.
+// Request is what a queue needs to know of a request.
 type Request struct {
 	Client string
 	// Priority is greater for requests that go first.
 	Priority int
-	// Slot says that it runs the model. Others wait only while the model wakes.
+	// Slot says that it runs the model. Other requests wait only while the model wakes.
 	Slot bool
+	load.Weight
 	// NotBefore is when the servers are known to stay, if the model was about to fall asleep.
 	NotBefore time.Time
 	Affinity
+	// TextSize stands for the work that a cached prompt saves, in bytes.
+	TextSize int
 }
 
-// Reason says why a request waits no longer.
-type Reason int
-
-// The reasons of a Refusal.
-const (
-	Full Reason = iota
-	TimedOut
-	Stopped
-)
-
-// Refusal is the error for a request that is not admitted.
-type Refusal struct {
-	Reason Reason
-	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
-	Asleep, Unschedulable bool
-	// SlotTime is how long requests have recently held a slot.
-	SlotTime time.Duration
-}
-
-func (r *Refusal) Error() string {
-	return [...]string{Full: "too many requests wait", TimedOut: "the request has waited for too long", Stopped: "the data plane stops"}[r.Reason]
-}
-
-type state int
+type state uint8
 
 const (
 	outside state = iota
@@ -50,41 +32,51 @@ const (
 	left
 )
 
-// Ticket is the place of a request in a queue, and then its slot. Its methods are for the goroutine of the request.
+// Ticket is the place of a request in a queue, and then its slots. Leave can be called from any goroutine. The other methods
+// are for the goroutine of the request.
 type Ticket struct {
-	// Request can be changed before Wait.
+	// The Affinity and the TextSize of the Request can be changed before Wait.
 	Request
-	queue *queue
-	// atOnce and waking are the result of Enter.
-	atOnce, waking bool
-	// server is the ID of slot.
-	server uint64
-
-	state  state
-	client *client
+	queue   *queue
+	work    load.Work
+	client  *client
+	arrival uint64
 	// since is when it began to wait, or to run.
 	since time.Time
-	// home is the server that was chosen for it at its turn. onlyHome says that no other will do.
-	home     *server
-	turn     time.Time
-	onlyHome bool
+	state state
+	// atOnce and waking are the result of Enter.
+	atOnce, waking bool
 
-	// These are for a request that waits.
-	arrival             uint64
-	size                int64
-	model               string
+	// chosen is the server that it waits for, or nil. tied says that no other will do.
+	tied   bool
+	chosen *server
+	// wait is nil until it has had to wait.
+	*wait
+
+	// slots is how many it holds. server is the ID of their server, and movedTo is the same ID if a retry has
+	// taken them there.
+	slots           int
+	server, movedTo uint64
+}
+
+// wait is the part of a Ticket that most requests never need.
+type wait struct {
+	size  int64
+	model string
+	// waited is the length of the waits that have ended, and turn is when it began to wait for the chosen server.
+	waited time.Duration
+	turn   time.Time
+
 	backlog             *backlog
 	inBacklog, inClient *list.Element
 	alarm               *time.Timer
 	decided             chan struct{}
 	refusal             error
-
-	// slot is nil unless it holds one. unreserved says that it does so without a right to the reserve.
-	slot       *server
-	unreserved bool
+	// cancelled is closed when the client gives up.
+	cancelled <-chan struct{}
 }
 
-// Admitted reports whether the request could begin without a wait.
+// Admitted reports whether the request can begin without a call of Wait.
 func (t *Ticket) Admitted() bool { return t.atOnce }
 
 // Waking reports whether the model was not known to be awake when the request came.
@@ -92,11 +84,16 @@ func (t *Ticket) Waking() bool { return t.waking }
 
 // Wait returns nil when the request is admitted, or else a *Refusal or the error of ctx. size is its memory.
 func (t *Ticket) Wait(ctx context.Context, size int64) error {
-	t.size, t.decided = size, make(chan struct{})
-	if ctx.Err() != nil { // It must not push another one out.
+	if ctx.Err() != nil { // It must not push another request out.
 		return ctx.Err()
 	}
-	t.locked(func() { t.queue.add(t) })
+	t.locked(func() {
+		if t.wait == nil {
+			t.wait = &wait{}
+		}
+		t.size, t.decided, t.cancelled = size, make(chan struct{}), ctx.Done()
+		t.queue.add(t)
+	})
 	select {
 	case <-t.decided:
 	case <-ctx.Done():
@@ -108,7 +105,15 @@ func (t *Ticket) Wait(ctx context.Context, size int64) error {
 	return t.refusal
 }
 
-// Server returns the ID of the server on which an admitted request has its slot, or 0. The Ticket can be nil.
+// Work returns the record of the request, in which its attempts note their calls. It is nil if the Ticket is.
+func (t *Ticket) Work() *load.Work {
+	if t == nil {
+		return nil
+	}
+	return &t.work
+}
+
+// Server returns the ID of the server on which an admitted request has got its slots, or 0. The Ticket can be nil.
 func (t *Ticket) Server() uint64 {
 	if t == nil {
 		return 0
@@ -116,71 +121,88 @@ func (t *Ticket) Server() uint64 {
 	return t.server
 }
 
-// MoveTo moves the slot to the server that gets the request, even if that one is full: a retry does not wait again. The
-// Ticket can be nil.
-func (t *Ticket) MoveTo(server uint64) {
-	if t == nil || t.server == server {
+// NoteCall must follow each load.Work.BeginCall, with the ID of the server. A call to another server has taken the slots
+// along, which makes room. The Ticket can be nil.
+func (t *Ticket) NoteCall(server uint64) {
+	if t == nil || t.server == 0 || t.server == server {
 		return
 	}
+	t.server = server
 	t.locked(func() {
-		if q := t.queue; t.slot != nil {
-			q.occupy(t.slot, t, -1)
-			t.slot, t.server = q.server(server), server
-			q.occupy(t.slot, t, 1)
-			q.dispatch()
+		if t.slots > 0 {
+			t.setMovedTo(server)
+			t.queue.dispatch()
 		}
 	})
 }
 
-// Leave gives up the place or the slot. It must be called for each Ticket, and can be called again.
-func (t *Ticket) Leave() {
+func (t *Ticket) setMovedTo(server uint64) {
+	if t.movedTo != 0 {
+		t.queue.slots.countMoved(t.movedTo, -t.slots)
+	}
+	t.movedTo = server
+	if server != 0 {
+		t.queue.slots.countMoved(server, t.slots)
+	}
+}
+
+// Yield gives back the slots of an admitted request that cannot use them yet. With Wait, it returns to its old place.
+func (t *Ticket) Yield() {
 	t.locked(func() {
-		q := t.queue
-		switch {
-		case t.state == left:
-			return
-		case t.state == waiting:
-			q.drop(t)
-		case t.slot != nil:
-			q.finish(t)
+		if t.slots > 0 {
+			t.work.Release()
+			t.queue.finish(t, 0)
 		}
-		t.state = left
-		if q.tickets--; q.tickets == 0 && q.onEmpty != nil {
-			q.onEmpty()
-		}
+		t.state, t.atOnce, t.waking, t.server = outside, false, false, 0
+		t.queue.dispatch()
 	})
 }
+
+// Leave gives up the place or the slots. It must be called for each Ticket, and can be called again.
+func (t *Ticket) Leave() { t.locked(t.leave) }
+
+func (t *Ticket) leave() {
+	q := t.queue
+	switch {
+	case t.state == left:
+		return
+	case t.state == waiting:
+		q.drop(t)
+		t.client.noteGivingUp(t.waited, time.Now())
+	case t.slots > 0:
+		ran := time.Since(t.since)
+		if t.wasAdmittedTooLate(ran) {
+			t.client.noteGivingUp(t.waited+ran, time.Now())
+		}
+		t.work.Finish()
+		q.finish(t, ran)
+	}
+	t.state = left
+	q.dispatch()
+	q.tickets--
+	if q.tickets == 0 && q.onEmpty != nil {
+		q.onEmpty()
+	}
+}
+
+// wasAdmittedTooLate reports whether the client has given up a running request that spent much of its time in the queue. An
+// overload can last without anybody leaving the queue itself, if each request gets its slot just before its time is up.
+func (t *Ticket) wasAdmittedTooLate(ran time.Duration) bool {
+	if t.wait == nil || t.waited < ran/4 {
+		return false
+	}
+	select {
+	case <-t.cancelled:
+		return !t.work.Answered()
+	default:
+		return false
+	}
+}
+
+func (t *Ticket) isTiedTo(s *server) bool { return t.tied && t.chosen == s }
 
 func (t *Ticket) locked(f func()) {
 	t.queue.all.mu.Lock()
 	defer t.queue.all.mu.Unlock()
 	f()
-}
-
-// setAlarm must follow each change that can bring the deadline forward.
-func (t *Ticket) setAlarm() {
-	q := t.queue
-	at := q.deadline(t)
-	if q.opens.After(time.Now()) && q.opens.Before(at) {
-		at = q.opens
-	}
-	if t.alarm == nil {
-		t.alarm = time.AfterFunc(time.Until(at), func() { t.locked(t.onAlarm) })
-	} else {
-		t.alarm.Reset(time.Until(at))
-	}
-}
-
-func (t *Ticket) onAlarm() {
-	q := t.queue
-	if t.state != waiting {
-		return
-	}
-	switch q.dispatch(); {
-	case t.state != waiting:
-	case time.Now().Before(q.deadline(t)):
-		t.setAlarm()
-	default:
-		q.refuse(t, TimedOut)
-	}
 }

@@ -21,8 +21,6 @@ type Attempt struct {
 	// GRPC says that both the client and the backend speak gRPC. The client's word is not enough: llama.cpp reads JSON
 	// whatever its type is said to be.
 	GRPC bool
-	// Sequences is the number of sequences that the attempt starts in an engine.
-	Sequences int
 	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
 	HiddenUsage usage.Hidden
 	// ProviderHost and ProviderCalls are set if the backend is an AIService.

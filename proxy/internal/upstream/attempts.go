@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
@@ -29,6 +30,8 @@ type Attempts struct {
 	// Ticket is the request's slot in the queue. It moves along to each server that is tried, also after RoundTrip has returned
 	// a stream that has not begun.
 	Ticket *queue.Ticket
+	// Weight is what the request counts for at a server.
+	load.Weight
 	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
 	Decompress bool
 
@@ -125,6 +128,6 @@ func (a *Attempts) leaseNext(s sender) (*lease, error) {
 		return nil, err
 	}
 	a.again = 0
-	a.Ticket.MoveTo(l.id)
+	a.Ticket.NoteCall(l.id)
 	return l, nil
 }

@@ -30,15 +30,16 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 		s = c.firstOf(request.Preferred, request.tried, now)
 	}
 	if s == nil {
+		discountOwnWork(request, candidates)
 		s = c.choose(c.balancer, request, candidates)
 	}
-	return c.lease(s, now), nil
+	return c.lease(s, request, now), nil
 }
 
 // isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
 func (c *Cluster) isOverloaded() bool {
 	limit := c.settings.Balancing.MaxInflight
-	return limit > 0 && c.active >= limit
+	return limit > 0 && c.load.Calls(c.countedAs()) >= limit
 }
 
 // withoutFailing leaves out the servers that have just failed, unless all have. They fail at once and so look idle, but a request
@@ -59,13 +60,17 @@ func (c *Cluster) choose(b balancer, request *Attempts, candidates []candidate) 
 	return chosen.server
 }
 
-// lease counts a request at a server. The caller holds the mutex.
-func (c *Cluster) lease(s *server, now time.Time) *lease {
-	s.state.active++
-	c.active++
-	c.load.Open(c.countedAs(), s.Address)
+// lease notes a call to a server in the record of a request's work. The caller holds the mutex.
+func (c *Cluster) lease(s *server, request *Attempts, now time.Time) *lease {
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
-	if l.owed = s.state.owed != nil; l.owed {
+	l.work = c.queuedWork(request)
+	if l.work == nil {
+		l.ownWork = c.load.NewWork(request.Weight)
+		l.work = &l.ownWork
+	}
+	l.work.BeginCall(s.state.load)
+	l.owed = s.state.owed != nil
+	if l.owed {
 		s.state.owed[l] = now
 	}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {
@@ -136,8 +141,8 @@ func (c *Cluster) candidates(tried []*state, now time.Time) []candidate {
 		if window > 0 {
 			weight = min(1, max(minWeight, float64(now.Sub(s.state.since))/float64(window)))
 		}
-		load := s.state.load(now)
-		list = append(list, candidate{s, float64(load), weight, load > s.state.active})
+		failures := s.state.recentFailures(now)
+		list = append(list, candidate{s, float64(s.state.load.Sequences() + failures), weight, failures > 0})
 	}
 	c.scratch = list
 	return list

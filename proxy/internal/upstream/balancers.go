@@ -17,7 +17,7 @@ type balancer interface {
 // candidate is a server that the request has not tried, and that is as healthy as any such server.
 type candidate struct {
 	*server
-	// load is the number of its open requests and recent failures.
+	// load is the number of its sequences and recent failures.
 	load float64
 	// weight is 1, and less during a slow start.
 	weight float64

@@ -57,9 +57,7 @@ type shared struct {
 	// dispensable says that they are prefill servers without which decode can work, so even the last one can be ejected.
 	dispensable bool
 	turns       int64
-	// active is the number of open requests, also to servers that were removed.
-	active  int
-	scratch []candidate
+	scratch     []candidate
 }
 
 // server is one server of a Cluster.
@@ -153,6 +151,9 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 // newVersion gives the servers their states, from last as far as that can be.
 func newVersion(settings *routing.Cluster, role string, servers []server, last *Cluster, m *Metrics) *Cluster {
 	c := &Cluster{settings: settings, role: role, servers: servers, metrics: m, load: m.Load().Of(settings.Name)}
+	if last != nil {
+		c.load = last.load // The open requests still count if the caller has passed other Metrics.
+	}
 	states := map[string]*state{}
 	// The first servers have no slow start: this data plane is new, or there are no others.
 	var since time.Time
@@ -179,7 +180,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		for i := range list {
 			s := &list[i]
 			if states[s.Address] == nil {
-				states[s.Address] = newState(newPool(settings, s.Address), since)
+				states[s.Address] = newState(newPool(settings, s.Address), c.load.Server(c.countedAs(), s.Address), since)
 			}
 			s.state, s.id = states[s.Address], affinity.Hash(s.Address)
 		}

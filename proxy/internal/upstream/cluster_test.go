@@ -103,7 +103,7 @@ func TestTheServerWithTheFewestRequestsIsSelected(t *testing.T) {
 		}
 	}
 	for _, s := range c.servers {
-		if n := s.state.active; n != 0 {
+		if n := s.state.load.Sequences(); n != 0 {
 			t.Errorf("%d requests are open after all responses were closed", n)
 		}
 	}
@@ -207,7 +207,7 @@ func TestNewEndpointsKeepTheStateOfServers(t *testing.T) {
 		}
 	}
 	name(t, open)
-	if n := c.servers[0].state.active; n != 0 {
+	if n := c.servers[0].state.load.Sequences(); n != 0 {
 		t.Errorf("%d requests are open", n)
 	}
 	if http2 := cluster(routing.Cluster{HTTP2: true}, c, a); http2.transport == c.transport {

@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
 
@@ -42,8 +43,7 @@ func (f fault) doubtful() bool { return f == failing || f == silent }
 // state is what is known of a server. The mutex of its Cluster guards it.
 type state struct {
 	pool *http1.Pool
-	// active is the number of open requests.
-	active int
+	load *load.Server
 	// retired says that the latest version lacks or drains the server, which requests of earlier versions must respect.
 	retired bool
 	// turn is greater for servers that were selected later.
@@ -79,9 +79,9 @@ type state struct {
 	owed    map[*lease]time.Time
 }
 
-func newState(pool *http1.Pool, since time.Time) *state {
+func newState(pool *http1.Pool, work *load.Server, since time.Time) *state {
 	// Data planes do not all begin with the same server.
-	return &state{pool: pool, since: since, created: time.Now(), turn: -rand.Int64()}
+	return &state{pool: pool, load: work, since: since, created: time.Now(), turn: -rand.Int64()}
 }
 
 // avoidedFor returns why the server should get no request now.
@@ -100,17 +100,23 @@ func (s *state) avoidedFor(now time.Time) fault {
 
 func (s *state) failsCheck() bool { return s.unhealthy || s.verdict.Result.IsFailure() }
 
-func (s *state) load(now time.Time) int {
+// recentFailures returns those that count as load.
+func (s *state) recentFailures(now time.Time) int {
 	if failures := s.streak + s.doubts.count; failures > 0 && now.Sub(s.lastFailure) < penaltyTime {
-		return s.active + failures
+		return failures
 	}
-	return s.active
+	return 0
 }
 
 // lease is one request or connection at a server. Its results decide the health of the server.
 type lease struct {
 	*server
 	cluster *Cluster
+	// work is the record in which the call counts: that of the request's ticket, or else ownWork.
+	work    *load.Work
+	ownWork load.Work
+	// complete says that the whole answer has arrived.
+	complete bool
 	// whileEjected says that it began after the ejection, and probe that it was due.
 	whileEjected, probe bool
 	// judged says that it has its verdict, and doubted that this is a failure for which the request can be to blame.
@@ -151,7 +157,7 @@ func (l *lease) succeeded() {
 	if l.awaitsEngine {
 		l.state.lastSuccess, l.state.lastClient = time.Now(), l.client
 	}
-	l.judged = true
+	l.judged, l.complete = true, true
 }
 
 // showsRecovery is false for what an API server answers alone, such as /health, while its engine fails.
@@ -213,10 +219,8 @@ func (l *lease) release() {
 		return
 	}
 	l.released = true
-	l.state.active--
 	delete(l.state.owed, l)
-	l.cluster.active--
-	l.cluster.load.Close(l.cluster.countedAs(), l.Address)
+	l.work.EndCall(l.complete)
 	if l.probe && l.state.inEngine && !l.doubted { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()
 	}

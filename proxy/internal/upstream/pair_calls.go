@@ -64,9 +64,9 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 
 func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
-	l := p.cluster.pickPartner(p.prefill.pool, []*state{p.decodeWitness.Load().state})
+	l := p.cluster.pickPartner(&Attempts{}, p.prefill.pool, []*state{p.decodeWitness.Load().state})
 	if l == nil {
-		l = p.cluster.pickPartner(p.prefill.pool, nil)
+		l = p.cluster.pickPartner(&Attempts{}, p.prefill.pool, nil)
 	}
 	if l == nil {
 		return nil, ErrNoServer
@@ -79,11 +79,12 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 func (p *pairCalls) callDecode(a *Attempts, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
+		a.Ticket.NoteCall(l.id)
 		response, err := a.tryInRole(r, body.Of(r), l, false)
 		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil {
 			return response, err
 		}
-		l = p.cluster.pickPartner(l.pool, a.tried)
+		l = p.cluster.pickPartner(a, l.pool, a.tried)
 		if l == nil {
 			return nil, err
 		}
@@ -98,7 +99,7 @@ func (p *pairCalls) GiveUp(ctx context.Context, role string) {
 	witness.judge(ctx, nil, context.Cause(ctx))
 }
 
-func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.Address) }
+func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.state.load) }
 
 // tryInRole is try with the metrics of the server's role.
 func (a *Attempts) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {

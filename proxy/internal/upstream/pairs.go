@@ -84,9 +84,13 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 	if len(prefill) == 0 {
 		return nil, ErrNoServer
 	}
-	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), now)
+	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), request, now)
 	decode = slices.DeleteFunc(decode, func(d candidate) bool { return d.pool != first.pool })
-	second := c.lease(c.choose(leastRequest{}, request, decode), now)
+	partner := withID(decode, request.Ticket.Server())
+	if partner == nil {
+		partner = c.choose(leastRequest{}, request, decode)
+	}
+	second := c.lease(partner, request, now)
 	second.prefill = first
 	return second, nil
 }
@@ -99,6 +103,7 @@ func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, dec
 		if len(decode) == 0 {
 			return nil, nil
 		}
+		discountOwnWork(request, decode)
 		session := cmp.Or(request.again, request.SessionServer)
 		if i := slices.IndexFunc(decode, func(d candidate) bool { return d.id == session }); i >= 0 {
 			decode = decode[i : i+1]
@@ -159,7 +164,7 @@ func (c *Cluster) hasPair(request *Attempts) (found, isHealthy bool) {
 }
 
 // pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
-func (c *Cluster) pickPartner(pool int, tried []*state) *lease {
+func (c *Cluster) pickPartner(request *Attempts, pool int, tried []*state) *lease {
 	now, skipped := time.Now(), slices.Clip(tried)
 	for _, s := range c.servers {
 		if s.pool != pool {
@@ -169,7 +174,7 @@ func (c *Cluster) pickPartner(pool int, tried []*state) *lease {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if decode := c.candidates(skipped, now); len(decode) > 0 {
-		return c.lease(c.choose(leastRequest{}, nil, decode), now)
+		return c.lease(c.choose(leastRequest{}, nil, decode), request, now)
 	}
 	return nil
 }

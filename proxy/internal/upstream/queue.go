@@ -1,9 +1,10 @@
 package upstream
 
 import (
-	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
@@ -13,19 +14,18 @@ func (c *Cluster) QueueServers() queue.Servers { return queueServers{c} }
 // queueServers implements queue.Servers.
 type queueServers struct{ *Cluster }
 
-func (c queueServers) Usable(yield func(id uint64, onTrial bool)) {
+func (c queueServers) AppendUsable(list []queue.Usable) []queue.Usable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := time.Now()
 	for _, s := range c.candidates(nil, now) {
-		yield(s.id, s.state.ejectedFor != healthy && s.state.avoidedFor(now) == healthy)
+		onTrial := s.state.ejectedFor != healthy && s.state.avoidedFor(now) == healthy
+		list = append(list, queue.Usable{Server: s.state.load, OnTrial: onTrial})
 	}
+	return list
 }
 
-func (c queueServers) Choose(a queue.Affinity, load func(id uint64) (requests int, full bool)) (id uint64, only bool) {
-	if c.prefill != nil { // The attempt picks a pair, and moves the slot to its decode server.
-		return 0, false
-	}
+func (c queueServers) Choose(a queue.Affinity, offer func(id uint64) queue.Offer) (id uint64, only bool) {
 	if a.Pinned != 0 {
 		return a.Pinned, true
 	}
@@ -35,16 +35,40 @@ func (c queueServers) Choose(a queue.Affinity, load func(id uint64) (requests in
 	if withID(candidates, a.Session) != nil {
 		return a.Session, true
 	}
-	for i := range candidates {
-		// The queue also knows the requests that are about to begin, and those that wait for a server.
-		requests, _ := load(candidates[i].id)
-		candidates[i].load += float64(requests - candidates[i].state.active)
+	b := c.balancer
+	if c.prefill != nil {
+		// The key and the prompt choose the prefill server. If that is of another group, the slot moves there.
+		b, a = leastRequest{}, queue.Affinity{}
 	}
-	if _, byPrompt := c.balancer.(*prefixAware); a.Key == 0 && (a.Prompt == nil || !byPrompt) {
-		candidates = slices.DeleteFunc(candidates, func(s candidate) bool { _, full := load(s.id); return full })
+	_, knowsCaches := b.(*prefixAware)
+	byKey, byPrompt := a.Key != 0, knowsCaches && a.Prompt != nil
+	offered := candidates[:0]
+	for _, s := range candidates {
+		o := offer(s.id)
+		if o.Now || byKey || byPrompt && o.ForPrompt {
+			s.load += float64(o.Waiting)
+			offered = append(offered, s)
+		}
 	}
-	if len(candidates) == 0 {
+	if len(offered) == 0 {
 		return 0, false
 	}
-	return c.choose(c.balancer, &Attempts{Key: a.Key, Prompt: a.Prompt}, candidates).id, a.Key != 0
+	return c.choose(b, &Attempts{Key: a.Key, Prompt: a.Prompt}, offered).id, byKey
+}
+
+// queuedWork returns the record that the queue has made for a request, or nil. A call to prefill is work of its own.
+func (c *Cluster) queuedWork(request *Attempts) *load.Work {
+	if work := request.Ticket.Work(); work.BelongsTo(c.load) && c.countedAs() == demand.Main {
+		return work
+	}
+	return nil
+}
+
+// discountOwnWork keeps a request from avoiding a server only because its own slots are there.
+func discountOwnWork(request *Attempts, candidates []candidate) {
+	for i := range candidates {
+		if s := &candidates[i]; s.id == request.Ticket.Server() {
+			s.load -= float64(request.Ticket.Work().SequencesAt(s.state.load))
+		}
+	}
 }

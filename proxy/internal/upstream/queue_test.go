@@ -43,10 +43,11 @@ func newFleet(t *testing.T, servers, slots int, queued bool) *fleet {
 	}
 	for i := range f.planes {
 		c := cluster(routing.Cluster{Model: true}, nil, addresses...)
-		if f.planes[i] = (plane{c, queue.New(1 << 40)}); queued {
+		f.planes[i] = plane{c, queue.New(1 << 40)}
+		if queued {
 			f.planes[i].queues.Configure(map[string]queue.Backend{"llm": {
 				Queue:   balancing.Queue{RequestsPerServer: slots, MaxWaiting: 1e6, Timeout: 24 * time.Hour},
-				Servers: c.QueueServers(), Share: c.load.Share,
+				Servers: c.QueueServers(), Load: c.load,
 			}})
 		}
 	}
@@ -62,11 +63,12 @@ func (f *fleet) divideSlots() {
 			return
 		case <-time.After(demand.Interval):
 		}
+		var reports []demand.Plane
 		for i, p := range f.planes {
-			var advice demand.BackendAdvice
-			requests := p.metrics.Load().Sample()["llm"].Requests[demand.Main]
-			advice.Others = []int{requests.Open + requests.Waiting}
-			f.planes[1-i].metrics.Load().Advise(demand.Advice{"llm": advice})
+			reports = append(reports, demand.Plane{Name: fmt.Sprint(i), Report: p.metrics.Load().Sample()})
+		}
+		for i, p := range f.planes {
+			p.metrics.Load().Advise(demand.Advice{"llm": demand.Advise(reports, reports[i].Name, "llm")})
 		}
 	}
 }
@@ -74,8 +76,9 @@ func (f *fleet) divideSlots() {
 // prompted is a call with what the data plane reads of its body.
 type prompted struct {
 	call
-	prompt *prefix.Prompt
-	size   int64
+	prompt   *prefix.Prompt
+	size     int64
+	priority int
 }
 
 func readPrompts(t *testing.T, calls []call) (all []prompted) {
@@ -86,23 +89,21 @@ func readPrompts(t *testing.T, calls []call) (all []prompted) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all = append(all, prompted{c, prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p), int64(len(text))})
+		all = append(all, prompted{c, prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p), int64(len(text)), 0})
 	}
 	return all
 }
 
 // serve returns the blocks that were in the cache, and for how long the server has worked.
 func (f *fleet) serve(p plane, client string, c prompted) (hits int, worked time.Duration) {
-	ticket := p.queues.Enter("llm", queue.Request{Client: client, Slot: true, Affinity: queue.Affinity{Prompt: c.prompt}})
+	ticket := p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: queue.Affinity{Prompt: c.prompt}})
 	defer ticket.Leave()
 	if !ticket.Admitted() {
-		done := p.load.Wait(demand.Main)
 		if err := ticket.Wait(f.t.Context(), c.size); err != nil {
 			f.t.Error(err)
 		}
-		done()
 	}
-	l, err := p.pick(&Attempts{Prompt: c.prompt, again: ticket.Server()})
+	l, err := p.pick(&Attempts{Ticket: ticket, Prompt: c.prompt, again: ticket.Server()})
 	if err != nil {
 		f.t.Error(err)
 		return 0, 0
@@ -136,7 +137,8 @@ func replayWithSlots(t *testing.T, calls []prompted, servers, slots, planes int,
 				hits, _ := f.serve(p, "", c)
 				f.mu.Lock()
 				defer f.mu.Unlock()
-				if o.hits, o.seconds = o.hits+float64(hits), o.seconds+time.Since(sent).Seconds()/float64(len(calls)); time.Since(start) <= end {
+				o.hits, o.seconds = o.hits+float64(hits), o.seconds+time.Since(sent).Seconds()/float64(len(calls))
+				if time.Since(start) <= end {
 					o.tokens += float64(c.Output)
 				}
 			})
@@ -162,7 +164,8 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 			for _, n := range slots {
 				for planes := 1; planes <= 2; planes++ {
 					r := queueRatios(t, prompts, servers, n, planes)
-					if t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, r.hits, r.tokens, r.seconds); min(r.hits, r.tokens) < 0.9 {
+					t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, r.hits, r.tokens, r.seconds)
+					if min(r.hits, r.tokens) < 0.95 {
 						t.Fail()
 					}
 				}
@@ -195,7 +198,8 @@ func TestFloodersShareTheSlotsOfTwoDataPlanes(t *testing.T) {
 			}
 			f.running.Wait()
 			ratio := float64(slices.Max(served)) / float64(slices.Min(served))
-			if t.Logf("%s: the greater share is %.3f times the other", name, ratio); ratio > 1.1 {
+			t.Logf("%s: the greater share is %.3f times the other", name, ratio)
+			if ratio > 1.1 {
 				t.Fail()
 			}
 		})
@@ -234,7 +238,7 @@ func TestAFewRequestsOfOneDataPlaneLeaveTheOtherSlotsToAFlood(t *testing.T) {
 // With 3 times as many batch requests as slots, a request without a queue waits for little more than two rounds of answers.
 func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	const slots, chats, interval = 4, 300, 10 * time.Second
-	medianWait := func(planesOfFlood int, queued bool) (median time.Duration) {
+	medianWait := func(planesOfFlood, priority int, queued bool) (median time.Duration) {
 		synctest.Test(t, func(t *testing.T) {
 			f, end, waits := newFleet(t, 1, slots, queued), time.Now().Add(chats*interval), make([]time.Duration, chats)
 			for connection := range 3 * slots {
@@ -244,7 +248,7 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 				time.Sleep(interval)
 				f.running.Go(func() {
 					sent := time.Now()
-					f.serve(f.planes[i%2], "chat", prompted{})
+					f.serve(f.planes[i%2], "chat", prompted{priority: priority})
 					waits[i] = time.Since(sent)
 				})
 			}
@@ -253,9 +257,18 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 		})
 		return median
 	}
-	for planes := 1; planes <= 2; planes++ {
-		ratio := float64(medianWait(planes, true)) / float64(medianWait(planes, false))
-		if t.Logf("a flood on %d data planes: a chat waits %.3f times as long as without a queue", planes, ratio); ratio > 0.12 {
+	for _, tc := range []struct {
+		planes, priority int
+		limit            float64
+	}{
+		{1, 0, 0.12},
+		{2, 1, 0.12},
+		// With the priority of the flood, it waits for one of the slots of its own data plane, which has half of them.
+		{2, 0, 0.18},
+	} {
+		ratio := float64(medianWait(tc.planes, tc.priority, true)) / float64(medianWait(tc.planes, tc.priority, false))
+		t.Logf("%+v: a chat waits %.3f times as long as without a queue", tc, ratio)
+		if ratio > tc.limit {
 			t.Fail()
 		}
 	}

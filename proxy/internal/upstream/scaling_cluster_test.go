@@ -146,7 +146,7 @@ func (m *simulatedModel) control(reports []demand.Plane) (next []demand.Plane) {
 	for i, p := range m.planes {
 		name := fmt.Sprint(i)
 		next = append(next, demand.Plane{Name: name, Report: p.metrics.Load().Sample()})
-		p.metrics.Load().Advise(demand.Advice{"llm": {Others: demand.Others(reports, name, "llm")}})
+		p.metrics.Load().Advise(demand.Advice{"llm": demand.Advise(reports, name, "llm")})
 	}
 	return next
 }
@@ -171,7 +171,7 @@ func (m *simulatedModel) configure() {
 		p.clusters = Clusters(table, p.clusters, p.metrics)
 		counts := p.metrics.Load().Of("llm")
 		p.queues.Configure(map[string]queue.Backend{"llm": {
-			Queue: m.queue, Servers: p.clusters["llm"].QueueServers(), Share: counts.Share,
+			Queue: m.queue, Servers: p.clusters["llm"].QueueServers(), Load: counts,
 		}})
 	}
 }
@@ -209,9 +209,7 @@ func (m *simulatedModel) send(ctx context.Context, p *simulatedPlane, j job) {
 
 func (m *simulatedModel) lease(ctx context.Context, p *simulatedPlane, ticket *queue.Ticket) (*lease, error) {
 	if !ticket.Admitted() {
-		done := p.metrics.Load().Of("llm").Wait(demand.Main)
-		err := ticket.Wait(ctx, 0)
-		if done(); err != nil {
+		if err := ticket.Wait(ctx, 0); err != nil {
 			return nil, err
 		}
 	}
@@ -219,13 +217,13 @@ func (m *simulatedModel) lease(ctx context.Context, p *simulatedPlane, ticket *q
 	c := p.clusters["llm"]
 	m.mu.Unlock()
 	if c.prefill == nil {
-		return c.pick(&Attempts{again: ticket.Server()})
+		return c.pick(&Attempts{Ticket: ticket, again: ticket.Server()})
 	}
-	l, err := c.pickPair(&Attempts{})
+	l, err := c.pickPair(&Attempts{Ticket: ticket})
 	if err != nil {
 		return nil, err
 	}
-	ticket.MoveTo(l.id)
+	ticket.NoteCall(l.id)
 	return l, nil
 }
 

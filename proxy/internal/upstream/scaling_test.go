@@ -36,7 +36,8 @@ func hpa(seconds int) scaler {
 	const period, stabilization, tolerance = 15, 300, 0.1
 	var samples, recommendations []int
 	return func(o autoscale.Observation, exact int) int {
-		if samples = append(samples, exact); len(samples)%period != 0 {
+		samples = append(samples, exact)
+		if len(samples)%period != 0 {
 			return o.Replicas
 		}
 		sum, window, wanted := 0, samples[max(0, len(samples)-seconds):], o.Replicas
@@ -109,7 +110,8 @@ func TestScalingAfterAStep(t *testing.T) {
 		return 0.9 * right * targetRequests
 	}
 	run := func(name string, s scaler, duration time.Duration, hasQueue bool) (m *simulatedModel, seconds, peak int) {
-		if m = newSimulatedModel(right/4, s); !hasQueue {
+		m = newSimulatedModel(right/4, s)
+		if !hasQueue {
 			m.queue = balancing.Queue{}
 		}
 		o := m.play(t, arrivals(30*time.Minute, load, taking(duration))).sumUp(t, demand.Main)
@@ -177,7 +179,8 @@ func TestScalingDoesNotFlap(t *testing.T) {
 		jobs := arrivals(2*time.Hour, shape.load, taking(shape.duration))
 		run := func(s scaler) scaling { return newSimulatedModel(3, s).play(t, jobs).sumUp(t, demand.Main) }
 		own, other := run(modelAutoscaler(targetRequests)), run(hpa(1))
-		if t.Logf("%s: %s\n\tHPA: %s", shape.name, own, other); own.turns > max(4, other.turns) {
+		t.Logf("%s: %s\n\tHPA: %s", shape.name, own, other)
+		if own.turns > max(4, other.turns) {
 			t.Errorf("%s: it flaps more than the HPA", shape.name)
 		}
 	}
@@ -196,7 +199,8 @@ func TestScalingFollowsPrefillAndDecode(t *testing.T) {
 	for _, role := range []demand.Role{demand.Prefill, demand.Main} {
 		// Each role needs 5 replicas in its busy half.
 		s := m.sumUp(t, role)
-		if t.Logf("%s: %s", [...]string{"decode", "prefill"}[role], s); s.peak > 15 {
+		t.Logf("%s: %s", [...]string{"decode", "prefill"}[role], s)
+		if s.peak > 15 {
 			t.Error("it has asked for far too many")
 		}
 	}

@@ -58,8 +58,8 @@ func TestWhichRequestsGoPastALoadingServer(t *testing.T) {
 		if got, err := try(t, c, tc.request, tc.size); got != tc.want || err != nil || refused.Load() != 1 {
 			t.Errorf("%+v: response %q after %d refusals: %v", tc, got, refused.Load(), err)
 		}
-		if c.active != 0 {
-			t.Errorf("%+v: %d requests are still open", tc, c.active)
+		if open := c.load.Calls(c.countedAs()); open != 0 {
+			t.Errorf("%+v: %d requests are still open", tc, open)
 		}
 	}
 }

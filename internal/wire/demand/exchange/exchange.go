@@ -8,6 +8,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/types/known/wrapperspb"
@@ -36,8 +37,11 @@ type Message struct {
 func (m *Message) Validate() error {
 	for backend, l := range m.Report {
 		var numbers []float64
-		for _, r := range l.Requests {
+		for _, r := range slices.Concat(l.Requests[:], l.Sequences[:]) {
 			numbers = append(numbers, float64(r.Open), float64(r.Waiting), r.Finished)
+		}
+		for _, c := range l.Claims {
+			numbers = append(numbers, float64(c.Slots))
 		}
 		for _, n := range l.Draining {
 			numbers = append(numbers, float64(n))

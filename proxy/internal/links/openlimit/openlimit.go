@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/account"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
@@ -53,7 +54,8 @@ func admit(queues *queue.Queues, a account.Account, req *request.Request, attemp
 		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second
 	}
 	key := a.Counter(attempt.Backend(), attempt.ToModel(), req.Body.Scanned())
-	ticket := queues.EnterLimit(key.Owner+"\n"+key.Part, limit, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Slot: true})
+	counter := queue.Limit{Name: key.Owner + "\n" + key.Part, Queue: limit, Owner: pool.OwnerOf(attempt.Backend())}
+	ticket := queues.EnterLimit(counter, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority()})
 	req.AtEnd(ticket.Leave)
 	switch {
 	case ticket.Admitted():

@@ -11,11 +11,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -54,7 +54,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		}
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready,
-			Servers: c.Clusters[name].QueueServers(), Share: l.load.Of(name).Share,
+			Servers: c.Clusters[name].QueueServers(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
 		}
 	}
 	l.sleepers.Configure(sleeping)
@@ -67,43 +67,52 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	if !t.IsQueued() {
 		return next
 	}
-	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		wanted := queue.Request{
-			Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(),
-			// gRPC and WebSockets take no slot, since they do not show when they use the model.
-			Slot:     attempt.Call != nil && attempt.Call.Work != inference.NoWork,
-			Affinity: queue.Affinity{Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Prompt: attempt.Prompt},
-		}
-		if awake := l.sleepers.Begin(cluster.Name); awake != nil {
-			req.AtEnd(awake.End)
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (response *http.Response, _ error) {
+		wanted := describe(req, attempt)
+		awake := l.sleepers.Begin(cluster.Name)
+		if awake != nil {
 			wanted.NotBefore = awake.Trusted
 		}
 		if isPinned && !wanted.Slot {
+			req.AtEnd(awake.End)
 			return next(req, attempt, r)
 		}
-		ticket, paired := l.queues.Enter(cluster.Name, wanted), attempt.Pair
-		// Prefill goes on when its client leaves. Without the slot, impatient clients could give it any amount of work.
-		leave := func() { paired.AfterCalls(ticket.Leave) }
-		req.AtEnd(leave)
-		attempt.Ticket = ticket
-		if !ticket.Admitted() {
-			if err := l.awaitTurn(cluster, req, attempt, r); err != nil {
-				return nil, err
-			}
-		} else if wanted.Slot && hasQueue(cluster) {
-			observeWait(req, wanted.Priority, 0)
+		attempt.Ticket = l.queues.Enter(cluster.Name, wanted)
+		admitted := &admission{ticket: attempt.Ticket, awake: awake, pair: attempt.Pair}
+		if wanted.Slot {
+			defer func() { admitted.endWith(response) }()
+		} else {
+			req.AtEnd(admitted.end) // A WebSocket keeps its model awake for as long as it is open.
+		}
+		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
+			return nil, err
 		}
 		if err := l.reserveTokens(cluster, req, attempt, r); err != nil {
 			return nil, err
 		}
 		attempt.UseLatestServers(req.Config)
-		response, err := next(req, attempt, r)
-		// The engine is done with an answer that has a length. Neither a slow client nor a fallback may keep its slot.
-		if engineWorks := err == nil && response.StatusCode/100 == 2 && response.ContentLength < 0; !engineWorks {
-			leave()
-		}
-		return response, err
+		return next(req, attempt, r)
 	}
+}
+
+func describe(req *request.Request, attempt *request.Attempt) queue.Request {
+	return queue.Request{
+		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
+		// gRPC and WebSockets take no slot, since they do not show when they use the model.
+		Slot:     attempt.Call != nil && attempt.Call.Work != inference.NoWork,
+		Affinity: queue.Affinity{Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Prompt: attempt.Prompt},
+	}
+}
+
+func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	ticket := attempt.Ticket
+	if !ticket.Admitted() {
+		return l.awaitTurn(cluster, req, attempt, r)
+	}
+	if ticket.Slot && hasQueue(cluster) {
+		observeWait(req, ticket.Priority, 0)
+	}
+	return nil
 }
 
 // reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
@@ -126,7 +135,6 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 		reason = "cold_start"
 	}
 	defer req.Waiting(reason)()
-	defer l.load.Of(cluster.Name).Wait(demand.Main)()
 	defer req.PauseTimeout()()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
 	// With one server or none, nobody has needed the prompt so far. There can be more when it is the request's turn.
@@ -140,6 +148,9 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 			attempt.Prompt = prefix.Of(req.Operation(), r.Header, p)
 		}
 		ticket.Prompt = attempt.Prompt
+	}
+	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil {
+		ticket.TextSize = int(p.TextSize())
 	}
 	err := req.Await(ticket, attempt, r)
 	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {

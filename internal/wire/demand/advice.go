@@ -1,0 +1,55 @@
+package demand
+
+import "slices"
+
+// Advice is the answer to a Report, by backend.
+type Advice map[string]BackendAdvice
+
+// BackendAdvice is what a data plane cannot see itself.
+type BackendAdvice struct {
+	// Claims has those of each data plane, in an order that is the same for all of them, and Own is the index of the data
+	// plane that gets the advice. Claims is empty if the control plane, or a data plane with requests, is of a release
+	// without claims.
+	Claims [][]Claim `json:"claims,omitempty"`
+	Own    int       `json:"own,omitempty"`
+	// Others has the requests of each other data plane that has some, in ascending order. It decides the shares where
+	// Claims is empty or not understood.
+	Others []int `json:"others,omitempty"`
+	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
+	Draining map[string][]string `json:"draining,omitempty"`
+}
+
+// Advise returns what the data plane with the name own needs to find its Share of a model's slots. Data planes without a
+// report are left out.
+func Advise(planes []Plane, own, model string) BackendAdvice {
+	if !slices.ContainsFunc(planes, func(p Plane) bool { return p.Name == own }) {
+		planes = append(slices.Clip(planes), Plane{Name: own}) // Its Pod is not known to run yet.
+	}
+	var advice BackendAdvice
+	allSendClaims := true
+	for _, p := range planes {
+		load := p.Report[model]
+		// A request keeps its slot during its call to prefill.
+		requests := load.Requests[Main].All() + load.Requests[Prefill].All()
+		switch {
+		case p.Name == own:
+			advice.Own = len(advice.Claims)
+		case p.Report == nil:
+			continue
+		case requests > 0:
+			advice.Others = append(advice.Others, requests)
+			allSendClaims = allSendClaims && load.Claims != nil
+		}
+		advice.Claims = append(advice.Claims, load.Claims)
+	}
+	slices.Sort(advice.Others)
+	if !allSendClaims {
+		return BackendAdvice{Others: advice.Others}
+	}
+	return advice
+}
+
+// HasPeers reports whether the slots are divided by the claims of several data planes.
+func (a *BackendAdvice) HasPeers() bool {
+	return len(a.Claims) > 1 && a.Own >= 0 && a.Own < len(a.Claims)
+}

@@ -1,0 +1,65 @@
+package demand
+
+import (
+	"cmp"
+	"slices"
+)
+
+// A report has at most this many claims for any server, and as many for a single server.
+const maxClaims = 8
+
+// Claim is a number of slots that the requests of one priority hold or wait for, in one data plane.
+type Claim struct {
+	Priority int `json:"priority,omitempty"`
+	Slots    int `json:"slots"`
+	// Server is 0 if any server will do. Otherwise it is the hash of the address of a server that has not answered for
+	// unusually long. The requests that are stuck there have no use for the slots of other servers.
+	Server uint64 `json:"server,omitempty,string"`
+}
+
+// MergeClaims returns a short, sorted list with the same number of slots. It is nil only for nil.
+//
+// If there are too many claims for single servers, the last ones become claims for any server. If there are too many
+// priorities, the lowest ones count as the very lowest.
+func MergeClaims(claims []Claim) []Claim {
+	claims = addEqualClaims(slices.Clone(claims))
+	forOneServer := 0
+	for i := range claims {
+		if claims[i].Server != 0 {
+			forOneServer++
+		}
+		if forOneServer > maxClaims {
+			claims[i].Server = 0
+		}
+	}
+
+	claims = addEqualClaims(claims)
+	var forAnyServer []*Claim
+	for i := range claims {
+		if claims[i].Server == 0 {
+			forAnyServer = append(forAnyServer, &claims[i])
+		}
+	}
+	for i := maxClaims - 1; i < len(forAnyServer); i++ {
+		forAnyServer[i].Priority = forAnyServer[len(forAnyServer)-1].Priority
+	}
+	return addEqualClaims(claims)
+}
+
+// addEqualClaims leaves one claim for each priority and server, with the highest priority first. It reuses the list.
+func addEqualClaims(claims []Claim) []Claim {
+	order := func(a, b Claim) int {
+		return cmp.Or(cmp.Compare(b.Priority, a.Priority), cmp.Compare(a.Server, b.Server))
+	}
+	slices.SortFunc(claims, order)
+	sums := claims[:0]
+	for _, c := range claims {
+		last := len(sums) - 1
+		if last >= 0 && order(sums[last], c) == 0 {
+			sums[last].Slots += c.Slots
+		} else if c.Slots > 0 {
+			sums = append(sums, c)
+		}
+	}
+	return sums
+}

@@ -1,0 +1,133 @@
+package queue
+
+import (
+	"fmt"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
+)
+
+// sendNamed sends one request of a client for each letter.
+func (b *bed) sendNamed(client, names string, runs time.Duration) {
+	for _, name := range names {
+		c := of(client, 0, runs)
+		c.name = string(name)
+		b.send(c)
+	}
+}
+
+func (b *bed) sendAndGiveUp(client string) {
+	c := of(client, 0, second)
+	c.leaves = second / 2
+	b.send(c)
+}
+
+func TestAClientThatGivesUpIsServedNewestFirstUntilItsBacklogIsGone(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		b.sendNamed("impatient", "1234", second)
+		b.sendNamed("patient", "abc", second+1)
+		b.sendAndGiveUp("impatient")
+		time.Sleep(6*second + second/2)
+		b.sendNamed("impatient", "56", second)
+		b.expectOrder("1a4b3c256")
+	})
+}
+
+func TestOneCancelledRequestDoesNotReverseABacklogForEver(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		b.sendNamed("batch", "123456", minNewestFirst*2/3)
+		b.sendAndGiveUp("batch")
+		b.expectOrder("165234")
+	})
+}
+
+// callWithRetries does what the SDKs do.
+func (b *bed) callWithRetries(client string, timeout time.Duration) (succeeded bool) {
+	for attempt := range 3 {
+		c := of(client, 0, second)
+		c.leaves = timeout
+		b.run(&c, b.Enter("llm", c.Request))
+		if c.err == nil {
+			return true
+		}
+		time.Sleep(second / 2 << attempt)
+	}
+	return false
+}
+
+// The model can answer 8 calls a second. It gets 6, and 16 during a burst.
+func TestOverloadEndsWithItsCause(t *testing.T) {
+	for _, tc := range []struct {
+		planes, clients int
+		timeout         time.Duration
+	}{{1, 1, 3 * second}, {2, 1, 3 * second}, {1, 3, 3 * second}, {2, 3, 3 * second}, {1, 10, 3 * second}, {1, 1, 2 * second}, {1, 1, 6 * second}} {
+		simulateTwo(t, balancing.Queue{RequestsPerServer: 8}, 1, func(p *twoPlanes) {
+			send := func(rate int, length time.Duration) (succeeded *atomic.Int64) {
+				succeeded = new(atomic.Int64)
+				for i := range rate * int(length/second) {
+					b := p.planes[i%tc.planes]
+					b.wg.Go(func() {
+						if b.callWithRetries(fmt.Sprint(i%tc.clients), tc.timeout) {
+							succeeded.Add(1)
+						}
+					})
+					time.Sleep(second / time.Duration(rate))
+				}
+				return succeeded
+			}
+			send(6, 10*second)
+			send(16, 8*second)
+			send(6, tc.timeout)
+			after := send(6, 10*second)
+			later := send(6, 30*second)
+			p.wait()
+			t.Logf("%+v: %d of the next 60 calls succeed, and then %d of 180", tc, after.Load(), later.Load())
+			if after.Load() < 57 || later.Load() < 171 {
+				t.Error("that is less than 0.95")
+			}
+		})
+	}
+}
+
+func TestARequestThatYieldsKeepsItsPlace(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		c := of("a", 0, second)
+		ticket := b.Enter("llm", c.Request)
+		b.sendNamed("a", "123", second)
+		ticket.Yield()
+		synctest.Wait()
+		b.run(&c, ticket)
+		b.expectOrder("1a23")
+	})
+}
+
+func TestTheNamespaceWithTheMostWaitingRequestsIsRefused(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		b.MaxWaiting, b.Owner = 6, pool.Owner{Namespace: "a", Model: "llm"}
+		backends := map[string]Backend{"llm": b.Backend}
+		for _, name := range []string{"x", "y", "z"} {
+			backends[name] = Backend{
+				Load: b.counts.Of(name), Owner: pool.Owner{Namespace: "b", Model: name},
+				Sleep: demand.Settings{Model: name, Hold: time.Minute, MaxHeld: 100},
+			}
+		}
+		b.Configure(backends)
+		var held []*call
+		for _, name := range []string{"x", "x", "y", "z"} {
+			c := &call{}
+			held = append(held, c)
+			b.wg.Go(func() { b.run(c, b.Enter(name, c.Request)) })
+			synctest.Wait()
+		}
+		// This queue becomes the longest, but the sleeping models of the other namespace have more together.
+		own := b.flood(5, of("a", 0, second))
+		b.expect(own[3], 3*second, nil)
+		b.expect(held[1], 0, &Refusal{Reason: Full, Asleep: true})
+		b.expect(own[4], 0, &Refusal{Reason: Full})
+	})
+}

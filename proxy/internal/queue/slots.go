@@ -1,0 +1,119 @@
+package queue
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+)
+
+// slots knows which slots this data plane may fill. It does not count those that are held: package load does.
+type slots struct {
+	load *load.Backend
+	// servers are the usable ones, by ID. What is left on other servers takes none of their slots.
+	servers  []*server
+	capacity *demand.Capacity
+	// moved has by server the slots that retries have brought there.
+	moved map[uint64]int
+
+	// shares, by priority, and firstChoice are computed when they are needed, and kept until their basis changes.
+	basis       basis
+	shares      map[int]*demand.Share
+	firstChoice []int
+	// now is the time of the last update.
+	now time.Time
+}
+
+// basis is all that shares depend on.
+type basis struct {
+	capacity *demand.Capacity
+	advice   *demand.BackendAdvice
+	fresh    bool
+	turn     int64
+}
+
+// setServers replaces the servers. No request may wait in their lines.
+func (all *slots) setServers(usable []Usable, settings balancing.Queue) {
+	usable = slices.Clone(usable)
+	slices.SortFunc(usable, func(a, b Usable) int { return cmp.Compare(a.ID(), b.ID()) })
+	c := &demand.Capacity{PerServer: settings.RequestsPerServer, ReservedPercent: settings.ReservedPercent, ReservedFor: settings.ReservedFor}
+	all.servers, all.capacity = nil, c
+	for _, u := range slices.Compact(usable) { // A server can be listed twice.
+		all.servers = append(all.servers, &server{Usable: u, index: len(c.Servers)})
+		if !u.OnTrial {
+			c.Servers = append(c.Servers, u.ID())
+		}
+	}
+	if c.PerServer == 0 {
+		c = nil
+	}
+	all.load.SetCapacity(c)
+}
+
+// update follows the advice of the control plane.
+func (all *slots) update(now time.Time) {
+	all.now = now
+	advice, fresh := all.load.Advice(now)
+	if next := (basis{all.capacity, advice, fresh, demand.Turn(now)}); next != all.basis {
+		all.basis, all.shares, all.firstChoice = next, map[int]*demand.Share{}, nil
+	}
+}
+
+// server returns nil if no usable server has the ID.
+func (all *slots) server(id uint64) *server {
+	i, found := slices.BinarySearchFunc(all.servers, id, func(s *server, id uint64) int { return cmp.Compare(s.ID(), id) })
+	if !found {
+		return nil
+	}
+	return all.servers[i]
+}
+
+func (all *slots) share(priority int) *demand.Share {
+	share := all.shares[priority]
+	if share == nil {
+		share = new(all.basis.advice.Share(all.capacity, priority, all.basis.turn))
+		if !all.basis.fresh {
+			// The requests of the other data planes may have ended long ago.
+			share.KeepOneSlot(all.capacity.MayUseReserve(priority))
+		}
+		all.shares[priority] = share
+	}
+	return share
+}
+
+// isFirstChoice reports whether a server has a free slot that no other data plane counts on.
+func (all *slots) isFirstChoice(s *server) bool {
+	if all.firstChoice == nil {
+		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.turn)
+	}
+	return s.OnTrial || s.Slots() < all.firstChoice[s.index]
+}
+
+// neededBy returns the slots that a request holds while it runs: one for each sequence, but no more than its priority can
+// have on one server.
+func (all *slots) neededBy(t *Ticket) load.Slots {
+	if !t.Slot {
+		return load.Slots{}
+	}
+	return load.Slots{
+		Count:      min(t.Sequences, all.capacity.MostOnOneServer(t.Priority)),
+		Priority:   t.Priority,
+		Unreserved: !all.capacity.MayUseReserve(t.Priority),
+	}
+}
+
+// countMoved changes the slots that retries have brought to a server.
+func (all *slots) countMoved(id uint64, n int) {
+	if all.moved == nil {
+		all.moved = map[uint64]int{}
+	}
+	all.moved[id] += n
+	if all.moved[id] == 0 {
+		delete(all.moved, id)
+	}
+}
+
+func (all *slots) isStalled(s *server) bool { return all.load.IsStalled(s.Server, all.now) }

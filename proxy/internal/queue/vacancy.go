@@ -1,0 +1,144 @@
+package queue
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// maxWaitForHigher is for how long a server that keeps its slots for a request also waits for those of higher priorities.
+const maxWaitForHigher = 10 * time.Second
+
+// vacancy has the slots that are free for one priority. It is valid until a request starts or ends.
+type vacancy struct {
+	all           *slots
+	priority      int
+	share         *demand.Share
+	mayUseReserve bool
+	// total limits the free slots of all servers together.
+	total int
+	// kept is how many of the free slots outside the reserve are kept for heavy requests.
+	kept int
+}
+
+func (all *slots) vacancy(priority int) vacancy {
+	v := vacancy{all: all, priority: priority, share: all.share(priority), mayUseReserve: all.capacity.MayUseReserve(priority)}
+	v.total = v.freeAfterRetries()
+	if !v.mayUseReserve {
+		v.total = min(v.total, v.freeOutsideReserve())
+		v.kept = v.keptOutsideReserve()
+	}
+	return v
+}
+
+// freeOutsideReserve does not count what a stalled server holds beyond its share, since that may never end.
+func (v *vacancy) freeOutsideReserve() int {
+	free := v.share.Unreserved
+	for _, s := range v.all.servers {
+		held, limit := s.UnreservedSlots(), v.shareOn(s).Unreserved
+		if s.OnTrial {
+			free += max(0, limit-held)
+			continue
+		}
+		if held > limit && v.all.isStalled(s) {
+			held = limit
+		}
+		free -= held
+	}
+	return free
+}
+
+func (v *vacancy) keptOutsideReserve() (kept int) {
+	for _, s := range v.all.servers {
+		if t := s.keptFor; t != nil && t.Priority >= v.priority && !v.all.capacity.MayUseReserve(t.Priority) {
+			kept += max(0, min(v.most(s)-s.UnreservedSlots(), v.shareOn(s).Slots-s.Slots()))
+		}
+	}
+	return kept
+}
+
+// freeAfterRetries leaves one slot empty for each by which retries overfill a server. A retry does not wait again, so a server
+// that fails at once would otherwise move the whole queue to the others.
+func (v *vacancy) freeAfterRetries() (free int) {
+	for _, s := range v.all.servers {
+		left := v.shareOn(s).Slots - s.Slots()
+		if left >= 0 {
+			free += left
+		} else if !s.OnTrial {
+			free -= min(-left, v.all.moved[s.ID()])
+		}
+	}
+	return free
+}
+
+func (v *vacancy) shareOn(s *server) demand.ServerShare {
+	if s.OnTrial {
+		return demand.ServerShare{Slots: 1, Unreserved: 1}
+	}
+	return v.share.Servers[s.index]
+}
+
+// most returns how many slots of a server the priority may use.
+func (v *vacancy) most(s *server) int {
+	share := v.shareOn(s)
+	if v.mayUseReserve || s.OnTrial {
+		return share.Slots
+	}
+	return min(share.Slots, share.Unreserved, v.share.Unreserved)
+}
+
+// free returns how many slots of a server a request could take now.
+func (v *vacancy) free(s *server, t *Ticket) int {
+	if s.isKeptFrom(t) {
+		return 0
+	}
+	share := v.shareOn(s)
+	free := min(v.total, v.most(s), share.Slots-s.Slots())
+	if !v.mayUseReserve {
+		free = min(free, share.Unreserved-s.UnreservedSlots())
+		if s.keptFor != t {
+			free = min(free, v.total-v.kept)
+		}
+	}
+	return max(0, free)
+}
+
+// freest returns the server with the most free slots for a request, or nil if none has any.
+func (v *vacancy) freest(t *Ticket) *server {
+	return v.freestOf(t, func(*server) bool { return true })
+}
+
+func (v *vacancy) freestOf(t *Ticket, accept func(*server) bool) (best *server) {
+	most := 0
+	for _, s := range v.all.servers {
+		if free := v.free(s, t); free > most && accept(s) {
+			best, most = s, free
+		}
+	}
+	return best
+}
+
+// fits reports whether a request can begin on a server. One that is heavier than the slots that it may use needs all of them.
+func (v *vacancy) fits(s *server, t *Ticket) bool {
+	most := v.most(s)
+	if most == 0 {
+		// The slots of this data plane are on other servers. A request that cannot go there would wait for ever.
+		return t.isTiedTo(s) && s.Slots() == 0 && v.freest(t) != nil
+	}
+	if s.keptFor == t && v.all.now.Sub(t.turn) >= maxWaitForHigher {
+		// A trickle of higher priorities would keep the server nearly idle, and the request waiting, for ever.
+		most = min(most, v.shareOn(s).Slots-v.all.load.SlotsAbove(s.Server, t.Priority))
+	}
+	return v.free(s, t) >= max(1, min(t.Sequences, most))
+}
+
+// fitsAnywhere reports whether a request can begin on some server.
+func (v *vacancy) fitsAnywhere(t *Ticket) bool {
+	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return v.fits(s, t) })
+}
+
+// soonestFree is freest among the servers whose other slots can be expected to become free too.
+func (v *vacancy) soonestFree(t *Ticket) *server {
+	return v.freestOf(t, func(s *server) bool { return !v.all.isStalled(s) })
+}
