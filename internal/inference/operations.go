@@ -40,6 +40,8 @@ type Operation struct {
 	Limits []Place
 	// Batch has the members that can be a list of prompts, each of which the model runs on. The first that is present counts.
 	Batch []payload.Member
+	// joinable says that the answer to a batch is a numbered list, so that the answers to its parts can be joined.
+	joinable bool
 	// Choices is the place of the number of answers to each prompt, or nil.
 	Choices *Place
 	// HandsOver says that vLLM takes and returns kv_transfer_params, by which one server continues the prompt of another.
@@ -89,7 +91,7 @@ var (
 	}
 	completion = Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Choices: choices, HandsOver: true,
-		UsageOnRequest: true, AtProviders: true, Batch: prompts,
+		UsageOnRequest: true, AtProviders: true, Batch: prompts, joinable: true,
 	}
 	// generation is that of SGLang, of TGI, and of vLLM's simple server.
 	generation = Operation{
@@ -98,6 +100,7 @@ var (
 		Batch:        []payload.Member{payload.Text, payload.InputIDs},
 		Choices:      &Place{payload.SamplingParams, "n"},
 		bareRefusals: true,
+		joinable:     true,
 	}
 	// tokenGeneration is vLLM's for prompts that are already tokens.
 	tokenGeneration = Operation{
@@ -141,10 +144,13 @@ var operations = []struct {
 	// Behind /invocations, vLLM and SGLang have a chat or a completion, and vLLM also embeddings.
 	{"invocations", Operation{
 		Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts, Choices: choices, UsageOnRequest: true,
+		joinable: true,
 	}},
-	{"completion", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts}},
+	{"completion", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits, Batch: prompts, joinable: true}},
 	{"infill chat", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Prompt: conversation, Limits: limits}},
-	{"chat/completions/batch", Operation{Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, Batch: []payload.Member{payload.Messages}}},
+	{"chat/completions/batch", Operation{
+		Dialect: OpenAI, Work: Generates, Repeatable: true, Limits: limits, Batch: []payload.Member{payload.Messages}, joinable: true,
+	}},
 	{"generate generate_stream", generation},
 	{"inference/v1/generate", tokenGeneration},
 	{"vertex_generate", vertexGeneration},
@@ -202,6 +208,7 @@ func Of(method, path string) Operation {
 	case o != nil:
 		uncertain := *o
 		uncertain.Repeatable, uncertain.Work = false, max(o.Work, Reads)
+		uncertain.joinable = false
 		return uncertain
 	case method == http.MethodPost:
 		return unknown

@@ -15,15 +15,19 @@ func (o *Operation) Sequences(p *payload.Request) int64 {
 	if o.Work == NoWork {
 		return 0
 	}
-	answers := int64(1)
-	if o.Work == Generates {
-		// llama.cpp reads n and n_cmpl on each of its paths, and old versions of vLLM generate best_of answers to return n.
-		n, _ := p.Int(payload.N)
-		nCmpl, _ := p.Int(payload.NCmpl)
-		bestOf, _ := p.Int(payload.BestOf)
-		answers = max(1, n, nCmpl, bestOf, o.choices(p))
+	return max(1, o.Prompts(p)) * o.SequencesPerPrompt(p)
+}
+
+// SequencesPerPrompt returns how many sequences each prompt of a request starts. That is at least one.
+func (o *Operation) SequencesPerPrompt(p *payload.Request) int64 {
+	if o.Work != Generates {
+		return 1
 	}
-	return max(1, o.Prompts(p)) * answers
+	// llama.cpp reads n and n_cmpl on each of its paths, and old versions of vLLM generate best_of answers to return n.
+	n, _ := p.Int(payload.N)
+	nCmpl, _ := p.Int(payload.NCmpl)
+	bestOf, _ := p.Int(payload.BestOf)
+	return max(1, n, nCmpl, bestOf, o.choices(p))
 }
 
 // Prompts returns the size of a batch, which can be 1, or 0 for a request that is none.

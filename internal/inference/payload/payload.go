@@ -184,21 +184,6 @@ func (r *Request) Raw(m Member) []byte {
 // Has reports whether a member is present and not null.
 func (r *Request) Has(m Member) bool { return r.Raw(m) != nil && string(r.Raw(m)) != "null" }
 
-// Batch returns the number of prompts in a member that is a list of them, else 0. A list of numbers is the tokens of one prompt.
-func (r *Request) Batch(m Member) (prompts int64) {
-	raw := r.Raw(m)
-	// Questions can also be the members of an object.
-	if bytes.HasPrefix(raw, []byte("[")) || m == Questions && bytes.HasPrefix(raw, []byte("{")) {
-		for _, item := range gjson.ParseBytes(raw).ForEach {
-			if item.Type == gjson.Number {
-				break
-			}
-			prompts++
-		}
-	}
-	return prompts
-}
-
 // Inner returns a member of an object within a request. Of two with one name that is the last, as for the engines.
 func Inner(object gjson.Result, name string) (value gjson.Result) {
 	for key, v := range object.ForEach {
