@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
+	"github.com/gangway-serving/gangway/proxy/internal/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -26,6 +27,8 @@ type exchange struct {
 	// upload is nil if the request has no body.
 	upload *upload
 	claims claims
+	// answer takes the place of the body of the response once that may be read ahead. Until then it is nil.
+	answer *readahead.Reader
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
 }

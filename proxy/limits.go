@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -25,6 +26,8 @@ type limits struct {
 	conns   connSet
 	// queues can use half of the memory for bodies and of the connections, so that other routes and clients keep working.
 	queues *queue.Queues
+	// answers has memory of its own, so that slow readers cannot make requests fail.
+	answers *readahead.Watcher
 	// places is the pool of open requests. It has the same limit as connections, of which each can have many with HTTP/2.
 	places *pool.Pool
 	// requests counts the open ones, also those without a place.
@@ -47,6 +50,7 @@ func newLimits(o *Options) *limits {
 		bodies:    body.Budget{Each: o.MaxBufferedBodySize, Total: o.BodyBufferBudget},
 		conns:     connSet{limit: o.MaxConnections, pool: newPlaces(o.MaxConnections), minIdle: minIdleTime, headers: newHeaderBudget(o.MaxConnections)},
 		queues:    queues,
+		answers:   readahead.NewWatcher(o.BodyBufferBudget / 4),
 		places:    newPlaces(o.MaxConnections),
 
 		headersTooLarge: &request.Error{Status: http.StatusRequestHeaderFieldsTooLarge, Code: "headers_too_large", Message: headers, Limit: request.LimitHeaderSize},

@@ -70,6 +70,7 @@ const smallBuffer, largeBuffer = 512, 32 << 10
 var largeBuffers = sync.Pool{New: func() any { return new([largeBuffer]byte) }}
 
 func (e *exchange) copyBody(r *http.Response) (err error) {
+	defer e.stopReadingAhead()
 	if r.ContentLength >= 0 {
 		err = e.copyParts(r, 0)
 	} else {
@@ -104,13 +105,16 @@ func (e *exchange) copyParts(r *http.Response, size int) error {
 
 // copyPart forwards what one read returns.
 func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
-	n, err := r.Body.Read(buffer)
+	n, err := e.readBody(r, buffer)
 	complete := errors.Is(err, io.EOF)
 	if e.req.Log.Bytes == 0 && (n > 0 || complete) && !e.req.Replied {
 		e.server.firstByte(&e.req.Log)
 	}
 	if n > 0 {
 		e.req.Log.Bytes += int64(n)
+		if err == nil {
+			e.allowReadingAhead(r)
+		}
 		// net/http sends the last part together with the end of the response.
 		if err := e.out.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
 			return n, err
@@ -123,6 +127,33 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 		return n, errIncomplete
 	}
 	return n, fmt.Errorf("the response of the backend is incomplete: %w", err)
+}
+
+func (e *exchange) readBody(r *http.Response, buffer []byte) (int, error) {
+	if e.answer != nil {
+		return e.answer.Read(buffer)
+	}
+	return r.Body.Read(buffer)
+}
+
+// allowReadingAhead lets the rest of a model's answer go into memory if the next write blocks. The links then run on another
+// goroutine, so until stopReadingAhead this one uses nothing of the request but Log.Bytes.
+func (e *exchange) allowReadingAhead(r *http.Response) {
+	if e.answer == nil {
+		attempt := e.req.Attempt
+		occupiesEngine := attempt.Call != nil && attempt.ProviderHost == ""
+		if !occupiesEngine {
+			return
+		}
+		e.answer = e.server.limits.answers.Watch(r.Body, attempt.Backend())
+	}
+	e.answer.Writing()
+}
+
+func (e *exchange) stopReadingAhead() {
+	if e.answer != nil {
+		e.answer.Stop()
+	}
 }
 
 // responder writes to a client, and gives up on one that does not read. It would occupy a model server.
