@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
 	"github.com/gangway-serving/gangway/proxy/internal/links/apikey"
+	"github.com/gangway-serving/gangway/proxy/internal/links/batch"
 	"github.com/gangway-serving/gangway/proxy/internal/links/cors"
 	"github.com/gangway-serving/gangway/proxy/internal/links/fallback"
 	"github.com/gangway-serving/gangway/proxy/internal/links/gate"
@@ -60,6 +61,7 @@ func (p *Proxy) newChain() link.Chain {
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
 		{Link: usageoption.New(), For: link.Forwarded | link.Fallback},
+		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
 		{Link: link.Func(session.Link), For: link.Balanced},
 		{Link: link.Func(hashkey.Link), For: link.Forwarded},
 		{Link: link.Func(rewrite.Link), For: link.Forwarded | link.Fallback},

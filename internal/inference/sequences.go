@@ -1,6 +1,7 @@
 package inference
 
 import (
+	"bytes"
 	"math"
 	"slices"
 	"strings"
@@ -16,6 +17,14 @@ func (o *Operation) Sequences(p *payload.Request) int64 {
 		return 0
 	}
 	return max(1, o.Prompts(p)) * o.SequencesPerPrompt(p)
+}
+
+// MayStartSeveral reports whether a body can start more than one sequence. For a short body, that is much faster than a scan.
+func (o *Operation) MayStartSeveral(body []byte) bool {
+	has := func(text string) bool { return bytes.Contains(body, []byte(text)) }
+	mayHaveList := o.Batch != nil && has("[")
+	mayHaveEscapedName := has(`\u00`)
+	return mayHaveList || mayHaveEscapedName || has(`"n"`) || has("_cmpl") || has("best_of")
 }
 
 // SequencesPerPrompt returns how many sequences each prompt of a request starts. That is at least one.

@@ -24,6 +24,9 @@ func TestSequencesOfAListAndWhetherItCanBeSplit(t *testing.T) {
 		{"/v1/chat/completions/batch", `{"messages":[[{}],[{}]]}`, 2, true},
 
 		{"/v1/completions", `{"prompt":"a","n":8}`, 8, false},
+		{"/v1/chat/completions", `{"\u006e":8}`, 8, false},
+		{"/v1/chat/completions", `{"n_cmpl":8}`, 8, false},
+		{"/v1/chat/completions", `{"best_of":"8"}`, 8, false},
 		{"/v1/completions", `{"prompt":[]}`, 1, false},
 		{"/v1/completions", `{"prompt":[1,2,3]}`, 1, false},
 		{"/v1/completions", `{"prompt":["a","b",3]}`, 1, false},
@@ -42,6 +45,9 @@ func TestSequencesOfAListAndWhetherItCanBeSplit(t *testing.T) {
 			t.Fatal(err)
 		}
 		o := Of(http.MethodPost, c.path)
+		if c.sequences > 1 && !o.MayStartSeveral(p.Data) {
+			t.Errorf("%s %s would not be scanned", c.path, c.body)
+		}
 		if sequences, canSplit := o.Sequences(p), o.CanSplit(p); sequences != c.sequences || canSplit != c.canSplit {
 			t.Errorf("%s %s: %d sequences, can be split: %t; want %d, %t", c.path, c.body, sequences, canSplit, c.sequences, c.canSplit)
 		}

@@ -12,6 +12,9 @@ type Identity struct{ Client, Host, Path string }
 
 // Request is one request in a List. Its zero value is never refused, and neither is one whose body does not fit into memory.
 type Request struct {
+	// Partial says that a server gets only a part of the request, and that more follow. Its success proves nothing.
+	Partial bool
+
 	list     *List
 	identity Identity
 	// content is nil once key is known.
@@ -65,6 +68,9 @@ func (r *Request) Failed(f Failure) {
 
 // Succeeded forgets the failures of the request, and ends its quarantine: a server has survived it.
 func (r *Request) Succeeded() {
+	if r.Partial {
+		return
+	}
 	if r.list != nil && !r.list.isEmpty() && r.Identify() {
 		r.list.forget(r.key)
 	}

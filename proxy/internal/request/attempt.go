@@ -28,6 +28,9 @@ type Attempt struct {
 	ProviderCalls int
 	// Answer makes the response to a request that the data plane answers for a whole host.
 	Answer func() (*http.Response, error)
+
+	// parts is nil unless the request is sent in parts.
+	parts *partsSent
 }
 
 func (a *Attempt) begin(req *Request, to *routing.Destination) {
@@ -47,13 +50,18 @@ func (a *Attempt) use(cluster *upstream.Cluster) {
 // NewAttempt returns a further attempt. It takes from an earlier one what links have found out about the request, and nothing
 // of what has happened to it. If the client gets its result, the caller makes it the Attempt of the Request.
 func (req *Request) NewAttempt(earlier *Attempt, to *routing.Destination) *Attempt {
+	a := req.attemptLike(earlier, to)
+	req.later = append(req.later, a)
+	return a
+}
+
+func (req *Request) attemptLike(earlier *Attempt, to *routing.Destination) *Attempt {
 	a := &Attempt{}
 	a.begin(req, to)
 	a.Decompress, a.Sequences = earlier.Decompress, earlier.Sequences
 	if c := earlier.Call; c != nil {
 		a.Call = &engine.Call{Operation: c.Operation, Streams: c.Streams, Background: c.Background, Client: c.Client, Quarantine: c.Quarantine}
 	}
-	req.later = append(req.later, a)
 	return a
 }
 
@@ -72,6 +80,9 @@ func (a *Attempt) ToModel() bool { return a.Cluster != nil && a.Cluster.Model() 
 func (a *Attempt) Sent() (times int, last string) {
 	if a.ProviderHost != "" {
 		return a.ProviderCalls, a.ProviderHost
+	}
+	if a.parts != nil {
+		return a.parts.sent()
 	}
 	return a.Made()
 }

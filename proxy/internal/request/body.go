@@ -239,6 +239,18 @@ func (b *Body) Release() {
 	b.Received, b.versions, b.scanned = nil, nil, nil
 }
 
+// Scope returns a function that frees the versions that are made from now on. It is for a link that sends many bodies, or
+// sends one after the chain has returned.
+func (b *Body) Scope() (release func()) {
+	earlier, scanned := len(b.versions), b.scanned
+	return func() {
+		for _, v := range b.versions[earlier:] {
+			v.content.Close()
+		}
+		b.versions, b.scanned = slices.Delete(b.versions, earlier, len(b.versions)), scanned
+	}
+}
+
 // PeekPrompt is Body.Peek for the operations that have a prompt. The bodies of others need not be in memory.
 func (req *Request) PeekPrompt(r *http.Request) (*payload.Request, error) {
 	if req.Client.GRPC || req.Operation().Prompt == nil {

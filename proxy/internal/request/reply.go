@@ -43,6 +43,13 @@ func (req *Request) Fail(err error) *http.Response {
 	return req.ReplyError(e)
 }
 
+// FailStream is Fail for a stream that has begun. It returns what its error event says.
+func (req *Request) FailStream(err error) *inference.Failure {
+	req.Err = req.Cause(err)
+	e := forClient(req.Err)
+	return &inference.Failure{Status: e.Status, Code: e.Code, Message: e.Message}
+}
+
 // ReplyError returns an Error in the form that the client understands.
 func (req *Request) ReplyError(e *Error) *http.Response {
 	h := http.Header{}

@@ -40,8 +40,9 @@ type Request struct {
 	Attempt *Attempt
 	// Usage is nil unless the tokens of the request are counted.
 	Usage *Usage
-	// Timeout is the timer for the timeout of the route, or nil.
-	Timeout *time.Timer
+	// Timeout is the timer for the timeout of the route, or nil. It expires at the Deadline.
+	Timeout  *time.Timer
+	Deadline time.Time
 
 	// Log becomes the line in the access log. Span is nil while tracing is off.
 	Log  accesslog.Record

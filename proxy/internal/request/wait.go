@@ -47,13 +47,18 @@ func LoadBeforeWait(attempt *Attempt, r *http.Request) error {
 	return err
 }
 
-// PauseTimeout stops the timeout of the route, which begins anew at resume. A wait has a limit of its own.
+// PauseTimeout stops the timeout of the route, because a wait has a limit of its own. At resume, the timeout goes on with the time
+// that was left: a list of prompts can wait before each of its parts.
 func (req *Request) PauseTimeout() (resume func()) {
 	wasRunning := req.Timeout != nil && req.Timeout.Stop()
 	if !wasRunning {
 		return func() {}
 	}
-	return func() { req.Timeout.Reset(req.Route.Forward.Timeout) }
+	left := time.Until(req.Deadline)
+	return func() {
+		req.Deadline = time.Now().Add(left)
+		req.Timeout.Reset(left)
+	}
 }
 
 // RetryAfter returns the seconds in which each slot of a queue gets a new request. OpenAI's clients ignore more than a minute.

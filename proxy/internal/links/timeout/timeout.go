@@ -21,7 +21,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		// The context needs no other cancel, because it ends with that of the request.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(f.Timeout, func() { cancel(expired) })
-		req.Context, req.Timeout = ctx, timer
+		req.Context, req.Timeout, req.Deadline = ctx, timer, time.Now().Add(f.Timeout)
 		req.AtEnd(func() { timer.Stop() })
 		response, err := next(req, attempt, r.WithContext(ctx))
 		if err == nil && response.StatusCode == http.StatusSwitchingProtocols {

@@ -29,7 +29,7 @@ func New() link.Func {
 					message, attempt.HiddenUsage = asking, hidden
 				}
 				response, err := next(req, attempt, message)
-				_, server := attempt.Made()
+				_, server := attempt.Sent()
 				return response, server, err
 			})
 		}

@@ -1,0 +1,89 @@
+// Package batch is the link that weighs a request, and runs a list of prompts in parts if it is too heavy for its slots.
+//
+// An engine starts a sequence for each answer to each prompt, and serves sequences in their order of arrival. So a list of a
+// thousand prompts would pass the queue of the data plane as one request, and then keep all others waiting in the engine.
+//
+// The parts run one after another. Each passes the later links with an attempt of its own: it waits for its slots, selects a
+// server, and is retried alone. The earlier links and the client see one request and one answer. So the list is charged
+// once, and a fallback gets all of it or nothing.
+package batch
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// maxWeight is about the most that an engine runs at once. A request that asks for a billion answers weighs no more, or it
+// would scale its model up in the moment before the engine refuses it.
+const maxWeight = 1024
+
+func weight(sequences int64) int { return int(min(sequences, maxWeight)) }
+
+// Queues says how many slots a request may use.
+type Queues interface {
+	Room(cluster string, priority int) queue.Room
+}
+
+// New returns the link.
+func New(queues Queues) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		if t.Config.Provider(t.Destination.Cluster) != nil {
+			return next // An AIService has neither slots nor replicas.
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			p, err := payloadToWeigh(req, attempt, r)
+			if err != nil {
+				return nil, err
+			}
+			if p == nil {
+				return next(req, attempt, r)
+			}
+			sequences := req.Operation().Sequences(p)
+			attempt.Sequences = weight(sequences)
+			if sequences == 1 {
+				return next(req, attempt, r)
+			}
+			room := func() queue.Room { return queues.Room(attempt.Backend(), req.Client.Accounts.Priority()) }
+			if fits(sequences, room()) || !req.Operation().CanSplit(p) {
+				return next(req, attempt, r)
+			}
+			return join(newParts(req, attempt, r, p, room, next))
+		}
+	}
+}
+
+// payloadToWeigh returns nil for a request that weighs one. That includes a batch of embeddings, which takes an engine only a
+// moment.
+func payloadToWeigh(req *request.Request, attempt *request.Attempt, r *http.Request) (*payload.Request, error) {
+	call := attempt.Call
+	if call == nil || call.Work != inference.Generates {
+		return nil, nil
+	}
+	if req.Body.Scanned() == nil && !isWorthAScan(req.Operation(), body.Of(r)) {
+		return nil, nil
+	}
+	return req.Body.Peek(r)
+}
+
+// isWorthAScan is for a body that no earlier link has needed.
+func isWorthAScan(o *inference.Operation, content *body.Body) bool {
+	if content == nil {
+		return false
+	}
+	if data, isLoaded := content.Borrow(); isLoaded {
+		return o.MayStartSeveral(data)
+	}
+	// The body of an operation without prompts can be a long upload, which its server wants while it arrives.
+	return o.Known() && (o.Prompt != nil || o.Batch != nil)
+}
+
+func fits(sequences int64, room queue.Room) bool {
+	hasQueue := room.Most > 0
+	return !hasQueue || sequences <= int64(room.Most)
+}

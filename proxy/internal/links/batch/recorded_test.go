@@ -1,0 +1,75 @@
+package batch
+
+import (
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/testing/recorded"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
+)
+
+// Each recorded list is asked for twice in one request. Its two parts then are what the engine has really answered.
+func TestTheRecordedAnswersOfEnginesAreJoined(t *testing.T) {
+	for _, e := range []recorded.Engine{recorded.VLLM, recorded.SGLang, recorded.LlamaCpp} {
+		var calls []recorded.Call
+		if err := e.Read(recorded.Generation, &calls); err != nil {
+			t.Fatal(err)
+		}
+		lists := 0
+		for _, c := range calls {
+			o := inference.Of(http.MethodPost, c.Path)
+			if p, err := payload.Scan([]byte(c.Request), ""); err == nil && o.CanSplit(p) {
+				lists++
+				t.Run(string(e)+c.Path, func(t *testing.T) { expectJoinedTwice(t, e, c, &o, p) })
+			}
+		}
+		if lists == 0 {
+			t.Errorf("no recording of %s has a list", e)
+		}
+	}
+}
+
+func expectJoinedTwice(t *testing.T, e recorded.Engine, c recorded.Call, o *inference.Operation, p *payload.Request) {
+	member, _ := o.BatchMember(p)
+	list, sequences := p.Raw(member), o.Sequences(p)
+	twice := p.With(payload.Edit{Member: member, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
+	b := &bed{room: queue.Room{Most: int(sequences), Free: int(sequences)}, script: []string{c.Answer.Body}}
+	_, got, err := b.ask(t, c.Path, string(twice.Data))
+	if err != nil || len(b.sent) != 2 || strings.Count(got, doneData) != strings.Count(c.Answer.Body, doneData) {
+		t.Fatalf("after %d parts, got %s with the error %v", len(b.sent), got, err)
+	}
+	want := numbers(c.Answer.Body, "index")
+	for _, index := range slices.Clone(want) {
+		want = append(want, index+sequences)
+	}
+	if indexes := numbers(got, "index"); !slices.Equal(indexes, want) {
+		t.Errorf("the indexes are %d, want %d", indexes, want)
+	}
+	reportsOnlyFirst := e == recorded.LlamaCpp && !p.Bool(payload.Stream)
+	once, joined := sum(numbers(c.Answer.Body, "completion_tokens")), sum(numbers(got, "completion_tokens"))
+	if joined != 2*once && !reportsOnlyFirst {
+		t.Errorf("%d tokens are reported for twice %d", joined, once)
+	}
+}
+
+// numbers returns the values of all members with a name.
+func numbers(text, name string) (all []int64) {
+	for _, match := range regexp.MustCompile(`"`+name+`":(\d+)`).FindAllStringSubmatch(text, -1) {
+		all = append(all, gjson.Parse(match[1]).Int())
+	}
+	return all
+}
+
+func sum(numbers []int64) (total int64) {
+	for _, n := range numbers {
+		total += n
+	}
+	return total
+}

@@ -1,0 +1,204 @@
+package proxy
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+// listEngine answers each prompt of a list with itself, in the form of vLLM. A prompt takes 10 tokens, and its answer one.
+// It fails for the prompt "fail", and hangs at "stall". Chats go to countingServer.
+type listEngine struct {
+	mu    sync.Mutex
+	lists []string
+}
+
+func (e *listEngine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if r.URL.Path != "/v1/completions" {
+		countingServer(w, r)
+		return
+	}
+	data, _ := io.ReadAll(r.Body)
+	asked := gjson.ParseBytes(data)
+	prompts := asked.Get("prompt")
+	e.mu.Lock()
+	e.lists = append(e.lists, prompts.Raw)
+	envelope := fmt.Sprintf(`{"id":"cmpl-%d","model":%q,"choices":[%%s]%%s}`, len(e.lists), asked.Get("model").Str)
+	e.mu.Unlock()
+
+	var choices, events []string
+	for i, prompt := range prompts.Array() {
+		choices = append(choices, fmt.Sprintf(`{"index":%d,"text":%s}`, i, prompt.Raw))
+		events = append(events, eventOf(fmt.Sprintf(envelope, choices[i], "")))
+	}
+	usage := fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d}`, 10*len(choices), len(choices))
+	if asked.Get("stream_options.include_usage").Bool() {
+		events = append(events, eventOf(fmt.Sprintf(envelope, "", usage)))
+	}
+	switch {
+	case strings.Contains(prompts.Raw, "fail"):
+		answerWith(http.StatusInternalServerError, engineError)(w, r)
+	case strings.Contains(prompts.Raw, "stall"):
+		<-r.Context().Done()
+	case asked.Get("stream").Bool():
+		streaming(append(events, doneEvent)...)(w, r)
+	default:
+		fmt.Fprintf(w, envelope, strings.Join(choices, ","), usage)
+	}
+}
+
+func (e *listEngine) expectLists(t *testing.T, want ...string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the engine has got its lists", func(context.Context) error {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		return gangwaytesting.Equal(fmt.Sprint(want), fmt.Sprint(e.lists))
+	})
+}
+
+func twoSlots(s *balancing.Settings) { s.Queue.RequestsPerServer = 2 }
+
+func (b *bed) beginList(t *testing.T, members string, headers ...string) net.Conn {
+	t.Helper()
+	return b.begin(t, "80", strings.Replace(chatText(`{"model":"chat",`+members+"}", headers...), "chat/", "", 1))
+}
+
+// expectList checks that an answer has the status 200, and each of some texts once.
+func expectList(t *testing.T, c net.Conn, texts ...string) string {
+	t.Helper()
+	defer c.Close()
+	got, err := io.ReadAll(expectStatus(t, c, http.StatusOK).Body)
+	for _, text := range texts {
+		if err != nil || strings.Count(string(got), text) != 1 {
+			t.Errorf("got %s with the error %v, want %s once", got, err, text)
+		}
+	}
+	return string(got)
+}
+
+func TestAListInPartsIsOneRequestForLimitsAndTheLog(t *testing.T) {
+	for _, stream := range []bool{false, true} {
+		engine := &listEngine{}
+		policy := tokenpolicy.Config{TokensPerHour: 1e6}
+		policy.MaxOpenRequests = 1
+		b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), policy, "alice"))
+		got := expectList(t, b.beginList(t, fmt.Sprint(`"prompt":["a","b","c","d","e"],"stream":`, stream), asAlice), `{"index":4,"text":"e"}`)
+		engine.expectLists(t, `["a","b"]`, `["c","d"]`, `["e"]`)
+		if hasUsage := strings.Contains(got, "usage"); hasUsage == stream {
+			t.Errorf("only an answer that is no stream has a usage unasked; got %s", got)
+		}
+		if l := b.logged(t, http.StatusOK, ""); l.InputTokens != 50 || l.OutputTokens != 5 || l.Attempts != 3 || l.Endpoint == "" {
+			t.Errorf("the log has %+v", l)
+		}
+	}
+}
+
+func TestAListLeavesTheReserveFreeAndEndsWithItsClient(t *testing.T) {
+	engine := &listEngine{}
+	s := queued(snapshot(backend(t, engine)), twoSlots, func(s *balancing.Settings) { s.Queue.ReservedPercent, s.Queue.ReservedForPriority = 50, 1 })
+	b := newObserved(t, addTokenPolicy(s, tokenpolicy.Config{Clients: map[string]tokenpolicy.Terms{"bob": {Priority: new(int32(1))}}}, "alice", "bob"))
+	list := b.beginList(t, `"prompt":["a","stall","c"],"stream":true`, asAlice)
+	engine.expectLists(t, `["a"]`, `["stall"]`)
+	b.expectChat(t, http.StatusOK, "{}", asBob)
+	b.logged(t, http.StatusOK, "")
+
+	_ = list.Close()
+	b.logged(t, http.StatusOK, request.ErrDisconnected.Message)
+	b.awaitNoWork(t)
+	engine.expectLists(t, `["a"]`, `["stall"]`)
+}
+
+func TestAListRunsBesideALongChat(t *testing.T) {
+	engine := &listEngine{}
+	b := newBed(t, queued(snapshot(backend(t, engine)), twoSlots))
+	b.occupy(t)
+	expectList(t, b.beginList(t, `"prompt":["a","b","c"]`), `{"index":2,"text":"c"}`)
+	engine.expectLists(t, `["a"]`, `["b"]`, `["c"]`)
+}
+
+func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
+	engine, arrived, proceed := &listEngine{}, make(chan struct{}, 2), make(chan struct{})
+	server := backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		arrived <- struct{}{}
+		select {
+		case <-proceed:
+			engine.ServeHTTP(w, r)
+		case <-t.Context().Done():
+		}
+	}))
+	b := newObserved(t, addTokenPolicy(queued(snapshot(server)), tokenpolicy.Config{TokensPerHour: 1e6}, "alice", "bob"))
+	list := b.beginList(t, `"prompt":["a","b"]`, asAlice)
+	<-arrived
+	chat := b.enqueue(t, 1, endlessStream, asBob)
+	close(proceed)
+	expectStatus(t, chat, http.StatusOK)
+	b.awaitWaiting(t, 1)
+
+	_ = list.Close()
+	if l := b.logged(t, 0, request.ErrDisconnected.Message); l.InputTokens == 0 || l.Endpoint == "" {
+		t.Errorf("the log has %+v", l)
+	}
+	engine.expectLists(t, `["a"]`)
+}
+
+func TestAFallbackGetsAWholeListOrNothing(t *testing.T) {
+	b := newProviderBed(t, addProvider(t, queued(snapshot(backend(t, &listEngine{}))), echo))
+	expectList(t, b.beginList(t, `"prompt":["a","fail","c"]`), `"prompt":["a","fail","c"]`)
+	b.logged(t, http.StatusOK, "")
+	expectList(t, b.beginList(t, `"prompt":["a","fail","c"],"stream":true`), `"text"`, `data: {"error":`)
+	b.logged(t, http.StatusOK, "the stream has failed with status 500")
+}
+
+func TestARetryRepeatsOnlyItsPart(t *testing.T) {
+	engine := &listEngine{}
+	s := queued(snapshot(backend(t, engine)))
+	s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 1, Statuses: []int{500}}
+	expectStatus(t, newBed(t, s).beginList(t, `"prompt":["a","fail","c"]`), http.StatusInternalServerError)
+	engine.expectLists(t, `["a"]`, `["fail"]`, `["fail"]`)
+}
+
+func TestAListWakesItsModelAndKeepsItsAlias(t *testing.T) {
+	model := func(servers ...ir.Endpoint) *ir.Snapshot {
+		s := queued(sleepingModel(time.Hour, servers...), twoSlots)
+		addAlias(s, "chat", "org/qwen", "llm")
+		return s
+	}
+	engine, b := &listEngine{}, newBed(t, model())
+	list := b.beginList(t, `"prompt":["a","b","c"],"stream":true`)
+	b.awaitWaiting(t, 1)
+	b.apply(t, model(backend(t, engine)))
+	expectList(t, list, `{"id":"cmpl-1","model":"chat","choices":[{"index":2,"text":"c"}]}`, doneEvent)
+	engine.expectLists(t, `["a"]`, `["b","c"]`)
+}
+
+func TestTheGoodPartsOfAListDoNotEndItsQuarantine(t *testing.T) {
+	b := newFragileFleet(t, crashes["it exits after a token"], func(s *ir.Snapshot) { queued(s) })
+	const list = `"prompt":["a","poison"],"stream":true`
+	for range 2 {
+		expectList(t, b.beginList(t, list), `data: {"error":`)
+	}
+	expectStatus(t, b.beginList(t, list), http.StatusUnprocessableEntity)
+	b.expectDead(t, 2)
+}
+
+func TestEachPartOfAListGetsPrefillAndDecode(t *testing.T) {
+	b := newRoles(t, newBootstrap(t), "pa1 da1", func(s *ir.Snapshot) {
+		s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 1, MaxWaiting: 1, Timeout: time.Hour}
+	})
+	expectList(t, b.beginList(t, `"prompt":["a","b"],"stream":true,"stream_options":{"include_usage":true}`), `"prompt_tokens":200`, doneEvent)
+	b.take("ppdd")
+}
