@@ -41,14 +41,16 @@ type openAI struct{}
 
 func (openAI) String() string { return "OpenAI" }
 
-func (openAI) Error(f Failure, _ string) []byte {
+func (d openAI) Error(f Failure, _ string) []byte { return encode(object{"error": d.details(f)}) }
+
+func (openAI) details(f Failure) object {
 	kind := "invalid_request_error"
 	if f.Status >= http.StatusInternalServerError {
 		kind = "server_error"
 	} else if f.Status == http.StatusTooManyRequests {
 		kind = "rate_limit_error"
 	}
-	return encode(object{"error": object{"message": f.Message, "type": kind, "code": f.Code}})
+	return object{"message": f.Message, "type": kind, "code": f.Code}
 }
 
 func (d openAI) ErrorEvent(f Failure) []byte { return event("", d.Error(f, "")) }
@@ -90,5 +92,20 @@ func (ollama) String() string { return "Ollama" }
 func (ollama) Error(f Failure, _ string) []byte { return encode(object{"error": f.Message}) }
 
 func (d ollama) ErrorEvent(f Failure) []byte { return event("", d.Error(f, "")) }
+
+// ErrorEvent returns the event that ends a stream of the operation with a failure.
+func (o *Operation) ErrorEvent(f Failure) []byte {
+	if o.Name != Responses && o.ResponseID == "" {
+		return o.Dialect.ErrorEvent(f)
+	}
+	// Clients of the Responses API look in different places. Codex skips most events of the type "error", and shows the error
+	// within the response of "response.failed". OpenAI's SDKs raise an error only for one at the top level.
+	details := openAI{}.details(f)
+	return event("event: response.failed\n", encode(object{
+		"type":     "response.failed",
+		"response": object{"object": "response", "status": "failed", "output": []object{}, "error": details},
+		"error":    details,
+	}))
+}
 
 func event(head string, data []byte) []byte { return []byte(head + "data: " + string(data) + "\n\n") }

@@ -125,6 +125,9 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 // HasOutput reports whether an event has had output of the engine. The Attempt can be nil.
 func (a *Attempt) HasOutput() bool { return a != nil && a.output }
 
+// IsStream reports whether the server has responded with a stream of events. The Attempt can be nil.
+func (a *Attempt) IsStream() bool { return a != nil && a.events }
+
 // Context returns that of the request to the server, whose cause is a timeout that has expired.
 func (a *Attempt) Context() context.Context { return a.ctx }
 
@@ -171,7 +174,7 @@ func (a *Attempt) end(f inference.Failure) {
 		if len(a.splitter.Rest()) > 0 {
 			event = []byte("\n\n") // It ends the event of which the client has a part.
 		}
-		event = append(event, a.call.Dialect.ErrorEvent(f)...)
+		event = append(event, a.call.ErrorEvent(f)...)
 	}
 	_ = a.source.Close() // Nothing more comes of it.
 	a.source, a.seen, a.awaited = io.NopCloser(bytes.NewReader(event)), len(event), false

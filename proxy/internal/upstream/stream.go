@@ -107,7 +107,7 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 		}
 	}
 	s.call.Failure = failure
-	return io.NopCloser(bytes.NewReader(s.call.Dialect.ErrorEvent(*failure)))
+	return io.NopCloser(bytes.NewReader(s.call.ErrorEvent(*failure)))
 }
 
 // end tells the quarantine how the answer has ended. err is that of the last read.
