@@ -18,6 +18,8 @@ type scanner struct {
 	editor Editor
 	// top is the role of the outermost objects. With Message, the whole answer is one, whatever its format.
 	top Role
+	// editsLists says that the objects of an outermost array have that role too, and isList that such an array is open.
+	editsLists, isList bool
 
 	// open has the roles of the outer objects and arrays. Those beyond it have none.
 	open  [4]Role
@@ -124,6 +126,9 @@ func (s *scanner) between(c byte) {
 func (s *scanner) enter(isObject bool) {
 	r := s.next
 	if s.depth == 0 {
+		s.isList = !isObject && s.editsLists
+	}
+	if s.depth == 0 || s.depth == 1 && s.isList {
 		r = s.top
 	}
 	if r == Object && isObject {

@@ -40,14 +40,21 @@ type Editor interface {
 
 // Answer edits the body of a response. An error is one Message, since it can have any format. A compressed body stays
 // as it is.
-func Answer(r *http.Response, e Editor) {
+func Answer(r *http.Response, e Editor) { edit(r, scanner{editor: e, top: Document}) }
+
+// Answers is Answer for a body that can also be an array of Documents, as that of a batch is.
+func Answers(r *http.Response, e Editor) {
+	edit(r, scanner{editor: e, top: Document, editsLists: true})
+}
+
+func edit(r *http.Response, s scanner) {
 	if r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols {
 		return
 	}
 	if sse.Compressed(r.Header) {
 		return
 	}
-	a := &answer{ReadCloser: r.Body, scanner: scanner{editor: e, top: Document}}
+	a := &answer{ReadCloser: r.Body, scanner: s}
 	switch {
 	case r.StatusCode >= http.StatusBadRequest:
 		a.scanner.top, a.scanner.holds = Message, Message
