@@ -22,6 +22,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/links/prefill"
 	"github.com/gangway-serving/gangway/proxy/internal/links/prompt"
 	"github.com/gangway-serving/gangway/proxy/internal/links/queueing"
+	"github.com/gangway-serving/gangway/proxy/internal/links/requestid"
+	"github.com/gangway-serving/gangway/proxy/internal/links/resumable"
 	"github.com/gangway-serving/gangway/proxy/internal/links/retry"
 	"github.com/gangway-serving/gangway/proxy/internal/links/rewrite"
 	"github.com/gangway-serving/gangway/proxy/internal/links/session"
@@ -64,7 +66,9 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
 		{Link: link.Func(session.Link), For: link.Balanced},
 		{Link: link.Func(hashkey.Link), For: link.Forwarded},
+		{Link: requestid.New(), For: link.Forwarded},
 		{Link: link.Func(rewrite.Link), For: link.Forwarded | link.Fallback},
+		{Link: link.Func(resumable.Link), For: link.Forwarded},
 		{Link: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
 
 		// Which server, and when? The body is final from here on.

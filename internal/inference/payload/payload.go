@@ -82,6 +82,8 @@ const (
 	Data2
 	Query
 	Thinking
+	RID
+	RequestID
 )
 
 var names = [...]string{
@@ -95,7 +97,7 @@ var names = [...]string{
 	TruncatePromptTokens: "truncate_prompt_tokens", ToolChoice: "tool_choice", ChatTemplate: "chat_template",
 	ChatTemplateKwargs: "chat_template_kwargs", NCmpl: "n_cmpl", TokenIDs: "token_ids", Instances: "instances", Content: "content",
 	Texts: "texts", Documents: "documents", Items: "items", Questions: "questions", Text2: "text_2", Data2: "data_2",
-	Query: "query", Thinking: "thinking",
+	Query: "query", Thinking: "thinking", RID: "rid", RequestID: "request_id",
 }
 
 func (m Member) String() string { return names[m] }

@@ -21,6 +21,8 @@ type Call struct {
 	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
 	// known only where they make a difference.
 	Streams, Background bool
+	// MaxTokens is the limit for the answer, or 0 if none is known.
+	MaxTokens int64
 	// Client tells its sender from others.
 	Client string
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
@@ -38,9 +40,14 @@ type Call struct {
 	HeaderTimeout time.Duration
 }
 
-// ReadBody sets Streams and Background.
+// ReadBody sets Streams, Background and MaxTokens.
 func (c *Call) ReadBody(p *payload.Request) {
 	c.Streams, c.Background = p.Bool(payload.Stream), c.Stores && p.Bool(payload.Background)
+	c.MaxTokens = 0
+	for _, place := range c.Limits {
+		limit, _ := place.Int(p)
+		c.MaxTokens = max(c.MaxTokens, limit)
+	}
 }
 
 // AwaitsEngine is false if the API server answers alone, as it does for a job that it only queues.

@@ -5,7 +5,6 @@ import (
 	"context"
 	cryptorand "crypto/rand"
 	"fmt"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strconv"
@@ -19,11 +18,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 )
 
-const (
-	requestIDHeader = "X-Request-Id"
-	// askForHandOver has the empty members too, because some connectors read them without a check.
-	askForHandOver = `{"do_remote_decode":true,"do_remote_prefill":false,"remote_engine_id":null,"remote_block_ids":null,"remote_host":null,"remote_port":null}`
-)
+// askForHandOver has the empty members too, because some connectors read them without a check.
+const askForHandOver = `{"do_remote_decode":true,"do_remote_prefill":false,"remote_engine_id":null,"remote_block_ids":null,"remote_host":null,"remote_port":null}`
 
 // vLLM asks prefill for one token. Its answer has a hand-over, which decode gets together with the request of the client.
 type vLLM struct{}
@@ -79,9 +75,6 @@ func promptSize(o *inference.Operation, p *payload.Request) int {
 }
 
 func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
-	// vLLM 0.10 frees blocks by this id, and crashes if two requests have the same. Its start finds them in the logs.
-	id := fmt.Sprintf("%.64s-%016x", r.Header.Get(requestIDHeader), rand.Uint64())
-	r.Header.Set(requestIDHeader, id)
 	h := &handOver{to: to, request: r, operation: x.call.Operation, payload: x.payload, content: x.content.Clone(), budget: x.Budget, series: x.Series, calls: &x.calls}
 
 	start := time.Now()
@@ -96,9 +89,6 @@ func (vLLM) send(x *Request, r *http.Request, to Pair) Result {
 	default:
 		x.Record.Outcome, result = Transferred, &Result{Role: balancing.Decode}
 		result.Response, result.Err = h.decode(x.call)
-	}
-	if result.Err == nil && result.Response.Header.Get(requestIDHeader) == id {
-		result.Response.Header.Del(requestIDHeader) // The client gets its own.
 	}
 	return *result
 }

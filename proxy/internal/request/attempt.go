@@ -60,7 +60,10 @@ func (req *Request) attemptLike(earlier *Attempt, to *routing.Destination) *Atte
 	a.begin(req, to)
 	a.Decompress, a.Sequences = earlier.Decompress, earlier.Sequences
 	if c := earlier.Call; c != nil {
-		a.Call = &engine.Call{Operation: c.Operation, Streams: c.Streams, Background: c.Background, Client: c.Client, Quarantine: c.Quarantine}
+		a.Call = &engine.Call{
+			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens,
+			Client: c.Client, Quarantine: c.Quarantine,
+		}
 	}
 	return a
 }

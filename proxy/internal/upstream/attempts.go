@@ -34,6 +34,8 @@ type Attempts struct {
 	load.Weight
 	// Decompress says that the caller reads or edits the answer, and so needs it plain even if it arrives compressed.
 	Decompress bool
+	// KeepID says that an engine needs the X-Request-Id as it is. Otherwise each attempt at a model gets a unique one.
+	KeepID bool
 
 	// Pinned is the address of the only server that may get the request, whatever its health.
 	Pinned string

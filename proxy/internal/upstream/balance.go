@@ -69,8 +69,7 @@ func (c *Cluster) lease(s *server, request *Attempts, now time.Time) *lease {
 		l.work = &l.ownWork
 	}
 	l.work.BeginCall(s.state.load)
-	l.owed = s.state.owed != nil
-	if l.owed {
+	if s.state.owed != nil {
 		s.state.owed[l] = now
 	}
 	if l.whileEjected && s.state.avoidedFor(now) == healthy {

@@ -58,6 +58,8 @@ type shared struct {
 	dispensable bool
 	turns       int64
 	scratch     []candidate
+	// latencies tell an impatient client from a frozen server.
+	latencies latencies
 }
 
 // server is one server of a Cluster.
@@ -170,7 +172,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		}
 		last.startSlowly(servers, since)
 	} else {
-		c.shared = &shared{transport: newTransport(settings)}
+		c.shared = &shared{latencies: latencies{}, transport: newTransport(settings)}
 	}
 	if c.balancer == nil {
 		c.balancer = newBalancer(settings)

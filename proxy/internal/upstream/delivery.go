@@ -40,7 +40,7 @@ func (d *delivery) run() (*http.Response, error) {
 		if err != nil {
 			return nil, cmp.Or(noConnection, err)
 		}
-		r := d.sender.attempt(d.request, d.content, l, d.repeat.harmless)
+		r := d.attempt(l)
 		switch e := r.ending(); {
 		case d.request.Context().Err() != nil, d.content.Err() != nil:
 			return r.response, r.err
@@ -59,6 +59,16 @@ func (d *delivery) run() (*http.Response, error) {
 			}
 		}
 	}
+}
+
+// attempt makes one attempt, under an ID of its own.
+func (d *delivery) attempt(l *lease) result {
+	sent := d.attempts.withUniqueID(d.request)
+	r := d.sender.attempt(sent, d.content, l, d.repeat.harmless)
+	if r.err == nil && sent != d.request {
+		restoreID(r.response, sent, d.request)
+	}
+	return r
 }
 
 // takeDetour reports whether another server gets the request after an ending at the server of a lease.

@@ -68,6 +68,8 @@ type state struct {
 	// heard is the time from created to the last output of its engine. It needs no mutex.
 	created time.Time
 	heard   atomic.Int64
+	// unanswered counts the clients that have given up since that output, each after more than the mean wait.
+	unanswered int
 
 	// since is the beginning of its slow start.
 	since time.Time
@@ -129,11 +131,10 @@ type lease struct {
 	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
 	awaitsEngine bool
 	heard        time.Duration
+	waits        waits
 	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
 	prefill *lease
 	output  func()
-	// owed says that the state has it among those without output.
-	owed bool
 }
 
 // answered readmits the server. An older request does not show that it has recovered, and headers not that an engine works.
@@ -156,6 +157,7 @@ func (l *lease) succeeded() {
 	}
 	if l.awaitsEngine {
 		l.state.lastSuccess, l.state.lastClient = time.Now(), l.client
+		l.measureGaps()
 	}
 	l.judged, l.complete = true, true
 }

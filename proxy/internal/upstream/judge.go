@@ -33,9 +33,12 @@ func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
 	}
 }
 
-// Stalled implements engine.Observer. It is also for the other timeouts.
+// Stalled implements engine.Observer. It is also for the other timeouts. With these, the owner of the model has said what is
+// too long, so the usual time does not matter.
 func (l *lease) Stalled() {
-	l.givenUp()
+	if _, isSilent := l.silence(); isSilent {
+		l.failed(silent)
+	}
 	l.failed(failing)
 }
 

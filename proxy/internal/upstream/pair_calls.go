@@ -31,12 +31,12 @@ type pairCalls struct {
 }
 
 // newPairCalls takes the lease of a decode server that has a prefill server.
-func newPairCalls(a *Attempts, l *lease) *pairCalls {
+func newPairCalls(a *Attempts, r *http.Request, l *lease) *pairCalls {
 	p := &pairCalls{
 		attempts: a, cluster: a.cluster, request: a.Pair, span: a.Span,
-		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(),
+		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(a.Call, r),
 	}
-	p.decodeWitness.Store(l.witness())
+	p.decodeWitness.Store(l.witness(a.Call, r))
 	return p
 }
 
@@ -46,8 +46,11 @@ func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Attempts {
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
-func (l *lease) witness() *lease {
-	return &lease{server: l.server, cluster: l.cluster, awaitsEngine: true, heard: time.Since(l.state.created)}
+func (l *lease) witness(call *engine.Call, r *http.Request) *lease {
+	return &lease{
+		server: l.server, cluster: l.cluster,
+		awaitsEngine: true, heard: time.Since(l.state.created), waits: waits{first: l.cluster.waitKindOf(call, r)},
+	}
 }
 
 func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
@@ -58,7 +61,7 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 	p.calledDecode = true
 	return p.callDecode(p.attempts, r, p.decode, func(l *lease) {
 		p.decode, l.output, l.heard = l, output, time.Since(l.state.created) // It is not to blame for the time of prefill.
-		p.decodeWitness.Store(l.witness())
+		p.decodeWitness.Store(l.witness(p.attempts.Call, r))
 	})
 }
 

@@ -53,7 +53,7 @@ func (s pairSender) attempt(r *http.Request, content *body.Body, l *lease, harml
 func (s pairSender) tryPair(r *http.Request, l *lease) result {
 	s.Decompress = true // The usage of prefill is written into the answer.
 	countBefore, triedBefore := s.count, len(s.tried)
-	calls := newPairCalls(s.Attempts, l)
+	calls := newPairCalls(s.Attempts, r, l)
 	sent := s.Pair.Send(r, pair.Pair{
 		Servers: calls, PrefillAddress: l.prefill.Address, BootstrapPort: l.prefill.bootstrapPort,
 		FirstToken: s.cluster.settings.Balancing.Timeouts.FirstToken,

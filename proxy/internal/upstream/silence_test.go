@@ -2,11 +2,15 @@ package upstream
 
 import (
 	"context"
+	"net/http"
+	"slices"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -138,6 +142,107 @@ func TestAnImpatientClientEjectsAtMostHalf(t *testing.T) {
 			}
 			if c.ejected() != servers/2 {
 				t.Errorf("%d of %d servers are ejected", c.ejected(), servers)
+			}
+		})
+	}
+}
+
+// askFor is ask for a request of a kind.
+func askFor(c *Cluster, address string, kind waitKind) *lease {
+	l := ask(c, address)
+	l.waits.first = kind
+	return l
+}
+
+// answerAfter lets server 1 answer a request after each of the times.
+func answerAfter(c *Cluster, kind waitKind, times ...time.Duration) {
+	for _, wait := range times {
+		l := askFor(c, "1", kind)
+		time.Sleep(wait)
+		l.Worked()
+		l.release()
+	}
+}
+
+func TestOnlyAnUnusualWaitCountsAgainstAServer(t *testing.T) {
+	kindOf := func(path string, call engine.Call, size int64) waitKind {
+		call.Operation = inference.Of(http.MethodPost, path)
+		return new(Cluster).waitKindOf(&call, &http.Request{ContentLength: size})
+	}
+	var (
+		answer     = kindOf("/v1/completions", engine.Call{}, 100)
+		fewTokens  = kindOf("/v1/completions", engine.Call{MaxTokens: 8}, 100)
+		stream     = kindOf("/v1/completions", engine.Call{Streams: true}, 100)
+		longPrompt = kindOf("/v1/completions", engine.Call{Streams: true}, 200_000)
+		vectors    = kindOf("/v1/embeddings", engine.Call{}, 100)
+	)
+	const fast, slow = 50 * time.Millisecond, 3 * time.Second
+	type measured = map[waitKind]time.Duration
+	for name, tc := range map[string]struct {
+		measured measured
+		kind     waitKind
+		// Any number of clients may leave after the harmless time. One that waits for the telling time ejects the server.
+		harmless, telling time.Duration
+	}{
+		"a slow answer":               {measured{answer: slow}, answer, slow, 2 * slow},
+		"a fast answer":               {measured{answer: fast}, answer, minPatience - 1, time.Second},
+		"the first answer":            {nil, answer, slow, time.Minute},
+		"an answer among quick kinds": {measured{fewTokens: fast, stream: fast, vectors: fast, answer: slow}, answer, slow, 2 * slow},
+		"a slow first token":          {measured{stream: slow}, stream, slow, 2 * slow},
+		"a stream among slow answers": {measured{stream: fast, answer: time.Minute}, stream, minPatience - 1, time.Second},
+		"a slow model's first stream": {measured{answer: time.Minute}, stream, slow, 2 * slow},
+		"the first long prompt":       {measured{stream: fast}, longPrompt, 20 * time.Second, time.Minute},
+		"slow embeddings":             {measured{vectors: slow, answer: fast}, vectors, slow, 2 * slow},
+	} {
+		withModel(t, 2, func(c *Cluster) {
+			for kind, wait := range tc.measured {
+				answerAfter(c, kind, wait, wait, wait)
+			}
+			for range 2 * maxUnanswered {
+				giveUp(askFor(c, "0", tc.kind), tc.harmless)
+			}
+			if c.ejected() != 0 {
+				t.Errorf("%s: clients that left after %s have ejected the server", name, tc.harmless)
+			}
+			giveUp(askFor(c, "0", tc.kind), tc.telling)
+			if c.ejected() != 1 {
+				t.Errorf("%s: the server stays after a silence of %s", name, tc.telling)
+			}
+		})
+	}
+}
+
+func TestAFrozenServerIsFoundWhereWaitsVaryUpToTheClientsTimeout(t *testing.T) {
+	withModel(t, 2, func(c *Cluster) {
+		kind := waitKind{awaits: wholeAnswer}
+		answerAfter(c, kind, slices.Repeat([]time.Duration{time.Second, 55 * time.Second}, 10)...)
+		timeOut := func(clients, ejected int) {
+			t.Helper()
+			for range clients {
+				giveUp(askFor(c, "0", kind), time.Minute)
+			}
+			if c.ejected() != ejected {
+				t.Errorf("%d servers are ejected, want %d", c.ejected(), ejected)
+			}
+		}
+		timeOut(maxUnanswered-1, 0)
+		ask(c, "0").Worked()
+		timeOut(maxUnanswered-1, 0)
+		timeOut(1, 1)
+	})
+}
+
+func TestLeavingASlowStreamBetweenTwoTokensEjectsNobody(t *testing.T) {
+	for pause, want := range map[time.Duration]int{time.Second: 0, 5 * time.Second: 1} {
+		withModel(t, 2, func(c *Cluster) {
+			l := ask(c, "0")
+			for range 3 {
+				time.Sleep(time.Second)
+				l.Worked()
+			}
+			giveUp(l, pause)
+			if c.ejected() != want {
+				t.Errorf("after a pause of %s, %d servers are ejected", pause, c.ejected())
 			}
 		})
 	}

@@ -20,6 +20,7 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 	r = span.Propagate(r)
 	if call != nil {
 		l.awaitsEngine, l.client = c.Model() && call.AwaitsEngine(), call.Client
+		l.waits.first = c.waitKindOf(call, r)
 		l.attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 	}
 
@@ -60,6 +61,7 @@ func (a *Attempts) sendOrResend(r *http.Request, content *body.Body, s *server, 
 		return response, err
 	}
 	a.cluster.metrics.resends.Inc()
+	r = a.withResendID(r)
 	response, err = a.send(r, content, s, http1.None)
 	if a.cluster.Model() && endingOfError(err) == unsent { // The engine has died with the request open.
 		err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)

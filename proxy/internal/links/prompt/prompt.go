@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -17,7 +18,9 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		needsPrefix := picksServer && attempt.Cluster.UsesPrompts()
-		needsMode := attempt.Call != nil && (hasTimeouts || attempt.Call.Stores && attempt.ToModel())
+		// The usual time for a request depends on its mode. A large body is not loaded only for that.
+		mayEject := attempt.Cluster.CanEjectSilent() && (needsPrefix || isLoaded(body.Of(r)))
+		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
 		if !needsPrefix && !needsMode {
 			return next(req, attempt, r)
 		}
@@ -33,4 +36,12 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		}
 		return next(req, attempt, r)
 	}
+}
+
+func isLoaded(content *body.Body) bool {
+	if content == nil {
+		return false
+	}
+	_, complete := content.Borrow()
+	return complete
 }

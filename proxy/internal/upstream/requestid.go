@@ -1,0 +1,66 @@
+package upstream
+
+import (
+	"maps"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+)
+
+// vLLM 0.10 makes X-Request-Id the ID of a request in its engine. It refuses an ID that is in use, and with prefill and decode it
+// crashes. Clients pass one ID to many calls, and so do retries and mirrors. So each attempt at a model gets a unique ID, which
+// begins with the one in the access log. The calls of a pair share theirs, because prefill frees its blocks by it.
+
+const (
+	idHeader = "X-Request-Id"
+	// maxIDPrefix limits the client's part of the ID, which vLLM repeats in each event.
+	maxIDPrefix = 128
+)
+
+// replacedID returns the ID of a request, or "" if its server gets that ID unchanged.
+func (a *Attempts) replacedID(r *http.Request) string {
+	ids := r.Header[idHeader]
+	if len(ids) == 0 || a.KeepID || !a.cluster.Model() {
+		return ""
+	}
+	return ids[0]
+}
+
+// withUniqueID returns the request for one attempt.
+func (a *Attempts) withUniqueID(r *http.Request) *http.Request {
+	id := a.replacedID(r)
+	if id == "" {
+		return r
+	}
+	return copyWithID(r, engine.UniqueID(id[:min(len(id), maxIDPrefix)]))
+}
+
+// withResendID returns the request for a server that has closed the connection, and may still run the first copy.
+func (a *Attempts) withResendID(r *http.Request) *http.Request {
+	id := a.replacedID(r)
+	if id == "" || a.cluster.role == balancing.Prefill {
+		return r
+	}
+	return copyWithID(r, id+"-resent")
+}
+
+// copyWithID returns a copy, because an earlier attempt can still be sending the headers.
+func copyWithID(r *http.Request, id string) *http.Request {
+	r = new(*r)
+	r.Header = maps.Clone(r.Header)
+	r.Header[idHeader] = []string{id}
+	return r
+}
+
+// restoreID gives the client its own ID where the server has echoed that of the attempt.
+func restoreID(response *http.Response, sent, original *http.Request) {
+	echoed := response.Header[idHeader]
+	for i, id := range echoed {
+		if strings.HasPrefix(id, sent.Header[idHeader][0]) {
+			echoed[i] = original.Header[idHeader][0]
+		}
+	}
+	response.Request = original // A stream would keep the copy of the headers for long.
+}
