@@ -27,7 +27,8 @@ type exchange struct {
 	// upload is nil if the request has no body.
 	upload *upload
 	claims claims
-	// answer takes the place of the body of the response once that may be read ahead. Until then it is nil.
+	// body is that of the response. answer takes its place once it may be read ahead, and is nil until then.
+	body   responseBody
 	answer *readahead.Reader
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
@@ -45,7 +46,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if response == nil {
 		panic(http.ErrAbortHandler)
 	}
-	defer response.Body.Close()
+	e.body.source = response.Body
+	defer e.body.close()
 	if err := e.respond(response); err != nil {
 		e.req.Err = e.req.Cause(err)
 		// The client must notice that the response is incomplete.

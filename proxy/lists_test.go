@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
@@ -122,6 +123,16 @@ func TestAListLeavesTheReserveFreeAndEndsWithItsClient(t *testing.T) {
 	engine.expectLists(t, `["a"]`, `["stall"]`)
 }
 
+func TestAListIsReportedWithItsSequencesWithoutAQueue(t *testing.T) {
+	engine := &listEngine{}
+	b := newBed(t, modelWith("", []ir.Endpoint{backend(t, engine)}))
+	b.beginList(t, `"prompt":["stall","b"],"n":50`)
+	engine.expectLists(t, `["stall","b"]`)
+	gangwaytesting.Eventually(t, "the report has more sequences than prompts", func(context.Context) error {
+		return gangwaytesting.Equal(true, b.upstream.Load().Sample()["llm"].Sequences[demand.Main].Open > 2)
+	})
+}
+
 func TestAListRunsBesideALongChat(t *testing.T) {
 	engine := &listEngine{}
 	b := newBed(t, queued(snapshot(backend(t, engine)), twoSlots))
@@ -149,7 +160,7 @@ func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
 	b.awaitWaiting(t, 1)
 
 	_ = list.Close()
-	if l := b.logged(t, 0, request.ErrDisconnected.Message); l.InputTokens == 0 || l.Endpoint == "" {
+	if l := b.logged(t, 499, request.ErrDisconnected.Message); l.InputTokens == 0 || l.Endpoint == "" {
 		t.Errorf("the log has %+v", l)
 	}
 	engine.expectLists(t, `["a"]`)
@@ -189,9 +200,9 @@ func TestTheGoodPartsOfAListDoNotEndItsQuarantine(t *testing.T) {
 	b := newFragileFleet(t, crashes["it exits after a token"], func(s *ir.Snapshot) { queued(s) })
 	const list = `"prompt":["a","poison"],"stream":true`
 	for range 2 {
-		expectList(t, b.beginList(t, list), `data: {"error":`)
+		expectList(t, b.beginList(t, list, asAlice), `data: {"error":`)
 	}
-	expectStatus(t, b.beginList(t, list), http.StatusUnprocessableEntity)
+	expectStatus(t, b.beginList(t, list, asAlice), http.StatusUnprocessableEntity)
 	b.expectDead(t, 2)
 }
 

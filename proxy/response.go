@@ -105,7 +105,7 @@ func (e *exchange) copyParts(r *http.Response, size int) error {
 
 // copyPart forwards what one read returns.
 func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
-	n, err := e.readBody(r, buffer)
+	n, err := e.readBody(buffer)
 	complete := errors.Is(err, io.EOF)
 	if e.req.Log.Bytes == 0 && (n > 0 || complete) && !e.req.Replied {
 		e.server.firstByte(&e.req.Log)
@@ -113,7 +113,7 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 	if n > 0 {
 		e.req.Log.Bytes += int64(n)
 		if err == nil {
-			e.allowReadingAhead(r)
+			e.allowReadingAhead()
 		}
 		// net/http sends the last part together with the end of the response.
 		if err := e.out.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
@@ -129,23 +129,45 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 	return n, fmt.Errorf("the response of the backend is incomplete: %w", err)
 }
 
-func (e *exchange) readBody(r *http.Response, buffer []byte) (int, error) {
+// responseBody closes its source as soon as that has ended. The call to a server counts until it is closed, and a slow client
+// can take long for the last bytes.
+type responseBody struct {
+	source io.ReadCloser
+	closed bool
+}
+
+func (b *responseBody) Read(p []byte) (int, error) {
+	n, err := b.source.Read(p)
+	if err != nil {
+		b.close()
+	}
+	return n, err
+}
+
+func (b *responseBody) close() {
+	if !b.closed {
+		b.closed = true
+		_ = b.source.Close() // Nothing more is read.
+	}
+}
+
+func (e *exchange) readBody(buffer []byte) (int, error) {
 	if e.answer != nil {
 		return e.answer.Read(buffer)
 	}
-	return r.Body.Read(buffer)
+	return e.body.Read(buffer)
 }
 
 // allowReadingAhead lets the rest of a model's answer go into memory if the next write blocks. The links then run on another
 // goroutine, so until stopReadingAhead this one uses nothing of the request but Log.Bytes.
-func (e *exchange) allowReadingAhead(r *http.Response) {
+func (e *exchange) allowReadingAhead() {
 	if e.answer == nil {
 		attempt := e.req.Attempt
 		occupiesEngine := attempt.Call != nil && attempt.ProviderHost == ""
 		if !occupiesEngine {
 			return
 		}
-		e.answer = e.server.limits.answers.Watch(r.Body, attempt.Backend())
+		e.answer = e.server.limits.answers.Watch(&e.body, attempt.Backend())
 	}
 	e.answer.Writing()
 }

@@ -41,12 +41,12 @@ func (b *bed) awaitReadAhead(t *testing.T) {
 	})
 }
 
-// awaitNoWork waits until the model has no open work, for its queue and in the report for the autoscaler and the drain.
+// awaitNoWork waits until the model has no open work, for its queue and in the sums for the autoscaler and the drain.
 func (b *bed) awaitNoWork(t *testing.T) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "no slot is used, and no request is open", func(context.Context) error {
-		slots, reported := b.limits.queues.Usage()["llm"].Used, b.upstream.Load().Sample()["llm"].Requests[demand.Main]
-		return gangwaytesting.Equal([2]int{}, [2]int{slots, reported.Open})
+		slots, calls := b.limits.queues.Usage()["llm"].Used, b.upstream.Load().Of("llm").Calls(demand.Main)
+		return gangwaytesting.Equal([2]int{}, [2]int{slots, calls})
 	})
 }
 
