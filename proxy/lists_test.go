@@ -71,8 +71,6 @@ func (e *listEngine) expectLists(t *testing.T, want ...string) {
 	})
 }
 
-func twoSlots(s *balancing.Settings) { s.Queue.RequestsPerServer = 2 }
-
 func (b *bed) beginList(t *testing.T, members string, headers ...string) net.Conn {
 	t.Helper()
 	return b.begin(t, "80", strings.Replace(chatText(`{"model":"chat",`+members+"}", headers...), "chat/", "", 1))
@@ -110,7 +108,7 @@ func TestAListInPartsIsOneRequestForLimitsAndTheLog(t *testing.T) {
 
 func TestAListLeavesTheReserveFreeAndEndsWithItsClient(t *testing.T) {
 	engine := &listEngine{}
-	s := queued(snapshot(backend(t, engine)), twoSlots, func(s *balancing.Settings) { s.Queue.ReservedPercent, s.Queue.ReservedForPriority = 50, 1 })
+	s := queued(snapshot(backend(t, engine)), twoSlots, func(s *balancing.Settings) { s.Queue.ReservedPercent, s.Queue.ReservedFor = 50, 1 })
 	b := newObserved(t, addTokenPolicy(s, tokenpolicy.Config{Clients: map[string]tokenpolicy.Terms{"bob": {Priority: new(int32(1))}}}, "alice", "bob"))
 	list := b.beginList(t, `"prompt":["a","stall","c"],"stream":true`, asAlice)
 	engine.expectLists(t, `["a"]`, `["stall"]`)

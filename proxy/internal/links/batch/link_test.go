@@ -76,7 +76,8 @@ func (b *bed) ask(t *testing.T, path, text string) (status int, answer string, e
 	req.SetTarget(r.Method, path)
 	req.Body.Budget, req.Body.Received = memory, body.New(r.Body, r.ContentLength, memory)
 	r.Body = req.Body.Received
-	attempt := &request.Attempt{Destination: &routing.Destination{}, Sequences: 1}
+	attempt := &request.Attempt{Destination: &routing.Destination{}}
+	attempt.Sequences = 1
 	attempt.Call = &engine.Call{Operation: *req.Operation()}
 
 	response, err := New(b)(link.Target{Config: req.Config, Destination: attempt.Destination}, b.respond)(req, attempt, r)
