@@ -14,6 +14,8 @@ type division struct {
 	// free has the slots that nobody has got, and leftByOthers also those of the own data plane.
 	free, leftByOthers Share
 	ownSlots           []int
+	// unmet has the priorities for which another data plane has got fewer slots than it claims.
+	unmet []int
 }
 
 func newDivision(c *Capacity, a *BackendAdvice, turn int64) *division {
@@ -59,6 +61,16 @@ func (d *division) grantPriority(claims [][]Claim, priority int) {
 		}
 	}
 	d.grantInRounds(wanted, d.capacity.MayUseReserve(priority))
+	for plane, missing := range wanted {
+		if missing > 0 && plane != d.own {
+			d.unmet = append(d.unmet, priority)
+		}
+	}
+}
+
+// othersWaitAbove reports whether another data plane lacks slots for a higher priority than this one.
+func (d *division) othersWaitAbove(priority int) bool {
+	return len(d.unmet) > 0 && slices.Max(d.unmet) > priority
 }
 
 // grantOnServer serves a claim for a single server. It takes nothing if that server has no slots.
@@ -73,7 +85,8 @@ func (d *division) grantOnServer(plane int, c Claim) {
 	}
 }
 
-// grantInRounds gives each data plane one slot in each round, until all have what they want or no slot is left.
+// grantInRounds gives each data plane one slot in each round, until all have what they want or no slot is left. It
+// subtracts these slots from wanted.
 func (d *division) grantInRounds(wanted []int, mayUseReserve bool) {
 	planes := d.order(wanted, mayUseReserve)
 	for len(planes) > 0 {

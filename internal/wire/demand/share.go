@@ -101,6 +101,10 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 	claims[a.Own] = append(slices.Clip(claims[a.Own]), Claim{Priority: priority, Slots: c.Slots()})
 	d := newDivision(c, a, turn)
 	d.grant(claims)
+	if d.othersWaitAbove(priority) {
+		// All slots of this data plane are for its own higher priorities. Those that they leave are due to the other one.
+		return c.spread(0)
+	}
 	return d.leftByOthers
 }
 

@@ -112,3 +112,22 @@ func TestAdviceBesideOtherReleases(t *testing.T) {
 		}
 	}
 }
+
+func TestALowPriorityInheritsNoSlotsThatAHigherOneWaitsFor(t *testing.T) {
+	for higher, want := range map[int]int{3: 5, 100: 0} {
+		advice := BackendAdvice{Claims: [][]Claim{{{Priority: 2, Slots: 4}}, {{Priority: 1, Slots: higher}}}}
+		if share := advice.Share(capacity(1, 8, 0), 0, 0); share.Slots() != want {
+			t.Errorf("beside %d higher requests: got %+v, want %d slots", higher, share, want)
+		}
+	}
+}
+
+func TestAnIdleDataPlaneWithdrawsItsClaim(t *testing.T) {
+	var s ClaimSmoother
+	s.Add(1, true)
+	before := s.Add(1, true)
+	s.Add(0, false)
+	if after := s.Add(0, false); before != 1 || after != 0 {
+		t.Errorf("it claims %d slots and then %d, want 1 and 0", before, after)
+	}
+}

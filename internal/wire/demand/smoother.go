@@ -82,6 +82,11 @@ func (s *ClaimSmoother) Add(sample float64, scarce bool) int {
 	low, high := min(sample, s.lastSample), max(sample, s.lastSample)
 	s.lastSample = sample
 	claimed := float64(s.level.add(sample))
+	if high == 0 {
+		// Otherwise a small claim would outlast its requests by many seconds, and hold up a flood in another data plane.
+		s.level = level{}
+		return 0
+	}
 	if !scarce {
 		return s.level.value
 	}
