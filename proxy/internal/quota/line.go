@@ -10,6 +10,9 @@ import (
 // pollInterval is how soon the first request of a line notices that a request has ended in another process.
 const pollInterval = 100 * time.Millisecond
 
+// minPollInterval keeps a request from spinning while a rounding error drains.
+const minPollInterval = time.Millisecond
+
 // Rank orders the requests that wait for a counter: by priority, and then by arrival. A request keeps its Rank for all its
 // limits, so two requests never wait for each other.
 type Rank struct {
@@ -84,7 +87,7 @@ func (p *Place) Await(ctx context.Context, worthWaiting func(Decision) bool) Dec
 			if !d.Exceeded || !worthWaiting(d) {
 				return d
 			}
-			poll = time.After(max(d.Earliest, min(d.RetryAfter, pollInterval)))
+			poll = time.After(max(d.Earliest, min(d.RetryAfter, pollInterval), minPollInterval))
 		}
 		select {
 		case <-poll:

@@ -100,6 +100,8 @@ func TestManyShortPromptsWaitForEachOthersReservations(t *testing.T) {
 			calls = append(calls, b.send(alice))
 		}
 		b.expect(calls[24], waits)
+		time.Sleep(3 * time.Second) // The limit refills meanwhile.
+		b.expect(calls[24], admitted)
 		for _, c := range calls {
 			b.expect(c, admitted).Settle(18)
 		}
