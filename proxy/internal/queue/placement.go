@@ -25,7 +25,7 @@ func (q *queue) placeAll() {
 			continue
 		}
 		switch {
-		case next == nil:
+		case next == nil, q.nextParts.comeBefore(next, q.slots.now):
 			return
 		case next.chosen == nil:
 			q.place(next)

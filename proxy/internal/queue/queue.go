@@ -26,6 +26,8 @@ type queue struct {
 	bytes   int64
 	review  *time.Timer
 
+	nextParts nextParts
+
 	slots slots
 	// usable is the result of the last survey, and scratch the room for the next.
 	usable, scratch []Usable
@@ -122,6 +124,7 @@ func (q *queue) tryToStart(t *Ticket) {
 		return
 	}
 	t.client = q.clients.join(&t.Request)
+	q.nextParts.arrive(t)
 	q.start(t, s)
 }
 
@@ -129,6 +132,7 @@ func (q *queue) tryToStart(t *Ticket) {
 func (q *queue) add(t *Ticket) {
 	t.state, t.since, t.model = waiting, time.Now(), q.Sleep.Model
 	t.client = q.clients.join(&t.Request)
+	q.nextParts.arrive(t)
 	t.work.Wait(q.slots.neededBy(t))
 	q.clients.addWaiting(t)
 	if t.chosen != nil && !slices.Contains(q.slots.servers, t.chosen) {

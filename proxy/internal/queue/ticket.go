@@ -175,6 +175,7 @@ func (t *Ticket) leave() {
 			t.client.noteGivingUp(t.waited+ran, time.Now())
 		}
 		t.work.Finish()
+		q.nextParts.expectAfter(t)
 		q.finish(t, ran)
 	}
 	t.state = left
