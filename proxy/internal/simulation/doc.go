@@ -1,0 +1,12 @@
+// Package simulation tests the queue, limits, health checks and teams of the data plane where they meet. It has only tests.
+//
+// Two real data planes run with a simulated clock, on a network in memory. Around them are simulated clients and engines, and
+// a control plane that answers their reports of load. The simulation knows only what the clients have sent and what the engines
+// have received. From that it keeps a count of its own, and checks the promises in promises_test.go after each step.
+//
+// A seed decides the scenario and all that the clients do. It does not decide the order of goroutines or the random choices of
+// the data planes, so a rare failure can need several runs:
+//
+//	go test ./proxy/internal/simulation -run TestRandom -seed=17 -count=20
+//	go test ./proxy/internal/simulation -run TestRandom -seeds=500
+package simulation

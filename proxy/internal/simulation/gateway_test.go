@@ -1,0 +1,139 @@
+package simulation
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/credentials/insecure"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/proxy"
+)
+
+const (
+	controlPlaneAddress = "192.0.2.100:18000"
+	// leaseDelay is how long a report takes through a busy API server, until all replicas of the control plane have it.
+	leaseDelay = 200 * time.Millisecond
+)
+
+func planeName(plane int) string { return fmt.Sprint("gateway/plane-", plane) }
+
+func planeAddress(plane int) string { return fmt.Sprintf("192.0.2.%d:80", 101+plane) }
+
+// controlPlane answers reports of load with the rules of the real one. Only its Leases are simulated.
+type controlPlane struct {
+	models []*model
+
+	mu     sync.Mutex
+	leases []demand.Plane
+}
+
+func startControlPlane(t *testing.T, n *network, models []*model) {
+	c := &controlPlane{models: models}
+	for plane := range planes {
+		c.leases = append(c.leases, demand.Plane{Name: planeName(plane), Report: demand.Report{}, CanReport: true})
+	}
+	server, l := grpc.NewServer(), n.listen(controlPlaneAddress)
+	exchange.Register(server, c.serve)
+	go func() { _ = server.Serve(l) }()
+	t.Cleanup(server.Stop)
+}
+
+func (c *controlPlane) serve(_ context.Context, stream exchange.Stream) error {
+	for {
+		var message exchange.Message
+		if err := stream.Receive(&message); err != nil {
+			return err
+		}
+		if err := message.Validate(); err != nil {
+			return err
+		}
+		time.AfterFunc(leaseDelay, func() { c.store(&message) })
+		if err := stream.Send(c.advise(&message)); err != nil {
+			return err
+		}
+	}
+}
+
+func (c *controlPlane) store(message *exchange.Message) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := slices.IndexFunc(c.leases, func(p demand.Plane) bool { return p.Name == message.Node })
+	c.leases[i].Report = message.Report
+}
+
+func (c *controlPlane) advise(message *exchange.Message) demand.Advice {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	advice := demand.Advice{}
+	for _, m := range c.models {
+		advice[m.backendName()] = demand.Advise(c.leases, message.Node, m.backendName())
+	}
+	return advice
+}
+
+// startDataPlane starts a real data plane that reports to the control plane.
+func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot) slotMetrics {
+	metrics := slotMetrics{prometheus.NewRegistry()}
+	p := proxy.New(proxy.Options{
+		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
+		Registry:         metrics,
+		BodyBufferBudget: s.BodyBudget,
+		MaxConnections:   s.MaxConnections,
+	})
+	t.Cleanup(p.Close)
+	if err := p.Apply(resources(config)); err != nil {
+		t.Fatal(err)
+	}
+	connection := must(grpc.NewClient("passthrough:///"+controlPlaneAddress,
+		grpc.WithTransportCredentials(insecure.NewCredentials()),
+		grpc.WithContextDialer(func(_ context.Context, address string) (net.Conn, error) { return n.dial(address) })))
+	t.Cleanup(func() { _ = connection.Close() })
+	go p.ReportLoad(t.Context(), connection, planeName(plane))
+	return metrics
+}
+
+const usedSlotsMetric = "gangway_proxy_queue_used_slots"
+
+// slotMetrics is a registry for only the metrics of slots. Gathering all metrics after each step would take most of a run.
+type slotMetrics struct{ *prometheus.Registry }
+
+func (r slotMetrics) MustRegister(collectors ...prometheus.Collector) {
+	for _, c := range collectors {
+		descriptions := make(chan *prometheus.Desc)
+		go func() {
+			c.Describe(descriptions)
+			close(descriptions)
+		}()
+		for d := range descriptions {
+			if strings.Contains(d.String(), `"`+usedSlotsMetric+`"`) {
+				r.Registry.MustRegister(c)
+			}
+		}
+	}
+}
+
+// usedSlots returns how many slots the data plane believes to be taken, by team.
+func (r slotMetrics) usedSlots() map[string]int {
+	used := map[string]int{}
+	for _, family := range must(r.Gather()) {
+		if family.GetName() != usedSlotsMetric {
+			continue
+		}
+		for _, series := range family.GetMetric() {
+			team, _, _ := strings.Cut(series.GetLabel()[0].GetValue(), "/")
+			used[team] = int(series.GetGauge().GetValue())
+		}
+	}
+	return used
+}

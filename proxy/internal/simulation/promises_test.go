@@ -1,0 +1,196 @@
+package simulation
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+)
+
+const (
+	// sharesMove is how long the data planes may take to divide the slots anew.
+	sharesMove = 5 * time.Second
+	// preferencePerByte is how long a request waits for the server that has its prompt: a second for each 4 KB.
+	preferencePerByte = time.Second / 4000
+)
+
+// promises are checked for each model after each step.
+var promises = []struct {
+	name  string
+	check func(moment) error
+}{
+	{"no slot is lost", withQueue(noSlotIsLost)},
+	{"no slot is given twice", withQueue(noSlotIsGivenTwice)},
+	{"no healthy engine idles while a request waits", withQueue(noEngineIdles)},
+	{"no lower priority gets a slot that a higher one waits for", withQueue(noLowerPriorityOvertakes)},
+	{"no request fails without a cause of its own", noRequestFailsWithoutCause},
+}
+
+// moment is what a check sees.
+type moment struct {
+	*deployment
+	now time.Duration
+	// usedSlots is the metric of each data plane, by team.
+	usedSlots [planes]map[string]int
+	scenario  *scenario
+	teams     []*deployment
+}
+
+func withQueue(check func(moment) error) func(moment) error {
+	return func(m moment) error {
+		if m.NoQueue {
+			return nil
+		}
+		return check(m)
+	}
+}
+
+func noSlotIsLost(m moment) error {
+	for plane := range planes {
+		used, ok := m.usedSlots[plane][m.Team]
+		if !ok {
+			return fmt.Errorf("plane %d has no metric %s", plane, usedSlotsMetric)
+		}
+		if load := m.load(through(plane)); used > load {
+			return fmt.Errorf("plane %d counts %d used slots, but the engines have %d of its sequences", plane, used, load)
+		}
+	}
+	return nil
+}
+
+// noSlotIsGivenTwice matters because work that waits inside an engine is beyond the reach of priorities and of the reserve.
+func noSlotIsGivenTwice(m moment) error {
+	for _, j := range m.arrivals {
+		r := j.request
+		if held := m.slotsHeld(through(r.plane), j.engine); held > m.Slots {
+			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
+		}
+		healthy := m.healthyEngines(m.now)
+		low := m.slotsHeld(func(other *request) bool { return other.plane == r.plane && isBelowReserve(other) }, healthy...)
+		if limit := m.unreserved(m.Engines); isBelowReserve(r) && low > limit {
+			return fmt.Errorf("with %v, its priority has %d sequences, but the reserve leaves it %d slots", r, low, limit)
+		}
+	}
+	return nil
+}
+
+// slotsHeld returns those of the selected requests. The choices of one prompt cannot be split, so they hold at most the slots
+// that they may use.
+func (m *model) slotsHeld(selected func(*request) bool, engines ...*engine) (slots int) {
+	for _, e := range engines {
+		for _, j := range e.jobs {
+			r := j.request
+			if r == nil || !selected(r) {
+				continue
+			}
+			most := m.Slots
+			if isBelowReserve(r) {
+				most = m.unreserved(1)
+			}
+			prompts := len(j.tokensLeft) / r.choices()
+			slots += prompts * min(r.choices(), most)
+		}
+	}
+	return slots
+}
+
+func noEngineIdles(m moment) error {
+	for plane, r := range m.latest().neglected {
+		if r == nil {
+			continue
+		}
+		allowed := step + m.preferenceTime()
+		hasAllSlots := m.throughout(sharesMove+allowed, func(c *census) bool { return c.open[1-plane] == 0 })
+		if !hasAllSlots {
+			allowed += sharesMove
+		}
+		// While the other data plane needs less and less, some slots are always on their way. This one must then gain some.
+		standsStill := func(c *census) bool {
+			return c.neglected[plane] != nil && c.placedBy(plane) >= m.latest().placedBy(plane)
+		}
+		if m.throughout(allowed, standsStill) {
+			return fmt.Errorf("for %v, a healthy engine has had room for waiting requests such as %v", allowed, r)
+		}
+	}
+	return nil
+}
+
+// preferenceTime returns how long a request may wait for the server with its prompt while another is free.
+func (m *model) preferenceTime() (longest time.Duration) {
+	if !m.PrefixAware || m.Engines == 1 {
+		return 0
+	}
+	for _, c := range m.Clients {
+		longest = max(longest, step+time.Duration(c.PromptBytes)*preferencePerByte)
+	}
+	return longest
+}
+
+func noLowerPriorityOvertakes(m moment) error {
+	if m.preferenceTime() > 0 {
+		return nil // From outside, nobody can tell which server a request prefers.
+	}
+	for _, j := range m.arrivals {
+		for _, r := range m.latest().waiting {
+			if m.slotsToBegin(r) > 1 && m.Engines > 1 {
+				continue // It collects its slots on one engine, which need not be this one.
+			}
+			if r.Priority > j.request.Priority && j.engine.isHealthy(m.now) && m.wasKnownToWait(r, j.request.plane) {
+				return fmt.Errorf("%v got a slot of %s, while %v has waited since %v", j.request, j.engine.name, r, r.sent)
+			}
+		}
+	}
+	return nil
+}
+
+// wasKnownToWait reports whether a data plane had to know that a request lacks a slot. It knows its own requests at once. Of the
+// other data plane, it has to know the demand that has lasted for as long as shares take to move.
+func (m moment) wasKnownToWait(r *request, plane int) bool {
+	if r.plane == plane {
+		return len(m.history) > 1 && slices.Contains(m.history[len(m.history)-2].waiting, r)
+	}
+	placed := m.latest().placed[r.plane][r.Priority]
+	return m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > placed })
+}
+
+func noRequestFailsWithoutCause(m moment) error {
+	for _, r := range m.requests {
+		if r.result == nil {
+			continue
+		}
+		if r.result.outcome == broken || r.result.outcome == refused && !m.explainsRefusal(r) {
+			return fmt.Errorf("%v %s: %s", r, r.result.outcome, r.result.detail)
+		}
+	}
+	return nil
+}
+
+func (m moment) explainsRefusal(r *request) bool {
+	u := m.usage()[m.accountOf(r)]
+	switch {
+	case strings.Contains(r.result.detail, "minute is used up"):
+		return m.exceedsTokenLimit(u.spentTokens + r.reservation())
+	case r.result.code == "rate_limit_exceeded":
+		return m.mayBeAtLimit(r, u)
+	case r.result.code == "queue_timeout":
+		return m.now+step-r.sent >= m.queueTimeout()
+	case r.result.code == "queue_full" && m.latest().open[r.plane] > m.maxWaiting():
+		return true
+	}
+	bodyBytes := func(r *request) int { return r.PromptBytes }
+	connections := func(*request) int { return 1 }
+	return m.scenario.BodyBudget > 0 && m.holdsMost(r.plane, bodyBytes) || m.scenario.MaxConnections > 0 && m.holdsMost(r.plane, connections)
+}
+
+// holdsMost reports whether no other team has more of a pool of a data plane.
+func (m moment) holdsMost(plane int, size func(*request) int) bool {
+	held := func(d *deployment) (sum int) {
+		for _, r := range d.requests {
+			if r.plane == plane {
+				sum += size(r)
+			}
+		}
+		return sum
+	}
+	return !slices.ContainsFunc(m.teams, func(other *deployment) bool { return held(other) > held(m.deployment) })
+}

@@ -1,0 +1,183 @@
+package simulation
+
+import (
+	"context"
+	"fmt"
+	"math/rand/v2"
+	"net"
+	"net/http"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+)
+
+// world runs a scenario.
+type world struct {
+	*scenario
+	network network
+	metrics [planes]slotMetrics
+	callers []*caller
+
+	// mu guards the following, with all engines and requests.
+	mu          sync.Mutex
+	now         time.Duration
+	deployments []*deployment
+	// requests are by number, which begins at 1.
+	requests map[int]*request
+}
+
+// run runs a scenario, and fails the test for each promise that the data planes break.
+func run(t *testing.T, s *scenario, seed uint64) *world {
+	t.Helper()
+	w := &world{scenario: s, requests: map[int]*request{}}
+	original := tcp.DialContext
+	defer func() { tcp.DialContext = original }()
+	tcp.DialContext = func(_ *net.Dialer, _ context.Context, _, address string) (net.Conn, error) {
+		return w.network.dial(address)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		// The clock stops with the last cleanup, so let all that waits for a timer end first.
+		t.Cleanup(func() { time.Sleep(time.Minute) })
+		w.start(t, rand.New(rand.NewPCG(seed, 0)))
+		for w.now < s.Duration {
+			w.sendRequests()
+			w.check()
+			w.generate()
+			w.check()
+		}
+		// When all clients have left, all slots must be free.
+		for _, r := range w.requests {
+			_ = r.conn.Close()
+		}
+		for range time.Second / step {
+			w.generate()
+		}
+		w.check()
+	})
+	for _, d := range w.deployments {
+		for _, report := range d.story.failures {
+			t.Error(report)
+		}
+	}
+	if t.Failed() {
+		t.Logf("The scenario, with seed %d:\n%s", seed, s)
+	}
+	return w
+}
+
+func (w *world) start(t *testing.T, random *rand.Rand) {
+	for i, m := range w.Models {
+		d := newDeployment(m, 10*i+1)
+		w.deployments = append(w.deployments, d)
+		for _, e := range d.engines {
+			server, l := &http.Server{Handler: engineAPI{w, e}}, w.network.listen(fmt.Sprint(e.ip, ":", enginePort))
+			go func() { _ = server.Serve(l) }()
+			t.Cleanup(func() { _ = server.Close() })
+		}
+		for _, c := range m.Clients {
+			w.callers = append(w.callers, &caller{client: c, deployment: d, random: rand.New(rand.NewPCG(random.Uint64(), 0))})
+		}
+	}
+	startControlPlane(t, &w.network, w.Models)
+	for plane := range planes {
+		w.metrics[plane] = startDataPlane(t, &w.network, plane, w.scenario, configuration(w.deployments))
+		// Data planes do not report at the same moment.
+		time.Sleep(time.Duration(random.Int64N(int64(demand.Interval))))
+	}
+	time.Sleep(sharesMove)
+}
+
+func (w *world) locked(f func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	f()
+}
+
+func (w *world) sendRequests() {
+	for _, c := range w.callers {
+		for _, call := range c.due(w.now, w.Duration) {
+			w.send(call, c.pickPlane())
+			synctest.Wait() // So the seed decides the order of arrival.
+		}
+	}
+}
+
+func (w *world) send(c *call, plane int) {
+	r := &request{call: c, number: len(w.requests) + 1, plane: plane, sent: w.now, conn: must(w.network.dial(planeAddress(plane)))}
+	d := c.deployment
+	w.locked(func() {
+		c.tries++
+		c.last, w.requests[r.number] = r, r
+		d.requests = append(d.requests, r)
+		d.story.note(w.now, "%v is sent", r)
+	})
+	go func() {
+		result := r.exchange()
+		w.locked(func() {
+			r.result, c.ended = result, w.now
+			d.story.note(w.now, "%v %s %s", r, result.outcome, result.code)
+		})
+	}()
+}
+
+// receive gives an engine some sequences of the request with this number.
+func (w *world) receive(e *engine, number, sequences int) *job {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	r := w.requests[number]
+	if r == nil {
+		return e.add(nil, sequences, 1)
+	}
+	j, d := e.add(r, sequences, r.tokens), r.deployment
+	r.delivered += sequences
+	d.arrivals = append(d.arrivals, j)
+	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, e.name, sequences, r.sequences())
+	return j
+}
+
+// generate lets the time of one step pass.
+func (w *world) generate() {
+	time.Sleep(step)
+	synctest.Wait()
+	w.locked(func() {
+		w.now += step
+		for _, d := range w.deployments {
+			d.generate(w.now)
+		}
+	})
+}
+
+// check waits until the data planes have done all that they can do now, and checks the promises.
+func (w *world) check() {
+	synctest.Wait()
+	var usedSlots [planes]map[string]int
+	for plane, metrics := range w.metrics {
+		usedSlots[plane] = metrics.usedSlots()
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, d := range w.deployments {
+		d.takeCensus(w.now)
+		m := moment{deployment: d, now: w.now, usedSlots: usedSlots, scenario: w.scenario, teams: w.deployments}
+		for _, p := range promises {
+			if err := p.check(m); err != nil {
+				d.story.fail(w.now, p.name, fmt.Errorf("team %s: %w", d.Team, err))
+			}
+		}
+	}
+	for _, d := range w.deployments {
+		d.forgetChecked()
+	}
+}
+
+// must is for errors that only a mistake in the simulation can cause.
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
