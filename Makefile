@@ -215,6 +215,11 @@ bench-proxy: ## Compare the CPU time and memory of the data plane with nginx, HA
 	@hack/need.sh haproxy haproxy
 	go test -vet=off -run='^$$' -bench=Cost -benchtime=1x ./cmd/gangway-proxy
 
+.PHONY: bench-proxy-release
+bench-proxy-release: ## Compare the CPU time and memory of the data plane with the last release; optional: PAIRS=24 for half the error
+	go test -vet=off -count=1 -v -run='PriorityHolds|OverloadEnds' ./proxy/internal/simulation
+	go test -vet=off -run='^$$' -bench=AgainstBaseline -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) $(if $(PAIRS),-pairs=$(PAIRS))
+
 bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
 	go test -run='^$$' -bench=RouteIsServed -benchtime=50x -timeout=60m ./e2e/gateway
 	go test -run='^$$' -bench=Wake -benchtime=20x ./e2e/gateway

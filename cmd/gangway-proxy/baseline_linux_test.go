@@ -3,75 +3,169 @@ package main
 import (
 	"flag"
 	"io"
+	"math"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 )
 
-var baseline = flag.String("baseline", "7954f2c", "the commit for BenchmarkCostAgainstBaseline; the default is the last release")
+var (
+	baseline = flag.String("baseline", "7954f2c", "the commit for BenchmarkAgainstBaseline; the default is the last release")
+	pairs    = flag.Int("pairs", 6, "how many pairs of processes BenchmarkAgainstBaseline compares; four times as many halve its error")
+)
 
-// BenchmarkCostAgainstBaseline compares the CPU time, and the time to the first token, with those of an earlier commit.
-func BenchmarkCostAgainstBaseline(b *testing.B) {
-	backend := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.RawQuery == "first" {
-			respondAfterAPrompt(w, r)
-		} else {
-			respondWithUsage(w, r)
-		}
-	}))
-	b.Cleanup(backend.Close)
-	dir := b.TempDir()
-	archive, before, now := filepath.Join(dir, "source.tar"), filepath.Join(dir, "before"), filepath.Join(dir, "now")
-	for _, args := range [][]string{
-		{"git", "-C", "../..", "archive", "--output", archive, *baseline},
-		{"tar", "-xf", archive, "-C", dir},
-		{"go", "-C", dir, "build", "-o", before, "./cmd/gangway-proxy"},
-		{"go", "build", "-o", now, "."},
-	} {
-		if out, err := exec.Command(args[0], args[1:]...).CombinedOutput(); err != nil {
-			b.Fatalf("%v: %v: %s", args, err, out)
-		}
-	}
-	cpu := func(interval string, clients, each int) func(*contender, *testing.B) float64 {
-		return func(c *contender, b *testing.B) float64 {
-			return c.cpuPer(b, clients, each, func(c *client, n int) error { return c.chat(interval, n) })
-		}
-	}
-	for _, load := range []struct {
-		name    string
-		change  func(*ir.Snapshot)
-		measure func(*contender, *testing.B) float64
-	}{
-		{"service", func(s *ir.Snapshot) { s.Backends[0].Model = false }, cpu("", 8, 250)},
-		{"model", nil, cpu("", 8, 250)},
-		{"events", nil, cpu("1ms", 10, 1)},
-		{"backlog", nil, cpu("0s", 4, 10)},
-		{"first-token", nil, (*contender).firstToken},
-	} {
-		b.Run(load.name, func(b *testing.B) {
-			var contenders []*contender
-			// The baseline runs twice, which shows the noise.
-			for _, program := range []string{before, before, now} {
-				contenders = append(contenders, startGangway(b, load.name, program, backend.Listener.Addr(), load.change))
-			}
-			var noise, ratios []float64
-			for round := range 51 {
-				var times [3]float64
-				for turn := range times {
-					i := (round + turn) % len(times)
-					times[i] = load.measure(contenders[i], b)
-				}
-				noise, ratios = append(noise, times[1]/times[0]), append(ratios, 2*times[2]/(times[0]+times[1]))
-			}
-			b.ReportMetric(median(ratios), "now/before")
-			b.ReportMetric(median(noise), "before/before")
-			b.ReportMetric(0, "ns/op")
+// openStreams is the number of streams with which the memory is compared.
+const openStreams = 2000
+
+// setups are the configurations that are compared. No request has to wait in their queues.
+var setups = []struct {
+	name   string
+	change func(*ir.Snapshot)
+}{
+	{"service", func(s *ir.Snapshot) { s.Backends[0].Model = false }},
+	{"model", nil},
+	{"keys", guardChat},
+	{"queue", withSlots(2 * openStreams)},
+	{"keys-and-queue", func(s *ir.Snapshot) {
+		guardChat(s)
+		withSlots(2 * openStreams)(s)
+	}},
+}
+
+// workload is one thing that is measured, in so many rounds for each process.
+type workload struct {
+	name, unit     string
+	warmUp, rounds int
+	measure        func(*contender, *testing.B) float64
+}
+
+var workloads = []workload{
+	{name: "request", unit: "µs", warmUp: 2, rounds: 20, measure: func(c *contender, b *testing.B) float64 {
+		return c.cpuPer(b, 8, 50, func(c *client, n int) error { return c.chat("", n) })
+	}},
+	{name: "100KB-request", unit: "µs", warmUp: 1, rounds: 10, measure: func(c *contender, b *testing.B) float64 {
+		return c.cpuPer(b, 4, 15, func(c *client, n int) error {
+			c.body = longChat
+			return c.chat("", n)
 		})
+	}},
+	{name: "event", unit: "µs", rounds: 8, measure: func(c *contender, b *testing.B) float64 {
+		return c.cpuPer(b, 10, pacedEvents, func(c *client, n int) error {
+			c.prepareChat(true)
+			return c.receive("?paced", n*len(countedEvent))
+		})
+	}},
+	{name: "event-backlog", unit: "µs", warmUp: 1, rounds: 10, measure: func(c *contender, b *testing.B) float64 {
+		return c.cpuPer(b, 4, 2, func(c *client, n int) error { return c.chat("0s", n) }) / countedEvents
+	}},
+	{name: "first-token", unit: "µs", rounds: 2, measure: (*contender).firstToken},
+	{name: "open-streams", unit: "MiB", rounds: 1, measure: func(c *contender, b *testing.B) float64 {
+		return c.memoryWith(b, openStreams)
+	}},
+}
+
+var longChat = strings.Replace(prompt, "What is", strings.Repeat("A ship has a bridge to the pier. ", 3000)+"What is", 1)
+
+// BenchmarkAgainstBaseline compares the CPU time, the memory and the time to the first token with those of an earlier commit.
+//
+// Two processes of one program differ by a few percent for all their lives, so it compares several pairs of new processes.
+// error is the standard error of their mean ratio: a difference of less than twice that can be chance.
+func BenchmarkAgainstBaseline(b *testing.B) {
+	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
+	b.Cleanup(backend.Close)
+	programs := buildBaselineAndCheckout(b)
+	for _, load := range workloads {
+		for _, setup := range setups {
+			b.Run(load.name+"/"+setup.name, func(b *testing.B) {
+				var ratios, values []float64
+				for pair := range *pairs {
+					var sides [2]*contender
+					for side, program := range programs {
+						sides[side] = startGangway(b, setup.name, program, backend.Listener.Addr(), setup.change)
+					}
+					before, now := load.compare(b, sides, pair%2)
+					ratios, values = append(ratios, now/before), append(values, now)
+					for _, c := range sides {
+						c.stop()
+					}
+				}
+				b.ReportMetric(mean(ratios), "now/before")
+				b.ReportMetric(standardError(ratios), "error")
+				b.ReportMetric(mean(values), load.unit)
+				b.ReportMetric(0, "ns/op")
+			})
+		}
+	}
+}
+
+// compare lets two processes take short turns, so that other load on the machine affects both alike. It returns means, because
+// a median would leave out the rounds in which a process collects its garbage.
+func (load workload) compare(b *testing.B, sides [2]*contender, first int) (before, now float64) {
+	var values [2][]float64
+	for round := range load.warmUp + load.rounds {
+		for turn := range sides {
+			side := (first + round + turn) % len(sides)
+			values[side] = append(values[side], load.measure(sides[side], b))
+		}
+	}
+	return mean(values[0][load.warmUp:]), mean(values[1][load.warmUp:])
+}
+
+func mean(values []float64) float64 {
+	var sum float64
+	for _, v := range values {
+		sum += v
+	}
+	return sum / float64(len(values))
+}
+
+func standardError(values []float64) float64 {
+	var squares []float64
+	for _, v := range values {
+		deviation := v - mean(values)
+		squares = append(squares, deviation*deviation)
+	}
+	return math.Sqrt(mean(squares) / float64(len(values)-1))
+}
+
+// buildBaselineAndCheckout returns the paths of the two programs.
+func buildBaselineAndCheckout(b *testing.B) [2]string {
+	b.Setenv("CGO_ENABLED", "0") // As for the baseline.
+	output := func(program string, args ...string) string {
+		cmd := exec.Command(program, args...)
+		cmd.Stderr = os.Stderr
+		out, err := cmd.Output()
+		if err != nil {
+			b.Fatalf("%v: %v", cmd, err)
+		}
+		return strings.TrimSpace(string(out))
+	}
+	const name = "gangway-proxy"
+	before, now := output("../../hack/build-release.sh", *baseline, name), b.TempDir()
+	output("go", "build", "-o", now, ".")
+	return [2]string{filepath.Join(before, name), filepath.Join(now, name)}
+}
+
+// pacedEvents is the length of a stream that is short enough for one round.
+const pacedEvents = 100
+
+func respondToWorkload(w http.ResponseWriter, r *http.Request) {
+	switch r.URL.RawQuery {
+	case "first":
+		respondAfterAPrompt(w, r)
+	case "paced":
+		streamWithUsage(w, r, pacedEvents, time.Millisecond)
+	case "1": // A stream that stays open.
+		respond(w, r)
+	default:
+		respondWithUsage(w, r)
 	}
 }
 
@@ -89,6 +183,7 @@ func (c *contender) firstToken(b *testing.B) float64 {
 	b.Helper()
 	clients := c.connect(b, 1)
 	defer disconnect(clients)
+	clients[0].prepareChat(true)
 	var times []float64
 	for range 51 {
 		start := time.Now()

@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strconv"
 	"strings"
+	"sync"
 	"syscall"
 	"testing"
 	"time"
@@ -26,6 +27,8 @@ const imageTags = "-tags=grpcnotrace"
 type contender struct {
 	name, address string
 	pid           int
+	// stop ends it before the end of the benchmark.
+	stop func()
 }
 
 // startContenders starts the proxies before a backend, nginx first.
@@ -96,15 +99,17 @@ func (c *contender) run(b *testing.B, dir, program string, args ...string) {
 	}
 	defer log.Close()
 	cmd := exec.Command(program, args...)
+	cmd.Env = append(os.Environ(), "GOGC=") // A value that speeds up the compiler must not replace that of the data plane.
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, os.Stderr, &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 	if err := cmd.Start(); err != nil {
 		b.Fatalf("%v; make bench-proxy installs it", err)
 	}
 	c.pid = cmd.Process.Pid
-	b.Cleanup(func() {
+	c.stop = sync.OnceFunc(func() {
 		_ = syscall.Kill(-c.pid, syscall.SIGKILL)
 		_ = cmd.Wait()
 	})
+	b.Cleanup(c.stop)
 	gangwaytesting.Eventually(b, c.name+" responds", returns("http://"+c.address, http.StatusOK, ""))
 }
 

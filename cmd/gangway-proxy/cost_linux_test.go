@@ -112,6 +112,7 @@ func (c *contender) memoryWith(b *testing.B, open int) float64 {
 	all := c.connect(b, open)
 	defer disconnect(all)
 	for _, client := range all {
+		client.prepareChat(true)
 		body, err := client.post("?1")
 		if err == nil {
 			_, err = io.CopyN(io.Discard, body, int64(len(event)))

@@ -54,14 +54,19 @@ func BenchmarkTokenCost(b *testing.B) {
 
 // respondWithUsage sends a stream if the query has the time between its events.
 func respondWithUsage(w http.ResponseWriter, r *http.Request) {
-	request, _ := io.ReadAll(r.Body)
 	interval, err := time.ParseDuration(r.URL.RawQuery)
 	if err != nil {
+		_, _ = io.Copy(io.Discard, r.Body)
 		_, _ = io.WriteString(w, strings.TrimPrefix(usageEvent, "data: "))
 		return
 	}
+	streamWithUsage(w, r, countedEvents, interval)
+}
+
+func streamWithUsage(w http.ResponseWriter, r *http.Request, events int, interval time.Duration) {
+	request, _ := io.ReadAll(r.Body)
 	w.Header().Set("Content-Type", "text/event-stream")
-	for range countedEvents {
+	for range events {
 		time.Sleep(interval)
 		_, _ = io.WriteString(w, countedEvent)
 		w.(http.Flusher).Flush()
@@ -71,8 +76,13 @@ func respondWithUsage(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// prepareChat gives the requests of a new client the key, and the member stream.
+func (c *client) prepareChat(stream bool) {
+	c.headers, c.body = "Authorization: Bearer "+apiKey+"\r\n", fmt.Sprintf(`{"stream":%t,%s`, stream, c.body[1:])
+}
+
 func (c *client) chat(interval string, requests int) (err error) {
-	c.headers, c.body = "Authorization: Bearer "+apiKey+"\r\n", fmt.Sprintf(`{"stream":%t,%s`, interval != "", prompt[1:])
+	c.prepareChat(interval != "")
 	size := countedEvents * len(countedEvent)
 	if interval == "" {
 		size = len(usageEvent) - len("data: ")
