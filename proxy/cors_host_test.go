@@ -14,7 +14,9 @@ import (
 	"golang.org/x/net/websocket"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/pool"
 )
 
 // openEngine allows the pages of an origin, or with * all, as engines do by default. Like vLLM, it selects no subprotocol.
@@ -113,7 +115,12 @@ func TestPagesOnAHostOfModels(t *testing.T) {
 			t.Errorf("%s %.20s %.40s: another page sees %s", tc.request, tc.content, tc.header, got)
 		}
 	}
-	b.limits.requests.Add(int64(b.limits.conns.limit))
+	// These stand for requests that have all places, and for those past the limit whose bodies are being read.
+	others := b.limits.places.Claim(pool.Owner{}, nil)
+	gangwaytesting.Eventually(t, "the places are taken", func(context.Context) error {
+		return gangwaytesting.Equal(true, others.Grow(int64(b.limits.conns.limit*15/16)))
+	})
+	b.limits.requests.Add(int64(b.limits.conns.limit + maxSurplus))
 	if got := seenByPage(t, b, myPage, "OPTIONS /v1/models", "", askToSendIt) + ", " + seenByPage(t, b, myPage, postChat, "{}"); got != "200 authorization,content-type, 503" {
 		t.Errorf("at the limit of requests, got %s", got)
 	}

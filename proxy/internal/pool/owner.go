@@ -11,7 +11,8 @@ package pool
 import (
 	"cmp"
 	"iter"
-	"strings"
+
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 // Owner is whom a request counts for. The zero Owner stands for all requests whose model is not known yet.
@@ -23,13 +24,7 @@ type Owner struct {
 
 // OwnerOf returns the Owner of the requests to a cluster, whose name begins with KIND/NAMESPACE/NAME.
 func OwnerOf(cluster string) Owner {
-	_, rest, _ := strings.Cut(cluster, "/")
-	namespace, rest, _ := strings.Cut(rest, "/")
-	if namespace == "" {
-		return Owner{Model: cluster}
-	}
-	name, _, _ := strings.Cut(rest, "/")
-	return Owner{Namespace: namespace, Model: name}
+	return Owner{Namespace: xdsname.Namespace(cluster), Model: xdsname.Model(cluster)}
 }
 
 // Largest returns the Owner that is refused when a pool is full. The holdings must include what the newcomer asks for, and

@@ -6,10 +6,10 @@ import (
 )
 
 var (
-	chat   = Owner{"a", "chat"}
-	coder  = Owner{"a", "coder"}
-	vision = Owner{"b", "vision"}
-	speech = Owner{"c", "speech"}
+	chat   = Owner{"a", "a/chat"}
+	coder  = Owner{"a", "a/coder"}
+	vision = Owner{"b", "b/vision"}
+	speech = Owner{"c", "c/speech"}
 )
 
 func TestLargest(t *testing.T) {
