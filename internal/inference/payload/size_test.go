@@ -25,7 +25,7 @@ func TestTextSizeDoesNotDependOnTheSpelling(t *testing.T) {
 				fmt.Fprintf(&spelled, []string{`\u%04x`, `\u%04X`}[random.IntN(2)], unit)
 			}
 		}
-		document := fmt.Sprintf("{\r\n\t\"prompt\": [ \"%s\", 1 ]\n} ", &spelled)
+		document := "{\r\n\t\"prompt\": [ \"" + spelled.String() + "\", 1 ]\n} "
 		r, err := Scan([]byte(document), "")
 		if err != nil {
 			t.Fatal(err)
