@@ -150,7 +150,7 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 		ticket.Prompt = attempt.Prompt
 	}
 	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil {
-		ticket.TextSize = int(p.TextSize())
+		ticket.TextSize = p.TextSize()
 	}
 	err := req.Await(ticket, attempt, r)
 	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
