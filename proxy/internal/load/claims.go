@@ -133,8 +133,18 @@ func (b *Backend) stuckClaims(now time.Time) (claims []demand.Claim) {
 			continue
 		}
 		for _, held := range s.slots {
+			if takesWork && b.isGrantedAnyway(held) {
+				continue
+			}
 			claims = append(claims, demand.Claim{Priority: held.Priority, Slots: held.Count, Server: s.id})
 		}
 	}
 	return claims
+}
+
+// isGrantedAnyway reports whether slots on a server are within the equal part that a flood gets of each server. A claim for
+// them would only shift the slots of all data planes, and move conversations away from their caches.
+func (b *Backend) isGrantedAnyway(held Slots) bool {
+	isFlood := b.claimOf(held.Priority).slots.value >= 2*b.capacity.Slots()
+	return isFlood && held.Count*len(b.advice.Load().Claims) <= b.capacity.PerServer
 }

@@ -81,7 +81,8 @@ func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 		if t.tied || v.total <= 0 || v.fits(s, t) {
 			continue
 		}
-		hopeless := v.most(s) == 0 || q.slots.isStalled(s)
+		// One long answer stalls a server too, so the stall must outlast the patience of the request.
+		hopeless := v.most(s) == 0 || q.Load.IsStalled(s.Server, q.slots.now.Add(-t.patience()))
 		if !t.wouldChangeServer(rival, hopeless, q.slots.now) {
 			continue
 		}
@@ -92,11 +93,18 @@ func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 	return first
 }
 
+// patience returns for how long a request waits for the server with its prompt.
+func (t *Ticket) patience() time.Duration {
+	if t.Prompt == nil {
+		return 0
+	}
+	return min(time.Duration(t.TextSize)*patiencePerByte, maxPatience)
+}
+
 // wouldChangeServer reports whether a request should take the slot of a rival, which can be nil. hopeless says that its own
 // server is not expected to have a slot soon.
 func (t *Ticket) wouldChangeServer(rival *Ticket, hopeless bool, now time.Time) bool {
-	waited := now.Sub(t.turn)
-	patience := min(time.Duration(t.TextSize)*patiencePerByte, maxPatience)
+	waited, patience := now.Sub(t.turn), t.patience()
 	switch {
 	case t.Prompt == nil:
 		return rival == nil || t.before(rival)
