@@ -14,9 +14,11 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/proxy/internal/account"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -185,7 +187,17 @@ func (p *Proxy) listen(l *routing.Listener) (socket, error) {
 
 // ReportLoad tells the control plane the load of this node once a second, and follows its advice, until ctx is done.
 func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInterface, node string) {
-	p.upstream.Load().Report(ctx, controlPlane, node, p.options.Log)
+	p.upstream.Load().Report(ctx, controlPlane, node, p.storeFailure, p.options.Log)
+}
+
+// storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.
+func (p *Proxy) storeFailure() storefailure.Reason {
+	for _, step := range p.chain {
+		if limits, ok := step.Link.(*tokenlimit.Link); ok {
+			return limits.StoreFailure()
+		}
+	}
+	return ""
 }
 
 // Demand returns whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.

@@ -12,14 +12,15 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 // quietFailures is how many reports in a row can fail without a line in the log. Some do whenever the data plane connects.
 const quietFailures = 15
 
 // Report sends the load to the control plane and follows its advice, until ctx is done. The last advice remains in force while
-// that fails.
-func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, log logr.Logger) {
+// that fails. Each report also says whether the store of rate limits fails.
+func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface, node string, storeFailure func() storefailure.Reason, log logr.Logger) {
 	ticker := time.NewTicker(demand.Interval)
 	defer ticker.Stop()
 	r := reporter{connection: connection}
@@ -29,7 +30,7 @@ func (c *Counts) Report(ctx context.Context, connection grpc.ClientConnInterface
 			return
 		case <-ticker.C:
 		}
-		advice, err := r.send(ctx, &exchange.Message{Node: node, Report: c.Sample()})
+		advice, err := r.send(ctx, &exchange.Message{Node: node, Report: c.Sample(), StoreFailure: storeFailure()})
 		if err == nil {
 			failures = 0
 			c.Advise(advice)

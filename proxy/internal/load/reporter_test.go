@@ -15,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
 func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
@@ -61,7 +62,7 @@ func TestTheShareStaysWhileTheControlPlaneIsGone(t *testing.T) {
 				t.Errorf("%s: the share is %d, want %d", when, got, want)
 			}
 		}
-		go c.Report(t.Context(), connection, "ai/llm/a", logr.Discard())
+		go c.Report(t.Context(), connection, "ai/llm/a", func() storefailure.Reason { return "" }, logr.Discard())
 		expect("at the start", 0, 32)
 		expect("beside a busy data plane", demand.Interval*3/2, 16)
 		if heard.Load() != 8 {

@@ -14,6 +14,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
@@ -56,6 +57,9 @@ func New(storeURL, credentials string, waiting Capacity, log logr.Logger, regist
 
 // Configure implements link.Link.
 func (l *Link) Configure(*request.Config) link.Func { return l.wrap }
+
+// StoreFailure returns why the store cannot be used, or nothing.
+func (l *Link) StoreFailure() storefailure.Reason { return l.store.Failure() }
 
 // Close closes the store.
 func (l *Link) Close() { l.store.Close() }
