@@ -35,6 +35,10 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 		h := w.Header()
 		l.GRPCStatus = cmp.Or(h.Get(request.GRPCStatusHeader), h.Get(http.TrailerPrefix+request.GRPCStatusHeader))
 	}
+	// A client without a key must not be able to fill the collector.
+	if req.Replied && l.Status == http.StatusUnauthorized {
+		req.Span.IgnoreClient(l.Method, l.Time)
+	}
 	if req.Span.Sampled() {
 		l.TraceID = req.Span.TraceID()
 		req.Span.End(spanResult(req))

@@ -37,10 +37,10 @@ type traced struct {
 	spans *tracetest.SpanRecorder
 }
 
-func newTraced(t *testing.T, s *ir.Snapshot) *traced {
+func newTraced(t *testing.T, s *ir.Snapshot, options ...sdk.TracerProviderOption) *traced {
 	t.Helper()
 	spans := tracetest.NewSpanRecorder()
-	otel.SetTracerProvider(sdk.NewTracerProvider(sdk.WithSpanProcessor(spans)))
+	otel.SetTracerProvider(sdk.NewTracerProvider(append(options, sdk.WithSpanProcessor(spans))...))
 	defer otel.SetTracerProvider(noop.NewTracerProvider())
 	s.Backends[0].Model = true
 	return &traced{newProviderBed(t, s), spans}
@@ -66,7 +66,8 @@ func (b *traced) expectSpans(t *testing.T, keys []attribute.Key, want ...string)
 		if s.Status().Code == codes.Error {
 			line += " failed"
 		}
-		if got = append(got, line); s.SpanKind() != trace.SpanKindServer && s.Parent().SpanID() != request.SpanContext().SpanID() {
+		got = append(got, line)
+		if s.SpanKind() != trace.SpanKindServer && s.Parent().SpanID() != request.SpanContext().SpanID() {
 			t.Errorf("%s is no child of the request", line)
 		}
 		if all := fmt.Sprint(s.Name(), s.Status(), s.Events(), values.Encoded(attribute.DefaultEncoder())); strings.Contains(all, "private") || strings.Contains(all, "sk-") {
@@ -189,5 +190,21 @@ func TestWithoutTracingTheServerContinuesTheTraceOfTheClient(t *testing.T) {
 	b := newBed(t, snapshot(backend(t, http.HandlerFunc(echo))))
 	if _, got := b.expectChat(t, http.StatusOK, "{}", "Traceparent: "+traceparent); !strings.Contains(got, traceparent) {
 		t.Errorf("the server got %s", got)
+	}
+}
+
+func TestOnlyTheRatioSamplesARequestWithoutAKey(t *testing.T) {
+	for _, ratio := range []float64{0, 1} {
+		s := addTokenPolicy(snapshot(backend(t, http.HandlerFunc(echo))), tokenpolicy.Config{}, "alice")
+		b := newTraced(t, s, sdk.WithSampler(sdk.ParentBased(sdk.TraceIDRatioBased(ratio))))
+		b.expectChat(t, http.StatusUnauthorized, "{}", "Traceparent: "+traceparent)
+		refused := b.logged(t, http.StatusUnauthorized, "the request has no API key")
+		if exported := len(b.spans.Ended()); exported != int(ratio) || refused.TraceID == clientTrace {
+			t.Errorf("ratio %v: %d spans, in the trace %q", ratio, exported, refused.TraceID)
+		}
+		b.expectChat(t, http.StatusOK, "{}", asAlice, "Traceparent: "+traceparent)
+		if served := b.logged(t, http.StatusOK, ""); served.TraceID != clientTrace {
+			t.Errorf("ratio %v: a client with a key has the trace %q", ratio, served.TraceID)
+		}
 	}
 }

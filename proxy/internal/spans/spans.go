@@ -8,6 +8,7 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"time"
 
 	"go.opentelemetry.io/otel"
 	"go.opentelemetry.io/otel/attribute"
@@ -37,6 +38,8 @@ func NewTracer() *Tracer {
 type Request struct {
 	tracer trace.Tracer
 	span   trace.Span
+	// continues says that the client has sent a trace, and with it the decision to sample.
+	continues bool
 }
 
 // Start continues the trace of the client, or begins one.
@@ -46,7 +49,17 @@ func (t *Tracer) Start(r *http.Request) *Request {
 	}
 	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
 	_, span := t.tracer.Start(ctx, methodName(r.Method), trace.WithSpanKind(trace.SpanKindServer))
-	return &Request{t.tracer, span}
+	return &Request{t.tracer, span, trace.SpanContextFromContext(ctx).IsValid()}
+}
+
+// IgnoreClient replaces the span by one in a new trace, which only the ratio samples. The ratio is computed from the ID of a
+// trace, so the client must not choose that either. The first span never ends, and so is not exported.
+func (s *Request) IgnoreClient(method string, start time.Time) {
+	if s == nil || !s.continues {
+		return
+	}
+	_, s.span = s.tracer.Start(context.Background(), methodName(method), trace.WithSpanKind(trace.SpanKindServer), trace.WithTimestamp(start))
+	s.continues = false
 }
 
 // methodName keeps clients from inventing names of spans.
@@ -116,7 +129,8 @@ func (s *Request) End(r Result) {
 	if r.FirstToken > 0 {
 		all = append(all, semconv.GenAIResponseTimeToFirstChunkKey.Float64(r.FirstToken))
 	}
-	if s.span.SetAttributes(all...); r.Failed {
+	s.span.SetAttributes(all...)
+	if r.Failed {
 		s.span.SetStatus(codes.Error, "")
 	}
 	s.span.End()
