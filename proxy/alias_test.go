@@ -66,7 +66,8 @@ func TestAnswersHaveTheAlias(t *testing.T) {
 			for _, encoding := range []string{"identity", "gzip"} {
 				b := newBed(t, newHost(t).model("qwen", withAliasChat).snapshotWith(func(_ string, w http.ResponseWriter, _ *http.Request) {
 					text := strings.ReplaceAll(c.text, "<>", "org/qwen")
-					if w.Header().Set("Content-Type", c.contentType); encoding == "gzip" {
+					w.Header().Set("Content-Type", c.contentType)
+					if encoding == "gzip" {
 						w.Header().Set("Content-Encoding", encoding)
 						text = zip(text)
 					}

@@ -116,7 +116,8 @@ func TestAStreamMovesAfterItsHeadersWhileItHasNoEvent(t *testing.T) {
 			var calls atomic.Int32
 			hasHeaders := make(chan struct{})
 			b := newFleet(t, 3, func(w http.ResponseWriter, c fleetCall) {
-				if calls.Add(1) > 1 {
+				attempt := calls.Add(1)
+				if attempt > 1 {
 					tc.second(w, c.Request)
 					return
 				}

@@ -27,10 +27,12 @@ func clientCertificate(t *testing.T) (c tls.Certificate, authority []byte) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if c, err = tls.X509KeyPair(certificate, key); err != nil {
+	c, err = tls.X509KeyPair(certificate, key)
+	if err != nil {
 		t.Fatal(err)
 	}
-	if authority, err = certutil.EncodeCertificates(ca.Certificate); err != nil {
+	authority, err = certutil.EncodeCertificates(ca.Certificate)
+	if err != nil {
 		t.Fatal(err)
 	}
 	return c, authority

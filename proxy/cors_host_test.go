@@ -17,6 +17,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 // openEngine allows the pages of an origin, or with * all, as engines do by default. Like vLLM, it selects no subprotocol.
@@ -28,7 +29,7 @@ func openEngine(t *testing.T, origin string) ir.Endpoint {
 		},
 	}
 	return backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if isWebSocket(r.Header) {
+		if request.IsWebSocket(r.Header) {
 			realtime.ServeHTTP(w, r)
 			return
 		}
@@ -169,7 +170,8 @@ func TestKeyAsASubprotocol(t *testing.T) {
 		config.Protocol = strings.Split(tc[0], ", ")
 		ctx, cancel := context.WithTimeout(t.Context(), waitLimit)
 		c, err := config.DialContext(ctx)
-		if cancel(); (err == nil) != (tc[1] != "") {
+		cancel()
+		if (err == nil) != (tc[1] != "") {
 			t.Fatalf("%s: got the error %v", tc[0], err)
 		}
 		if err != nil {

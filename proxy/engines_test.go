@@ -73,7 +73,8 @@ func newEngines(t *testing.T, sick http.HandlerFunc, changes ...func(*ir.Snapsho
 	var servers []ir.Endpoint
 	for _, number := range []int32{1, 2} {
 		servers = append(servers, backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-			if home.CompareAndSwap(0, number); home.Load() != number {
+			home.CompareAndSwap(0, number)
+			if home.Load() != number {
 				streaming(answered)(w, r)
 				return
 			}

@@ -15,14 +15,14 @@ import (
 func TestTheLogSaysWhatEndedARequest(t *testing.T) {
 	t.Parallel()
 	const short = shortTimeout
-	const request, backendRequest = "timeouts.request of the route (10s)", "timeouts.backendRequest of the route (10s)"
+	const whole, backendRequest = "timeouts.request of the route (10s)", "timeouts.backendRequest of the route (10s)"
 	for name, tc := range map[string]struct {
 		route            ir.Route
 		path, cause      string
 		status, attempts int
 	}{
-		"request":             {ir.Route{RequestTimeout: short}, "/", request, 504, 1},
-		"request in a stream": {ir.Route{RequestTimeout: short}, "/stream", request, 200, 1},
+		"request":             {ir.Route{RequestTimeout: short}, "/", whole, 504, 1},
+		"request in a stream": {ir.Route{RequestTimeout: short}, "/stream", whole, 200, 1},
 		"backendRequest":      {ir.Route{RequestTimeout: time.Hour, BackendTimeout: short}, "/", backendRequest, 504, 1},
 		"retries":             {ir.Route{BackendTimeout: short, Retry: &ir.Retry{Attempts: 1}}, "/", backendRequest, 504, 2},
 	} {
@@ -81,7 +81,7 @@ func TestErrorsHaveTheDialectOfTheClient(t *testing.T) {
 		{"POST http://a/api/chat", "Accept: */*", `{"error":"MESSAGE"}`},
 		{"POST http://a/generate", "Accept: */*", `{"error":{"code":"missing_api_key","message":"MESSAGE","type":"invalid_request_error"}}`},
 	} {
-		message, _ := json.Marshal(errNoKey.Message)
+		message, _ := json.Marshal("the request has no API key; send the header Authorization: Bearer KEY")
 		if _, got := do(t, b.client(t), tc.request, tc.header, "X-Request-Id: r1"); got != strings.Replace(tc.want, `"MESSAGE"`, string(message), 1)+"\n" {
 			t.Errorf("%s: got %s", tc.request, got)
 		}

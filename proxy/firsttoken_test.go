@@ -106,7 +106,8 @@ func (c *chatters) chat(b *testing.B, pace *rand.Rand, continues bool) {
 		start := time.Now()
 		stream := c.planes[pace.IntN(len(c.planes))].Chat.Completions.NewStreaming(b.Context(), request)
 		for stream.Next() {
-			if answer.AddChunk(stream.Current()); wait == 0 && len(answer.Choices) > 0 && answer.Choices[0].Message.Content != "" {
+			answer.AddChunk(stream.Current())
+			if wait == 0 && len(answer.Choices) > 0 && answer.Choices[0].Message.Content != "" {
 				wait = time.Since(start)
 			}
 		}

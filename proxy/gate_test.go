@@ -118,7 +118,8 @@ func TestClosedPathWakesNothingAndHasNoFallback(t *testing.T) {
 		if got := b.Demand()[model]; got != demand.Unknown {
 			t.Errorf("%s: the demand is %s", fields, got)
 		}
-		if b.answer(t, "POST /v1/completions {}"); b.Demand()[model] != demand.Active {
+		b.answer(t, "POST /v1/completions {}")
+		if b.Demand()[model] != demand.Active {
 			t.Errorf("%s: an open path does not wake the model", fields)
 		}
 	}

@@ -83,7 +83,8 @@ func TestAnEngineThatFailsToGenerateGetsNoRequests(t *testing.T) {
 func TestEnginesOfBothRolesAreChecked(t *testing.T) {
 	b := newRoles(t, newNIXL(t), "pa1 pa2 da1 da2")
 	b.intercept(func(_ http.ResponseWriter, c *roleCall) (frozen bool) {
-		if frozen = strings.HasSuffix(c.server, "1") && c.request.Method == http.MethodPost; frozen {
+		frozen = strings.HasSuffix(c.server, "1") && c.request.Method == http.MethodPost
+		if frozen {
 			if c.request.UserAgent() != "gangway-health-check" {
 				t.Errorf("the frozen engine %s got a request", c.server)
 				return false

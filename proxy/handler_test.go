@@ -73,7 +73,8 @@ func TestTokensArriveAtOnce(t *testing.T) {
 			}
 			lines := bufio.NewScanner(response.Body)
 			for i := range 3 {
-				if !lines.Scan() || lines.Text() != fmt.Sprint(i) {
+				hasLine := lines.Scan()
+				if !hasLine || lines.Text() != fmt.Sprint(i) {
 					t.Fatalf("%s, %s: token %d is %q: %v", name, contentType, i, lines.Text(), lines.Err())
 				}
 				received <- struct{}{}
@@ -228,7 +229,7 @@ func TestCopiesEnd(t *testing.T) {
 	echoing := websocket.Handler(func(c *websocket.Conn) { _, _ = io.Copy(c, c) })
 	mirror := backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("Upgrade") != "" {
-			echoing.ServeHTTP(w, r)
+			t.Error("the mirror got a copy of a WebSocket")
 			return
 		}
 		<-r.Context().Done()
@@ -245,13 +246,7 @@ func TestCopiesEnd(t *testing.T) {
 	s.Backends = append(s.Backends, ir.Backend{Name: "mirror", Protocol: ir.HTTP1})
 	s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: "mirror", Addresses: []ir.Endpoint{mirror}})
 	b := newBed(t, s)
-	gangwaytesting.Eventually(t, "the copies of other tests have ended", func(context.Context) error {
-		return gangwaytesting.Equal(0, len(copies))
-	})
 	echoes(t, b.webSocket(t))
-	if n := len(copies); n != 0 {
-		t.Errorf("%d copies of a WebSocket", n)
-	}
 	do(t, b.client(t), "GET http://llm.example.com/")
 	select {
 	case <-ended:

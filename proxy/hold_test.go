@@ -13,7 +13,6 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 func sleepingModel(hold time.Duration, endpoints ...ir.Endpoint) *ir.Snapshot {
@@ -104,10 +103,13 @@ func TestCopiesOfAHeldBodyCount(t *testing.T) {
 	s := addTokenPolicy(sleepingModel(time.Millisecond), tokenpolicy.Config{TokensPerHour: 1e9})
 	b := newBed(t, s, func(o *Options) { o.BodyBufferBudget = maxBuffered })
 	// A stream gets a copy that asks for the usage.
-	for stream, want := range map[bool]*request.Error{false: errHoldTimeout, true: errHoldFull} {
+	for stream, want := range map[bool]string{
+		false: "the model is waking up, and is not ready yet; try again",
+		true:  "the model is waking up, and too many requests wait for it; try again",
+	} {
 		b.awaitFreeBudget(t)
 		prompt := fmt.Sprintf(`{"stream":%t,"prompt":%q}`, stream, strings.Repeat("x", maxBuffered/3))
-		if _, got := b.expectChat(t, http.StatusServiceUnavailable, prompt); !strings.Contains(got, want.message) {
+		if _, got := b.expectChat(t, http.StatusServiceUnavailable, prompt); !strings.Contains(got, want) {
 			t.Errorf("stream %t: got %s", stream, got)
 		}
 	}

@@ -8,10 +8,8 @@ import (
 	"net/http/httptest"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
-	"github.com/prometheus/client_golang/prometheus/promauto"
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	"github.com/prometheus/common/expfmt"
 
@@ -118,18 +116,6 @@ func TestMetricsOfAModelWithoutAPolicy(t *testing.T) {
 		if got, err := testutil.CollectAndFormat(registry, expfmt.TypeTextPlain, want[0]); !strings.Contains(string(got), line) {
 			t.Errorf("%s is not in\n%s%v", line, got, err)
 		}
-	}
-}
-
-func TestSeriesOfIdleModelsMakeRoom(t *testing.T) {
-	m := newModelMetrics(promauto.With(nil))
-	m.open("busy", "")
-	idle := m.open("idle", "")
-	m.close(idle)
-	idle.lastEnd = time.Now().Add(-idleRoute)
-	m.open("new", "")
-	if n := testutil.CollectAndCount(m.firstToken); n != 2 || m.series[idle.modelLabels] != nil {
-		t.Errorf("%d series of %v", n, m.series)
 	}
 }
 

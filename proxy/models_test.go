@@ -199,7 +199,8 @@ func TestOneModelDoesNotDisturbItsHost(t *testing.T) {
 	} {
 		for _, first := range []string{"a", defaultModel} {
 			s := hostOfModels(t, first, "b")
-			if change(s); first == defaultModel {
+			change(s)
+			if first == defaultModel {
 				slices.Reverse(s.Tables[0].Hosts[0].Routes)
 			}
 			c := newBed(t, s).client(t)

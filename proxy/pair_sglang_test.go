@@ -89,7 +89,8 @@ func hasChoices(c *roleCall) bool {
 func (s *bootstrap) enter(c *roleCall) (rooms []*room) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.open++; hasChoices(c) {
+	s.open++
+	if hasChoices(c) {
 		s.t.Errorf("%s uses one room for all choices of %s", c.server, c.body)
 		return nil
 	}
@@ -110,7 +111,8 @@ func (s *bootstrap) enter(c *roleCall) (rooms []*room) {
 			s.t.Errorf("%s got the room %s, which is invalid or was used", c.server, number.Raw)
 			return nil
 		}
-		if r.calls[c.Role], rooms = c, append(rooms, r); len(r.calls) < 2 {
+		r.calls[c.Role], rooms = c, append(rooms, r)
+		if len(r.calls) < 2 {
 			continue
 		}
 		prefill, decode := r.calls[balancing.Prefill], r.calls[balancing.Decode]

@@ -110,7 +110,8 @@ func TestARequestOutlivesOnePrefillServer(t *testing.T) {
 		b := newRoles(t, c.engine(t), c.servers)
 		var calls atomic.Int32
 		b.intercept(func(_ http.ResponseWriter, call *roleCall) bool {
-			if call.Role == balancing.Prefill && calls.Add(1) <= c.crashes {
+			crashes := call.Role == balancing.Prefill && calls.Add(1) <= c.crashes
+			if crashes {
 				panic(http.ErrAbortHandler)
 			}
 			return false
@@ -164,7 +165,8 @@ func TestASessionKeepsItsDecodeServer(t *testing.T) {
 		header, _ := b.expectChat(t, http.StatusOK, pairedChat)
 		first := b.take("pd")[1].server
 		for range 4 {
-			if b.expectChat(t, http.StatusOK, pairedChat, "X-Session: "+header.Get("X-Session")); b.take("pd")[1].server != first {
+			b.expectChat(t, http.StatusOK, pairedChat, "X-Session: "+header.Get("X-Session"))
+			if b.take("pd")[1].server != first {
 				t.Errorf("the session has left %s", first)
 			}
 		}
@@ -189,7 +191,8 @@ func TestARequestWaitsUntilAPairHasWoken(t *testing.T) {
 		b := newRoles(t, engine, "da1 pa1", func(s *ir.Snapshot) {
 			s.Backends[0].ScaleToZero = demand.Settings{Model: "llm", Idle: time.Hour, Hold: time.Hour, MaxHeld: 1}
 			roles := s.Backends[0].Balancing.PrefillDecode
-			if all, roles.Servers = roles.Servers, nil; engine.protocol() == balancing.SGLang {
+			all, roles.Servers = roles.Servers, nil
+			if engine.protocol() == balancing.SGLang {
 				roles.Servers = all[:1] // It cannot serve alone.
 			}
 		})
@@ -309,11 +312,13 @@ func TestAChangeOfTheServersKeepsTheSettingsForTLS(t *testing.T) {
 	b := newBed(t, s)
 	first := b.config.Table.Clusters["llm"].TLS
 	roles.Servers = []balancing.Server{{Address: "127.0.0.1:1", Role: balancing.Prefill}}
-	if b.apply(t, s); b.config.Table.Clusters["llm"].TLS != first {
+	b.apply(t, s)
+	if b.config.Table.Clusters["llm"].TLS != first {
 		t.Error("a new server has changed the settings")
 	}
 	s.Backends[0].TLS = nil
-	if b.apply(t, s); b.config.Table.Clusters["llm"].TLS != nil {
+	b.apply(t, s)
+	if b.config.Table.Clusters["llm"].TLS != nil {
 		t.Error("the settings have outlasted their policy")
 	}
 }

@@ -370,10 +370,12 @@ func TestAClientThatLeavesStrandsNoBlocks(t *testing.T) {
 				return false
 			})
 			client := b.begin(t, "80", chatText(c.request))
-			if b.await(arrived); c.role == "opening" {
+			b.await(arrived)
+			if c.role == "opening" {
 				expectStatus(t, client, http.StatusOK)
 			}
-			if _ = client.Close(); c.role == balancing.Prefill {
+			_ = client.Close()
+			if c.role == balancing.Prefill {
 				b.logged(t, statusDisconnected, request.ErrDisconnected.Error())
 			}
 			close(left)
@@ -400,7 +402,8 @@ func TestEachFailureOfDecodeBeforeItsFirstTokenIsCounted(t *testing.T) {
 					failure(w, r)
 				})
 				client := b.begin(t, "80", chatText(streamedChat))
-				if b.take("pd"); opens {
+				b.take("pd")
+				if opens {
 					expectStatus(t, client, http.StatusOK)
 				} else {
 					_ = client.SetReadDeadline(time.Now().Add(time.Second))
@@ -497,7 +500,8 @@ func TestAFrozenPrefillServerIsAvoided(t *testing.T) {
 		_ = client.Close()
 		b.expectEjected(t, 1)
 		for range 4 {
-			if b.post(http.StatusOK, "chat/completions", pairedChat); b.take("pd")[0].server == frozen {
+			b.post(http.StatusOK, "chat/completions", pairedChat)
+			if b.take("pd")[0].server == frozen {
 				t.Error("the frozen server got a request")
 			}
 		}

@@ -66,7 +66,8 @@ func TestPickerGetsTheResponseAfterTheClientHasLeft(t *testing.T) {
 			select {
 			case part := <-parts:
 				got.Write(part.GetBody())
-				if complete = part.GetEndOfStream(); contentType == "text/event-stream" && !strings.HasSuffix(got.String(), "\n") {
+				complete = part.GetEndOfStream()
+				if contentType == "text/event-stream" && !strings.HasSuffix(got.String(), "\n") {
 					t.Errorf("a part ends within a line, after %d bytes", got.Len())
 				}
 			case <-time.After(time.Minute):

@@ -94,7 +94,8 @@ func (p *testPicker) Process(s extprocv3.ExternalProcessor_ProcessServer) error 
 		return err
 	}
 	for {
-		if r, err = s.Recv(); err != nil {
+		r, err = s.Recv()
+		if err != nil {
 			return err
 		}
 		if p.observe != nil {

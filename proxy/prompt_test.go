@@ -40,7 +40,8 @@ func TestAConversationStaysOnItsServer(t *testing.T) {
 		for turn := range 4 {
 			text := fmt.Sprintf(`{"messages":[{"role":"user","content":%q}%s],"model":"llm"}`, strings.Repeat("a", tc.size), strings.Repeat(`,{"content":"b"}`, turn))
 			got := outcome(t, planes[turn%2].client(t), "POST "+tc.path, io.MultiReader(strings.NewReader(text)), "Content-Type: application/json")
-			if answers[got]++; !strings.HasSuffix(got, "got llm") {
+			answers[got]++
+			if !strings.HasSuffix(got, "got llm") {
 				t.Errorf("%s: %s", name, got)
 			}
 		}

@@ -69,7 +69,8 @@ func TestOnlyHintsAreLeftOutAfterARefusal(t *testing.T) {
 		`"logprobs":true`: "'logprobs' is not supported", `"stop":"a"`: "'stop' is not supported",
 		`"guided_regex":"a+"`: "Unknown parameter", `"temperature":3`: "above maximum",
 	} {
-		if wantAnswer(t, b.startChat(t, chatWith(members)), "400 Bad", want); len(p.take()) != 1 {
+		wantAnswer(t, b.startChat(t, chatWith(members)), "400 Bad", want)
+		if len(p.take()) != 1 {
 			t.Errorf("%s was sent again", members)
 		}
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -148,15 +149,15 @@ func TestProviderFailures(t *testing.T) {
 		status, attempts int
 		answer, log      string
 	}{
-		"credential":  {answerWith(401, "private"), retries, 502, 1, "provider_credential_refused", errCredential.Message},
+		"credential":  {answerWith(401, "private"), retries, 502, 1, "provider_credential_refused", provider.ErrCredential.Error()},
 		"quoted key":  {answerWith(403, "not sk-provider", "Set-Cookie", "private"), retries, 403, 1, "not REDACTED", ""},
-		"redirect":    {answerWith(307, "", "Location", "/private"), retries, 502, 1, "provider_failed", errProvider.Message + ": status 307"},
+		"redirect":    {answerWith(307, "", "Location", "/private"), retries, 502, 1, "provider_failed", noValidResponse + ": status 307"},
 		"down":        {answerWith(500, "down"), retries, 500, 3, "down", ""},
 		"long wait":   {answerWith(429, "", "Retry-After", "60"), retries, 429, 1, "Retry-After:[60]", ""},
-		"certificate": {echo, func(c *aiservice.Config) { c.Authorities, c.Retries = nil, 2 }, 502, 1, "provider_failed", errProvider.Message + ": tls"},
-		"address":     {echo, func(c *aiservice.Config) { c.URL = "https://llm.example.com/v1" }, 502, 1, "provider_address_refused", errAddress.Message},
+		"certificate": {echo, func(c *aiservice.Config) { c.Authorities, c.Retries = nil, 2 }, 502, 1, "provider_failed", noValidResponse + ": tls"},
+		"address":     {echo, func(c *aiservice.Config) { c.URL = "https://llm.example.com/v1" }, 502, 1, "provider_address_refused", "the Gateway does not allow the address of the provider"},
 		"silence":     {neverAnswers, func(c *aiservice.Config) { c.Timeout = 50 * time.Millisecond }, 504, 1, "timeout", request.ErrTimeout.Message + ": spec.timeout"},
-		"format":      {answerWith(200, "private"), anthropicFormat, 502, 1, "provider_failed", errProvider.Message + ": the answer"},
+		"format":      {answerWith(200, "private"), anthropicFormat, 502, 1, "provider_failed", noValidResponse + ": the answer"},
 		"overloaded":  {answerWith(529, `{"error":{"message":"Full"}}`), anthropicFormat, 503, 1, `"message":"Full"`, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -173,7 +174,8 @@ func TestProviderGetsARequestAgainAfterRetryAfter(t *testing.T) {
 	t.Parallel()
 	var first atomic.Pointer[time.Time]
 	b := newProviderBed(t, onlyProvider(t, func(w http.ResponseWriter, r *http.Request) {
-		if first.CompareAndSwap(nil, new(time.Now())) || time.Since(*first.Load()) < time.Second {
+		isFirst := first.CompareAndSwap(nil, new(time.Now()))
+		if isFirst || time.Since(*first.Load()) < time.Second {
 			answerWith(429, "", "Retry-After", "1")(w, r)
 			return
 		}

@@ -210,3 +210,5 @@ func refusedSchema(schema gjson.Result) string {
 	}
 	return ""
 }
+
+const noValidResponse = "the provider of the model gave no valid response"

@@ -116,7 +116,8 @@ func open(t *testing.T, c *http.Client, url string) *stream {
 
 func (s *stream) expect(t *testing.T, want string) {
 	t.Helper()
-	if !s.lines.Scan() || s.lines.Text() != want {
+	hasLine := s.lines.Scan()
+	if !hasLine || s.lines.Text() != want {
 		t.Fatalf("response %q, want %q: %v", s.lines.Text(), want, s.lines.Err())
 	}
 }

@@ -95,10 +95,10 @@ func newFloodBed(b *testing.B, queue balancing.Queue) *floodBed {
 		for tick := time.Tick(demand.Interval); b.Context().Err() == nil; <-tick {
 			var reports []demand.Plane
 			for i, p := range f.planes {
-				reports = append(reports, demand.Plane{Name: fmt.Sprint(i), Report: p.limits.load.Sample()})
+				reports = append(reports, demand.Plane{Name: fmt.Sprint(i), Report: p.upstream.Load().Sample()})
 			}
 			for i, p := range f.planes {
-				p.limits.load.Advise(demand.Advice{"llm": demand.Advise(reports, reports[i].Name, "llm")})
+				p.upstream.Load().Advise(demand.Advice{"llm": demand.Advise(reports, reports[i].Name, "llm")})
 			}
 		}
 	}()
@@ -119,7 +119,8 @@ func (f *floodBed) ask(ctx context.Context, plane int, client string, tokens int
 		defer response.Body.Close()
 		for lines := bufio.NewScanner(response.Body); lines.Scan(); {
 			if strings.HasPrefix(lines.Text(), `data: {"choices":[{`) {
-				if f.tokens.Add(1); first == 0 {
+				f.tokens.Add(1)
+				if first == 0 {
 					first = time.Since(start)
 				}
 			}

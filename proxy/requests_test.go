@@ -187,12 +187,14 @@ func TestBothDirectionsAtOnce(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if !answers.Scan() || answers.Text() != line {
+		hasLine := answers.Scan()
+		if !hasLine || answers.Text() != line {
 			t.Fatalf("response %q to line %s: %v", answers.Text(), line, answers.Err())
 		}
 	}
 	_ = lines.Close()
-	if answers.Scan() || answers.Err() != nil || response.Trailer.Get("Grpc-Status") != "0" {
+	hasMore := answers.Scan()
+	if hasMore || answers.Err() != nil || response.Trailer.Get("Grpc-Status") != "0" {
 		t.Errorf("the response ends with %q, the trailers %v and the error %v", answers.Text(), response.Trailer, answers.Err())
 	}
 }

@@ -60,7 +60,8 @@ func TestRetries(t *testing.T) {
 				if err != nil || tc.status == http.StatusOK && tc.body != nil && string(body) != small {
 					t.Errorf("the request has a body of %d bytes: %v", len(body), err)
 				}
-				if requests.Add(1) <= tc.failures {
+				attempt := requests.Add(1)
+				if attempt <= tc.failures {
 					tc.failure(w, r)
 				}
 			}))))

@@ -83,9 +83,9 @@ func TestRequestIDs(t *testing.T) {
 
 func TestTheAnnouncedFiltersAreThoseOfTheChain(t *testing.T) {
 	var names []string
-	for _, link := range links {
-		if link.name != "" {
-			names = append(names, link.name)
+	for _, step := range newBed(t, snapshot()).chain {
+		if step.Filter != "" {
+			names = append(names, step.Filter)
 		}
 	}
 	if !slices.Equal(names, filter.Known) {

@@ -132,7 +132,8 @@ func TestIDsWithoutASealAreRoutedAsOtherRequests(t *testing.T) {
 	c = newProviderBed(t, storing(onlyProvider(t, provider.ServeHTTP))).responses(t, "chat")
 	c.create("one", "")
 	_, err := c.get(provider.ownIDs()[0])
-	if wantRefusal(t, "retrieve", err, http.StatusNotFound, "unsupported_operation"); requestsOf(provider) != 1 {
+	wantRefusal(t, "retrieve", err, http.StatusNotFound, "unsupported_operation")
+	if requestsOf(provider) != 1 {
 		t.Error("the provider got the request")
 	}
 }
@@ -256,7 +257,7 @@ func TestServerOfAResponseAcceptsNoConnections(t *testing.T) {
 	id := newBed(t, s).responses(t, "chat").create("one", "").ID
 	own.Close()
 	s.Endpoints[0].Addresses = append(s.Endpoints[0].Addresses, backend(t, other))
-	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, errPinnedServer.Message)
+	newBed(t, s).responses(t, "chat").wantRefused(id, http.StatusServiceUnavailable, "the server that stored the response accepts no connections")
 	if requestsOf(other) != 0 {
 		t.Error("another server got a request")
 	}
@@ -391,7 +392,9 @@ func TestEventWithAnIDWaitsForNoLaterOne(t *testing.T) {
 	c := newBed(t, storing(snapshot(server))).responses(t, "chat")
 	stream := c.NewStreaming(t.Context(), c.params("one", ""))
 	defer stream.Close()
-	if !stream.Next() || stream.Current().Response.ID == "resp_1" || !stream.Next() || stream.Current().Delta != "resp_1" {
+	changesID := stream.Next() && stream.Current().Response.ID != "resp_1"
+	keepsText := stream.Next() && stream.Current().Delta == "resp_1"
+	if !changesID || !keepsText {
 		t.Errorf("got %s: %v", stream.Current().RawJSON(), stream.Err())
 	}
 }

@@ -70,7 +70,8 @@ func (s *store) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	var out io.Writer = w
-	if w.Header().Set("Content-Type", "application/json"); s.compresses {
+	w.Header().Set("Content-Type", "application/json")
+	if s.compresses {
 		w.Header().Set("Content-Encoding", "gzip")
 		compressed := gzip.NewWriter(w)
 		defer compressed.Close()
@@ -253,7 +254,8 @@ func useAllOperations(creator, user *responsesClient) {
 		var second string
 		stream := user.NewStreaming(ctx, user.params("two", first))
 		for events := 0; events < 3; events++ {
-			if !stream.Next() {
+			hasEvent := stream.Next()
+			if !hasEvent {
 				t.Fatalf("the stream after %s has %d events: %v", first, events, stream.Err())
 			}
 			got := stream.Current().Response
@@ -268,7 +270,9 @@ func useAllOperations(creator, user *responsesClient) {
 			t.Fatalf("retrieve %s after %s: %v: %v", second, first, got, err)
 		}
 		stream = user.GetStreaming(ctx, second, sdk.ResponseGetParams{StartingAfter: openai.Int(1)})
-		if !stream.Next() || stream.Current().SequenceNumber != 2 || stream.Current().Response.ID != second || stream.Next() {
+		resumes := stream.Next() && stream.Current().SequenceNumber == 2 && stream.Current().Response.ID == second
+		hasMore := stream.Next()
+		if !resumes || hasMore {
 			t.Fatalf("resume %s: %s: %v", second, stream.Current().RawJSON(), stream.Err())
 		}
 		if items, err := user.InputItems.List(ctx, first, sdk.InputItemListParams{}); err != nil || items.Data[0].ID != "msg_one" {

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/prometheus/client_golang/prometheus"
+
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -85,4 +87,24 @@ func (b *bed) expectChat(t *testing.T, status int, body string, headers ...strin
 		t.Fatal(err)
 	}
 	return r.Header, string(text)
+}
+
+// tokenTypes are the values of the label type of the metrics of tokens.
+var tokenTypes = []string{"input", "output", "cached"}
+
+func ownRegistry(o *Options) { o.Registry = prometheus.NewRegistry() }
+
+// usesStore reads the metric of a bed with ownRegistry.
+func (b *bed) usesStore(t *testing.T) bool {
+	t.Helper()
+	families, err := b.options.Registry.(prometheus.Gatherer).Gather()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, family := range families {
+		if family.GetName() == "gangway_proxy_rate_limit_store_down" {
+			return family.GetMetric()[0].GetGauge().GetValue() == 0
+		}
+	}
+	return false
 }

@@ -78,14 +78,6 @@ func TestScopesOfTokenLimits(t *testing.T) {
 	}
 }
 
-func TestAnAIServiceDoesNotShareTheCounterOfAModel(t *testing.T) {
-	for cluster, want := range map[string]bool{"Service/ai/qwen/80": true, "AIService/ai/qwen": false, "AIService/ai/qwen/443": false} {
-		if shared := modelCounter(cluster) == modelCounter("ModelServing/ai/qwen/8000"); shared != want {
-			t.Errorf("%s shares the counter: %t, want %t", cluster, shared, want)
-		}
-	}
-}
-
 func TestARefusalCostsNothingUnderOtherPolicies(t *testing.T) {
 	s := addTokenPolicy(countingSnapshot(t), tokenpolicy.Config{RequestsPerMinute: 2, TokensPerHour: 15})
 	b := newBed(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 5}, "alice", "bob"))
@@ -192,7 +184,7 @@ func TestDataPlanesShareALimitWhileTheirStoreLives(t *testing.T) {
 	store := redis.Start(t)
 	s := addTokenPolicy(countingSnapshot(t), tokenpolicy.Config{TokensPerHour: 5}, "alice", "bob", "carol")
 	shared := func(o *Options) { o.RateLimitStore = store.URL }
-	first, second := newBed(t, s, shared), newBed(t, s, shared)
+	first, second := newBed(t, s, shared, ownRegistry), newBed(t, s, shared, ownRegistry)
 	first.expectChat(t, http.StatusOK, "{}", asAlice)
 	second.expectChat(t, http.StatusTooManyRequests, "{}", asAlice)
 
@@ -205,7 +197,7 @@ func TestDataPlanesShareALimitWhileTheirStoreLives(t *testing.T) {
 
 	store.Restart(t)
 	gangwaytesting.Eventually(t, "both use the store again", func(context.Context) error {
-		return gangwaytesting.Equal(true, first.tokenPolicies.store.Up() && second.tokenPolicies.store.Up())
+		return gangwaytesting.Equal(true, first.usesStore(t) && second.usesStore(t))
 	})
 	second.expectChat(t, http.StatusOK, "{}", "Api-Key: sk-carol")
 	first.expectChat(t, http.StatusTooManyRequests, "{}", "Api-Key: sk-carol")

@@ -18,7 +18,8 @@ func refusingIf(text string, refusal http.HandlerFunc, requests *atomic.Int32) h
 	return func(w http.ResponseWriter, r *http.Request) {
 		requests.Add(1)
 		data, _ := io.ReadAll(r.Body)
-		if r.Body = io.NopCloser(bytes.NewReader(data)); strings.Contains(string(data), text) {
+		r.Body = io.NopCloser(bytes.NewReader(data))
+		if strings.Contains(string(data), text) {
 			refusal(w, r)
 		} else {
 			countingServer(w, r)
@@ -58,7 +59,8 @@ func TestTheServerThatRefusesTheUsageOptionGetsTheRequestAgain(t *testing.T) {
 	b := newEngines(t, refusingIf("stream_options", answerWith(400, "unknown member stream_options"), &requests), func(s *ir.Snapshot) {
 		addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}).Backends[0].Balancing.Type = balancing.RoundRobin
 	})
-	if b.expectChat(t, http.StatusOK, streamedChat); requests.Load() != 2 {
+	b.expectChat(t, http.StatusOK, streamedChat)
+	if requests.Load() != 2 {
 		t.Errorf("it got %d requests, want 2", requests.Load())
 	}
 }

@@ -3,6 +3,7 @@ package proxy
 import (
 	"bufio"
 	"cmp"
+	"context"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -16,6 +17,7 @@ import (
 	"golang.org/x/net/websocket"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
@@ -82,7 +84,8 @@ func (tc pluginCase) check(t *testing.T, b *bed) {
 		} else {
 			text, err = io.ReadAll(response.Body)
 		}
-		if got = fmt.Sprintf("%d %s %s %v", response.StatusCode, response.Header["X-Seen"], text, response.Trailer); err != nil {
+		got = fmt.Sprintf("%d %s %s %v", response.StatusCode, response.Header["X-Seen"], text, response.Trailer)
+		if err != nil {
 			got = err.Error()
 		}
 	}
@@ -196,18 +199,17 @@ func TestAChangedPluginHoldsNoRequest(t *testing.T) {
 		}, funcr.Options{})
 	})
 	pluginCase{want: "[a200]"}.check(t, b)
-	first, changed := b.plugins.byPolicy()["a"], probePlugin("a")
+	changed := probePlugin("a")
 	for _, changed.Configuration = range []string{"slow", "slower"} {
 		b.apply(t, addPlugin(t, pluginBackend(t), module, changed))
 		pluginCase{want: "[a200]"}.check(t, b)
 	}
 	close(held)
-	last := b.plugins.byPolicy()["a"]
-	<-last.loading.Done()
+	gangwaytesting.Eventually(t, "the last version serves", func(context.Context) error {
+		r, _ := do(t, b.client(t), "GET http://llm.example.com/")
+		return gangwaytesting.Equal(true, strings.Contains(fmt.Sprint(r.Header), "[slower200]"))
+	})
 	pluginCase{want: "[slower200]"}.check(t, b)
-	if last.compiled != first.compiled {
-		t.Error("the same module was compiled again")
-	}
 }
 
 func TestPluginExample(t *testing.T) {

@@ -80,7 +80,8 @@ func (c *Call) pick(ctx context.Context, cluster string, r *http.Request) error 
 	if err != nil {
 		return err
 	}
-	if c.stream, err = extprocv3.NewExternalProcessorClient(conn).Process(ctx); err != nil {
+	c.stream, err = extprocv3.NewExternalProcessorClient(conn).Process(ctx)
+	if err != nil {
 		return err
 	}
 	waiting, selected := context.WithCancel(ctx)

@@ -61,7 +61,8 @@ func (c *Clients) get(ctx context.Context, cluster string) (*grpc.ClientConn, er
 			return nil, fmt.Errorf("the cluster %q does not exist", cluster)
 		}
 		var err error
-		if found, err = newClient(settings, c.table.Endpoints[settings.Service]); err != nil {
+		found, err = newClient(settings, c.table.Endpoints[settings.Service])
+		if err != nil {
 			return nil, err
 		}
 		c.clients[cluster] = found
@@ -113,7 +114,8 @@ func resolve(e *routing.Endpoints) resolver.State {
 	var ready, all []resolver.Endpoint
 	for _, s := range e.Servers {
 		endpoint := resolver.Endpoint{Addresses: []resolver.Address{{Addr: s.Address}}}
-		if all = append(all, endpoint); !s.Draining {
+		all = append(all, endpoint)
+		if !s.Draining {
 			ready = append(ready, endpoint)
 		}
 	}

@@ -96,7 +96,8 @@ func (k *Key) seal(id string, at location, client string) string {
 // open returns the content of an id that was sealed for this client.
 func (k *Key) open(sealed, client string) (id string, at location, ok bool) {
 	// Sealing again checks the tag, and refuses every other spelling of the number.
-	if id, at = k.peek(sealed); !canSeal(id) || !hmac.Equal([]byte(k.seal(id, at, client)), []byte(sealed)) {
+	id, at = k.peek(sealed)
+	if !canSeal(id) || !hmac.Equal([]byte(k.seal(id, at, client)), []byte(sealed)) {
 		return "", location{}, false
 	}
 	return id, at, true
