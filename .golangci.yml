@@ -152,6 +152,10 @@ linters:
             - {pkg: k8s.io/, desc: data planes know only xDS}
             - {pkg: github.com/gangway-serving/gangway/gateway, desc: data planes know only xDS}
             - {pkg: github.com/gangway-serving/gangway/plan, desc: data planes know only xDS}
+        proxy-links:
+          files: ["${base-path}/proxy/internal/links/**", "!$test"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/links/, desc: a link knows the request and no other link}
         # Volcano's API is only in its adapter, and in the released signatures of plan.
         gang-scheduler:
           files:
