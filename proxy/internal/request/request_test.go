@@ -1,0 +1,62 @@
+package request_test
+
+import (
+	"net/http"
+	"reflect"
+	"testing"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/usage"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+func TestTheOperationFollowsRouteAndPath(t *testing.T) {
+	r := linktest.Post("/completions", "")
+	req := linktest.New(t, "prefix_rewrite: /v1/chat/").Begin(r)
+	want := func(name string) {
+		t.Helper()
+		if got := req.Operation().Name; got != name {
+			t.Errorf("the operation for %s is %q, want %q", req.BackendPath(), got, name)
+		}
+	}
+	want("chat/completions")
+	req.SetRoute(linktest.New(t, "prefix_rewrite: /v1/").Route, r)
+	want("completions")
+	req.SetTarget(http.MethodPost, "/embeddings")
+	want("embeddings")
+	req.SetTarget(http.MethodPost, "/unknown")
+	want("")
+}
+
+func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
+	bed, reserve := linktest.New(t), &routing.Destination{Cluster: "AIService/team/reserve"}
+	bed.Table.Clusters[reserve.Cluster] = &routing.Cluster{Name: reserve.Cluster}
+	req := bed.Begin(linktest.Chat())
+	facts := engine.Call{Operation: *req.Operation(), Streams: true, Background: true, MaxTokens: 7, Client: "search"}
+	earlier := req.Attempt
+	earlier.Call, earlier.Decompress, earlier.Sequences = new(facts), true, 3
+	want := req.NewAttempt(earlier, reserve)
+
+	earlier.Call.Failure = &inference.Failure{Status: http.StatusInternalServerError}
+	earlier.Call.Begun, earlier.Call.Corrected = true, true
+	earlier.Pinned, earlier.Preferred = "server", []string{"server"}
+	earlier.Key, earlier.SessionServer = 1, 2
+	earlier.ProviderHost, earlier.ProviderCalls = "provider.example.com", 2
+	earlier.HiddenUsage = usage.HideAll
+
+	got := req.NewAttempt(earlier, reserve)
+	if !reflect.DeepEqual(got, want) {
+		t.Errorf("after a failure the new attempt is %+v, want it as before: %+v", got, want)
+	}
+	if !reflect.DeepEqual(*got.Call, facts) || !got.Decompress || got.Sequences != 3 {
+		t.Errorf("the facts about the request have changed: %+v with %+v", got, got.Call)
+	}
+	if got.Cluster != req.Config.Clusters[reserve.Cluster] {
+		t.Error("the new attempt does not go to its own backend")
+	}
+	if req.Attempt != earlier {
+		t.Error("the new attempt has replaced the earlier one before it has a result")
+	}
+}
