@@ -11,6 +11,7 @@ import (
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
 	"github.com/openai/openai-go/v3"
@@ -103,6 +104,60 @@ func TestOneBaseURLForAllModels(t *testing.T) {
 	_, err = c.Embeddings.New(ctx, openai.EmbeddingNewParams{Model: "gpt"})
 	if e, ok := errors.AsType[*openai.Error](err); !ok || e.StatusCode != http.StatusNotFound || e.Code != "model_not_found" {
 		t.Errorf("an unknown model: %v", err)
+	}
+}
+
+func TestTheListHasWhatEnginesSayOfTheirModels(t *testing.T) {
+	lists := map[string]string{
+		"qwen":  `{"id":"org/qwen","created":1,"owned_by":"vllm","max_model_len":262144},{"id":"sql","parent":"org/qwen"}`,
+		"guest": `{"id":"org/qwen","max_model_len":1},{"id":"added","root":"a"},{"id":"guest","ID":"sql","meta":{"n_params":70553706496}}`,
+		"deep":  `{"id":"deep","a":` + strings.Repeat("[", 2000) + strings.Repeat("]", 2000) + `}`,
+		"large": `{"id":"large","a":"` + strings.Repeat("a", 20<<10) + `"}`,
+	}
+	h := newHost(t).model("qwen", withAliasChat+", paths: [/v1/completions]")
+	for _, name := range []string{"guest", "deep", "large", "frozen"} {
+		h.model(name, "models: ["+name+"]")
+	}
+	var questions atomic.Int32
+	s := h.snapshotWith(func(name string, w http.ResponseWriter, r *http.Request) {
+		if key := r.Header.Get("Authorization"); key != "" {
+			t.Errorf("%s got the client's key %q", name, key)
+		}
+		if name == "frozen" {
+			<-t.Context().Done()
+			return
+		}
+		questions.Add(1)
+		fmt.Fprintf(w, `{"data":[%s]}`, lists[name])
+	})
+	entry := func(name, card string) string {
+		return fmt.Sprintf(`{"id":%q,"object":"model","created":0,"owned_by":"gangway"%s}`, name, card)
+	}
+	const size = `,"max_model_len":262144`
+	want := `200 {"data":[` + strings.Join([]string{
+		entry("chat", size), entry("deep", ""), entry("frozen", ""), entry("guest", `,"meta":{"n_params":70553706496}`),
+		entry("large", ""), entry("org/qwen", size), entry("sql", `,"parent":"org/qwen"`),
+	}, ",") + `],"object":"list"}` + "\n"
+	b := newBed(t, s)
+	gangwaytesting.Eventually(t, "the cards are listed", func(context.Context) error {
+		return gangwaytesting.Equal(want, b.answer(t, "GET /v1/models", asAlice))
+	})
+	b.expectAnswers(t, map[string]string{"GET /v1/models/chat": "^200 " + entry("chat", size)})
+	if got := int(questions.Load()); got > len(lists) {
+		t.Errorf("%d engines got %d requests", len(lists), got)
+	}
+
+	for i := range s.Endpoints {
+		s.Endpoints[i].Addresses = nil
+		s.Backends[i].ScaleToZero = sleepingModel(0).Backends[0].ScaleToZero
+	}
+	b.apply(t, s)
+	before := b.Demand()
+	if got := b.answer(t, "GET /v1/models"); got != want {
+		t.Errorf("while the models sleep:\n got %s\nwant %s", got, want)
+	}
+	if err := gangwaytesting.Equal(before, b.Demand()); err != nil {
+		t.Errorf("the list has changed the demand: %v", err)
 	}
 }
 

@@ -35,6 +35,7 @@ type Proxy struct {
 	upstream *upstream.Metrics
 	tracer   *spans.Tracer
 	chain    link.Chain
+	catalog  *modelhost.Catalog
 
 	// Several links use these, or a link and the Proxy.
 	policies  *account.Policies
@@ -87,6 +88,7 @@ func New(o Options) *Proxy {
 		metrics:   newMetrics(o.Registry, l),
 		upstream:  upstream.NewMetrics(o.Registry),
 		tracer:    spans.NewTracer(),
+		catalog:   modelhost.NewCatalog(),
 		policies:  account.NewPolicies(o.Registry),
 		providers: provider.NewClients(egress.Guard{Private: o.AllowedPrivateRanges}, o.Registry),
 		sleepers:  hold.New(),
@@ -119,8 +121,9 @@ func (p *Proxy) Apply(r *routing.Resources) error {
 	c := &request.Config{Table: table, Clusters: upstream.Clusters(table, p.config.Clusters, p.upstream), Latest: p.latest.Load}
 	// This comes before the links, because the requests that a queue then lets go need the new servers.
 	p.latest.Store(c)
+	p.catalog.Configure(c)
 	handlers := p.chain.Configure(c, endOfChain)
-	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(c, handlers, p.policies)}
+	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(c, handlers, p.policies, p.catalog)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {

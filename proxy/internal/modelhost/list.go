@@ -1,6 +1,7 @@
 package modelhost
 
 import (
+	"encoding/json"
 	"maps"
 	"net/http"
 	"slices"
@@ -10,32 +11,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// listedModel is a model in OpenAI's API. Clients require all of these fields.
-type listedModel struct {
-	ID      string `json:"id"`
-	Object  string `json:"object"`
-	Created int64  `json:"created"`
-	OwnedBy string `json:"owned_by"`
-}
-
 // list answers with the models whose routes admit the request, or with the wanted one of them.
 func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*http.Response, error) {
 	admitted := slices.DeleteFunc(slices.Clone(req.Model.Offered), func(m *routing.Model) bool { return m.Name == "" || rt.refusal(m.Route, r) != nil })
 	models, forPage := rt.modelsOfPage(req, r, admitted)
-	names := make([]string, len(models))
-	for i, m := range models {
-		names[i] = m.Name
+	routes := map[string]*routing.Route{}
+	for _, m := range models {
+		// A model can have further routes, which only refuse its closed paths.
+		if first := routes[m.Name]; first == nil || first.Forward == nil {
+			routes[m.Name] = m.Route
+		}
 	}
-	slices.Sort(names)
-	names = slices.Compact(names)
-	list := make([]listedModel, len(names))
-	for i, name := range names {
-		list[i] = listedModel{ID: name, Object: "model", OwnedBy: "gangway"}
-	}
-	var answer any = map[string]any{"object": "list", "data": list}
-	if i := slices.Index(names, wanted); i >= 0 {
-		answer = list[i]
-	}
+	names := slices.Sorted(maps.Keys(routes))
 	outcome := bymodel.List(names, wanted, req.Route != nil)
 	if outcome == bymodel.ToDefault {
 		return rt.handlers.Handle(req, r)
@@ -44,5 +31,38 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 	if outcome != bymodel.Listed {
 		return rt.refuse(req, r, errorOf(outcome, wanted))
 	}
-	return rt.answer(req, r, func() (*http.Response, error) { return req.ReplyJSON(answer), nil })
+	return rt.answer(req, r, func() (*http.Response, error) {
+		if wanted != "" {
+			return req.ReplyJSON(rt.entries([]string{wanted}, routes)[0]), nil
+		}
+		return req.ReplyJSON(map[string]any{"object": "list", "data": rt.entries(names, routes)}), nil
+	})
+}
+
+// entries describes each name with the card from the backend of its route. An alias gets the card of its model.
+func (rt *Router) entries(names []string, routes map[string]*routing.Route) []json.RawMessage {
+	var backends []string
+	for _, name := range names {
+		backends = append(backends, backendsOf(routes[name])...)
+	}
+	rt.catalog.refresh(rt.config, backends)
+	entries := make([]json.RawMessage, len(names))
+	for i, name := range names {
+		model := name
+		if rules := request.Rules(routes[name]); rules.Alias == name {
+			model = rules.Model
+		}
+		entries[i] = rt.catalog.card(backendsOf(routes[name]), model).entry(name)
+	}
+	return entries
+}
+
+func backendsOf(route *routing.Route) (backends []string) {
+	if route.Forward == nil {
+		return nil
+	}
+	for _, to := range route.Forward.Destinations() {
+		backends = append(backends, to.Cluster)
+	}
+	return backends
 }

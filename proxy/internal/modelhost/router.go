@@ -46,13 +46,14 @@ type Router struct {
 	config   *request.Config
 	handlers *link.Handlers
 	policies *account.Policies
+	catalog  *Catalog
 	// responseKey opens the ids of stored responses. It can be nil.
 	responseKey *stored.Key
 }
 
 // NewRouter returns a Router that passes requests on to the handlers.
-func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies) *Router {
-	return &Router{config: c, handlers: handlers, policies: policies, responseKey: stored.KeyOf(c.Table)}
+func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies, catalog *Catalog) *Router {
+	return &Router{config: c, handlers: handlers, policies: policies, catalog: catalog, responseKey: stored.KeyOf(c.Table)}
 }
 
 // Handle matches a request again with the model of its body, and returns its response.

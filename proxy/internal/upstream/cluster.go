@@ -48,6 +48,8 @@ type shared struct {
 	filter atomic.Pointer[routing.Filter]
 	// checkProven is tokencheck.Check.Proven.
 	checkProven atomic.Bool
+	// questions has an element for each open request of Ask.
+	questions chan struct{}
 
 	// mu also guards the states of the servers.
 	mu sync.Mutex
@@ -172,7 +174,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		}
 		last.startSlowly(servers, since)
 	} else {
-		c.shared = &shared{latencies: latencies{}, transport: newTransport(settings)}
+		c.shared = &shared{latencies: latencies{}, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
 	}
 	if c.balancer == nil {
 		c.balancer = newBalancer(settings)

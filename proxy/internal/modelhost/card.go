@@ -1,0 +1,76 @@
+package modelhost
+
+import (
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+)
+
+const (
+	maxCardSize = 16 << 10
+	// maxCardDepth is far below the nesting at which the JSON parsers of clients give up.
+	maxCardDepth = 16
+)
+
+// card is a JSON object with what an engine says of a model, such as max_model_len. It has none of the ownFields, and is nil
+// if nothing else is known.
+type card []byte
+
+// ownFields are those of a listedModel, which no engine can change.
+var ownFields = []string{"id", "object", "created", "owned_by"}
+
+// parseCards returns the cards in an engine's list of models by name, or nil if it is no such list. Each is encoded anew and
+// limited, so that one engine cannot make the list of the whole host unreadable.
+func parseCards(text []byte) map[string]card {
+	var list struct {
+		Data []map[string]any `json:"data"`
+	}
+	if err := json.Unmarshal(text, &list); err != nil || list.Data == nil {
+		return nil
+	}
+	cards := map[string]card{}
+	for _, fields := range list.Data {
+		name, _ := fields["id"].(string)
+		maps.DeleteFunc(fields, func(field string, value any) bool { return isOwnField(field) || depth(value) > maxCardDepth })
+		encoded, err := json.Marshal(fields)
+		if err == nil && len(fields) > 0 && len(encoded) <= maxCardSize {
+			cards[name] = encoded
+		}
+	}
+	return cards
+}
+
+// isOwnField ignores case, as the parsers of some clients do.
+func isOwnField(field string) bool {
+	return slices.ContainsFunc(ownFields, func(own string) bool { return strings.EqualFold(own, field) })
+}
+
+// depth returns how many levels a decoded JSON value has below it.
+func depth(value any) (levels int) {
+	members, _ := value.([]any)
+	if object, isObject := value.(map[string]any); isObject {
+		members = slices.Collect(maps.Values(object))
+	}
+	for _, member := range members {
+		levels = max(levels, 1+depth(member))
+	}
+	return levels
+}
+
+// listedModel is a model in OpenAI's API. Clients require all of these fields.
+type listedModel struct {
+	ID      string `json:"id"`
+	Object  string `json:"object"`
+	Created int64  `json:"created"`
+	OwnedBy string `json:"owned_by"`
+}
+
+// entry returns what the list shows under a name: a listedModel, followed by the fields of the card.
+func (c card) entry(name string) json.RawMessage {
+	own, _ := json.Marshal(listedModel{ID: name, Object: "model", OwnedBy: "gangway"}) // It has only strings and a number.
+	if c == nil {
+		return own
+	}
+	return slices.Concat(own[:len(own)-1], []byte(","), []byte(c[1:]))
+}

@@ -1,0 +1,123 @@
+package modelhost
+
+import (
+	"context"
+	"maps"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+)
+
+const (
+	// refreshInterval is the least time between two fetches from a backend.
+	refreshInterval = 10 * time.Second
+	// Clients wait for the first fetchPatience of a fetch. It goes on without them until the fetchTimeout.
+	fetchPatience = 500 * time.Millisecond
+	fetchTimeout  = 5 * time.Second
+	// maxFetches is how many backends are asked at once.
+	maxFetches  = 64
+	maxListSize = 1 << 20
+)
+
+// Catalog remembers what engines say of their models. It outlasts configurations, so a model that sleeps keeps its card.
+type Catalog struct {
+	// fetches has an element for each open request to an engine.
+	fetches chan struct{}
+
+	mu sync.Mutex
+	// lists are kept by backend, so that an engine describes only the models that are routed to it.
+	lists map[string]*engineList
+}
+
+// engineList is the last list of models that a backend has given.
+type engineList struct {
+	cards      map[string]card
+	isFetching bool
+	fetched    time.Time
+	// awaited is closed when the latest fetch has ended, or has used up the fetchPatience.
+	awaited <-chan struct{}
+}
+
+// NewCatalog returns an empty Catalog. It asks engines only when a client wants the list.
+func NewCatalog() *Catalog {
+	return &Catalog{fetches: make(chan struct{}, maxFetches), lists: map[string]*engineList{}}
+}
+
+// Configure forgets the backends that no longer exist.
+func (c *Catalog) Configure(config *request.Config) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	maps.DeleteFunc(c.lists, func(backend string, _ *engineList) bool { return !config.IsEngine(backend) })
+}
+
+// card returns that of the first of the backends which has one for a model, or nil.
+func (c *Catalog) card(backends []string, model string) card {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	for _, backend := range backends {
+		if list := c.lists[backend]; list != nil && list.cards[model] != nil {
+			return list.cards[model]
+		}
+	}
+	return nil
+}
+
+// refresh fetches the outdated lists of the backends that are awake. It returns after the fetchPatience at the latest.
+func (c *Catalog) refresh(config *request.Config, backends []string) {
+	var pending []<-chan struct{}
+	for _, backend := range backends {
+		if config.IsEngine(backend) && config.HasReadyServer(backend) {
+			pending = append(pending, c.startFetch(backend, config.Clusters[backend]))
+		}
+	}
+	for _, awaited := range pending {
+		<-awaited
+	}
+}
+
+// startFetch begins a fetch if one is due. The channel is closed when there is no more reason to wait.
+func (c *Catalog) startFetch(backend string, engine *upstream.Cluster) <-chan struct{} {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	list := c.lists[backend]
+	if list == nil {
+		list = &engineList{}
+		c.lists[backend] = list
+	}
+	if list.isFetching || time.Since(list.fetched) < refreshInterval {
+		return list.awaited
+	}
+	patience, endWait := context.WithTimeout(context.Background(), fetchPatience)
+	list.isFetching, list.awaited = true, patience.Done()
+	go func() {
+		defer endWait()
+		cards := c.fetch(engine)
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		list.isFetching, list.fetched = false, time.Now()
+		if cards != nil {
+			list.cards = cards
+		}
+	}()
+	return list.awaited
+}
+
+// fetch returns nil if the engine gives no list.
+func (c *Catalog) fetch(engine *upstream.Cluster) map[string]card {
+	c.fetches <- struct{}{}
+	defer func() { <-c.fetches }()
+	ctx, cancel := context.WithTimeout(context.Background(), fetchTimeout)
+	defer cancel()
+	question, err := http.NewRequestWithContext(ctx, http.MethodGet, "/v1/models", nil) //nolint:gocritic // The transports take nil for no body.
+	if err != nil {
+		return nil
+	}
+	answer, err := engine.Ask(question, maxListSize)
+	if err != nil || answer.Status != http.StatusOK {
+		return nil
+	}
+	return parseCards(answer.Body)
+}

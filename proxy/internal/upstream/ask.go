@@ -1,0 +1,60 @@
+package upstream
+
+import (
+	"io"
+	"math/rand/v2"
+	"net/http"
+)
+
+// maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further ones wait.
+const maxQuestions = 16
+
+// Answer is what a server has replied to Ask.
+type Answer struct {
+	Status int
+	Header http.Header
+	Body   []byte
+}
+
+// Ask sends a request of the data plane itself, which has no body, to one server. It reads at most maxBody bytes of the
+// answer. The request is no load, keeps no model awake, and its result does not count for the health of the server.
+func (c *Cluster) Ask(r *http.Request, maxBody int64) (*Answer, error) {
+	select {
+	case c.questions <- struct{}{}:
+		defer func() { <-c.questions }()
+	case <-r.Context().Done():
+		return nil, r.Context().Err()
+	}
+	s := c.serverToAsk()
+	if s == nil {
+		return nil, ErrNoServer
+	}
+	response, err := c.sendCheck(r, s)
+	if err != nil {
+		return nil, err
+	}
+	defer response.Body.Close()
+	content, err := io.ReadAll(io.LimitReader(response.Body, maxBody))
+	if err != nil {
+		return nil, err
+	}
+	return &Answer{Status: response.StatusCode, Header: response.Header, Body: content}, nil
+}
+
+// serverToAsk returns a random server that is not terminating, if possible a healthy one, or nil.
+func (c *Cluster) serverToAsk() *server {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	var unhealthy *server
+	for _, i := range rand.Perm(len(c.servers)) {
+		s := &c.servers[i]
+		if s.Draining {
+			continue
+		}
+		if c.available(s.state) {
+			return s
+		}
+		unhealthy = s
+	}
+	return unhealthy
+}
