@@ -160,6 +160,63 @@ func TestModelsWithoutCORSFollowTheirEngine(t *testing.T) {
 	}
 }
 
+func TestAGuestDoesNotBreakThePageOfAnotherModel(t *testing.T) {
+	answering := func(status int, origin, headers string) ir.Endpoint {
+		return backend(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Access-Control-Allow-Origin", origin)
+			w.Header().Set("Access-Control-Allow-Headers", headers)
+			w.Header().Set("Access-Control-Allow-Credentials", "true")
+			w.WriteHeader(status)
+		}))
+	}
+	for name, guest := range map[string]struct {
+		engine  ir.Endpoint
+		origins []string
+	}{
+		"knows no browsers": {engine: answering(http.StatusMethodNotAllowed, "", "")},
+		"allows no header":  {engine: answering(http.StatusOK, myPage, "")},
+		"names no origin":   {engine: answering(http.StatusOK, "*", "*")},
+		"is frozen":         {engine: backend(t, http.HandlerFunc(func(http.ResponseWriter, *http.Request) { <-t.Context().Done() }))},
+		"has a filter":      {engine: openEngine(t, "*"), origins: []string{"*"}},
+	} {
+		for _, sleeps := range []bool{false, true} {
+			s := withRoutes(nil)
+			addEngine(s, "mine", answering(http.StatusOK, myPage, "content-type"))
+			s.Backends[len(s.Backends)-1].ScaleToZero = sleepingModel(0).Backends[0].ScaleToZero
+			if sleeps {
+				s.Endpoints[len(s.Endpoints)-1].Addresses = nil
+			}
+			addEngine(s, "guest", guest.engine, guest.origins...)
+			r, _ := do(t, newBed(t, s).client(t), "OPTIONS http://a/v1/chat/completions",
+				"Origin: "+myPage, "Access-Control-Request-Method: POST", "Access-Control-Request-Headers: content-type")
+			for header, want := range map[string]string{"Origin": myPage, "Headers": "content-type", "Credentials": "true"} {
+				if got := r.Header.Get("Access-Control-Allow-" + header); got != want || r.StatusCode != http.StatusOK {
+					t.Errorf("the guest %s, mine sleeps=%t: %s with %s %q, want %q", name, sleeps, r.Status, header, got, want)
+				}
+			}
+		}
+	}
+}
+
+func TestEachEngineDecidesWhetherAPageListsItsModel(t *testing.T) {
+	s := withRoutes(nil)
+	addEngine(s, "mine", openEngine(t, myPage))
+	addEngine(s, "guest", openEngine(t, "app://guest"))
+	addEngine(s, "open", openEngine(t, myPage), "*")
+	b := newBed(t, s)
+	for origin, want := range map[string]string{myPage: "200 [{mine} {open}]", "app://guest": "200 [{guest} {open}]", "chrome-extension://abc": "200 [{open}]"} {
+		if got := seenByPage(t, b, origin, "GET /v1/models", ""); got != want {
+			t.Errorf("%s: got %s, want %s", origin, got, want)
+		}
+	}
+}
+
+func TestPreflightsForClosedPathsReachNoEngine(t *testing.T) {
+	h := newHost(t).model("a", "models: [a]").model("b", "models: [b]").model("c", "models: [c], paths: [/v1]")
+	b := newBed(t, h.snapshotWith(func(name string, _ http.ResponseWriter, r *http.Request) { t.Errorf("%s got %s", name, r.URL) }))
+	b.expectAnswers(t, map[string]string{"OPTIONS /sleep": "^404"}, "Origin: "+myPage, askToSendIt)
+}
+
 func TestKeyAsASubprotocol(t *testing.T) {
 	b := hostOfPages(t, myPage)
 	for _, tc := range [][3]string{{"realtime, openai-insecure-api-key.sk-alice", "realtime", "realtime"}, {"openai-insecure-api-key.sk-bob", "openai-insecure-api-key.sk-bob", ""}, {"openai-insecure-api-key.wrong"}} {

@@ -100,10 +100,12 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	}
 	// Answer preflights before the limits apply. A browser hides a refused preflight from the page, and the answer is as cheap
 	// as the refusal.
+	var preflightAnswer http.Header
 	if routing.IsPreflight(r) {
-		if allowed := modelhost.AllowedByFilters(req, routes, r); allowed != nil {
-			return req.Reply(http.StatusOK, allowed, ""), nil
-		}
+		preflightAnswer = modelhost.AllowedByFilters(req, routes, r)
+	}
+	if modelhost.IsFinal(req, preflightAnswer) {
+		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
 	}
 
 	defer req.Body.Release()
@@ -117,6 +119,8 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 		err = e.receiveBody(r)
 	}
 	switch {
+	case err != nil && preflightAnswer != nil:
+		return req.Reply(http.StatusOK, preflightAnswer, ""), nil
 	case err != nil:
 		modelhost.AllowPage(req, routes, r)
 		return nil, err

@@ -259,8 +259,12 @@ func TestOneModelDoesNotDisturbItsHost(t *testing.T) {
 				slices.Reverse(s.Tables[0].Hosts[0].Routes)
 			}
 			c := newBed(t, s).client(t)
-			_, preflight := do(t, c, "OPTIONS http://llm/v1/completions", "Origin: https://example.com", "Access-Control-Request-Method: POST")
-			if list := outcome(t, c, "GET /v1/models", nil, ""); !strings.Contains(preflight, "b got") || !strings.Contains(list, "{b}") {
+			r, preflight := do(t, c, "OPTIONS http://llm/v1/completions", "Origin: https://example.com", "Access-Control-Request-Method: POST")
+			isAnswered := strings.Contains(preflight, "b got")
+			if name == "sleeps" { // b allows no page, and must not refuse those of the model that sleeps.
+				isAnswered = r.Header.Get("Access-Control-Allow-Origin") == "https://example.com"
+			}
+			if list := outcome(t, c, "GET /v1/models", nil, ""); !isAnswered || !strings.Contains(list, "{b}") {
 				t.Errorf("%s %s: the preflight got %s, and the list is %s", first, name, preflight, list)
 			}
 		}

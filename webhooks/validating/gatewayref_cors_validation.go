@@ -84,6 +84,10 @@ func originFix(entry string) string {
 	if u, err := url.Parse(entry); err == nil && isOrigin(u.Scheme+"://"+u.Host) {
 		return "use " + strconv.Quote(clip(u.Scheme+"://"+u.Host))
 	}
+	if scheme, _, _ := strings.Cut(strings.ToLower(entry), "://"); scheme != "http" && scheme != "https" {
+		return "the Gateway API has no other scheme: for an app or a browser extension, use \"*\" and require API keys, " +
+			"or remove cors and allow the origin in the engine"
+	}
 	return "use a form such as \"https://*.example.com\" or \"http://localhost:3000\""
 }
 

@@ -22,6 +22,7 @@ func corsMessages() []messageCase {
 	return []messageCase{
 		createdIn("invalid origins", withCORS(workloadv1alpha1.GatewayCORS{AllowOrigins: []string{
 			"https://a.example.com/", "a.example.com", "*", "https://a*.example.com", "http://localhost:70000", "", "https://b", "https://b",
+			"app://obsidian.md", "chrome-extension://abc",
 		}}), own),
 		createdIn("invalid methods and headers for browsers", withCORS(workloadv1alpha1.GatewayCORS{
 			AllowOrigins: []string{"*"}, AllowMethods: []string{"post"}, AllowHeaders: []string{"A, B", "X-Stainless-*"},

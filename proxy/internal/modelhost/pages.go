@@ -40,10 +40,16 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	if r.Header["Origin"] == nil {
 		return models, nil
 	}
-	byEngines := rt.askEngine(r, models)
+	routes := make([]*routing.Route, len(models))
+	for i, m := range models {
+		routes[i] = m.Route
+	}
+	byEngines, refusing := rt.poll(rt.votersOf(routes, r), r, req.Path())
 	open := slices.DeleteFunc(slices.Clone(models), func(m *routing.Model) bool {
 		if m.Route.CORS == nil {
-			return byEngines == nil
+			// The route that refuses the closed paths of a model must not keep it in the list.
+			return byEngines == nil || request.Rules(m.Route).Unlisted ||
+				slices.ContainsFunc(backendsOf(m.Route), func(backend string) bool { return refusing[backend] })
 		}
 		return cors.Allow(r, m.Route) == nil
 	})
@@ -53,28 +59,33 @@ func (rt *Router) modelsOfPage(req *request.Request, r *http.Request, models []*
 	return models, nil
 }
 
-// askEngine returns what the models without a filter allow a page. As for a preflight, one engine speaks for all.
-func (rt *Router) askEngine(r *http.Request, models []*routing.Model) http.Header {
-	best, least := (*routing.Route)(nil), refusesPage
-	for _, m := range models {
-		if o := rt.obstacle(m.Route, r); o < least {
-			best, least = m.Route, o
-		}
-	}
-	switch least {
-	case refusesPage:
-		return nil
-	case wakes:
-		return cors.Open(r) // A list wakes no model, and this is the default of engines.
-	}
-	if engine := rt.config.Clusters[best.Forward.Destination().Cluster]; engine != nil {
-		return cors.AskEngine(r, engine.Attempts())
-	}
-	return nil
+// IsFinal reports whether the filters have allowed a preflight so much that no engine of the host can add to it.
+func IsFinal(req *request.Request, byFilters http.Header) bool {
+	return byFilters != nil && (!req.Model.SelectsRoute || cors.AllowsCredentials(byFilters))
 }
 
-// preflight handles the question of a browser that no CORS filter has allowed. Engines answer it themselves. The state
-// of one model must not keep browsers from the others.
+// allowedByAny returns the most permissive answer to a preflight among the filters and engines of a host. It returns nil if
+// none allows it, or if there is only one engine, which can get the preflight itself.
+func (rt *Router) allowedByAny(req *request.Request, routes *routing.Routes, r *http.Request) http.Header {
+	// The data plane serves the list of models also where their paths leave it out.
+	isForList := bymodel.InList(req.Path())
+	candidates, named := []*routing.Route{req.Route}, r.Clone(r.Context())
+	for _, m := range req.Model.Offered {
+		named.Header.Set(routing.ModelHeader, m.Name)
+		if m.Route.CORS == nil && (isForList || routes.Match(named, req.Path()) == m.Route) {
+			candidates = append(candidates, m.Route)
+		}
+	}
+	byFilters, voters := AllowedByFilters(req, routes, r), rt.votersOf(candidates, r)
+	if byFilters == nil && len(voters) == 1 && !isForList {
+		return nil
+	}
+	byEngines, _ := rt.poll(voters, r, req.Path())
+	return cors.MorePermissive(byFilters, byEngines)
+}
+
+// preflight forwards the question of a browser for which allowedByAny has no answer. The state of one model must not keep
+// browsers from the others.
 func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
 	best, least, header := req.Route, rt.obstacle(req.Route, r), r.Header[routing.ModelHeader]
 	for _, m := range req.Model.Offered {
@@ -88,12 +99,6 @@ func (rt *Router) preflight(req *request.Request, routes *routing.Routes, r *htt
 	r.Header[routing.ModelHeader] = header
 	if header == nil {
 		delete(r.Header, routing.ModelHeader)
-	}
-	// The data plane serves the list of models also where their paths leave it out.
-	if least >= refusesPage && bymodel.InList(req.Path()) {
-		if allowed := rt.askEngine(r, req.Model.Offered); allowed != nil {
-			return req.Reply(http.StatusOK, allowed, ""), nil
-		}
 	}
 	if best == nil {
 		return rt.refuse(req, r, request.ErrNoRoute)

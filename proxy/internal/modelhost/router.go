@@ -61,6 +61,11 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	if wanted, asksForList := bymodel.ListEntry(r, req.Path()); asksForList {
 		return rt.list(req, r, wanted)
 	}
+	if routing.IsPreflight(r) {
+		if allowed := rt.allowedByAny(req, routes, r); allowed != nil {
+			return req.Reply(http.StatusOK, allowed, ""), nil
+		}
+	}
 	// A client without a valid key must not occupy the memory for bodies.
 	if err := rt.refusalByAll(req, r); err != nil && r.Body != nil {
 		return rt.refuse(req, r, err)

@@ -5,9 +5,7 @@
 package cors
 
 import (
-	"context"
 	"net/http"
-	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -19,13 +17,14 @@ const (
 	allowHeaders     = "Access-Control-Allow-Headers"
 	requestHeaders   = "Access-Control-Request-Headers"
 	requestMethod    = "Access-Control-Request-Method"
+	allowMethods     = "Access-Control-Allow-Methods"
+	maxAge           = "Access-Control-Max-Age"
 
-	// engineTimeout is how long the list of models waits for an engine.
-	engineTimeout = 2 * time.Second
+	allowPrivateNetwork   = "Access-Control-Allow-Private-Network"
+	requestPrivateNetwork = "Access-Control-Request-Private-Network"
 )
 
-// Allow returns the headers of a route whose filter allows a request, or nil. It prefers one that allows credentials,
-// because a request does not say whether its page needs that.
+// Allow returns the headers of the most permissive filter of the routes that allows a request, or nil.
 func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 	for _, route := range routes {
 		if route == nil || route.CORS == nil {
@@ -36,40 +35,29 @@ func Allow(r *http.Request, routes ...*routing.Route) (allowed http.Header) {
 		if h[allowOrigin] == nil || routing.IsPreflight(r) && !bymodel.PreflightPasses(r, h) {
 			continue
 		}
-		if h[allowCredentials] != nil {
-			return h
-		}
-		if allowed == nil {
-			allowed = h
-		}
+		allowed = MorePermissive(allowed, h)
 	}
 	return allowed
 }
 
-// AskEngine returns the headers with which an engine would let the page of a request read its response, or nil. The
-// engine gets a preflight, and so no header of the client but the origin.
-func AskEngine(r *http.Request, engine http.RoundTripper) http.Header {
-	ctx, cancel := context.WithTimeout(r.Context(), engineTimeout)
-	defer cancel()
-	origin, question := r.Header.Get("Origin"), r.Clone(ctx)
-	question.Method, question.Body, question.ContentLength, question.URL.RawQuery = http.MethodOptions, http.NoBody, 0, ""
-	question.Header = http.Header{"Origin": {origin}, requestMethod: {http.MethodGet}}
-	answer, err := engine.RoundTrip(question)
-	if err != nil {
-		return nil
+// MorePermissive returns the first of two answers, which can be nil, unless the second allows more. One with credentials
+// wins, because a request does not say whether its page needs them.
+func MorePermissive(first, second http.Header) http.Header {
+	if first == nil || !AllowsCredentials(first) && AllowsCredentials(second) {
+		return second
 	}
-	defer answer.Body.Close()
-	if allowed := answer.Header.Get(allowOrigin); allowed != origin && allowed != "*" {
-		return nil
-	}
-	h := Open(r)
-	if answer.Header.Get(allowCredentials) == "true" {
-		h.Set(allowCredentials, "true")
-	}
-	return h
+	return first
 }
 
-// Open returns the headers that let the page of a request read the response. A preflight gets the headers that it asks for.
-func Open(r *http.Request) http.Header {
-	return http.Header{allowOrigin: {r.Header.Get("Origin")}, allowHeaders: r.Header[requestHeaders], "Vary": {"Origin"}}
+// AllowsCredentials reports whether an answer lets a page send cookies.
+func AllowsCredentials(answer http.Header) bool { return answer.Get(allowCredentials) == "true" }
+
+// open returns the headers that let the page of a request read the response. A preflight gets what it asks for.
+func open(r *http.Request) http.Header {
+	return http.Header{
+		allowOrigin:  {r.Header.Get("Origin")},
+		allowHeaders: r.Header[requestHeaders],
+		allowMethods: r.Header[requestMethod],
+		"Vary":       {"Origin"},
+	}
 }
