@@ -2,7 +2,6 @@ package proxy
 
 import (
 	"bytes"
-	"encoding/json"
 	"io"
 	"sync"
 	"time"
@@ -17,8 +16,7 @@ type AccessLog struct {
 
 	mu sync.Mutex
 	// lines wait for the writer.
-	lines   bytes.Buffer
-	encoder *json.Encoder
+	lines bytes.Buffer
 }
 
 const (
@@ -33,8 +31,6 @@ const (
 // NewAccessLog returns an AccessLog that writes until it is closed.
 func NewAccessLog(w io.Writer) *AccessLog {
 	l := &AccessLog{stop: make(chan struct{}), stopped: make(chan struct{})}
-	l.encoder = json.NewEncoder(&l.lines)
-	l.encoder.SetEscapeHTML(false)
 	go l.run(w)
 	return l
 }
@@ -48,7 +44,11 @@ func (l *AccessLog) add(r *accesslog.Record) bool {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	return l.lines.Len() < maxWaiting && l.encoder.Encode(r) == nil
+	if l.lines.Len() >= maxWaiting {
+		return false
+	}
+	l.lines.Write(r.AppendLine(l.lines.AvailableBuffer()))
+	return true
 }
 
 func (l *AccessLog) run(w io.Writer) {
