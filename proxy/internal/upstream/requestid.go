@@ -50,6 +50,7 @@ func (a *Attempts) withResendID(r *http.Request) *http.Request {
 func copyWithID(r *http.Request, id string) *http.Request {
 	r = new(*r)
 	r.Header = maps.Clone(r.Header)
+	delete(r.Header, idHeader) // A full map of eight headers would grow, even for a key that it has.
 	r.Header[idHeader] = []string{id}
 	return r
 }
