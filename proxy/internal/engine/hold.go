@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/stack"
 )
 
 // hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
@@ -54,7 +55,7 @@ func (a *Attempt) await(timeUp <-chan time.Time) error {
 		a.clock.start()
 		data, inTime = body.more(timeUp)
 		a.clock.stop()
-		a.look(data, body.err != nil)
+		stack.Borrow(func() { a.look(data, body.err != nil) })
 		a.due = a.due || len(body.held) > maxHeld
 	}
 	a.seen = len(body.held)

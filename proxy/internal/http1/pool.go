@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/stack"
 )
 
 // DefaultIdleTimeout is shorter than that of usual servers: uvicorn, which vLLM uses, and Node.js close a connection
@@ -63,7 +64,9 @@ func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	if c := p.take(reuse); c != nil {
 		return c, nil
 	}
-	socket, err := p.dial(ctx)
+	var socket net.Conn
+	var err error
+	stack.Borrow(func() { socket, err = p.dial(ctx) })
 	if err != nil {
 		return nil, err
 	}

@@ -30,10 +30,8 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List) link.Func 
 			if !isCounted || attempt.GRPC || !mayRunModel(req, r) {
 				return next(req, attempt, r)
 			}
-			m := &meter{req: req}
+			m := newMeter(req, r, quarantined)
 			m.Series = metrics.Open(attempt.Backend(), req.Route.Name)
-			identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path()}
-			m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}
 			req.Usage, attempt.Call = &m.Usage, &m.call
 			req.AtEnd(m.end)
 
@@ -57,6 +55,14 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List) link.Func 
 			return response, err
 		}
 	}
+}
+
+// newMeter is apart from the handler, whose frame stays on the stack below all later links.
+func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.List) *meter {
+	m := &meter{req: req}
+	identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path()}
+	m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}
+	return m
 }
 
 // mayRunModel is true for each POST. SGLang also generates at PUT.

@@ -1,0 +1,29 @@
+// Package stack keeps the stacks of open streams small.
+//
+// The goroutine of a request needs 8 KiB. One deep call at the end of the chain doubles that, and the runtime does not shrink
+// the stack again while the stream lasts.
+package stack
+
+import (
+	"fmt"
+	"runtime/debug"
+)
+
+// Borrow calls f on the stack of another goroutine, and waits for it. If f panics, so does Borrow, so that net/http can end
+// the one request and the process survives.
+func Borrow(f func()) {
+	done := make(chan error)
+	go func() {
+		defer close(done)
+		defer func() {
+			if reason := recover(); reason != nil {
+				done <- fmt.Errorf("%v\n%s", reason, debug.Stack())
+			}
+		}()
+		f()
+	}()
+	err := <-done
+	if err != nil {
+		panic(err)
+	}
+}
