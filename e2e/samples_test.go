@@ -76,6 +76,7 @@ func TestInvalidSamplesAreRejected(t *testing.T) {
 // fragmentPaths maps the top-level key of a YAML fragment in the documentation to its parent in a ModelServing.
 var fragmentPaths = map[string][]any{
 	"gatewayRef":      {"spec"},
+	"minReadySeconds": {"spec"},
 	"plugins":         {"spec"},
 	"rolloutStrategy": {"spec"},
 	"networkTopology": {"spec", "template"},
