@@ -80,7 +80,8 @@ func chooseFallback(f *facts.Model, role string, e evidence) (fallback, lastServ
 	if e.update == facts.Stable || wasProven && e.update > facts.Down {
 		return nil, f.Update
 	}
-	// What serves now is the best choice. The records cover the moments in which nothing does.
+	// A revision that serves now is the best choice. For the moments in which none does, the status has the fallback of the
+	// previous plan, and the revision that served last. The last resort is a revision whose Pods have loaded.
 	recorded = usableFallback(f, role, recorded)
 	fallback = cmp.Or(e.stable, recordedFallback(f, role), recorded, e.loaded)
 	if wasProven && e.stable == nil {

@@ -119,6 +119,7 @@ func indexOf(groups []*Group, ordinal int) (i int, found bool) {
 	return slices.BinarySearchFunc(groups, ordinal, func(g *Group, ordinal int) int { return g.Ordinal - ordinal })
 }
 
+// isReplaced reports whether the status records that the rollout has deleted the group, to give it the update revision.
 func isReplaced(f *facts.Model, g *Group) bool {
 	// A group that is still due has a record only if its deletion was withdrawn.
 	if g.Due || g.Record.Replacement == nil {
