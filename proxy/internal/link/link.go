@@ -36,8 +36,9 @@ type Kind uint8
 const (
 	// Balanced requests go to any server of a backend. Most do.
 	Balanced Kind = 1 << iota
-	// Continued requests continue a stored response, and Retrieved ones name it in their path. Both need its server.
+	// Continued requests continue a stored response, so they need its server.
 	Continued
+	// Retrieved requests name a stored response in their path, and need its server too.
 	Retrieved
 	// Fallback requests go to an AIService, because their own backend has failed.
 	Fallback
