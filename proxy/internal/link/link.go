@@ -47,9 +47,10 @@ const (
 	// ForHost requests are answered for all models of a host. Their route only lends its rules of access.
 	ForHost
 
-	// Forwarded are the requests to the backend of their route, and All are those of any kind.
+	// Forwarded are the requests to the backend of their route.
 	Forwarded = Balanced | Continued | Retrieved
-	All       = Forwarded | Fallback | Local | ForHost
+	// All are the requests of any kind.
+	All = Forwarded | Fallback | Local | ForHost
 )
 
 // Target is where the requests of a Handler go.
