@@ -1,6 +1,8 @@
 package engines
 
 import (
+	"bytes"
+	"io"
 	"net"
 	"net/http"
 	"net/http/httptest"
@@ -116,6 +118,13 @@ func behindTwoSlots(t *testing.T, s *server) (dataPlane *server, requests *atomi
 		Transport: &http.Transport{DisableKeepAlives: true},
 		Rewrite: func(r *httputil.ProxyRequest) {
 			requests.Add(1)
+			// net/http closes the body of a request when its response begins. If the transport has not seen the end of that
+			// body yet, it cuts the response, so it gets a copy.
+			body, err := io.ReadAll(r.In.Body)
+			if err != nil {
+				t.Error(err)
+			}
+			r.Out.Body = io.NopCloser(bytes.NewReader(body))
 			r.SetURL(&url.URL{Scheme: "http", Host: strings.TrimPrefix(s.url, "http://")})
 		},
 	})
