@@ -37,7 +37,7 @@ func (s *observation) observe(req *request.Request, w http.ResponseWriter) {
 	}
 	// A client without a key must not be able to fill the collector.
 	if req.Replied && l.Status == http.StatusUnauthorized {
-		req.Span.IgnoreClient(l.Method, l.Time)
+		req.Span.IgnoreClient()
 	}
 	if req.Span.Sampled() {
 		l.TraceID = req.Span.TraceID()

@@ -30,7 +30,7 @@ func (s *Request) StartAttempt(ctx context.Context, call *engine.Call, address s
 	if s == nil {
 		return nil
 	}
-	ctx, span := s.tracer.Start(trace.ContextWithSpan(ctx, s.span), "attempt", trace.WithSpanKind(trace.SpanKindClient))
+	ctx, span := s.tracer.Start(trace.ContextWithSpan(ctx, s.span()), "attempt", trace.WithSpanKind(trace.SpanKindClient))
 	if host, port, err := net.SplitHostPort(address); err == nil {
 		number, _ := strconv.Atoi(port)
 		span.SetAttributes(semconv.ServerPort(number))

@@ -22,9 +22,9 @@ var providers = map[inference.Dialect]string{inference.OpenAI: "openai", inferen
 // AsksModel describes a known operation as the conventions for generative AI do. The model can be empty.
 func (s *Request) AsksModel(o *inference.Operation, model string) {
 	operation, model := cmp.Or(conventional[o.Name], o.Name), text(model)
-	s.span.SetName(strings.TrimSpace(operation + " " + model))
-	s.span.SetAttributes(semconv.GenAIOperationNameKey.String(operation), semconv.GenAIProviderNameKey.String(providers[o.Dialect]))
+	s.span().SetName(strings.TrimSpace(operation + " " + model))
+	s.span().SetAttributes(semconv.GenAIOperationNameKey.String(operation), semconv.GenAIProviderNameKey.String(providers[o.Dialect]))
 	if model != "" {
-		s.span.SetAttributes(semconv.GenAIRequestModel(model))
+		s.span().SetAttributes(semconv.GenAIRequestModel(model))
 	}
 }

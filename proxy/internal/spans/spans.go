@@ -8,6 +8,7 @@ import (
 	"context"
 	"net/http"
 	"strings"
+	"sync"
 	"time"
 
 	"go.opentelemetry.io/otel"
@@ -34,12 +35,13 @@ func NewTracer() *Tracer {
 	return &Tracer{provider.Tracer("github.com/gangway-serving/gangway/proxy", trace.WithSchemaURL(semconv.SchemaURL))}
 }
 
-// Request is the span of a request.
+// Request is the span of a request. The span is made at its first use, because only after the check of the API key is it known
+// whether the client may decide about sampling.
 type Request struct {
 	tracer trace.Tracer
-	span   trace.Span
-	// continues says that the client has sent a trace, and with it the decision to sample.
-	continues bool
+	// parent has the trace of the client, if any.
+	parent context.Context
+	span   func() trace.Span
 }
 
 // Start continues the trace of the client, or begins one.
@@ -47,19 +49,21 @@ func (t *Tracer) Start(r *http.Request) *Request {
 	if t == nil {
 		return nil
 	}
-	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
-	_, span := t.tracer.Start(ctx, methodName(r.Method), trace.WithSpanKind(trace.SpanKindServer))
-	return &Request{t.tracer, span, trace.SpanContextFromContext(ctx).IsValid()}
+	s := &Request{tracer: t.tracer, parent: propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))}
+	name, start := methodName(r.Method), time.Now()
+	s.span = sync.OnceValue(func() trace.Span {
+		_, span := t.tracer.Start(s.parent, name, trace.WithSpanKind(trace.SpanKindServer), trace.WithTimestamp(start))
+		return span
+	})
+	return s
 }
 
-// IgnoreClient replaces the span by one in a new trace, which only the ratio samples. The ratio is computed from the ID of a
-// trace, so the client must not choose that either. The first span never ends, and so is not exported.
-func (s *Request) IgnoreClient(method string, start time.Time) {
-	if s == nil || !s.continues {
-		return
+// IgnoreClient puts a span that has not been used yet into a new trace, which only the ratio samples. The ratio is computed
+// from the ID of a trace, so the client must not choose that either.
+func (s *Request) IgnoreClient() {
+	if s != nil {
+		s.parent = context.Background()
 	}
-	_, s.span = s.tracer.Start(context.Background(), methodName(method), trace.WithSpanKind(trace.SpanKindServer), trace.WithTimestamp(start))
-	s.continues = false
 }
 
 // methodName keeps clients from inventing names of spans.
@@ -72,14 +76,14 @@ func methodName(method string) string {
 }
 
 // Sampled reports whether the span will be exported.
-func (s *Request) Sampled() bool { return s != nil && s.span.IsRecording() }
+func (s *Request) Sampled() bool { return s != nil && s.span().IsRecording() }
 
 // TraceID is empty unless the span will be exported.
 func (s *Request) TraceID() string {
 	if !s.Sampled() {
 		return ""
 	}
-	return s.span.SpanContext().TraceID().String()
+	return s.span().SpanContext().TraceID().String()
 }
 
 // Wait records that the data plane holds the request back, until done is called.
@@ -87,7 +91,7 @@ func (s *Request) Wait(reason string) (done func()) {
 	if !s.Sampled() {
 		return func() {}
 	}
-	_, span := s.tracer.Start(trace.ContextWithSpan(context.Background(), s.span), "wait",
+	_, span := s.tracer.Start(trace.ContextWithSpan(context.Background(), s.span()), "wait",
 		trace.WithAttributes(attribute.String("gangway.wait.reason", reason)))
 	return func() { span.End() }
 }
@@ -129,11 +133,11 @@ func (s *Request) End(r Result) {
 	if r.FirstToken > 0 {
 		all = append(all, semconv.GenAIResponseTimeToFirstChunkKey.Float64(r.FirstToken))
 	}
-	s.span.SetAttributes(all...)
+	s.span().SetAttributes(all...)
 	if r.Failed {
-		s.span.SetStatus(codes.Error, "")
+		s.span().SetStatus(codes.Error, "")
 	}
-	s.span.End()
+	s.span().End()
 }
 
 // text makes a text of a client fit for OTLP, where one invalid byte would cost the spans of all others in its batch. It
