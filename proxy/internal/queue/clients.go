@@ -34,6 +34,8 @@ type client struct {
 	// newestFirst reverses the order of its own requests. See noteGivingUp.
 	newestFirst      bool
 	newestFirstUntil time.Time
+	// steppedBack says that it has let others go ahead since it last got a slot. See stepBack.
+	steppedBack bool
 	rank
 }
 
@@ -73,9 +75,20 @@ func (c *client) reorder() {
 // The backlog of a batch job is never gone, and one cancelled request must not starve its oldest. So the usual order also
 // returns when the remaining requests have proved to be far more patient.
 func (c *client) noteGivingUp(after time.Duration, now time.Time) {
+	c.stepBack(after)
 	c.newestFirst = c.waiting.Len() > 0
 	if until := now.Add(max(minNewestFirst, 2*after)); until.After(c.newestFirstUntil) {
 		c.newestFirstUntil = until
+	}
+}
+
+// stepBack is for a client that has given up its only request, and so has no newer one to go first. With many such clients,
+// their retries would keep the queue so long that the new requests are given up too. So the time of that request counts as
+// service, which lets new clients go ahead of the retry. It counts only once, or an impatient client would never be served.
+func (c *client) stepBack(after time.Duration) {
+	if c.isIdle() && !c.steppedBack {
+		c.service += after.Seconds()
+		c.steppedBack = true
 	}
 }
 
@@ -173,6 +186,7 @@ func (all *clients) removeWaiting(t *Ticket) {
 
 func (all *clients) start(c *client, slots int, now time.Time) {
 	c.slots += slots
+	c.steppedBack = false
 	c.newestFirst = c.newestFirst && now.Before(c.newestFirstUntil)
 	all.level[c.priority] = max(all.level[c.priority], c.service)
 	c.reorder()

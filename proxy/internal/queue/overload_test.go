@@ -46,6 +46,21 @@ func TestOneCancelledRequestDoesNotReverseABacklogForEver(t *testing.T) {
 	})
 }
 
+func TestAClientThatGivesUpItsOnlyRequestStepsBackOnce(t *testing.T) {
+	simulate(t, oneSlot, 1, func(b *bed) {
+		b.sendNamed("first", "1", 10*second)
+		b.sendNamed("second", "2", second)
+		for _, client := range []string{"often", "often", "often", "once"} {
+			b.sendAndGiveUp(client)
+			time.Sleep(second)
+		}
+		b.sendNamed("often", "a", second)
+		b.sendNamed("once", "b", second)
+		b.sendNamed("new", "3", second)
+		b.expectOrder("123ab")
+	})
+}
+
 // callWithRetries does what the SDKs do.
 func (b *bed) callWithRetries(client string, timeout time.Duration) (succeeded bool) {
 	for attempt := range 3 {
@@ -65,14 +80,35 @@ func TestOverloadEndsWithItsCause(t *testing.T) {
 	for _, tc := range []struct {
 		planes, clients int
 		timeout         time.Duration
-	}{{1, 1, 3 * second}, {2, 1, 3 * second}, {1, 3, 3 * second}, {2, 3, 3 * second}, {1, 10, 3 * second}, {1, 1, 2 * second}, {1, 1, 6 * second}} {
+		// within is the number of timeouts after the burst from which calls succeed again.
+		within int
+	}{
+		{1, 1, 3 * second, 1},
+		{2, 1, 3 * second, 1},
+		{1, 3, 3 * second, 1},
+		{2, 3, 3 * second, 1},
+		{1, 10, 3 * second, 1},
+		{1, 1, 2 * second, 1},
+		{1, 1, 6 * second, 1},
+		// Each call has a client of its own.
+		{1, 1000, 3 * second, 1},
+		{2, 1000, 3 * second, 1},
+		{1, 1000, 2 * second, 1},
+		{1, 1000, 6 * second, 1},
+		// All of these clients give up a request, so that their next calls look like retries.
+		{1, 20, 3 * second, 7},
+		{2, 30, 3 * second, 7},
+		{1, 100, 3 * second, 7},
+	} {
 		simulateTwo(t, balancing.Queue{RequestsPerServer: 8}, 1, func(p *twoPlanes) {
+			sent := 0
 			send := func(rate int, length time.Duration) (succeeded *atomic.Int64) {
 				succeeded = new(atomic.Int64)
-				for i := range rate * int(length/second) {
-					b := p.planes[i%tc.planes]
+				for range rate * int(length/second) {
+					sent++
+					b, client := p.planes[sent%tc.planes], fmt.Sprint(sent%tc.clients)
 					b.wg.Go(func() {
-						if b.callWithRetries(fmt.Sprint(i%tc.clients), tc.timeout) {
+						if b.callWithRetries(client, tc.timeout) {
 							succeeded.Add(1)
 						}
 					})
@@ -82,7 +118,7 @@ func TestOverloadEndsWithItsCause(t *testing.T) {
 			}
 			send(6, 10*second)
 			send(16, 8*second)
-			send(6, tc.timeout)
+			send(6, time.Duration(tc.within)*tc.timeout)
 			after := send(6, 10*second)
 			later := send(6, 30*second)
 			p.wait()

@@ -171,12 +171,13 @@ func (t *Ticket) leave() {
 		t.client.noteGivingUp(t.waited, time.Now())
 	case t.slots > 0:
 		ran := time.Since(t.since)
-		if t.wasAdmittedTooLate(ran) {
-			t.client.noteGivingUp(t.waited+ran, time.Now())
-		}
+		tooLate := t.wasAdmittedTooLate(ran)
 		t.work.Finish()
 		q.nextParts.expectAfter(t)
 		q.finish(t, ran)
+		if tooLate {
+			t.client.noteGivingUp(t.waited+ran, time.Now())
+		}
 	}
 	t.state = left
 	q.dispatch()
