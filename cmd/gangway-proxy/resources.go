@@ -17,8 +17,6 @@ const (
 	connectionMemory = 96 << 10
 	// ownFiles are those for listeners, the control plane, probes and refusals.
 	ownFiles = 256
-	// gcPercent is below the default because the heap is mostly buffers of open streams, which cost the collector little.
-	gcPercent = 50
 )
 
 // resources are the limits of the process.
@@ -27,7 +25,7 @@ type resources struct{ memory, files int64 }
 // limitResources returns the limits of the process, and sets up the garbage collector for them.
 func limitResources() resources {
 	if os.Getenv("GOGC") == "" {
-		debug.SetGCPercent(gcPercent)
+		paceCollector(0)
 	}
 	r := resources{memory: debug.SetMemoryLimit(-1), files: math.MaxInt32}
 	// An error means that there is no limit, or that it cannot be known.

@@ -101,7 +101,10 @@ func (s pathSet) find(decoded string) string {
 func OperatorPath(method, escapedPath string) string {
 	decoded := strings.ToLower(decodePath(escapedPath)) // Some servers ignore the case.
 	// The engines keep doubled slashes and dot segments, but a proxy in their Pod can remove them.
-	return cmp.Or(operatorPath(method, path.Clean(decoded)), operatorPath(method, decoded))
+	if clean := path.Clean(decoded); clean != decoded {
+		return cmp.Or(operatorPath(method, clean), operatorPath(method, decoded))
+	}
+	return operatorPath(method, decoded)
 }
 
 func operatorPath(method, decoded string) string {

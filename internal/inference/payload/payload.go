@@ -205,12 +205,21 @@ func (r *Request) Text(m Member) string {
 	if r.Form {
 		return string(raw)
 	}
+	if len(raw) < 2 || raw[0] != '"' {
+		return ""
+	}
+	if inner := raw[1 : len(raw)-1]; !slices.ContainsFunc(inner, needsDecoding) {
+		return string(inner)
+	}
 	var text string
-	if len(raw) == 0 || raw[0] != '"' || json.Unmarshal(raw, &text) != nil {
+	if json.Unmarshal(raw, &text) != nil {
 		return ""
 	}
 	return text
 }
+
+// needsDecoding is false for the bytes that always stand for themselves in a string of JSON.
+func needsDecoding(b byte) bool { return b < ' ' || b > '~' || b == '\\' }
 
 // scalar returns a value without its quotes, since vLLM converts strings to the type that it expects.
 func (r *Request) scalar(m Member) string {
@@ -222,6 +231,8 @@ func (r *Request) Bool(m Member) bool {
 	switch strings.ToLower(r.scalar(m)) {
 	case "true", "t", "yes", "y", "on":
 		return true
+	case "", "false":
+		return false
 	}
 	n, _ := r.Int(m)
 	return n == 1
