@@ -97,12 +97,14 @@ type BackendLBPolicySpec struct {
 //
 // +kubebuilder:validation:XValidation:rule="!has(self.reservedForPriority) || has(self.reservedPercent) && self.reservedPercent > 0",message="needs reservedPercent: set that, or remove this field",fieldPath=".reservedForPriority"
 type BackendQueue struct {
-	// RequestsPerServer is the number of requests that an engine runs at once, such as --max-num-seqs of vLLM or --parallel of
-	// llama.cpp. The data planes divide these slots.
+	// RequestsPerServer gives each server a fixed number of slots, which the data planes divide. Without it, a server has as
+	// many as its engine runs at once: --max-num-seqs, --max-running-requests or --parallel of its container, or else what the
+	// engine reports or is known to use, and fewer when its cache is full. The condition gangway.dev/Slots then has the number.
+	// +optional
 	// +kubebuilder:validation:Minimum=1
 	// +kubebuilder:validation:Maximum=100000
 	// +kubebuilder:example=32
-	RequestsPerServer int32 `json:"requestsPerServer"`
+	RequestsPerServer int32 `json:"requestsPerServer,omitempty"`
 
 	// MaxWaiting is the number of requests that can wait in each data plane. Past it, the client with the most waiting
 	// requests in the lowest priority gets status 429 for its newest one.

@@ -7,6 +7,8 @@ const (
 	ReasonReplicasLoading = "ReplicasLoading"
 	// ReasonScaleDownDelayed: the load needs fewer replicas, but not for scaleDownDelay yet.
 	ReasonScaleDownDelayed = "ScaleDownDelayed"
+	// ReasonRequestsWait: requests wait, although the replicas are enough by targetRequests.
+	ReasonRequestsWait = "RequestsWait"
 	// ReasonAtMaxReplicas: the load needs more than maxReplicas.
 	ReasonAtMaxReplicas = "AtMaxReplicas"
 	// ReasonAsleep: the model sleeps, and wakes with the desired replicas.
@@ -20,6 +22,8 @@ const (
 	ReasonUnschedulable = "Unschedulable"
 	// ReasonReportsMissing: not all data planes report the load, so no replica is removed.
 	ReasonReportsMissing = "ReportsMissing"
+	// ReasonSizeUnknown: there is no targetRequests, and neither a flag nor the engine states a size, so the replicas stay.
+	ReasonSizeUnknown = "SizeUnknown"
 	// ReasonTargetNotFound: the target, or the model or role of an adapter, does not exist.
 	ReasonTargetNotFound = "TargetNotFound"
 	// ReasonOtherAutoscaler: a HorizontalPodAutoscaler or an older ModelAutoscaler scales the same replicas.

@@ -63,11 +63,12 @@ type ModelAutoscalerSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// TargetRequests is the number of open and waiting requests for each replica of the target. Three quarters of what a
-	// replica runs at once leave a reserve for the time in which a new one loads.
+	// TargetRequests is the number of open and waiting requests for each replica of the target. Without it, the target is
+	// three quarters of what a replica runs at once, which leaves a reserve for the time in which a new one loads.
+	// +optional
 	// +kubebuilder:example=24
 	// +kubebuilder:validation:Minimum=1
-	TargetRequests int32 `json:"targetRequests"`
+	TargetRequests int32 `json:"targetRequests,omitempty"`
 
 	// ScaleDownDelay is how long the load must stay lower before replicas are removed. Within this time, at most half of them
 	// are removed.
@@ -110,6 +111,15 @@ type ModelAutoscalerStatus struct {
 	// wrong by a factor of two for some time.
 	// +optional
 	Requests int32 `json:"requests"`
+
+	// TargetRequests is the number of requests for each replica that the autoscaler works with: that of the spec, or its
+	// default. It is not set until the size of a replica is known. Since: Gangway 0.4.0.
+	// +optional
+	TargetRequests int32 `json:"targetRequests,omitempty"`
+
+	// TargetRequestsSource says in words where that number comes from. Since: Gangway 0.4.0.
+	// +optional
+	TargetRequestsSource string `json:"targetRequestsSource,omitempty"`
 
 	// DesiredReplicas is the number of replicas that the autoscaler asks for. It is not set while the autoscaler does nothing.
 	// +optional

@@ -16,6 +16,9 @@ const (
 	// StoreUnavailable is True on a TokenPolicy while a data plane cannot use the store of its limits. Otherwise a policy
 	// does not have it. Package storefailure has its reasons.
 	StoreUnavailable = "gangway.dev/StoreUnavailable"
+	// Slots is on a BackendLBPolicy whose queue has no requestsPerServer. It says how many slots a server has, and why. It is
+	// False if that is a guess, and Unknown until a server runs.
+	Slots = "gangway.dev/Slots"
 	// SharedLimitsNote is in the message of Accepted of a TokenPolicy that uses a store, unless it has StoreUnavailable.
 	SharedLimitsNote = "Limits hold for all data planes together while the rateLimitStore is available."
 )

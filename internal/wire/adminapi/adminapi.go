@@ -97,6 +97,8 @@ type Backend struct {
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitempty"`
 	// RequestsPerServer is that of its queue, or 0.
 	RequestsPerServer int `json:"requestsPerServer,omitempty"`
+	// SlotsFollowEngines says that the queue has no fixed number, so that RequestsPerServer is only an estimate.
+	SlotsFollowEngines bool `json:"slotsFollowEngines,omitempty"`
 	// WakesOnRequest says that its model scales to zero.
 	WakesOnRequest bool     `json:"wakesOnRequest,omitempty"`
 	Problems       []string `json:"problems,omitempty"`

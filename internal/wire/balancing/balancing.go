@@ -2,7 +2,11 @@
 // them, so the names in JSON never change.
 package balancing
 
-import "time"
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
 
 // The values of Settings.Type.
 const (
@@ -47,6 +51,14 @@ type Settings struct {
 	PrefillDecode *PrefillDecode `json:"prefillDecode,omitzero"`
 	// Checked comes from the Pods of a model, and is set only with HealthCheck.Generate.
 	Checked *Checked `json:"checked,omitzero"`
+	// Sizing is set if a queue or an autoscaler needs to know how many sequences the servers run at once.
+	Sizing *Sizing `json:"sizing,omitzero"`
+}
+
+// Sizing makes a data plane ask the engines for their sizes, and watch whether they are full.
+type Sizing struct {
+	// Flags has the sizes that the servers' containers state, by address.
+	Flags map[string]demand.Size `json:"flags,omitempty"`
 }
 
 // Checked has the servers of a model that have served and still run. A data plane checks them also while they get no requests,
@@ -98,6 +110,9 @@ type Queue struct {
 	// ReservedPercent of the slots are only for priorities from ReservedFor on.
 	ReservedPercent int `json:"reservedPercent,omitzero"`
 	ReservedFor     int `json:"reservedFor,omitzero"`
+	// FollowsEngines says that each server has the slots that Sizing finds. RequestsPerServer is then an estimate, for the
+	// data planes before 0.4.0.
+	FollowsEngines bool `json:"followsEngines,omitzero"`
 }
 
 // Outliers says when a server that fails requests is ejected.

@@ -51,6 +51,8 @@ type Load struct {
 	// Claims are for the slots of a queue. The list is nil without a queue and in the reports of earlier releases. If the
 	// requests need no slots, it is empty but not nil.
 	Claims []Claim `json:"claims,omitzero"`
+	// Sizes has the mean size of a server of each role. It is zero if the data plane knows no more than the flags say.
+	Sizes [Roles]Size `json:"sizes,omitzero"`
 	// Draining has the open requests and unread hand-overs of the Pods that are being drained, by the key of the drain. Zero
 	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
 	Draining map[string]int `json:"draining,omitempty"`
@@ -61,7 +63,7 @@ type Load struct {
 
 // IsZero reports whether there is nothing to report.
 func (l *Load) IsZero() bool {
-	return l.InSequences() == [Roles]Requests{} && len(l.Claims)+len(l.Draining)+len(l.Hung) == 0
+	return l.InSequences() == [Roles]Requests{} && l.Sizes == [Roles]Size{} && len(l.Claims)+len(l.Draining)+len(l.Hung) == 0
 }
 
 // InSequences returns the requests, each counted with the sequences that it starts.
@@ -88,7 +90,7 @@ type Report map[string]Load
 func (r Report) OnlyRequests() Report {
 	requests := maps.Clone(r)
 	for name, l := range r {
-		requests[name] = Load{Requests: l.Requests, Sequences: l.Sequences, Claims: l.Claims}
+		requests[name] = Load{Requests: l.Requests, Sequences: l.Sequences, Claims: l.Claims, Sizes: l.Sizes}
 	}
 	return requests
 }

@@ -12,14 +12,33 @@ func Turn(now time.Time) int64 { return now.Unix() / 10 }
 // Capacity describes the slots of a backend.
 type Capacity struct {
 	// Servers has the IDs of the servers that can take work, in ascending order. An ID is the hash of an address.
-	Servers   []uint64
+	Servers []uint64
+	// PerServer is the number of slots of the largest server. Sizes has that of each of the Servers, or is nil if all are equal.
 	PerServer int
+	Sizes     []int
 	// ReservedPercent of the slots are only for the priorities from ReservedFor.
 	ReservedPercent, ReservedFor int
 }
 
 // Slots returns the number of slots on all servers.
-func (c *Capacity) Slots() int { return c.PerServer * len(c.Servers) }
+func (c *Capacity) Slots() int {
+	if c.Sizes == nil {
+		return c.PerServer * len(c.Servers)
+	}
+	slots := 0
+	for _, size := range c.Sizes {
+		slots += size
+	}
+	return slots
+}
+
+// sizes returns the number of slots of each server. The result must not be changed.
+func (c *Capacity) sizes() []int {
+	if c.Sizes == nil {
+		return slices.Repeat([]int{c.PerServer}, len(c.Servers))
+	}
+	return c.Sizes
+}
 
 // Unreserved returns how many of a number of slots every priority may use. The reserve is rounded up, but leaves one slot.
 func (c *Capacity) Unreserved(slots int) int {
@@ -74,16 +93,18 @@ func (s *Share) KeepOneSlot(mayUseReserve bool) {
 	}
 }
 
-// spread returns a Share with the same slots on each server, rounded up. Each server has a part of the reserve, so that a
+// spread returns a Share with the same fraction of each server, rounded up. Each server has a part of the reserve, so that a
 // conversation finds a slot on the server that has its prompt.
 func (c *Capacity) spread(slots int) Share {
-	n := len(c.Servers)
-	if n == 0 {
+	all := c.Slots()
+	if all == 0 {
 		return Share{}
 	}
-	unreserved := c.Unreserved(slots)
-	each := ServerShare{Slots: (slots + n - 1) / n, Unreserved: (unreserved + n - 1) / n}
-	return Share{Servers: slices.Repeat([]ServerShare{each}, n), Unreserved: unreserved}
+	share := Share{Servers: make([]ServerShare, len(c.Servers)), Unreserved: c.Unreserved(slots)}
+	for i, size := range c.sizes() {
+		share.Servers[i] = ServerShare{Slots: (slots*size + all - 1) / all, Unreserved: (share.Unreserved*size + all - 1) / all}
+	}
+	return share
 }
 
 // Share returns the slots that the other data planes leave to a priority of this one. Higher priorities get theirs first.
@@ -113,7 +134,7 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 // first, two requests do not meet on one server while another is idle.
 func (a *BackendAdvice) FirstChoice(c *Capacity, turn int64) []int {
 	if !a.HasPeers() {
-		return slices.Repeat([]int{c.PerServer}, len(c.Servers))
+		return c.sizes()
 	}
 	d := newDivision(c, a, turn)
 	d.grant(a.Claims)

@@ -25,6 +25,8 @@ type Total struct {
 	// Missing says whose requests are not counted; it is empty if the Total is complete. Nothing may be taken away from a
 	// model because of an incomplete one.
 	Missing string
+	// ReplicaSizes has the size of a replica of each role by the role's name, and under "" that of a replica of the model.
+	ReplicaSizes map[string]Size
 }
 
 // Source knows the load of models.
@@ -68,6 +70,7 @@ func Add(loads []Load) Load {
 		for role := range Roles {
 			sum.Requests[role].add(l.Requests[role])
 			sequences[role].add(l.InSequences()[role])
+			sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
 		}
 		if l.Claims != nil {
 			sum.Claims = append(slices.Clone(l.Claims), sum.Claims...)

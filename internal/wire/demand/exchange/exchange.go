@@ -43,6 +43,9 @@ func (m *Message) Validate() error {
 		for _, c := range l.Claims {
 			numbers = append(numbers, float64(c.Slots))
 		}
+		for _, size := range l.Sizes {
+			numbers = append(numbers, float64(size.Slots))
+		}
 		for _, n := range l.Draining {
 			numbers = append(numbers, float64(n))
 		}

@@ -326,10 +326,13 @@ spec:
                     minimum: 1
                     type: integer
                   requestsPerServer:
-                    description: 'RequestsPerServer is the number of requests that
-                      an engine runs at once, such as --max-num-seqs of vLLM or --parallel
-                      of llama.cpp. The data planes divide these slots. Limits: 1
-                      to 100000. Example: 32'
+                    description: 'RequestsPerServer gives each server a fixed number
+                      of slots, which the data planes divide. Without it, a server
+                      has as many as its engine runs at once: --max-num-seqs, --max-running-requests
+                      or --parallel of its container, or else what the engine reports
+                      or is known to use, and fewer when its cache is full. The condition
+                      gangway.dev/Slots then has the number. Limits: 1 to 100000.
+                      Example: 32'
                     example: 32
                     format: int32
                     maximum: 100000
@@ -364,8 +367,6 @@ spec:
                     - message: must be a positive duration such as 500ms, 10s or 1h30m
                       rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
                         > duration('0s')
-                required:
-                - requestsPerServer
                 type: object
                 x-kubernetes-validations:
                 - fieldPath: .reservedForPriority

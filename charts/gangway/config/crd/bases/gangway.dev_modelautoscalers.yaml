@@ -153,9 +153,10 @@ spec:
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               targetRequests:
                 description: 'TargetRequests is the number of open and waiting requests
-                  for each replica of the target. Three quarters of what a replica
-                  runs at once leave a reserve for the time in which a new one loads.
-                  Limits: 1 or more. Example: 24'
+                  for each replica of the target. Without it, the target is three
+                  quarters of what a replica runs at once, which leaves a reserve
+                  for the time in which a new one loads. Limits: 1 or more. Example:
+                  24'
                 example: 24
                 format: int32
                 minimum: 1
@@ -163,7 +164,6 @@ spec:
             required:
             - maxReplicas
             - scaleTargetRef
-            - targetRequests
             type: object
             x-kubernetes-validations:
             - fieldPath: .maxReplicas
@@ -272,6 +272,17 @@ spec:
                   requests.
                 format: int32
                 type: integer
+              targetRequests:
+                description: 'TargetRequests is the number of requests for each replica
+                  that the autoscaler works with: that of the spec, or its default.
+                  It is not set until the size of a replica is known. Since: Gangway
+                  0.4.0.'
+                format: int32
+                type: integer
+              targetRequestsSource:
+                description: 'TargetRequestsSource says in words where that number
+                  comes from. Since: Gangway 0.4.0.'
+                type: string
             type: object
         required:
         - spec
