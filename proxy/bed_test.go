@@ -30,7 +30,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -52,7 +51,6 @@ const waitLimit = 2 * time.Minute
 
 func TestMain(m *testing.M) {
 	surplusTime, lingerTime = waitLimit, waitLimit
-	tokenlimit.ReservationWait = waitLimit
 	// Only tests that wait for timeouts are parallel: others would take the CPU from them while their timers run.
 	if err := flag.Set("test.parallel", "32"); err != nil {
 		panic(err)
@@ -86,6 +84,7 @@ func newBed(t testing.TB, s *ir.Snapshot, options ...func(*Options)) *bed {
 		}
 		return c, err
 	}
+	o.reservationWait = waitLimit
 	o.PickerTimeout = 10 * waitLimit // The report of a response has a tenth of it.
 	for _, set := range options {
 		set(&o)

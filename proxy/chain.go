@@ -39,7 +39,7 @@ import (
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
 func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
-	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2}
+	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},

@@ -57,6 +57,9 @@ type Options struct {
 	RateLimitStore string
 	// RateLimitStoreCredentials is a directory that can have the files username, password, ca.crt, tls.crt and tls.key.
 	RateLimitStoreCredentials string
+
+	// reservationWait lets a test replace the default of tokenlimit.Capacity.ReservationWait.
+	reservationWait time.Duration
 }
 
 // WithDefaults returns the Options with the default in each limit that is not set.

@@ -54,9 +54,9 @@ func onlyProvider(t *testing.T, h http.HandlerFunc, changes ...func(*aiservice.C
 func anthropicFormat(c *aiservice.Config) { c.Format = aiservice.Anthropic }
 
 // newProviderBed finds all providers on loopback, without a Guard. It reports the one at port 443 as refused.
-func newProviderBed(t *testing.T, s *ir.Snapshot) *observed {
+func newProviderBed(t *testing.T, s *ir.Snapshot, options ...func(*Options)) *observed {
 	t.Helper()
-	b := newObserved(t, &ir.Snapshot{})
+	b := newObserved(t, &ir.Snapshot{}, options...)
 	b.providers.Dial = dialProvider
 	b.apply(t, s)
 	return b

@@ -120,14 +120,13 @@ func TestRequestsWaitForTheirLimit(t *testing.T) {
 }
 
 func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
-	refuseAtOnce(t)
 	events := strings.Repeat(tokenEvent, 2000)
 	b := newBed(t, addTokenPolicy(snapshot(backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/event-stream")
 		_, _ = io.WriteString(w, events)
 		w.(http.Flusher).Flush()
 		stalling(w, r)
-	}))), tokenpolicy.Config{TokensPerHour: 5000, ReservedOutputTokens: 1}))
+	}))), tokenpolicy.Config{TokensPerHour: 5000, ReservedOutputTokens: 1}), refuseAtOnce)
 	// Neither the prompt nor the answer reaches the limit alone.
 	stream := expectStatus(t, b.begin(t, "80", chatText(`{"prompt":"`+strings.Repeat("a", 4*3500)+`"}`)), http.StatusOK)
 	if _, err := io.CopyN(io.Discard, stream.Body, int64(len(events))); err != nil {
@@ -138,7 +137,6 @@ func TestAStreamPastItsEstimateReservesMore(t *testing.T) {
 
 // The bound is that of docs/token-policy.md. All requests are open at once, and none of their tokens shows before the end.
 func TestHowFarOpenRequestsExceedALimit(t *testing.T) {
-	refuseAtOnce(t)
 	const limit, reserved = 98_000, 4096
 	for name, c := range map[string]struct{ size, maxTokens, input, output, factor, admitted int }{
 		"an agent":                   {120_000, 32_000, 30_000, 200, 1, 3},
@@ -158,7 +156,7 @@ func TestHowFarOpenRequestsExceedALimit(t *testing.T) {
 					fmt.Fprintf(w, `data: {"choices":[],"usage":{"prompt_tokens":%d,"completion_tokens":%d}}`+"\n\n", c.input, c.output)
 				case <-r.Context().Done():
 				}
-			}))), tokenpolicy.Config{TokensPerHour: limit, ReservedOutputTokens: reserved}))
+			}))), tokenpolicy.Config{TokensPerHour: limit, ReservedOutputTokens: reserved}), refuseAtOnce)
 			question, admitted := fmt.Sprintf(`%-*s"}`, c.size-2, fmt.Sprintf(`{"max_tokens":%d,"prompt":"`, c.maxTokens)), 0
 			for admitted <= c.admitted && b.startChat(t, question).StatusCode == http.StatusOK {
 				admitted++

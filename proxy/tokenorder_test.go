@@ -14,14 +14,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 )
 
 // refuseAtOnce lets no request wait for the reservations of others, so that a test can see them.
-func refuseAtOnce(t *testing.T) {
-	tokenlimit.ReservationWait = 0
-	t.Cleanup(func() { tokenlimit.ReservationWait = waitLimit })
-}
+func refuseAtOnce(o *Options) { o.reservationWait = -1 }
 
 // awaitHeld returns when so many requests wait, for whatever reason.
 func (b *bed) awaitHeld(t *testing.T, n float64) {
@@ -32,12 +28,11 @@ func (b *bed) awaitHeld(t *testing.T, n float64) {
 func twoSlots(s *balancing.Settings) { s.Queue.RequestsPerServer = 2 }
 
 func TestRequestsThatWaitForASlotHaveReservedNothing(t *testing.T) {
-	refuseAtOnce(t)
 	store := redis.Start(t)
 	shared := func(o *Options) { o.RateLimitStore = store.URL }
 	// The limit has room for two reservations.
 	s := addTokenPolicy(queued(countingSnapshot(t)), tokenpolicy.Config{TokensPerHour: 100})
-	busy, idle := newBed(t, s, shared), newBed(t, s, shared)
+	busy, idle := newBed(t, s, shared, refuseAtOnce), newBed(t, s, shared, refuseAtOnce)
 	busy.occupy(t)
 	for i := range 5 {
 		busy.enqueue(t, i+1, endlessStream)
@@ -73,10 +68,9 @@ func TestARequestWaitsForTheReservationOfAnotherDataPlane(t *testing.T) {
 }
 
 func TestAFallbackIsNoWayAroundALimit(t *testing.T) {
-	refuseAtOnce(t)
 	start := func(t *testing.T, limit int64, queue func(*balancing.Settings)) *observed {
 		s := addProvider(t, queued(countingSnapshot(t), queue), countingServer)
-		b := newProviderBed(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: limit}))
+		b := newProviderBed(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: limit}), refuseAtOnce)
 		b.occupy(t)
 		return b
 	}

@@ -16,6 +16,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -28,7 +29,7 @@ const (
 
 func (b *builder) tokenPolicy(p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policyResult {
 	config := tokenConfig(&p.Spec)
-	refuses := config.OnLimit != tokenpolicy.Warn && (config.Limits() || config.LimitsOpenRequests())
+	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
 	result := policyResult{guard: config.APIKeys || refuses, authenticates: config.APIKeys}
 	var hashes []byte
 	if config.APIKeys {
@@ -44,6 +45,11 @@ func (b *builder) tokenPolicy(p *gangwayv1alpha1.TokenPolicy, gateway types.Name
 	}
 	result.filters = []ir.Filter{newFilter(tokenpolicy.Filter, config, hashes)}
 	result.note = b.describeCounters(&config, gateway)
+	var ignored ignoredFields
+	if config.Scope == tokenpolicy.ScopeModel && len(policies.ClientRates(&p.Spec)) > 0 {
+		ignored.add("spec.clients: their limits have no effect with scope: model, where all clients share a counter; use another scope")
+	}
+	result.conditions = ignored.conditions(p.Generation)
 	return result
 }
 
@@ -56,7 +62,10 @@ func tokenConfig(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 	for _, client := range s.Clients {
 		c.Clients[client.Name] = tokenpolicy.Terms{Priority: client.Priority, MaxOpenRequests: client.MaxOpenRequests}
 	}
-	if c.LimitsTokens() {
+	if c.Scope != tokenpolicy.ScopeModel {
+		c.ClientRates = policies.ClientRates(s)
+	}
+	if c.LimitsTokens() || len(c.ClientRates) > 0 {
 		c.ReservedOutputTokens = cmp.Or(s.ReservedOutputTokens, 4096)
 	}
 	if c.OnLimit == tokenpolicy.Queue {
@@ -99,7 +108,7 @@ func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) policy
 func (b *builder) describeCounters(c *tokenpolicy.Config, gateway types.NamespacedName) string {
 	var notes []string
 	switch {
-	case !c.Limits():
+	case !c.LimitsAnyClient():
 	case b.parameter(gateway, "rateLimitStore") != "":
 		notes = append(notes, conditions.SharedLimitsNote)
 	default:

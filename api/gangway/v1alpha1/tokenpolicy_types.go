@@ -49,7 +49,7 @@ type TokenPolicyList struct {
 //
 // +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients)",message="has no effect: set apiKeys, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests or clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.clients) || self.scope != 'model' || self.clients.all(c, !has(c.maxOpenRequests))",message="cannot have maxOpenRequests with scope: model, where all clients share a counter: remove it, or use another scope",fieldPath=".clients"
-// +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute)",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
+// +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute) || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute) || has(c.requestsPerMinute))",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
 // +kubebuilder:validation:XValidation:rule="!has(self.queue) || self.onLimit == 'queue'",message="needs onLimit: queue: set that, or remove this field",fieldPath=".queue"
 type TokenPolicySpec struct {
 	// TargetRefs are Gateways, ListenerSets, HTTPRoutes or GRPCRoutes in the same namespace. A sectionName selects a
@@ -120,7 +120,7 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxOpenRequests int32 `json:"maxOpenRequests,omitempty"`
 
-	// Clients have another priority or maxOpenRequests than the rest. Since: Gangway 0.3.0.
+	// Clients have other limits or another priority than the rest. Since: Gangway 0.3.0.
 	// +optional
 	// +listType=map
 	// +listMapKey=name
@@ -131,7 +131,7 @@ type TokenPolicySpec struct {
 
 // TokenPolicyClient replaces settings of its policy for one client.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.priority) || has(self.maxOpenRequests)",message="has no effect: set priority or maxOpenRequests"
+// +kubebuilder:validation:XValidation:rule="has(self.priority) || has(self.maxOpenRequests) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute)",message="has no effect: set priority or maxOpenRequests, or one of the limits tokensPerMinute, tokensPerHour and requestsPerMinute"
 type TokenPolicyClient struct {
 	// Name is that of an entry in the Secret of apiKeys, or without apiKeys in that of the nearest policy above this one.
 	// +kubebuilder:example=batch
@@ -149,6 +149,21 @@ type TokenPolicyClient struct {
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	MaxOpenRequests int32 `json:"maxOpenRequests,omitempty"`
+
+	// TokensPerMinute replaces that of the policy, unless the scope is model. Since: Gangway 0.4.0.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	TokensPerMinute int64 `json:"tokensPerMinute,omitempty"`
+
+	// TokensPerHour replaces that of the policy, unless the scope is model. Since: Gangway 0.4.0.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	TokensPerHour int64 `json:"tokensPerHour,omitempty"`
+
+	// RequestsPerMinute replaces that of the policy, unless the scope is model. Since: Gangway 0.4.0.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
 }
 
 // TokenPolicyKeys says where the API keys are.

@@ -121,6 +121,8 @@ const (
 	ReasonHostConflict = "HostConflict"
 	// ReasonRouteShadowed: another route or listener gets requests that are meant for the model.
 	ReasonRouteShadowed = "RouteShadowed"
+	// ReasonClosedByPolicy: the Gateway fails the model's requests because it cannot enforce a policy. The message names it.
+	ReasonClosedByPolicy = "ClosedByPolicy"
 	// ReasonRouteNotAccepted: the Gateway controller refused the route. The message is the controller's.
 	ReasonRouteNotAccepted = "RouteNotAccepted"
 	// ReasonBackendNotResolved: the Gateway controller cannot resolve the backend. The message is the

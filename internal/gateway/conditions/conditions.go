@@ -13,6 +13,9 @@ const (
 	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model. Other
 	// routes do not have it.
 	Shadowed = "gangway.dev/Shadowed"
+	// Closed is True on the HTTPRoute of a gatewayRef while its requests fail because a policy cannot be enforced. Other routes
+	// do not have it.
+	Closed = "gangway.dev/Closed"
 	// StoreUnavailable is True on a TokenPolicy while a data plane cannot use the store of its limits. Otherwise a policy
 	// does not have it. Package storefailure has its reasons.
 	StoreUnavailable = "gangway.dev/StoreUnavailable"

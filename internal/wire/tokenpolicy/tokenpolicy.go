@@ -44,7 +44,28 @@ type Config struct {
 	// Terms are those of the clients that are not in Clients.
 	Terms
 	Clients map[string]Terms `json:"clients,omitempty"`
+	// ClientRates has the clients with limits of their own. Data planes of 0.3.0 ignore it, and apply the limits above to all.
+	ClientRates map[string]Rates `json:"clientRates,omitempty"`
 }
+
+// Rates are the limits of one client. Where one is 0, the limit of the policy applies.
+type Rates struct {
+	TokensPerMinute   int64 `json:"tokensPerMinute,omitempty"`
+	TokensPerHour     int64 `json:"tokensPerHour,omitempty"`
+	RequestsPerMinute int64 `json:"requestsPerMinute,omitempty"`
+}
+
+// WithRates returns a copy that has the limits of one client.
+func (c *Config) WithRates(own Rates) Config {
+	result := *c
+	result.TokensPerMinute = cmp.Or(own.TokensPerMinute, c.TokensPerMinute)
+	result.TokensPerHour = cmp.Or(own.TokensPerHour, c.TokensPerHour)
+	result.RequestsPerMinute = cmp.Or(own.RequestsPerMinute, c.RequestsPerMinute)
+	return result
+}
+
+// LimitsAnyClient is like Limits, but also counts the limits that only single clients have.
+func (c *Config) LimitsAnyClient() bool { return c.Limits() || len(c.ClientRates) > 0 }
 
 // Terms can differ between the clients of a policy.
 type Terms struct {

@@ -25,6 +25,16 @@ type Policy struct {
 	Err error
 
 	metrics *Metrics
+	// byClient has a copy of the policy for each client with limits of its own, so that a request need not merge them.
+	byClient map[string]*Policy
+}
+
+// For returns the policy with the limits of a client. It has the same name, and so the same counters.
+func (p *Policy) For(client string) *Policy {
+	if own := p.byClient[client]; own != nil {
+		return own
+	}
+	return p
 }
 
 type byFilter = map[*routing.Filter]*Policy
@@ -85,6 +95,12 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 	}
 	if err != nil {
 		p.Err = fmt.Errorf("read %s: %w", f.Policy, err)
+	}
+	p.byClient = make(map[string]*Policy, len(p.ClientRates))
+	for client, rates := range p.ClientRates {
+		own := *p
+		own.Config = p.WithRates(rates)
+		p.byClient[client] = &own
 	}
 	return p
 }

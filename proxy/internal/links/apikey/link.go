@@ -82,6 +82,7 @@ func authenticate(client *request.Client, policies []*account.Policy, h http.Hea
 				return sent.refusal()
 			}
 		}
+		a.Policy = policy.For(a.Client)
 		client.Accounts = append(client.Accounts, a)
 	}
 	return nil

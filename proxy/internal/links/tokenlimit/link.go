@@ -8,7 +8,9 @@
 package tokenlimit
 
 import (
+	"cmp"
 	"net/http"
+	"time"
 
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
@@ -27,15 +29,20 @@ import (
 type Link struct {
 	limiter *quota.Limiter
 	// waiting is in bytes. Each request counts as at least minWaitingSize, which limits their number too.
-	waiting        *pool.Pool
-	minWaitingSize int64
+	waiting         *pool.Pool
+	minWaitingSize  int64
+	reservationWait time.Duration
 	// store is nil if the counters are local.
 	store *quota.Store
 }
 
 // New returns a Link whose counters are in the store at a URL, or local without one. credentials is a directory.
 func New(storeURL, credentials string, waiting Capacity, log logr.Logger, registry prometheus.Registerer) *Link {
-	l := &Link{waiting: pool.New(waiting.Bytes, pool.NoHeadroom), minWaitingSize: max(1, waiting.Bytes/int64(max(1, waiting.Requests)))}
+	l := &Link{
+		waiting:         pool.New(waiting.Bytes, pool.NoHeadroom),
+		minWaitingSize:  max(1, waiting.Bytes/int64(max(1, waiting.Requests))),
+		reservationWait: cmp.Or(waiting.ReservationWait, defaultReservationWait),
+	}
 	isShared := storeURL != ""
 	if address, err := storeurl.Parse(storeURL); err == nil {
 		l.store = quota.OpenStore(address, credentials, log)

@@ -13,15 +13,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// ReservationWait is how long a request waits under onLimit: reject if only reservations stand in its way. It is below the
-// minute after which many load balancers close a silent connection. Tests shorten it.
-var ReservationWait = 30 * time.Second
+// defaultReservationWait is below the minute after which many load balancers close a silent connection.
+const defaultReservationWait = 30 * time.Second
 
 // Capacity limits the requests that wait for all token limits together.
 type Capacity struct {
 	Requests int
 	// Bytes is the memory of their bodies.
 	Bytes int64
+	// ReservationWait is how long a request waits under onLimit: reject if only reservations stand in its way. Default: 30 s.
+	// If it is negative, no such request waits.
+	ReservationWait time.Duration
 }
 
 // arrive takes the first step, and waits for it if the policies allow that. The request keeps its place in a line until it
@@ -49,7 +51,7 @@ func (a *admission) awaitRoom(r *http.Request) error {
 		return a.refusal
 	}
 	c := a.blocker
-	if c.isWorthWaiting(c.decision, c.timeLeft()) {
+	if c.isWorthWaiting(c.decision, a.timeLeft(c)) {
 		a.refusal = a.waitInLine(c, r)
 	}
 	if a.refusal == nil && c.decision.Exceeded {
@@ -89,7 +91,7 @@ func (a *admission) waitInLine(c *counter, r *http.Request) error {
 	defer req.PauseTimeout()()
 
 	start := time.Now()
-	deadline := start.Add(c.timeLeft())
+	deadline := start.Add(a.timeLeft(c))
 	ctx, cancel := context.WithDeadline(r.Context(), deadline)
 	defer cancel()
 	c.decision = c.place.Await(ctx, func(d quota.Decision) bool { return c.isWorthWaiting(d, time.Until(deadline)) })
@@ -112,11 +114,11 @@ func (c *counter) isWorthWaiting(refusal quota.Decision, timeLeft time.Duration)
 	return mayWait && timeLeft > 0 && refusal.Earliest <= timeLeft
 }
 
-func (c *counter) timeLeft() time.Duration {
+func (a *admission) timeLeft(c *counter) time.Duration {
 	if c.OnLimit == tokenpolicy.Queue {
 		return time.Duration(c.QueueSeconds)*time.Second - c.waited
 	}
-	return ReservationWait - c.waited
+	return a.link.reservationWait - c.waited
 }
 
 func (c *counter) maxLineLength() int {

@@ -91,8 +91,8 @@ spec:
                     of tokens
                   rule: self >= 0.01 && self <= 60.0
               clients:
-                description: 'Clients have another priority or maxOpenRequests than
-                  the rest. Since: Gangway 0.3.0. Limits: 1 to 1000 items.'
+                description: 'Clients have other limits or another priority than the
+                  rest. Since: Gangway 0.3.0. Limits: 1 to 1000 items.'
                 items:
                   description: TokenPolicyClient replaces settings of its policy for
                     one client.
@@ -118,12 +118,33 @@ spec:
                       maximum: 1000
                       minimum: -1000
                       type: integer
+                    requestsPerMinute:
+                      description: 'RequestsPerMinute replaces that of the policy,
+                        unless the scope is model. Since: Gangway 0.4.0. Limits: 1
+                        or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
+                    tokensPerHour:
+                      description: 'TokensPerHour replaces that of the policy, unless
+                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
+                    tokensPerMinute:
+                      description: 'TokensPerMinute replaces that of the policy, unless
+                        the scope is model. Since: Gangway 0.4.0. Limits: 1 or more.'
+                      format: int64
+                      minimum: 1
+                      type: integer
                   required:
                   - name
                   type: object
                   x-kubernetes-validations:
-                  - message: 'has no effect: set priority or maxOpenRequests'
-                    rule: has(self.priority) || has(self.maxOpenRequests)
+                  - message: 'has no effect: set priority or maxOpenRequests, or one
+                      of the limits tokensPerMinute, tokensPerHour and requestsPerMinute'
+                    rule: has(self.priority) || has(self.maxOpenRequests) || has(self.tokensPerMinute)
+                      || has(self.tokensPerHour) || has(self.requestsPerMinute)
                 maxItems: 1000
                 minItems: 1
                 type: array
@@ -291,7 +312,9 @@ spec:
             - fieldPath: .burst
               message: 'needs tokensPerMinute or requestsPerMinute: set one, or remove
                 this field'
-              rule: '!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute)'
+              rule: '!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute)
+                || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute)
+                || has(c.requestsPerMinute))'
             - fieldPath: .queue
               message: 'needs onLimit: queue: set that, or remove this field'
               rule: '!has(self.queue) || self.onLimit == ''queue'''
