@@ -48,7 +48,7 @@ func (grpcServer) StreamAggregatedResources(s discoveryv3.AggregatedDiscoverySer
 
 func (b *bed) grpc(t *testing.T) discoveryv3.AggregatedDiscoveryServiceClient {
 	t.Helper()
-	c, err := grpc.NewClient(b.address("80"), grpc.WithTransportCredentials(insecure.NewCredentials()))
+	c, err := grpc.NewClient(b.address("80"), grpc.WithAuthority("llm.example.com"), grpc.WithTransportCredentials(insecure.NewCredentials()))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,7 +106,7 @@ func TestErrorsForGRPC(t *testing.T) {
 		code    codes.Code
 		message string
 	}{
-		"no route":         {ir.Route{Match: ir.Match{Path: ir.Value{Kind: ir.Exact, Value: "/other"}}, Status: 200}, codes.Unimplemented, "no route matches the request"},
+		"no route":         {ir.Route{Match: ir.Match{Path: ir.Value{Kind: ir.Exact, Value: "/other"}}, Status: 200}, codes.Unimplemented, `no route matches the request for the host "llm.example.com"`},
 		"no server":        {ir.Route{Match: all, Backends: []ir.WeightedBackend{{Backend: "llm", Weight: 1}}}, codes.Unavailable, "the backend has no server that accepts connections"},
 		"no valid backend": {ir.Route{Match: all, Backends: []ir.WeightedBackend{{Weight: 1}}}, codes.Unknown, "the backend of the route does not exist"},
 		"fixed response":   {ir.Route{Match: all, Status: http.StatusForbidden}, codes.PermissionDenied, ""},

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io"
 	"maps"
 	"net/http"
@@ -52,6 +53,10 @@ func (req *Request) FailStream(err error) *inference.Failure {
 
 // ReplyError returns an Error in the form that the client understands.
 func (req *Request) ReplyError(e *Error) *http.Response {
+	if e == ErrNoRoute {
+		// The host is added only now, because every request to a host with many models lacks a route until its body is read.
+		e = &Error{Status: e.Status, Code: e.Code, Message: fmt.Sprintf("%s for the host %.256q", e.Message, req.Log.Host)}
+	}
 	h := http.Header{}
 	maps.Copy(h, e.Header.Clone())
 	switch {
