@@ -135,7 +135,7 @@ func TestWebhookManifests(t *testing.T) {
 		selectors[w.Name] = w.NamespaceSelector
 	}
 	equal(t, "namespaces", map[string]*metav1.LabelSelector{
-		"aiservice.gangway.dev":    exempt,
+		"policy.gangway.dev":       exempt,
 		"eviction.gangway.dev":     exempt,
 		"modelserving.gangway.dev": exempt, "modelserving-scale.gangway.dev": exempt, "vllmservice.gangway.dev": exempt, "pod.gangway.dev": exempt,
 		"role-replicas.gangway.dev": exempt, "replicas.gangway.dev": exempt,

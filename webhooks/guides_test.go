@@ -27,6 +27,7 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 	}
 	expected := []string{
 		"create it, or correct gatewayRef", // The test has no Gateway.
+		"has no effect without its target", // Each object is alone in its namespace.
 		// The guides explain these.
 		"spec.plugins",
 		"a rollout of a single replica",

@@ -20,14 +20,7 @@ const (
 // result converts errors and warnings to the return values of a validator. Errors become an Invalid status
 // with one cause for each.
 func result(kind schema.GroupKind, name string, errs field.ErrorList, warnings []validating.Warning) (admission.Warnings, error) {
-	var texts admission.Warnings
-	for i, w := range warnings {
-		if i == maxWarnings {
-			texts = append(texts, fmt.Sprintf("and %d more warnings", len(warnings)-maxWarnings))
-			break
-		}
-		texts = append(texts, w.String())
-	}
+	texts := warningTexts(warnings)
 	if len(errs) == 0 {
 		return texts, nil
 	}
@@ -36,4 +29,16 @@ func result(kind schema.GroupKind, name string, errs field.ErrorList, warnings [
 			fmt.Sprintf("and %d more errors; correct these first", more)))
 	}
 	return texts, apierrors.NewInvalid(kind, name, errs)
+}
+
+func warningTexts(warnings []validating.Warning) admission.Warnings {
+	var texts admission.Warnings
+	for i, w := range warnings {
+		if i == maxWarnings {
+			texts = append(texts, fmt.Sprintf("and %d more warnings", len(warnings)-maxWarnings))
+			break
+		}
+		texts = append(texts, w.String())
+	}
+	return texts
 }

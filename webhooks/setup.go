@@ -92,7 +92,7 @@ func newHandlers(mgr ctrl.Manager, opts Options) (map[string]http.Handler, error
 		eviction.Path:    {Handler: evictions},
 		PathModelServing: modelServing, PathVLLMService: vllmService, PathScale: scale,
 		pathRoleReplicas: {Handler: &roleReplicasHandler{mgr.GetAPIReader(), admission.NewDecoder(scheme)}},
-		pathAIService:    {Handler: admission.HandlerFunc(warnAboutAIService)},
+		pathPolicy:       {Handler: &policyHandler{mgr.GetAPIReader()}},
 		pathReplicas:     {Handler: &replicasHandler{mgr.GetAPIReader()}},
 	} {
 		wh.LogConstructor = logConstructor(path)

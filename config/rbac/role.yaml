@@ -118,6 +118,12 @@ rules:
   verbs:
   - create
 - apiGroups:
+  - autoscaling
+  resources:
+  - horizontalpodautoscalers
+  verbs:
+  - list
+- apiGroups:
   - events.k8s.io
   resources:
   - events
@@ -127,7 +133,9 @@ rules:
 - apiGroups:
   - gangway.dev
   resources:
+  - backendlbpolicies
   - modelautoscalers
+  - tokenpolicies
   verbs:
   - list
 - apiGroups:
@@ -135,6 +143,7 @@ rules:
   resources:
   - rolescalingadapters
   verbs:
+  - get
   - list
   - patch
   - watch
@@ -144,6 +153,12 @@ rules:
   - rolescalingadapters/status
   verbs:
   - update
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - backendtlspolicies
+  verbs:
+  - list
 - apiGroups:
   - gateway.networking.k8s.io
   resources:
@@ -159,6 +174,13 @@ rules:
   - get
   - list
   - watch
+- apiGroups:
+  - gateway.networking.k8s.io
+  resources:
+  - grpcroutes
+  - listenersets
+  verbs:
+  - get
 - apiGroups:
   - gateway.networking.k8s.io
   resources:

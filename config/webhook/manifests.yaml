@@ -118,13 +118,13 @@ webhooks:
     resources: [pods/eviction]
     operations: [CREATE]
     scope: Namespaced
-- name: aiservice.gangway.dev
+- name: policy.gangway.dev
   admissionReviewVersions: [v1]
   clientConfig:
     service:
       name: gangway-webhook
       namespace: gangway-system
-      path: /validate-gangway-dev-v1alpha1-aiservice
+      path: /validate-policy
       port: 443
   # This webhook only warns, and Gangway 0.3.0 does not serve its path during an upgrade.
   failurePolicy: Ignore
@@ -139,7 +139,12 @@ webhooks:
   rules:
   - apiGroups: [gangway.dev]
     apiVersions: [v1alpha1]
-    resources: [aiservices]
+    resources: [aiservices, backendlbpolicies, modelautoscalers, tokenpolicies, wasmplugins]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  - apiGroups: [gateway.networking.k8s.io]
+    apiVersions: [v1]
+    resources: [backendtlspolicies]
     operations: [CREATE, UPDATE]
     scope: Namespaced
 ---

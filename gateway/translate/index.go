@@ -134,14 +134,6 @@ func nameOf(o metav1.Object) types.NamespacedName {
 	return types.NamespacedName{Namespace: o.GetNamespace(), Name: o.GetName()}
 }
 
-// compareAge sorts by the precedence of the specification: the oldest first, then by name.
-func compareAge(a, b metav1.Object) int {
-	if order := a.GetCreationTimestamp().Compare(b.GetCreationTimestamp().Time); order != 0 {
-		return order
-	}
-	return cmp.Or(cmp.Compare(a.GetNamespace(), b.GetNamespace()), cmp.Compare(a.GetName(), b.GetName()))
-}
-
 // object is one end of a reference. The referring end has no name.
 type object struct {
 	group, kind, namespace, name string

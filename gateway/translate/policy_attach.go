@@ -140,7 +140,7 @@ func (x *policyPass) attachTarget(p *policy, index int, g *gateway) policyProble
 		}
 		return problem
 	}
-	if oldest := x.index.policies.oldest(p.name.Kind, t); oldest != p && !p.stacks {
+	if oldest := x.index.policies.oldest(p.name.Kind, t); policies.Displaces(oldest.Object, p.Object) {
 		problem := refuse(gatewayv1.PolicyReasonConflicted, "%s %s has precedence for the same target; merge the two, or delete one", p.name.Kind, oldest.GetName())
 		if result.authenticates && !x.resultOf(oldest, g.name).authenticates {
 			return effects.close(t, p, problem)

@@ -94,7 +94,9 @@ func (i *index) setPolicies(r *Resources) {
 	for _, o := range objects {
 		i.policies.all = append(i.policies.all, newPolicy(o))
 	}
-	slices.SortFunc(i.policies.all, func(a, b *policy) int { return cmp.Or(compareAge(a, b), cmp.Compare(a.name.Kind, b.name.Kind)) })
+	slices.SortFunc(i.policies.all, func(a, b *policy) int {
+		return cmp.Or(policies.CompareAge(a, b), cmp.Compare(a.name.Kind, b.name.Kind))
+	})
 	for _, p := range i.policies.all {
 		i.policies.byName[p.name] = p.Object
 		for _, ref := range p.refs {

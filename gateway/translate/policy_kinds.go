@@ -19,7 +19,7 @@ func policyKindOf(o metav1.Object) policyKind {
 	case *gangwayv1alpha1.AIService:
 		return policyKind{targets: []string{kindAIService}, translate: bind(p, (*builder).aiService)}
 	case *gangwayv1alpha1.WasmPlugin:
-		return policyKind{targets: routeTargets, stacks: true, envoy: true, translate: bind(p, (*builder).wasmPlugin)}
+		return policyKind{targets: routeTargets, envoy: true, translate: bind(p, (*builder).wasmPlugin)}
 	case *gatewayv1.BackendTLSPolicy:
 		return policyKind{targets: []string{kindService}, envoy: true, standard: true, translate: bind(p, (*builder).tlsPolicy)}
 	case *gangwayv1alpha1.TokenPolicy:
@@ -36,8 +36,6 @@ var routeTargets = []string{kindGateway, kindListenerSet, kindHTTPRoute, kindGRP
 type policyKind struct {
 	// targets are the kinds that they apply to.
 	targets []string
-	// stacks: all policies of a target apply, the oldest first. Otherwise only the oldest does.
-	stacks bool
 	// envoy: Envoy can enforce them.
 	envoy bool
 	// standard: other controllers implement the kind too, so targets that we do not serve are not reported.

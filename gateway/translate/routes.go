@@ -8,6 +8,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
 // These are the kinds of routes.
@@ -120,7 +121,7 @@ func (r *routeObject) ruleName(index int) string {
 
 // compareRoutes sorts by precedence.
 func compareRoutes(a, b *routeObject) int {
-	return cmp.Or(compareAge(a, b), cmp.Compare(a.kind, b.kind))
+	return cmp.Or(policies.CompareAge(a, b), cmp.Compare(a.kind, b.kind))
 }
 
 // reference returns the referring end of the references of the route.

@@ -38,6 +38,13 @@
 - reason: The planner of a VLLMService needs the nodes of terminating Pods to tell which of them are lost.
   names:
     - plan/vllm.Snapshot.Nodes
-- reason: The webhook for AIServices calls their rules, which are listed with all others.
+- reason: The webhook for policies, AIServices and ModelAutoscalers calls their rules, which are listed with all others.
   names:
-    - webhooks/validating.AIService
+    - webhooks/validating.Policy
+    - webhooks/validating.PolicyState
+    - webhooks/validating.PolicyState.Others
+    - webhooks/validating.PolicyState.Rival
+    - webhooks/validating.PolicyState.Targets
+    - webhooks/validating.PolicyTarget
+    - webhooks/validating.PolicyTarget.Model
+    - webhooks/validating.PolicyTarget.Object

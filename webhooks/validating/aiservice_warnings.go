@@ -17,8 +17,7 @@ var warnProviderSpelling = newRule(Rule{
 	Fix:         "use the exact name, or set spec.format",
 })
 
-// AIService returns the warnings for an AIService. The rules that reject one are in its CRD.
-func AIService(service *gangwayv1alpha1.AIService) []Warning {
+func aiServiceWarnings(service *gangwayv1alpha1.AIService) []Warning {
 	spec, s := field.NewPath("spec"), &service.Spec
 	var warnings []Warning
 	if meant := meantProvider(s.Provider); s.Format == "" && meant != s.Provider {

@@ -45,7 +45,7 @@ func spellingMessages() []messageCase {
 	}
 	for _, spec := range []gangwayv1alpha1.AIServiceSpec{{Provider: "Anthropic"}, {Provider: "antropic"}, {Provider: "Ollama", Model: "qwen,llama"}} {
 		cases = append(cases, messageCase{"AIService: " + spec.Provider, func() (field.ErrorList, []validating.Warning) {
-			return nil, validating.AIService(&gangwayv1alpha1.AIService{Spec: spec})
+			return nil, validating.Policy(&gangwayv1alpha1.AIService{Spec: spec}, validating.PolicyState{})
 		}})
 	}
 	return cases
@@ -75,7 +75,7 @@ func TestUnambiguousProvidersGetNoWarning(t *testing.T) {
 	for _, spec := range []gangwayv1alpha1.AIServiceSpec{
 		{}, {Provider: "anthropic"}, {Provider: "OpenAI"}, {Provider: "llama"}, {Provider: "Anthropic", Format: "openai-compat"},
 	} {
-		if warnings := validating.AIService(&gangwayv1alpha1.AIService{Spec: spec}); len(warnings) > 0 {
+		if warnings := validating.Policy(&gangwayv1alpha1.AIService{Spec: spec}, validating.PolicyState{}); len(warnings) > 0 {
 			t.Errorf("%q: got %v", spec.Provider, warnings)
 		}
 	}

@@ -31,6 +31,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, prefillMessages()...)
 	cases = append(cases, vllmServiceMessages()...)
 	cases = append(cases, spellingMessages()...)
+	cases = append(cases, policyMessages()...)
 
 	var b strings.Builder
 	seen := sets.New[string]()

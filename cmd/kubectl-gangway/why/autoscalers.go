@@ -32,11 +32,17 @@ func (a *Answer) addAutoscalers(ctx context.Context, c client.Reader, m observe.
 		return nil
 	}
 	for i := range all.Items {
-		if subject := all.SubjectOf(&all.Items[i]); subject.Overlaps(model) {
+		if subject := all.SubjectOf(&all.Items[i]); subject.Overlaps(model) || lacksTarget(&all.Items[i]) {
 			a.Findings = append(a.Findings, autoscalerFinding(&all.Items[i], subject.Role))
 		}
 	}
 	return err
+}
+
+// lacksTarget reports whether an autoscaler scales nothing. With a mistyped name, it may be meant for any model.
+func lacksTarget(a *gangwayv1alpha1.ModelAutoscaler) bool {
+	ready := meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)
+	return ready != nil && ready.Reason == gangwayv1alpha1.ReasonTargetNotFound
 }
 
 func autoscalerFinding(a *gangwayv1alpha1.ModelAutoscaler, role string) explain.Finding {

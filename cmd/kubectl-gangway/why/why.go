@@ -84,6 +84,9 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 		if err := a.addQueues(ctx, c, m); err != nil {
 			return a, err
 		}
+		if err := a.addPolicies(ctx, c, m); err != nil {
+			return a, err
+		}
 		err := a.addAutoscalers(ctx, c, m)
 		return a, err
 	}

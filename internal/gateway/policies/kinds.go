@@ -8,14 +8,14 @@ import (
 
 // Kinds are all kinds of policies.
 var Kinds = []*Kind{
-	kind(gangwayv1alpha1.BackendLBPolicyKind, "backendlbpolicies.gangway.dev", func(p *gangwayv1alpha1.BackendLBPolicy) Fields {
+	kind(gangwayv1alpha1.BackendLBPolicyKind, "backendlbpolicies.gangway.dev", &gangwayv1alpha1.BackendLBPolicyList{}, func(p *gangwayv1alpha1.BackendLBPolicy) Fields {
 		f := Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}
 		if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
 			f.Secrets = []string{h.APIKeySecret}
 		}
 		return f
 	}),
-	kind(gangwayv1alpha1.AIServiceKind, "aiservices.gangway.dev", func(s *gangwayv1alpha1.AIService) Fields {
+	kind(gangwayv1alpha1.AIServiceKind, "aiservices.gangway.dev", &gangwayv1alpha1.AIServiceList{}, func(s *gangwayv1alpha1.AIService) Fields {
 		f := Fields{Self: true, Status: &s.Status}
 		if s.Spec.Auth != nil {
 			f.Secrets = []string{s.Spec.Auth.Secret}
@@ -25,8 +25,8 @@ var Kinds = []*Kind{
 		}
 		return f
 	}),
-	kind("WasmPlugin", "wasmplugins.gangway.dev", pluginFields),
-	kind(BackendTLSPolicy, "backendtlspolicies.gateway.networking.k8s.io", func(p *gatewayv1.BackendTLSPolicy) Fields {
+	kind("WasmPlugin", "wasmplugins.gangway.dev", &gangwayv1alpha1.WasmPluginList{}, pluginFields),
+	kind(BackendTLSPolicy, "backendtlspolicies.gateway.networking.k8s.io", &gatewayv1.BackendTLSPolicyList{}, func(p *gatewayv1.BackendTLSPolicy) Fields {
 		f := Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}
 		for _, ref := range p.Spec.Validation.CACertificateRefs {
 			if ref.Group == "" && ref.Kind == "ConfigMap" {
@@ -35,7 +35,7 @@ var Kinds = []*Kind{
 		}
 		return f
 	}),
-	kind(gangwayv1alpha1.TokenPolicyKind, "tokenpolicies.gangway.dev", func(p *gangwayv1alpha1.TokenPolicy) Fields {
+	kind(gangwayv1alpha1.TokenPolicyKind, "tokenpolicies.gangway.dev", &gangwayv1alpha1.TokenPolicyList{}, func(p *gangwayv1alpha1.TokenPolicy) Fields {
 		f := Fields{Targets: p.Spec.TargetRefs, Status: &p.Status}
 		if p.Spec.APIKeys != nil {
 			f.Secrets = []string{p.Spec.APIKeys.Secret}

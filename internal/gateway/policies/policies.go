@@ -2,6 +2,7 @@
 package policies
 
 import (
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -20,11 +21,29 @@ type Object interface {
 	runtime.Object
 }
 
+// List is a list of policies of one kind.
+type List interface {
+	metav1.ListInterface
+	runtime.Object
+}
+
+// Items returns the policies of a List.
+func Items(list List) []metav1.Object {
+	objects, _ := meta.ExtractList(list) // It fails only for what is no list.
+	items := make([]metav1.Object, len(objects))
+	for i, o := range objects {
+		items[i] = o.(Object)
+	}
+	return items
+}
+
 // Kind is a kind of policies.
 type Kind struct {
 	Name, CRD string
 	// New returns an empty policy.
 	New func() Object
+	// NewList returns an empty list of them, which Items reads.
+	NewList func() List
 
 	fields func(any) (Fields, bool)
 }
@@ -42,8 +61,9 @@ type Fields struct {
 func kind[T any, P interface {
 	*T
 	Object
-}](name, crd string, fields func(P) Fields) *Kind {
-	return &Kind{Name: name, CRD: crd, New: func() Object { return P(new(T)) }, fields: func(o any) (Fields, bool) {
+}](name, crd string, empty List, fields func(P) Fields) *Kind {
+	newList := func() List { return empty.DeepCopyObject().(List) }
+	return &Kind{Name: name, CRD: crd, NewList: newList, New: func() Object { return P(new(T)) }, fields: func(o any) (Fields, bool) {
 		if p, ok := o.(P); ok {
 			return fields(p), true
 		}

@@ -36,13 +36,15 @@ type Set struct {
 	adapters []gangwayv1alpha1.RoleScalingAdapter
 }
 
-// Read returns those of a namespace, or of all for "". A cluster without their CRD has none.
-func Read(ctx context.Context, from client.Reader, namespace string) (Set, error) {
+// Read returns those of a namespace, or of all for "". A cluster without their CRD has none. The Set also gets the
+// pending autoscalers, which are not stored yet.
+func Read(ctx context.Context, from client.Reader, namespace string, pending ...gangwayv1alpha1.ModelAutoscaler) (Set, error) {
 	var all gangwayv1alpha1.ModelAutoscalerList
 	var adapters gangwayv1alpha1.RoleScalingAdapterList
 	if err := from.List(ctx, &all, client.InNamespace(namespace)); err != nil && !IsAbsent(err) {
 		return Set{}, fmt.Errorf("list the ModelAutoscalers: %w", err)
 	}
+	all.Items = append(all.Items, pending...)
 	if len(all.Items) == 0 {
 		return Set{}, nil
 	}

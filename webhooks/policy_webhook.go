@@ -1,0 +1,103 @@
+package webhooks
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+// +kubebuilder:rbac:groups=gangway.dev,resources=tokenpolicies;backendlbpolicies,verbs=list
+// +kubebuilder:rbac:groups=gangway.dev,resources=rolescalingadapters,verbs=get
+// +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=backendtlspolicies,verbs=list
+// +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=grpcroutes;listenersets,verbs=get
+// +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=list
+
+// pathPolicy is the path of the policyHandler.
+const pathPolicy = "/validate-policy"
+
+// policyHandler warns about policies, AIServices and ModelAutoscalers, and allows every request. It exists because the rules
+// of a CRD can neither warn nor see other objects. It tells only of the object's own namespace, as its status will.
+type policyHandler struct {
+	// live is no cache, because one kubectl apply creates a target and its policies within milliseconds.
+	live client.Reader
+}
+
+// Handle implements admission.Handler.
+func (h *policyHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
+	allowed := admission.Allowed("")
+	policy := newPolicy(req.Kind.Kind)
+	if err := json.Unmarshal(req.Object.Raw, policy); err != nil {
+		return allowed.WithWarnings("the object was not checked: " + err.Error())
+	}
+	if policy.GetDeletionTimestamp() != nil {
+		return allowed
+	}
+	ctx, cancel := context.WithTimeout(ctx, lookupTimeout)
+	defer cancel()
+	state, err := h.state(ctx, policy)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Targets and conflicts not checked")
+	}
+	return allowed.WithWarnings(warningTexts(validating.Policy(policy, state))...)
+}
+
+// newPolicy returns an empty object, or nil for a kind that the webhook does not know.
+func newPolicy(kind string) client.Object {
+	for _, k := range policies.Kinds {
+		if k.Name == kind {
+			return k.New()
+		}
+	}
+	if kind == "ModelAutoscaler" {
+		return &gangwayv1alpha1.ModelAutoscaler{}
+	}
+	return nil
+}
+
+// state returns what could be read, also with an error.
+func (h *policyHandler) state(ctx context.Context, policy client.Object) (s validating.PolicyState, err error) {
+	refs := policies.TargetsOf(policy)
+	switch p := policy.(type) {
+	case *gangwayv1alpha1.AIService, *gangwayv1alpha1.WasmPlugin: // They have no conflicts.
+	case *gangwayv1alpha1.ModelAutoscaler:
+		ref := p.Spec.ScaleTargetRef
+		refs = []policies.Target{{Group: schema.FromAPIVersionAndKind(ref.APIVersion, ref.Kind).Group, Kind: ref.Kind, Name: ref.Name}}
+		s.Rival, s.Others, err = h.otherAutoscalers(ctx, p)
+	default:
+		s.Others, err = h.otherPolicies(ctx, policy)
+	}
+	targets, targetsErr := targetReader{h.live, policy.GetNamespace()}.readAll(ctx, refs)
+	s.Targets = targets
+	return s, errors.Join(err, targetsErr)
+}
+
+func (h *policyHandler) otherPolicies(ctx context.Context, policy client.Object) ([]metav1.Object, error) {
+	kind, _ := policies.Read(policy)
+	list := kind.NewList()
+	if err := h.live.List(ctx, list, client.InNamespace(policy.GetNamespace())); err != nil {
+		return nil, fmt.Errorf("list %s: %w", kind.CRD, err)
+	}
+	return slices.DeleteFunc(policies.Items(list), func(o metav1.Object) bool { return o.GetName() == policy.GetName() }), nil
+}
+
+func (h *policyHandler) otherAutoscalers(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (rival string, displaced []metav1.Object, _ error) {
+	all, err := autoscalers.Read(ctx, h.live, a.Namespace, *a)
+	if err != nil {
+		return "", nil, err
+	}
+	rival, err = all.Rival(ctx, h.live, a)
+	return rival, all.DisplacedBy(a), err
+}

@@ -1,0 +1,33 @@
+package validating_test
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+func policyMessages() []messageCase {
+	of := func(name string, policy metav1.Object, state validating.PolicyState) messageCase {
+		return messageCase{name, func() (field.ErrorList, []validating.Warning) { return nil, validating.Policy(policy, state) }}
+	}
+	limit := func(name string) *gangwayv1alpha1.TokenPolicy {
+		p := &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Name: name}}
+		gateway := gatewayv1.LocalPolicyTargetReference{Group: gatewayv1.GroupName, Kind: "Gateway", Name: "llm"}
+		p.Spec.TargetRefs = []gatewayv1.LocalPolicyTargetReferenceWithSectionName{{LocalPolicyTargetReference: gateway}}
+		return p
+	}
+	shared := limit("shared")
+	shared.Spec.Scope, shared.Spec.Clients = "model", []gangwayv1alpha1.TokenPolicyClient{{Name: "batch", TokensPerHour: 1}}
+	newer := &gangwayv1alpha1.ModelAutoscaler{ObjectMeta: metav1.ObjectMeta{Name: "newer"}}
+	return []messageCase{
+		of("a policy without its target", limit("a"), validating.PolicyState{Targets: map[int]validating.PolicyTarget{0: {}}}),
+		of("a policy that loses a conflict", limit("c"), validating.PolicyState{Others: []metav1.Object{limit("b"), limit("a")}}),
+		of("a policy that wins a conflict", limit("a"), validating.PolicyState{Others: []metav1.Object{limit("c"), limit("b")}}),
+		of("limits of a client on a shared counter", shared, validating.PolicyState{}),
+		of("an autoscaler beside an HPA", newer, validating.PolicyState{Rival: `HorizontalPodAutoscaler "chat" scales ModelServing "chat"`}),
+		of("an autoscaler that turns another off", &gangwayv1alpha1.ModelAutoscaler{}, validating.PolicyState{Others: []metav1.Object{newer}}),
+	}
+}

@@ -1,0 +1,197 @@
+package validating
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+var (
+	warnPolicyTarget = newRule(Rule{
+		ID: "policy-target", Effect: Warns, Field: "spec.targetRefs[] (policies), spec.scaleTargetRef (ModelAutoscaler)",
+		Requirement: "has no effect without its target",
+		Example:     "name: caht",
+		Fix:         "create it, or correct the name",
+	})
+	warnPolicyConflict = newRule(Rule{
+		ID: "policy-conflict", Effect: Warns, Field: "spec.targetRefs[] (policies)",
+		Requirement: "only one policy of a kind applies to a target",
+		Example:     "one BackendLBPolicy with queue, and another with healthCheck",
+		Fix:         "merge the two, or delete one",
+	})
+	warnAutoscalerConflict = newRule(Rule{
+		ID: "autoscaler-conflict", Effect: Warns, Field: "spec.scaleTargetRef (ModelAutoscaler)",
+		Requirement: "only one autoscaler can scale a model or a role",
+		Example:     "an HPA for the same model",
+		Fix:         "delete one of the two",
+	})
+	warnSharedCounter = newRule(Rule{
+		ID: "client-limits", Effect: Warns, Field: "spec.clients (TokenPolicy)",
+		Requirement: "the limits of a client have no effect with scope: model, where all clients share a counter",
+		Example:     "clients: [{name: batch, tokensPerHour: 1000}]",
+		Fix:         "remove them, or use another scope",
+	})
+)
+
+// PolicyState is what is known of the namespace of a policy or a ModelAutoscaler. What could not be read is left out, and
+// causes no warning.
+type PolicyState struct {
+	// Targets has an entry for each index of spec.targetRefs, or 0 for spec.scaleTargetRef.
+	Targets map[int]PolicyTarget
+	// Others are the other policies of the same kind, or the ModelAutoscalers that this one takes the place of.
+	Others []metav1.Object
+	// Rival describes the autoscaler that has the say instead of this one.
+	Rival string
+}
+
+// PolicyTarget is what a reference leads to. Both fields are nil if that is nothing.
+type PolicyTarget struct {
+	// Object is the target itself.
+	Object metav1.Object
+	// Model is the ModelServing or VLLMService that the target is, or belongs to. Its Service and HTTPRoute may still have to
+	// be created, as when one file has a model and its policies.
+	Model metav1.Object
+}
+
+// Policy returns the warnings for a policy, an AIService or a ModelAutoscaler. The rules that reject one are in its CRD.
+func Policy(policy metav1.Object, s PolicyState) []Warning {
+	var warnings []Warning
+	for i, ref := range policies.TargetsOf(policy) {
+		path := field.NewPath("spec", "targetRefs").Index(i)
+		target, wasRead := s.Targets[i]
+		if wasRead {
+			warnings = append(warnings, missingTargetWarnings(ref, target, path)...)
+		}
+		warnings = append(warnings, policyConflictWarnings(policy, s.Others, equivalentTargets(ref, target), path)...)
+	}
+	switch p := policy.(type) {
+	case *gangwayv1alpha1.AIService:
+		warnings = append(warnings, aiServiceWarnings(p)...)
+	case *gangwayv1alpha1.TokenPolicy:
+		warnings = append(warnings, tokenPolicyWarnings(p)...)
+	case *gangwayv1alpha1.ModelAutoscaler:
+		warnings = append(warnings, autoscalerWarnings(p, s)...)
+	}
+	return warnings
+}
+
+func missingTargetWarnings(ref policies.Target, target PolicyTarget, path *field.Path) []Warning {
+	if target == (PolicyTarget{}) {
+		return []Warning{warnPolicyTarget.warn(path, "%s %q does not exist in this namespace: %s", ref.Kind, clip(ref.Name), warnPolicyTarget.Fix)}
+	}
+	noun, sections := sectionsOf(target.Object)
+	if ref.Section == "" || noun == "" || slices.Contains(sections, gatewayv1.SectionName(ref.Section)) {
+		return nil
+	}
+	return []Warning{warnPolicyTarget.warn(path.Child("sectionName"),
+		"%s %q has no %s %q: correct or remove sectionName", ref.Kind, clip(ref.Name), noun, clip(ref.Section))}
+}
+
+// sectionsOf returns what a sectionName can select in an object, and what such a part is called.
+func sectionsOf(target metav1.Object) (noun string, sections []gatewayv1.SectionName) {
+	addListener := func(name gatewayv1.SectionName, protocol gatewayv1.ProtocolType) {
+		noun = "HTTP or HTTPS listener"
+		if protocol == gatewayv1.HTTPProtocolType || protocol == gatewayv1.HTTPSProtocolType {
+			sections = append(sections, name)
+		}
+	}
+	switch t := target.(type) {
+	case *gatewayv1.Gateway:
+		for _, l := range t.Spec.Listeners {
+			addListener(l.Name, l.Protocol)
+		}
+	case *gatewayv1.ListenerSet:
+		for _, l := range t.Spec.Listeners {
+			addListener(l.Name, l.Protocol)
+		}
+	case *gatewayv1.HTTPRoute:
+		noun = "rule"
+		for _, rule := range t.Spec.Rules {
+			sections = append(sections, ptr.Deref(rule.Name, ""))
+		}
+	case *gatewayv1.GRPCRoute:
+		noun = "rule"
+		for _, rule := range t.Spec.Rules {
+			sections = append(sections, ptr.Deref(rule.Name, ""))
+		}
+	case *corev1.Service:
+		noun = "port"
+		for _, port := range t.Spec.Ports {
+			sections = append(sections, gatewayv1.SectionName(port.Name))
+		}
+	}
+	return noun, sections
+}
+
+// equivalentTargets returns the ways to name what a reference names, the most specific first.
+func equivalentTargets(ref policies.Target, target PolicyTarget) []policies.Target {
+	var backend []policies.Target
+	switch m := target.Model.(type) {
+	case *workloadv1alpha1.ModelServing:
+		if m.Spec.GatewayRef != nil { // Otherwise it has no Service of its name.
+			backend = policies.BackendTargets(workloadv1alpha1.ModelServingKind, m.Name)
+		}
+	case *aiinfrav1alpha1.VLLMService:
+		backend = policies.BackendTargets(aiinfrav1alpha1.VLLMServiceKind, m.Name)
+	}
+	if slices.Contains(backend, ref) {
+		return backend
+	}
+	return []policies.Target{ref}
+}
+
+// policyConflictWarnings also warns the winner of a conflict, because nobody is looking at the policy that it turns off.
+func policyConflictWarnings(policy metav1.Object, others []metav1.Object, targets []policies.Target, path *field.Path) []Warning {
+	other := policies.InForce(others, targets...)
+	if other == nil || !policies.Conflict(policy, other) {
+		return nil
+	}
+	kind, _ := policies.Read(policy)
+	winner, loser := policy, other
+	if policies.InForce([]metav1.Object{policy, other}, targets...) == other {
+		winner, loser = other, policy
+	}
+	consequence := "has no effect there"
+	if hasAPIKeys(loser) && !hasAPIKeys(winner) {
+		consequence = "cannot check its keys, and all requests get status 503"
+	}
+	return []Warning{warnPolicyConflict.warn(path, "%s %q has precedence, so %q %s: %s",
+		kind.Name, clip(winner.GetName()), clip(loser.GetName()), consequence, warnPolicyConflict.Fix)}
+}
+
+func hasAPIKeys(policy metav1.Object) bool {
+	p, ok := policy.(*gangwayv1alpha1.TokenPolicy)
+	return ok && p.Spec.APIKeys != nil
+}
+
+func tokenPolicyWarnings(p *gangwayv1alpha1.TokenPolicy) []Warning {
+	if p.Spec.Scope != tokenpolicy.ScopeModel || len(policies.ClientRates(&p.Spec)) == 0 {
+		return nil
+	}
+	return []Warning{warnSharedCounter.warn(field.NewPath("spec", "clients"), "%s", warnSharedCounter.Fix)}
+}
+
+func autoscalerWarnings(a *gangwayv1alpha1.ModelAutoscaler, s PolicyState) (warnings []Warning) {
+	path, ref := field.NewPath("spec", "scaleTargetRef"), a.Spec.ScaleTargetRef
+	if target, wasRead := s.Targets[0]; wasRead {
+		warnings = missingTargetWarnings(policies.Target{Kind: ref.Kind, Name: ref.Name}, target, path)
+	}
+	if s.Rival != "" {
+		return append(warnings, warnAutoscalerConflict.warn(path, "%s, so this one has no effect: %s", s.Rival, warnAutoscalerConflict.Fix))
+	}
+	for _, other := range s.Others {
+		warnings = append(warnings, warnAutoscalerConflict.warn(path,
+			"this one has precedence, so ModelAutoscaler %q has no effect: %s", clip(other.GetName()), warnAutoscalerConflict.Fix))
+	}
+	return warnings
+}
