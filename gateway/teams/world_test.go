@@ -50,6 +50,7 @@ type world struct {
 	models  []*model
 	// written are the HTTPRoutes of users.
 	written    []*gatewayv1.HTTPRoute
+	policies   []metav1.Object
 	translator *translate.Translator
 	result     *translate.Result
 	routes     *routing.Routes
@@ -242,7 +243,7 @@ func (w *world) translated() *translate.Result {
 	if w.result != nil {
 		return w.result
 	}
-	r := &translate.Resources{GatewayClasses: classes, Gateways: []*gatewayv1.Gateway{w.gateway}, HTTPRoutes: slices.Clone(w.written)}
+	r := &translate.Resources{GatewayClasses: classes, Gateways: []*gatewayv1.Gateway{w.gateway}, HTTPRoutes: slices.Clone(w.written), Policies: w.policies}
 	for _, m := range w.models {
 		r.ModelServings, r.VLLMServices = appendSet(r.ModelServings, m.ms), appendSet(r.VLLMServices, m.v)
 		r.Services, r.HTTPRoutes = appendSet(r.Services, m.service), appendSet(r.HTTPRoutes, m.route)

@@ -52,6 +52,7 @@ func (x *translation) attachPolicies() {
 	for g, effects := range pass.effects {
 		x.setEffects(g, effects)
 	}
+	x.reportClosed()
 }
 
 func (x *translation) backendUsers() map[policyTarget][]*gateway {

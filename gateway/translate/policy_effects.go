@@ -18,6 +18,8 @@ type policyEffects struct {
 	filters  []ir.Filter
 	// detached describes the guards whose listener does not exist, the oldest first.
 	detached []string
+	// failures have the policy that makes all requests fail, for each target that has one.
+	failures map[policyTarget]policyFailure
 }
 
 // routeEffect is what happens to the routes of a target.
@@ -46,6 +48,9 @@ func (e *policyEffects) addToRoutes(t policyTarget, result *policyResult) {
 
 func (e *policyEffects) addToBackend(t policyTarget, p *policy, result *policyResult) {
 	e.backends[t] = append(e.backends[t], backendEffect{p.name.Kind, result})
+	if result.removesServers {
+		e.addFailure(t, p, cmp.Or(result.unresolved, result.invalid))
+	}
 	e.filters = append(e.filters, result.filters...)
 }
 
@@ -54,6 +59,7 @@ func (e *policyEffects) close(t policyTarget, p *policy, problem policyProblem) 
 	effect := e.routes[t]
 	effect.closed = cmp.Or(effect.closed, fmt.Sprintf("%s %s cannot be enforced; see its status", p.name.Kind, nameOf(p)))
 	e.routes[t] = effect
+	e.addFailure(t, p, problem)
 	problem.message += ". Until then, its routes respond with status 503"
 	return problem
 }
@@ -106,6 +112,17 @@ type routeOnListener struct {
 	listener policyTarget
 }
 
+func (l *listener) policyTarget() policyTarget {
+	return policyTarget{l.parent.kind, l.parent.name, string(l.Name)}
+}
+
+// policyLevels returns the targets whose policies a request for a Route passes, the Gateway first.
+func (l *listener) policyLevels(r *rankedRoute) [5]policyTarget {
+	own := l.policyTarget()
+	rule := policyTarget{r.source.kind, nameOf(r.source), r.source.ruleName(r.rule)}
+	return [...]policyTarget{{kind: kindGateway, name: l.parent.gateway.name}, own.withSection(""), own, rule.withSection(""), rule}
+}
+
 // withPolicies returns a Route as the listener serves it. The policies of all levels apply, so that a route cannot loosen
 // those of its Gateway.
 func (l *listener) withPolicies(r *rankedRoute) *ir.Route {
@@ -113,10 +130,8 @@ func (l *listener) withPolicies(r *rankedRoute) *ir.Route {
 	if len(g.effects.routes) == 0 || !l.isHTTP() {
 		return r.Route
 	}
-	own := policyTarget{l.parent.kind, l.parent.name, string(l.Name)}
-	rule := policyTarget{r.source.kind, nameOf(r.source), r.source.ruleName(r.rule)}
 	var all routeEffect
-	for _, t := range [...]policyTarget{{kind: kindGateway, name: g.name}, own.withSection(""), own, rule.withSection(""), rule} {
+	for _, t := range l.policyLevels(r) {
 		effect := g.effects.routes[t]
 		all.closed = cmp.Or(all.closed, effect.closed)
 		for _, f := range effect.filters {
@@ -129,7 +144,7 @@ func (l *listener) withPolicies(r *rankedRoute) *ir.Route {
 		return r.Route
 	}
 	all.filters = append(all.filters, r.Filters...)
-	key := routeOnListener{r.Route, own}
+	key := routeOnListener{r.Route, l.policyTarget()}
 	result := r.source.served[key]
 	if result == nil || !all.equal(routeEffect{result.Filters, result.Closed}) {
 		result = new(*r.Route)

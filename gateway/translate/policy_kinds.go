@@ -56,6 +56,8 @@ type policyResult struct {
 	backend func(*ir.Backend, *ir.Endpoints)
 	// secrets are the certificate authorities that it then refers to.
 	secrets []ir.Secret
+	// removesServers: backend leaves the target without servers, because the policy is invalid.
+	removesServers bool
 
 	// guard: where the policy cannot be enforced, its routes respond with status 503.
 	guard bool

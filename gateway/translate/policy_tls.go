@@ -23,6 +23,7 @@ func (b *builder) hasTLS(service types.NamespacedName, port string) bool {
 func (b *builder) tlsPolicy(p *gatewayv1.BackendTLSPolicy, gateway types.NamespacedName) policyResult {
 	var result policyResult
 	tls := b.backendTLS(p, b.runsEnvoy(gateway), &result)
+	result.removesServers = tls == nil
 	result.backend = func(target *ir.Backend, endpoints *ir.Endpoints) {
 		if target.Protocol != ir.HTTP1 && target.Protocol != ir.H2C && !strings.HasSuffix(target.Name, securedSuffix) {
 			return

@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
@@ -139,41 +138,15 @@ func describeShadow(user, model *rankedRoute) string {
 
 // reportShadows sets the condition on the routes that other routes shadow, and removes it from those that they did.
 func (x *translation) reportShadows() {
-	messages := map[RouteName]string{}
-	for _, name := range x.shadowed {
-		messages[name] = ""
-	}
-	x.shadowed = nil
+	found := map[RouteName]metav1.Condition{}
 	for _, g := range x.gateways {
 		for _, t := range g.tables {
 			for _, domain := range slices.Sorted(maps.Keys(t.shadows)) {
-				maps.Copy(messages, t.shadows[domain])
+				for name, message := range t.shadows[domain] {
+					found[name] = shadowed(x.attached[name].routeObject, reasonOtherRoute, message)
+				}
 			}
 		}
 	}
-	isShared := true // with earlier Results
-	for name, message := range messages {
-		if message != "" {
-			x.shadowed = append(x.shadowed, name)
-		}
-		if parents, changed := x.withShadow(name, message); changed {
-			if isShared {
-				x.result.Routes, isShared = maps.Clone(x.result.Routes), false
-			}
-			x.result.Routes[name] = parents
-		}
-	}
-}
-
-// withShadow returns the status of a route with that message, or without the condition if it is empty.
-func (x *translation) withShadow(name RouteName, message string) (parents []gatewayv1.RouteParentStatus, changed bool) {
-	parents = slices.Clone(x.result.Routes[name])
-	for i, p := range parents {
-		next := slices.DeleteFunc(slices.Clone(p.Conditions), func(c metav1.Condition) bool { return c.Reason == reasonOtherRoute })
-		if message != "" {
-			next = append(next, shadowed(x.attached[name].routeObject, reasonOtherRoute, message))
-		}
-		parents[i].Conditions, changed = next, changed || !slices.Equal(next, p.Conditions)
-	}
-	return parents, changed
+	x.shadowed = x.moveCondition(reasonOtherRoute, x.shadowed, found)
 }

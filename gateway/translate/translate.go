@@ -155,7 +155,9 @@ type translation struct {
 	conflicted map[RouteName]bool
 	// shadowed are the routes of models whose status says that another route gets their requests.
 	shadowed []RouteName
-	result   *Result
+	// closed are the routes of models whose status says that a policy fails their requests.
+	closed []RouteName
+	result *Result
 }
 
 // Translate returns the Result of r. It depends on nothing else: a new Translator returns the same.

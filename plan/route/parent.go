@@ -69,6 +69,9 @@ func controllerStatus(p gatewayv1.RouteParentStatus, generation int64) metav1.Co
 			return routeReady(metav1.ConditionFalse, s.reason, conditionMessage(p.ControllerName, c))
 		}
 	}
+	if c := meta.FindStatusCondition(p.Conditions, conditions.Closed); c != nil && c.Status == metav1.ConditionTrue {
+		return routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonClosedByPolicy, c.Message)
+	}
 	if c := meta.FindStatusCondition(p.Conditions, conditions.Shadowed); c != nil && c.Status == metav1.ConditionTrue {
 		return routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonRouteShadowed, c.Message)
 	}
