@@ -6,6 +6,7 @@ spec:
   image: vllm/vllm-openai:v0.36.0
   modelPath: /weights
   modelName: assistant
+  engineArgs: {maxModelLen: 4096, maxNumSeqs: 8} # enough for a small model on a CPU
   resources:
     limits: {nvidia.com/gpu: 1}
   volumeMounts: [{name: weights, mountPath: /weights, readOnly: true}]

@@ -49,6 +49,9 @@ func createdVLLM(name string, change func(*aiinfrav1alpha1.VLLMService)) message
 func vllmServiceMessages() []messageCase {
 	return []messageCase{
 		createdVLLM("a long name with a dot", func(v *aiinfrav1alpha1.VLLMService) { v.Name = "qwen2.5" + strings.Repeat("a", 60) }),
+		createdVLLM("a manifest without engineArgs", func(v *aiinfrav1alpha1.VLLMService) {
+			v.Annotations = map[string]string{corev1.LastAppliedConfigAnnotation: `{"spec": {}}`}
+		}),
 		createdVLLM("an empty spec", func(v *aiinfrav1alpha1.VLLMService) { v.Spec = aiinfrav1alpha1.VLLMServiceSpec{} }),
 		createdVLLM("an invalid image and number of replicas", func(v *aiinfrav1alpha1.VLLMService) {
 			v.Spec.Image, v.Spec.Replicas = "vLLM", ptr.To[int32](-1)

@@ -42,6 +42,7 @@ func VLLMService(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.ErrorLis
 	refErrs, refWarnings := vllmServiceGateway(v, s)
 	warnings := append(vllmServiceWarnings(v), podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs)...)
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
+	warnings = append(warnings, smallDefaultWarnings(v, nil)...)
 	return append(errs, refErrs...), append(warnings, refWarnings...)
 }
 
@@ -67,6 +68,7 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 	warnings = append(warnings, vllmServiceWarnings(v)...)
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs)...)
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
+	warnings = append(warnings, smallDefaultWarnings(v, old)...)
 	return errs, append(warnings, refWarnings...)
 }
 
