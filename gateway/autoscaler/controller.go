@@ -115,6 +115,7 @@ type pass struct {
 	// requests counts each once, whereas seen counts their sequences.
 	requests int
 	seen     autoscale.Observation
+	goal     goal
 	decision autoscale.Decision
 	// scaled says that the target has got the replicas of the decision, and rejection why it has not.
 	scaled    bool
@@ -142,6 +143,8 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	if err != nil {
 		return p, err
 	}
+	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], total.Missing == "")
+	policy = p.goal.applyTo(policy, p.replicas)
 	if p.decision = r.decide(a, policy, p.seen); p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
 	}
@@ -159,7 +162,7 @@ func policyOf(a *gangwayv1alpha1.ModelAutoscaler, least int) (autoscale.Policy, 
 	if err != nil {
 		return autoscale.Policy{}, fmt.Errorf("spec.scaleDownDelay: %w", err)
 	}
-	return autoscale.Policy{Min: max(least, int(*a.Spec.MinReplicas)), Max: int(a.Spec.MaxReplicas), Target: int(a.Spec.TargetRequests), Delay: delay}, nil
+	return autoscale.Policy{Min: max(least, int(*a.Spec.MinReplicas)), Max: int(a.Spec.MaxReplicas), Delay: delay}, nil
 }
 
 func (r *reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Policy, o autoscale.Observation) (d autoscale.Decision) {

@@ -37,7 +37,7 @@ func failing(reason, format string, args ...any) *state {
 // state returns the first of the things that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	d := p.decision
-	enough := d.Replicas * int(spec.TargetRequests)
+	enough := d.Replicas * p.goal.requests
 	switch {
 	case p.inactive != nil:
 		return p.inactive
@@ -49,18 +49,22 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return failing(gangwayv1alpha1.ReasonReportsMissing, "removes no replicas, because requests may not be counted: %s", p.missing)
 	case p.seen.Asleep:
 		return following(gangwayv1alpha1.ReasonAsleep, "the model sleeps, and wakes with the desired replicas")
+	case p.goal.requests == 0:
+		return p.goal.whyUnknown()
 	case d.AboveMax:
 		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests for each replica: raise maxReplicas",
-			spec.ScaleDownDelay, spec.TargetRequests)
+			spec.ScaleDownDelay, p.goal.requests)
 	case p.serving < d.Replicas:
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
 			p.serving, d.Replicas)
 	case d.Piled > 0 && p.seen.All() > enough:
 		return following(gangwayv1alpha1.ReasonScaled, "more than %d requests have piled up; replicas are added unless they are worked off", enough)
+	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
+		return p.goal.whyRequestsWait()
 	case d.Falling:
 		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", spec.ScaleDownDelay)
 	default:
-		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", enough, spec.TargetRequests)
+		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", enough, p.goal.requests)
 	}
 }
 
@@ -68,6 +72,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 func (p pass) status(a *gangwayv1alpha1.ModelAutoscaler, now metav1.Time) gangwayv1alpha1.ModelAutoscalerStatus {
 	status, ready := *a.Status.DeepCopy(), p.state(&a.Spec)
 	status.ObservedGeneration, status.DesiredReplicas, status.ServingReplicas = a.Generation, toInt32(p.decision.Replicas), toInt32(p.serving)
+	status.TargetRequests, status.TargetRequestsSource = toInt32(p.goal.requests), p.goal.source
 	if p.scaled {
 		status.LastScaleTime = &now
 	}
@@ -92,7 +97,7 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 			reason = gangwayv1alpha1.EventScaledDown
 		}
 		message := fmt.Sprintf("changed the replicas of %s %q from %d to %d, with %d open and %d waiting requests and a target of %d for each",
-			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, a.Spec.TargetRequests)
+			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, p.goal.requests)
 		if piled := p.decision.Piled; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
 			message += fmt.Sprintf("; %d have piled up and add no replicas", piled)
 		}

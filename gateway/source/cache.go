@@ -9,6 +9,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/spec/enginesize"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -34,7 +35,7 @@ func strip(o any) (any, error) {
 			object.Endpoints[i] = discoveryv1.Endpoint{Addresses: e.Addresses, Conditions: e.Conditions}
 		}
 	case *corev1.Pod:
-		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, names.AnnotationServedUntil), nil, groupSize(object)
+		object.Annotations, object.OwnerReferences, object.Spec = only(object.Annotations, names.AnnotationServedUntil), nil, podSpec(object)
 		object.Status = corev1.PodStatus{Phase: object.Status.Phase, PodIPs: object.Status.PodIPs, Conditions: podConditions(object)}
 	case *workloadv1alpha1.ModelServing:
 		object.Status = workloadv1alpha1.ModelServingStatus{
@@ -75,14 +76,23 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
+// podSpec returns the size of a Pod's engine and that of its role replica, as one container.
+func podSpec(pod *corev1.Pod) corev1.PodSpec {
+	args, env := enginesize.Reduce(&pod.Spec), groupSize(pod)
+	if args == nil && env == nil {
+		return corev1.PodSpec{}
+	}
+	return corev1.PodSpec{Containers: []corev1.Container{{Args: args, Env: env}}}
+}
+
 // groupSize returns the variable with the number of Pods in a role replica. It counts if the revision of the Pod is lost.
-func groupSize(pod *corev1.Pod) corev1.PodSpec {
+func groupSize(pod *corev1.Pod) []corev1.EnvVar {
 	for i := range pod.Spec.Containers {
 		for _, e := range pod.Spec.Containers[i].Env {
 			if e.Name == names.EnvGroupSize {
-				return corev1.PodSpec{Containers: []corev1.Container{{Env: []corev1.EnvVar{e}}}}
+				return []corev1.EnvVar{e}
 			}
 		}
 	}
-	return corev1.PodSpec{}
+	return nil
 }

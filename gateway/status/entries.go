@@ -1,6 +1,7 @@
 package status
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -76,6 +77,10 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 		if err != nil {
 			return reconcile.Result{}, err
 		}
+		recheckSlots, err := w.addSlots(ctx, o, ours)
+		if err != nil {
+			return reconcile.Result{}, err
+		}
 		current := entriesOf(o)
 		next := w.mergeEntries(current, ours, kind.limit)
 		if !equality.Semantic.DeepEqual(current, next) {
@@ -84,7 +89,7 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		return reconcile.Result{RequeueAfter: recheck}, nil
+		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots)}, nil
 	}
 }
 

@@ -208,7 +208,7 @@ func observedGeneration(conditions []metav1.Condition) int64 {
 var optionalConditions = sets.New(
 	string(gatewayv1.GatewayConditionInsecureFrontendValidationMode), string(gatewayv1.ListenerConditionOverlappingTLSConfig),
 	string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteConditionPartiallyInvalid), conditions.IgnoredFields,
-	conditions.DetachedGuard, conditions.StoreUnavailable, names.ConditionEnvoy,
+	conditions.DetachedGuard, conditions.StoreUnavailable, conditions.Slots, names.ConditionEnvoy,
 )
 
 // mergeConditions returns the current conditions with ours as they are next, and the time at which their status has changed.

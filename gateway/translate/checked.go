@@ -48,6 +48,24 @@ func (of modelPort) pods() podPorts {
 
 // checked returns the servers of a model that have served and still run, or nil if there are none.
 func (b *builder) checked(of modelPort) *balancing.Checked {
+	var all []balancing.Server
+	for _, s := range b.serversAmong(b.podsThatHaveServed(of), of) {
+		all = append(all, s.Server)
+	}
+	if len(all) == 0 {
+		return nil
+	}
+	return &balancing.Checked{Servers: onePerAddress(all)}
+}
+
+// podServer is a server with its Pod.
+type podServer struct {
+	balancing.Server
+	pod *corev1.Pod
+}
+
+// serversAmong returns the servers among some Pods of a model: the entry Pods of the roles that get requests.
+func (b *builder) serversAmong(pods []*corev1.Pod, of modelPort) (all []podServer) {
 	name := of.model.name
 	model := b.model(object{kind: of.model.kind, namespace: name.Namespace, name: name.Name})
 	if model == nil {
@@ -56,21 +74,15 @@ func (b *builder) checked(of modelPort) *balancing.Checked {
 	if of.port == 0 {
 		of.port = model.Backend.Port
 	}
-	pods := b.podsThatHaveServed(of)
-	var all []balancing.Server
 	if of.disaggregated {
-		all = b.checkedOfBothRoles(name, pods, of.port)
-	} else {
-		for _, pod := range pods {
-			if isEntryOf(pod, model.Backend.Selector[names.LabelRole]) {
-				all = append(all, balancing.Server{Address: addressOf(pod, of.port)})
-			}
+		return b.serversOfBothRoles(name, pods, of.port)
+	}
+	for _, pod := range pods {
+		if isEntryOf(pod, model.Backend.Selector[names.LabelRole]) {
+			all = append(all, podServer{balancing.Server{Address: addressOf(pod, of.port)}, pod})
 		}
 	}
-	if len(all) == 0 {
-		return nil
-	}
-	return &balancing.Checked{Servers: onePerAddress(all)}
+	return all
 }
 
 // podsThatHaveServed leaves out the Pods that load, and those that are Ready but still wait for the rest of their group.
@@ -92,13 +104,14 @@ func isEntryOf(pod *corev1.Pod, role string) bool {
 	return role == "" || pod.Labels[names.LabelRole] == role && pod.Labels[names.LabelEntry] == names.EntryValue
 }
 
-func (b *builder) checkedOfBothRoles(name types.NamespacedName, pods []*corev1.Pod, port int32) (all []balancing.Server) {
+func (b *builder) serversOfBothRoles(name types.NamespacedName, pods []*corev1.Pod, port int32) (all []podServer) {
 	ms := b.modelServing(name)
 	settings, origins := prefilldecode.Of(ms), models.NewOrigins(ms, b.revisions(name))
 	for _, pod := range pods {
 		for role, named := range map[string]string{balancing.Prefill: settings.PrefillRole, balancing.Decode: settings.DecodeRole} {
 			if isEntryOf(pod, named) {
-				all = append(all, balancing.Server{Address: addressOf(pod, prefilldecode.Port(&origins.Template(pod).Spec, port)), Role: role})
+				address := addressOf(pod, prefilldecode.Port(&origins.Template(pod).Spec, port))
+				all = append(all, podServer{balancing.Server{Address: address, Role: role}, pod})
 			}
 		}
 	}

@@ -135,6 +135,9 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 			last.Balancing = withPrefillDecode(last.Balancing, servers.roles)
 		}
 		last.Balancing = x.withChecked(last.Balancing, of.ofModel)
+		if !envoy {
+			last.Balancing = x.withSizing(last.Balancing, &of)
+		}
 	}
 	s.Filters = g.effects.filters
 	if !envoy {

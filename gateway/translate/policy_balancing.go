@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 var balancingTargets = []string{kindService, "ServiceImport", workloadv1alpha1.ModelServingKind, aiinfrav1alpha1.VLLMServiceKind}
@@ -99,7 +100,8 @@ func balancingSettings(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Sett
 	}
 	if q := spec.Queue; q != nil {
 		s.Queue = balancing.Queue{
-			RequestsPerServer: int(q.RequestsPerServer), MaxWaiting: cmp.Or(int(q.MaxWaiting), 2000), Timeout: durationOr(q.Timeout, 5*time.Minute),
+			RequestsPerServer: cmp.Or(int(q.RequestsPerServer), demand.Guess.Slots), FollowsEngines: q.RequestsPerServer == 0,
+			MaxWaiting: cmp.Or(int(q.MaxWaiting), 2000), Timeout: durationOr(q.Timeout, 5*time.Minute),
 		}
 		if q.ReservedPercent > 0 {
 			s.Queue.ReservedPercent, s.Queue.ReservedFor = int(q.ReservedPercent), int(ptr.Deref(q.ReservedForPriority, 1))

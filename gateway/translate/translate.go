@@ -64,8 +64,8 @@ type Resources struct {
 	// FrontendValidations have the listeners with tls.frontendValidation, a field of older CRDs that the Go type lacks.
 	// Like its Gateway, an entry must not change.
 	FrontendValidations map[*gatewayv1.Gateway][]gatewayv1.SectionName
-	// AutoscaledModels are the targets of ModelAutoscalers, as KIND/NAMESPACE/NAME. They change no configuration, but the
-	// control plane counts their requests.
+	// AutoscaledModels are the targets of ModelAutoscalers, as KIND/NAMESPACE/NAME. The control plane counts their requests,
+	// and the data planes find the sizes of their servers.
 	AutoscaledModels sets.Set[string]
 }
 
@@ -130,6 +130,7 @@ type Translator struct {
 	rules         memo[metav1.Object, *translatedRoute]
 	endpoints     memo[backend, members]
 	checked       memo[modelPort, *balancing.Checked]
+	sizes         memo[modelPort, *statedSizes]
 	certificates  memo[certificateSource, keyPair]
 	policyResults memo[policyOnGateway, *policyResult]
 	last          *translation
@@ -167,6 +168,7 @@ func (t *Translator) Translate(r *Resources) *Result {
 		t.certificates.next()
 		t.endpoints.next()
 		t.checked.next()
+		t.sizes.next()
 		t.last = t.translate(r)
 	}
 	return t.last.result
@@ -233,6 +235,7 @@ func (x *translation) update(r *Resources) bool {
 			return services.Has(of.service) || slices.ContainsFunc(pods, of.dependsOn)
 		})
 		maps.DeleteFunc(x.checked.results, func(of modelPort, _ *memoized[*balancing.Checked]) bool { return slices.ContainsFunc(pods, of.has) })
+		maps.DeleteFunc(x.sizes.results, func(of modelPort, _ *memoized[*statedSizes]) bool { return slices.ContainsFunc(pods, of.has) })
 		for _, g := range x.gateways {
 			if beyond(x.countEndpoints(g), x.options.Limits.Endpoints) {
 				return false

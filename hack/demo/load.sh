@@ -17,6 +17,8 @@ flood=$!
 trap 'kill "$flood"' EXIT
 run kubectl -n ai-demo apply -f config/samples/autoscaling
 run "kubectl -n ai-demo wait --for=jsonpath='{.status.desiredReplicas}'=2 modelautoscaler/chat --timeout=60s"
+say "Neither the queue nor the autoscaler states a size. Gangway has asked the engines:"
+run "kubectl -n ai-demo get modelautoscaler chat -o jsonpath='{.status.targetRequests} requests: {.status.targetRequestsSource}{\"\n\"}'"
 say "A short question of alice, and the same of batch, which gives up after 10 s:"
 { run "$timed -H 'Authorization: Bearer sk-alice'" && run "$timed -H 'Authorization: Bearer sk-batch' || true"; } | tee .cluster/answer.txt
 expect "The client that was answered sooner" \

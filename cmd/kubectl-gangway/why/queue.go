@@ -16,6 +16,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -46,6 +47,16 @@ func (a *Answer) addQueues(ctx context.Context, c client.Reader, m observe.Model
 	return nil
 }
 
+// slotsOf returns what the status says of the size of the servers. That is the same for all Gateways.
+func slotsOf(p *gangwayv1alpha1.BackendLBPolicy) []string {
+	for _, gateway := range p.Status.Ancestors {
+		if c := meta.FindStatusCondition(gateway.Conditions, conditions.Slots); c != nil {
+			return []string{c.Message}
+		}
+	}
+	return nil
+}
+
 func queueFinding(p *gangwayv1alpha1.BackendLBPolicy) explain.Finding {
 	f := explain.Finding{Subject: gangwayv1alpha1.BackendLBPolicyKind, Names: []string{p.Name}, State: "its queue has no effect"}
 	var accepted bool
@@ -64,6 +75,10 @@ func queueFinding(p *gangwayv1alpha1.BackendLBPolicy) explain.Finding {
 	}
 	q := p.Spec.Queue
 	f.State = fmt.Sprintf("each server runs %d requests; further ones wait in the Gateway for up to %s", q.RequestsPerServer, q.Timeout)
+	if q.RequestsPerServer == 0 {
+		f.State = fmt.Sprintf("while the engines are full, requests wait in the Gateway for up to %s", q.Timeout)
+		f.Why = append(f.Why, slotsOf(p)...)
+	}
 	if q.ReservedPercent > 0 {
 		f.Why = append(f.Why, fmt.Sprintf("priorities below %d also wait while only %d%% of the slots are left", ptr.Deref(q.ReservedForPriority, 1), q.ReservedPercent))
 	}

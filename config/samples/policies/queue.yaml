@@ -8,8 +8,7 @@ metadata:
 spec:
   targetRefs:
   - {group: workload.serving.volcano.sh, kind: ModelServing, name: chat}
-  queue:
-    requestsPerServer: 4 # --parallel of llama.cpp, --max-num-seqs of vLLM
+  queue: # Each server has as many slots as its engine runs at once.
     reservedPercent: 25
     reservedForPriority: 0
 ---

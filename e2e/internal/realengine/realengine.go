@@ -25,16 +25,22 @@ type Engine struct {
 	Entrypoint []string
 	// Env undoes the defaults with which run.sh keeps the engine on the loopback device.
 	Env []string
+	// SmallCache are the flags for a cache of about 1,100 tokens, and for requests of up to 512.
+	SmallCache []string
 }
 
 // VLLM is installed by e2e/vllm.
 var VLLM = &Engine{
 	Name: "vllm", Image: "vllm/vllm-openai:v0.36.0", Entrypoint: []string{"vllm", "serve"},
-	Env: []string{"VLLM_HOST_IP=", "UCX_NET_DEVICES=eth0"},
+	Env:        []string{"VLLM_HOST_IP=", "UCX_NET_DEVICES=eth0"},
+	SmallCache: []string{"--max-model-len=512", "--block-size=64", "--num-gpu-blocks-override=18"},
 }
 
 // SGLang is installed by e2e/sglang. Its image has no entrypoint that starts a server.
-var SGLang = &Engine{Name: "sglang", Image: "lmsysorg/sglang:v1.0.1", Env: []string{"SGLANG_HOST_IP="}}
+var SGLang = &Engine{
+	Name: "sglang", Image: "lmsysorg/sglang:v1.0.1", Env: []string{"SGLANG_HOST_IP="},
+	SmallCache: []string{"--context-length=512", "--max-total-tokens=1100"},
+}
 
 var all = []*Engine{VLLM, SGLang}
 

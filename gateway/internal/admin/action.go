@@ -141,6 +141,9 @@ func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *infe
 		}
 		if share.RequestsPerServer > 0 && operation.Work != inference.NoWork {
 			queue := fmt.Sprintf("the request waits in the queue while each server runs %d", share.RequestsPerServer)
+			if share.SlotsFollowEngines {
+				queue = "the request waits in the queue while each engine is full"
+			}
 			share.Note = strings.TrimPrefix(share.Note+"; "+queue, "; ")
 		}
 		if total += b.Weight; serves {

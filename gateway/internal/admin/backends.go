@@ -38,6 +38,7 @@ func (g *gateway) addBackends() {
 		}
 		if source.Balancing != nil {
 			b.RequestsPerServer = source.Balancing.Queue.RequestsPerServer
+			b.SlotsFollowEngines = source.Balancing.Queue.FollowsEngines
 		}
 		b.WakesOnRequest = source.ScaleToZero.Model != ""
 		if len(b.Servers) == 0 && !b.WakesOnRequest {

@@ -63,7 +63,11 @@ func (v *View) Total(ctx context.Context, key string) (demand.Total, error) {
 	if missing != "" || err != nil {
 		return demand.Total{Missing: missing}, err
 	}
-	return demand.Sum(planes, key), nil
+	total := demand.Sum(planes, key)
+	if m := v.index.Load().models[key]; m != nil {
+		total.ReplicaSizes = m.replicaSizes(total.Sizes)
+	}
+	return total, nil
 }
 
 // reportsOf returns the data planes that have to report on a model, or why there are none.

@@ -42,6 +42,7 @@ type bed struct {
 	*View
 	cache      *gangwaytesting.Cache
 	pods       []*corev1.Pod
+	servings   []*workloadv1alpha1.ModelServing
 	last       *servers.Report
 	queue      balancing.Queue
 	autoscaled sets.Set[string]
@@ -102,7 +103,7 @@ func (b *bed) publish() {
 	}
 	owner := metav1.OwnerReference{APIVersion: workloadv1alpha1.GroupVersion.String(), Kind: "ModelServing", Name: "qwen", Controller: new(true)}
 	owned := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: "ai", Name: "qwen", OwnerReferences: []metav1.OwnerReference{owner}}}
-	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
+	b.Publish(&translate.Resources{Services: []*corev1.Service{owned}, ModelServings: b.servings, Pods: b.pods, AutoscaledModels: b.autoscaled}, result)
 }
 
 // start adds a data plane without requests.
@@ -164,7 +165,8 @@ func TestOnlyGatewaysThatRouteToAModelReportOnIt(t *testing.T) {
 		b.report("llm", "a", demand.Report{service: open(1), direct: open(1000), qwen: open(1000)})
 		b.report("second", "c", demand.Report{service: open(2), direct: open(4), direct + "/TCP": open(1000)})
 		b.expect("advice for a stranger", demand.Advice{}, b.report("foreign", "d", demand.Report{service: open(1000)}))
-		b.expect("total", demand.Total{Load: open(7)}, b.total())
+		sizes := map[string]demand.Size{"": {Slots: 8, Origin: demand.QueueLimit}}
+		b.expect("total", demand.Total{Load: open(7), ReplicaSizes: sizes}, b.total())
 		b.expect("others of b", []int{1, 6}, b.report("llm", "b", demand.Report{service: open(3)})[service].Others)
 		b.expect("others of c", []int{1, 3}, b.report("second", "c", nil)[service].Others)
 	})

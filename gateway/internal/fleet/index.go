@@ -38,6 +38,8 @@ type index struct {
 	// routed has the models of each Gateway.
 	routed map[types.NamespacedName]map[string]*routedModel
 	envoy  map[types.NamespacedName]bool
+	// queued has the keys of the models with a queue, by each KIND/NAMESPACE/NAME with which a policy can refer to them.
+	queued map[string]string
 }
 
 type model struct {
@@ -47,6 +49,10 @@ type model struct {
 	isObject bool
 	// isCounted says that a queue or an autoscaler needs its requests. Those of other models would only cause writes.
 	isCounted bool
+	// serving is nil unless it is a ModelServing.
+	serving *workloadv1alpha1.ModelServing
+	// fixedSlots is requestsPerServer of its queue, or 0.
+	fixedSlots int
 	// pods are those that can get requests.
 	pods []*corev1.Pod
 	// draining is as in demand.BackendAdvice.
@@ -61,6 +67,7 @@ type routedModel struct {
 
 func newIndex(r *translate.Resources, result *translate.Result) *index {
 	x := &index{models: map[string]*model{}, routed: map[types.NamespacedName]map[string]*routedModel{}, envoy: map[types.NamespacedName]bool{}}
+	x.queued = map[string]string{}
 	owners := map[types.NamespacedName]string{}
 	for _, s := range r.Services {
 		if kind, name := owner.Model(s); kind != "" {
@@ -77,6 +84,11 @@ func newIndex(r *translate.Resources, result *translate.Result) *index {
 	}
 	for key, m := range x.models {
 		m.isCounted = m.isCounted || r.AutoscaledModels.Has(key)
+	}
+	for _, ms := range r.ModelServings {
+		if m := x.models[demand.Key(workloadv1alpha1.ModelServingKind, ms.Namespace, ms.Name)]; m != nil {
+			m.serving = ms
+		}
 	}
 	x.addPods(r.Pods)
 	return x
@@ -113,6 +125,18 @@ func (x *index) addBackend(gateway types.NamespacedName, b *ir.Backend, of strin
 	}
 	routed.backends, routed.hasQueue = append(routed.backends, b.Name), routed.hasQueue || hasQueue
 	x.models[key].isCounted = x.models[key].isCounted || hasQueue
+	if hasQueue {
+		x.addQueue(b, key)
+	}
+}
+
+func (x *index) addQueue(b *ir.Backend, key string) {
+	parts := strings.Split(b.Name, "/")
+	object := strings.Join(parts[:min(3, len(parts))], "/")
+	x.queued[key], x.queued[object] = key, key
+	if q := b.Balancing.Queue; !q.FollowsEngines {
+		x.models[key].fixedSlots = q.RequestsPerServer
+	}
 }
 
 func (x *index) addPods(pods []*corev1.Pod) {

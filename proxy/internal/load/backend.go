@@ -23,6 +23,7 @@ type Backend struct {
 
 	// capacity is nil without a queue.
 	capacity *demand.Capacity
+	sizes    sizes
 	// slotTime is a moving average.
 	slotTime time.Duration
 	claims   []*claim
@@ -91,6 +92,7 @@ func (b *Backend) sample() demand.Load {
 	l := demand.Load{
 		Requests: sampleRoles(&b.main().requests, &prefill.requests, p),
 		Claims:   b.sampleClaims(p),
+		Sizes:    b.sizes.sample(),
 		Draining: b.sampleDrains(),
 		Hung:     slices.Sorted(maps.Keys(b.hung)),
 	}

@@ -16,6 +16,9 @@ type slots struct {
 	// servers are the usable ones, by ID. What is left on other servers takes none of their slots.
 	servers  []*server
 	capacity *demand.Capacity
+	// followsEngines says that each server has its own number of slots. sizeChanges is how many of their changes capacity has.
+	followsEngines bool
+	sizeChanges    uint64
 	// moved has by server the slots that retries have brought there.
 	moved map[uint64]int
 
@@ -51,11 +54,34 @@ func (all *slots) setServers(usable []Usable, settings balancing.Queue) {
 		c = nil
 	}
 	all.load.SetCapacity(c)
+	all.followsEngines = settings.FollowsEngines
+	all.resize()
 }
 
-// update follows the advice of the control plane.
+// resize gives each server the slots that its engine has now. Requests keep their places in the lines of the servers.
+func (all *slots) resize() {
+	all.sizeChanges = all.load.SizeChanges()
+	if !all.followsEngines || len(all.capacity.Servers) == 0 {
+		return
+	}
+	resized := *all.capacity
+	resized.Sizes = nil
+	for _, s := range all.servers {
+		if !s.OnTrial {
+			resized.Sizes = append(resized.Sizes, all.load.SlotsOf(s.Server))
+		}
+	}
+	resized.PerServer = slices.Max(resized.Sizes)
+	all.capacity = &resized
+	all.load.SetCapacity(all.capacity)
+}
+
+// update follows the sizes of the servers, and the advice of the control plane.
 func (all *slots) update(now time.Time) {
 	all.now = now
+	if all.sizeChanges != all.load.SizeChanges() {
+		all.resize()
+	}
 	advice, fresh := all.load.Advice(now)
 	if next := (basis{all.capacity, advice, fresh, demand.Turn(now)}); next != all.basis {
 		all.basis, all.shares, all.firstChoice = next, map[int]*demand.Share{}, nil

@@ -45,7 +45,7 @@ func configuration(deployments []*deployment) *ir.Snapshot {
 		}
 		s.Tables[0].Hosts = append(s.Tables[0].Hosts, ir.Host{Domain: d.host(), Routes: []*ir.Route{route}})
 		s.Filters = append(s.Filters, policy)
-		s.Backends = append(s.Backends, d.backend())
+		s.Backends = append(s.Backends, d.withSizing(d.backend()))
 		s.Endpoints = append(s.Endpoints, endpoints)
 	}
 	return s
@@ -71,6 +71,19 @@ func (m *model) backend() ir.Backend {
 	if m.Engines == 0 {
 		b.ScaleToZero = demand.Settings{Model: m.key(), Idle: time.Hour, Hold: m.queueTimeout(), MaxHeld: m.maxWaiting()}
 	}
+	return b
+}
+
+func (d *deployment) withSizing(b ir.Backend) ir.Backend {
+	if d.StatedSlots == 0 {
+		return b
+	}
+	flags := map[string]demand.Size{}
+	for _, e := range d.engines {
+		flags[fmt.Sprint(e.ip, ":", enginePort)] = demand.Size{Slots: d.StatedSlots, Origin: demand.VLLMFlag}
+	}
+	b.Balancing.Sizing = &balancing.Sizing{Flags: flags}
+	b.Balancing.Queue.RequestsPerServer, b.Balancing.Queue.FollowsEngines = d.StatedSlots, true
 	return b
 }
 

@@ -30,12 +30,23 @@ func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case "/v1/models":
 		fmt.Fprint(w, `{"object":"list","data":[{"id":"llm","object":"model","owned_by":"vllm"}]}`)
 	case "/metrics":
-		api.world.locked(func() { fmt.Fprintln(w, "vllm:generation_tokens_total", api.engine.generatedTokens) })
+		api.world.locked(func() { api.writeMetrics(w) })
 	case "/v1/completions", "/v1/chat/completions":
 		api.complete(w, r)
 	default:
 		http.NotFound(w, r)
 	}
+}
+
+func (api engineAPI) writeMetrics(w io.Writer) {
+	sequences := 0
+	for _, j := range api.engine.jobs {
+		sequences += j.unfinished()
+	}
+	running := min(sequences, api.engine.slots)
+	fmt.Fprintln(w, "vllm:generation_tokens_total", api.engine.generatedTokens)
+	fmt.Fprintln(w, `vllm:num_requests_running{engine="0"}`, running)
+	fmt.Fprintln(w, `vllm:num_requests_waiting{engine="0"}`, sequences-running)
 }
 
 func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {

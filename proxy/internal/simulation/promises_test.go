@@ -62,7 +62,7 @@ func noSlotIsLost(m moment) error {
 func noSlotIsGivenTwice(m moment) error {
 	for _, j := range m.arrivals {
 		r := j.request
-		if held := m.slotsHeld(through(r.plane), j.engine); held > m.Slots {
+		if held := m.slotsHeld(through(r.plane), j.engine); held > max(m.Slots, m.StatedSlots) {
 			return fmt.Errorf("with %v, its data plane has %d sequences on the %d slots of %s", r, held, m.Slots, j.engine.name)
 		}
 		healthy := m.healthyEngines(m.now)

@@ -35,6 +35,9 @@ type model struct {
 	Engines, Slots int
 	Freezes        []freeze
 
+	// StatedSlots is the flag of engines whose caches hold only Slots. With it, the queue has no requestsPerServer.
+	StatedSlots int
+
 	NoQueue         bool
 	ReservedPercent int
 	MaxWaiting      int

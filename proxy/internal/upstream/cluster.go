@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -62,6 +63,8 @@ type shared struct {
 	scratch     []candidate
 	// latencies tell an impatient client from a frozen server.
 	latencies latencies
+	// lastEstimate is the size of the server that was asked last, which a new server begins with. It can be nil.
+	lastEstimate *sizing.Estimate
 }
 
 // server is one server of a Cluster.
@@ -88,6 +91,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	all, last := withPrefill(clusters), withPrefill(last)
 	for name, c := range last {
 		c.stopChecks(all[name])
+		c.stopSizeWatches(all[name])
 		if clusters[c.settings.Name] == nil {
 			c.load.Remove()
 		}
@@ -102,6 +106,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		c.filter.Store(t.Filters[c.settings.Filter])
 		if c != last[name] {
 			c.startChecks()
+			c.startSizeWatches()
 		}
 		if c != last[name] && c.role != balancing.Prefill {
 			c.load.SetServers(c.routed())

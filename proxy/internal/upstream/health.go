@@ -76,6 +76,8 @@ type state struct {
 	// unhealthy says that it fails its health check, which stopCheck ends.
 	unhealthy bool
 	stopCheck func()
+	// sizeWatch is nil unless a queue or an autoscaler needs the size of the server.
+	sizeWatch *sizeWatch
 	// verdict is that of healthCheck.generate. Only with that check, owed has the start of each request without output.
 	verdict tokencheck.Verdict
 	owed    map[*lease]time.Time

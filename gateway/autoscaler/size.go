@@ -1,0 +1,79 @@
+package autoscaler
+
+import (
+	"fmt"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/autoscale"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+const fromSpec = "spec.targetRequests"
+
+// goal is the number of requests for each replica: spec.targetRequests, or its default.
+type goal struct {
+	// requests is 0 while it is not known. source says where it comes from.
+	requests int
+	source   string
+	// replica is how many sequences a replica runs at once.
+	replica demand.Size
+}
+
+// goalOf keeps the default that the status has while there is no news of the size, as when the model sleeps. allReport says
+// that no data plane is missing, which could be the one that has measured the size.
+func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, allReport bool) goal {
+	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
+	hasNews := replica.Slots > 0 && allReport
+	switch {
+	case a.Spec.TargetRequests > 0:
+		return goal{int(a.Spec.TargetRequests), fromSpec, replica}
+	case hasStoredDefault && !hasNews:
+		return goal{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
+	case replica.IsKnown():
+		// The last quarter takes what arrives while a new replica loads.
+		return goal{max(1, replica.Slots*3/4), "three quarters of " + describeReplica(replica), replica}
+	default:
+		return goal{replica: replica}
+	}
+}
+
+func describeReplica(size demand.Size) string {
+	return fmt.Sprintf("the %d slots of a replica, %s", size.Slots, size.Origin.Describe())
+}
+
+// applyTo sets the Target of a Policy. Without a number, the Policy keeps the replicas, as far as its limits allow.
+func (g goal) applyTo(p autoscale.Policy, replicas int) autoscale.Policy {
+	p.Target = g.requests
+	if g.requests == 0 {
+		kept := min(max(replicas, p.Min), p.Max)
+		p.Min, p.Max, p.Target = kept, kept, demand.MaxSlots
+	}
+	return p
+}
+
+// whyUnknown returns the state of an autoscaler that has no number.
+func (g goal) whyUnknown() *state {
+	if g.replica.Origin == demand.Assumed {
+		return failing(gangwayv1alpha1.ReasonSizeUnknown,
+			"keeps the replicas, because neither a flag nor the engine says how many requests a replica runs at once: set spec.targetRequests")
+	}
+	return following(gangwayv1alpha1.ReasonSizeUnknown, "keeps the replicas until a data plane has asked a server how many requests it runs at once")
+}
+
+func (g goal) exceedsSlots() bool { return g.replica.IsKnown() && g.requests > g.replica.Slots }
+
+// requestsWait reports whether some do, in the Gateway's queue or in the engines.
+func (p pass) requestsWait() bool {
+	overfillEngines := p.goal.replica.IsKnown() && p.seen.Open > p.serving*p.goal.replica.Slots
+	return p.seen.Waiting > 0 || overfillEngines
+}
+
+// whyRequestsWait returns the state of an autoscaler whose number says that there are enough replicas, although requests wait.
+func (g goal) whyRequestsWait() *state {
+	if g.exceedsSlots() {
+		return following(gangwayv1alpha1.ReasonRequestsWait, "requests wait, because the target of %d is more than %s: remove spec.targetRequests, or lower it",
+			g.requests, describeReplica(g.replica))
+	}
+	return following(gangwayv1alpha1.ReasonRequestsWait,
+		"requests wait, although there are fewer than %d for each replica: check the servers and the reserve of the queue, or set a lower spec.targetRequests", g.requests)
+}

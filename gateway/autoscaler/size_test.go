@@ -1,0 +1,68 @@
+package autoscaler
+
+import (
+	"testing"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// loadOnSize is load for replicas of some size.
+func (b *bed) loadOnSize(open, waiting int, size demand.Size) {
+	total := demand.Total{ReplicaSizes: map[string]demand.Size{"": size}}
+	total.Requests[demand.Main] = demand.Requests{Open: open, Waiting: waiting}
+	b.loads[demand.Key("ModelServing", b.namespace, "qwen")] = total
+}
+
+func (b *bed) expectTarget(requests int32, source string) {
+	b.Helper()
+	if s := b.get("a").Status; s.TargetRequests != requests || s.TargetRequestsSource != source {
+		b.Errorf("status %+v, want the target %d from %q", s, requests, source)
+	}
+}
+
+func TestTheDefaultTargetFollowsTheSizeOfAReplica(t *testing.T) {
+	b := newBed(t)
+	b.create(autoscaler("a"), "spec: {maxReplicas: 8, scaleTargetRef: "+modelServing+"}")
+	b.loadOnSize(24, 0, demand.Size{})
+	b.expect("a", 10, 1, "SizeUnknown: keeps the replicas until")
+	b.expectEvents()
+
+	b.loadOnSize(24, 0, demand.Size{Slots: 32, Origin: demand.VLLMFlag})
+	b.expect("a", 10, 1, "Scaled")
+	b.expectTarget(24, "three quarters of the 32 slots of a replica, from --max-num-seqs")
+
+	b.loadOnSize(8, 16, demand.Size{Slots: 8, Origin: demand.Measured})
+	b.expect("a", 60, 4, "ReplicasLoading")
+	b.elect()
+	b.loadOnSize(24, 0, demand.Size{})
+	b.expect("a", 10, 4, "ReplicasLoading")
+	b.expectTarget(6, "three quarters of the 8 slots of a replica, as measured under load")
+}
+
+func TestAGuessedSizeOnlyKeepsTheLimits(t *testing.T) {
+	b := newBed(t)
+	b.create(autoscaler("a"), "spec: {maxReplicas: 3, scaleDownDelay: 10s, scaleTargetRef: "+modelServing+"}")
+	b.patch(modelServing, "spec: {replicas: 5}")
+	b.loadOnSize(1, 0, demand.Guess)
+	b.expect("a", 60, 3, "set spec.targetRequests")
+	b.expectTarget(0, "")
+}
+
+func TestTheStatusNeverSaysThatFewerWouldDoWhileRequestsWait(t *testing.T) {
+	b := newBed(t)
+	b.create(autoscaler("a"), "spec: {maxReplicas: 8, targetRequests: 200, scaleTargetRef: "+modelServing+"}")
+	b.patch(modelServing, "spec: {replicas: 2}")
+	b.patch(modelServing, "status: {servingReplicas: 2}")
+	four := demand.Size{Slots: 4, Origin: demand.LlamaCppFlag}
+	const tooHigh = "RequestsWait: requests wait, because the target of 200 is more than the 4 slots of a replica, from --parallel"
+
+	b.loadOnSize(8, 60, four)
+	b.expect("a", 10, 2, tooHigh)
+	b.expectTarget(200, "spec.targetRequests")
+	b.loadOnSize(68, 0, four) // Without a queue, they wait in the engines.
+	b.expect("a", 10, 2, tooHigh)
+	b.loadOnSize(8, 60, demand.Size{})
+	b.expect("a", 10, 2, "RequestsWait: requests wait, although")
+	b.loadOnSize(2, 0, four)
+	b.expect("a", 10, 2, "fewer replicas would do")
+}

@@ -1,0 +1,75 @@
+package status
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// slotsInterval is how often the condition Slots is compared with the caches. It depends on Pods and Leases, which change too
+// often to start a pass each time.
+const slotsInterval = 5 * time.Second
+
+// addSlots adds the condition Slots to the accepted entries of a BackendLBPolicy whose queue follows the engines. For such a
+// policy, it returns the time of the next pass.
+func (w *Writer) addSlots(ctx context.Context, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
+	policy, isBalancing := o.(*gangwayv1alpha1.BackendLBPolicy)
+	if !isBalancing || policy.Spec.Queue == nil || policy.Spec.Queue.RequestsPerServer > 0 {
+		return 0, nil
+	}
+	var sizes []demand.Size
+	for _, target := range policy.Spec.TargetRefs {
+		size, err := w.loads.ServerSize(ctx, demand.Key(string(target.Kind), policy.Namespace, string(target.Name)))
+		if err != nil {
+			return 0, err
+		}
+		sizes = append(sizes, size)
+	}
+	for i, entry := range entries {
+		if meta.IsStatusConditionTrue(entry.Conditions, string(gatewayv1.PolicyConditionAccepted)) {
+			entries[i].Conditions = append(slices.Clip(entry.Conditions), slotsCondition(policy, sizes))
+		}
+	}
+	return slotsInterval, nil
+}
+
+// slotsCondition gets the size of a server of each target.
+func slotsCondition(policy *gangwayv1alpha1.BackendLBPolicy, sizes []demand.Size) metav1.Condition {
+	var sentences []string
+	for i, target := range policy.Spec.TargetRefs {
+		sentences = append(sentences, fmt.Sprintf("%s %s: %s", target.Kind, target.Name, describeServer(sizes[i])))
+	}
+	c := metav1.Condition{Type: conditions.Slots, ObservedGeneration: policy.Generation, Message: strings.Join(sentences, ". ")}
+	switch {
+	case slices.Contains(sizes, demand.Guess):
+		c.Status, c.Reason = metav1.ConditionFalse, gangwayv1alpha1.ReasonSizeUnknown
+		c.Message += ". Set spec.queue.requestsPerServer"
+	case slices.Contains(sizes, demand.Size{}):
+		c.Status, c.Reason = metav1.ConditionUnknown, "Pending"
+	default:
+		c.Status, c.Reason = metav1.ConditionTrue, "SizeKnown"
+	}
+	return c
+}
+
+func describeServer(size demand.Size) string {
+	switch {
+	case size.Slots == 0:
+		return "no server has shown its size yet"
+	case size.IsMean:
+		return fmt.Sprintf("a server runs %d requests on average, %s", size.Slots, size.Origin.Describe())
+	default:
+		return fmt.Sprintf("each server runs %d requests, %s", size.Slots, size.Origin.Describe())
+	}
+}

@@ -1,0 +1,88 @@
+package load
+
+import (
+	"slices"
+	"sync/atomic"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// sizes has what package sizing has found for the servers of a Backend.
+type sizes struct {
+	// changes counts those of slots, so that a request need not look at each server to notice one.
+	changes atomic.Uint64
+
+	// The mutex of the Backend guards these.
+	byServer  map[*Server]serverSize
+	smoothers [demand.Roles]demand.SizeSmoother
+}
+
+type serverSize struct {
+	slots   int
+	lasting demand.Size
+}
+
+// SetSize gives a server the slots that a queue may fill, and the size to report.
+func (b *Backend) SetSize(s *Server, slots int, lasting demand.Size) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.sizes.byServer == nil {
+		b.sizes.byServer = map[*Server]serverSize{}
+	}
+	if b.sizes.byServer[s].slots != slots {
+		b.sizes.changes.Add(1)
+	}
+	b.sizes.byServer[s] = serverSize{slots, lasting}
+}
+
+// ForgetSize undoes SetSize.
+func (b *Backend) ForgetSize(s *Server) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	delete(b.sizes.byServer, s)
+}
+
+// SlotsOf returns those of SetSize, and at least one.
+func (b *Backend) SlotsOf(s *Server) int {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return max(1, b.sizes.byServer[s].slots)
+}
+
+// SizeChanges returns a number that grows whenever SetSize changes the slots of a server.
+func (b *Backend) SizeChanges() uint64 { return b.sizes.changes.Load() }
+
+// HasDemand reports whether this data plane has work at a server, or any data plane claims slots.
+func (b *Backend) HasDemand() bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	return len(b.busy) > 0 || slices.ContainsFunc(b.advice.Load().Claims, func(claims []demand.Claim) bool { return len(claims) > 0 })
+}
+
+// WantsMoreOf reports whether requests wait in the queue while this data plane fills its part of a server. If it does not,
+// they wait for another server.
+func (b *Backend) WantsMoreOf(s *Server) bool {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if b.capacity == nil || b.main().requests.waiting.value == 0 {
+		return false
+	}
+	part := b.capacity.Unreserved(b.sizes.byServer[s].slots) / max(1, len(b.advice.Load().Claims))
+	// Half is enough, because a heavy request can wait beside free slots.
+	return s.Slots() > 0 && 2*s.Slots() >= part
+}
+
+// sample returns demand.Load.Sizes.
+func (all *sizes) sample() (reported [demand.Roles]demand.Size) {
+	var byRole [demand.Roles][]demand.Size
+	for s, size := range all.byServer {
+		byRole[s.role] = append(byRole[s.role], size.lasting)
+	}
+	for role, servers := range byRole {
+		mean := all.smoothers[role].Add(demand.MeanSize(servers))
+		if !mean.Origin.IsFlag() { // The control plane knows the flags, and room in a Lease is scarce.
+			reported[role] = mean
+		}
+	}
+	return reported
+}

@@ -1,0 +1,122 @@
+package sizing
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+const (
+	// interval is the time between two readings of an engine whose model has requests.
+	interval = time.Second
+	// restInterval is that for an idle model, and for a server that shows no requests. It finds an engine that has restarted
+	// with another size, or that only other data planes use.
+	restInterval = time.Minute
+	// askTimeout is for one reading.
+	askTimeout = 3 * time.Second
+	// maxAnswer has room for the metrics of a vLLM with dozens of ranks.
+	maxAnswer = 4 << 20
+)
+
+// Server is what Watch needs of a server.
+type Server interface {
+	// Send sends a request, whose URL has only a path. It counts as no load.
+	Send(*http.Request) (*http.Response, error)
+	// HasDemand reports whether the server's model has requests.
+	HasDemand() bool
+	// WantsMore reports whether the queue has a use for more slots than the server has.
+	WantsMore() bool
+	// Resize gets the Estimate after each reading.
+	Resize(Estimate)
+}
+
+// Watch keeps the Estimate of a server up to date, until ctx is done.
+func Watch(ctx context.Context, server Server, initial Estimate) {
+	w := &watcher{server: server, estimate: initial}
+	for ctx.Err() == nil {
+		if w.isDue() {
+			w.update(ctx)
+			server.Resize(w.estimate)
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(interval):
+		}
+	}
+}
+
+type watcher struct {
+	server   Server
+	estimate Estimate
+	// signal is the one that the server has answered last time, or nil.
+	signal *occupancy.Signal
+	last   occupancy.Reading
+	// pause is the time from asked to the next reading, unless there are requests to follow.
+	asked time.Time
+	pause time.Duration
+}
+
+func (w *watcher) isDue() bool {
+	showsRequests := w.signal != nil && !w.signal.OnlySize
+	mayHaveRequests := w.last.Running > 0 || w.server.HasDemand()
+	return showsRequests && mayHaveRequests || time.Since(w.asked) >= w.pause
+}
+
+func (w *watcher) update(ctx context.Context) {
+	hadSignal := w.signal != nil
+	w.signal, w.last = w.read(ctx)
+	w.asked = time.Now()
+	switch {
+	case w.signal != nil:
+		w.pause = restInterval
+		w.estimate.add(w.last, w.server.WantsMore())
+	case hadSignal:
+		w.pause = interval
+	default:
+		w.pause = min(max(interval, 2*w.pause), restInterval)
+		// What was measured outlasts a short failure. Without readings for longer, it could never grow again.
+		if w.pause == restInterval || !w.estimate.stated.IsKnown() {
+			w.estimate = NewEstimate(w.estimate.flag, nil)
+			w.estimate.state(demand.Guess)
+		}
+	}
+}
+
+// read asks at the path of the last signal, or else at all paths. The signal is nil if the server answers none.
+func (w *watcher) read(ctx context.Context) (*occupancy.Signal, occupancy.Reading) {
+	ctx, cancel := context.WithTimeout(ctx, askTimeout)
+	defer cancel()
+	signals := occupancy.Signals
+	if w.signal != nil {
+		signals = []occupancy.Signal{*w.signal}
+	}
+	for _, signal := range signals {
+		reading := signal.Read(w.get(ctx, signal.Path))
+		if reading.Size.IsKnown() {
+			return &signal, reading
+		}
+	}
+	return nil, occupancy.Reading{}
+}
+
+// get returns nil for any failure. Whether a server works is for the health checks to say.
+func (w *watcher) get(ctx context.Context, path string) []byte {
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, path, nil) //nolint:gocritic // The transports take nil for no body.
+	if err != nil {
+		return nil
+	}
+	response, err := w.server.Send(request)
+	if err != nil {
+		return nil
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
+	if err != nil || response.StatusCode != http.StatusOK {
+		return nil
+	}
+	return body
+}
