@@ -39,6 +39,7 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 		newController(scope.GatewayStatus, "Gateway", &gatewayv1.Gateway{}).WatchesRawSource(&w.gateways).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofDataPlane, beyondLoad)).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Service{}, ofDataPlane)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofDataPlane)).
 			Complete(reconcile.Func(w.reconcileGateway)),
 		newController(scope.RouteStatus, "Idle", &gatewayv1.HTTPRoute{}).WatchesRawSource(&w.sleepers).
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofSleepers, beyondLoad)).

@@ -52,6 +52,11 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 	if translated.Conditions, err = w.withRemovedFields(ctx, g, translated.Conditions); err != nil {
 		return reconcile.Result{}, err
 	}
+	lagging, lagDue, err := w.lagConditions(ctx, g)
+	if err != nil {
+		return reconcile.Result{}, err
+	}
+	translated.Conditions = slices.Concat(translated.Conditions, lagging)
 	d := &dataPlanes{infrastructure, servicesOf(g, services.Items), versions, reports}
 	next := g.DeepCopy()
 	next.Status = d.merge(g, translated, d.programmed(g))
@@ -63,7 +68,7 @@ func (w *Writer) reconcileGateway(ctx context.Context, request reconcile.Request
 		return reconcile.Result{}, err
 	}
 	wait, err := w.write(ctx, name, changes)
-	return reconcile.Result{RequeueAfter: cmp.Or(wait, stale)}, err
+	return reconcile.Result{RequeueAfter: cmp.Or(wait, sooner(stale, lagDue))}, err
 }
 
 func ofGateway(name types.NamespacedName) []client.ListOption {
@@ -97,9 +102,7 @@ func (w *Writer) reports(ctx context.Context, name types.NamespacedName) (report
 			if left <= 0 {
 				continue
 			}
-			if stale == 0 || left < stale {
-				stale = left
-			}
+			stale = sooner(stale, left)
 		}
 		reports = append(reports, r)
 	}

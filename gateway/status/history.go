@@ -64,6 +64,15 @@ func (h *history) since(gateway types.NamespacedName, translation int) []string 
 	return names
 }
 
+// current returns the last version of a Gateway's configuration, or nothing if none could be built.
+func (h *history) current(gateway types.NamespacedName) string {
+	versions := h.versions[gateway]
+	if len(versions) == 0 {
+		return ""
+	}
+	return versions[len(versions)-1].name
+}
+
 func sameConditions(a, b *gatewayv1.GatewayStatus) bool {
 	return a != nil && slices.Equal(a.Conditions, b.Conditions) && slices.EqualFunc(a.Listeners, b.Listeners, func(a, b gatewayv1.ListenerStatus) bool {
 		return a.Name == b.Name && slices.Equal(a.Conditions, b.Conditions)

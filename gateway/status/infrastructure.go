@@ -39,6 +39,7 @@ func (w *Writer) forget(name types.NamespacedName) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.infrastructure, name)
+	delete(w.lags, name)
 	delete(w.counting, name)
 }
 

@@ -67,6 +67,7 @@ type Writer struct {
 	// counting has the Gateways of which only numbers of routes have to be written.
 	counting       map[types.NamespacedName]*counting
 	infrastructure map[types.NamespacedName]infrastructure
+	lags           map[types.NamespacedName]lag
 }
 
 // trigger adds objects to the queue of a controller. Before the controller runs, it does nothing: the controller starts
@@ -119,6 +120,7 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	w := &Writer{
 		options: o, client: mgr.GetClient(), live: mgr.GetAPIReader(), dataPlanes: dataPlanes, shared: sharedKinds(), checked: lru.New(maxChecked),
 		counting: map[types.NamespacedName]*counting{}, infrastructure: map[types.NamespacedName]infrastructure{},
+		lags: map[types.NamespacedName]lag{},
 	}
 	var replicas client.Reader
 	if o.ReplicasArePods {
@@ -208,7 +210,7 @@ func observedGeneration(conditions []metav1.Condition) int64 {
 var optionalConditions = sets.New(
 	string(gatewayv1.GatewayConditionInsecureFrontendValidationMode), string(gatewayv1.ListenerConditionOverlappingTLSConfig),
 	string(gatewayv1.RouteConditionResolvedRefs), string(gatewayv1.RouteConditionPartiallyInvalid), conditions.IgnoredFields,
-	conditions.DetachedGuard, conditions.StoreUnavailable, conditions.Slots, names.ConditionEnvoy,
+	conditions.DataPlanesBehind, conditions.DetachedGuard, conditions.StoreUnavailable, conditions.Slots, names.ConditionEnvoy,
 )
 
 // mergeConditions returns the current conditions with ours as they are next, and the time at which their status has changed.

@@ -81,6 +81,7 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 		} else {
 			a.Answer = explain.VLLMService(*m.VLLMService, m.Observed)
 		}
+		a.addGatewayLag(m)
 		if err := a.addQueues(ctx, c, m); err != nil {
 			return a, err
 		}

@@ -54,6 +54,9 @@ type Plane struct {
 	pod *corev1.Pod
 }
 
+// IsReady reports whether the Service of the Gateway sends it new requests.
+func (p Plane) IsReady() bool { return isReady(p.pod) }
+
 type parsed struct {
 	resourceVersion string
 	report          *discovery.Report

@@ -10,6 +10,11 @@ const (
 	// DetachedGuard is True on a Gateway if a policy that guards access names a listener that the Gateway, or one of its
 	// ListenerSets, does not have. Other Gateways do not have it.
 	DetachedGuard = "gangway.dev/DetachedGuard"
+	// DataPlanesBehind is True on a Gateway while Ready data planes keep an outdated configuration for longer than a change
+	// takes. Other Gateways do not have it.
+	DataPlanesBehind = "gangway.dev/DataPlanesBehind"
+	// ReasonOutdatedConfiguration is the reason of DataPlanesBehind.
+	ReasonOutdatedConfiguration = "OutdatedConfiguration"
 	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model. Other
 	// routes do not have it.
 	Shadowed = "gangway.dev/Shadowed"

@@ -1,0 +1,38 @@
+package why
+
+import (
+	"fmt"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+// addGatewayLag says if data planes of the model's Gateway lag behind. Requests can then fail although the model is Ready.
+func (a *Answer) addGatewayLag(m observe.Model) {
+	var gateway *gatewayv1.Gateway
+	if m.ModelServing != nil {
+		gateway = m.ModelServing.Route.Gateway
+	} else {
+		gateway = m.VLLMService.Route.Gateway
+	}
+	if gateway == nil {
+		return
+	}
+	behind := meta.FindStatusCondition(gateway.Status.Conditions, conditions.DataPlanesBehind)
+	if behind == nil || behind.Status != metav1.ConditionTrue {
+		return
+	}
+	name := gateway.Namespace + "/" + gateway.Name
+	a.Findings = append(a.Findings, explain.Finding{
+		Subject: "Gateway",
+		Names:   []string{name},
+		State:   "its data planes lag behind",
+		Why:     []string{behind.Message},
+		Advice:  fmt.Sprintf("see their state with kubectl gangway gateway nodes %s", name),
+	})
+}

@@ -1,0 +1,35 @@
+package why_test
+
+import (
+	"strings"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+func TestWhySaysThatDataPlanesLagBehind(t *testing.T) {
+	s := shell{t, server.KubeConfig(t, "admin", "system:masters"), server.Namespace(t, nil)}
+	gateway := &gatewayv1.Gateway{ObjectMeta: metav1.ObjectMeta{Name: "llm"}, Spec: gatewayv1.GatewaySpec{
+		GatewayClassName: "gangway", Listeners: []gatewayv1.Listener{{Name: "http", Port: 80, Protocol: gatewayv1.HTTPProtocolType}},
+	}}
+	model := gangwaytesting.MakeModelServing("sample").Role(gangwaytesting.MakeRole("server").Obj()).GatewayRef("llm", "http", "llm.example.com")
+	create(t, s.namespace, gateway, model.Obj())
+	if out, _, _ := s.run("ms/sample"); strings.Contains(out, "lag behind") {
+		t.Errorf("without the condition, got:\n%s", out)
+	}
+	meta.SetStatusCondition(&gateway.Status.Conditions, metav1.Condition{
+		Type: conditions.DataPlanesBehind, Status: metav1.ConditionTrue, Reason: conditions.ReasonOutdatedConfiguration, Message: "The message",
+	})
+	if err := server.Client.Status().Update(t.Context(), gateway); err != nil {
+		t.Fatal(err)
+	}
+	want := "Gateway " + s.namespace + "/llm: its data planes lag behind\n  Why:     The message\n"
+	if out, _, _ := s.run("ms/sample"); !strings.Contains(out, want) {
+		t.Errorf("got:\n%s\nwant:\n%s", out, want)
+	}
+}
