@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"os"
 
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -22,10 +24,11 @@ import (
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/kube/freshness"
 )
 
 // addComponents adds everything that the manager runs.
-func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *identity.Identity) error {
+func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *identity.Identity, monitor *freshness.Monitor) error {
 	controllerName := gatewayv1.GatewayController(o.ControllerName)
 	pod := os.Getenv("POD_NAME")
 	if err := mgr.Add(healthServer(o.HealthBindAddress, gate)); err != nil {
@@ -71,7 +74,17 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	if err != nil {
 		return fmt.Errorf("set up the source: %w", err)
 	}
+	monitor.PendingSince = objects.PendingSince
+	if err := monitor.SetupWithManager(mgr); err != nil {
+		return fmt.Errorf("set up the probes of the API server: %w", err)
+	}
+	promauto.With(metrics.Registry).NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "gangway_gateway_stale_seconds",
+		Help: "Time since this replica lost the API server, while it is not ready for that reason. Otherwise 0.",
+	}, monitor.StaleSeconds)
+	gate.stale = monitor.Err
 	server := &xdsServer{Server: discovery.New(configurations, mgr.GetLogger().WithName("xds"), metrics.Registry), address: o.XDS.BindAddress}
+	server.Freshness = monitor
 	server.Observer = loads.WithAdvice(dataPlanes)
 	if err := mgr.Add(server); err != nil {
 		return fmt.Errorf("add the xDS server: %w", err)

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/kube/access"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/freshness"
 	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
@@ -97,6 +98,8 @@ func newManager(cfg *rest.Config, o options, gate *startGate) (ctrl.Manager, err
 	}
 	cfg = rest.CopyConfig(cfg)
 	cfg.Wrap(served.Transport)
+	monitor := freshness.New(ctrl.Log.WithName("freshness"))
+	cfg.Wrap(monitor.Transport)
 	certificates := identity.New(identity.Options{Namespace: o.namespace, Hosts: append([]string{o.host()}, o.XDS.Hosts...)})
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:         scheme,
@@ -121,7 +124,7 @@ func newManager(cfg *rest.Config, o options, gate *startGate) (ctrl.Manager, err
 	if err != nil {
 		return nil, fmt.Errorf("create the manager: %w", err)
 	}
-	return mgr, addComponents(mgr, o, gate, certificates)
+	return mgr, addComponents(mgr, o, gate, certificates, monitor)
 }
 
 // +kubebuilder:rbac:groups=authentication.k8s.io,resources=tokenreviews,verbs=create

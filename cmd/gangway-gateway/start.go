@@ -16,7 +16,9 @@ import (
 type startGate struct {
 	// components return what they still wait for, or nothing.
 	components []func() string
-	stopping   atomic.Bool
+	// stale returns why the replica no longer follows the API server, or nil. Unlike a component, it never fails the start.
+	stale    func() error
+	stopping atomic.Bool
 }
 
 func (g *startGate) missing() string {
@@ -31,15 +33,21 @@ func (g *startGate) missing() string {
 
 // ServeHTTP implements /readyz.
 func (g *startGate) ServeHTTP(w http.ResponseWriter, _ *http.Request) {
-	missing := g.missing()
-	switch {
-	case g.stopping.Load():
-		http.Error(w, "the control plane stops", http.StatusServiceUnavailable)
-	case missing != "":
-		http.Error(w, "missing: "+missing, http.StatusServiceUnavailable)
-	default:
-		fmt.Fprintln(w, "ok")
+	if err := g.ready(); err != nil {
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
 	}
+	fmt.Fprintln(w, "ok")
+}
+
+func (g *startGate) ready() error {
+	if g.stopping.Load() {
+		return errors.New("the control plane stops")
+	}
+	if missing := g.missing(); missing != "" {
+		return errors.New("missing: " + missing)
+	}
+	return g.stale()
 }
 
 // healthServer returns the server of the probes. The manager starts it first and stops it last.

@@ -87,7 +87,8 @@ func namesRemovedFields(o *unstructured.Unstructured) error {
 	return nil
 }
 
-// isQuiet checks that the program sends no request to the API server for some seconds.
+// isQuiet checks that the program sends no request to the API server for some seconds. The metric does not count
+// the probes of package freshness.
 func (p *program) isQuiet(ctx context.Context) error {
 	before, err := gangwaytesting.Get(ctx, "http://"+p.metrics+"/metrics")
 	counters := regexp.MustCompile(`rest_client_requests_total\{.*`)

@@ -66,8 +66,9 @@ type requestLimit struct {
 	events sync.Mutex
 }
 
-// urgentPath matches the Lease, the certificate of the webhooks, and discovery, which the webhooks wait for.
-var urgentPath = regexp.MustCompile(`/apis/(coordination|admissionregistration)\.k8s\.io/|/api/v1/namespaces/[^/]+/secrets|^/api(/v1)?$|^/apis(/[^/]+){0,2}$`)
+// urgentPath matches the Lease, the certificate of the webhooks, discovery, which the webhooks wait for, and the probes
+// of package freshness.
+var urgentPath = regexp.MustCompile(`/apis/(coordination|admissionregistration)\.k8s\.io/|/api/v1/namespaces/[^/]+/secrets|/api/v1/namespaces$|^/api(/v1)?$|^/apis(/[^/]+){0,2}$`)
 
 func (l *requestLimit) wait(r *http.Request) error {
 	// Requests on behalf of a webhook call or a scrape have the context of that server.

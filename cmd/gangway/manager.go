@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/kube/access"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
+	"github.com/gangway-serving/gangway/internal/kube/freshness"
 	"github.com/gangway-serving/gangway/webhooks"
 	"github.com/gangway-serving/gangway/webhooks/installed"
 )
@@ -107,6 +108,9 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		cfg = cluster.GuardLease(cfg, leaseName, o.leaseDuration)
 	}
 	cfg = limitRequests(cfg, o.kubeAPIQPS, o.kubeAPIBurst)
+	monitor := freshness.New(ctrl.Log.WithName("freshness"))
+	cfg = rest.CopyConfig(cfg)
+	cfg.Wrap(monitor.Transport)
 	memory := limitMemory()
 	configurations, err := installed.NewMonitor(o.namespace, ctrl.Log.WithName("webhook-configurations"), metrics.SetWebhookConfigurationDrift)
 	if err != nil {
@@ -120,7 +124,7 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		Scheme:                        scheme,
 		Cache:                         cacheOptions(o),
 		Client:                        client.Options{FieldOwner: fieldOwner},
-		WebhookServer:                 newWebhookServer(o.webhookBindAddress, certificates.TLS),
+		WebhookServer:                 newWebhookServer(o.webhookBindAddress, certificates.TLS, monitor.Err),
 		Metrics:                       metricsOptions(o, certificates),
 		HealthProbeBindAddress:        o.healthProbeBindAddress,
 		PprofBindAddress:              o.pprofBindAddress,
@@ -148,6 +152,9 @@ func newManager(cfg *rest.Config, o options) (ctrl.Manager, error) {
 		RevisionHashes: o.statusRevision == "hash",
 	}); err != nil {
 		return nil, fmt.Errorf("set up controllers: %w", err)
+	}
+	if err := addFreshness(mgr, monitor); err != nil {
+		return nil, fmt.Errorf("set up the probes of the API server: %w", err)
 	}
 	if err := mgr.AddHealthzCheck("ping", healthz.Ping); err != nil {
 		return nil, fmt.Errorf("add the health check: %w", err)

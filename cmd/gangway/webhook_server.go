@@ -25,13 +25,27 @@ type webhookServer struct {
 	webhook.Server
 	address string
 	tls     *tls.Config
+	// stale returns why the caches of the webhooks no longer follow the API server, or nil.
+	stale func() error
 }
 
-func newWebhookServer(address string, setCertificate func(*tls.Config)) *webhookServer {
+func newWebhookServer(address string, setCertificate func(*tls.Config), stale func() error) *webhookServer {
 	// The API server uses HTTP/2 only for a webhook on its own machine, and there it costs more CPU time on both sides.
 	config := &tls.Config{NextProtos: []string{"http/1.1"}}
 	setCertificate(config)
-	return &webhookServer{Server: webhook.NewServer(webhook.Options{WebhookMux: http.NewServeMux()}), address: address, tls: config}
+	return &webhookServer{Server: webhook.NewServer(webhook.Options{WebhookMux: http.NewServeMux()}), address: address, tls: config, stale: stale}
+}
+
+// ServeHTTP passes a request to its webhook, unless the replica is stale. To be unready is not enough then, because API
+// servers keep their connections. They repeat the request on another one, as after retryResponse.
+func (s *webhookServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if err := s.stale(); err != nil {
+		w.Header().Set("Retry-After", "0")
+		w.Header().Set("Connection", "close")
+		http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		return
+	}
+	s.WebhookMux().ServeHTTP(w, r)
 }
 
 // Start implements webhook.Server. When ctx ends, it answers the open requests, and waits for the clients to close
@@ -43,7 +57,7 @@ func (s *webhookServer) Start(ctx context.Context) error {
 		return fmt.Errorf("listen for webhook requests: %w", err)
 	}
 	logger.Info("Serving webhooks", "address", s.address)
-	server := &http.Server{Handler: s.WebhookMux(), IdleTimeout: webhookIdleTimeout, ReadHeaderTimeout: webhookHeaderTimeout}
+	server := &http.Server{Handler: s, IdleTimeout: webhookIdleTimeout, ReadHeaderTimeout: webhookHeaderTimeout}
 	failed := make(chan error, 1)
 	go func() { failed <- server.Serve(listener) }()
 	select {

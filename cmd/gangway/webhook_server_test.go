@@ -109,7 +109,7 @@ func startReplica(t *testing.T, certificate testCertificate, hook http.Handler) 
 	t.Helper()
 	ctx, stop := context.WithCancel(t.Context())
 	replica := webhookReplica{address: gangwaytesting.FreeAddress(t), stop: stop}
-	s := newWebhookServer(replica.address, func(c *tls.Config) { c.Certificates = []tls.Certificate{certificate.pair} })
+	s := newWebhookServer(replica.address, func(c *tls.Config) { c.Certificates = []tls.Certificate{certificate.pair} }, func() error { return nil })
 	s.Register("/", hook)
 	stopped := make(chan error, 1)
 	go func() { stopped <- s.Start(ctx) }()

@@ -20,6 +20,21 @@ groups:
     annotations:
       summary: No replica of the Gateway's control plane is the leader
       description: Routes still change, but no status is written, and data planes and their certificates are not updated.
+  - alert: GangwayGatewayReplicaStale
+    expr: gangway_gateway_stale_seconds > 60
+    labels:
+      severity: warning
+    annotations:
+      summary: Replica {{ $labels.pod }} of the Gateway's control plane has been without the API server for {{ $value | humanizeDuration }}
+      description: It is not ready, and has sent its data planes to the other replicas.
+  - alert: GangwayGatewayConfigurationFrozen
+    # Data planes measure this, because a control plane without the API server may exit, or be unable to authorize Prometheus.
+    expr: min by (namespace, gateway) (gangway_proxy_control_plane_disconnected_seconds) > 120
+    labels:
+      severity: critical
+    annotations:
+      summary: No change has reached Gateway {{ $labels.namespace }}/{{ $labels.gateway }} for {{ $value | humanizeDuration }}
+      description: None of its data planes has a control plane. Withdrawn API keys still work, and new routes and servers get no requests.
   - alert: GangwayGatewayBuildFails
     expr: sum(increase(gangway_gateway_build_failures_total[15m])) > 0
     labels:

@@ -46,6 +46,37 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayGatewayWithoutLeader",alertstate="firing",severity="warning"}', value: 1}
 
+- name: GangwayGatewayReplicaStale
+  interval: 1m
+  input_series:
+  - {series: 'gangway_gateway_stale_seconds{pod="a"}', values: "0+60x10"}
+  - {series: 'gangway_gateway_stale_seconds{pod="b"}', values: "0x9 30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayGatewayReplicaStale"}
+    eval_time: 10m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayGatewayReplicaStale",alertstate="firing",severity="warning",pod="a"}', value: 1}
+
+- name: GangwayGatewayConfigurationFrozen
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_control_plane_disconnected_seconds{namespace="ai",gateway="llm",pod="a"}', values: "0+60x10"}
+  - {series: 'gangway_proxy_control_plane_disconnected_seconds{namespace="ai",gateway="half",pod="b"}', values: "0+60x10"}
+  - {series: 'gangway_proxy_control_plane_disconnected_seconds{namespace="ai",gateway="half",pod="c"}', values: "0x10"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayGatewayConfigurationFrozen"}
+    eval_time: 3m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayGatewayConfigurationFrozen",alertstate="firing",severity="critical",namespace="ai",gateway="llm"}', value: 1}
+  alert_rule_test:
+  - alertname: GangwayGatewayConfigurationFrozen
+    eval_time: 10m
+    exp_alerts:
+    - exp_labels: {severity: critical, namespace: ai, gateway: llm}
+      exp_annotations:
+        summary: No change has reached Gateway ai/llm for 10m 0s
+        description: None of its data planes has a control plane. Withdrawn API keys still work, and new routes and servers get no requests.
+
 - name: GangwayGatewayBuildFails
   interval: 1m
   input_series:

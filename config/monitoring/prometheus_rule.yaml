@@ -26,6 +26,17 @@ spec:
       annotations:
         summary: No replica of Gangway is the leader
         description: ModelServings and VLLMServices are not reconciled, and failed Pods are not replaced.
+    - alert: GangwayReplicaStale
+      # With --metrics-secure, a replica needs the API server to authorize Prometheus, so its loss shows as a failed scrape.
+      expr: |
+        gangway_stale_seconds > 0
+        or (up == 0 and on (job, instance) last_over_time(gangway_stale_seconds[1d]))
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: Replica {{ $labels.instance }} of Gangway has lost the API server, or does not respond
+        description: It answers no admission requests. If no other replica does, models cannot be created or changed.
     - alert: GangwayCertificateExpiresSoon
       expr: gangway_webhook_certificate_expiry_timestamp_seconds - time() < 14 * 24 * 3600
       for: 15m

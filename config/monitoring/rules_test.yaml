@@ -50,6 +50,21 @@ tests:
     eval_time: 20m
     exp_samples: [{labels: 'ALERTS{alertname="GangwayWithoutLeader",alertstate="firing",severity="critical"}', value: 1}]
 
+- name: GangwayReplicaStale
+  interval: 1m
+  input_series:
+  - {series: 'gangway_stale_seconds{job="g",instance="stale"}', values: "0+60x30"}
+  - {series: 'gangway_stale_seconds{job="g",instance="fresh"}', values: "0x30"}
+  - {series: 'gangway_stale_seconds{job="g",instance="secure"}', values: "0x5 stale"}
+  - {series: 'up{job="g",instance="secure"}', values: "1x5 0x25"}
+  - {series: 'up{job="other",instance="other"}', values: "0x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayReplicaStale"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayReplicaStale",alertstate="firing",severity="warning",job="g",instance="stale"}', value: 1}
+    - {labels: 'ALERTS{alertname="GangwayReplicaStale",alertstate="firing",severity="warning",job="g",instance="secure"}', value: 1}
+
 - name: GangwayCertificateExpiresSoon
   interval: 1m
   input_series:

@@ -31,6 +31,7 @@ func (s fullStream) receive() (*request, error) {
 	return &request{
 		node: r.GetNode().GetId(), typeURL: r.GetTypeUrl(), nonce: r.GetResponseNonce(), failure: failure(r),
 		features: agentFeatures(r.GetNode()), names: r.GetResourceNames(),
+		hasResources: r.GetVersionInfo() != "",
 	}, nil
 }
 
@@ -56,6 +57,7 @@ func (s deltaStream) receive() (*request, error) {
 		node: r.GetNode().GetId(), typeURL: r.GetTypeUrl(), nonce: r.GetResponseNonce(), failure: failure(r),
 		features: append(agentFeatures(r.GetNode()), r.GetNode().GetClientFeatures()...),
 		names:    r.GetResourceNamesSubscribe(), unsubscribe: r.GetResourceNamesUnsubscribe(), versions: r.GetInitialResourceVersions(),
+		hasResources: len(r.GetInitialResourceVersions()) > 0,
 	}, nil
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc/codes"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/xds/report"
@@ -35,6 +36,9 @@ const (
 type Server struct {
 	// Observer is optional. It must be set before the first connection.
 	Observer Observer
+	// Freshness lets a replica that has lost the API server send its data planes away. By default, it never does. It must
+	// be set before the first connection.
+	Freshness freshness
 
 	store   *store.Store
 	log     logr.Logger
@@ -56,7 +60,7 @@ type refusal struct{ gateway, typeURL string }
 func New(s *store.Store, log logr.Logger, registry prometheus.Registerer) *Server {
 	stopped, stop := context.WithCancelCause(context.Background())
 	return &Server{
-		store: s, log: log, metrics: newMetrics(registry), stopped: stopped, stop: stop,
+		Freshness: alwaysFresh{}, store: s, log: log, metrics: newMetrics(registry), stopped: stopped, stop: stop,
 		nodes: map[string]*dataPlane{}, refused: map[refusal]string{},
 	}
 }
@@ -121,6 +125,8 @@ type dataPlane struct {
 	cancel  context.CancelCauseFunc
 	node    string
 	gateway string
+	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
+	bootstrapOnly bool
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -147,9 +153,29 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 		return err
 	}
 	d.node, d.gateway = first.node, gateway.String()
+	fresh := d.Freshness.WhileFresh()
+	if fresh.Err() != nil {
+		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it
+		// gets no outdated shares of queues, and its Lease stays with the replica that has it.
+		d.bootstrapOnly = true
+		limited, cancel := context.WithTimeoutCause(ctx, bootstrapTime, errStale)
+		defer cancel()
+		return d.follow(limited, gateway, first, requests)
+	}
+	defer context.AfterFunc(fresh, func() { d.cancel(errStale) })()
 	defer d.supersede()()
 	d.log.Info("Data plane connected", "node", d.node)
 	d.announce()
+	// This replica may have lost the API server a moment ago, and the data plane may come from one that knows more.
+	// Versions are hashes, so they do not show which configuration is the newer one.
+	if err := d.Freshness.Confirm(ctx); err != nil {
+		return err
+	}
+	return d.follow(ctx, gateway, first, requests)
+}
+
+// follow sends the configuration of a Gateway and its changes. It returns why the stream ended.
+func (d *dataPlane) follow(ctx context.Context, gateway types.NamespacedName, first *request, requests <-chan *request) error {
 	if err := d.handle(first); err != nil {
 		return err
 	}
@@ -217,6 +243,10 @@ func (d *dataPlane) supersede() func() {
 func (d *dataPlane) handle(r *request) error {
 	if err := checkType(r.typeURL); err != nil {
 		return err
+	}
+	wasConfigured := r.hasResources && d.session.watches[r.typeURL] == nil
+	if d.bootstrapOnly && wasConfigured {
+		return errStale
 	}
 	answered := d.session.handle(r)
 	if answered == nil {

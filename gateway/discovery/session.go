@@ -46,6 +46,8 @@ type request struct {
 	names, unsubscribe []string
 	// versions are what the data plane has from an earlier stream. Only the delta variant has them.
 	versions map[string]string
+	// hasResources says, in the first request for a type, that the data plane already has resources of that type.
+	hasResources bool
 }
 
 // response has resources of one type.

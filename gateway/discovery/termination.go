@@ -20,6 +20,7 @@ const (
 	ackTimedOut      = "ack_timeout"
 	superseded       = "superseded"
 	invalidRequest   = "invalid_request"
+	staleReplica     = "stale_replica"
 	other            = "other"
 )
 

@@ -250,6 +250,11 @@ func (r *Registry) write(ctx context.Context, name string, n *node) error {
 				return err
 			}
 		}
+		// On a cut network, the read of the Lease can take so long that the data plane has moved to another replica.
+		hasMoved := ptr.Deref(lease.Spec.HolderIdentity, r.options.Replica) != r.options.Replica && !r.isConnected(name)
+		if hasMoved {
+			return nil
+		}
 		return write(lease, n.Report, n.connected, r.options.Replica, time.Now())
 	})
 	switch {
@@ -263,6 +268,13 @@ func (r *Registry) write(ctx context.Context, name string, n *node) error {
 	default:
 		return nil
 	}
+}
+
+// isConnected is for a node that is being written, which stays in r.nodes for that long.
+func (r *Registry) isConnected(name string) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return r.nodes[name].connected
 }
 
 // own sets the owner and the labels of a new Lease.

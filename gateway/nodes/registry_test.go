@@ -41,6 +41,8 @@ type replica struct {
 	metrics *prometheus.Registry
 	writes  atomic.Int64
 	start   func()
+	// beforeRequest is optional. Set it before start.
+	beforeRequest func()
 }
 
 func newReplica(t *testing.T, o nodes.Options) *replica {
@@ -50,6 +52,9 @@ func newReplica(t *testing.T, o nodes.Options) *replica {
 	config.QPS = -1
 	config.WrapTransport = transport.Wrappers(config.WrapTransport, func(next http.RoundTripper) http.RoundTripper {
 		return roundTripper(func(request *http.Request) (*http.Response, error) {
+			if r.beforeRequest != nil {
+				r.beforeRequest()
+			}
 			if request.Method != http.MethodGet {
 				r.writes.Add(1)
 			}
@@ -246,4 +251,30 @@ func (r *replica) has(want map[string]float64) error {
 		}
 	}
 	return errors.Join(err, gangwaytesting.Equal(want, got))
+}
+
+// Otherwise the data plane would count as disconnected, and the others would take its shares of queues.
+func TestWriteThatACutNetworkDelayedTakesNoLeaseBack(t *testing.T) {
+	ns := shared.Namespace(t, nil)
+	pod, report := createPod(t, ns, "pod-0", "llm"), discovery.Report{Node: ns + "/llm/pod-0", Version: "1"}
+	a, b := newReplica(t, nodes.Options{Replica: "a"}), newReplica(t, nodes.Options{Replica: "b"})
+	var isWriting atomic.Bool
+	cut, restore := context.WithCancel(t.Context())
+	a.beforeRequest = func() {
+		isWriting.Store(true)
+		<-cut.Done()
+	}
+	a.start()
+	b.start()
+	a.Report(report)
+	gangwaytesting.Eventually(t, "the write begins", func(context.Context) error { return gangwaytesting.Equal(true, isWriting.Load()) })
+	a.Disconnected(report.Node)
+	b.Report(report)
+	gangwaytesting.Eventually(t, "the other replica writes the Lease", func(ctx context.Context) error {
+		return shared.Client.Get(ctx, client.ObjectKeyFromObject(pod), &coordinationv1.Lease{})
+	})
+	restore()
+	gangwaytesting.Consistently(t, 2*time.Second, "the first replica writes nothing", func(context.Context) error {
+		return gangwaytesting.Equal(0, a.writes.Load())
+	})
 }

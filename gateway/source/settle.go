@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -15,6 +16,8 @@ type changes struct {
 	batch
 	last   time.Time
 	urgent bool
+	// taken is the time of the oldest change that next has returned and that is not done, or zero.
+	taken time.Time
 	// wake has room for one event.
 	wake chan struct{}
 }
@@ -77,6 +80,21 @@ func (c *changes) take() (batch, time.Duration) {
 		return batch{}, left
 	}
 	settled := c.batch
+	c.taken = cmp.Or(c.taken, settled.first)
 	c.batch, c.urgent = batch{}, false
 	return settled, 0
+}
+
+// done records that the changes that next has returned are published.
+func (c *changes) done() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.taken = time.Time{}
+}
+
+// pendingSince returns the time of the oldest change that is not done, or zero.
+func (c *changes) pendingSince() time.Time {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return cmp.Or(c.taken, c.first)
 }

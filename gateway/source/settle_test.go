@@ -57,3 +57,22 @@ func TestChangesSettle(t *testing.T) {
 		})
 	}
 }
+
+func TestChangeIsPendingThroughFailedTranslations(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		c, first := newChanges(0, 0), time.Now()
+		for range 2 {
+			c.add(true)
+			before := c.pendingSince()
+			c.take()
+			if after := c.pendingSince(); !before.Equal(first) || !after.Equal(first) {
+				t.Errorf("pending since %s, then since %s, want %s", before, after, first)
+			}
+			time.Sleep(time.Second)
+		}
+		c.done()
+		if since := c.pendingSince(); !since.IsZero() {
+			t.Errorf("pending since %s after the translation", since)
+		}
+	})
+}

@@ -27,8 +27,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
-// readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool.
-const readTimeout = 2 * time.Second
+// readTimeout is how long a translation waits for a Secret, or for the Pods of a new InferencePool. An API server that
+// is slower stops all translations, so this is as long as package freshness waits for it.
+const readTimeout = 10 * time.Second
 
 // newBackoff returns the times between attempts to watch a kind or to translate.
 func newBackoff() wait.Backoff {
@@ -131,6 +132,9 @@ func (s *Source) Missing() string {
 	}
 }
 
+// PendingSince returns the time of the oldest change that is not published yet, or zero.
+func (s *Source) PendingSince() time.Time { return s.changes.pendingSince() }
+
 func isClosed(c <-chan struct{}) bool {
 	select {
 	case <-c:
@@ -170,6 +174,7 @@ func (s *Source) Start(ctx context.Context) error {
 			retry.Reset(backoff.Step())
 			continue
 		}
+		s.changes.done()
 		backoff = newBackoff()
 		retry.Stop()
 		s.metrics.duration.Observe(time.Since(start).Seconds())

@@ -48,3 +48,7 @@
     - webhooks/validating.PolicyTarget
     - webhooks/validating.PolicyTarget.Model
     - webhooks/validating.PolicyTarget.Object
+- reason: gangway-gateway tells the xDS server whether the source still follows the API server.
+  names:
+    - gateway/discovery.Server.Freshness
+    - gateway/source.(*Source).PendingSince

@@ -118,7 +118,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 	}()
 	reports, ticker := reports{Client: c}, time.NewTicker(reportInterval)
 	defer ticker.Stop()
-	defer c.metrics.connected.Set(0)
+	defer c.metrics.setDisconnected()
 	var save <-chan time.Time
 	defer func() {
 		if save != nil {
@@ -145,7 +145,7 @@ func (c *Client) stream(ctx context.Context) (received bool, err error) {
 		case r := <-responses:
 			if !received {
 				received = true
-				c.metrics.connected.Set(1)
+				c.metrics.setConnected()
 				c.Log.Info("Receives the configuration from the control plane")
 			}
 			answer := &discoveryv3.DeltaDiscoveryRequest{TypeUrl: r.GetTypeUrl(), ResponseNonce: r.GetNonce()}
