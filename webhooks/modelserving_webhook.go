@@ -25,6 +25,9 @@ var kindModelServing = workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.M
 func (v *modelServingValidator) ValidateCreate(ctx context.Context, ms *workloadv1alpha1.ModelServing) (admission.Warnings, error) {
 	state := v.state(ctx, ms, nil)
 	errs, warnings := validating.ModelServing(ms, state)
+	if len(errs) == 0 {
+		warnings = append(warnings, v.cluster.checkSize(ctx, ms, nil)...)
+	}
 	return result(kindModelServing, ms.Name, append(errs, v.cluster.checkMemory(ctx, ms, nil)...), warnings)
 }
 
@@ -41,6 +44,9 @@ func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *wor
 		}
 	}
 	errs, warnings := validating.ModelServingUpdate(ms, old, state)
+	if len(errs) == 0 {
+		warnings = append(warnings, v.cluster.checkSize(ctx, ms, old)...)
+	}
 	return result(kindModelServing, ms.Name, append(errs, v.cluster.checkMemory(ctx, ms, old)...), warnings)
 }
 

@@ -81,7 +81,11 @@ func (h *policyHandler) state(ctx context.Context, policy client.Object) (s vali
 	}
 	targets, targetsErr := targetReader{h.live, policy.GetNamespace()}.readAll(ctx, refs)
 	s.Targets = targets
-	return s, errors.Join(err, targetsErr)
+	var balancingErr error
+	if _, isAutoscaler := policy.(*gangwayv1alpha1.ModelAutoscaler); isAutoscaler && targets[0].Model != nil {
+		s.Balancing, balancingErr = balancingOf(ctx, h.live, targets[0].Model)
+	}
+	return s, errors.Join(err, targetsErr, balancingErr)
 }
 
 func (h *policyHandler) otherPolicies(ctx context.Context, policy client.Object) ([]metav1.Object, error) {

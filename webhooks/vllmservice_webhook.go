@@ -21,6 +21,9 @@ var kindVLLMService = aiinfrav1alpha1.GroupVersion.WithKind(aiinfrav1alpha1.VLLM
 func (v *vllmServiceValidator) ValidateCreate(ctx context.Context, s *aiinfrav1alpha1.VLLMService) (admission.Warnings, error) {
 	state := v.state(ctx, s, nil)
 	errs, warnings := validating.VLLMService(s, state)
+	if len(errs) == 0 {
+		warnings = append(warnings, v.cluster.checkSize(ctx, s, nil)...)
+	}
 	return result(kindVLLMService, s.Name, errs, warnings)
 }
 
@@ -30,6 +33,9 @@ func (v *vllmServiceValidator) ValidateUpdate(ctx context.Context, old, s *aiinf
 		state = v.state(ctx, s, vllmServiceTemplates(old))
 	}
 	errs, warnings := validating.VLLMServiceUpdate(s, old, state)
+	if len(errs) == 0 {
+		warnings = append(warnings, v.cluster.checkSize(ctx, s, old)...)
+	}
 	return result(kindVLLMService, s.Name, errs, warnings)
 }
 

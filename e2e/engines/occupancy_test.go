@@ -16,7 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// sizeSetUps give each engine 3 slots, in a spelling that is not the usual one and after another value.
+// sizeSetUps give each engine 3 slots, after another value, and in a rare spelling if it has one.
 var sizeSetUps = map[*engine]struct {
 	flags []string
 	says  demand.Size
@@ -26,7 +26,7 @@ var sizeSetUps = map[*engine]struct {
 		demand.Size{Slots: 256, Origin: demand.VLLMDefault}, // It does not show its flag.
 	},
 	sglang: {
-		append([]string{"--max-running-requests=9", "--max-running", "3"}, realengine.SGLang.SmallCache...),
+		append([]string{"--max-running-requests=9", "--max-running-requests", "3"}, realengine.SGLang.SmallCache...),
 		demand.Size{Slots: 3, Origin: demand.Reported},
 	},
 	llamaCpp: {[]string{"--parallel", "9", "-np", "3"}, demand.Size{Slots: 3, Origin: demand.Reported}},

@@ -42,6 +42,7 @@
   names:
     - webhooks/validating.Policy
     - webhooks/validating.PolicyState
+    - webhooks/validating.PolicyState.Balancing
     - webhooks/validating.PolicyState.Others
     - webhooks/validating.PolicyState.Rival
     - webhooks/validating.PolicyState.Targets
@@ -52,3 +53,6 @@
   names:
     - gateway/discovery.Server.Freshness
     - gateway/source.(*Source).PendingSince
+- reason: The webhooks of models compare a changed size of their engines with the queue and the autoscalers.
+  names:
+    - webhooks/validating.ModelSize

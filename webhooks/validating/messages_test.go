@@ -32,6 +32,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, vllmServiceMessages()...)
 	cases = append(cases, spellingMessages()...)
 	cases = append(cases, policyMessages()...)
+	cases = append(cases, sizeMessages())
 
 	var b strings.Builder
 	seen := sets.New[string]()

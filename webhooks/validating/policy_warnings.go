@@ -52,6 +52,8 @@ type PolicyState struct {
 	Others []metav1.Object
 	// Rival describes the autoscaler that has the say instead of this one.
 	Rival string
+	// Balancing is the BackendLBPolicy of the model that a ModelAutoscaler scales, or nil.
+	Balancing *gangwayv1alpha1.BackendLBPolicy
 }
 
 // PolicyTarget is what a reference leads to. Both fields are nil if that is nothing.
@@ -81,6 +83,9 @@ func Policy(policy metav1.Object, s PolicyState) []Warning {
 		warnings = append(warnings, tokenPolicyWarnings(p)...)
 	case *gangwayv1alpha1.ModelAutoscaler:
 		warnings = append(warnings, autoscalerWarnings(p, s)...)
+		warnings = append(warnings, autoscalerSizeWarnings(p, s)...)
+	case *gangwayv1alpha1.BackendLBPolicy:
+		warnings = append(warnings, balancingSizeWarnings(p, s)...)
 	}
 	return warnings
 }

@@ -36,10 +36,7 @@ func (m *model) routedRole() string {
 // serverSize returns that of the servers that get the requests. reported is demand.Load.Sizes.
 func (m *model) serverSize(reported [demand.Roles]demand.Size) demand.Size {
 	size := demand.BetterSize(m.statedSize(m.routedRole()), reported[demand.Main])
-	if m.fixedSlots > 0 && (!size.IsKnown() || m.fixedSlots < size.Slots) {
-		return demand.Size{Slots: m.fixedSlots, Origin: demand.QueueLimit}
-	}
-	return size
+	return enginesize.InQueue(size, m.fixedSlots)
 }
 
 // statedSize returns what the flags of a role's Pods say. A canary that does not start must not change it, so Pods that are

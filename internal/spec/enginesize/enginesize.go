@@ -45,12 +45,21 @@ func Reduce(pod *corev1.PodSpec) []string {
 	return []string{string(size.Origin), strconv.Itoa(size.Slots)}
 }
 
+// InQueue returns the size of a server behind a queue, whose requestsPerServer can be 0.
+func InQueue(server demand.Size, requestsPerServer int) demand.Size {
+	if requestsPerServer > 0 && (!server.IsKnown() || requestsPerServer < server.Slots) {
+		return demand.Size{Slots: requestsPerServer, Origin: demand.QueueLimit}
+	}
+	return server
+}
+
 // size has an Origin but no Slots if the command has a flag whose value cannot be read.
 func (c command) size() demand.Size {
-	if value, found := c.flag(abbreviated(demand.VLLMFlag, "--max-num-se")...); found {
+	// vLLM accepts any prefix that no other flag has.
+	if value, found := c.flag(string(demand.VLLMFlag), "--max-num-seq", "--max-num-se"); found {
 		return demand.Size{Slots: number(value) * c.vllmRanks(), Origin: demand.VLLMFlag}
 	}
-	if value, found := c.flag(abbreviated(demand.SGLangFlag, "--max-ru")...); found {
+	if value, found := c.flag(string(demand.SGLangFlag)); found {
 		return demand.Size{Slots: number(value) * c.sglangRanks(), Origin: demand.SGLangFlag}
 	}
 	if server, found := c.llamaServer(); found {
@@ -112,14 +121,6 @@ func (c command) flag(names ...string) (value string, found bool) {
 func (c command) has(names ...string) bool {
 	_, found := c.flag(names...)
 	return found
-}
-
-// abbreviated returns a flag with its prefixes. Python's parser accepts those that no other flag begins with.
-func abbreviated(flag demand.Origin, shortest string) (names []string) {
-	for length := len(shortest); length <= len(flag); length++ {
-		names = append(names, string(flag[:length]))
-	}
-	return names
 }
 
 // number returns 0 for anything but a positive number. Python allows underscores between digits.

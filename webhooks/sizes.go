@@ -1,0 +1,65 @@
+package webhooks
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/webhooks/internal/modelsize"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+// sizeTimeout fits into responseTimeout after the other lookups and the dry runs, so that a warning cannot cause a refusal.
+const sizeTimeout = time.Second
+
+// checkSize compares a new or changed size of a model's engines with its queue and its autoscalers. Their own webhook does
+// not see that change, nor a model that is applied after them. old is nil for a new model.
+func (c *clusterReader) checkSize(ctx context.Context, model, old metav1.Object) []validating.Warning {
+	if maps.Equal(modelsize.Of(model).ByRole, modelsize.Of(old).ByRole) {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, sizeTimeout)
+	defer cancel()
+	balancing, balancingErr := balancingOf(ctx, c.live, model)
+	all, scalersErr := autoscalers.Read(ctx, c.live, model.GetNamespace())
+	if err := errors.Join(balancingErr, scalersErr); err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Size of the engines not checked")
+	}
+	byRole := map[string]*gangwayv1alpha1.ModelAutoscaler{}
+	for i := range all.Items {
+		subject := all.SubjectOf(&all.Items[i])
+		if subject.Kind == kindOfModel(model) && subject.Name == model.GetName() {
+			byRole[subject.Role] = &all.Items[i]
+		}
+	}
+	return validating.ModelSize(model, balancing, byRole)
+}
+
+// balancingOf returns the BackendLBPolicy that applies to a model, or nil.
+func balancingOf(ctx context.Context, from client.Reader, model metav1.Object) (*gangwayv1alpha1.BackendLBPolicy, error) {
+	list := &gangwayv1alpha1.BackendLBPolicyList{}
+	if err := from.List(ctx, list, client.InNamespace(model.GetNamespace())); err != nil && !autoscalers.IsAbsent(err) {
+		return nil, fmt.Errorf("list the BackendLBPolicies: %w", err)
+	}
+	targets := policies.BackendTargets(kindOfModel(model), model.GetName())
+	inForce, _ := policies.InForce(policies.Items(list), targets...).(*gangwayv1alpha1.BackendLBPolicy)
+	return inForce, nil
+}
+
+func kindOfModel(model metav1.Object) string {
+	if _, isServing := model.(*workloadv1alpha1.ModelServing); isServing {
+		return workloadv1alpha1.ModelServingKind
+	}
+	return aiinfrav1alpha1.VLLMServiceKind
+}

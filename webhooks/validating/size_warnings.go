@@ -1,0 +1,81 @@
+package validating
+
+import (
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/webhooks/internal/modelsize"
+)
+
+// A lower number than that of the engine gets no warning, because it is a way to get faster answers.
+var (
+	warnQueueSize = newRule(Rule{
+		ID: "queue-size", Effect: Warns, Field: "spec.queue.requestsPerServer (BackendLBPolicy)",
+		Requirement: "requests will wait in the engine, which knows no fairness",
+		Example:     "requestsPerServer: 32 with --max-num-seqs=8",
+		Fix:         "remove that field",
+	})
+	warnTargetSize = newRule(Rule{
+		ID: "autoscaler-size", Effect: Warns, Field: "spec.targetRequests (ModelAutoscaler)",
+		Requirement: "requests will wait before a replica is added",
+		Example:     "targetRequests: 200 with --parallel 4",
+		Fix:         "remove that field",
+	})
+)
+
+// ModelSize returns the warnings for a ModelServing or VLLMService whose engines are smaller than its BackendLBPolicy, which
+// can be nil, or its ModelAutoscalers say. Those are by the role that they scale, with "" for the whole model.
+func ModelSize(model metav1.Object, balancing *gangwayv1alpha1.BackendLBPolicy, scalers map[string]*gangwayv1alpha1.ModelAutoscaler) []Warning {
+	path, sizes := field.NewPath("spec"), modelsize.Of(model)
+	warnings := queueSizeWarnings(balancing, model, path)
+	for _, role := range slices.Sorted(maps.Keys(scalers)) {
+		warnings = append(warnings, targetSizeWarnings(scalers[role], sizes.Replica(role, requestsPerServer(balancing)), path)...)
+	}
+	return warnings
+}
+
+func balancingSizeWarnings(p *gangwayv1alpha1.BackendLBPolicy, s PolicyState) (warnings []Warning) {
+	for i := range p.Spec.TargetRefs {
+		warnings = append(warnings, queueSizeWarnings(p, s.Targets[i].Model, field.NewPath("spec", "queue", "requestsPerServer"))...)
+	}
+	return warnings
+}
+
+func autoscalerSizeWarnings(a *gangwayv1alpha1.ModelAutoscaler, s PolicyState) []Warning {
+	target, role := s.Targets[0], ""
+	if adapter, isAdapter := target.Object.(*gangwayv1alpha1.RoleScalingAdapter); isAdapter {
+		role = adapter.Spec.Role
+	}
+	replica := modelsize.Of(target.Model).Replica(role, requestsPerServer(s.Balancing))
+	return targetSizeWarnings(a, replica, field.NewPath("spec", "targetRequests"))
+}
+
+func queueSizeWarnings(p *gangwayv1alpha1.BackendLBPolicy, model metav1.Object, path *field.Path) []Warning {
+	server := modelsize.Of(model).Server()
+	if !server.IsKnown() || requestsPerServer(p) <= server.Slots {
+		return nil
+	}
+	return []Warning{warnQueueSize.warn(path, "a server of %q has %d slots, %s, but BackendLBPolicy %q has requestsPerServer %d: %s",
+		clip(model.GetName()), server.Slots, server.Origin.Describe(), clip(p.Name), requestsPerServer(p), warnQueueSize.Fix)}
+}
+
+func targetSizeWarnings(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, path *field.Path) []Warning {
+	if !replica.IsKnown() || int(a.Spec.TargetRequests) <= replica.Slots {
+		return nil
+	}
+	return []Warning{warnTargetSize.warn(path, "a replica has %d slots, %s, but ModelAutoscaler %q has targetRequests %d: %s",
+		replica.Slots, replica.Origin.Describe(), clip(a.Name), a.Spec.TargetRequests, warnTargetSize.Fix)}
+}
+
+// requestsPerServer returns 0 unless there is a policy that sets the field.
+func requestsPerServer(p *gangwayv1alpha1.BackendLBPolicy) int {
+	if p == nil || p.Spec.Queue == nil {
+		return 0
+	}
+	return int(p.Spec.Queue.RequestsPerServer)
+}
