@@ -130,15 +130,18 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			byModel[key] = l
 		}
 		var a demand.BackendAdvice
-		if routed.hasQueue {
+		if m.isCounted {
 			planes, err := v.planesOf(ctx, m, planesOf)
 			if err != nil {
 				return nil, nil, err
 			}
-			a = demand.Advise(planes, node[0]+"/"+node[2], key)
+			if routed.hasQueue {
+				a = demand.Advise(planes, node[0]+"/"+node[2], key)
+			}
+			a.Measured = measuredSlots(planes, key)
 		}
 		a.Draining = m.draining
-		if routed.hasQueue || len(m.draining) > 0 {
+		if routed.hasQueue || len(m.draining) > 0 || a.Measured != [demand.Roles]int{} {
 			for _, backend := range routed.backends {
 				advice[backend] = a
 			}

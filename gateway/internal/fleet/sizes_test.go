@@ -45,6 +45,7 @@ func TestSizesOfServersAndReplicas(t *testing.T) {
 
 		b.report("llm", "b", demand.Report{service: {Sizes: [demand.Roles]demand.Size{{Slots: 6, Origin: demand.Measured}}}})
 		expect(6, demand.Measured)
+		b.expect("advice for the other data plane", 6, b.report("llm", "a", nil)[service].Measured[demand.Main])
 
 		b.queue = balancing.Queue{RequestsPerServer: 32}
 		b.publish()

@@ -15,6 +15,8 @@ type BackendAdvice struct {
 	// Others has the requests of each other data plane that has some, in ascending order. It decides the shares where
 	// Claims is empty or not understood.
 	Others []int `json:"others,omitempty"`
+	// Measured has the mean slots that data planes have measured on the servers of each role, or 0. A new one begins with them.
+	Measured [Roles]int `json:"measured,omitzero"`
 	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
 	Draining map[string][]string `json:"draining,omitempty"`
 }

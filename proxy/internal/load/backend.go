@@ -39,7 +39,7 @@ type Backend struct {
 
 // NewBackend returns a Backend that is in no report. Those of clusters come from Counts.
 func NewBackend() *Backend {
-	b := &Backend{busy: map[*Server]struct{}{}, sampled: time.Now()}
+	b := &Backend{busy: map[*Server]struct{}{}, sampled: time.Now(), sizes: sizes{since: time.Now()}}
 	b.advice.Store(&noAdvice)
 	return b
 }

@@ -3,12 +3,19 @@ package load
 import (
 	"slices"
 	"sync/atomic"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
+// inheritTime is for how long a new data plane takes over what the others have measured. Later, two data planes would hand an
+// outdated size back and forth.
+const inheritTime = 30 * time.Second
+
 // sizes has what package sizing has found for the servers of a Backend.
 type sizes struct {
+	// since is when the data plane got the Backend.
+	since time.Time
 	// changes counts those of slots, so that a request need not look at each server to notice one.
 	changes atomic.Uint64
 
@@ -51,6 +58,14 @@ func (b *Backend) SlotsOf(s *Server) int {
 
 // SizeChanges returns a number that grows whenever SetSize changes the slots of a server.
 func (b *Backend) SizeChanges() uint64 { return b.sizes.changes.Load() }
+
+// InheritedSlots returns those that other data planes have measured on such a server while this one is new, and else 0.
+func (b *Backend) InheritedSlots(s *Server) int {
+	if time.Since(b.sizes.since) > inheritTime {
+		return 0
+	}
+	return b.advice.Load().Measured[s.role]
+}
 
 // HasDemand reports whether this data plane has work at a server, or any data plane claims slots.
 func (b *Backend) HasDemand() bool {

@@ -42,6 +42,8 @@ type Estimate struct {
 	jammed int
 	// period has the readings since the last measurement.
 	period readings
+	// hasMeasurement says that the server has been found full, by this data plane or an earlier one.
+	hasMeasurement bool
 	// cacheWhenFull is how much of the cache a sequence took when lasting was measured.
 	cacheWhenFull float64
 }
@@ -70,7 +72,10 @@ func (all *readings) cachePerSequence() float64 { return all.cache / max(1, all.
 // flag. Otherwise the queue would pour its backlog into each new replica.
 func NewEstimate(flag demand.Size, sibling *Estimate) Estimate {
 	if sibling != nil && sibling.flag == flag {
-		return Estimate{flag: flag, stated: sibling.stated, slots: sibling.lasting, lasting: sibling.lasting, cacheWhenFull: sibling.cacheWhenFull}
+		return Estimate{
+			flag: flag, stated: sibling.stated, slots: sibling.lasting, lasting: sibling.lasting,
+			hasMeasurement: sibling.hasMeasurement, cacheWhenFull: sibling.cacheWhenFull,
+		}
 	}
 	return Estimate{flag: flag, stated: flag, slots: flag.Slots, lasting: flag.Slots}
 }
@@ -96,6 +101,16 @@ func (e *Estimate) state(size demand.Size) {
 	if size != e.stated {
 		*e = Estimate{flag: e.flag, stated: size, slots: size.Slots, lasting: size.Slots}
 	}
+}
+
+// inherit takes a size that another data plane has measured, unless that is 0 or this one has its own. Otherwise a restart of
+// the data planes would make the autoscaler believe the flag again, and remove replicas that are needed.
+func (e *Estimate) inherit(slots int) {
+	if slots == 0 || e.hasMeasurement {
+		return
+	}
+	e.slots = min(slots, e.ceiling())
+	e.lasting, e.period, e.hasMeasurement = e.slots, readings{}, true
 }
 
 func (e *Estimate) ceiling() int {
@@ -145,18 +160,26 @@ func (e *Estimate) measure() {
 	proven := min(max(p.mostRunning, p.fewestSlots), e.ceiling())
 	wasFull := 2*p.withWaiting > p.count
 	if wasFull {
-		e.lasting, e.cacheWhenFull = proven, p.cachePerSequence()
+		e.lasting, e.cacheWhenFull, e.hasMeasurement = proven, p.cachePerSequence(), true
 		return
 	}
 	e.lasting = max(e.lasting, proven)
 	if p.withWaiting >= fullReadings {
 		return
 	}
-	// An autoscaler keeps the servers from filling again, so only their caches show that the prompts have become shorter.
 	isRepresentative := p.running/periodReadings > float64(e.lasting)/4
-	if isRepresentative && 2*p.cachePerSequence() < e.cacheWhenFull {
+	if isRepresentative {
+		e.followCache(p.cachePerSequence())
+	}
+	e.slots = max(e.slots, e.lasting)
+}
+
+// followCache raises the lasting size when the prompts have become much shorter. An autoscaler keeps the servers from filling
+// again, so only their caches show that.
+func (e *Estimate) followCache(perSequence float64) {
+	e.cacheWhenFull = cmp.Or(e.cacheWhenFull, perSequence) // An inherited size comes without it.
+	if 2*perSequence < e.cacheWhenFull {
 		e.lasting = min(2*e.lasting, max(e.lasting, e.stated.Slots))
 		e.cacheWhenFull /= 2
 	}
-	e.slots = max(e.slots, e.lasting)
 }

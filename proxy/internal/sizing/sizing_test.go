@@ -106,6 +106,7 @@ type stub struct {
 	mu         sync.Mutex
 	path, body string
 	hasDemand  bool
+	inherited  int
 	asked      int
 	estimate   Estimate
 }
@@ -134,6 +135,8 @@ func (s *stub) HasDemand() (has bool) {
 }
 
 func (s *stub) WantsMore() bool { return false }
+
+func (s *stub) InheritedSlots() int { return s.inherited }
 
 func (s *stub) Resize(e Estimate) { s.locked(func() { s.estimate = e }) }
 
@@ -170,6 +173,16 @@ func TestWhichSizeCounts(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestANewDataPlaneBeginsWithWhatTheOthersHaveMeasured(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		s := &stub{inherited: 10, path: "/metrics", body: "vllm:num_requests_running{} 7\nvllm:kv_cache_usage_perc{} 0.7\n"}
+		go Watch(t.Context(), s, NewEstimate(flag64, nil))
+		s.expectAfter(t, time.Minute, measured(10))
+		s.locked(func() { s.body = "vllm:num_requests_running{} 7\nvllm:kv_cache_usage_perc{} 0.3\n" })
+		s.expectAfter(t, time.Minute, measured(20))
+	})
 }
 
 func TestAMeasuredSizeOutlastsOnlyAShortLossOfTheSignal(t *testing.T) {

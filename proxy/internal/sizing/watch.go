@@ -30,7 +30,9 @@ type Server interface {
 	HasDemand() bool
 	// WantsMore reports whether the queue has a use for more slots than the server has.
 	WantsMore() bool
-	// Resize gets the Estimate after each reading.
+	// InheritedSlots returns what the predecessors of this data plane have measured, or 0.
+	InheritedSlots() int
+	// Resize gets the Estimate once in each interval.
 	Resize(Estimate)
 }
 
@@ -40,8 +42,11 @@ func Watch(ctx context.Context, server Server, initial Estimate) {
 	for ctx.Err() == nil {
 		if w.isDue() {
 			w.update(ctx)
-			server.Resize(w.estimate)
 		}
+		if w.showsRequests() {
+			w.estimate.inherit(server.InheritedSlots())
+		}
+		server.Resize(w.estimate)
 		select {
 		case <-ctx.Done():
 		case <-time.After(interval):
@@ -60,10 +65,11 @@ type watcher struct {
 	pause time.Duration
 }
 
+func (w *watcher) showsRequests() bool { return w.signal != nil && !w.signal.OnlySize }
+
 func (w *watcher) isDue() bool {
-	showsRequests := w.signal != nil && !w.signal.OnlySize
 	mayHaveRequests := w.last.Running > 0 || w.server.HasDemand()
-	return showsRequests && mayHaveRequests || time.Since(w.asked) >= w.pause
+	return w.showsRequests() && mayHaveRequests || time.Since(w.asked) >= w.pause
 }
 
 func (w *watcher) update(ctx context.Context) {

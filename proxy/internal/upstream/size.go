@@ -72,6 +72,8 @@ func (w *sizeWatch) HasDemand() bool { return w.cluster.load.HasDemand() }
 
 func (w *sizeWatch) WantsMore() bool { return w.cluster.load.WantsMoreOf(w.state.load) }
 
+func (w *sizeWatch) InheritedSlots() int { return w.cluster.load.InheritedSlots(w.state.load) }
+
 func (w *sizeWatch) Resize(estimate sizing.Estimate) {
 	w.cluster.mu.Lock()
 	defer w.cluster.mu.Unlock()
