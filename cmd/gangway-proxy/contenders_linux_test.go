@@ -29,6 +29,8 @@ type contender struct {
 	pid           int
 	// stop ends it before the end of the benchmark.
 	stop func()
+	// admin is the address of the metrics of a Gangway.
+	admin string
 }
 
 // startContenders starts the proxies before a backend, nginx first.
@@ -67,13 +69,13 @@ func launcher(b *testing.B, backend net.Addr) func(string, func(*ir.Snapshot), .
 }
 
 // startGangway starts a data plane with one route to a model. change is optional.
-func startGangway(b *testing.B, name, program string, backend net.Addr, change func(*ir.Snapshot), flags ...string) *contender {
+func startGangway(b testing.TB, name, program string, backend net.Addr, change func(*ir.Snapshot), flags ...string) *contender {
 	b.Helper()
-	c, control := &contender{name: name, address: gangwaytesting.FreeAddress(b)}, newControlPlane(b)
+	c, control := &contender{name: name, address: gangwaytesting.FreeAddress(b), admin: gangwaytesting.FreeAddress(b)}, newControlPlane(b)
 	control.change = change
 	control.publish(b, c.address, backend)
 	c.run(b, b.TempDir(), program, append(flags, "--control-plane="+control.address, "--node=ai/llm/pod-0", "--address=127.0.0.1",
-		"--admin-bind-address="+gangwaytesting.FreeAddress(b), "--log-level=error", "--upstream-idle-timeout=1m")...)
+		"--admin-bind-address="+c.admin, "--log-level=error", "--upstream-idle-timeout=1m")...)
 	return c
 }
 
@@ -91,7 +93,7 @@ func (c *contender) configure(b *testing.B, dir string, backend net.Addr) string
 	return file
 }
 
-func (c *contender) run(b *testing.B, dir, program string, args ...string) {
+func (c *contender) run(b testing.TB, dir, program string, args ...string) {
 	b.Helper()
 	log, err := os.Create(filepath.Join(dir, "log"))
 	if err != nil {

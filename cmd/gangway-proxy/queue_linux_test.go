@@ -2,19 +2,53 @@ package main
 
 import (
 	"bytes"
+	"net"
 	"net/http"
 	"net/http/httptest"
+	"os/exec"
+	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 func withSlots(slots int) func(*ir.Snapshot) {
 	return func(s *ir.Snapshot) {
 		s.Backends[0].Balancing = &balancing.Settings{Queue: balancing.Queue{RequestsPerServer: slots, MaxWaiting: 2000, Timeout: time.Hour}}
+	}
+}
+
+// withSlotsFromFlag is `queue: {}` for a server whose container states a size.
+func withSlotsFromFlag(server net.Addr, slots int) func(*ir.Snapshot) {
+	return func(s *ir.Snapshot) {
+		withSlots(slots)(s)
+		settings := s.Backends[0].Balancing
+		settings.Queue.FollowsEngines = true
+		settings.Sizing = &balancing.Sizing{Flags: map[string]demand.Size{server.String(): {Slots: slots, Origin: demand.VLLMFlag}}}
+	}
+}
+
+// During an upgrade, the data planes of 0.3.0 get the configuration of a queue without requestsPerServer.
+func TestAnEarlierDataPlaneKeepsAQueueThatFollowsTheEngines(t *testing.T) {
+	gangwaytesting.Variant(t)
+	folder, err := exec.Command("../../hack/build-release.sh", "7954f2c", "gangway-proxy").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	backend := httptest.NewServer(http.HandlerFunc(respond))
+	t.Cleanup(backend.Close)
+	program, server := filepath.Join(strings.TrimSpace(string(folder)), "gangway-proxy"), backend.Listener.Addr()
+	earlier := startGangway(t, "0.3.0", program, server, withSlotsFromFlag(server, 7))
+	metrics, err := gangwaytesting.Get(t.Context(), "http://"+earlier.admin+"/metrics")
+	if !regexp.MustCompile(`(?m)^gangway_proxy_queue_slots\{.*\} 7$`).MatchString(metrics) {
+		t.Errorf("it has no queue with 7 slots (%v):\n%s", err, metrics)
 	}
 }
 
@@ -25,11 +59,15 @@ func BenchmarkQueueWithRoom(b *testing.B) {
 	b.Cleanup(backend.Close)
 	launch := launcher(b, backend.Listener.Addr())
 	plain, queued := launch("plain", nil), launch("queued", withSlots(4*clients))
-	var ratios []float64
+	following := launch("following", withSlotsFromFlag(backend.Listener.Addr(), 4*clients))
+	var ratios, followingRatios []float64
 	for range turns {
-		ratios = append(ratios, queued.cpuPer(b, clients, each, (*client).ask)/plain.cpuPer(b, clients, each, (*client).ask))
+		fixed := queued.cpuPer(b, clients, each, (*client).ask)
+		ratios = append(ratios, fixed/plain.cpuPer(b, clients, each, (*client).ask))
+		followingRatios = append(followingRatios, following.cpuPer(b, clients, each, (*client).ask)/fixed)
 	}
 	b.ReportMetric(median(ratios), "queue/none")
+	b.ReportMetric(median(followingRatios), "following/fixed")
 	b.ReportMetric(0, "ns/op")
 }
 
