@@ -47,6 +47,7 @@ func TestSGLangNeedsItsSizeOnce(t *testing.T) {
 
 // needsItsSizeOnce gives a model `queue: {}`, an autoscaler with only maxReplicas, two data planes, and a small cache.
 func needsItsSizeOnce(t *testing.T, newServer func(*testing.T) *model, flag, sizeWithoutFlag string) {
+	gangwaytesting.Variant(t)
 	t.Run("flag", func(t *testing.T) {
 		m := deploySized(t, newServer(t), flag+"=64")
 		m.awaitSlots(t, "64 requests, from "+flag)
@@ -58,7 +59,6 @@ func needsItsSizeOnce(t *testing.T, newServer func(*testing.T) *model, flag, siz
 		})
 	})
 	t.Run("default", func(t *testing.T) {
-		gangwaytesting.Variant(t)
 		m := deploySized(t, newServer(t))
 		m.awaitSlots(t, sizeWithoutFlag)
 		m.isFairWithAFullCache(t)
