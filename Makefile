@@ -231,8 +231,8 @@ bench-autoscaling: ## Replicas and waiting under the autoscaler and an HPA, with
 	GANGWAY_VARIANTS= go test -vet=off -count=1 -v -run=TestScaling ./proxy/internal/upstream -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
-bench-picking: ## Cache hits, load and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
-	go test -vet=off -run='^$$' -bench=Replay -benchtime=1x ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'
+bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
+	go test -vet=off -v -run=TestFirstTokens -timeout=30m ./proxy/internal/upstream -picking -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
 bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf

@@ -193,6 +193,12 @@ func (p *Proxy) ReportLoad(ctx context.Context, controlPlane grpc.ClientConnInte
 	p.upstream.Load().Report(ctx, controlPlane, node, p.storeFailure, p.options.Log)
 }
 
+// SharePrompts tells the other data planes of the Gateway where this node sends prompts, and hears the same of them, until ctx is
+// done. Only hashes are shared. connect must return a new connection to the control plane each time.
+func (p *Proxy) SharePrompts(ctx context.Context, connect func() (*grpc.ClientConn, error), node string) {
+	p.upstream.Peers().Run(ctx, connect, node, p.options.Log)
+}
+
 // storeFailure returns why the store of rate limits cannot be used, for the status of TokenPolicies.
 func (p *Proxy) storeFailure() storefailure.Reason {
 	for _, step := range p.chain {

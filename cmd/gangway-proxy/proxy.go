@@ -9,6 +9,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/collectors"
+	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/proxy"
@@ -24,7 +25,8 @@ func runProxy(ctx context.Context, o options) error {
 	if err := command.CheckPorts(ctx, []command.Listener{{Flag: "admin-bind-address", Address: o.adminBindAddress}}); err != nil {
 		return err
 	}
-	connection, err := ads.Connect(o.controlPlane, o.tlsDir)
+	connect := func() (*grpc.ClientConn, error) { return ads.Connect(o.controlPlane, o.tlsDir) }
+	connection, err := connect()
 	if err != nil {
 		return fmt.Errorf("use --control-plane %s: %w", o.controlPlane, err)
 	}
@@ -67,6 +69,7 @@ func runProxy(ctx context.Context, o options) error {
 		p.Close()
 	}()
 	go p.ReportLoad(connected, connection, o.node)
+	go p.SharePrompts(connected, connect, o.node)
 	client.Run(connected)
 	logger.Info("Stopped")
 	return nil

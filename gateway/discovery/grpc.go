@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/xds/report"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/relay"
 )
 
 // GRPC returns a gRPC server for ADS and for reports. The configuration must verify the certificates of clients. Without one, only
@@ -33,5 +34,6 @@ func (s *Server) GRPC(config *tls.Config) *grpc.Server {
 	discoveryv3.RegisterAggregatedDiscoveryServiceServer(server, s)
 	report.Register(server, s.handleReports)
 	exchange.Register(server, s.handleLoad)
+	relay.Register(server, s.handleRelay)
 	return server
 }

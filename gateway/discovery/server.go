@@ -39,10 +39,14 @@ type Server struct {
 	// Freshness lets a replica that has lost the API server send its data planes away. By default, it never does. It must
 	// be set before the first connection.
 	Freshness freshness
+	// Elected is closed when this replica becomes the leader. Only the leader relays messages between data planes, so that they all
+	// meet in one place. Nil: there are no other replicas. It must be set before the first connection.
+	Elected <-chan struct{}
 
 	store   *store.Store
 	log     logr.Logger
 	metrics *metrics
+	inboxes inboxes
 
 	stopped context.Context
 	stop    context.CancelCauseFunc

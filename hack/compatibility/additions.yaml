@@ -32,6 +32,10 @@
 - reason: gangway-proxy owns the connection to the control plane, on which the data plane reports its load.
   names:
     - proxy.(*Proxy).ReportLoad
+- reason: Data planes share where they send prompts through the leader of the control plane. The programs own the connections and the election.
+  names:
+    - proxy.(*Proxy).SharePrompts
+    - gateway/discovery.Server.Elected
 - reason: The planners of both kinds get status.host from the planner of routes.
   names:
     - plan/route.Output.Host

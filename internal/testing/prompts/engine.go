@@ -16,7 +16,10 @@ type Engine struct {
 }
 
 // NewEngine returns an idle Engine with an empty cache.
-func NewEngine() *Engine { return &Engine{cache: NewCache(CacheBlocks)} }
+func NewEngine() *Engine { return NewEngineWith(NewCache(CacheBlocks)) }
+
+// NewEngineWith returns an idle Engine with another cache than the usual one.
+func NewEngineWith(cache *Cache) *Engine { return &Engine{cache: cache} }
 
 // Answer says when an Engine sends the first and the last token for a call, and how many blocks it found in its cache.
 type Answer struct {

@@ -40,8 +40,11 @@ var Shapes = []Shape{
 }
 
 // Generate returns about one call a second for each server.
-func (s Shape) Generate(servers, seconds int) []Call {
-	t := &traffic{Rand: rand.New(rand.NewPCG(1, 2)), servers: servers}
+func (s Shape) Generate(servers, seconds int) []Call { return s.GenerateFrom(1, servers, seconds) }
+
+// GenerateFrom is Generate with a seed.
+func (s Shape) GenerateFrom(seed uint64, servers, seconds int) []Call {
+	t := &traffic{Rand: rand.New(rand.NewPCG(seed, 2)), servers: servers}
 	for len(t.calls) < servers*seconds {
 		before := len(t.calls)
 		s.user(t)

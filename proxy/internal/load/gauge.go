@@ -10,6 +10,7 @@ import (
 type role struct {
 	requests, sequences traffic
 	calls               int
+	speed               promptSpeed
 }
 
 func (r *role) finish(sequences int) {

@@ -30,6 +30,7 @@ type Server struct {
 	isBusy                         bool
 	// progress is when it last freed a slot, or got work after it had none.
 	progress time.Time
+	prompts  promptLine
 
 	// published has copies that need no mutex, since each pick reads those of all servers.
 	published struct{ sequences, slots, unreserved atomic.Int64 }

@@ -20,6 +20,9 @@ type Work struct {
 	// started is when it got slots.
 	started  time.Time
 	answered bool
+	// prompt is that of the last call until its first output, and promptSent is when that call began.
+	prompt     Prompt
+	promptSent time.Time
 }
 
 // Weight is how much a request asks of an engine.
@@ -77,7 +80,10 @@ func (w *Work) Finish() {
 
 // BeginCall notes that a server gets the request. The slots move to that server, even if it is full.
 func (w *Work) BeginCall(s *Server) {
-	w.update(func() { w.calls, w.server = w.calls+1, s })
+	w.update(func() {
+		w.dropPrompt()
+		w.calls, w.server = w.calls+1, s
+	})
 }
 
 // EndCall ends what BeginCall has begun. answered says that the engine has given a whole answer.

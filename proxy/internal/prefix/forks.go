@@ -12,8 +12,14 @@ const (
 	headroom = 2
 )
 
-// forks finds the prefixes after which many prompts differ. A conversation that only grows has none.
-type forks struct {
+// Forks decides how much of a prompt is hashed to find its home. Too little, and a common system prompt puts all requests on one
+// server. Too much, and each question on a document goes elsewhere. One request does not show which of the two it has, but the
+// traffic does.
+//
+// The key is the start of the prompt. Where many prompts differ after a prefix, that prefix gets servers in proportion to its
+// share, and what follows it selects one of them. A conversation that only grows has no such fork. Data planes see samples of the
+// same traffic, so they find the same forks.
+type Forks struct {
 	// nodes is a hash table that forgets: a prefix replaces another one without recent forks.
 	nodes [1 << 14]node
 	// clock counts requests, and recent those in the window.
@@ -30,32 +36,37 @@ type node struct {
 	updated uint32
 }
 
-// placement says where a prompt belongs: shared selects a number of servers, and own one of those.
-type placement struct {
-	shared, own uint64
-	width       int
+// Placement says where a prompt belongs: the key Shared selects Width servers, and the key Own one of those.
+type Placement struct {
+	Shared, Own uint64
+	Width       int
+	// common is the size of the prefix that belongs on all of these servers, and everywhere that of the one for all servers.
+	common, everywhere int
 }
 
-// place records a prompt and returns its placement among a number of servers.
-func (f *forks) place(marks []mark, servers int) placement {
-	window := float64(forkWindow * servers)
+// Place records a prompt and returns its Placement among a number of servers.
+func (f *Forks) Place(prompt *Prompt, servers int) Placement {
+	marks, window := prompt.marks, float64(forkWindow*servers)
 	f.clock++
 	f.recent += 1 - f.recent/window
-	p := placement{shared: marks[0].hash, own: marks[0].hash, width: 1}
+	p := Placement{Shared: marks[0].hash, Own: marks[0].hash, Width: 1}
 	for i, next := range marks[1:] {
 		excess := f.record(marks[i].hash, next.hash, window) - float64(min(1+marks[i].size/bytesPerFork, maxFreeForks))
+		if excess <= 0 {
+			continue
+		}
 		switch width := int(math.Ceil(headroom * float64(servers) * excess / f.recent)); {
 		case width >= servers:
-			p = placement{shared: next.hash, own: next.hash, width: 1}
+			p = Placement{Shared: next.hash, Own: next.hash, Width: 1, common: marks[i].size, everywhere: marks[i].size}
 		case width > 1:
-			p = placement{shared: p.own, own: next.hash, width: width}
+			p = Placement{Shared: p.Own, Own: next.hash, Width: width, common: marks[i].size, everywhere: p.everywhere}
 		}
 	}
 	return p
 }
 
 // record notes what follows a prefix, and returns its recent forks.
-func (f *forks) record(prefix, next uint64, window float64) float64 {
+func (f *Forks) record(prefix, next uint64, window float64) float64 {
 	n, tag := &f.nodes[prefix%uint64(len(f.nodes))], uint32(prefix>>32)
 	if n.forks > 0 {
 		n.forks *= float32(math.Exp(-float64(f.clock-n.updated) / window))

@@ -1,14 +1,15 @@
-// Package prefix sends prompts that start alike to the same server, which has their start in its cache.
+// Package prefix sends a request to the server on which its first token is expected soonest.
 //
-// Data planes share nothing, so the server follows from the prompt, by rendezvous hashing. The difficulty is how much of
-// the prompt to hash. Too little, and a common system prompt puts all requests on one server. Too much, and each
-// question on a document goes elsewhere. One request does not show which of the two it has, but the traffic does:
+// An engine computes prompts in turn, and skips the start of a prompt that it has in its cache. So the cost of a server is
 //
-//   - The key is the start of the prompt. Where many requests fork after a prefix, that prefix gets servers in proportion
-//     to its share, and what follows it selects one of them. Data planes see samples of the same traffic, so they find the
-//     same forks. None remembers where it has sent a request.
-//   - An overloaded server is passed over for the next one in the order of the key.
-//   - While no key comes twice, no cache is worth waiting for, and the server with the least load is taken.
+//	the uncached prompts that are ahead there + ownWeight × the uncached part of the request's own prompt
+//
+// in bytes. A chat with 20 KB in the cache of one server waits there behind a prompt of 50 KB, but not behind one of 100 KB.
+//
+// A data plane remembers what was sent to each server, by itself and by its peers (Memory). That is never complete: a cache can
+// outlast the Memory, and the peers can be out of reach. So each prompt also has a home, which follows from a hash and is the same
+// in all data planes (Forks). The more the traffic repeats itself, the likelier the home has a prompt that the data plane does not
+// remember (reuse), and the longer a request waits for its home.
 package prefix
 
 import (
@@ -20,113 +21,161 @@ import (
 )
 
 const (
-	// burst is by how many standard deviations of random arrivals the load of a server may exceed the mean.
-	burst = 3
-	// Over loadWindow requests for each server, a server sheds its first keys at shedFirst times the mean load, and all
-	// at shedAll.
-	loadWindow         = 512
-	shedFirst, shedAll = 1.05, 1.15
-	// warmUp is the even load that is added to the history, in requests for each server: a short one is mostly chance.
-	warmUp = 32
-	// patience is for how many requests after a repeated key new keys are expected to come again too.
-	patience = 64
+	// ownWeight is greater than 1 because computing a prompt again also delays later requests, and evicts other prompts.
+	ownWeight = 3
+	// That weight grows by 1 for each busyStep of prompts that even the freest server has ahead. When no server idles, only the
+	// work that caches save can shorten the waits.
+	busyStep = 32 << 10
+	// sequenceCost is that of an open sequence. It is small, and decides between servers that are otherwise alike.
+	sequenceCost = 128
+	// sessionBonus keeps a named conversation on its server even if that saves no work.
+	sessionBonus = 8 << 10
 )
 
 // Server is one that can get a request.
 type Server struct {
 	// ID is a hash of its address.
 	ID uint64
-	// Load is the number of its open requests.
+	// Ahead is the size of the prompts that it computes before that of the request.
+	Ahead float64
+	// Load is the number of its open sequences.
 	Load float64
 	// Weight is below 1 while it should get less than a full share.
 	Weight float64
-	// Failing says that its last request has just failed. The client's retry has the same key.
+	// Failing says that its last request has just failed. The client's retry has the same prompt.
 	Failing bool
+	// Turn decides between equal servers for a request without a prompt. The lowest is next.
+	Turn int64
+	*History
+}
+
+// History is what a data plane keeps of one server from pick to pick. The zero value is that of a new server.
+type History struct {
+	Memory
+	crowding crowding
+}
+
+// estimate is what a request can expect of a server.
+type estimate struct {
+	// uncached is the size of the part of the prompt that the server is not known to have got.
+	uncached int
+	// isHome says that the hash of the prompt selects the server.
+	isHome bool
+	// passedOver says that it has just failed, or is far above the mean load.
+	passedOver bool
+	// cost is in bytes. The server with the lowest cost is picked, of those that are not passed over.
+	cost float64
+
+	// preference decides between equal costs. The highest wins.
+	preference float64
+	hasSession bool
+}
+
+func (e *estimate) isBetterThan(other *estimate) bool {
+	switch {
+	case e.passedOver != other.passedOver:
+		return other.passedOver
+	case e.cost != other.cost:
+		return e.cost < other.cost
+	case e.isHome != other.isHome:
+		return e.isHome
+	}
+	return e.preference > other.preference
 }
 
 // Picker selects among the servers of one backend. Its zero value is ready, and it is not safe for concurrent use.
 type Picker struct {
-	forks forks
-	// keys has a part of the hash of recent keys.
-	keys [1 << 13]uint32
-	// expectReuse counts down from patience.
-	expectReuse int
-	// history has the moving average of the load of each server by its ID.
-	history map[uint64]float64
-	order   []ranked
+	// Informed says that the data plane hears of the prompts of all its peers.
+	Informed bool
+
+	forks Forks
+	reuse reuse
+	// estimates and order are kept only to save allocations.
+	estimates []estimate
+	order     []int
 }
 
-type ranked struct {
-	index int
-	score float64
-}
-
-// Pick returns the index of the server for a prompt. There must be one.
+// Pick returns the index of the server for a prompt, which can be nil. There must be a server. The caller adds the prompt to the
+// Memory of the server that gets it in the end.
 func (p *Picker) Pick(prompt *Prompt, servers []Server) int {
-	place := p.forks.place(prompt.marks, len(servers))
-	order := p.rank(place, servers)
-	least := slices.MinFunc(order, func(a, b ranked) int { return cmp.Compare(servers[a.index].Load, servers[b.index].Load) }).index
-	mean, pastMean := p.observe(servers)
-	if !p.reused(place.shared) && !prompt.named {
-		return least
+	loads := loadsOf(servers)
+	best := p.estimate(prompt, servers, loads)
+	loads.noteCrowding(servers)
+	return best
+}
+
+// Explain returns what Pick would return without a prompt, and the servers that it passes over. It changes no later pick.
+func (p *Picker) Explain(servers []Server) (best int, passedOver []bool) {
+	best = p.estimate(nil, servers, loadsOf(servers))
+	for _, e := range p.estimates {
+		passedOver = append(passedOver, e.passedOver)
 	}
-	limit := mean + burst*math.Sqrt(mean)
-	// Each key has its own limit, so that all data planes move the same few keys and leave the others in place.
-	tolerance := shedFirst + (shedAll-shedFirst)*uniform(place.own, 0)
-	pastLimit := tolerance*pastMean + (tolerance-1)*mean*warmUp/loadWindow
-	for _, r := range order {
-		if s := servers[r.index]; r.index == least || !s.Failing && s.Load <= limit && p.history[s.ID] <= pastLimit {
-			return r.index
+	return best, passedOver
+}
+
+// estimate fills p.estimates, and returns the index of the best.
+func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best int) {
+	p.estimates = slices.Grow(p.estimates[:0], len(servers))[:len(servers)]
+	for i := range servers {
+		s := &servers[i]
+		p.estimates[i] = estimate{cost: (s.Ahead + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.Turn)}
+	}
+	if prompt != nil {
+		p.addCostsOf(prompt, servers, ownWeight+loads.leastAhead/busyStep)
+	}
+	for i := range p.estimates {
+		if p.estimates[i].isBetterThan(&p.estimates[best]) {
+			best = i
 		}
 	}
-	return least
+	return best
 }
 
-// rank returns the servers in the order in which a placement prefers them.
-func (p *Picker) rank(place placement, servers []Server) []ranked {
-	p.order = p.order[:0]
+// addCostsOf adds those that depend on the prompt. weight is the cost of one uncached byte.
+func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, weight float64) {
+	place := p.forks.Place(prompt, len(servers))
+	p.reuse.add(place.Shared, prompt.size-place.everywhere)
+
+	// unseen is the size of the part that no server is known to have got.
+	unseen := prompt.size - place.common
 	for i := range servers {
-		p.order = append(p.order, ranked{index: i})
+		s, e := &servers[i], &p.estimates[i]
+		e.uncached, e.preference = prompt.size-s.cached(prompt), s.score(place.Shared)
+		e.cost += weight*float64(e.uncached) + s.crowding.cost()
+		e.hasSession = prompt.session != 0 && s.has(prompt.session)
+		if e.hasSession {
+			e.cost -= sessionBonus
+		}
+		unseen = min(unseen, e.uncached)
 	}
-	sortFor(place.shared, p.order, servers)
-	sortFor(place.own, p.order[:place.width], servers)
-	return p.order
+
+	home := &p.estimates[p.home(place, servers)]
+	home.isHome = true
+	// A common prefix costs nothing at home, since many requests will use it. Otherwise a new server would never get its first.
+	missingCommon := max(0, home.uncached-(prompt.size-place.common))
+	home.cost -= weight * (float64(missingCommon) + p.reuse.chanceAtHome(p.Informed)*float64(unseen))
 }
 
-func sortFor(key uint64, order []ranked, servers []Server) {
-	for i := range order {
-		s := servers[order[i].index]
-		order[i].score = math.Pow(uniform(key, s.ID), 1/s.Weight)
+// home returns the index of the server that a Placement selects. The servers that have had the session come first.
+func (p *Picker) home(place Placement, servers []Server) int {
+	isKnownSession := slices.ContainsFunc(p.estimates, func(e estimate) bool { return e.hasSession })
+	p.order = p.order[:0]
+	for i := range p.estimates {
+		if p.estimates[i].hasSession || !isKnownSession {
+			p.order = append(p.order, i)
+		}
 	}
-	slices.SortFunc(order, func(a, b ranked) int { return cmp.Compare(b.score, a.score) })
+	bySharedKey := func(a, b int) int { return cmp.Compare(p.estimates[b].preference, p.estimates[a].preference) }
+	if place.Width == 1 {
+		return slices.MinFunc(p.order, bySharedKey)
+	}
+	slices.SortFunc(p.order, bySharedKey)
+	byOwnKey := func(a, b int) int { return cmp.Compare(servers[b].score(place.Own), servers[a].score(place.Own)) }
+	return slices.MinFunc(p.order[:min(place.Width, len(p.order))], byOwnKey)
 }
 
-// uniform returns the score of a server for a key, in [0, 1).
-func uniform(key, server uint64) float64 { return float64(affinity.Score(key, server)>>11) / (1 << 53) }
-
-// observe adds the loads to the history, and returns the means of both for a server of full weight.
-func (p *Picker) observe(servers []Server) (mean, pastMean float64) {
-	// The others have carried the load of a new server, which must not count against them.
-	if slices.ContainsFunc(servers, func(s Server) bool { _, known := p.history[s.ID]; return !known }) {
-		p.history = make(map[uint64]float64, len(servers))
-	}
-	var weight float64
-	for _, s := range servers {
-		past := p.history[s.ID]
-		past += (s.Load - past) / (loadWindow * float64(len(servers)))
-		p.history[s.ID] = past
-		mean, pastMean, weight = mean+s.Load, pastMean+past, weight+s.Weight
-	}
-	return mean / weight, pastMean / weight
-}
-
-// reused records a key, and reports whether it or one shortly before it has come again.
-func (p *Picker) reused(key uint64) bool {
-	slot, tag := &p.keys[key%uint64(len(p.keys))], uint32(key>>32)
-	if *slot == tag {
-		p.expectReuse = patience
-	} else {
-		*slot, p.expectReuse = tag, max(0, p.expectReuse-1)
-	}
-	return p.expectReuse > 0
+// score is that of weighted rendezvous hashing, in which a key belongs to the server with the highest.
+func (s *Server) score(key uint64) float64 {
+	uniform := float64(affinity.Score(key, s.ID)>>11) / (1 << 53)
+	return math.Pow(uniform, 1/s.Weight)
 }

@@ -13,7 +13,7 @@ import (
 
 func idle(n int) (servers []Server) {
 	for r := rand.New(rand.NewPCG(1, 2)); len(servers) < n; {
-		servers = append(servers, Server{ID: r.Uint64(), Weight: 1})
+		servers = append(servers, Server{ID: r.Uint64(), Weight: 1, History: new(History)})
 	}
 	return servers
 }
@@ -109,25 +109,101 @@ func TestANewServerTakesOnlyItsShare(t *testing.T) {
 	}
 }
 
-func TestLoadOverridesTheKey(t *testing.T) {
-	var p Picker
-	servers, prompt := idle(8), promptOf(t, chat("", text(0, 3000)))
-	home := p.Pick(prompt, servers)
+// send picks a server, which then has the prompt.
+func send(p *Picker, prompt *Prompt, servers []Server) int {
+	i := p.Pick(prompt, servers)
+	servers[i].Add(prompt)
+	return i
+}
+
+func TestWhenARequestLeavesTheServerWithItsPrompt(t *testing.T) {
+	for name, tc := range map[string]struct {
+		own         Server
+		othersAhead float64
+		leaves      bool
+	}{
+		"one open request":             {own: Server{Load: 1}},
+		"far above the mean load":      {own: Server{Load: 20}, leaves: true},
+		"a failure":                    {own: Server{Load: 1, Failing: true}, leaves: true},
+		"a short wait":                 {own: Server{Ahead: 50_000}},
+		"a long wait":                  {own: Server{Ahead: 100_000}, leaves: true},
+		"a longer wait in an overload": {own: Server{Ahead: 400_000}, othersAhead: 300_000},
+	} {
+		p, servers, prompt := &Picker{Informed: true}, idle(8), promptOf(t, chat("", text(0, 20_000)))
+		first := send(p, prompt, servers)
+		for i := range servers {
+			servers[i].Ahead = tc.othersAhead
+		}
+		s := &servers[first]
+		s.Load, s.Ahead, s.Failing = tc.own.Load, tc.own.Ahead, tc.own.Failing
+		second := send(p, prompt, servers)
+		if leaves := second != first; leaves != tc.leaves {
+			t.Errorf("%s: it leaves: %t", name, leaves)
+		}
+		others := slices.Delete(idle(8), first, first+1)
+		agreed := others[new(Picker).Pick(prompt, others)]
+		if tc.leaves && agreed.ID != servers[second].ID {
+			t.Errorf("%s: server %d is not the second choice of other data planes", name, second)
+		}
+	}
+}
+
+func TestAConversationStaysWhereItHasBegun(t *testing.T) {
+	p, servers, opening := &Picker{Informed: true}, idle(8), promptOf(t, chat("", text(0, 20_000)))
+	home := new(Picker).Pick(opening, servers)
 	servers[home].Load = 1
-	if got := p.Pick(prompt, servers); got != home {
-		t.Errorf("one open request moved a known key from server %d to %d", home, got)
+	first := send(p, opening, servers)
+	if first == home {
+		t.Fatal("without any reuse, a busy server was preferred to idle ones")
 	}
-	second := new(Picker).Pick(prompt, servers)
-	if second == home {
-		t.Error("without any reuse, a busy server was preferred to idle ones")
+	servers[home].Load = 0
+	if next := send(p, promptOf(t, chat("", text(0, 20_000), "yes", "go on")), servers); next != first {
+		t.Errorf("it has moved from server %d to %d", first, next)
 	}
-	servers[home].Failing = true
-	if got := p.Pick(prompt, servers); got != second {
-		t.Errorf("after a failure of server %d, got %d, want the second choice %d", home, got, second)
+}
+
+func TestANewServerGetsItsShareOfACommonPrefix(t *testing.T) {
+	p, servers, got := &Picker{Informed: true}, idle(4), 0
+	for i := range 200 {
+		if send(p, promptOf(t, chat(text(0, 50_000), text(i, 40))), servers[:3+i/100]) == 3 {
+			got++
+		}
 	}
-	servers[home].Failing, servers[home].Load, servers[second].Load = false, 20, 1
-	if got := p.Pick(prompt, servers); got != second {
-		t.Errorf("with server %d overloaded, got %d, want the second choice %d", home, got, second)
+	if got < 15 {
+		t.Errorf("it has got %d of 100 requests", got)
+	}
+}
+
+func TestTheNameOfAConversationDoesNotHideItsPrefix(t *testing.T) {
+	var pickers [2]Picker
+	servers, computed := [2][]Server{idle(8), idle(8)}, map[[2]int]bool{}
+	for i := range 96 {
+		document, plane := i%8, i/8%2
+		prompt := promptOf(t, fmt.Sprintf(`"prompt_cache_key":"%d",`, i)+chat("", text(document, 8000)+text(i, 20)))
+		computed[[2]int{document, send(&pickers[plane], prompt, servers[plane])}] = true
+	}
+	if len(computed) != 8 {
+		t.Errorf("8 documents were computed %d times", len(computed))
+	}
+}
+
+func TestANamedConversationStaysWhenItsStartChanges(t *testing.T) {
+	p, servers, used := new(Picker), idle(8), map[int]bool{}
+	for i := range 20 {
+		s := send(p, promptOf(t, `"prompt_cache_key":"k",`+chat(text(i, 30_000), "go on")), servers)
+		used[s], servers[s].Load = true, 1
+	}
+	if len(used) != 1 {
+		t.Errorf("it was on the servers %v", used)
+	}
+}
+
+func TestARequestWithoutAPromptAvoidsTheWorkAhead(t *testing.T) {
+	p, servers := new(Picker), idle(3)
+	servers[0].Ahead, servers[1].Load, servers[2].Load = 12_000, 3, 40
+	predicted, passedOver := p.Explain(servers)
+	if got := p.Pick(nil, servers); got != 1 || predicted != 1 || !slices.Equal(passedOver, []bool{false, false, true}) {
+		t.Errorf("predicted %d, picked %d, passed over %v", predicted, got, passedOver)
 	}
 }
 

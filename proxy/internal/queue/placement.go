@@ -163,6 +163,7 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 			Now:       isBestChoice && v.fits(s, t),
 			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),
 			Waiting:   s.tied.sequences + s.preferring.sequences + backlog,
+			SlotWait:  v.slotWait(s, t, backlog),
 		}
 	})
 	t.tied = only

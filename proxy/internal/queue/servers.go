@@ -1,6 +1,8 @@
 package queue
 
 import (
+	"time"
+
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
@@ -28,6 +30,8 @@ type Offer struct {
 	Now, ForPrompt bool
 	// Waiting is the number of sequences that the server will get from the queue.
 	Waiting int
+	// SlotWait is how long it is expected to take until these and the request have slots there.
+	SlotWait time.Duration
 }
 
 // Affinity is what can tie a request to a server.

@@ -133,6 +133,15 @@ func (v *vacancy) fits(s *server, t *Ticket) bool {
 	return v.free(s, t) >= max(1, min(t.Sequences, most))
 }
 
+// slotWait estimates how long it takes until a server has started the request and its part of the backlog.
+func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
+	needed := backlog
+	if !v.fits(s, t) {
+		needed += s.tied.sequences + s.preferring.sequences + 1
+	}
+	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacity.PerServer))
+}
+
 // fitsAnywhere reports whether a request can begin on some server.
 func (v *vacancy) fitsAnywhere(t *Ticket) bool {
 	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return v.fits(s, t) })

@@ -46,7 +46,7 @@ type Attempts struct {
 	SessionServer uint64
 	// Key is the hash for consistent hashing. 0: none.
 	Key uint64
-	// Prompt is for prefix-aware picking. Without it, the server with the fewest open requests is chosen.
+	// Prompt is for prefix-aware picking. Without it, only the work of the servers counts.
 	Prompt *prefix.Prompt
 	// Informational gets the responses with a status of 1xx while RoundTrip runs.
 	Informational func(status int, header http.Header)

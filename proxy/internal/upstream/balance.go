@@ -33,7 +33,9 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 		discountOwnWork(request, candidates)
 		s = c.choose(c.balancer, request, candidates)
 	}
-	return c.lease(s, request, now), nil
+	l := c.lease(s, request, now)
+	l.beginPrompt(request, now)
+	return l, nil
 }
 
 // isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
@@ -141,7 +143,7 @@ func (c *Cluster) candidates(tried []*state, now time.Time) []candidate {
 			weight = min(1, max(minWeight, float64(now.Sub(s.state.since))/float64(window)))
 		}
 		failures := s.state.recentFailures(now)
-		list = append(list, candidate{s, float64(s.state.load.Sequences() + failures), weight, failures > 0})
+		list = append(list, candidate{server: s, load: float64(s.state.load.Sequences() + failures), weight: weight, failing: failures > 0})
 	}
 	c.scratch = list
 	return list

@@ -2,10 +2,10 @@ package upstream
 
 import (
 	"math/rand/v2"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
-	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // balancer is a type of load balancing. It outlives changes of the servers, and the mutex of its Cluster guards it.
@@ -23,13 +23,21 @@ type candidate struct {
 	weight float64
 	// failing says that it has such failures.
 	failing bool
+	// slotWait is how long the request would wait in the queue for a slot of this server.
+	slotWait time.Duration
 }
 
-func newBalancer(settings *routing.Cluster) balancer {
-	if t := settings.Balancing.Type; t == balancing.PrefixAware || t == "" && settings.Model {
-		return &prefixAware{}
+// IsPrefixAware reports whether that is the type of load balancing.
+func (c *Cluster) IsPrefixAware() bool {
+	kind := c.settings.Balancing.Type
+	return kind == balancing.PrefixAware || kind == "" && c.Model()
+}
+
+func (c *Cluster) newBalancer() balancer {
+	if c.IsPrefixAware() {
+		return &prefixAware{work: c.load, peers: c.metrics.Peers()}
 	}
-	switch settings.Balancing.Type {
+	switch c.settings.Balancing.Type {
 	case balancing.RoundRobin:
 		return roundRobin{}
 	case balancing.Random:

@@ -5,9 +5,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"net/http"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -114,7 +112,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	}
 	if m != nil {
 		m.Load().Prune()
-		m.clusters.Store(new(slices.Collect(maps.Values(all))))
+		m.clusters.Store(&all)
 	}
 	return clusters
 }
@@ -182,7 +180,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		c.shared = &shared{latencies: latencies{}, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
 	}
 	if c.balancer == nil {
-		c.balancer = newBalancer(settings)
+		c.balancer = c.newBalancer()
 	}
 	c.unrouted = unrouted(settings.Balancing.Checked, role, servers)
 	for _, list := range [...][]server{c.servers, c.unrouted} {

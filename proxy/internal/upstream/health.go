@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
 
@@ -42,8 +43,10 @@ func (f fault) doubtful() bool { return f == failing || f == silent }
 
 // state is what is known of a server. The mutex of its Cluster guards it.
 type state struct {
-	pool *http1.Pool
-	load *load.Server
+	// history is for prefix-aware picking.
+	history prefix.History
+	pool    *http1.Pool
+	load    *load.Server
 	// retired says that the latest version lacks or drains the server, which requests of earlier versions must respect.
 	retired bool
 	// turn is greater for servers that were selected later.
@@ -121,6 +124,10 @@ type lease struct {
 	ownWork load.Work
 	// complete says that the whole answer has arrived.
 	complete bool
+	// promptID is that of its prompt until the server is done with it, or 0. The mutex guards it.
+	promptID uint64
+	// pastPrompt says that output or an error has come.
+	pastPrompt bool
 	// whileEjected says that it began after the ejection, and probe that it was due.
 	whileEjected, probe bool
 	// judged says that it has its verdict, and doubted that this is a failure for which the request can be to blame.
@@ -224,6 +231,7 @@ func (l *lease) release() {
 	}
 	l.released = true
 	delete(l.state.owed, l)
+	l.endPrompt(false)
 	l.work.EndCall(l.complete)
 	if l.probe && l.state.inEngine && !l.doubted { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()

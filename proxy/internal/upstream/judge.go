@@ -90,6 +90,9 @@ func watch(r *http.Response, l *lease, request *body.Body) {
 	if refused := r.StatusCode/100 == 4; refused {
 		l.awaitsEngine = false
 	}
+	if r.StatusCode/100 != 2 {
+		l.pastPrompt = true // An error says nothing about the speed of the model.
+	}
 	if serverError(r) {
 		l.doubt()
 	} else {
@@ -124,6 +127,9 @@ type responseBody struct {
 
 func (b *responseBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
+	if isFollowed := b.lease.attempt != nil; !isFollowed && n > 0 {
+		b.lease.notePromptComputed()
+	}
 	switch {
 	case err == nil, b.lease.judged, engine.Interrupted(b.ctx) != nil:
 	case errors.Is(err, io.EOF):

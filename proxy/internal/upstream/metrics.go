@@ -7,13 +7,15 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/peers"
 )
 
 // Metrics are those of all Clusters.
 type Metrics struct {
 	connectionFailures, ejections, resends prometheus.Counter
 	// clusters are those in force.
-	clusters atomic.Pointer[[]*Cluster]
+	clusters atomic.Pointer[map[string]*Cluster]
+	peers    *peers.Exchange
 	load     load.Counts
 }
 
@@ -27,7 +29,11 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		ejections:          counter("upstream_ejections_total", "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row."),
 		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
 	}
-	m.clusters.Store(new([]*Cluster))
+	m.clusters.Store(new(map[string]*Cluster))
+	m.peers = peers.NewExchange(func(n peers.Notice) { (*m.clusters.Load())[n.Cluster].hear(n) })
+	promauto.With(registry).NewGaugeFunc(prometheus.GaugeOpts{
+		Name: "gangway_proxy_peers", Help: "Number of other data planes of the Gateway with which this one shares where prompts were sent.",
+	}, func() float64 { return float64(m.peers.Peers()) })
 	if registry != nil {
 		registry.MustRegister(checkCollector{m})
 	}
@@ -40,6 +46,14 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		return n
 	})
 	return m
+}
+
+// Peers returns the exchange of all Clusters with the other data planes. It is nil if the Metrics are.
+func (m *Metrics) Peers() *peers.Exchange {
+	if m == nil {
+		return nil
+	}
+	return m.peers
 }
 
 // Load returns the count of the work of all Clusters. The Metrics can be nil.

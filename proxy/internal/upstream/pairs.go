@@ -85,6 +85,7 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 		return nil, ErrNoServer
 	}
 	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), request, now)
+	first.beginPrompt(request, now)
 	decode = slices.DeleteFunc(decode, func(d candidate) bool { return d.pool != first.pool })
 	partner := withID(decode, request.Ticket.Server())
 	if partner == nil {

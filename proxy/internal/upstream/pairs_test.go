@@ -1,9 +1,7 @@
 package upstream
 
 import (
-	"fmt"
 	"maps"
-	"math/rand/v2"
 	"net/http"
 	"slices"
 	"strings"
@@ -120,56 +118,5 @@ func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
 		if counts := picks(t, paired(protocol, c, "pa1", "da1", "pb1"), ""); counts[want] != 24 {
 			t.Errorf("%s: got %v, want %s", protocol, counts, want)
 		}
-	}
-}
-
-// replayPairs is replay for groups that have some servers of each role. The hits are those of prefill, the rest is of decode.
-func replayPairs(t testing.TB, calls []call, groups, each int, chat bool) replayed {
-	var names []string
-	caches, busy, requests := map[string]*cache{}, map[string]float64{}, map[string]float64{}
-	for i := range groups * each {
-		name := fmt.Sprintf("%c1:%d", 'a'+i/each, i)
-		names, caches["p"+name], busy["d"+name], requests["d"+name] = append(names, "p"+name, "d"+name), newCache(cacheBlocks), 0, 0
-	}
-	var (
-		planes         = []*Cluster{paired(balancing.VLLM, nil, names...), paired(balancing.VLLM, nil, names...)}
-		random         = rand.New(rand.NewPCG(3, 4))
-		single         = newCache(groups * each * cacheBlocks)
-		open           []running
-		text           []byte
-		hits, possible int
-	)
-	for _, c := range calls {
-		open, text = stillRunning(open, c.Millisecond), c.appendBody(text[:0], chat)
-		plane := planes[random.IntN(len(planes))]
-		l, err := chatFor(t, plane, text).sender().pick()
-		if err != nil {
-			t.Fatal(err)
-		}
-		found := caches[l.prefill.Address].use(c.Blocks)
-		hits, possible = hits+found, possible+single.use(c.Blocks)
-		handOver, duration := c.Millisecond+c.prefillTime(found), float64(c.Output)*decodeMilliseconds
-		busy[l.Address] += duration
-		requests[l.Address]++
-		open = append(open, running{l.prefill, handOver}, running{l, handOver + duration})
-	}
-	return replayed{float64(hits) / float64(max(possible, 1)), peak(slices.Collect(maps.Values(busy))), peak(slices.Collect(maps.Values(requests)))}
-}
-
-func TestPairsFindCachesAndBoundLoad(t *testing.T) {
-	for _, shape := range shapes {
-		r := replayPairs(t, generate(shape.user, 4, 300), 2, 2, true)
-		if r.hits < 0.9 && shape.name != "no sharing" || r.load > 1.25 {
-			t.Errorf("%s: %+v", shape.name, r)
-		}
-	}
-}
-
-// BenchmarkReplayPairs is BenchmarkReplay for 4 groups with 1 or 2 servers of each role.
-func BenchmarkReplayPairs(b *testing.B) {
-	for each := 1; each <= 2; each++ {
-		forEachTraffic(b, 4*each, func(b *testing.B, calls []call) {
-			reportWorse(b, replayPairs(b, calls, 4, each, true), replayPairs(b, calls, 4, each, false))
-		})
 	}
 }

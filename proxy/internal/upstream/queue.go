@@ -40,13 +40,13 @@ func (c queueServers) Choose(a queue.Affinity, offer func(id uint64) queue.Offer
 		// The key and the prompt choose the prefill server. If that is of another group, the slot moves there.
 		b, a = leastRequest{}, queue.Affinity{}
 	}
-	_, knowsCaches := b.(*prefixAware)
-	byKey, byPrompt := a.Key != 0, knowsCaches && a.Prompt != nil
+	byKey, byPrompt := a.Key != 0, c.IsPrefixAware() && a.Prompt != nil
 	offered := candidates[:0]
 	for _, s := range candidates {
 		o := offer(s.id)
 		if o.Now || byKey || byPrompt && o.ForPrompt {
 			s.load += float64(o.Waiting)
+			s.slotWait = o.SlotWait
 			offered = append(offered, s)
 		}
 	}

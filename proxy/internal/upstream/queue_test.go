@@ -4,168 +4,28 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"slices"
-	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
-	"github.com/gangway-serving/gangway/proxy/routing"
+	"github.com/gangway-serving/gangway/internal/testing/prompts"
 )
-
-// fleet is two data planes with their queues and pickers, in front of simulated servers, in simulated time. A server runs a
-// number of requests at once, and lets the others wait in the order of arrival.
-type fleet struct {
-	t       *testing.T
-	planes  [2]plane
-	slots   map[string]chan struct{}
-	mu      sync.Mutex
-	caches  map[string]*cache
-	running sync.WaitGroup
-}
-
-type plane struct {
-	*Cluster
-	queues *queue.Queues
-}
-
-func newFleet(t *testing.T, servers, slots int, queued bool) *fleet {
-	f := &fleet{t: t, slots: map[string]chan struct{}{}, caches: map[string]*cache{}}
-	var addresses []routing.Server
-	for i := range servers {
-		address := fmt.Sprintf("127.0.0.%d:8000", i+1)
-		addresses, f.slots[address], f.caches[address] = append(addresses, routing.Server{Address: address}), make(chan struct{}, slots), newCache(cacheBlocks)
-	}
-	for i := range f.planes {
-		c := cluster(routing.Cluster{Model: true}, nil, addresses...)
-		f.planes[i] = plane{c, queue.New(1 << 40)}
-		if queued {
-			f.planes[i].queues.Configure(map[string]queue.Backend{"llm": {
-				Queue:   balancing.Queue{RequestsPerServer: slots, MaxWaiting: 1e6, Timeout: 24 * time.Hour},
-				Servers: c.QueueServers(), Load: c.load,
-			}})
-		}
-	}
-	go f.divideSlots()
-	return f
-}
-
-// divideSlots does the work of the control plane.
-func (f *fleet) divideSlots() {
-	for {
-		select {
-		case <-f.t.Context().Done():
-			return
-		case <-time.After(demand.Interval):
-		}
-		var reports []demand.Plane
-		for i, p := range f.planes {
-			reports = append(reports, demand.Plane{Name: fmt.Sprint(i), Report: p.metrics.Load().Sample()})
-		}
-		for i, p := range f.planes {
-			p.metrics.Load().Advise(demand.Advice{"llm": demand.Advise(reports, reports[i].Name, "llm")})
-		}
-	}
-}
-
-// prompted is a call with what the data plane reads of its body.
-type prompted struct {
-	call
-	prompt   *prefix.Prompt
-	size     int64
-	priority int
-}
-
-func readPrompts(t *testing.T, calls []call) (all []prompted) {
-	var text []byte
-	for _, c := range calls {
-		text = c.appendBody(text[:0], true)
-		p, err := payload.Scan(text, "")
-		if err != nil {
-			t.Fatal(err)
-		}
-		all = append(all, prompted{c, prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p), int64(len(text)), 0})
-	}
-	return all
-}
-
-// serve returns the blocks that were in the cache, and for how long the server has worked.
-func (f *fleet) serve(p plane, client string, c prompted) (hits int, worked time.Duration) {
-	ticket := p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: queue.Affinity{Prompt: c.prompt}})
-	defer ticket.Leave()
-	if !ticket.Admitted() {
-		if err := ticket.Wait(f.t.Context(), c.size); err != nil {
-			f.t.Error(err)
-		}
-	}
-	l, err := p.pick(&Attempts{Ticket: ticket, Prompt: c.prompt, again: ticket.Server()})
-	if err != nil {
-		f.t.Error(err)
-		return 0, 0
-	}
-	defer l.release()
-	f.slots[l.Address] <- struct{}{}
-	defer func() { <-f.slots[l.Address] }()
-	f.mu.Lock()
-	hits = f.caches[l.Address].use(c.Blocks)
-	f.mu.Unlock()
-	worked = milliseconds(float64((len(c.Blocks)-hits)*blockTokens)*prefillMilliseconds + float64(c.Output)*decodeMilliseconds)
-	time.Sleep(worked)
-	return hits, worked
-}
-
-func milliseconds(n float64) time.Duration { return time.Duration(n * float64(time.Millisecond)) }
-
-// outcome has the cache hits, the output tokens of the requests that have ended when the last one is sent, and the mean time
-// of a request.
-type outcome struct{ hits, tokens, seconds float64 }
-
-// replayWithSlots sends the calls at their times, through some of the data planes, as one client.
-func replayWithSlots(t *testing.T, calls []prompted, servers, slots, planes int, queued bool) (o outcome) {
-	synctest.Test(t, func(t *testing.T) {
-		f, start, random := newFleet(t, servers, slots, queued), time.Now(), rand.New(rand.NewPCG(3, 4))
-		end := milliseconds(calls[len(calls)-1].Millisecond)
-		for _, c := range calls {
-			time.Sleep(milliseconds(c.Millisecond) - time.Since(start))
-			p, sent := f.planes[random.IntN(planes)], time.Now()
-			f.running.Go(func() {
-				hits, _ := f.serve(p, "", c)
-				f.mu.Lock()
-				defer f.mu.Unlock()
-				o.hits, o.seconds = o.hits+float64(hits), o.seconds+time.Since(sent).Seconds()/float64(len(calls))
-				if time.Since(start) <= end {
-					o.tokens += float64(c.Output)
-				}
-			})
-			synctest.Wait()
-		}
-		f.running.Wait()
-	})
-	return o
-}
-
-// queueRatios returns the outcome with the queue ÷ that without.
-func queueRatios(t *testing.T, calls []prompted, servers, slots, planes int) outcome {
-	with, without := replayWithSlots(t, calls, servers, slots, planes, true), replayWithSlots(t, calls, servers, slots, planes, false)
-	return outcome{(with.hits + 1) / (without.hits + 1), with.tokens / without.tokens, with.seconds / without.seconds}
-}
 
 // TestTheQueueKeepsCachesAndServersBusy is also the benchmark, with -prompts and -v: simulated time needs a test.
 func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 	// The generated traffic needs about 9 slots of each server, and the trace of Mooncake about 4.
-	run := func(name string, servers int, calls []call, slots ...int) {
+	run := func(name string, servers int, calls []prompts.Call, slots ...int) {
 		t.Run(name, func(t *testing.T) {
-			prompts := readPrompts(t, calls)
+			read := readPrompts(t, calls, true)
 			for _, n := range slots {
 				for planes := 1; planes <= 2; planes++ {
-					r := queueRatios(t, prompts, servers, n, planes)
-					t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, r.hits, r.tokens, r.seconds)
-					if min(r.hits, r.tokens) < 0.95 {
+					s := setup{servers: servers, planes: 2, idlePlanes: 2 - planes, slots: n}
+					without := replay(t, read, s)
+					s.queued = true
+					with := replay(t, read, s)
+					hits, tokens := (with.hits+1)/(without.hits+1), with.tokens/without.tokens
+					t.Logf("%d slots, %d data planes in use: hits %.3f, tokens %.3f, time %.3f", n, planes, hits, tokens, with.seconds/without.seconds)
+					if min(hits, tokens) < 0.95 {
 						t.Fail()
 					}
 				}
@@ -173,13 +33,13 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 		})
 	}
 	if *traceFile == "" {
-		run(shapes[0].name, 4, generate(shapes[0].user, 4, 150), 6, 12)
-		run(shapes[1].name, 4, generate(shapes[1].user, 4, 150), 6, 12)
+		run(prompts.Shapes[0].Name, 4, prompts.Shapes[0].Generate(4, 150), 6, 12)
+		run(prompts.Shapes[1].Name, 4, prompts.Shapes[1].Generate(4, 150), 6, 12)
 		return
 	}
-	run("trace", 8, readTrace(t, *traceFile, 8), 2, 4, 6, 8)
-	for _, shape := range shapes {
-		run(shape.name, 8, generate(shape.user, 8, 600), 6, 10)
+	run("trace", 8, prompts.ReadTrace(t, *traceFile, 8), 2, 4, 6, 8)
+	for _, shape := range prompts.Shapes {
+		run(shape.Name, 8, shape.Generate(8, 600), 6, 10)
 	}
 }
 
@@ -190,7 +50,7 @@ func TestFloodersShareTheSlotsOfTwoDataPlanes(t *testing.T) {
 		"on the same": func(int, int) int { return 0 },
 	} {
 		synctest.Test(t, func(t *testing.T) {
-			f, end, served := newFleet(t, 2, 8, true), time.Now().Add(20*time.Minute), make([]time.Duration, 2)
+			f, end, served := newFleet(t, setup{servers: 2, planes: 2, slots: 8, queued: true}), time.Now().Add(20*time.Minute), make([]time.Duration, 2)
 			for client, connections := range []int{24, 240} {
 				for connection := range connections {
 					f.keepBusy(planeOf(client, connection), fmt.Sprint(client), connection, end, func(worked time.Duration) { served[client] += worked })
@@ -210,7 +70,7 @@ func TestFloodersShareTheSlotsOfTwoDataPlanes(t *testing.T) {
 func (f *fleet) keepBusy(plane int, client string, connection int, end time.Time, report func(worked time.Duration)) {
 	f.running.Go(func() {
 		for random := rand.New(rand.NewPCG(uint64(client[0]), uint64(connection))); time.Now().Before(end); {
-			_, worked := f.serve(f.planes[plane], client, prompted{call: call{Output: 20 + random.IntN(600)}})
+			worked := f.serve(f.planes[plane], client, prompted{Call: prompts.Call{Output: 20 + random.IntN(600)}}).worked
 			f.mu.Lock()
 			report(max(0, worked-max(0, time.Since(end))))
 			f.mu.Unlock()
@@ -221,7 +81,7 @@ func (f *fleet) keepBusy(plane int, client string, connection int, end time.Time
 func TestAFewRequestsOfOneDataPlaneLeaveTheOtherSlotsToAFlood(t *testing.T) {
 	const servers, slots, length = 8, 8, 10 * time.Minute
 	synctest.Test(t, func(t *testing.T) {
-		f, end := newFleet(t, servers, slots, true), time.Now().Add(length)
+		f, end := newFleet(t, setup{servers: servers, planes: 2, slots: slots, queued: true}), time.Now().Add(length)
 		var served time.Duration
 		for plane, connections := range []int{3 * servers * slots, slots} {
 			for connection := range connections {
@@ -240,7 +100,7 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	const slots, chats, interval = 4, 300, 10 * time.Second
 	medianWait := func(planesOfFlood, priority int, queued bool) (median time.Duration) {
 		synctest.Test(t, func(t *testing.T) {
-			f, end, waits := newFleet(t, 1, slots, queued), time.Now().Add(chats*interval), make([]time.Duration, chats)
+			f, end, waits := newFleet(t, setup{servers: 1, planes: 2, slots: slots, queued: queued}), time.Now().Add(chats*interval), make([]time.Duration, chats)
 			for connection := range 3 * slots {
 				f.keepBusy(connection%planesOfFlood, "batch", connection, end, func(time.Duration) {})
 			}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/autoscale"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -219,12 +220,12 @@ func TestScalingForADay(t *testing.T) {
 		t.Skip("it needs a trace: make bench-autoscaling TRACE=FILE.jsonl")
 	}
 	const day = 24 * time.Hour
-	calls := readTrace(t, *traceFile, 8)
+	calls := prompts.ReadTrace(t, *traceFile, 8)
 	var jobs []job
 	work := make([]time.Duration, day/loadingTime+1)
 	for at, i := time.Duration(0), 0; at < day; i = (i + 1) % len(calls) {
 		c, speed := calls[i], 3.5-2.5*math.Cos(2*math.Pi*at.Hours()/24)
-		j := job{at, milliseconds(float64(len(c.Blocks)*blockTokens) * prefillMilliseconds), milliseconds(float64(c.Output) * decodeMilliseconds)}
+		j := job{at, milliseconds(float64(len(c.Blocks)*prompts.BlockTokens) * prompts.PrefillMilliseconds), milliseconds(float64(c.Output) * prompts.DecodeMilliseconds)}
 		jobs, work[at/loadingTime] = append(jobs, j), work[at/loadingTime]+j.prefill+j.decode
 		at += milliseconds(max(0, calls[(i+1)%len(calls)].Millisecond-c.Millisecond) / speed)
 	}

@@ -44,6 +44,7 @@ func (l *lease) waitKind() waitKind {
 
 // Worked implements engine.Observer. It is called for each event of a stream, and takes the mutex only for a few.
 func (l *lease) Worked() {
+	l.notePromptComputed()
 	if l.output != nil {
 		l.output()
 		l.output = nil

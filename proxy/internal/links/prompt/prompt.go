@@ -15,12 +15,15 @@ import (
 // Link neither changes nor refuses a request that it cannot read.
 func Link(t link.Target, next link.Handler) link.Handler {
 	picksServer := t.Destination.Picker == nil && t.Kind == link.Balanced
+	mayWait := t.IsQueued()
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		needsPrefix := picksServer && attempt.Cluster.UsesPrompts()
+		// One server or none leaves no choice, but there can be more when a request that waits has its turn.
+		mayHaveChoice := attempt.Cluster.UsesPrompts() || mayWait && attempt.Cluster.IsPrefixAware()
+		needsPrefix := picksServer && mayHaveChoice
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
-		mayEject := attempt.Cluster.CanEjectSilent() && (needsPrefix || isLoaded(body.Of(r)))
-		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
+		mayEject := attempt.Cluster.CanEjectSilent() && isLoaded(body.Of(r))
+		needsMode := attempt.Call != nil && (needsPrefix || hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
 		if !needsPrefix && !needsMode {
 			return next(req, attempt, r)
 		}

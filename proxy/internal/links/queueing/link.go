@@ -10,13 +10,11 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -137,18 +135,6 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 	defer req.Waiting(reason)()
 	defer req.PauseTimeout()()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
-	// With one server or none, nobody has needed the prompt so far. There can be more when it is the request's turn.
-	mayPickByPrompt := cluster.Model || cluster.Balancing.Type == balancing.PrefixAware
-	if mayPickByPrompt && !attempt.Cluster.UsesPrompts() {
-		p, err := req.PeekPrompt(r)
-		if err != nil {
-			return err
-		}
-		if p != nil {
-			attempt.Prompt = prefix.Of(req.Operation(), r.Header, p)
-		}
-		ticket.Prompt = attempt.Prompt
-	}
 	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil {
 		ticket.TextSize = p.TextSize()
 	}

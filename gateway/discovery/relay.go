@@ -1,0 +1,122 @@
+package discovery
+
+import (
+	"context"
+	"slices"
+	"sync"
+
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/status"
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/internal/wire/relay"
+)
+
+// inboxSize is how many deliveries can wait for one data plane. A slow one loses the oldest, and delays nobody.
+const inboxSize = 32
+
+// handleRelay passes the messages of a data plane to the others of its Gateway.
+func (s *Server) handleRelay(ctx context.Context, stream relay.Stream) error {
+	if !s.isLeader() {
+		return status.Error(codes.FailedPrecondition, "this replica of the control plane is not the leader; connect to another one")
+	}
+	return s.untilStopped(func() error {
+		node, err := stream.Receive()
+		if err != nil {
+			return err
+		}
+		gateway, err := identify(ctx, string(node))
+		if err != nil {
+			return s.refuse(string(node), err)
+		}
+		own := s.inboxes.add(gateway)
+		defer s.inboxes.remove(gateway, own)
+		go own.deliverTo(stream)
+		for {
+			message, err := stream.Receive()
+			if err != nil {
+				return disconnected(err)
+			}
+			if len(message) > relay.MaxMessage {
+				return s.refuse(string(node), invalid("a message for other data planes has %d bytes; send at most %d", len(message), relay.MaxMessage))
+			}
+			s.inboxes.pass(gateway, own, message)
+		}
+	})
+}
+
+func (s *Server) isLeader() bool {
+	select {
+	case <-s.Elected:
+		return true
+	default:
+		return s.Elected == nil
+	}
+}
+
+// inbox has the deliveries that wait for one data plane.
+type inbox chan relay.Delivery
+
+func (in inbox) deliverTo(stream relay.Stream) {
+	for d := range in {
+		if err := stream.Deliver(d); err != nil {
+			return
+		}
+	}
+}
+
+// put never blocks, provided that only one goroutine calls it at a time.
+func (in inbox) put(d relay.Delivery) {
+	if len(in) == cap(in) {
+		select {
+		case <-in:
+		default:
+		}
+	}
+	in <- d
+}
+
+// inboxes has those of all data planes that have joined the relay. The zero value is empty.
+type inboxes struct {
+	mu        sync.Mutex
+	byGateway map[types.NamespacedName][]inbox
+}
+
+func (all *inboxes) add(gateway types.NamespacedName) inbox {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.byGateway == nil {
+		all.byGateway = map[types.NamespacedName][]inbox{}
+	}
+	added := make(inbox, inboxSize)
+	all.byGateway[gateway] = append(all.byGateway[gateway], added)
+	broadcast(all.byGateway[gateway], nil, nil)
+	return added
+}
+
+func (all *inboxes) remove(gateway types.NamespacedName, removed inbox) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	close(removed)
+	left := slices.DeleteFunc(all.byGateway[gateway], func(in inbox) bool { return in == removed })
+	all.byGateway[gateway] = left
+	if len(left) == 0 {
+		delete(all.byGateway, gateway)
+	}
+	broadcast(left, nil, nil)
+}
+
+func (all *inboxes) pass(gateway types.NamespacedName, sender inbox, message []byte) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	broadcast(all.byGateway[gateway], sender, message)
+}
+
+// broadcast leaves out the sender. Without a sender and a message, it only tells all how many they are.
+func broadcast(members []inbox, sender inbox, message []byte) {
+	for _, in := range members {
+		if in != sender {
+			in.put(relay.Delivery{Peers: len(members) - 1, Message: message})
+		}
+	}
+}

@@ -1,0 +1,48 @@
+package load
+
+import "time"
+
+const (
+	// speedSamples is about how many requests the speed remembers.
+	speedSamples = 256
+	// fasterSamples is about how many fast answers it takes to believe them. A single one may have found an unexpected cache.
+	fasterSamples = 4
+)
+
+// promptSpeed measures how fast the servers of one role compute prompts.
+type promptSpeed struct {
+	// bytes and seconds are fading sums over the prompts of streams.
+	bytes, seconds float64
+	// fastest is in seconds for a byte. It follows the fastest of the answers without a stream.
+	fastest float64
+}
+
+func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
+	s.bytes += float64(uncached) - s.bytes/speedSamples
+	s.seconds += took.Seconds() - s.seconds/speedSamples
+}
+
+// addWholeAnswer takes a time that includes generating the answer. The answers that are fastest for the size of their prompts
+// have generated the least, and so come closest to the time for the prompt alone.
+func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
+	perByte := took.Seconds() / float64(max(1, uncached))
+	switch {
+	case s.fastest == 0:
+		s.fastest = perByte
+	case perByte < s.fastest:
+		s.fastest += (perByte - s.fastest) / fasterSamples
+	default:
+		s.fastest += s.fastest / speedSamples
+	}
+}
+
+// bytesPerSecond returns 0 before the first answer.
+func (s *promptSpeed) bytesPerSecond() float64 {
+	switch {
+	case s.seconds > 0:
+		return s.bytes / s.seconds
+	case s.fastest > 0:
+		return 1 / s.fastest
+	}
+	return 0
+}

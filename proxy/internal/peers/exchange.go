@@ -1,0 +1,130 @@
+// Package peers lets the data planes of a Gateway tell each other which prompts they send to which server. With that, each of them
+// picks nearly as well as a single one would.
+//
+// Notices are hints. No request waits for one, and they are dropped rather than queued without a limit.
+package peers
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"sync/atomic"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+)
+
+const (
+	// outboxSize is how many notices can wait to be sent.
+	outboxSize = 256
+	// A message takes no further notice at fullMessage. The rest of relay.MaxMessage is room for the largest one.
+	fullMessage = relay.MaxMessage / 2
+	// pause follows each message, so that a busy data plane sends few large ones.
+	pause = 5 * time.Millisecond
+)
+
+// Notice says that a server has got a prompt, or is done with it. A release ignores the fields of later ones.
+type Notice struct {
+	// Cluster is the name of the backend, and Server the hash of the address.
+	Cluster string `json:"cluster"`
+	Server  uint64 `json:"server"`
+	// ID is the same in both notices about a prompt.
+	ID uint64 `json:"id"`
+	// Prompt is nil if the server is done with it.
+	Prompt *prefix.Prompt `json:"prompt,omitempty"`
+}
+
+// Stream is a relay.Stream.
+type Stream interface {
+	Send(message []byte) error
+	NextDelivery() (relay.Delivery, error)
+}
+
+// Exchange sends and receives the notices of one data plane.
+type Exchange struct {
+	hear   func(Notice)
+	outbox chan Notice
+	peers  atomic.Int64
+	joined atomic.Bool
+}
+
+// NewExchange returns an Exchange that calls hear for each Notice of another data plane.
+func NewExchange(hear func(Notice)) *Exchange {
+	return &Exchange{hear: hear, outbox: make(chan Notice, outboxSize)}
+}
+
+// Peers returns the number of the other data planes that it is in touch with.
+func (e *Exchange) Peers() int { return int(e.peers.Load()) }
+
+// Joined reports whether the relay has accepted it, with or without peers. The Exchange can be nil.
+func (e *Exchange) Joined() bool { return e != nil && e.joined.Load() }
+
+// Tell sends a Notice to the others, if there are any. It never blocks. The Exchange can be nil.
+func (e *Exchange) Tell(n Notice) {
+	if !e.Joined() || e.Peers() == 0 {
+		return
+	}
+	select {
+	case e.outbox <- n:
+	default:
+	}
+}
+
+// Serve uses a Stream until it fails. joined says that the relay had accepted it.
+func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ error) {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	defer e.joined.Store(false)
+	defer e.peers.Store(0)
+	go e.send(ctx, stream)
+	for {
+		delivery, err := stream.NextDelivery()
+		if err != nil {
+			return e.Joined(), err
+		}
+		e.joined.Store(true)
+		e.peers.Store(int64(delivery.Peers))
+		for line := range bytes.Lines(delivery.Message) {
+			var n Notice
+			// One that this release cannot read is as good as lost.
+			if err := json.Unmarshal(line, &n); err == nil {
+				e.hear(n)
+			}
+		}
+	}
+}
+
+func (e *Exchange) send(ctx context.Context, stream Stream) {
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case first := <-e.outbox:
+			if err := stream.Send(e.messageFrom(first)); err != nil {
+				return // NextDelivery returns the reason.
+			}
+		}
+		select {
+		case <-ctx.Done():
+			return
+		case <-time.After(pause):
+		}
+	}
+}
+
+// messageFrom returns a line of JSON for a Notice, and for each further one that waits and fits.
+func (e *Exchange) messageFrom(n Notice) []byte {
+	var message bytes.Buffer
+	for lines := json.NewEncoder(&message); ; {
+		_ = lines.Encode(n) // No field can fail.
+		if message.Len() >= fullMessage {
+			return message.Bytes()
+		}
+		select {
+		case n = <-e.outbox:
+		default:
+			return message.Bytes()
+		}
+	}
+}

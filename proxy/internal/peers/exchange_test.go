@@ -1,0 +1,144 @@
+package peers
+
+import (
+	"context"
+	"fmt"
+	"net"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	"github.com/prometheus/client_golang/prometheus"
+	"google.golang.org/grpc"
+	"google.golang.org/grpc/codes"
+	"google.golang.org/grpc/credentials/insecure"
+	"google.golang.org/grpc/status"
+
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/gateway/store"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/relay"
+)
+
+const timeout = time.Minute
+
+// replica is one of the control plane.
+type replica struct {
+	*grpc.Server
+	address string
+	elected chan struct{}
+}
+
+func startReplica(t *testing.T) replica {
+	t.Helper()
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	s := discovery.New(store.New(prometheus.NewRegistry()), logr.Discard(), prometheus.NewRegistry())
+	r := replica{s.GRPC(nil), l.Addr().String(), make(chan struct{})}
+	s.Elected = r.elected
+	go func() { _ = r.Serve(l) }()
+	t.Cleanup(r.Stop)
+	return r
+}
+
+func (r replica) connect() (*grpc.ClientConn, error) {
+	return grpc.NewClient(r.address, grpc.WithTransportCredentials(insecure.NewCredentials()))
+}
+
+type dataPlane struct {
+	*Exchange
+	heard chan Notice
+}
+
+// startDataPlane connects to the replicas in turn, as a Service may.
+func startDataPlane(t *testing.T, node string, replicas ...replica) dataPlane {
+	heard, attempt := make(chan Notice, 10), -1
+	e := NewExchange(func(n Notice) { heard <- n })
+	go e.Run(t.Context(), func() (*grpc.ClientConn, error) {
+		attempt++
+		return replicas[attempt%len(replicas)].connect()
+	}, node, logr.Discard())
+	return dataPlane{e, heard}
+}
+
+func (d dataPlane) await(t *testing.T, joined bool, peers int) {
+	t.Helper()
+	gangwaytesting.EventuallyWithin(t, timeout, "the state of the exchange", func(context.Context) error {
+		if d.Joined() != joined || d.Peers() != peers {
+			return fmt.Errorf("joined=%t with %d peers, want %t with %d", d.Joined(), d.Peers(), joined, peers)
+		}
+		return nil
+	})
+}
+
+func (d dataPlane) expectToReach(t *testing.T, other dataPlane, n Notice) {
+	t.Helper()
+	d.await(t, true, 1)
+	d.Tell(n)
+	select {
+	case got := <-other.heard:
+		if got != n {
+			t.Errorf("heard %+v, want %+v", got, n)
+		}
+	case <-time.After(timeout):
+		t.Fatalf("%+v has not arrived", n)
+	}
+}
+
+func TestTheDataPlanesOfAGatewayMeetAtTheLeader(t *testing.T) {
+	first, second := startReplica(t), startReplica(t)
+	close(first.elected)
+	a, b := startDataPlane(t, "ai/llm/a", first, second), startDataPlane(t, "ai/llm/b", second, first)
+	foreign := startDataPlane(t, "ai/other/a", first)
+	foreign.await(t, true, 0)
+	a.expectToReach(t, b, Notice{Cluster: "llm", Server: 1<<64 - 1, ID: 1})
+
+	first.Stop()
+	a.await(t, false, 0)
+	b.await(t, false, 0)
+	close(second.elected)
+	b.expectToReach(t, a, Notice{ID: 2})
+	if len(foreign.heard) > 0 {
+		t.Error("a data plane of another Gateway has heard a notice")
+	}
+}
+
+func TestWhatTheRelayRefuses(t *testing.T) {
+	leader := startReplica(t)
+	close(leader.elected)
+	connection, err := leader.connect()
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer connection.Close()
+	ctx, cancel := context.WithTimeout(t.Context(), timeout)
+	defer cancel()
+	for node, size := range map[string]int{"nobody": 1, "ai/llm/a": relay.MaxMessage + 1} {
+		stream, err := relay.Join(ctx, connection, node)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_ = stream.Send(make([]byte, size))
+		for err == nil {
+			_, err = stream.NextDelivery()
+		}
+		if status.Code(err) != codes.InvalidArgument {
+			t.Errorf("%d bytes of %s: %v", size, node, err)
+		}
+	}
+}
+
+func TestABacklogOfNoticesBlocksNobodyAndFitsIntoMessages(t *testing.T) {
+	e, large := NewExchange(nil), Notice{Cluster: strings.Repeat("a", 20<<10)}
+	e.joined.Store(true)
+	e.peers.Store(1)
+	for range 2 * outboxSize {
+		e.Tell(large)
+	}
+	if size := len(e.messageFrom(large)); size < fullMessage || size > relay.MaxMessage {
+		t.Errorf("a message has %d bytes", size)
+	}
+}

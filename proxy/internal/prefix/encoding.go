@@ -1,0 +1,51 @@
+package prefix
+
+import (
+	"encoding/base64"
+	"encoding/binary"
+	"fmt"
+	"slices"
+)
+
+const (
+	// encodedMark is the size of a hash and a size.
+	encodedMark = 8 + 4
+	// maxCheckpoints is more than any prompt has, and less than a generation of a Memory takes.
+	maxCheckpoints = 1 << 10
+)
+
+// MarshalText encodes what another data plane needs for Memory.Add: the session with the size, and then the checkpoints.
+func (p *Prompt) MarshalText() ([]byte, error) {
+	data := make([]byte, 0, encodedMark*(1+len(p.checkpoints)))
+	data = mark{p.session, p.size}.appendTo(data)
+	for _, c := range p.checkpoints {
+		data = c.appendTo(data)
+	}
+	return base64.StdEncoding.AppendEncode(nil, data), nil
+}
+
+func (m mark) appendTo(data []byte) []byte {
+	return binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint64(data, m.hash), uint32(m.size))
+}
+
+// UnmarshalText gives a Prompt that is good for a Memory, but not for a Picker.
+func (p *Prompt) UnmarshalText(text []byte) error {
+	data, err := base64.StdEncoding.AppendDecode(nil, text)
+	if err != nil {
+		return fmt.Errorf("decode a prompt: %w", err)
+	}
+	count := len(data) / encodedMark
+	if len(data)%encodedMark != 0 || count == 0 || count > maxCheckpoints {
+		return fmt.Errorf("a prompt has %d bytes; it needs 1 to %d hashes of %d bytes", len(data), maxCheckpoints, encodedMark)
+	}
+	marks := make([]mark, 0, count)
+	for m := range slices.Chunk(data, encodedMark) {
+		marks = append(marks, mark{binary.BigEndian.Uint64(m), int(binary.BigEndian.Uint32(m[8:]))})
+	}
+	whole, checkpoints := marks[0], marks[1:]
+	if slices.ContainsFunc(checkpoints, func(c mark) bool { return c.size > whole.size }) {
+		return fmt.Errorf("a prompt of %d bytes has a longer prefix", whole.size)
+	}
+	*p = Prompt{session: whole.hash, size: whole.size, checkpoints: checkpoints}
+	return nil
+}

@@ -1,0 +1,50 @@
+package prefix
+
+import (
+	"encoding/base64"
+	"slices"
+	"testing"
+)
+
+func TestAMemoryForgetsWhatIsNotUsed(t *testing.T) {
+	// Short prompts reach the limit of hashes, and long ones that of bytes.
+	for size, count := range map[int]int{300: 2 * generationHashes, 100_000: 50} {
+		var m Memory
+		used, unused := promptOf(t, chat(text(-1, 10_000))), promptOf(t, chat(text(-2, 10_000)))
+		m.Add(used)
+		m.Add(unused)
+		for i := range count {
+			m.Add(promptOf(t, chat(text(i, size))))
+			if uncached := m.Add(used); uncached > checkpointStep {
+				t.Fatalf("after %d prompts of %d bytes, %d bytes of the one in use are unknown", i, size, uncached)
+			}
+		}
+		if cached := m.cached(unused); cached != 0 {
+			t.Errorf("after prompts of %d bytes, it still has %d bytes of an old one", size, cached)
+		}
+	}
+}
+
+func TestAPromptOfManyMessagesReachesAnotherDataPlane(t *testing.T) {
+	sent, received := promptOf(t, `"prompt_cache_key":"k",`+chat("", slices.Repeat([]string{text(0, 400)}, 10_000)...)), new(Prompt)
+	encoded, _ := sent.MarshalText()
+	if err := received.UnmarshalText(encoded); err != nil || len(encoded) > 8<<10 {
+		t.Fatalf("%d bytes: %v", len(encoded), err)
+	}
+	if received.size != sent.size || received.session != sent.session || !slices.Equal(received.checkpoints, sent.checkpoints) {
+		t.Errorf("got %+v", received)
+	}
+}
+
+func TestMalformedPromptsAreRefused(t *testing.T) {
+	for name, data := range map[string][]byte{
+		"empty":           nil,
+		"cut":             make([]byte, encodedMark+1),
+		"too many hashes": make([]byte, encodedMark*(maxCheckpoints+1)),
+		"a longer prefix": mark{size: 2}.appendTo(mark{size: 1}.appendTo(nil)),
+	} {
+		if err := new(Prompt).UnmarshalText(base64.StdEncoding.AppendEncode(nil, data)); err == nil {
+			t.Errorf("%s: it was accepted", name)
+		}
+	}
+}
