@@ -16,6 +16,8 @@ func TestMergeConditions(t *testing.T) {
 		condition("Accepted", metav1.ConditionTrue, "Accepted", before),
 		condition("example.com/Protected", metav1.ConditionTrue, "Protected", before),
 		condition("gangway.dev/IgnoredFields", metav1.ConditionTrue, "UnsupportedField", before),
+		condition("gangway.dev/Closed", metav1.ConditionTrue, "PolicyNotEnforced", before),
+		condition("gangway.dev/Shadowed", metav1.ConditionTrue, "OtherRoute", before),
 		condition("PartiallyInvalid", metav1.ConditionTrue, "UnsupportedValue", before),
 		condition("ResolvedRefs", metav1.ConditionFalse, "BackendNotFound", before),
 	}
