@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -55,6 +56,7 @@ func keepStatus(obj any) (any, error) {
 	}
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds, kept.Spec.NodeName = pod.DeletionGracePeriodSeconds, pod.Spec.NodeName
+	deletioncost.Copy(kept, pod)
 	return kept, nil
 }
 

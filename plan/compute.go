@@ -4,6 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
@@ -57,6 +59,9 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 		return Plan{Status: st, Events: events}, nil
 	}
 	targets := target.Decide(observed, strategy)
+	if targets.AwaitsSurvey() {
+		return askForSurvey(observed), nil
+	}
 	running := findRunning(targets) // An in-place update that starts below would hide them.
 	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
 	writes := write.Sequences(outcome, last)
@@ -76,6 +81,14 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 		Events:  slices.Concat(outcome.Events, records.Events, report.RecoveryEvents(outcome), reported.Events),
 		Running: running, WaitsFor: outcome.ExhaustedBudgets(), RequeueAfter: observed.Clock.RequeueAfter,
 	}, &reasons{outcome, writes, in}
+}
+
+// askForSurvey returns a plan that only asks the Gateway about the servers. All other decisions wait these few seconds too,
+// because their budgets depend on which units stay.
+func askForSurvey(observed *facts.Model) Plan {
+	p := Plan{Status: *observed.Status.DeepCopy(), RequeueAfter: observed.Survey.Wait}
+	meta.SetStatusCondition(&p.Status.Conditions, observed.Survey.Question(observed.Generation))
+	return p
 }
 
 // StatusAfter returns the status and the Events after the plan was carried out for s with these faults.

@@ -49,6 +49,7 @@ func (f *fixture) reportAfter(d time.Duration, open int) {
 func (f *fixture) startScaleDown() {
 	f.t.Helper()
 	f.setReplicas(1)
+	f.answerSurvey(nil)
 	f.carryOut(unselect)
 }
 
@@ -165,6 +166,7 @@ func TestWaitForRequestsCanBeTurnedOff(t *testing.T) {
 				s.GatewayRef.DrainSeconds, s.GatewayRef.MaxDrainSeconds = tc.least, tc.most
 			})
 			f.setReplicas(1)
+			f.answerSurvey(nil)
 			if got := writes(f.compute()); (len(got) == 1) != tc.waits {
 				t.Errorf("writes: %q", got)
 			}
@@ -182,6 +184,7 @@ func TestDrainGoesOnIfAPolicyRefusesToChangeThePod(t *testing.T) {
 	for kind, goesOn := range map[action.FaultKind]bool{action.Refused: true, action.Transient: false} {
 		f := newReportedFixture(t)
 		f.setReplicas(1)
+		f.answerSurvey(nil)
 		p := f.expectWrites(unselect)
 		p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{{Action: p.Sequences[0].Stages[0][0], Kind: kind, Message: "denied"}}, f.now)
 		f.storeStatus(p)
@@ -199,6 +202,7 @@ func TestDrainGoesOnIfAPolicyRefusesToChangeThePod(t *testing.T) {
 func TestDrainGoesOnWhicheverFaultTheConditionsReport(t *testing.T) {
 	f := newReportedFixture(t)
 	f.setReplicas(1)
+	f.answerSurvey(nil)
 	p := f.expectWrites(unselect)
 	p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{
 		{Action: action.Action{Verb: action.Create, Object: &f.pod("ms-0-b-0-0").Pod}, Kind: action.NameConflict, Message: "taken"},
@@ -215,6 +219,7 @@ func TestAPodWithoutAHookDoesNotWaitForALabelThatItCannotLose(t *testing.T) {
 	pod.Spec.Containers[0].Lifecycle = nil
 	delete(pod.Annotations, names.AnnotationDrainHook)
 	f.setReplicas(1)
+	f.answerSurvey(nil)
 	p := f.expectWrites(unselect)
 	p.Status, _ = p.StatusAfter(f.Snapshot, []action.Fault{{Action: p.Sequences[0].Stages[0][0], Kind: action.Refused}}, f.now)
 	f.storeStatus(p)

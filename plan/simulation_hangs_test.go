@@ -30,6 +30,10 @@ func (sim *simulation) hasFrozenEngine(all []*corev1.Pod, group int) bool {
 	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && groupOf(p) == group })
 }
 
+func (sim *simulation) isReplicaFrozen(all []*corev1.Pod, member *corev1.Pod) bool {
+	return slices.ContainsFunc(all, func(p *corev1.Pod) bool { return sim.isFrozen(p) && unitOf(p) == unitOf(member) })
+}
+
 // hungEngines returns what the data planes report. They check only the Pods to which they send requests.
 func (sim *simulation) hungEngines() (keys []string) {
 	for _, p := range sim.ownedPods() {

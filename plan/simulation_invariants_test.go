@@ -181,7 +181,9 @@ func (sim *simulation) checkDelete(k kind, o action.Object, a action.Action) {
 		}
 		if acc := sim.groups[groupOf(pod)]; acc.replicas[id] != nil {
 			acc.wasUnavailable = !d.availability[group]
-			acc.replicas[id].wasUnavailable = !d.availability[group+"/"+id]
+			// A frozen engine is Ready, but its loss is a fault, like a crash.
+			hangs := sim.isReplicaFrozen(d.snapshot.Pods, pod)
+			acc.replicas[id].wasUnavailable = !d.availability[group+"/"+id] || hangs
 		}
 		if _, partition, _ := budget(d.spec); d.reason == "ScaleDown" || d.reason == "Quota" || (d.reason == "Rollout" && groupOf(pod) >= partition) {
 			// The next Pods of the group may have another revision.
@@ -296,7 +298,7 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 	spec := d.spec
 	a := sim.groups[groupOf(pod)]
 	role, id := originalLabel(pod, names.LabelRole), originalLabel(pod, names.LabelRoleID)
-	hangs := slices.ContainsFunc(d.snapshot.Pods, func(p *corev1.Pod) bool { return sim.isFrozen(p) && unitOf(p) == unitOf(pod) })
+	hangs := sim.isReplicaFrozen(d.snapshot.Pods, pod)
 	if a == nil || a.replicas[id] == nil || !a.replicas[id].available || hangs {
 		return
 	}

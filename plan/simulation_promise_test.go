@@ -41,7 +41,11 @@ func (sim *simulation) checkDisruptions(p *pass) {
 			return isRemoving(&ms.Status, pod) || slices.Contains(reasons, reasonFor(pod))
 		})
 	}
-	sim.checkScaleDown(p, without(), without("ScaleDown"))
+	isUseless := func(pod *corev1.Pod) bool {
+		return isRemoving(&ms.Status, pod) || p.surveyed(pod).Unresponsive || p.report.IsHung(pod) && reasonFor(pod) == "ScaleDown"
+	}
+	isUselessOrScaledDown := func(pod *corev1.Pod) bool { return isUseless(pod) || reasonFor(pod) == "ScaleDown" }
+	sim.checkScaleDown(p, sim.capacityOf(ms, p.snapshot.Pods, isUseless), sim.capacityOf(ms, p.snapshot.Pods, isUselessOrScaledDown))
 
 	removed := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	// What has failed is deleted whatever the budget is, and a rollout can take the place of that recovery.
@@ -63,7 +67,7 @@ func hasRestarted(all []*corev1.Pod, group int) bool {
 	})
 }
 
-// checkScaleDown checks that scaling down keeps what works.
+// checkScaleDown checks that scaling down keeps what works. A server that does not answer is Ready, but does not work.
 func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 	ms := p.snapshot.ModelServing
 	replicas, _, _ := budget(&ms.Spec)

@@ -111,6 +111,10 @@ func (sim *simulation) reportRequests() {
 		}
 	}
 	report.Hung = sim.hungEngines()
+	report.Survey = sim.survey()
+	if !semanticallyEqual(report.Survey, g.report.Survey) {
+		sim.manager.trigger()
+	}
 	isRenewed := len(report.Hung) > 0 && !report.Time.Equal(g.report.Time)
 	if isRenewed || !slices.Equal(report.Hung, g.report.Hung) || !semanticallyEqual(report.Draining, g.report.Draining) {
 		sim.manager.trigger()

@@ -23,6 +23,7 @@ import (
 
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -234,7 +235,7 @@ func (r *run) act(ctx context.Context, rank int, a action.Action) outcome {
 // write does one action. written is the object as the API server has it now; wrote is false when nothing
 // had to be written.
 func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object, wrote bool, fault *fault) {
-	if !metav1.IsControlledBy(a.Object, r.owner) && !r.deletesPodOfDeployment(a) {
+	if !metav1.IsControlledBy(a.Object, r.owner) && !r.isForPodOfDeployment(a) {
 		return nil, false, refused(a, fmt.Sprintf("%s %q is not written: it is not controlled by %q (UID %s)",
 			r.kind(a.Object), a.Object.GetName(), r.owner.GetName(), r.owner.GetUID()))
 	}
@@ -247,6 +248,9 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 		}
 		return r.create(ctx, a, obj)
 	case action.Update:
+		if a.Reason == deletioncost.Reason {
+			return r.updateDeletionCost(ctx, a)
+		}
 		if a.Reason == action.ReasonAdopt {
 			if err := r.checkOwnerExists(ctx); err != nil {
 				return nil, false, failed(a, err)
@@ -267,11 +271,11 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 	}
 }
 
-// deletesPodOfDeployment is the one write to an object that the owner controls only through others.
-func (r *run) deletesPodOfDeployment(a action.Action) bool {
+// isForPodOfDeployment allows the only writes to an object that the owner controls only through others.
+func (r *run) isForPodOfDeployment(a action.Action) bool {
 	name := r.owner.GetName()
-	deletes := a.Verb == action.Delete || a.Verb == action.ForceDelete
-	return deletes && a.Object.GetLabels()[names.LabelVLLMService] == name && owner.IsPodOf(a.Object, names.Deployment(name))
+	isAllowed := a.Verb == action.Delete || a.Verb == action.ForceDelete || a.Reason == deletioncost.Reason
+	return isAllowed && a.Object.GetLabels()[names.LabelVLLMService] == name && owner.IsPodOf(a.Object, names.Deployment(name))
 }
 
 func (r *run) create(ctx context.Context, a action.Action, obj client.Object) (metav1.Object, bool, *fault) {

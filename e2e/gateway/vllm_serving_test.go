@@ -15,6 +15,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -29,6 +30,9 @@ func TestVLLMKeepsServing(t *testing.T) {
 				gangwaytesting.Variant(t)
 			}
 			f := newFleet(t, 3)
+			if v, ok := f.Object.(*aiinfrav1alpha1.VLLMService); ok {
+				v.Spec.GatewayRef.MaxDrainSeconds = new(int32(0)) // As behind other Gateways.
+			}
 			f.deploy(t)
 			for _, event := range []struct {
 				name string
@@ -47,7 +51,7 @@ func TestVLLMKeepsServing(t *testing.T) {
 			} {
 				t.Run(event.name, event.test)
 			}
-			// A ModelServing waits for the open requests of a Pod. A VLLMService leaves that to vLLM.
+			// A ModelServing waits for the open requests of a Pod. This VLLMService leaves that to vLLM.
 			if kind == "ModelServing" {
 				t.Run("a drain cuts no long answer", f.drainsALongAnswer)
 			} else {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/openai/openai-go/v3/packages/ssestream"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -60,4 +61,22 @@ func TestVLLMAbortsStreamsWithoutADrain(t *testing.T) {
 	if _, isEvent := errors.AsType[*ssestream.StreamError](err); !isEvent {
 		t.Errorf("the stream ended with %v, want an error event", err)
 	}
+}
+
+// Without --shutdown-timeout, only the preStop hook can save the answer. The Pod must then end long before maxDrainSeconds.
+func TestVLLMServiceDrainsByTheMetricsOfVLLM(t *testing.T) {
+	gangwaytesting.Variant(t)
+	f := vllmServiceFleet(t, 1)
+	spec := &f.Object.(*aiinfrav1alpha1.VLLMService).Spec
+	spec.ShutdownTimeoutSeconds, spec.GatewayRef.DrainSeconds = new(int32(0)), new(int32(1))
+	f.deploy(t)
+	unlimited := httpClient(f.gateway, nil)
+	c := f.clientOf(t, unlimited)
+	unlimited.Timeout = 0
+	scaleDown := sync.OnceFunc(func() { f.edit(t, func() { *f.replicas = new(int32(0)) }) })
+	const tokens = 150 // A server writes at most ten a second.
+	if err := c.stream(t.Context(), "hello", tokens, func(string) { scaleDown() }); err != nil {
+		t.Fatal(err)
+	}
+	f.waitSettled(t)
 }

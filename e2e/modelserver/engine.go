@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
@@ -17,6 +18,9 @@ type engine struct {
 	kill, freeze context.CancelFunc
 	// version is the one whose answers it gives when it fails.
 	version recorded.Engine
+
+	// running and tokens are for the metrics.
+	running, tokens atomic.Int64
 
 	mu       sync.Mutex
 	stopping bool
@@ -79,6 +83,9 @@ func (e *engine) work(request context.Context, d time.Duration) error {
 	}
 	if e.dead.Err() != nil {
 		return errEngineDead
+	}
+	if request.Err() == nil {
+		e.tokens.Add(1)
 	}
 	return request.Err()
 }

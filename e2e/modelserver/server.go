@@ -48,6 +48,7 @@ func newHandler(o Options, e *engine) http.Handler {
 	mux.HandleFunc("POST /engine/freeze", func(http.ResponseWriter, *http.Request) { e.freeze() })
 	mux.HandleFunc("GET /health", s.health)
 	mux.HandleFunc("GET /health_generate", s.healthGenerate)
+	mux.HandleFunc("GET /metrics", s.metrics)
 	mux.HandleFunc("GET /v1/models", s.models)
 	mux.HandleFunc("POST /v1/chat/completions", s.chat)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -72,6 +73,12 @@ func (s *server) healthGenerate(w http.ResponseWriter, _ *http.Request) {
 	}
 }
 
+func (s *server) metrics(w http.ResponseWriter, _ *http.Request) {
+	const sample = "vllm:%s{engine=\"0\",model_name=%q} %d.0\n"
+	_, _ = fmt.Fprintf(w, sample, "num_requests_running", s.Models[0], s.engine.running.Load())
+	_, _ = fmt.Fprintf(w, sample, "generation_tokens_total", s.Models[0], s.engine.tokens.Load())
+}
+
 func (s *server) models(w http.ResponseWriter, _ *http.Request) {
 	list := Models{Object: "list", Data: []Model{}}
 	for _, name := range s.Models {
@@ -90,6 +97,8 @@ func (s *server) chat(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	defer s.engine.open.Done()
+	s.engine.running.Add(1)
+	defer s.engine.running.Add(-1)
 	var req chatRequest
 	if err := json.NewDecoder(http.MaxBytesReader(w, r.Body, maxBody)).Decode(&req); err != nil {
 		if tooLarge := (&http.MaxBytesError{}); errors.As(err, &tooLarge) {

@@ -3,6 +3,7 @@ package source
 import (
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/internal/spec/enginesize"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -41,14 +43,23 @@ func strip(o any) (any, error) {
 		object.Status = workloadv1alpha1.ModelServingStatus{
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
+			Conditions: surveyQuestion(object.Status.Conditions),
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		object.Spec = aiinfrav1alpha1.VLLMServiceSpec{Port: object.Spec.Port, Replicas: object.Spec.Replicas, GatewayRef: object.Spec.GatewayRef}
-		object.Status = aiinfrav1alpha1.VLLMServiceStatus{}
+		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Conditions: surveyQuestion(object.Status.Conditions)}
 	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}
 	return o, nil
+}
+
+// surveyQuestion returns the one condition of a model that the control plane reads, or nil.
+func surveyQuestion(all []metav1.Condition) []metav1.Condition {
+	if c := meta.FindStatusCondition(all, servers.ConditionScaleDownPending); c != nil {
+		return []metav1.Condition{*c}
+	}
+	return nil
 }
 
 // only returns one entry of a map, or nil.

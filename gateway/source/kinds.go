@@ -82,7 +82,8 @@ func newObjects(s *Source) objects {
 			return specChanged(before, now) || !equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		vllmServices: newKind(s, &aiinfrav1alpha1.VLLMService{}, "vllmservices.aiinfra.example.com", func(before, now *aiinfrav1alpha1.VLLMService) bool {
-			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp)
+			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp) ||
+				!equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		secrets:    newReferenced(s, "Secret", &corev1.Secret{}, sameSecret),
 		configMaps: newReferenced(s, "ConfigMap", &corev1.ConfigMap{}, sameConfigMap),

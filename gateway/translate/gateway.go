@@ -125,6 +125,9 @@ func (x *translation) snapshot(g *gateway) *ir.Snapshot {
 			s.Backends[len(s.Backends)-1].ScaleToZero = demand.Settings{}
 		}
 		servers := x.endpointsOfBackend(of)
+		if x.index.mustFinishDrain(of.ofModel.model, servers.Addresses) {
+			servers.Addresses = nil
+		}
 		s.Endpoints = append(s.Endpoints, servers.Endpoints)
 		if z := &s.Backends[len(s.Backends)-1].ScaleToZero; z.Model != "" {
 			z.Unschedulable = x.index.cannotWake(z.Model, servers.Addresses)

@@ -65,7 +65,7 @@ func (b *builder) scaleToZero(model policyTarget) demand.Settings {
 
 // cannotWake reports whether a model that scales to zero has no server because its Pods cannot be scheduled.
 func (i *index) cannotWake(key string, servers []ir.Endpoint) bool {
-	if slices.ContainsFunc(servers, func(s ir.Endpoint) bool { return !s.Draining }) {
+	if hasActiveServer(servers) {
 		return false
 	}
 	name, label := models.NameOf(key), names.LabelVLLMService
@@ -73,6 +73,24 @@ func (i *index) cannotWake(key string, servers []ir.Endpoint) bool {
 		label = names.LabelModelServing
 	}
 	return models.AreUnschedulable(i.pods[podLabel{name.Namespace, label, name.Name}])
+}
+
+// mustFinishDrain reports whether the terminating Pods of a VLLMService get no requests although it has no other servers. They
+// end when their requests do. While a successor loads, they are welcome to bridge the gap. Otherwise new requests would only
+// keep them from freeing their GPUs, and be cut in the end.
+func (i *index) mustFinishDrain(model policyTarget, servers []ir.Endpoint) bool {
+	if model.kind != aiinfrav1alpha1.VLLMServiceKind || len(servers) == 0 || hasActiveServer(servers) {
+		return false
+	}
+	pods := i.pods[podLabel{model.name.Namespace, names.LabelVLLMService, model.name.Name}]
+	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		hasEnded := pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodFailed
+		return !hasEnded && !slices.ContainsFunc(pod.Status.Conditions, models.SaysUnschedulable)
+	})
+}
+
+func hasActiveServer(servers []ir.Endpoint) bool {
+	return slices.ContainsFunc(servers, func(s ir.Endpoint) bool { return !s.Draining })
 }
 
 // modelBackend returns a port of the entry Pods of a ModelServing or VLLMService. They need no Service.

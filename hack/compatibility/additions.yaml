@@ -60,3 +60,6 @@
 - reason: The webhooks of models compare a changed size of their engines with the queue and the autoscalers.
   names:
     - webhooks/validating.ModelSize
+- reason: A scale-down removes the units with the least open work.
+  names:
+    - plan/scale.Unit.Work

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -95,18 +96,30 @@ func deletedAt(obj metav1.Object) time.Time {
 	return obj.GetDeletionTimestamp().Add(-time.Duration(ptr.Deref(obj.GetDeletionGracePeriodSeconds(), 0)) * time.Second)
 }
 
-// blocked explains why nothing is planned for a ModelServing: it is being deleted, or its spec is invalid.
+// blocked explains why nothing is planned for a ModelServing: it is being deleted, its spec is invalid, or a scale-down waits.
 func (x *explanation) blocked() []Finding {
 	if x.ms.DeletionTimestamp != nil {
 		return deleting(workloadv1alpha1.ModelServingKind, x.ms, len(x.snapshot.Pods), x.Now).Findings
 	}
 	c := meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionReady)
 	if c == nil || c.Reason != workloadv1alpha1.ReasonInvalidSpec {
-		return nil
+		return x.pendingScaleDown()
 	}
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "invalid spec, so Gangway changes nothing",
 		Why: []string{c.Message}, Advice: problems[c.Reason].advice,
+	}}
+}
+
+// pendingScaleDown explains the seconds in which it is not decided yet which replicas a scale-down removes.
+func (x *explanation) pendingScaleDown() []Finding {
+	c := meta.FindStatusCondition(x.plan.Status.Conditions, servers.ConditionScaleDownPending)
+	if c == nil {
+		return nil
+	}
+	return []Finding{{
+		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "about to scale down", Why: []string{c.Message},
+		Next: []Step{{WaitsFor: "the answer of the Gateway, for at most " + duration.HumanDuration(x.plan.RequeueAfter)}},
 	}}
 }
 

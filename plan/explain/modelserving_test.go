@@ -91,12 +91,28 @@ func TestModelServing(t *testing.T) {
 				  next: | deletes 1 PodGroup, because a stand-in has replaced it, or is no longer needed
 			`,
 		},
+		"a scale-down waits for the Gateway": {
+			ms: model(2, 1),
+			change: func(f *fixture.Fixture) {
+				gangwaytesting.ChangeSpec(f.ModelServing, "route", "30")
+				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "1")
+				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{})
+			},
+			want: `
+				ModelServing "ms" is Ready: 2 of 2 ServingGroups are available
+				ModelServing ms: about to scale down
+				  why: the Gateway is asked which replicas do not answer, and which have the least open work
+				  next: waits for the answer of the Gateway, for at most 10s
+			`,
+		},
 		"a scale-down waits for requests": {
 			ms: model(2, 1),
 			change: func(f *fixture.Fixture) {
 				gangwaytesting.ChangeSpec(f.ModelServing, "route", "30")
 				gangwaytesting.ChangeSpec(f.ModelServing, "replicas", "1")
 				f.Pod("ms-0-a-0-0").Labels[names.LabelServing] = names.EntryValue
+				question := metav1.Condition{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(f.Now.Add(-time.Hour))}
+				f.ModelServing.Status.Conditions = append(f.ModelServing.Status.Conditions, question)
 				entry := f.Pod("ms-1-a-0-0").Obj()
 				metav1.SetMetaDataAnnotation(&entry.ObjectMeta, servers.AnnotationServedUntil, f.Now.Add(-2*time.Minute).Format(time.RFC3339))
 				f.Route.HTTPRoute = gangwaytesting.ReportedRoute(f.ModelServing, &servers.Report{Time: f.Now, Draining: map[string]int{servers.DrainKey(entry): 3}})

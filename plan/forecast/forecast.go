@@ -12,6 +12,7 @@
 //   - A queue that is closed or missing stays so, and its new Pods get no nodes.
 //   - Gateway controllers accept the HTTPRoute.
 //   - Requests end within gatewayRef.drainSeconds.
+//   - All servers answer, and are equally busy.
 package forecast
 
 import (
@@ -23,6 +24,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -168,6 +170,12 @@ func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
 	p := plan.Compute(withoutNewWaits(snapshot), s.now)
+	if asksGateway := !servers.SurveyAsked(p.Status.Conditions).IsZero() && p.RequeueAfter > 0; asksGateway {
+		// Nobody answers here, so the scale-down goes on after its timeout.
+		s.setStatus(p.Status)
+		s.now = s.now.Add(p.RequeueAfter)
+		return false, false
+	}
 	writes, faults := s.carryOut(p)
 	status, _ := p.StatusAfter(snapshot, faults, s.now)
 	recorded = s.record(snapshot.ModelServing, p, writes, &status, s.now)

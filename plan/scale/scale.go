@@ -31,6 +31,8 @@ type Unit struct {
 	Size int
 	// Cost is the sum of its Pods' controller.kubernetes.io/pod-deletion-cost.
 	Cost int64
+	// Work is how many sequences are open on it. Of units that are otherwise equal, the least busy is removed first.
+	Work int
 }
 
 // Decide returns the ordinals to add and to remove so that the given number of units exists. Both lists
@@ -82,6 +84,7 @@ func compareRemoval(a, b Unit) int {
 		falseFirst(!a.Terminating, !b.Terminating),
 		cmp.Compare(a.Cost, b.Cost),
 		cmp.Compare(a.Size, b.Size),
+		cmp.Compare(a.Work, b.Work),
 		cmp.Compare(b.Ordinal, a.Ordinal),
 	)
 }

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -35,6 +36,7 @@ func (r *report) setConditions() {
 		*meta.FindStatusCondition(r.st.Conditions, route.ConditionHostClaimed) = *r.HostClaimed
 	}
 	r.setOptional(workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, r.Coordination)
+	r.setOptional(servers.ConditionScaleDownPending, nil) // A plan that waits for the Gateway does not come this far.
 	r.set(r.ready(found, update))
 }
 

@@ -109,7 +109,7 @@ func checkDeployment(s Snapshot, faults []action.Fault) result {
 	case d.DeletionTimestamp != nil:
 		return pending(v1alpha1.ReasonTerminating, fmt.Sprintf("the previous Deployment %q is still being deleted", name))
 	}
-	_, changed := deploymentUpdate(s.VLLMService, d)
+	_, changed := deploymentUpdate(s)
 	needsUpdate := changed && !isOverwritten(faults, "Deployment")
 	isStatusStale := d.Status.ObservedGeneration < d.Generation
 	if needsUpdate || isStatusStale {

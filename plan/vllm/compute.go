@@ -32,7 +32,11 @@ func Compute(s Snapshot, now time.Time) Plan {
 	s = withSleep(s)
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
-	p.addSequence("workload", deploymentActions(s))
+	if down := findScaleDown(s, now); down.survey.Wait > 0 {
+		p.requeueWithin(down.survey.Wait)
+	} else {
+		p.addSequence("workload", down.costActions(s), deploymentActions(s))
+	}
 	// The Service is created before the HTTPRoute that refers to it.
 	p.addSequence("route", append([][]action.Action{route.ServiceActions(s.Route)}, routed.Stages...)...)
 	p.addSequence("monitoring", serviceMonitorActions(s))
@@ -94,11 +98,11 @@ func (p *Plan) addSequence(name string, stages ...[]action.Action) {
 func deploymentActions(s Snapshot) []action.Action {
 	switch current := s.Deployment; {
 	case current == nil:
-		return []action.Action{{Verb: action.Create, Object: Deployment(s.VLLMService), Reason: reasonCreate}}
+		return []action.Action{{Verb: action.Create, Object: newDeployment(s.VLLMService, newestDefaults(s)), Reason: reasonCreate}}
 	case !s.Route.Owner.Owns(current) || current.DeletionTimestamp != nil:
 		return nil
 	}
-	updated, changed := deploymentUpdate(s.VLLMService, s.Deployment)
+	updated, changed := deploymentUpdate(s)
 	if !changed {
 		return nil
 	}

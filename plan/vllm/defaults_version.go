@@ -10,6 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 // defaultsVersion selects Gangway's defaults for the Pod template. A Deployment keeps its version until the user
@@ -28,18 +30,46 @@ const (
 	defaultsStart
 	// defaultsExitLog puts the end of the log of a failed container into the status of its Pod.
 	defaultsExitLog
+	// defaultsOpenRequests delays SIGTERM while vLLM has open requests. Only some models get it; see newestDefaults.
+	defaultsOpenRequests
 
+	// latestDefaults is the latest version that all models get.
 	latestDefaults = defaultsExitLog
 )
 
 // annotationDefaults repeats the version on the Deployment, because a status can be lost.
 const annotationDefaults = "gangway.dev/pod-defaults"
 
+// newestDefaults returns the version for a new template. Another Gateway may send new requests to a terminating Pod, whose wait
+// for them would then never end, so defaultsOpenRequests is only for Gangway's own. A model that leaves that Gateway keeps
+// the version, so that no Pod restarts.
+func newestDefaults(s Snapshot) defaultsVersion {
+	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || servers.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
+	present := max(defaultsVersion(s.VLLMService.Status.PodDefaults.Version), annotatedDefaults(s.Deployment))
+	if isBehindOwnGateway || present >= defaultsOpenRequests {
+		return defaultsOpenRequests
+	}
+	return latestDefaults
+}
+
+// annotatedDefaults returns the version in the annotation of a Deployment, which can be nil.
+func annotatedDefaults(d *appsv1.Deployment) defaultsVersion {
+	if d == nil {
+		return defaultsInitial
+	}
+	version, err := strconv.ParseInt(d.Annotations[annotationDefaults], 10, 32)
+	if err != nil {
+		return defaultsInitial
+	}
+	return defaultsVersion(version)
+}
+
 // defaultsFor returns the version for an existing Deployment.
-func defaultsFor(v *v1alpha1.VLLMService, d *appsv1.Deployment) defaultsVersion {
+func defaultsFor(s Snapshot) defaultsVersion {
+	v, d, newest := s.VLLMService, s.Deployment, newestDefaults(s)
 	recorded := v.Status.PodDefaults
-	version := min(defaultsVersion(recorded.Version), latestDefaults)
-	for candidate := latestDefaults; candidate >= max(version, defaultsInitial); candidate-- {
+	version := min(defaultsVersion(recorded.Version), newest)
+	for candidate := newest; candidate >= max(version, defaultsInitial); candidate-- {
 		if hasTemplate(d, v, candidate) {
 			return candidate
 		}
@@ -47,12 +77,9 @@ func defaultsFor(v *v1alpha1.VLLMService, d *appsv1.Deployment) defaultsVersion 
 	// The template differs because of the user, an admission policy or another client. Only the user changes
 	// the hash.
 	if recorded.TemplateHash != "" && recorded.TemplateHash != templateHash(v, version) {
-		return latestDefaults
+		return newest
 	}
-	if annotated, err := strconv.ParseInt(d.Annotations[annotationDefaults], 10, 32); err == nil {
-		return min(max(version, defaultsVersion(annotated)), latestDefaults)
-	}
-	return version
+	return min(max(version, annotatedDefaults(d)), newest)
 }
 
 func hasTemplate(d *appsv1.Deployment, v *v1alpha1.VLLMService, version defaultsVersion) bool {
@@ -80,9 +107,9 @@ func podDefaultsStatus(s Snapshot) v1alpha1.PodDefaultsStatus {
 		// An old Deployment may still appear: from a backup, or when it gets its label or owner back.
 		return s.VLLMService.Status.PodDefaults
 	}
-	version := defaultsFor(s.VLLMService, s.Deployment)
+	version := defaultsFor(s)
 	status := v1alpha1.PodDefaultsStatus{Version: int32(version)}
-	if version < latestDefaults {
+	if version < newestDefaults(s) {
 		status.TemplateHash = templateHash(s.VLLMService, version)
 	}
 	return status

@@ -18,7 +18,7 @@ func upgradedSnapshot() Snapshot {
 func TestNewDefaultsWaitForTheUser(t *testing.T) {
 	type step func(*Snapshot)
 	writeStatus := func(s *Snapshot) { s.VLLMService.Status = Compute(*s, now).Status }
-	writeDeployment := func(s *Snapshot) { s.Deployment, _ = deploymentUpdate(s.VLLMService, s.Deployment) }
+	writeDeployment := func(s *Snapshot) { s.Deployment, _ = deploymentUpdate(*s) }
 	pass := func(s *Snapshot) {
 		status := Compute(*s, now).Status
 		writeDeployment(s)
@@ -68,8 +68,9 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 
 // Clusters store these templates and their hashes. A change of either restarts models at an upgrade.
 func TestReleasedDefaultsNeverChange(t *testing.T) {
-	want := [latestDefaults + 1]string{
+	want := [defaultsOpenRequests + 1]string{
 		defaultsInitial: "48fbcc09b437aefc", defaultsDrain: "b2cb7a2d93840386", defaultsStart: "c5008faed389f5a3", defaultsExitLog: "94dc4562a4360672",
+		defaultsOpenRequests: "b8b7c723ab4aeec5",
 	}
 	for version, hash := range want {
 		if got := templateHash(upgradedSnapshot().VLLMService, defaultsVersion(version)); got != hash {

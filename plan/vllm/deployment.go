@@ -3,6 +3,7 @@ package vllm
 import (
 	"cmp"
 	"maps"
+	"math"
 	"slices"
 	"strings"
 
@@ -24,8 +25,12 @@ const containerName = "vllm"
 // annotationPodAnnotations has the keys of spec.podAnnotations, so that they can be removed later.
 const annotationPodAnnotations = "gangway.dev/pod-annotations"
 
-// Deployment returns the desired Deployment.
+// Deployment returns the desired Deployment, without the defaults that depend on the Gateway.
 func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
+	return newDeployment(v, latestDefaults)
+}
+
+func newDeployment(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) *appsv1.Deployment {
 	d := &appsv1.Deployment{
 		TypeMeta:   metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "Deployment"},
 		ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: names.Deployment(v.Name)},
@@ -34,15 +39,15 @@ func Deployment(v *aiinfrav1alpha1.VLLMService) *appsv1.Deployment {
 			Selector: &metav1.LabelSelector{MatchLabels: selector(v)},
 		},
 	}
-	setDeployment(d, v, latestDefaults)
+	setDeployment(d, v, version)
 	return d
 }
 
 // deploymentUpdate returns the owned Deployment with the desired fields, and whether that changes it.
-func deploymentUpdate(v *aiinfrav1alpha1.VLLMService, current *appsv1.Deployment) (updated *appsv1.Deployment, changed bool) {
-	updated = current.DeepCopy()
-	setDeployment(updated, v, defaultsFor(v, current))
-	return updated, !equality.Semantic.DeepEqual(current, updated)
+func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
+	updated = s.Deployment.DeepCopy()
+	setDeployment(updated, s.VLLMService, defaultsFor(s))
+	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
 }
 
 // setDeployment sets every field but those of other clients: the status, spec.paused and their annotations of
@@ -54,7 +59,9 @@ func setDeployment(d *appsv1.Deployment, v *aiinfrav1alpha1.VLLMService, version
 	d.Spec.Strategy = strategy(v.Spec.Strategy)
 	d.Spec.MinReadySeconds = 0
 	d.Spec.RevisionHistoryLimit = ptr.To[int32](10)
-	d.Spec.ProgressDeadlineSeconds = ptr.To(progressDeadlineSeconds(v))
+	// A new Pod may have to wait for the GPUs of one that drains.
+	deadline := int64(progressDeadlineSeconds(v)) + newTermination(&v.Spec, version).maxDrainSeconds
+	d.Spec.ProgressDeadlineSeconds = ptr.To(int32(min(deadline, math.MaxInt32)))
 	if version > defaultsInitial && !hasTemplate(d, v, version) {
 		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationDefaults, itoa(int32(version)))
 	}
@@ -150,14 +157,14 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		Ports: []corev1.ContainerPort{{
 			Name: names.PortHTTP, ContainerPort: port(v), Protocol: corev1.ProtocolTCP,
 		}},
-		Env:                      defaultEnv(s.Env),
+		Env:                      defaultEnv(append(s.Env, end.env()...)),
 		EnvFrom:                  s.EnvFrom,
 		Resources:                defaultResources(s.Resources),
 		VolumeMounts:             s.VolumeMounts,
 		StartupProbe:             startupProbe(v),
 		LivenessProbe:            livenessProbe(v),
 		ReadinessProbe:           readinessProbe(v),
-		Lifecycle:                end.lifecycle(),
+		Lifecycle:                end.lifecycle(port(v)),
 		SecurityContext:          s.SecurityContext,
 		TerminationMessagePath:   corev1.TerminationMessagePathDefault,
 		TerminationMessagePolicy: messagePolicy,

@@ -38,7 +38,7 @@ func TestDeploymentUpdateRevertsEveryChange(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			current := Deployment(v)
 			change(current)
-			got, changed := deploymentUpdate(v, current)
+			got, changed := deploymentUpdate(Snapshot{VLLMService: v, Deployment: current})
 			if diff := cmp.Diff(want, got); diff != "" || !changed {
 				t.Errorf("changed: %t (-want +got):\n%s", changed, diff)
 			}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -39,6 +40,9 @@ func hasChanged(c metav1.Condition, before []metav1.Condition) bool {
 
 // isRoutine is true for the normal changes of the replicas, which the Deployment reports itself.
 func isRoutine(c metav1.Condition) bool {
+	if c.Type == servers.ConditionScaleDownPending {
+		return true
+	}
 	return c.Type == v1alpha1.ConditionAvailable && (c.Status == metav1.ConditionTrue || c.Reason == v1alpha1.ReasonReplicasNotReady)
 }
 

@@ -78,6 +78,9 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 		c.set(v1alpha1.ConditionMonitoringReady, monitor)
 	}
 	findHangs(s, now).describe(&c)
+	if down := findScaleDown(s, now); down.excess > 0 {
+		c.result = append(c.result, down.survey.Question(v.Generation))
+	}
 	ready := firstProblem(results, available)
 	c.set(v1alpha1.ConditionReady, ready)
 	st.Conditions = c.result

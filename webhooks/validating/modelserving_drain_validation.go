@@ -17,7 +17,11 @@ var ruleMaxDrain = newRule(Rule{
 
 func validateDrain(ref *workloadv1alpha1.GatewayReference, path *field.Path) field.ErrorList {
 	errs := notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), path.Child("drainSeconds"))
-	if most, least := ptr.Deref(ref.MaxDrainSeconds, 0), drain.Seconds(ref); most != 0 && most < least {
+	return append(errs, validateMaxDrain(ptr.Deref(ref.MaxDrainSeconds, 0), drain.Seconds(ref), path)...)
+}
+
+func validateMaxDrain(most, least int32, path *field.Path) (errs field.ErrorList) {
+	if most != 0 && most < least {
 		errs = append(errs, ruleMaxDrain.invalid(path.Child("maxDrainSeconds"), most,
 			"drainSeconds is %d, so raise this or lower that, or use 0 to drain only for drainSeconds", least))
 	}

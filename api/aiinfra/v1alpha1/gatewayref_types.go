@@ -100,6 +100,14 @@ type GatewayReference struct {
 	// +kubebuilder:example=60
 	DrainSeconds *int32 `json:"drainSeconds,omitempty"`
 
+	// MaxDrainSeconds is how long a terminating Pod keeps serving at most while vLLM has open requests. It includes
+	// drainSeconds, and needs python3 in the image. A change replaces the Pods. 0 turns the wait off.
+	// Since: Gangway 0.4.0.
+	// Default: 600 behind Gangway's own Gateway unless drainSeconds is 0, otherwise 0.
+	// +optional
+	// +kubebuilder:example=1800
+	MaxDrainSeconds *int32 `json:"maxDrainSeconds,omitempty"`
+
 	// ScaleToZero deletes all Pods of an idle model, and creates them again for the next request. It needs Gangway's own
 	// Gateway. spec.replicas does not change.
 	// Since: Gangway 0.2.0.

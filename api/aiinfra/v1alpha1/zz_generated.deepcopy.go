@@ -135,6 +135,11 @@ func (in *GatewayReference) DeepCopyInto(out *GatewayReference) {
 		*out = new(int32)
 		**out = **in
 	}
+	if in.MaxDrainSeconds != nil {
+		in, out := &in.MaxDrainSeconds, &out.MaxDrainSeconds
+		*out = new(int32)
+		**out = **in
+	}
 	if in.ScaleToZero != nil {
 		in, out := &in.ScaleToZero, &out.ScaleToZero
 		*out = new(ScaleToZero)

@@ -3,15 +3,19 @@ package preview
 import (
 	"context"
 	"fmt"
+	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/vllm"
@@ -61,12 +65,21 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if result.unchecked && snapshot.PVC == nil { // Files rarely contain the claim.
 		snapshot.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
 	}
-	o.Deployment = deployment(snapshot, vllm.Compute(snapshot, p.now))
+	o.Deployment = deployment(snapshot, planAfterSurvey(snapshot, p.now))
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
 	}
 	o.MinServing = max(0, min(o.Serving, o.Deployment.Desired)-o.Deployment.unavailable)
 	return nil
+}
+
+// planAfterSurvey skips the seconds in which a scale-down waits for the Gateway, by asking so long ago that the wait is over.
+func planAfterSurvey(s vllm.Snapshot, now time.Time) vllm.Plan {
+	s.VLLMService = s.VLLMService.DeepCopy()
+	conditions := &s.VLLMService.Status.Conditions
+	meta.RemoveStatusCondition(conditions, servers.ConditionScaleDownPending)
+	*conditions = append(*conditions, metav1.Condition{Type: servers.ConditionScaleDownPending, LastTransitionTime: metav1.NewTime(now.Add(-time.Hour))})
+	return vllm.Compute(s, now)
 }
 
 func deployment(s vllm.Snapshot, p vllm.Plan) *Deployment {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"os/exec"
 	"sync/atomic"
 	"syscall"
 	"time"
@@ -172,15 +174,38 @@ func (c *container) reportWaiting(reason, message string) {
 	c.report(corev1.ContainerState{Waiting: &corev1.ContainerStateWaiting{Reason: reason, Message: message}}, false, false)
 }
 
-// stop waits for the preStop sleep, sends SIGTERM, and sends SIGKILL when the grace period is over.
+// stop runs the preStop hook, sends SIGTERM, and sends SIGKILL when the grace period is over.
 func (c *container) stop(expired context.Context, p *process) {
-	if hooks := ptr.Deref(c.pod.Spec.Containers[0].Lifecycle, corev1.Lifecycle{}); hooks.PreStop != nil && hooks.PreStop.Sleep != nil {
-		sleep(expired, seconds(hooks.PreStop.Sleep.Seconds))
+	if hooks := ptr.Deref(c.pod.Spec.Containers[0].Lifecycle, corev1.Lifecycle{}); hooks.PreStop != nil {
+		c.runHook(expired, p, hooks.PreStop)
 	}
 	p.signal(syscall.SIGTERM)
 	sleep(c.killed, minGracePeriod)
 	<-expired.Done()
 	p.signal(syscall.SIGKILL)
+}
+
+// runHook returns when a hook has ended or failed. A stand-in has no image, so it borrows the python3 of this machine, and
+// has no other commands.
+func (c *container) runHook(expired context.Context, p *process, hook *corev1.LifecycleHandler) {
+	var err error
+	switch {
+	case hook.Sleep != nil:
+		sleep(expired, seconds(hook.Sleep.Seconds))
+	case hook.Exec == nil:
+	case p.run != nil:
+		err = p.run(expired, hook.Exec.Command)
+	case hook.Exec.Command[0] == "python3":
+		cmd := exec.CommandContext(expired, "python3", hook.Exec.Command[1:]...)
+		cmd.Env = os.Environ()
+		for name, value := range environmentOf(c.pod) {
+			cmd.Env = append(cmd.Env, name+"="+value)
+		}
+		err = cmd.Run()
+	}
+	if err != nil && expired.Err() == nil {
+		c.logError(c.pod, fmt.Errorf("run the preStop hook: %w", err))
+	}
 }
 
 // sleep reports whether d has passed before ctx was done.

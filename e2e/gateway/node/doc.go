@@ -12,7 +12,8 @@
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
 // Unlike a kubelet, it runs only the first container of a Pod, and:
-//   - It reads variables only for the first start, and runs no hook but a preStop sleep.
+//   - It reads variables only for the first start, and runs no hook but preStop: a sleep, python3, or a real engine's command.
+//   - It ends that hook early if a second deletion lowers the grace period.
 //   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only beside a real engine.
 //   - It restarts a container after one second, or after ten if it fails again before it is Ready.
 //   - It enforces only CPU limits below one core, and only once the Pod has been Ready.

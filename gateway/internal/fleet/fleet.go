@@ -6,7 +6,6 @@ import (
 	"context"
 	"errors"
 	"maps"
-	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -49,7 +48,7 @@ func (v *View) Publish(r *translate.Resources, result *translate.Result) {
 	for _, x := range []*index{last, next} {
 		for key, m := range x.models {
 			a, b := last.models[key], next.models[key]
-			same := sameProxies && a != nil && b != nil && slices.Equal(a.gateways, b.gateways) && maps.EqualFunc(a.draining, b.draining, slices.Equal)
+			same := sameProxies && a != nil && b != nil && a.hasSameQuestions(b)
 			if m.isObject && !same {
 				v.changed(key)
 			}
@@ -140,8 +139,9 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			}
 			a.Measured = measuredSlots(planes, key)
 		}
-		a.Draining = m.draining
-		if routed.hasQueue || len(m.draining) > 0 || a.Measured != [demand.Roles]int{} {
+		a.Draining, a.SurveyAsked = m.draining, m.surveyAsked
+		asksAboutPods := len(m.draining) > 0 || !m.surveyAsked.IsZero()
+		if routed.hasQueue || asksAboutPods || a.Measured != [demand.Roles]int{} {
 			for _, backend := range routed.backends {
 				advice[backend] = a
 			}

@@ -6,6 +6,7 @@ import (
 	"net"
 	"slices"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -57,6 +58,14 @@ type model struct {
 	pods []*corev1.Pod
 	// draining is as in demand.BackendAdvice.
 	draining map[string][]string
+	// surveyAsked is zero unless the manager wants a survey.
+	surveyAsked time.Time
+}
+
+// hasSameQuestions reports whether two versions of a model ask the same of the same Gateways.
+func (m *model) hasSameQuestions(other *model) bool {
+	return slices.Equal(m.gateways, other.gateways) && maps.EqualFunc(m.draining, other.draining, slices.Equal) &&
+		m.surveyAsked.Equal(other.surveyAsked)
 }
 
 // routedModel is a model in one Gateway.
@@ -91,6 +100,7 @@ func newIndex(r *translate.Resources, result *translate.Result) *index {
 		}
 	}
 	x.addPods(r.Pods)
+	x.addQuestions(r)
 	return x
 }
 
@@ -208,6 +218,7 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 		l = demand.Load{Draining: l.Draining, Hung: l.Hung}
 	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
+	l.Survey = m.acceptSurvey(loads)
 	var hung []string
 	for _, address := range l.Hung {
 		if pod := m.podAt(address); pod != "" {

@@ -30,7 +30,10 @@ func (v *View) Servers(ctx context.Context, key string, own types.NamespacedName
 	if last == nil {
 		last = &servers.Report{}
 	}
-	return nextReport(last, reports(planes), key, drains, time.Now().UTC().Truncate(time.Second)), isWatched, err
+	all := reports(planes)
+	next := nextReport(last, all, key, drains, time.Now().UTC().Truncate(time.Second))
+	next.Survey = x.models[key].totalSurvey(last.Survey, all, key)
+	return next, isWatched, err
 }
 
 // nextReport is equal to the last one unless the manager has to learn something.

@@ -1,6 +1,9 @@
 package demand
 
-import "slices"
+import (
+	"slices"
+	"time"
+)
 
 // Advice is the answer to a Report, by backend.
 type Advice map[string]BackendAdvice
@@ -19,6 +22,8 @@ type BackendAdvice struct {
 	Measured [Roles]int `json:"measured,omitzero"`
 	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
 	Draining map[string][]string `json:"draining,omitempty"`
+	// SurveyAsked is set while the manager wants a Survey.
+	SurveyAsked time.Time `json:"surveyAsked,omitzero"`
 }
 
 // Advise returns what the data plane with the name own needs to find its Share of a model's slots. Data planes without a

@@ -59,11 +59,14 @@ type Load struct {
 	// Hung are the servers that accept connections, and have failed their check for its replaceAfter. A data plane names
 	// their addresses, and the control plane their Pods. They are sorted.
 	Hung []string `json:"hung,omitempty"`
+	// Survey is nil unless the advice asks for one. Add leaves it out.
+	Survey *Survey `json:"survey,omitempty"`
 }
 
 // IsZero reports whether there is nothing to report.
 func (l *Load) IsZero() bool {
-	return l.InSequences() == [Roles]Requests{} && l.Sizes == [Roles]Size{} && len(l.Claims)+len(l.Draining)+len(l.Hung) == 0
+	namesServers := len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil
+	return l.InSequences() == [Roles]Requests{} && l.Sizes == [Roles]Size{} && len(l.Claims) == 0 && !namesServers
 }
 
 // InSequences returns the requests, each counted with the sequences that it starts.

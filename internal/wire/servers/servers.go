@@ -1,5 +1,5 @@
 // Package servers has what Gangway's own Gateway tells the manager about the Pods of a model: which still have requests
-// although they are being drained, and which hang.
+// although they are being drained, which hang, and which a scale-down can best do without.
 //
 // It is stored in the model's HTTPRoute, so the control plane needs no permission to change models or Pods. Each entry
 // names a Pod by its UID, and a drain also by its beginning. So an old Report says nothing about a later Pod or drain.
@@ -10,6 +10,8 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 const (
@@ -25,6 +27,8 @@ type Report struct {
 	Draining map[string]int `json:"draining,omitempty"`
 	// Hung has the Keys of the Pods that hang for all data planes.
 	Hung []string `json:"hung,omitempty"`
+	// Survey has the Pods by their Keys. It is set only while the model has the condition ScaleDownPending.
+	Survey *demand.Survey `json:"survey,omitempty"`
 	// Missing names a data plane that does not report, so that no drain can be confirmed. It is set only during one.
 	Missing string `json:"missing,omitempty"`
 	// MissingSince is set with Missing if a report may still come. An older release never sends one.

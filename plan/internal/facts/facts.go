@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/survey"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -52,6 +53,8 @@ type Model struct {
 	Servers *servers.Report
 	// Hung are the Pods whose engines hang, by a recent report.
 	Hung []*corev1.Pod
+	// Survey is what the Gateway has found out for a scale-down.
+	Survey survey.Survey
 	// DrainLimit is how long a drain may wait for the requests that Servers reports; 0 if none does.
 	DrainLimit time.Duration
 
@@ -91,6 +94,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)
 	}
+	m.Survey = survey.Read(ms.Status.Conditions, m.Servers, now)
 	m.Hung = slices.DeleteFunc(hang.Pods(m.Servers, s.Pods, now), m.waitsForOthers)
 	clock.RequeueAt(hang.Expiry(m.Servers, now))
 	for _, r := range ms.Status.Recoveries {

@@ -41,9 +41,10 @@ func decideGroups(in *input, groups []*Group, wanted int) (*Pool, []*Group) {
 
 	// The size depends on how many of the running groups are due, so their revisions come first.
 	chooseGroupRevisions(in, pool, groups, isPinned)
-	var positions, ordinals size.Change
-	pool.Surge, positions = groupsSize(in, pool, groups)
-	pool.positions, ordinals = pool.positions.Apply(positions, standInAllowance(in.Model, pool))
+	sized := groupsSize(in, pool, groups)
+	pool.Surge, pool.needsSurvey = sized.surge, sized.needsSurvey
+	var ordinals size.Change
+	pool.positions, ordinals = pool.positions.Apply(sized.positions, standInAllowance(in.Model, pool))
 
 	for _, ordinal := range ordinals.Add {
 		if in.View.Group(ordinal) == nil {

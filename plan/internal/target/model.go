@@ -10,6 +10,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/spec/coordination"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
 	"github.com/gangway-serving/gangway/plan/internal/target/version"
@@ -51,7 +52,8 @@ type Pool struct {
 	// LacksShare: fewer units have the current revision than a percentage asks for, so the next one without Pods gets it.
 	LacksShare bool
 
-	positions *position.Table
+	needsSurvey bool
+	positions   *position.Table
 }
 
 // IsSuperseded reports whether the unit with an ordinal is not wanted because another unit has its position.
@@ -125,6 +127,18 @@ type Replica struct {
 	Priority Priority
 	// AwaitsDependency is true if it gets no Pods yet, because they would have the new template before the roles that it depends on.
 	AwaitsDependency bool
+}
+
+// AwaitsSurvey reports whether the targets are only provisional, because a scale-down has yet to hear from the Gateway.
+func (m *Model) AwaitsSurvey() bool {
+	if m.Survey.Wait == 0 {
+		return false
+	}
+	// The Gateway knows only the roles to which it sends requests.
+	needsSurvey := func(role *Role) bool {
+		return role.needsSurvey && (role.Role == m.View.RequestRole || role.Role == prefilldecode.Of(m.ModelServing).PrefillRole)
+	}
+	return m.Pool.needsSurvey || slices.ContainsFunc(m.Groups, func(g *Group) bool { return slices.ContainsFunc(g.Roles, needsSurvey) })
 }
 
 // Index returns the index in Groups of the group with an ordinal.

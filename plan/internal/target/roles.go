@@ -64,7 +64,8 @@ func decideReplicas(in *input, g *Group, role *Role) {
 	maySurge := g.Record.SurgeReplicas[role.Role] > 0 || g.Outdated && role.Limits.MaxSurge > 0
 	if existing != role.Wanted || maySurge {
 		chooseRevisions(in, &role.Pool, role.Replicas, isPinned)
-		role.Surge, positions = roleSize(in, g, role)
+		sized := roleSize(in, g, role)
+		role.Surge, role.needsSurvey, positions = sized.surge, sized.needsSurvey, sized.positions
 	}
 	role.positions, ordinals = role.positions.Apply(positions, standInAllowance(in.Model, &role.Pool))
 	resizeRole(in, g, role, ordinals)

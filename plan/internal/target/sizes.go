@@ -10,8 +10,22 @@ import (
 
 // This file describes pools to package size.
 
-// groupsSize returns the surge of the groups, and the positions that they gain and lose.
-func groupsSize(in *input, pool *Pool, observed []*Group) (surge int, positions size.Change) {
+// sizing is the answer for one pool.
+type sizing struct {
+	surge int
+	// positions are those that the pool gains and loses.
+	positions size.Change
+	// needsSurvey is true if the Gateway may know of better units to remove.
+	needsSurvey bool
+}
+
+func decideSize(p size.Pool, units []size.Unit) sizing {
+	surge, positions := size.Decide(p, units)
+	return sizing{surge, positions, p.ChoosesAmongLoaded(units, positions)}
+}
+
+// groupsSize decides on the size of the pool of groups.
+func groupsSize(in *input, pool *Pool, observed []*Group) sizing {
 	existing := slices.DeleteFunc(holders(observed), func(g *Group) bool { return !g.HasPods() })
 	p := sizePool(in, pool, int(in.Status.SurgeReplicas))
 	// Groups whose roles have partitions are outdated because the user wants that.
@@ -33,13 +47,26 @@ func groupsSize(in *input, pool *Pool, observed []*Group) (surge int, positions 
 		for _, r := range g.Replicas {
 			u.Cost += r.Cost
 		}
+		if in.KnowsServers() {
+			u = withServerStates(in.Model, g, u)
+		}
 		units[i] = u
 	}
-	return size.Decide(p, units)
+	return decideSize(p, units)
+}
+
+// withServerStates adds what the Gateway knows of a group. A role replica that does not answer counts like one that is lost.
+func withServerStates(f *facts.Model, g *Group, u size.Unit) size.Unit {
+	u.Work = f.OpenWork(g.Replicas...)
+	if slices.ContainsFunc(g.Replicas, f.IsUnresponsive) {
+		u.Unresponsive = !f.IsGroupLoaded(g.Observed, f.IsUnresponsive)
+		u.Available, u.Progress = false, 1+g.CountWhole(f.IsUnresponsive)
+	}
+	return u
 }
 
 // roleSize does the same for a role, whose Replicas are still the observed ones.
-func roleSize(in *input, g *Group, role *Role) (surge int, positions size.Change) {
+func roleSize(in *input, g *Group, role *Role) sizing {
 	existing := slices.DeleteFunc(holders(role.Replicas), func(r *Replica) bool { return !r.HasPods() })
 	p := sizePool(in, &role.Pool, int(g.Record.SurgeReplicas[role.Role]))
 	if isRolling := p.Surge > 0 || g.Outdated; isRolling {
@@ -52,12 +79,15 @@ func roleSize(in *input, g *Group, role *Role) (surge int, positions size.Change
 		u := sizeUnit(&revisions, &r.Unit)
 		u.Available, u.Terminating, u.Cost = r.Available, r.ActivePods == 0, r.Cost
 		u.Health = in.ReplicaHealth(r.Replica)
+		if in.KnowsServers() {
+			u.Unresponsive, u.Work = in.IsUnresponsive(r.Replica), in.OpenWork(r.Replica)
+		}
 		if facts.IsScheduled(r.Replica) {
 			u.Progress = 1
 		}
 		units[i] = u
 	}
-	return size.Decide(p, units)
+	return decideSize(p, units)
 }
 
 func sizePool(in *input, p *Pool, surge int) size.Pool {

@@ -14,6 +14,9 @@ import (
 type Backend struct {
 	// advice stays when the control plane is gone.
 	advice atomic.Pointer[advice]
+	// survey is what surveyor has answered to the question in the advice, or nil.
+	survey   atomic.Pointer[demand.Survey]
+	surveyor atomic.Pointer[func(*demand.Survey)]
 
 	mu    sync.Mutex
 	roles [demand.Roles]role
@@ -94,6 +97,7 @@ func (b *Backend) sample() demand.Load {
 		Claims:   b.sampleClaims(p),
 		Sizes:    b.sizes.sample(),
 		Draining: b.sampleDrains(),
+		Survey:   b.survey.Load(),
 		Hung:     slices.Sorted(maps.Keys(b.hung)),
 	}
 	l.SetSequences(sampleRoles(&b.main().sequences, &prefill.sequences, p))

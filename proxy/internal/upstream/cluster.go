@@ -108,6 +108,7 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 		}
 		if c != last[name] && c.role != balancing.Prefill {
 			c.load.SetServers(c.routed())
+			c.load.SetSurveyor(c.addToSurvey)
 		}
 	}
 	if m != nil {

@@ -49,6 +49,11 @@ func (m *Message) Validate() error {
 		for _, n := range l.Draining {
 			numbers = append(numbers, float64(n))
 		}
+		if l.Survey != nil {
+			for _, s := range l.Survey.Servers {
+				numbers = append(numbers, float64(s.Work))
+			}
+		}
 		for _, n := range numbers {
 			if n < 0 || n > maxRequests {
 				return fmt.Errorf("the report of backend %q has %g requests; send a number from 0 to %d", backend, n, maxRequests)

@@ -32,6 +32,10 @@ type Unit struct {
 	Position int
 	// Health is the first criterion for scaling down. The least healthy units go first, even below a partition.
 	Health facts.Health
+	// Unresponsive is true if the Gateway gets no answers from it. It then goes right after the units that are down.
+	Unresponsive bool
+	// Work is the number of sequences that the Gateway has open on it.
+	Work int
 	// Available is true if all of its Pods are Ready, and Terminating if all of them terminate.
 	Available, Terminating bool
 	// Progress ranks units that are not available by how much of them works, or is about to.
@@ -42,6 +46,30 @@ type Unit struct {
 	Outdated, Due bool
 	// HasCurrent is true if it has the current revision, so that it can be part of a share.
 	HasCurrent bool
+}
+
+// The tiers of units. Scaling down empties one tier before it takes a unit from the next.
+const (
+	tierDown = iota
+	tierUnresponsive
+	tierUnready
+	tierFresh
+	tierStable
+)
+
+func (u Unit) tier() int {
+	switch {
+	case u.Health == facts.Down:
+		return tierDown
+	case u.Unresponsive:
+		return tierUnresponsive
+	case u.Health == facts.Unready:
+		return tierUnready
+	case u.Health == facts.Fresh:
+		return tierFresh
+	default:
+		return tierStable
+	}
 }
 
 // Change lists what a pool gains and loses. Both lists are sorted.
@@ -69,11 +97,10 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	}
 
 	candidates := p.candidates(units)
-	isScaledDown := len(units) > p.Wanted+p.Surge
 	switch {
 	case surge == 0 && p.Surge == 0:
 		return 0, resize(candidates, p.Wanted)
-	case !isScaledDown || due == 0:
+	case !p.isScaledDown(units) || due == 0:
 		return surge, p.resizeSurgeFirst(units, candidates, p.Wanted+surge)
 	}
 	// The spec has shrunk during a rollout. If that removes all units that are due, no surge is needed any more.
@@ -83,17 +110,31 @@ func Decide(p Pool, units []Unit) (surge int, change Change) {
 	return surge, resize(candidates, p.Wanted+surge)
 }
 
-// byHealth has the candidates for a removal, indexed by their Health.
-type byHealth [facts.Stable + 1][]scale.Unit
+// isScaledDown reports whether the spec has shrunk. The end of a surge does not count.
+func (p Pool) isScaledDown(units []Unit) bool { return len(units) > p.Wanted+p.Surge }
+
+// ChoosesAmongLoaded reports whether a change is a scale-down that removes some loaded units and keeps others. Only then does
+// it matter what the Gateway knows of them.
+func (p Pool) ChoosesAmongLoaded(units []Unit, change Change) bool {
+	if !p.isScaledDown(units) {
+		return false
+	}
+	isLoaded := func(u Unit) bool { return u.Health > facts.Down }
+	kept := countKept(units, change, isLoaded)
+	return kept > 0 && kept < facts.Count(units, isLoaded)
+}
+
+// byTier has the candidates for a removal, indexed by their tier.
+type byTier [tierStable + 1][]scale.Unit
 
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
-func (p Pool) candidates(units []Unit) (all byHealth) {
+func (p Pool) candidates(units []Unit) (all byTier) {
 	var beyondShare Change
 	if p.IsShare {
-		var current byHealth
+		var current byTier
 		for _, u := range units {
 			if u.HasCurrent {
-				current[u.Health] = append(current[u.Health], p.candidate(u, false))
+				current[u.tier()] = append(current[u.tier()], p.candidate(u, false))
 			}
 		}
 		beyondShare = resize(current, p.Partition)
@@ -103,7 +144,7 @@ func (p Pool) candidates(units []Unit) (all byHealth) {
 		if p.IsShare {
 			isProtected = u.HasCurrent && !beyondShare.Removes(u.Position)
 		}
-		all[u.Health] = append(all[u.Health], p.candidate(u, isProtected))
+		all[u.tier()] = append(all[u.tier()], p.candidate(u, isProtected))
 	}
 	return all
 }
@@ -111,7 +152,7 @@ func (p Pool) candidates(units []Unit) (all byHealth) {
 func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 	c := scale.Unit{
 		Ordinal: u.Position, Protected: isProtected, Down: u.Health == facts.Down,
-		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress,
+		Available: u.Available, Terminating: u.Terminating, Cost: u.Cost, Size: 2 * u.Progress, Work: u.Work,
 	}
 	// Progress counts twice, so that the revision only decides between units that have come equally far.
 	if p.PrefersUpdated && !c.Down && !u.Outdated {
@@ -121,7 +162,7 @@ func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
 }
 
 // resize returns the change that leaves n units.
-func resize(candidates byHealth, n int) (change Change) {
+func resize(candidates byTier, n int) (change Change) {
 	all := slices.Concat(candidates[:]...)
 	excess := len(all) - n
 	if excess <= 0 {
@@ -139,7 +180,7 @@ func resize(candidates byHealth, n int) (change Change) {
 
 // resizeSurgeFirst is like resize, but removes the positions of a surge before all others, so that a rollout leaves no gap
 // in the ordinals. It does not do so if that would leave the pool less healthy.
-func (p Pool) resizeSurgeFirst(units []Unit, candidates byHealth, n int) Change {
+func (p Pool) resizeSurgeFirst(units []Unit, candidates byTier, n int) Change {
 	all := slices.Concat(candidates[:]...)
 	for i := range all {
 		all[i].Surge, all[i].Down = all[i].Ordinal >= p.Wanted, false
@@ -151,8 +192,8 @@ func (p Pool) resizeSurgeFirst(units []Unit, candidates byHealth, n int) Change 
 	keepsFewer := func(is func(Unit) bool) bool {
 		return countKept(units, surgeFirst, is) < min(p.Wanted, countKept(units, healthiest, is))
 	}
-	for health := facts.Unready; health <= facts.Stable; health++ {
-		if keepsFewer(func(u Unit) bool { return u.Health >= health }) {
+	for tier := tierUnresponsive; tier <= tierStable; tier++ {
+		if keepsFewer(func(u Unit) bool { return u.tier() >= tier }) {
 			return healthiest
 		}
 	}

@@ -1475,6 +1475,16 @@ spec:
                     example: llm.example.com
                     maxLength: 253
                     type: string
+                  maxDrainSeconds:
+                    description: 'MaxDrainSeconds is how long a terminating Pod keeps
+                      serving at most while vLLM has open requests. It includes drainSeconds,
+                      and needs python3 in the image. A change replaces the Pods.
+                      0 turns the wait off. Since: Gangway 0.4.0. Default: 600 behind
+                      Gangway''s own Gateway unless drainSeconds is 0, otherwise 0.
+                      Example: 1800'
+                    example: 1800
+                    format: int32
+                    type: integer
                   models:
                     description: 'Models are the values of "model" in the requests
                       that this object gets. Its servers must accept these names.

@@ -1,0 +1,111 @@
+package vllm
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/hang"
+	"github.com/gangway-serving/gangway/plan/internal/survey"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// A ReplicaSet that shrinks deletes the Pods that are not Ready, and then those with the lowest deletion cost. So Gangway
+// chooses Pods by giving them the lowest costs, just before it lowers the replicas of the Deployment. A chosen Pod that
+// survives gets back the cost that it had.
+
+// scaleDown is the state of that choice.
+type scaleDown struct {
+	// excess is how many replicas the Deployment loses. It is 0 if there is nothing to choose, or no Gateway to ask.
+	excess int
+	// ready are the Pods to choose from.
+	ready  []*corev1.Pod
+	hung   []*corev1.Pod
+	survey survey.Survey
+}
+
+func findScaleDown(s Snapshot, now time.Time) scaleDown {
+	report := servers.Read(s.Route.HTTPRoute, s.VLLMService.UID)
+	if report == nil || !s.ownsDeployment() || s.replicas() == 0 {
+		return scaleDown{}
+	}
+	excess := int(ptr.Deref(s.Deployment.Spec.Replicas, 1) - s.replicas())
+	ready := slices.DeleteFunc(activePods(s), func(pod *corev1.Pod) bool { return !state.IsReady(pod) })
+	if excess <= 0 || len(ready) < 2 {
+		return scaleDown{}
+	}
+	return scaleDown{
+		excess: excess, ready: ready, hung: hang.Pods(report, ready, now),
+		survey: survey.Read(s.VLLMService.Status.Conditions, report, now),
+	}
+}
+
+// activePods returns the Pods that count as replicas of the Deployment.
+func activePods(s Snapshot) []*corev1.Pod {
+	return slices.DeleteFunc(currentPods(s), func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || !s.ownsPod(pod) })
+}
+
+// costActions returns the changes of deletion costs that must precede the update of the Deployment.
+func (d *scaleDown) costActions(s Snapshot) (actions []action.Action) {
+	if d.excess == 0 && !hasShrunk(s) {
+		return nil
+	}
+	costs := d.choose()
+	for _, pod := range activePods(s) {
+		updated := &corev1.Pod{ObjectMeta: *pod.ObjectMeta.DeepCopy()}
+		deletioncost.Restore(updated)
+		if cost, isChosen := costs[pod]; isChosen {
+			deletioncost.Override(updated, cost)
+		}
+		if !maps.Equal(updated.Annotations, pod.Annotations) {
+			// A policy that refuses updates of Pods must not keep the model from shrinking.
+			actions = append(actions, action.Action{Verb: action.Update, Object: updated, Reason: deletioncost.Reason, Optional: true})
+		}
+	}
+	return actions
+}
+
+// hasShrunk reports whether the ReplicaSets have deleted all Pods that the Deployment has too many of.
+func hasShrunk(s Snapshot) bool { return len(activePods(s)) <= int(s.replicas()) }
+
+// choose returns the costs of the Pods that should go first. During a rollout the Deployment decides how many Pods each of
+// its ReplicaSets loses, so enough are chosen in each. If all servers are alike, the ReplicaSet chooses, and spreads the
+// remaining Pods over the nodes.
+func (d *scaleDown) choose() map[*corev1.Pod]int32 {
+	if d.survey.IsEmpty() && len(d.hung) == 0 {
+		return nil
+	}
+	costs, chosen := map[*corev1.Pod]int32{}, map[string]int{}
+	for _, pod := range slices.SortedFunc(slices.Values(d.ready), d.compareRemoval) {
+		if replicaSet := pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey]; chosen[replicaSet] < d.excess {
+			chosen[replicaSet]++
+			costs[pod] = math.MinInt32 + int32(chosen[replicaSet])
+		}
+	}
+	return costs
+}
+
+// compareRemoval sorts the Pods to remove first to the front, as for a ModelServing.
+func (d *scaleDown) compareRemoval(a, b *corev1.Pod) int {
+	worth := func(pod *corev1.Pod) int64 {
+		if d.survey.Of(pod).Unresponsive || slices.Contains(d.hung, pod) {
+			return math.MinInt64
+		}
+		return deletioncost.OfUser(pod)
+	}
+	return cmp.Or(
+		cmp.Compare(worth(a), worth(b)),
+		cmp.Compare(d.survey.Of(a).Work, d.survey.Of(b).Work),
+		b.CreationTimestamp.Compare(a.CreationTimestamp.Time),
+		cmp.Compare(a.Name, b.Name),
+	)
+}
