@@ -87,7 +87,7 @@ func coordinationGate(k *gatekeeper, p *Proposal) action.WaitReason {
 		return ""
 	case len(progress.Missing) > 0 && k.outcome.Trial.FallbackOf(r.Role) != nil:
 		return action.WaitDependency // It would come back with the fallback.
-	case !slices.ContainsFunc(p.Group.OfRole(r.Role), k.outcome.IsLoaded):
+	case progress.IsDown:
 		return ""
 	case len(progress.Missing) > 0:
 		return action.WaitDependency

@@ -20,6 +20,8 @@ type Progress struct {
 	loadedOld int
 	// Changed is true if the rollout changes the role, and runsOld if the role still has Pods with an old template.
 	Changed, runsOld bool
+	// IsDown is true if no replica of the role is loaded.
+	IsDown bool
 	// Missing are the roles that must have a new replica before this role may start.
 	Missing []string
 	// Callers are the roles whose old replicas depend on this role.
@@ -73,7 +75,7 @@ func coordinate(in *input, g *Group) {
 }
 
 func measure(in *input, g *Group, role *Role) *Progress {
-	p := &Progress{}
+	p := &Progress{IsDown: !slices.ContainsFunc(g.OfRole(role.Role), in.IsLoaded)}
 	for _, r := range role.Replicas {
 		if !doesNotFit(in.Model, r) && !r.Extra {
 			p.count(r, in.ReplicaHealth(r.Replica), !version.SameTemplate(role.Role, r.target, in.Update))
