@@ -11,7 +11,9 @@ import (
 // asWritten returns an object as a planner wants to update it, if the manager has found it ready for the present spec.
 // The difference is then that of a mutating policy, which only the manager can know.
 func asWritten[T action.Object](observed T, stages [][]action.Action, conditions []metav1.Condition, ready string, generation int64) T {
-	if c := meta.FindStatusCondition(conditions, ready); c == nil || c.Status != metav1.ConditionTrue || c.ObservedGeneration != generation {
+	c := meta.FindStatusCondition(conditions, ready)
+	isReadyForThisSpec := c != nil && c.Status == metav1.ConditionTrue && c.ObservedGeneration == generation
+	if !isReadyForThisSpec {
 		return observed
 	}
 	for _, stage := range stages {

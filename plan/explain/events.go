@@ -78,7 +78,10 @@ func entries(events []*corev1.Event) []Entry {
 
 // isAbout reports whether an Event is about this Pod, and not about an earlier one of the same name.
 func isAbout(e *corev1.Event, pod *corev1.Pod) bool {
-	return e.InvolvedObject.Kind == "Pod" && e.InvolvedObject.Name == pod.Name && (e.InvolvedObject.UID == pod.UID || e.InvolvedObject.UID == "")
+	about := e.InvolvedObject
+	hasItsName := about.Kind == "Pod" && about.Name == pod.Name
+	hasAnotherUID := about.UID != "" && about.UID != pod.UID
+	return hasItsName && !hasAnotherUID
 }
 
 // probeFailure returns the message of the last failed probe of a Pod that is not Ready; "" for none.

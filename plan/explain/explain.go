@@ -26,7 +26,7 @@ type Observed struct {
 type Answer struct {
 	// Summary is the state of the object, in one sentence.
 	Summary string `json:"summary"`
-	// Healthy: the object is as the spec wants it.
+	// Healthy is true if the object is as the spec wants it.
 	Healthy bool `json:"healthy"`
 	// Findings explain the state. The first ones explain the others.
 	Findings []Finding `json:"findings,omitempty"`

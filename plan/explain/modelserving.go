@@ -131,7 +131,10 @@ func isWriteFailure(c *metav1.Condition) bool {
 
 // ready returns the condition Ready of the objects as they are now.
 func (x *explanation) ready() metav1.Condition {
-	if c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady); (isWriteFailure(c) || isOverwritten(c, x.ms.Status.Conditions)) && len(x.plan.Sequences) > 0 {
+	c := meta.FindStatusCondition(x.ms.Status.Conditions, workloadv1alpha1.ConditionReady)
+	// A new plan assumes that its writes succeed. While it still has some, the observed status knows better.
+	writesHaveFailed := isWriteFailure(c) || isOverwritten(c, x.ms.Status.Conditions)
+	if writesHaveFailed && len(x.plan.Sequences) > 0 {
 		return *c
 	}
 	return ptr.Deref(meta.FindStatusCondition(x.plan.Status.Conditions, workloadv1alpha1.ConditionReady), metav1.Condition{})
@@ -159,12 +162,14 @@ const leaderTimeout = time.Minute
 // operator reports that no leader runs, or that it has not processed the spec yet.
 func operator(o Observed, obj metav1.Object, observedGeneration int64) []Finding {
 	f := Finding{Subject: "Gangway", Advice: "look at its Pods and their logs: kubectl get pods -A -l app.kubernetes.io/name=gangway"}
+	hasHadLeader := o.Leader != nil && o.Leader.Spec.RenewTime != nil
+	hasNoLeader := o.Leader != nil && o.Leader.Spec.RenewTime == nil
 	switch {
-	case o.Leader != nil && o.Leader.Spec.RenewTime != nil && o.Now.Sub(o.Leader.Spec.RenewTime.Time) > leaderTimeout:
+	case hasHadLeader && o.Now.Sub(o.Leader.Spec.RenewTime.Time) > leaderTimeout:
 		f.State = "not running"
 		f.Why = []string{fmt.Sprintf("no replica has renewed Lease %s/%s for %s, so Gangway changes nothing",
 			o.Leader.Namespace, o.Leader.Name, duration.HumanDuration(o.Now.Sub(o.Leader.Spec.RenewTime.Time)))}
-	case observedGeneration != obj.GetGeneration() && o.Leader != nil && o.Leader.Spec.RenewTime == nil:
+	case observedGeneration != obj.GetGeneration() && hasNoLeader:
 		f.State = "not running"
 		f.Why = []string{"no replica has a Lease for the leader election, so Gangway changes nothing"}
 	case observedGeneration != obj.GetGeneration():
@@ -435,7 +440,9 @@ func merge(all []Finding) []Finding {
 	var out []Finding
 	for _, f := range all {
 		i := slices.IndexFunc(out, func(o Finding) bool {
-			return o.Subject == f.Subject && o.State == f.State && o.Advice == f.Advice && slices.Equal(o.Why, f.Why) && slices.EqualFunc(o.Next, f.Next, equalSteps)
+			sameProblem := o.Subject == f.Subject && o.State == f.State && slices.Equal(o.Why, f.Why)
+			sameOutlook := o.Advice == f.Advice && slices.EqualFunc(o.Next, f.Next, equalSteps)
+			return sameProblem && sameOutlook
 		})
 		if i >= 0 {
 			out[i].Names = append(out[i].Names, f.Names...)

@@ -99,7 +99,8 @@ func (x *explanation) groupOf(p position) *plan.GroupState {
 // isWanted reports whether the spec requires a Pod.
 func (x *explanation) isWanted(p position) bool {
 	g := x.groupOf(p)
-	return g != nil && g.Wanted && slices.ContainsFunc(g.WantedReplicas, func(r plan.ReplicaState) bool { return r.ID == p.roleID && p.index < r.Pods })
+	includesPod := func(r plan.ReplicaState) bool { return r.ID == p.roleID && p.index < r.Pods }
+	return g != nil && g.Wanted && slices.ContainsFunc(g.WantedReplicas, includesPod)
 }
 
 // whyNotWanted returns which field of the spec excludes a Pod.
@@ -294,7 +295,9 @@ func (x *explanation) deletionCause(p position, until time.Time) string {
 // recordedRecovery is deletionCause for a recovery whose Event does not exist any more.
 func (x *explanation) recordedRecovery(p position, until time.Time) string {
 	for _, r := range x.ms.Status.Recoveries {
-		if r.Group == p.group && (r.RoleID == p.roleID || r.RoleID == "") && r.Count > 0 && !r.LastRecoveryTime.After(until.Add(slack)) {
+		includesPod := r.Group == p.group && (r.RoleID == p.roleID || r.RoleID == "")
+		hadBegun := r.Count > 0 && !r.LastRecoveryTime.After(until.Add(slack))
+		if includesPod && hadBegun {
 			return fmt.Sprintf("a recovery of %s has deleted it %s ago (status.recoveries)", unit(r.RoleID), duration.HumanDuration(x.Now.Sub(r.LastRecoveryTime.Time)))
 		}
 	}
@@ -313,7 +316,9 @@ func (x *explanation) recoveryEvent(group, roleID string, until time.Time) *core
 // lastEvent returns the last Event about a field of the ModelServing with one of the reasons; nil for none.
 func (x *explanation) lastEvent(field string, until time.Time, reasons ...string) *corev1.Event {
 	found := selectEvents(x.Events, func(e *corev1.Event) bool {
-		return x.isAboutModelServing(e) && e.InvolvedObject.FieldPath == field && slices.Contains(reasons, e.Reason) && !firstTime(e).After(until.Add(slack))
+		isAboutField := x.isAboutModelServing(e) && e.InvolvedObject.FieldPath == field
+		isTooLate := firstTime(e).After(until.Add(slack))
+		return isAboutField && slices.Contains(reasons, e.Reason) && !isTooLate
 	})
 	if len(found) == 0 {
 		return nil
@@ -333,11 +338,13 @@ func (x *explanation) history(p position) []*corev1.Event {
 		switch {
 		case x.isAboutModelServing(e):
 			field := e.InvolvedObject.FieldPath
-			return slices.Contains(fields, field) || slices.Contains(updates, field) && e.Reason != workloadv1alpha1.EventRoleRunning
+			isAboutUpdate := slices.Contains(updates, field) && e.Reason != workloadv1alpha1.EventRoleRunning
+			return slices.Contains(fields, field) || isAboutUpdate
 		case e.InvolvedObject.Kind == "PodGroup":
 			// Volcano also reports "0/6 tasks in gang unschedulable" while it places the Pods.
 			name := e.InvolvedObject.Name
-			return (name == p.group || name == naming.ReplicaGang(p.group, p.roleID)) && !strings.HasPrefix(e.Message, "0/")
+			isItsGang := name == p.group || name == naming.ReplicaGang(p.group, p.roleID)
+			return isItsGang && !strings.HasPrefix(e.Message, "0/")
 		default:
 			return e.InvolvedObject.Kind == "Pod" && e.InvolvedObject.Name == p.pod
 		}

@@ -57,7 +57,8 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 			continue
 		}
 		// Ready and Available repeat the others or the problems of the Pods.
-		if c.Status == metav1.ConditionTrue || c.Type == aiinfrav1alpha1.ConditionReady || c.Type == aiinfrav1alpha1.ConditionAvailable || seen[c.Message] {
+		isSummary := c.Type == aiinfrav1alpha1.ConditionReady || c.Type == aiinfrav1alpha1.ConditionAvailable
+		if c.Status == metav1.ConditionTrue || isSummary || seen[c.Message] {
 			continue
 		}
 		seen[c.Message] = true

@@ -33,7 +33,8 @@ func (x *explanation) steps(g *plan.GroupState, waits []action.Wait) []Step {
 			}
 		}
 		words, waitsFor := waitWords[w.Reason], list(w.For)
-		if w.Reason == action.WaitRollout || w.Reason == action.WaitGroupBudget || w.Reason == action.WaitEscalation {
+		waitsForBudget := w.Reason == action.WaitRollout || w.Reason == action.WaitGroupBudget || w.Reason == action.WaitEscalation
+		if waitsForBudget {
 			waitsFor = x.rolloutWaitsFor(w)
 		}
 		s := Step{Action: expand(words.action, list(units), waitsFor), WaitsFor: expand(words.waitsFor, list(units), waitsFor)}

@@ -165,7 +165,8 @@ func run(in Input, limit int, repeat bool) (Forecast, error) {
 	return s.withSteps(), fmt.Errorf("the controllers would never stop to change ModelServing %q: no end after %d plans; %s", ms.Name, limit, last)
 }
 
-// plan carries out one plan, and lets the time pass until the next. recorded: the steps have changed. done: nothing will.
+// plan carries out one plan, and lets the time pass until the next. recorded is true if the plan has added to the steps,
+// and done if no later plan would change anything.
 func (s *simulation) plan() (recorded, done bool) {
 	s.plans--
 	snapshot := s.snapshot()
@@ -180,7 +181,8 @@ func (s *simulation) plan() (recorded, done bool) {
 	status, _ := p.StatusAfter(snapshot, faults, s.now)
 	recorded = s.record(snapshot.ModelServing, p, writes, &status, s.now)
 	changed := s.setStatus(status)
-	if s.advancePods() || len(writes) > 0 {
+	podsChanged := s.advancePods()
+	if podsChanged || len(writes) > 0 {
 		changed, s.lastChange = true, s.now
 	}
 	spec := &s.modelServing.Spec

@@ -29,7 +29,7 @@ type history struct {
 	rounds []round
 	// pending are the writes that are in no round yet.
 	pending []action.Action
-	// decided: a plan has recorded deletions that are in no step yet. waitedFor is what they had to wait for.
+	// decided is true if a plan has recorded deletions that are in no step yet. waitedFor is what they had to wait for.
 	decided   bool
 	waitedFor []string
 }
@@ -85,7 +85,8 @@ func (h *history) recordCapacity(st *workloadv1alpha1.ModelServingStatus) {
 }
 
 func stopsPod(a action.Action) bool {
-	return a.Verb == action.Delete && action.KindOf(a.Object) == "Pod" || a.Reason == action.ReasonInPlace
+	deletesPod := a.Verb == action.Delete && action.KindOf(a.Object) == "Pod"
+	return deletesPod || a.Reason == action.ReasonInPlace
 }
 
 // isFinishedBy reports whether some writes create nothing, and only concern the groups of a round that stopped Pods.

@@ -17,7 +17,8 @@ func isRestarting(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 		return false
 	}
 	reason, _, transient := status.DiagnosePods([]*corev1.Pod{pod})
-	return (reason == "" || transient) && slices.ContainsFunc(ms.Status.InPlaceUpdates, func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
+	hasLastingProblem := reason != "" && !transient
+	return !hasLastingProblem && slices.ContainsFunc(ms.Status.InPlaceUpdates, func(u workloadv1alpha1.InPlaceUpdateStatus) bool {
 		return !u.TimedOut && u.Group == pod.Labels[names.LabelGroup] && slices.Contains(u.RoleIDs, pod.Labels[names.LabelRoleID])
 	})
 }

@@ -74,8 +74,12 @@ func (c *cluster) advancePods() bool {
 			delete(c.kubelet.starting, name)
 			continue
 		}
-		if pg := c.gangOf(pod); pg != nil && (members[pg] < schedulers.StateOf(pg).MinMembers || refused && pod.Spec.NodeName == "") {
-			continue
+		if pg := c.gangOf(pod); pg != nil {
+			lacksMembers := members[pg] < schedulers.StateOf(pg).MinMembers
+			getsNoNode := refused && pod.Spec.NodeName == ""
+			if lacksMembers || getsNoNode {
+				continue
+			}
 		}
 		delete(c.kubelet.starting, name)
 		c.pods.put(c.start(pod))

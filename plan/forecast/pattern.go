@@ -44,7 +44,7 @@ type pattern struct {
 	rounds []round
 	// duration is that of one period.
 	duration time.Duration
-	// byGroup: the units are groups, not role replicas.
+	// byGroup is true if the units are groups, not role replicas.
 	byGroup bool
 	pools   map[string]window
 }
@@ -69,7 +69,9 @@ func findPattern(previous, last []round, byGroup bool) (p pattern, ok bool) {
 func (p pattern) add(was, is action.Action) bool {
 	from, known := unitOf(was.Object, p.byGroup)
 	to, _ := unitOf(is.Object, p.byGroup)
-	if !known || from.pool != to.pool || from.ordinal <= to.ordinal {
+	// A rollout goes from the highest ordinal to the lowest.
+	isLaterInRollout := from.pool == to.pool && to.ordinal < from.ordinal
+	if !known || !isLaterInRollout {
 		return false
 	}
 	expected := NewWrite(was)
@@ -87,7 +89,8 @@ func (p pattern) add(was, is action.Action) bool {
 func (p pattern) shift(group, roleID string, periods int) (string, string) {
 	u, _ := newUnit(group, roleID, p.byGroup)
 	w, ok := p.pools[u.pool]
-	if !ok || u.ordinal < w.lowest-w.stride || u.ordinal > w.highest+w.stride {
+	isNearWindow := w.lowest-w.stride <= u.ordinal && u.ordinal <= w.highest+w.stride
+	if !ok || !isNearWindow {
 		return group, roleID
 	}
 	u.ordinal -= periods * w.stride

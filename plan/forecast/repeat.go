@@ -43,7 +43,7 @@ func (s *simulation) repeat() {
 	}
 }
 
-// longestPattern returns one without rounds if the last ones repeat nothing.
+// longestPattern returns the longest series of rounds that has just happened twice. It has no rounds if there is none.
 func (s *simulation) longestPattern() (longest pattern) {
 	for period := 1; period <= min(maxPeriod, len(s.rounds)/2); period++ {
 		if n := len(longest.rounds); n > 0 && period%n == 0 {

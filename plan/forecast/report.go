@@ -19,7 +19,8 @@ func (s *Step) setWrites(modelServing string, writes []action.Action) {
 	var ordinals []int
 	for _, a := range writes {
 		s.Writes = append(s.Writes, NewWrite(a))
-		if _, isPod := a.Object.(*corev1.Pod); !isPod || a.Verb == action.Update && a.Reason != action.ReasonInPlace {
+		changesOnlyMetadata := a.Verb == action.Update && a.Reason != action.ReasonInPlace
+		if _, isPod := a.Object.(*corev1.Pod); !isPod || changesOnlyMetadata {
 			continue
 		}
 		if g, _, _, _, ok := names.ParsePod(modelServing, a.Object.GetName()); ok {

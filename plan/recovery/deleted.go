@@ -4,15 +4,15 @@ import "slices"
 
 // Incomplete is a wanted role replica that lacks Pods and is in no removal.
 type Incomplete struct {
-	// DeletionObserved: one of its Pods is terminating because another client deleted it.
+	// DeletionObserved is true if one of its Pods is terminating because another client deleted it.
 	DeletionObserved bool
-	// WasReady: one of its existing Pods has been Ready.
+	// WasReady is true if one of its existing Pods has been Ready.
 	WasReady bool
-	// HasPods: some of its Pods exist.
+	// HasPods is true if some of its Pods exist.
 	HasPods bool
-	// GroupEmpty: its group has no Pods.
+	// GroupEmpty is true if its group has no Pods.
 	GroupEmpty bool
-	// New: the spec did not have it yet when the status was last written.
+	// New is true if the spec did not have it yet when the status was last written.
 	New bool
 }
 

@@ -41,7 +41,8 @@ func (d *decision) escalate() {
 // that waits for capacity, so there the time until the replica got its nodes does not count.
 func (d *decision) deadlineOf(r *Replica) time.Time {
 	rec := d.records[r.ID]
-	if rec == nil || rec.ProgressingSince == nil || d.Serving && r.Unscheduled {
+	onlyLacksNodes := d.Serving && r.Unscheduled
+	if rec == nil || rec.ProgressingSince == nil || onlyLacksNodes {
 		return time.Time{}
 	}
 	var waited time.Duration

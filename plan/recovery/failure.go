@@ -27,7 +27,7 @@ type failure struct {
 	exit string
 	// due is the end of the grace period.
 	due time.Time
-	// podDeleted: another client deleted the Pod. Once the Pod no longer exists, only a record shows the
+	// podDeleted is true if another client deleted the Pod. Once the Pod no longer exists, only a record shows the
 	// failure.
 	podDeleted bool
 }
@@ -64,7 +64,7 @@ func earlier(a, b *failure) *failure {
 
 // unitHistory describes the unit of a Pod.
 type unitHistory struct {
-	// wasReady: all Pods of the unit have been Ready.
+	// wasReady is true if all Pods of the unit have been Ready.
 	wasReady bool
 	// allReadySince is as in Input, for the Pods of the unit.
 	allReadySince time.Time
@@ -127,7 +127,8 @@ func checkRestarted(p *state.Pod, unit unitHistory, grace time.Duration, now tim
 	for _, list := range [...][]corev1.ContainerStatus{p.Status.ContainerStatuses, p.Status.InitContainerStatuses} {
 		for i := range list {
 			c := &list[i]
-			if !isRestarting(p, c) || !countsRestarts(p, c.Name) || !isRestartFailure(p, lastTermination(c), unit, grace, now) || p.IsPlannedRestart(c) {
+			restartsUnplanned := isRestarting(p, c) && countsRestarts(p, c.Name) && !p.IsPlannedRestart(c)
+			if !restartsUnplanned || !isRestartFailure(p, lastTermination(c), unit, grace, now) {
 				continue
 			}
 			return &failure{

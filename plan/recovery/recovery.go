@@ -49,11 +49,11 @@ type Input struct {
 	Grace, Deadline time.Duration
 	// Group is the name of the ServingGroup.
 	Group string
-	// Available: all wanted Pods of the group exist and are Ready.
+	// Available is true if all wanted Pods of the group exist and are Ready.
 	Available bool
-	// Serving: the group can answer requests.
+	// Serving is true if the group can answer requests.
 	Serving bool
-	// DeferEscalation: an escalation that is due only sets Output.EscalationDue, so that the caller can ask its budget.
+	// DeferEscalation lets an escalation that is due only set Output.EscalationDue, so that the caller can ask its budget.
 	DeferEscalation bool
 	// AllReadySince is a time at which all ServingGroups were Ready; the status reports nothing else
 	// since then. Zero for unknown.
@@ -74,13 +74,13 @@ type Replica struct {
 	Size int
 	// Pods are the existing ones.
 	Pods []*state.Pod
-	// Removing: Gangway is deleting it.
+	// Removing is true if Gangway is deleting it.
 	Removing bool
-	// Available: all of its Pods exist and are Ready.
+	// Available is true if all of its Pods exist and are Ready.
 	Available bool
-	// Unscheduled: some of its Pods do not exist or have no node.
+	// Unscheduled is true if some of its Pods do not exist or have no node.
 	Unscheduled bool
-	// PodDeleted: another client deleted a Pod of it, which no longer exists.
+	// PodDeleted is true if another client deleted a Pod of it, which no longer exists.
 	PodDeleted bool
 	// MissedDeadline is when its in-place update should have been complete; zero if none is late.
 	MissedDeadline time.Time
@@ -90,9 +90,9 @@ type Replica struct {
 
 // Output is the decision about a ServingGroup.
 type Output struct {
-	// Group: delete the whole group.
+	// Group is true if the whole group is to be deleted.
 	Group bool
-	// EscalationDue: the whole group would be deleted without Input.DeferEscalation.
+	// EscalationDue is true if the whole group would be deleted without Input.DeferEscalation.
 	EscalationDue bool
 	// Replicas are the role replicas to delete.
 	Replicas []string
@@ -248,7 +248,7 @@ func (d *decision) recreateGroup() {
 	for i := range d.Replicas {
 		first = earlier(first, d.failureOf(&d.Replicas[i], unit))
 	}
-	if rec := d.records[""]; rec != nil && rec.Lost && first == nil {
+	if first == nil && d.hasRecordedLoss("") {
 		first = &failure{what: "a Pod was deleted", due: d.Now, podDeleted: true}
 	}
 	if first == nil {
@@ -294,7 +294,7 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 	if r.Removing {
 		return nil
 	}
-	if rec := d.records[r.ID]; r.PodDeleted || (rec != nil && rec.Lost) {
+	if r.PodDeleted || d.hasRecordedLoss(r.ID) {
 		return &failure{what: fmt.Sprintf("a Pod of role replica %q was deleted", r.ID), due: d.Now, podDeleted: true}
 	}
 	var first *failure
@@ -305,6 +305,12 @@ func (d *decision) failureOf(r *Replica, unit unitHistory) *failure {
 		first = earlier(first, findFailure(p, unit, d.Grace, d.Now))
 	}
 	return first
+}
+
+// hasRecordedLoss reports whether an earlier plan saw that a Pod of a unit was deleted, and had to postpone its recovery.
+func (d *decision) hasRecordedLoss(unit string) bool {
+	rec := d.records[unit]
+	return rec != nil && rec.Lost
 }
 
 // postpone blocks a failed unit whose grace period or back-off is not over, and reports whether it did. It also records a

@@ -16,7 +16,8 @@ const unreachableTimeout = 5 * time.Minute
 // is not in it does not exist. A Pod with a grace period of 0 was already force deleted, and only a
 // finalizer keeps it.
 func Stuck(pod *corev1.Pod, nodes map[string]*corev1.Node) (at time.Time, stuck bool) {
-	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || ptr.Deref(pod.DeletionGracePeriodSeconds, 1) == 0 {
+	onlyAwaitsFinalizer := ptr.Deref(pod.DeletionGracePeriodSeconds, 1) == 0
+	if pod.DeletionTimestamp == nil || pod.Spec.NodeName == "" || onlyAwaitsFinalizer {
 		return time.Time{}, false
 	}
 	graceEnd := pod.DeletionTimestamp.Time

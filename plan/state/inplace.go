@@ -75,7 +75,9 @@ func (p *Pod) AwaitsRestart(c corev1.ContainerStatus) bool {
 // IsPlannedRestart reports whether a container last terminated for an in-place update, or before it.
 func (p *Pod) IsPlannedRestart(c *corev1.ContainerStatus) bool {
 	planned, ok := p.imageChange().Restarts[c.Name]
-	return ok && (c.RestartCount < planned || c.RestartCount == planned && c.State.Running != nil)
+	isStillToCome := c.RestartCount < planned
+	runsSinceThen := c.RestartCount == planned && c.State.Running != nil
+	return ok && (isStillToCome || runsSinceThen)
 }
 
 // RunsOldImage reports whether a container has not stopped for its new image yet, and when its grace period ends.
@@ -101,7 +103,9 @@ func (g *Group) resumeUpdates(updates []*workloadv1alpha1.InPlaceUpdateStatus, r
 	for _, update := range updates {
 		rev := revisions.Get(revisions.HashOf(update.Revision))
 		unfinished := func(p *Pod) bool {
-			return !p.IsTerminating() && (!p.Ready || p.imageChange().Revision != rev.Hash || slices.ContainsFunc(p.Status.ContainerStatuses, p.AwaitsRestart))
+			runsNewImages := p.imageChange().Revision == rev.Hash && !slices.ContainsFunc(p.Status.ContainerStatuses, p.AwaitsRestart)
+			isDone := p.Ready && runsNewImages
+			return !isDone && !p.IsTerminating()
 		}
 		for _, r := range g.Replicas {
 			if rev != nil && slices.Contains(update.RoleIDs, r.ID) && slices.ContainsFunc(r.Pods, unfinished) {

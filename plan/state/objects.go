@@ -74,7 +74,8 @@ func (g *Group) addObjects(places []place) {
 	})
 	r := &Replica{}
 	for _, at := range places {
-		if at.role != "" && (r.Role != at.role || r.Ordinal != at.replica) {
+		isOfNextReplica := r.Role != at.role || r.Ordinal != at.replica
+		if at.role != "" && isOfNextReplica {
 			r = &Replica{Group: g, Ordinal: at.replica, ID: names.RoleReplica(at.role, at.replica)}
 			r.Role = r.ID[:len(at.role)] // Unlike the name of a Pod, the ID is near in memory.
 			g.Replicas = append(g.Replicas, r)

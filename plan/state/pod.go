@@ -20,11 +20,12 @@ type Pod struct {
 	*corev1.Pod
 	// Index is 0 for the entry Pod, 1.. for the workers.
 	Index int
-	// Removing: Gangway is deleting the Pod, even if the cache does not show that yet.
+	// Removing is true if Gangway is deleting the Pod, even if the cache does not show that yet.
 	Removing bool
-	// Ready: the Pod has the condition Ready with status True, and is not Updating.
+	// Ready is true if the Pod has the condition Ready with status True, and is not Updating.
 	Ready bool
-	// Updating: its role replica is being updated in place. AwaitsImages: the Pod has not been changed for that yet.
+	// Updating is true if its role replica is being updated in place.
+	// AwaitsImages is true if the Pod has not been changed for that yet.
 	Updating, AwaitsImages bool
 
 	// origin is set in a View. It differs from the labels of the Pod if these are wrong.

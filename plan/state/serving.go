@@ -18,8 +18,15 @@ import (
 // Gone selects role replicas that count as deleted, to find out what a deletion would leave. Nil selects none.
 type Gone func(*Replica) bool
 
+func (gone Gone) selects(r *Replica) bool { return gone != nil && gone(r) }
+
 // IsWhole reports whether a role replica is whole and stays so.
-func (r *Replica) IsWhole(gone Gone) bool { return r.Available && (gone == nil || !gone(r)) }
+func (r *Replica) IsWhole(gone Gone) bool { return r.Available && !gone.selects(r) }
+
+func (r *Replica) hasReadyEntry() bool {
+	entry := r.Entry()
+	return entry != nil && entry.Ready && !entry.IsTerminating()
+}
 
 // Entry returns the entry Pod; nil if it does not exist.
 func (r *Replica) Entry() *Pod {
@@ -71,7 +78,8 @@ func (v *View) IsServing(g *Group, gone Gone) bool {
 // rolesOf returns the revision that says which other roles a role replica works with.
 func (v *View) rolesOf(r *Replica) *Revision {
 	own, update := v.Revisions.Get(r.Revision), v.Revisions.Update
-	if own == nil || (v.byRole || r.Group.Mixed) && update.Matches(r.Role, r.Revision, r.RoleHash) {
+	mayMixRevisions := v.byRole || r.Group.Mixed
+	if own == nil || mayMixRevisions && update.Matches(r.Role, r.Revision, r.RoleHash) {
 		return update
 	}
 	return own
@@ -94,10 +102,15 @@ func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
 			return false
 		}
 	}
+	if revision.RoleReplicas(v.ModelServing, rev.Template, role) <= 0 {
+		return false
+	}
 	// A role that got its first replicas with a later revision is not missing from this one.
 	recorded, _ := rev.Template.Role(role)
-	return revision.RoleReplicas(v.ModelServing, rev.Template, role) > 0 &&
-		(ptr.Deref(recorded.Replicas, 1) > 0 || !v.byRole && slices.ContainsFunc(g.OfRole(role), (*Replica).HasPods))
+	if hadReplicas := ptr.Deref(recorded.Replicas, 1) > 0; hadReplicas {
+		return true
+	}
+	return !v.byRole && slices.ContainsFunc(g.OfRole(role), (*Replica).HasPods)
 }
 
 // IsFront reports whether a role replica is of the role that gets requests. If a rollout renames that role, so are those
@@ -123,9 +136,8 @@ func (v *View) RequestTargets(gone Gone) []*Replica {
 	for _, g := range v.Groups {
 		serves := v.IsServing(g, gone)
 		for _, r := range g.Replicas {
-			switch entry := r.Entry(); {
-			case !v.IsFront(r):
-			case entry == nil || !entry.Ready || entry.IsTerminating() || gone != nil && gone(r):
+			switch {
+			case !v.IsFront(r), !r.hasReadyEntry(), gone.selects(r):
 			case serves && r.Available:
 				serving = append(serving, r)
 			default:

@@ -89,13 +89,13 @@ func (s *Snapshot) MissingRevisions() []string {
 
 // GangSupport is what the installed Volcano supports. The zero value means that it is not installed.
 type GangSupport struct {
-	// PodGroups: the CRD podgroups.scheduling.volcano.sh is served.
+	// PodGroups is true if the CRD podgroups.scheduling.volcano.sh is served.
 	PodGroups bool
-	// SubGroups: its schema has spec.subGroupPolicy (Volcano 1.14 and later).
+	// SubGroups is true if its schema has spec.subGroupPolicy (Volcano 1.14 and later).
 	SubGroups bool
 	// NamespaceQueue is the queue that an annotation of the namespace names; "" for none.
 	NamespaceQueue string
-	// NoNetworkTopology: the schema has no spec.networkTopology (Volcano before 1.12).
+	// NoNetworkTopology is true if the schema has no spec.networkTopology (Volcano before 1.12).
 	NoNetworkTopology bool
 	// Scheduler has the queue and the configuration, and the gangs of other schedulers; nil if none were read.
 	Scheduler gang.Scheduler

@@ -39,10 +39,10 @@ type Group struct {
 	Replicas []*Replica
 	// PodGroup is Volcano's; nil for none.
 	PodGroup *schedulingv1beta1.PodGroup
-	// Removing: Gangway is deleting the whole group, and some of its objects still exist. Nothing is
+	// Removing is true if Gangway is deleting the whole group, and some of its objects still exist. Nothing is
 	// created in the group until then.
 	Removing bool
-	// PodGroupRemoving: a gang of any scheduler is one of the objects that Gangway is deleting.
+	// PodGroupRemoving is true if a gang of any scheduler is one of the objects that Gangway is deleting.
 	PodGroupRemoving bool
 	// TerminatingPods is the number of Pods for which Pod.IsTerminating is true, ActivePods that of the
 	// others.
@@ -50,7 +50,7 @@ type Group struct {
 	// Revision is the hash of the first active Pod. Mixed: other active Pods have another one.
 	Revision string
 	Mixed    bool
-	// HasUnknownPods: the labels of some active Pods do not show their revision.
+	// HasUnknownPods is true if the labels of some active Pods do not show their revision.
 	HasUnknownPods bool
 
 	// gangs are PodGroup and the gangs of other schedulers.
@@ -70,15 +70,15 @@ type Replica struct {
 	Service *corev1.Service
 	// DiscoveryService is that of the plugin headless-service; nil for none.
 	DiscoveryService *corev1.Service
-	// Removing: Gangway is deleting the role replica or its group, and some of its objects still exist.
+	// Removing is true if Gangway is deleting the role replica or its group, and some of its objects still exist.
 	Removing bool
 	// ActivePods is as in Group.
 	ActivePods int
 	// Revision and RoleHash are those of the first active Pod or, without any, of the first Pod.
 	Revision, RoleHash string
-	// Complete: the entry and all workers that its revision wants exist, and none is terminating.
+	// Complete is true if the entry and all workers that its revision wants exist, and none is terminating.
 	Complete bool
-	// Available: the role replica is whole: it is complete, and all of its Pods are Ready.
+	// Available is true if the role replica is whole: it is complete, and all of its Pods are Ready.
 	Available bool
 	// Update is its unfinished in-place update; nil for none.
 	Update *workloadv1alpha1.InPlaceUpdateStatus
@@ -154,7 +154,8 @@ func (r *Replica) HasPods() bool { return len(r.Pods) > 0 }
 // UnreadyPod returns the first Pod that is not Ready but can become so; nil for none.
 func (r *Replica) UnreadyPod() *Pod {
 	for _, p := range r.Pods {
-		if !p.Ready && !p.IsFinished() && !p.IsTerminating() && !p.AwaitsImages {
+		isEnding := p.IsFinished() || p.IsTerminating() || p.AwaitsImages
+		if !p.Ready && !isEnding {
 			return p
 		}
 	}
@@ -171,7 +172,8 @@ func (g *Group) summarize(revisions *Revisions, removals removals) {
 		g.ActivePods += r.ActivePods
 		g.TerminatingPods += len(r.Pods) - r.ActivePods
 		for _, p := range r.Pods {
-			g.Removing = g.Removing || (removing && p.Removing && !p.CreationTimestamp.After(until.Time))
+			goesWithGroup := removing && p.Removing && !p.CreationTimestamp.After(until.Time)
+			g.Removing = g.Removing || goesWithGroup
 			if p.IsTerminating() {
 				continue
 			}

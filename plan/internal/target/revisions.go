@@ -22,6 +22,10 @@ import (
 //     maxUnavailable + maxSurge units. The others get the fallback, which fallback.go finds.
 //
 // Rules 3 and 4 only take the update revision away, and only from units without Pods.
+//
+// A unit that has lost all of its Pods has also lost their labels. For rule 1, the revision that it had (Origin.Own) then comes
+// from the record of its recovery, its terminating Pods or its PodGroup; see lastHash in facts/group.go, and replicaOrigin in
+// strategy.go. If none of these is left, the unit counts as new.
 
 // chooseRevisions applies version.Decide to the units of a pool. A percentage is a share of the units that count.
 func chooseRevisions[T member](in *input, p *Pool, members []T, counts func(*Unit) bool) {

@@ -47,7 +47,7 @@ func newTrial(found fallbacks, groups *Pool) Trial {
 		t.maxAtRisk = groups.Limits.MaxUnavailable + groups.Surge
 	}
 	// Each group on trial is at risk, so maxAtRisk is their only limit. It counts a partly updated group just once.
-	t.pools[groups] = poolTrial{room: math.MaxInt}
+	t.pools[groups] = poolTrial{room: math.MaxInt, safe: 0}
 	return t
 }
 
@@ -75,7 +75,8 @@ func isRoleDown(f *facts.Model, role string) bool {
 // isSurgeReplica reports whether a unit is a role replica that its group can do without, and so puts no group at risk.
 func isSurgeReplica(u *Unit) bool { return u.Surge && u.Pool.Role != "" }
 
-// Allows reports whether one more unit may get the update revision.
+// Allows reports whether one more unit may get the update revision. A group may while fewer than maxAtRisk have it. A role
+// replica needs room in its role too, and counts toward maxAtRisk only if its group could not serve without it.
 func (t *Trial) Allows(u *Unit) bool {
 	p, isOnTrial := t.pools[u.Pool]
 	if !isOnTrial {
