@@ -254,10 +254,15 @@ func (sim *simulation) admitEviction(pod *corev1.Pod) {
 	case verdict.Allowed && stopsLoaded && len(after) < minimum:
 		sim.violate("eviction admitted: the group of Pod %s has only just failed a probe, and %d others serve", pod.Name, len(after))
 	case verdict.Spends:
-		updateObject(sim, ms, func(ms *workloadv1alpha1.ModelServing) {
-			ms.Status.Evictions = append(ms.Status.Evictions, workloadv1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: sim.timestamp()})
-		})
+		sim.recordEviction(pod)
 	}
+}
+
+// recordEviction writes what the webhook does before it admits an eviction.
+func (sim *simulation) recordEviction(pod *corev1.Pod) {
+	updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) {
+		ms.Status.Evictions = append(ms.Status.Evictions, workloadv1alpha1.EvictionStatus{Pod: pod.Name, UID: pod.UID, Time: sim.timestamp()})
+	})
 }
 
 // checkProgress checks, at rest in a cluster with too few GPUs, that what can fit and start does serve.

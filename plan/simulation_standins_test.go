@@ -72,7 +72,11 @@ func (sim *simulation) drainPod(pod *corev1.Pod, ofRoles bool) {
 			minimum.Roles[r.Name] = int(*r.Replicas)
 		}
 	}
-	if plan.CheckEviction(s, pod.Name, minimum, sim.now).Allowed {
+	verdict := plan.CheckEviction(s, pod.Name, minimum, sim.now)
+	if verdict.Spends {
+		sim.recordEviction(pod)
+	}
+	if verdict.Allowed {
 		sim.changePod("delete", pod)
 		return
 	}
@@ -133,7 +137,12 @@ func TestStandIns(t *testing.T) {
 	if testing.Short() {
 		n /= 5
 	}
+	// In these, an eviction meets an uncordon or a step of a rollout, or a Pod is first seen when it is stuck already.
+	all := []uint64{310, 646, 717, 833, 853}
 	for seed := range n {
+		all = append(all, seed)
+	}
+	for _, seed := range all {
 		c := newStandInCluster(seed)
 		if err := runGuarded(c.simulation, c.play); err != nil {
 			t.Fatalf("seed %d: %v\nthe run:\n%s", seed, err, replayLog(c.script))

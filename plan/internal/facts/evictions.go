@@ -32,6 +32,13 @@ func (m *Model) IsOnItsWay(e workloadv1alpha1.AdmittedEviction) bool {
 	return m.Clock.IsBefore(e.Time.Add(evictionDelay))
 }
 
+// AwaitsEviction reports whether the eviction of a Pod was admitted, and the Pod is not seen to terminate yet.
+func (m *Model) AwaitsEviction(p *state.Pod) bool {
+	return !p.IsTerminating() && slices.ContainsFunc(m.Status.Evictions, func(e workloadv1alpha1.EvictionStatus) bool {
+		return e.UID == p.UID && m.Clock.IsBefore(e.Time.Add(EvictionTimeout))
+	})
+}
+
 func isEvicted(p *state.Pod) bool {
 	c := p.Condition(corev1.DisruptionTarget)
 	return p.DeletionTimestamp != nil && c != nil && c.Reason == reasonEvicted

@@ -80,8 +80,10 @@ func likeliestDeleted(o *outcome, had workloadv1alpha1.RoleStatus, has int) (del
 	previous := o.History.PreviousReplicas(had.Name)
 	for g, r := range o.KeptReplicas() {
 		if c := (claim{g, r}); r.Role == had.Name && !r.Complete && !r.Removing {
+			// A rollout that begins in this plan has no previous number yet, and its surge must not be taken for the loss.
+			isAdded := r.Surge || r.Position >= previous
 			claims, units = append(claims, c), append(units, recovery.Incomplete{
-				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: r.Position >= previous || c.mayBeWithheld(o),
+				HasPods: r.ActivePods > 0, GroupEmpty: !g.HasPods(), New: isAdded || c.mayBeWithheld(o),
 				DeletionObserved: slices.ContainsFunc(r.Pods, (*state.Pod).IsDeletedExternally), WasReady: c.hasServed(),
 			})
 		}

@@ -118,7 +118,12 @@ func (c poolCluster) HasStuckPod(ordinal int) bool {
 
 func (c poolCluster) NodeToLeave(ordinal int, recorded string) string {
 	_, replicas := c.FindUnit(c.pool.unit(c.Model, ordinal))
-	return c.DrainedNode(replicas, recorded)
+	node := c.DrainedNode(replicas, recorded)
+	if node == "" && facts.HasPod(replicas, c.AwaitsEviction) {
+		// The eviction was admitted because the stand-in serves. An uncordon does not take it back, so the stand-in must stay.
+		return recorded
+	}
+	return node
 }
 
 func (c poolCluster) CanStart(ordinal int) bool {
