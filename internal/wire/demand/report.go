@@ -30,15 +30,26 @@ type Requests struct {
 	Waiting int `json:"waiting,omitempty"`
 	// Finished is how many requests left the servers in a second, in about the 10 seconds before Open or Waiting last changed.
 	Finished float64 `json:"finished,omitempty"`
+	// TurnedAway is how many more requests would be open if none had been refused by the queue, been given up in it, or gone to
+	// a fallback. Releases before 0.4.0 do not report it.
+	TurnedAway int `json:"turnedAway,omitempty"`
+	// Seconds is the usual time of a request at the servers. It is 0 if no request waits, if none has been answered yet, and
+	// in the reports of releases before 0.4.0.
+	Seconds float64 `json:"seconds,omitempty"`
 }
 
-// All returns the number of requests that the role would have with enough servers.
+// All returns the number of requests that are in the data planes.
 func (r Requests) All() int { return r.Open + r.Waiting }
+
+// Demand also counts the requests that were turned away.
+func (r Requests) Demand() int { return r.All() + r.TurnedAway }
 
 func (r *Requests) add(other Requests) {
 	r.Open += other.Open
 	r.Waiting += other.Waiting
 	r.Finished += other.Finished
+	r.TurnedAway += other.TurnedAway
+	r.Seconds = max(r.Seconds, other.Seconds)
 }
 
 // Load is that of a backend or a model.
@@ -80,7 +91,7 @@ func (l *Load) InSequences() [Roles]Requests {
 // SetSequences keeps the sequences if their number differs from that of the Requests. Room in a Lease is scarce.
 func (l *Load) SetSequences(sequences [Roles]Requests) {
 	for role, s := range sequences {
-		if s.All() != l.Requests[role].All() {
+		if s.Demand() != l.Requests[role].Demand() {
 			l.Sequences = sequences
 		}
 	}

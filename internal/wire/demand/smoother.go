@@ -15,25 +15,32 @@ const (
 type Sample struct {
 	// Open and Waiting are means over time, and Finished is a rate: requests in a second.
 	Open, Waiting, Finished float64
+	// TurnedAway and Seconds are as in Requests.
+	TurnedAway, Seconds float64
 }
 
 // Smoother turns samples, which change all the time, into Requests that change rarely: each change is a write to the API
 // server. The zero value is ready for use.
 type Smoother struct {
-	open, waiting level
-	finished      float64
-	reported      Requests
+	open, waiting, turnedAway level
+	finished                  float64
+	// levels are those of the last report, which changes only with them.
+	levels, reported Requests
 }
 
 // Add takes the next Sample, and returns what to report.
 func (s *Smoother) Add(sample Sample) Requests {
 	s.finished += (sample.Finished - s.finished) / rateSamples
-	next := Requests{Open: s.open.add(sample.Open), Waiting: s.waiting.add(sample.Waiting)}
-	if next.Open != s.reported.Open || next.Waiting != s.reported.Waiting {
-		s.reported = next
-		if next.All() > 0 {
-			s.reported.Finished = math.Round(100*s.finished) / 100
-		}
+	levels := Requests{Open: s.open.add(sample.Open), Waiting: s.waiting.add(sample.Waiting), TurnedAway: s.turnedAway.add(sample.TurnedAway)}
+	if levels == s.levels {
+		return s.reported
+	}
+	s.levels, s.reported = levels, levels
+	if levels.All() > 0 {
+		s.reported.Finished = math.Round(100*s.finished) / 100
+	}
+	if levels.Waiting > 0 {
+		s.reported.Seconds = math.Ceil(100*sample.Seconds) / 100
 	}
 	return s.reported
 }
@@ -53,14 +60,16 @@ type level struct {
 func tolerance(value int) float64 { return max(0.75, float64(value)/10) }
 
 func (s *level) add(sample float64) int {
-	difference, slack := sample-float64(s.value), tolerance(s.value)
+	// The number of requests of independent clients varies by its square root. For a long backlog that is far less than the
+	// tolerance, and the autoscaler must see soon whether such a backlog grows or shrinks.
+	noise := math.Sqrt(float64(max(1, s.value)))
+	difference, slack := sample-float64(s.value), min(noise, tolerance(s.value))
 	s.above, s.below = max(0, s.above+difference-slack), max(0, s.below-difference-slack)
 	s.same++
 	if math.Abs(sample-float64(s.constant)) > 0.1 {
 		s.constant, s.same = int(math.Round(sample)), 1
 	}
-	// The number of requests of independent clients varies by its square root.
-	if noise := math.Sqrt(float64(max(1, s.value))); max(s.above, s.below) >= patience*noise || s.same >= constantSamples {
+	if max(s.above, s.below) >= patience*noise || s.same >= constantSamples {
 		s.value, s.above, s.below = int(math.Round(sample)), 0, 0
 	}
 	return s.value

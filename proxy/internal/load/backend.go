@@ -24,6 +24,9 @@ type Backend struct {
 	busy    map[*Server]struct{}
 	sampled time.Time
 
+	answerTime answerTime
+	turnedAway turnedAway
+
 	// capacity is nil without a queue.
 	capacity *demand.Capacity
 	sizes    sizes
@@ -91,16 +94,17 @@ func (b *Backend) sample() demand.Load {
 	now := time.Now()
 	p := period{end: now, seconds: max(now.Sub(b.sampled), time.Nanosecond).Seconds()}
 	b.sampled = now
+	b.expireTurnedAway(now)
 	prefill := &b.roles[demand.Prefill]
 	l := demand.Load{
-		Requests: sampleRoles(&b.main().requests, &prefill.requests, p),
+		Requests: b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p),
 		Claims:   b.sampleClaims(p),
 		Sizes:    b.sizes.sample(),
 		Draining: b.sampleDrains(),
 		Survey:   b.survey.Load(),
 		Hung:     slices.Sorted(maps.Keys(b.hung)),
 	}
-	l.SetSequences(sampleRoles(&b.main().sequences, &prefill.sequences, p))
+	l.SetSequences(b.sampleRoles(&b.main().sequences, &prefill.sequences, b.turnedAway.sequences, p))
 	return l
 }
 

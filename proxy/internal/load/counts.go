@@ -4,7 +4,7 @@
 //   - the queue reads the slots that are held on each Server,
 //   - the balancer reads the sequences and the unfinished prompts of each Server,
 //   - the other data planes get claims for slots, by priority,
-//   - the autoscaler gets the open and waiting sequences of each Backend, and
+//   - the autoscaler gets the open and waiting sequences of each Backend, with those that it has turned away, and
 //   - a drain ends when its servers have no work left.
 package load
 

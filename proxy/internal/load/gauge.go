@@ -39,8 +39,10 @@ func (t *traffic) sample(p period) demand.Sample {
 }
 
 // sampleRoles returns what to report for a period.
-func sampleRoles(main, prefill *traffic, p period) [demand.Roles]demand.Requests {
-	samples := divide(main.sample(p), prefill.sample(p))
+func (b *Backend) sampleRoles(main, prefill *traffic, away turnedAwaySum, p period) [demand.Roles]demand.Requests {
+	whole := main.sample(p)
+	whole.TurnedAway, whole.Seconds = away.beside(whole), b.answerTime.mean.Seconds()
+	samples := divide(whole, prefill.sample(p))
 	return [...]demand.Requests{
 		demand.Main:    main.smoother.Add(samples[demand.Main]),
 		demand.Prefill: prefill.smoother.Add(samples[demand.Prefill]),
@@ -48,12 +50,14 @@ func sampleRoles(main, prefill *traffic, p period) [demand.Roles]demand.Requests
 }
 
 // divide gives each role its own load. A request has its place on a decode server from before its first call, so the main
-// role has counted the first calls too. Waiting requests wait for the roles as much as these keep the slots.
+// role has counted the first calls too. Waiting requests wait for the roles as much as these keep the slots, and
+// the same goes for requests that were turned away.
 func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
 	if prefill.Open > 0 {
 		part := prefill.Open / max(main.Open, prefill.Open)
 		prefill.Waiting += part * main.Waiting
 		main.Open, main.Waiting = (1-part)*main.Open, (1-part)*main.Waiting
+		prefill.TurnedAway, main.TurnedAway = part*main.TurnedAway, (1-part)*main.TurnedAway
 	}
 	return [...]demand.Sample{demand.Main: main, demand.Prefill: prefill}
 }

@@ -17,9 +17,9 @@ type Work struct {
 	slots  Slots
 	calls  int
 	server *Server
-	// started is when it got slots.
-	started  time.Time
-	answered bool
+	// started is when it got slots, and called when its last call began.
+	started, called time.Time
+	answered        bool
 	// prompt is that of the last call until its first output, and promptSent is when that call began.
 	prompt     Prompt
 	promptSent time.Time
@@ -82,7 +82,7 @@ func (w *Work) Finish() {
 func (w *Work) BeginCall(s *Server) {
 	w.update(func() {
 		w.dropPrompt()
-		w.calls, w.server = w.calls+1, s
+		w.calls, w.server, w.called = w.calls+1, s, time.Now()
 	})
 }
 

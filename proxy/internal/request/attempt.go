@@ -79,6 +79,9 @@ func (a *Attempt) Backend() string {
 // ToModel reports whether the backend is a model.
 func (a *Attempt) ToModel() bool { return a.Cluster != nil && a.Cluster.Model() }
 
+// RunsModel reports whether the request is work for an engine. gRPC and WebSockets do not show when they are.
+func (a *Attempt) RunsModel() bool { return a.Call != nil && a.Call.Work != inference.NoWork }
+
 // Sent returns how many times the request was sent, and where it went last.
 func (a *Attempt) Sent() (times int, last string) {
 	if a.ProviderHost != "" {

@@ -49,6 +49,8 @@ type Request struct {
 	Span *spans.Request
 	// Replied says that the data plane has made the response itself.
 	Replied bool
+	// HasFallback says that an AIService gets the request if its backend refuses it.
+	HasFallback bool
 	// Err says why the response is incomplete, or not that of a server.
 	Err error
 

@@ -134,6 +134,9 @@ func (c *Cluster) routed() (addresses []string) {
 // HTTP2 reports whether the servers get requests with HTTP/2.
 func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 
+// Load returns the counts of the cluster's work.
+func (c *Cluster) Load() *load.Backend { return c.load }
+
 // Model reports whether the servers are those of a model.
 func (c *Cluster) Model() bool { return c.settings.Model }
 

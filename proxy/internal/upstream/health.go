@@ -232,6 +232,9 @@ func (l *lease) release() {
 	l.released = true
 	delete(l.state.owed, l)
 	l.endPrompt(false)
+	if l.complete && l.awaitsEngine {
+		l.work.MeasureAnswer()
+	}
 	l.work.EndCall(l.complete)
 	if l.probe && l.state.inEngine && !l.doubted { // It has not reached the engine, so the next request is the probe.
 		l.state.nextProbe = time.Now()

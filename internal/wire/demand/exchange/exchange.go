@@ -38,7 +38,7 @@ func (m *Message) Validate() error {
 	for backend, l := range m.Report {
 		var numbers []float64
 		for _, r := range slices.Concat(l.Requests[:], l.Sequences[:]) {
-			numbers = append(numbers, float64(r.Open), float64(r.Waiting), r.Finished)
+			numbers = append(numbers, float64(r.Open), float64(r.Waiting), r.Finished, float64(r.TurnedAway), r.Seconds)
 		}
 		for _, c := range l.Claims {
 			numbers = append(numbers, float64(c.Slots))

@@ -31,6 +31,7 @@ func New(providers *provider.Clients) link.Func {
 				return next(req, attempt, r)
 			}
 			body.Of(r).Keep()
+			req.HasFallback = true
 			chosen := send(next, req, attempt, r)
 			// While the data plane stops, the answer of an AIService would be cut.
 			if chosen.backendFailed() && canRepeat(r) && !errors.Is(chosen.err, request.ErrStopping) {
@@ -67,6 +68,9 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 		}
 	}
 	req.Log.Fallback = reason
+	if failed := first.attempt; failed.ToModel() && failed.RunsModel() {
+		failed.Cluster.Load().NoteFallback(failed.Weight)
+	}
 	for i, s := range services {
 		s.client.Fallbacks.Inc()
 		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
@@ -96,8 +95,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 func describe(req *request.Request, attempt *request.Attempt) queue.Request {
 	return queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
-		// gRPC and WebSockets take no slot, since they do not show when they use the model.
-		Slot:     attempt.Call != nil && attempt.Call.Work != inference.NoWork,
+		Slot:     attempt.RunsModel(),
 		Affinity: queue.Affinity{Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Prompt: attempt.Prompt},
 	}
 }
@@ -139,6 +137,7 @@ func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt
 		ticket.TextSize = p.TextSize()
 	}
 	err := req.Await(ticket, attempt, r)
+	noteDemand(req, attempt, r, err)
 	if refusal, refused := errors.AsType[*queue.Refusal](err); refused {
 		return forClient(refusal)
 	}
