@@ -226,9 +226,9 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 	go test -run='^$$' -bench=Requests -benchtime=50000x -timeout=60m ./e2e/gateway
 
 .PHONY: bench-autoscaling bench-picking bench-first-token bench-queue bin/random.gguf
-bench-autoscaling: ## Replicas and waiting under the autoscaler and an HPA, with their picture; TRACE=FILE.jsonl adds a day
+bench-autoscaling: ## Replicas and waiting under the autoscaler, an HPA and Knative, with their picture; TRACE=FILE.jsonl adds a day
 	@mkdir -p bin
-	GANGWAY_VARIANTS= go test -vet=off -count=1 -v -run=TestScaling ./proxy/internal/upstream -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
+	go test -vet=off -count=1 -v ./proxy/internal/load/scaling -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
 bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// drawLoad draws the timeline of TestScalingAfterAStep. Each line has the second, the load, and then for the ModelAutoscaler
+// drawLoad draws the timeline of make bench-autoscaling. Each line has the second, the load, and then for the ModelAutoscaler
 // and the HPA the replicas and the waiting requests.
 func drawLoad(timeline string) (*drawing, error) {
 	var rows [][6]float64

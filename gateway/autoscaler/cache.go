@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	appsv1 "k8s.io/api/apps/v1"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -22,6 +23,7 @@ import (
 // +kubebuilder:rbac:groups=aiinfra.example.com,resources=vllmservices,verbs=list;watch
 // +kubebuilder:rbac:groups=gangway.dev,resources=rolescalingadapters,verbs=list;watch
 // +kubebuilder:rbac:groups=autoscaling,resources=horizontalpodautoscalers,verbs=list;watch
+// +kubebuilder:rbac:groups=apps,resources=deployments,verbs=list;watch
 // +kubebuilder:rbac:groups="",resources=pods,verbs=list;watch
 
 // newCache returns a cache with the status of models, which that of the manager drops, and with the Pods that have no node.
@@ -38,6 +40,11 @@ func newCache(mgr ctrl.Manager) (cache.Cache, error) {
 	return c, mgr.Add(c)
 }
 
+// podLabels say to which replica and revision a Pod belongs.
+var podLabels = []string{
+	names.LabelModelServing, names.LabelGroup, names.LabelRole, names.LabelRoleID, names.LabelRevision, names.LabelVLLMService,
+}
+
 func strip(o any) (any, error) {
 	if object, ok := o.(metav1.Object); ok {
 		object.SetManagedFields(nil)
@@ -51,9 +58,11 @@ func strip(o any) (any, error) {
 	case *autoscalingv2.HorizontalPodAutoscaler:
 		object.Spec = autoscalingv2.HorizontalPodAutoscalerSpec{ScaleTargetRef: object.Spec.ScaleTargetRef}
 		object.Status = autoscalingv2.HorizontalPodAutoscalerStatus{}
+	case *appsv1.Deployment:
+		object.Labels, object.Spec, object.Status.Conditions = nil, appsv1.DeploymentSpec{}, nil
 	case *corev1.Pod:
 		maps.DeleteFunc(object.Labels, func(key, _ string) bool {
-			return !slices.Contains([]string{names.LabelModelServing, names.LabelRole, names.LabelVLLMService}, key)
+			return !slices.Contains(podLabels, key)
 		})
 		object.Spec, object.Status = corev1.PodSpec{}, corev1.PodStatus{Conditions: object.Status.Conditions}
 	}

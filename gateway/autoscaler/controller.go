@@ -145,6 +145,7 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	}
 	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], total.Missing == "")
 	policy = p.goal.applyTo(policy, p.replicas)
+	policy.Unusable = p.unscheduledCanaries
 	if p.decision = r.decide(a, policy, p.seen); p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
 	}

@@ -236,6 +236,17 @@ func TestFollowsSequencesWhileItsMetricCountsRequests(t *testing.T) {
 	}
 }
 
+func TestEventsExplainRequestsThatWereTurnedAwayAndTheEndOfABurst(t *testing.T) {
+	b := newBed(t)
+	b.autoscale("a", modelServing)
+	requests := [demand.Roles]demand.Requests{{Open: 10, TurnedAway: 20}, {TurnedAway: 10}}
+	b.loads[demand.Key("ModelServing", b.namespace, "qwen")] = demand.Total{Load: demand.Load{Requests: requests}}
+	b.expect("a", 20, 4, "ReplicasLoading")
+	b.load(5, 0, "")
+	b.expect("a", 20, 1, "Scaled")
+	b.expectEvents("30 more would be open if none were turned away", "the burst has ended")
+}
+
 func TestRolesFollowTheirOwnLoad(t *testing.T) {
 	b := newBed(t)
 	b.autoscale("p", adapter("prefill"))
@@ -243,6 +254,9 @@ func TestRolesFollowTheirOwnLoad(t *testing.T) {
 	b.load(15, 500, "")
 	b.expect("p", 10, 8, "AtMaxReplicas")
 	b.expect("d", 10, 2, "ReplicasLoading")
+	for name, want := range map[string]float64{"p": 1, "d": 0} {
+		b.must(gangwaytesting.Equal(want, testutil.ToFloat64(b.metrics.atMax.WithLabelValues(b.namespace+"/"+name))))
+	}
 
 	b.patch(modelServing, "spec: {replicas: 2, template: {gangPolicy: {minRoleReplicas: {decode: 2}}}}")
 	b.expect("d", 10, 4, "ReplicasLoading")
@@ -252,7 +266,7 @@ func TestRolesFollowTheirOwnLoad(t *testing.T) {
 
 	// The role has more replicas than its adapter, so it is a removal that was refused.
 	b.patch(modelServing, readyReplicas("decode", 6))
-	b.expect("d", 10, 7, "UpdateRejected")
+	b.expect("d", 30, 7, "UpdateRejected")
 }
 
 func readyReplicas(role string, n int) string {
@@ -304,6 +318,7 @@ func TestAddsNothingWhileAPodHasNoNode(t *testing.T) {
 	b.load(70, 0, "")
 	b.expect("a", 30, 3, `Unschedulable: adds no replicas until there is room for those that it has asked for: Pod "p" has no node: because`)
 	b.expectEvents("Warning Unschedulable")
+	b.must(gangwaytesting.Equal(1.0, testutil.ToFloat64(b.metrics.unschedulable)))
 
 	b.must(server.Client.Delete(t.Context(), b.get("a")))
 	b.autoscale("p", adapter("prefill"))

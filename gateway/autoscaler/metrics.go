@@ -12,7 +12,7 @@ import (
 
 // metrics have the label autoscaler, which is NAMESPACE/NAME. Only the leader has values.
 type metrics struct {
-	requests, desired, serving, ready *prometheus.GaugeVec
+	requests, desired, serving, ready, atMax, unschedulable *prometheus.GaugeVec
 }
 
 func newMetrics(registry prometheus.Registerer) *metrics {
@@ -20,26 +20,34 @@ func newMetrics(registry prometheus.Registerer) *metrics {
 		return promauto.With(registry).NewGaugeVec(prometheus.GaugeOpts{Name: "gangway_gateway_autoscaler_" + name, Help: help}, []string{"autoscaler"})
 	}
 	return &metrics{
-		requests: gauge("requests", "Open and waiting requests that a ModelAutoscaler sees."),
-		desired:  gauge("desired_replicas", "Replicas that a ModelAutoscaler asks for."),
-		serving:  gauge("serving_replicas", "Replicas of its target that serve."),
-		ready:    gauge("ready", "1 if a ModelAutoscaler can follow the load, else 0."),
+		requests:      gauge("requests", "Open and waiting requests that a ModelAutoscaler sees."),
+		desired:       gauge("desired_replicas", "Replicas that a ModelAutoscaler asks for."),
+		serving:       gauge("serving_replicas", "Replicas of its target that serve."),
+		ready:         gauge("ready", "1 if a ModelAutoscaler can follow the load, else 0."),
+		atMax:         gauge("at_max_replicas", "1 if the load has needed more than maxReplicas within the scaleDownDelay, else 0."),
+		unschedulable: gauge("unschedulable", "1 if a ModelAutoscaler adds no replicas because there is no room for those that it has asked for, else 0."),
 	}
 }
 
 func (m *metrics) record(a *gangwayv1alpha1.ModelAutoscaler, p pass) {
-	name, ready := client.ObjectKeyFromObject(a).String(), 0.0
-	if meta.IsStatusConditionTrue(a.Status.Conditions, gangwayv1alpha1.ConditionReady) {
-		ready = 1
-	}
+	name := client.ObjectKeyFromObject(a).String()
 	m.requests.WithLabelValues(name).Set(float64(p.requests))
 	m.desired.WithLabelValues(name).Set(float64(p.decision.Replicas))
 	m.serving.WithLabelValues(name).Set(float64(p.serving))
-	m.ready.WithLabelValues(name).Set(ready)
+	m.ready.WithLabelValues(name).Set(oneIf(meta.IsStatusConditionTrue(a.Status.Conditions, gangwayv1alpha1.ConditionReady)))
+	m.atMax.WithLabelValues(name).Set(oneIf(p.decision.AboveMax))
+	m.unschedulable.WithLabelValues(name).Set(oneIf(p.seen.NoRoom))
+}
+
+func oneIf(holds bool) float64 {
+	if holds {
+		return 1
+	}
+	return 0
 }
 
 func (m *metrics) forget(name types.NamespacedName) {
-	for _, gauge := range []*prometheus.GaugeVec{m.requests, m.desired, m.serving, m.ready} {
+	for _, gauge := range []*prometheus.GaugeVec{m.requests, m.desired, m.serving, m.ready, m.atMax, m.unschedulable} {
 		gauge.DeleteLabelValues(name.String())
 	}
 }

@@ -28,8 +28,39 @@ var refusals = []string{
 	workloadv1alpha1.ReasonCreateFailed, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen, aiinfrav1alpha1.ReasonReplicaFailure,
 }
 
-// findNoRoom returns a state if some replicas of a target cannot start.
-func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (*state, error) {
+// findNoRoom returns a state if some replicas of a target cannot start, unless they are canaries.
+func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time) (_ *state, unscheduledCanaries int, _ error) {
+	unscheduled, err := listUnscheduled(ctx, from, t, now)
+	if err != nil {
+		return nil, 0, err
+	}
+	onTrial, others, err := findCanaries(ctx, from, t, unscheduled)
+	if err != nil {
+		return nil, 0, err
+	}
+	// A surge is not among the replicas that were asked for.
+	unscheduledCanaries = min(onTrial.unscheduled, t.replicas-t.serving)
+
+	var causes []string
+	for _, pod := range others {
+		causes = append(causes, fmt.Sprintf("Pod %q has no node: %s", pod.Name, whyUnscheduled(pod, now)))
+	}
+	// A condition does not say whose Pods are refused. Asking for replicas in vain is the smaller harm.
+	for _, c := range t.conditions {
+		isRefused := c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(refusals, c.Reason)
+		if isRefused && !onTrial.exist {
+			causes = append(causes, c.Message)
+		}
+	}
+	if len(causes) == 0 {
+		return nil, unscheduledCanaries, nil
+	}
+	const message = "adds no replicas until there is room for those that it has asked for: %s"
+	return failing(gangwayv1alpha1.ReasonUnschedulable, message, slices.Min(causes)), unscheduledCanaries, nil
+}
+
+// listUnscheduled returns the Pods of a target that have not got a node in the normal time.
+func listUnscheduled(ctx context.Context, from client.Reader, t target, now time.Time) (pods []*corev1.Pod, _ error) {
 	selector := client.MatchingLabels{names.LabelModelServing: t.subject.Name}
 	if t.subject.Kind == aiinfrav1alpha1.VLLMServiceKind {
 		selector = client.MatchingLabels{names.LabelVLLMService: t.subject.Name}
@@ -40,21 +71,12 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	if err := from.List(ctx, &unscheduled, client.InNamespace(t.subject.Namespace), selector); err != nil {
 		return nil, fmt.Errorf("list the Pods without a node: %w", err)
 	}
-	var causes []string
 	for i := range unscheduled.Items {
 		if pod := &unscheduled.Items[i]; whyUnscheduled(pod, now) != "" {
-			causes = append(causes, fmt.Sprintf("Pod %q has no node: %s", pod.Name, whyUnscheduled(pod, now)))
+			pods = append(pods, pod)
 		}
 	}
-	for _, c := range t.conditions {
-		if c.Type != workloadv1alpha1.ConditionRouteReady && slices.Contains(refusals, c.Reason) {
-			causes = append(causes, c.Message)
-		}
-	}
-	if len(causes) == 0 {
-		return nil, nil
-	}
-	return failing(gangwayv1alpha1.ReasonUnschedulable, "adds no replicas until there is room for those that it has asked for: %s", slices.Min(causes)), nil
+	return pods, nil
 }
 
 // whyUnscheduled returns nothing for a Pod that may still get its node in the normal time.

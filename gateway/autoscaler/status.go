@@ -3,6 +3,7 @@ package autoscaler
 import (
 	"fmt"
 	"strings"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
@@ -37,7 +38,7 @@ func failing(reason, format string, args ...any) *state {
 // state returns the first of the things that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	d := p.decision
-	enough := d.Replicas * p.goal.requests
+	enough := (d.Replicas - p.unscheduledCanaries) * p.goal.requests
 	switch {
 	case p.inactive != nil:
 		return p.inactive
@@ -57,7 +58,7 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 	case p.serving < d.Replicas:
 		return following(gangwayv1alpha1.ReasonReplicasLoading, "%d of %d replicas serve; the others count as present, and will take the requests that pile up",
 			p.serving, d.Replicas)
-	case d.Piled > 0 && p.seen.All() > enough:
+	case d.Piled > 0 && p.seen.Demand() > enough:
 		return following(gangwayv1alpha1.ReasonScaled, "more than %d requests have piled up; replicas are added unless they are worked off", enough)
 	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
 		return p.goal.whyRequestsWait()
@@ -98,8 +99,14 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 		}
 		message := fmt.Sprintf("changed the replicas of %s %q from %d to %d, with %d open and %d waiting requests and a target of %d for each",
 			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, p.goal.requests)
+		if p.seen.TurnedAway > 0 {
+			message += fmt.Sprintf("; %d more would be open if none were turned away", p.seen.TurnedAway)
+		}
+		if p.decision.Cancelled {
+			message += "; the burst has ended before the new replicas have loaded"
+		}
 		if piled := p.decision.Piled; piled > 0 && reason == gangwayv1alpha1.EventScaledUp {
-			message += fmt.Sprintf("; %d have piled up and add no replicas", piled)
+			message += fmt.Sprintf("; %d have piled up and add no replicas, which take about %s to load", piled, p.decision.LoadingTime.Round(time.Second))
 		}
 		all = append(all, event{corev1.EventTypeNormal, reason, message})
 	}

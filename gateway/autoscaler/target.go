@@ -22,9 +22,13 @@ import (
 type target struct {
 	object  client.Object
 	subject autoscalers.Subject
+	// modelServing is nil for a VLLMService.
+	modelServing *workloadv1alpha1.ModelServing
 	// only is set for the prefill or the decode role, which follow their own requests.
 	only              *demand.Role
 	replicas, serving int
+	// unscheduledCanaries are among the replicas, but will not serve.
+	unscheduledCanaries int
 	// least is the lowest number that the model accepts.
 	least int
 	// conditions are those of the model.
@@ -41,6 +45,7 @@ func (t target) partOf(load [demand.Roles]demand.Requests) demand.Requests {
 	// A request is in one role at a time, and finishes in the main one.
 	all, prefill := load[demand.Main], load[demand.Prefill]
 	all.Open, all.Waiting = all.Open+prefill.Open, all.Waiting+prefill.Waiting
+	all.TurnedAway += prefill.TurnedAway
 	return all
 }
 
@@ -65,7 +70,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 	ms, service, adapter := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}, &gangwayv1alpha1.RoleScalingAdapter{}
 	switch ref := a.Spec.ScaleTargetRef; {
 	case ref.Kind == workloadv1alpha1.ModelServingKind && get(ref.Kind, ref.Name, ms):
-		t.object, t.conditions = ms, ms.Status.Conditions
+		t.object, t.modelServing, t.conditions = ms, ms, ms.Status.Conditions
 		t.replicas, t.serving = int(ptr.Deref(ms.Spec.Replicas, 1)), int(ms.Status.ServingReplicas)
 	case ref.Kind == aiinfrav1alpha1.VLLMServiceKind && get(ref.Kind, ref.Name, service):
 		t.object, t.conditions = service, service.Status.Conditions
@@ -78,7 +83,7 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 	case t.replicas == 0:
 		t.inactive = failing(gangwayv1alpha1.ReasonScaledToZero, "the target has 0 replicas, which turns autoscaling off: scale it to 1 or more")
 	case t.noRoom == nil && t.serving < t.replicas:
-		t.noRoom, err = findNoRoom(ctx, from, t, now)
+		t.noRoom, t.unscheduledCanaries, err = findNoRoom(ctx, from, t, now)
 	}
 	return t, err
 }
@@ -87,7 +92,7 @@ func roleTarget(adapter *gangwayv1alpha1.RoleScalingAdapter, ms *workloadv1alpha
 	role, groups := adapter.Spec.Role, int(ptr.Deref(ms.Spec.Replicas, 1))
 	t := target{
 		object: adapter, subject: autoscalers.Subject{Namespace: ms.Namespace, Kind: workloadv1alpha1.ModelServingKind, Name: ms.Name, Role: role},
-		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), conditions: ms.Status.Conditions,
+		replicas: int(ptr.Deref(adapter.Spec.Replicas, 0)), modelServing: ms, conditions: ms.Status.Conditions,
 	}
 	for _, r := range ms.Status.Roles {
 		// Requests also wait for the other roles, which can load for longer.

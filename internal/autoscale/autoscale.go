@@ -1,21 +1,20 @@
 // Package autoscale decides how many replicas a model needs for its requests. It reads neither a clock nor a cluster.
 //
-//	replicas = (open + waiting) ÷ Target, rounded up, and kept between Min and Max
+//	replicas = (open + waiting + turned away) ÷ Target, rounded up, and kept between Min and Max
 //
-// A surge adds replicas after a few seconds, and a rise that could be chance after 30. Replicas that load count as present. A
-// lower number applies when it has been enough for the whole Delay, and within one Delay at most half of the replicas go.
+// A surge adds replicas after 10 seconds, and a rise that could be chance after 30 or more. Replicas that load count as
+// present. A lower number applies when it has been enough for the whole Delay, and within one Delay at most half of them go.
 //
-// The hard part is that a replica loads for minutes. Meanwhile requests pile up, and the formula would ask for a replica for
-// each Target of them, although a few more replicas work them off. So of a growing backlog, only what arrives in one and a
-// half times the duration of a request adds replicas: with enough servers, the older ones would have ended.
+// The hard part is that a replica loads for minutes, so that a backlog says little about what is needed by then. What counts
+// of it depends on its trend. With Target 24, replicas that run 32 requests at once, and requests that take 10 s:
 //
-// Two cases with Target 24, Delay 5m, replicas that run 32 requests at once, and requests that take 10 s:
-//
-//  1. A batch job opens 240 connections to 1 replica, and gets 240 ÷ 24 = 10. It ends at 12:00. The model has 10
-//     replicas until 12:05, 5 until 12:10, then 3, 2 and 1.
-//  2. The rate for 2 replicas rises from 4.8 to 19.2 requests a second, which needs 192 ÷ 24 = 8. They finish 6.4, so the 48
-//     requests grow by 12.8 a second. At 73 that is a surge. After 10 s they are 176: 8 replicas. When these have loaded,
-//     they are 3,888, which would be 162 replicas. Only 73 + 12.8 × 15 = 265 of them count: 12 replicas.
+//  1. A backlog that stands still consists of clients that each await their answer, and counts in full. A batch job that keeps
+//     240 connections busy gets 240 ÷ 24 = 10 replicas.
+//  2. A backlog that grows counts up to a limit, because a few more replicas will work it off. If 2 replicas get 19.2 requests
+//     a second, 192 would be open with enough servers. After 5 minutes 3,888 have piled up, which would be 162 replicas. The
+//     limit is 192 ÷ 24 + 4 = 12.
+//  3. Of a backlog that shrinks, only what will be left after the loading time counts. If it ends while the replicas that it
+//     has caused are still loading, they are removed at once.
 package autoscale
 
 import (
@@ -24,16 +23,21 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// Policy is what the user wants. All numbers are positive.
+// Policy is what the user wants. Min, Max, Target and Delay are positive.
 type Policy struct {
 	Min, Max int
 	// Target is the number of requests for each replica.
 	Target int
 	Delay  time.Duration
+	// Unusable is the number of replicas that will not serve, such as a canary that fits no node. Others take their place.
+	Unusable int
 }
 
 // replicasFor applies the formula.
-func (p Policy) replicasFor(requests int) int { return (requests + p.Target - 1) / p.Target }
+func (p Policy) replicasFor(requests int) int { return (requests+p.Target-1)/p.Target + p.Unusable }
+
+// amplyFor returns the replicas that are enough for a quarter more requests.
+func (p Policy) amplyFor(requests int) int { return p.replicasFor(requests + requests/4) }
 
 // Observation is the state of a model, or of one of its roles. Decide expects one about every second.
 type Observation struct {
@@ -60,6 +64,10 @@ type Decision struct {
 	AboveMax bool
 	// Falling says that the load needs clearly fewer replicas.
 	Falling bool
+	// Cancelled says that replicas are removed before they have loaded, because their burst has ended.
+	Cancelled bool
+	// LoadingTime is how long a new replica is expected to load.
+	LoadingTime time.Duration
 }
 
 // Memory is what Decide needs of earlier Observations. The zero value is that of a new leader. It does not know how calm the
@@ -69,34 +77,45 @@ type Memory struct {
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.
 	highs, lows, floors peaks
 	backlog             backlog
-	// reported is the time of the last Observation that was Complete.
-	reported time.Time
+	loading             loading
+	// decided are the replicas of the last Decision.
+	decided int
+	// reported is the time of the last Observation that was Complete, and cancelled that of the last Cancelled Decision.
+	reported, cancelled time.Time
 }
 
 // Fresh returns the Memory for a target that has never been scaled. All requests that it has at first count.
 func Fresh() Memory { return Memory{last: Observation{Complete: true}} }
 
 const (
-	// recently is how long a rise that could be chance must last.
-	recently = 30 * time.Second
+	// recently and maxChanceTime are the limits of chanceTime.
+	recently, maxChanceTime = 30 * time.Second, 2 * time.Minute
 	// maxGap is the longest time without a complete Observation in which the load counts as known.
 	maxGap = 15 * time.Second
+	// burstEnd is the time without a backlog after which a burst has ended.
+	burstEnd = 10 * time.Second
 )
 
 // Decide returns the replicas to ask for, and the Memory for the next call. It does not change its arguments.
 func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	m = m.observe(p, o)
 	isComplete, o := o.Complete, m.last
-	d := Decision{Peak: m.highs.within(o.Time, recently)}
-	rising := -m.lows.within(o.Time, recently)
+	d := Decision{Peak: m.highs.within(o.Time, recently), LoadingTime: m.loading.expected(o.Time)}
+	rising := -m.lows.within(o.Time, chanceTime(o))
 	if m.backlog.exists() {
-		rising = m.backlog.counted(o, rising)
-		d.Piled = o.All() - rising
+		rising = m.backlog.counted(p, d.LoadingTime)
+		d.Piled = o.Demand() - rising
 	}
 
-	kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
-	if d.Replicas = o.Replicas; isComplete {
-		d.Replicas = min(d.Replicas, kept)
+	burstHasEnded := m.burstHasEnded(p)
+	switch {
+	case !isComplete:
+		d.Replicas = o.Replicas
+	case burstHasEnded:
+		d.Replicas = min(o.Replicas, max(o.Serving, p.amplyFor(m.highs.within(o.Time, burstEnd))))
+	default:
+		kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
+		d.Replicas = min(o.Replicas, kept)
 	}
 	if !o.NoRoom {
 		d.Replicas = max(d.Replicas, p.replicasFor(rising))
@@ -105,22 +124,44 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 
 	d.AboveMax = d.Replicas == p.Max && p.replicasFor(m.highs.within(o.Time, p.Delay)) > p.Max
 	// The margin keeps a load at the edge between two numbers from changing the status again and again.
-	d.Falling = max(p.Min, p.replicasFor(d.Peak+d.Peak/4)) < d.Replicas
+	d.Falling = max(p.Min, p.amplyFor(d.Peak)) < d.Replicas
+	if burstHasEnded && d.Replicas < o.Replicas {
+		d.Cancelled, m.cancelled = true, o.Time
+	}
+	m.decided = d.Replicas
 	return d, m
+}
+
+// chanceTime returns how long a rise that could be chance must last. Requests that meet by chance stay for as long as a
+// request takes.
+func chanceTime(o Observation) time.Duration {
+	if o.Finished == 0 {
+		return recently
+	}
+	seconds := min(float64(o.Open)/o.Finished, maxChanceTime.Seconds())
+	return max(recently, time.Duration(seconds)*time.Second)
+}
+
+// burstHasEnded reports whether the replicas that load were added for a backlog which the others have worked off.
+func (m Memory) burstHasEnded(p Policy) bool {
+	o := m.last
+	return m.loading.mayCancel && m.highs.within(o.Time, burstEnd) <= o.Serving*p.Target
 }
 
 // observe returns the Memory with one more Observation.
 func (m Memory) observe(p Policy, o Observation) Memory {
 	if !m.last.Time.IsZero() && o.Time.Sub(m.last.Time) > maxGap {
-		m = Memory{}
+		m = Memory{loading: loading{measured: m.loading.measured}}
 	}
 	if o.Complete {
 		m.reported = o.Time
-	} else if o.Time.Sub(m.reported) <= maxGap {
-		// A data plane starts or connects again. If that began a new Delay, a large Gateway might never let a model shrink.
-		if o.Complete = true; o.All() < m.last.All() {
-			o.Requests = m.last.Requests
-		}
+	}
+	// A data plane starts or connects again. If that began a new Delay, a large Gateway might never let a model shrink.
+	isShortGap := !o.Complete && o.Time.Sub(m.reported) <= maxGap
+	lacksRequests := isShortGap && o.Demand() < m.last.Demand()
+	o.Complete = o.Complete || isShortGap
+	if lacksRequests {
+		o.Requests = m.last.Requests
 	}
 	// While all replicas load, requests fail at once, so their number says nothing. Those without room may never serve.
 	isDown := o.Serving == 0 && !o.Asleep && !o.NoRoom
@@ -129,9 +170,17 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 	if !o.Complete || isDown || o.Replicas > m.last.Replicas {
 		floor = o.Replicas
 	}
-	m.highs = m.highs.add(o.Time, o.All(), max(p.Delay, recently))
-	m.lows = m.lows.add(o.Time, -o.All(), recently)
+	m.highs = m.highs.add(o.Time, o.Demand(), max(p.Delay, recently))
+	m.lows = m.lows.add(o.Time, -o.Demand(), maxChanceTime)
 	m.floors = m.floors.add(o.Time, floor, p.Delay)
-	m.backlog, m.last = m.backlog.follow(p, m.last, o), o
+
+	// Bursts that return within the Delay are the model's load. If each was cancelled, no replica would ever finish loading.
+	isFirstBurst := m.backlog.exists() && o.Time.Sub(m.cancelled) > p.Delay
+	isOwnChange := o.Replicas <= m.decided
+	m.loading = m.loading.follow(m.last, o, isFirstBurst && isOwnChange)
+	if !lacksRequests {
+		m.backlog = m.backlog.follow(p, m.last, o)
+	}
+	m.last = o
 	return m
 }

@@ -53,7 +53,7 @@ func expect(t *testing.T, what string, got, want int) {
 }
 
 func TestFormula(t *testing.T) {
-	for requests, want := range map[demand.Requests]int{{}: 2, {Open: 72}: 3, {Open: 73}: 4, {Open: 64, Waiting: 33}: 5, {Open: 5000}: 8} {
+	for requests, want := range map[demand.Requests]int{{}: 2, {Open: 72}: 3, {Open: 73}: 4, {Open: 64, Waiting: 33}: 5, {Open: 64, TurnedAway: 60}: 6, {Open: 5000}: 8} {
 		m := newModel(1)
 		m.Min, m.Max = 2, 8
 		if got := m.run(time.Second, requests); got != want || m.last.AboveMax != (want == 8) {
@@ -67,6 +67,7 @@ func TestBatchJob(t *testing.T) {
 	m := newModel(1)
 	expect(t, "with the job", m.run(time.Second, demand.Requests{Open: 32, Waiting: 208}), 10)
 	expect(t, "while they load", m.run(10*time.Minute, demand.Requests{Open: 32, Waiting: 208, Finished: 3.2}), 10)
+	m.Serving = 10
 	var got []int
 	for range 5 {
 		got = append(got, m.run(5*time.Minute-5*time.Second, open(0)), m.run(6*time.Second, open(0)))
@@ -81,8 +82,8 @@ func TestRequestsThatPileUpAddNoReplicas(t *testing.T) {
 	m := newModel(2)
 	m.run(time.Minute, demand.Requests{Open: 48, Finished: 4.8})
 	for second := 1; second <= 300; second++ {
-		if got := m.run(time.Second, overload(48+128*second/10)); second == 10 {
-			expect(t, "after 10 s", got, 8)
+		if got := m.run(time.Second, overload(48+128*second/10)); second == 12 {
+			expect(t, "after 12 s", got, 9)
 		}
 	}
 	expect(t, "after 5 minutes", m.Replicas, 12)
@@ -100,6 +101,11 @@ func TestSmallRiseMustLast(t *testing.T) {
 	expect(t, "for a moment", m.run(25*time.Second, open(80)), 3)
 	m.run(time.Second, open(60))
 	expect(t, "for half a minute", m.run(31*time.Second, open(73)), 4)
+
+	m.Serving = 4
+	long := demand.Requests{Open: 100, Finished: 1}
+	expect(t, "for less than a long request takes", m.run(95*time.Second, long), 4)
+	expect(t, "for longer", m.run(10*time.Second, long), 5)
 }
 
 // As when a new decode replica lets many requests pass prefill at once.
@@ -110,14 +116,14 @@ func TestSurgeThatIsWorkedOffAddsNothing(t *testing.T) {
 		expect(t, "with a shrinking surge", m.run(time.Second, demand.Requests{Open: left, Finished: 80}), 1)
 	}
 	m.run(time.Second, open(10))
-	expect(t, "with one that stays", m.run(5*time.Second, open(96)), 4)
+	expect(t, "with one that stays", m.run(11*time.Second, open(96)), 4)
 }
 
 func TestFloodOfShortRequestsCountsInFull(t *testing.T) {
 	m := newModel(1)
 	m.run(time.Minute, open(0))
 	m.run(time.Second, demand.Requests{Open: 60, Finished: 300})
-	expect(t, "after its second report", m.run(4*time.Second, demand.Requests{Open: 240, Finished: 300}), 10)
+	expect(t, "once it stands", m.run(10*time.Second, demand.Requests{Open: 240, Finished: 300}), 10)
 }
 
 // Reports are smoothed, so two in a row can be equal although the requests grow.
@@ -151,7 +157,7 @@ func TestBacklogThatStaysIsLoad(t *testing.T) {
 	m, flood := newModel(2), demand.Requests{Open: 64, Waiting: 176, Finished: 600}
 	m.memory = Memory{}
 	expect(t, "a new leader", m.run(5*time.Second, flood), 2)
-	for range 3 {
+	for range 6 {
 		m.Serving = m.run(15*time.Second, flood)
 	}
 	expect(t, "in the end", m.Replicas, 10)
@@ -169,7 +175,7 @@ func TestGrowsWhileAReplicaNeverServes(t *testing.T) {
 	for second := 1; second <= 30; second++ {
 		m.run(time.Second, overload(72+128*second/10))
 	}
-	expect(t, "30 s after a step to the rate for 8", m.Replicas, 11)
+	expect(t, "30 s after a step to the rate for 8", m.Replicas, 10)
 
 	m = start()
 	for range 25 {
@@ -187,7 +193,7 @@ func TestStuckBacklogCountsItsGrowthOnce(t *testing.T) {
 	for second := 1; second <= 300; second++ {
 		m.run(time.Second, overload(80+second))
 	}
-	expect(t, "for one request a second too many", m.Replicas, 4)
+	expect(t, "for one request a second too many", m.Replicas, 4+spareReplicas)
 }
 
 func TestWakingModelDoesNotGrowToItsMaximum(t *testing.T) {
@@ -196,7 +202,7 @@ func TestWakingModelDoesNotGrowToItsMaximum(t *testing.T) {
 	for second := range 300 {
 		m.run(time.Second, demand.Requests{Waiting: 4 * second})
 	}
-	expect(t, "for 4 requests a second", m.Replicas, 3)
+	expect(t, "for 4 requests a second", m.Replicas, 2)
 }
 
 func TestOnlyAKnownCalmRemovesReplicas(t *testing.T) {
@@ -279,7 +285,7 @@ func TestRandomLoadsKeepTheRules(t *testing.T) {
 				m.Requests = demand.Requests{Open: random.IntN(1 << random.IntN(10)), Waiting: random.IntN(2), Finished: random.Float64() * 9}
 				m.Complete, m.NoRoom, m.Serving = random.IntN(5) > 0, random.IntN(5) == 0, random.IntN(m.Replicas+1)
 			}
-			before, need := m.Replicas, m.replicasFor(m.All())
+			before, serving, need := m.Replicas, m.Serving, m.replicasFor(m.All())
 			needs, sizes = append(needs, need), append(sizes, before)
 			if gap++; m.Complete {
 				gap = 0
@@ -291,6 +297,7 @@ func TestRandomLoadsKeepTheRules(t *testing.T) {
 			got, calm := m.run(time.Second, m.Requests), max(0, second-60)
 			mayAdd := !m.NoRoom && got <= need
 			mayRemove := m.Complete && got >= slices.Max(needs[calm:]) && 2*got >= slices.Max(sizes[calm:])
+			mayRemove = mayRemove || m.Complete && m.last.Cancelled && got >= max(serving, need)
 			if got > before && !mayAdd || got < before && !mayRemove {
 				t.Fatalf("second %d: from %d to %d replicas with %+v", second, before, got, m.Observation)
 			}

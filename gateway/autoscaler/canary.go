@@ -1,0 +1,74 @@
+package autoscaler
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// canaries are the replicas that try a new template, while added replicas get one that works. If a canary does not fit, that
+// says nothing about the room for others.
+type canaries struct {
+	exist bool
+	// unscheduled is the number of those that have a Pod without a node.
+	unscheduled int
+}
+
+// findCanaries takes the unscheduled Pods of a target, and also returns those of them that belong to no canary.
+func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled []*corev1.Pod) (_ canaries, others []*corev1.Pod, _ error) {
+	if t.modelServing == nil {
+		return findCanariesOfVLLMService(ctx, from, t, unscheduled)
+	}
+	ms, replicas := t.modelServing, sets.New[string]()
+	for _, pod := range unscheduled {
+		if !isOnUpdateRevision(ms, pod) || !growsOnOldRevision(ms, pod.Labels[names.LabelRole]) {
+			others = append(others, pod)
+			continue
+		}
+		switch t.subject.Role {
+		case "":
+			replicas.Insert(pod.Labels[names.LabelGroup])
+		case pod.Labels[names.LabelRole]:
+			replicas.Insert(pod.Labels[names.LabelGroup] + "/" + pod.Labels[names.LabelRoleID])
+		}
+	}
+	return canaries{exist: growsOnOldRevision(ms, t.subject.Role), unscheduled: replicas.Len()}, others, nil
+}
+
+func isOnUpdateRevision(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
+	return pod.Labels[names.LabelRevision] == names.RevisionHash(ms.Name, ms.Status.UpdateRevision)
+}
+
+// growsOnOldRevision reports whether the rollout is unproven or paused for a role, or with "" for any.
+func growsOnOldRevision(ms *workloadv1alpha1.ModelServing, role string) bool {
+	status, strategy := &ms.Status, ms.Spec.RolloutStrategy
+	isPaused := strategy != nil && strategy.Paused && status.CurrentRevision != status.UpdateRevision
+	isRoleUnproven := slices.ContainsFunc(status.Roles, func(r workloadv1alpha1.RoleStatus) bool {
+		return r.FallbackRevision != "" && r.Name == cmp.Or(role, r.Name)
+	})
+	return isPaused || isRoleUnproven || status.FallbackRevision != ""
+}
+
+// findCanariesOfVLLMService relies on a Deployment in a rollout dividing added replicas among its old and new templates.
+// Its status does not say which Pods are new, only how many.
+func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target, unscheduled []*corev1.Pod) (canaries, []*corev1.Pod, error) {
+	var d appsv1.Deployment
+	err := from.Get(ctx, client.ObjectKey{Namespace: t.subject.Namespace, Name: names.Deployment(t.subject.Name)}, &d)
+	if client.IgnoreNotFound(err) != nil {
+		return canaries{}, nil, fmt.Errorf("get the Deployment of the VLLMService: %w", err)
+	}
+	isRollingOut := d.Status.UpdatedReplicas < d.Status.Replicas
+	if !isRollingOut || len(unscheduled) > int(d.Status.UpdatedReplicas) {
+		return canaries{}, unscheduled, nil
+	}
+	return canaries{exist: true, unscheduled: len(unscheduled)}, nil, nil
+}

@@ -1,0 +1,86 @@
+package autoscaler
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+func (b *bed) addUnscheduledPod(name, labels string) {
+	b.Helper()
+	ref := "{apiVersion: v1, kind: Pod, name: " + name + "}"
+	b.create(ref, "spec: {containers: [{name: a, image: a}]}")
+	b.patch(ref, "metadata: {labels: {"+labels+"}}")
+	b.patch(ref, condition("PodScheduled", "False", "Unschedulable"))
+	if b.time.Now().Before(time.Now()) {
+		b.time.SetTime(time.Now())
+	}
+}
+
+func inGroup(group, revision string) string {
+	return fmt.Sprintf("%s: qwen, %s: decode, %s: %s, %s: %s", names.LabelModelServing, names.LabelRole, names.LabelGroup, group, names.LabelRevision, revision)
+}
+
+func TestGrowsBesideACanaryThatDoesNotFit(t *testing.T) {
+	const unprovenRole = "status: {roles: [{name: %s, replicas: 2, readyReplicas: 1, updatedReplicas: 1, fallbackRevision: qwen-old}]}"
+	for name, tc := range map[string]struct {
+		patch    string
+		replicas int64
+		state    string
+	}{
+		// The load needs 4 replicas, and the canary is none of them.
+		"unproven":              {"status: {fallbackRevision: qwen-old}", 5, "ReplicasLoading"},
+		"status with hashes":    {"status: {fallbackRevision: qwen-old, updateRevision: new}", 5, "ReplicasLoading"},
+		"unproven role":         {fmt.Sprintf(unprovenRole, "decode"), 5, "ReplicasLoading"},
+		"paused":                {"spec: {rolloutStrategy: {paused: true}}", 5, "ReplicasLoading"},
+		"another unproven role": {fmt.Sprintf(unprovenRole, "prefill"), 2, "Unschedulable"},
+		"proven":                {"status: {}", 2, "Unschedulable"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newBed(t)
+			b.patch(modelServing, "spec: {replicas: 2}")
+			b.patch(modelServing, "status: {currentRevision: qwen-old, updateRevision: qwen-new}")
+			b.patch(modelServing, tc.patch)
+			b.addUnscheduledPod("entry", inGroup("qwen-1", "new"))
+			b.addUnscheduledPod("worker", inGroup("qwen-1", "new"))
+			b.autoscale("a", modelServing)
+			b.load(40, 0, "")
+			b.expect("a", 10, tc.replicas, tc.state)
+
+			b.addUnscheduledPod("added", inGroup("qwen-2", "old"))
+			b.load(70, 0, "")
+			b.expect("a", 30, tc.replicas, `Pod "added" has no node`)
+		})
+	}
+}
+
+func TestGrowsBesideACanaryThatAQuotaRefuses(t *testing.T) {
+	b := newBed(t)
+	b.patch(modelServing, "spec: {replicas: 2}")
+	b.patch(modelServing, condition("Progressing", "False", "CreateFailed"))
+	b.autoscale("a", modelServing)
+	b.load(40, 0, "")
+	b.expect("a", 10, 2, "Unschedulable")
+	b.patch(modelServing, "status: {fallbackRevision: qwen-old}")
+	b.expect("a", 10, 4, "ReplicasLoading")
+}
+
+func TestVLLMServiceGrowsInARolloutThatDoesNotFit(t *testing.T) {
+	b := newBed(t)
+	b.create(vllmService, "spec: {replicas: 2, image: vllm, modelPath: /m, modelName: m, resources: {}, storage: {pvcName: m, mountPath: /m}}")
+	b.patch(vllmService, "status: {readyReplicas: 1}")
+	deployment := "{apiVersion: apps/v1, kind: Deployment, name: " + names.Deployment("qwen") + "}"
+	b.create(deployment, "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}")
+	b.patch(deployment, "status: {replicas: 2, updatedReplicas: 2}")
+	b.addUnscheduledPod("new", names.LabelVLLMService+": qwen")
+	b.autoscale("a", vllmService)
+	b.loads[demand.Key("VLLMService", b.namespace, "qwen")] = demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: 40}}}}
+	b.expect("a", 10, 2, "Unschedulable")
+	b.patch(deployment, "status: {updatedReplicas: 1}")
+	b.expect("a", 10, 5, "ReplicasLoading")
+	b.addUnscheduledPod("old", names.LabelVLLMService+": qwen")
+	b.expect("a", 10, 5, "Unschedulable")
+}
