@@ -144,6 +144,39 @@ spec:
       annotations:
         summary: Gateway {{ $labels.namespace }}/{{ $labels.gateway }} refuses requests at its limit for {{ $labels.reason }}
         description: Clients get status 503.
+    - alert: GangwayQueueRefuses
+      expr: sum by (namespace, gateway, reason) (rate(gangway_proxy_refused_total{reason=~"queue_full|queue_timeout"}[5m])) > 0
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: A queue of Gateway {{ $labels.namespace }}/{{ $labels.gateway }} keeps refusing requests with {{ $labels.reason }}
+        description: A model is full, and its clients get status 429.
+    - alert: GangwayQueueWaitsLong
+      # The bound is that of a bucket. The alert waits for longer than a cold start or a scale-up takes.
+      expr: histogram_quantile(0.95, sum by (namespace, gateway, model, priority, le) (rate(gangway_proxy_queue_wait_seconds_bucket[5m]))) > 21.87
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: Requests of priority {{ $labels.priority }} wait about {{ $value | humanizeDuration }} for model {{ $labels.model }}
+        description: That is the 95th percentile. The model has too few replicas, or higher priorities take its slots.
+    - alert: GangwayAutoscalerAtMaximum
+      expr: max by (autoscaler) (gangway_gateway_autoscaler_at_max_replicas) == 1
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: ModelAutoscaler {{ $labels.autoscaler }} needs more replicas than its maxReplicas
+        description: The model has no reserve left, so requests may wait or be refused.
+    - alert: GangwayAutoscalerCannotSchedule
+      expr: max by (autoscaler) (gangway_gateway_autoscaler_unschedulable) == 1
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: There is no room for the replicas of ModelAutoscaler {{ $labels.autoscaler }}
+        description: Nodes or quota are lacking, so the model cannot grow with its load.
     - alert: GangwayGatewayRateLimitStoreDown
       expr: max by (namespace, gateway) (gangway_proxy_rate_limit_store_down) == 1
       for: 5m

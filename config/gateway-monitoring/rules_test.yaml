@@ -208,6 +208,55 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="GangwayGatewayOverloaded",alertstate="firing",severity="critical",namespace="ai",gateway="llm",reason="connections"}', value: 1}
 
+- name: GangwayQueueRefuses
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_refused_total{namespace="ai",gateway="llm",reason="queue_full"}', values: "0+1x30"}
+  - {series: 'gangway_proxy_refused_total{namespace="ai",gateway="llm",reason="queue_timeout"}', values: "0x17 50x12"}
+  - {series: 'gangway_proxy_refused_total{namespace="ai",gateway="llm",reason="body_size"}', values: "0+1x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayQueueRefuses",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayQueueRefuses",alertstate="firing",severity="warning",namespace="ai",gateway="llm",reason="queue_full"}', value: 1}
+
+- name: GangwayQueueWaitsLong
+  interval: 1m
+  input_series:
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="0",le="21.87"}', values: "0+90x30"}
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="0",le="65.61"}', values: "0+100x30"}
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="0",le="+Inf"}', values: "0+100x30"}
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="1",le="21.87"}', values: "0+99x30"}
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="1",le="65.61"}', values: "0+100x30"}
+  - {series: 'gangway_proxy_queue_wait_seconds_bucket{namespace="ai",gateway="llm",model="ai/qwen",priority="1",le="+Inf"}', values: "0+100x30"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayQueueWaitsLong",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayQueueWaitsLong",alertstate="firing",severity="warning",namespace="ai",gateway="llm",model="ai/qwen",priority="0"}', value: 1}
+
+- name: GangwayAutoscalerAtMaximum
+  interval: 1m
+  input_series:
+  - {series: 'gangway_gateway_autoscaler_at_max_replicas{autoscaler="ai/qwen"}', values: "1x30"}
+  - {series: 'gangway_gateway_autoscaler_at_max_replicas{autoscaler="ai/brief"}', values: "0x12 1x8 0x8"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayAutoscalerAtMaximum",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAutoscalerAtMaximum",alertstate="firing",severity="warning",autoscaler="ai/qwen"}', value: 1}
+
+- name: GangwayAutoscalerCannotSchedule
+  interval: 1m
+  input_series:
+  - {series: 'gangway_gateway_autoscaler_unschedulable{autoscaler="ai/qwen"}', values: "1x30"}
+  - {series: 'gangway_gateway_autoscaler_unschedulable{autoscaler="ai/brief"}', values: "0x12 1x8 0x8"}
+  promql_expr_test:
+  - expr: ALERTS{alertname="GangwayAutoscalerCannotSchedule",alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="GangwayAutoscalerCannotSchedule",alertstate="firing",severity="warning",autoscaler="ai/qwen"}', value: 1}
+
 - name: GangwayGatewayRateLimitStoreDown
   interval: 1m
   input_series:
