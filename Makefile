@@ -235,8 +235,18 @@ bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking;
 	go test -vet=off -v -run=TestFirstTokens -timeout=30m ./proxy/internal/upstream -picking -prompts='$(abspath $(TRACE))'
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
-bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp, with and without prefix-aware picking; optional: MODEL=FILE.gguf
+.PHONY: bench-routers
+bench-routers: ## First tokens, cache hits, CPU time and memory beside smg, sglang-router and vllm-router; optional: TRACE=FILE.jsonl, PART=first-token, cpu or memory, ROUTERS=REGEXP, SPEED=10
+	@[[ "$(PART)" =~ ^(first-token|cpu|memory)?$$ ]] || { echo "error: PART is $(PART); use first-token, cpu or memory" >&2; exit 1; }
+	@hack/routers/install.sh
+	go test -vet=off -run='^$$' -bench='Routers/$(PART)' -benchtime=1x -timeout=120m ./cmd/gangway-proxy \
+	  -prompts='$(abspath $(TRACE))' -routers='$(ROUTERS)' $(if $(SPEED),-speed=$(SPEED)) | tee bin/routers.txt
+	@# The picture of the README shows all routers on a trace.
+	@[[ -z "$(TRACE)" || -n "$(ROUTERS)$(filter cpu memory,$(PART))" ]] || go run ./e2e/pictures -routers bin/routers.txt
+
+bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp with and without prefix-aware picking, and beside the simulated engines; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
+	go test -vet=off -run='^$$' -bench=RealEngines -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
 	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'

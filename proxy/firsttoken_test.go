@@ -1,14 +1,9 @@
 package proxy
 
 import (
-	"context"
 	"flag"
 	"math/rand/v2"
-	"net/http"
-	"net/netip"
-	"os/exec"
 	"slices"
-	"strconv"
 	"sync"
 	"testing"
 	"time"
@@ -16,9 +11,8 @@ import (
 	"github.com/openai/openai-go/v3"
 	"github.com/openai/openai-go/v3/option"
 
-	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/llamacpp"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -53,20 +47,7 @@ func BenchmarkFirstToken(b *testing.B) {
 }
 
 func startLlamaCpp(b *testing.B) ir.Endpoint {
-	address := netip.MustParseAddrPort(gangwaytesting.FreeAddress(b))
-	cmd := exec.CommandContext(b.Context(), "../bin/llama-server", "--model", *llamaModel, "--offline", "--no-jinja", "--threads", "1",
-		"--parallel", "4", "--ctx-size", "16384", "--host", address.Addr().String(), "--port", strconv.Itoa(int(address.Port())))
-	if err := cmd.Start(); err != nil {
-		b.Fatalf("%v; make llama-server installs it", err)
-	}
-	b.Cleanup(func() { _ = cmd.Wait() })
-	gangwaytesting.Eventually(b, "llama.cpp has loaded the model", func(ctx context.Context) error {
-		r, err := modelserver.Request(ctx, http.DefaultClient, http.MethodGet, "http://"+address.String()+"/health", "")
-		if err != nil {
-			return err
-		}
-		return gangwaytesting.Equal(http.StatusOK, r.Code)
-	})
+	address := llamacpp.Start(b, *llamaModel, 4096)
 	return ir.Endpoint{Address: address.Addr().String(), Port: int32(address.Port())}
 }
 

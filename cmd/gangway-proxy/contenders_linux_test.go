@@ -23,7 +23,7 @@ import (
 // imageTags are those of hack/image.
 const imageTags = "-tags=grpcnotrace"
 
-// contender is a running proxy in BenchmarkCost.
+// contender is a running proxy in a benchmark.
 type contender struct {
 	name, address string
 	pid           int
@@ -57,12 +57,18 @@ func startContenders(b *testing.B, backend net.Addr) (all []*contender) {
 	return all
 }
 
-// launcher returns a function that starts a data plane with a changed configuration.
-func launcher(b *testing.B, backend net.Addr) func(string, func(*ir.Snapshot), ...string) *contender {
+// buildGangway returns the path of a data plane that is built like that of the image.
+func buildGangway(b *testing.B) string {
 	program := filepath.Join(b.TempDir(), "gangway-proxy")
 	if out, err := exec.Command("go", "build", imageTags, "-o", program, ".").CombinedOutput(); err != nil {
 		b.Fatalf("%v: %s", err, out)
 	}
+	return program
+}
+
+// launcher returns a function that starts a data plane with a changed configuration.
+func launcher(b *testing.B, backend net.Addr) func(string, func(*ir.Snapshot), ...string) *contender {
+	program := buildGangway(b)
 	return func(name string, change func(*ir.Snapshot), flags ...string) *contender {
 		return startGangway(b, name, program, backend, change, flags...)
 	}
@@ -71,12 +77,25 @@ func launcher(b *testing.B, backend net.Addr) func(string, func(*ir.Snapshot), .
 // startGangway starts a data plane with one route to a model. change is optional.
 func startGangway(b testing.TB, name, program string, backend net.Addr, change func(*ir.Snapshot), flags ...string) *contender {
 	b.Helper()
-	c, control := &contender{name: name, address: gangwaytesting.FreeAddress(b), admin: gangwaytesting.FreeAddress(b)}, newControlPlane(b)
+	return startDataPlanes(b, name, program, 1, backend, change, flags...)[0]
+}
+
+// startDataPlanes starts the replicas of one Gateway, and their control plane. Like Pods, they have one port on different addresses.
+func startDataPlanes(b testing.TB, name, program string, replicas int, backend net.Addr, change func(*ir.Snapshot), flags ...string) []*contender {
+	b.Helper()
+	listener, control := gangwaytesting.FreeAddress(b), newControlPlane(b)
 	control.change = change
-	control.publish(b, c.address, backend)
-	c.run(b, b.TempDir(), program, append(flags, "--control-plane="+control.address, "--node=ai/llm/pod-0", "--address=127.0.0.1",
-		"--admin-bind-address="+c.admin, "--log-level=error", "--upstream-idle-timeout=1m")...)
-	return c
+	control.publish(b, listener, backend)
+	_, port, _ := net.SplitHostPort(listener)
+	var all []*contender
+	for i := range replicas {
+		ip := fmt.Sprint("127.0.0.", i+1)
+		c := &contender{name: name, address: net.JoinHostPort(ip, port), admin: gangwaytesting.FreeAddress(b)}
+		c.run(b, b.TempDir(), program, append(flags, "--control-plane="+control.address, fmt.Sprint("--node=ai/llm/pod-", i), "--address="+ip,
+			"--admin-bind-address="+c.admin, "--log-level=error", "--upstream-idle-timeout=1m")...)
+		all = append(all, c)
+	}
+	return all
 }
 
 func (c *contender) configure(b *testing.B, dir string, backend net.Addr) string {
@@ -93,7 +112,14 @@ func (c *contender) configure(b *testing.B, dir string, backend net.Addr) string
 	return file
 }
 
+// run starts the process, and waits until it forwards requests.
 func (c *contender) run(b testing.TB, dir, program string, args ...string) {
+	b.Helper()
+	c.start(b, dir, program, args...)
+	gangwaytesting.Eventually(b, c.name+" responds", returns("http://"+c.address, http.StatusOK, ""))
+}
+
+func (c *contender) start(b testing.TB, dir, program string, args ...string) {
 	b.Helper()
 	log, err := os.Create(filepath.Join(dir, "log"))
 	if err != nil {
@@ -104,7 +130,7 @@ func (c *contender) run(b testing.TB, dir, program string, args ...string) {
 	cmd.Env = append(os.Environ(), "GOGC=") // A value that speeds up the compiler must not replace that of the data plane.
 	cmd.Stdout, cmd.Stderr, cmd.SysProcAttr = log, os.Stderr, &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGTERM}
 	if err := cmd.Start(); err != nil {
-		b.Fatalf("%v; make bench-proxy installs it", err)
+		b.Fatalf("%v; the benchmark's make target installs it", err)
 	}
 	c.pid = cmd.Process.Pid
 	c.stop = sync.OnceFunc(func() {
@@ -112,7 +138,6 @@ func (c *contender) run(b testing.TB, dir, program string, args ...string) {
 		_ = cmd.Wait()
 	})
 	b.Cleanup(c.stop)
-	gangwaytesting.Eventually(b, c.name+" responds", returns("http://"+c.address, http.StatusOK, ""))
 }
 
 // processes returns the process and its workers.

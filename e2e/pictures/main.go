@@ -25,12 +25,12 @@ import (
 
 func main() {
 	demo := flag.String("demo", "", "draw only the picture of the demo, from a `file` with the output of make demo")
-	hits := flag.String("hits", "", "draw only the cache hits, from a `file` with the output of make bench-picking")
+	routers := flag.String("routers", "", "draw only the first tokens of routers, from a `file` with the output of make bench-routers")
 	load := flag.String("load", "", "draw only the load and the replicas, from a `file` that make bench-autoscaling writes")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	if err := run(ctx, *demo, *hits, *load); err != nil {
+	if err := run(ctx, *demo, *routers, *load); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		stop()
 		os.Exit(1) //nolint:gocritic // stop was called.
@@ -50,7 +50,7 @@ func drawOutput(from string, draw func(string) (*drawing, error), to string) err
 	return picture.write(to)
 }
 
-func run(ctx context.Context, demo, hits, load string) error {
+func run(ctx context.Context, demo, routers, load string) error {
 	root, err := cluster.RepositoryRoot()
 	if err != nil {
 		return err
@@ -59,8 +59,8 @@ func run(ctx context.Context, demo, hits, load string) error {
 	if demo != "" {
 		return drawOutput(demo, drawTerminal, filepath.Join(images, "demo.svg"))
 	}
-	if hits != "" {
-		return drawOutput(hits, drawHits, filepath.Join(images, "cache-hits.svg"))
+	if routers != "" {
+		return drawOutput(routers, drawFirstTokens, filepath.Join(images, "first-token.svg"))
 	}
 	if load != "" {
 		return drawOutput(load, drawLoad, filepath.Join(images, "autoscaling.svg"))

@@ -1,0 +1,39 @@
+// Package llamacpp starts the server of llama.cpp for benchmarks.
+package llamacpp
+
+import (
+	"context"
+	"net/netip"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"testing"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// Start runs a server with one thread and 4 slots until the benchmark ends, and waits until it has loaded the model.
+// wrapper is an optional command that starts it, such as taskset with its flags.
+func Start(b *testing.B, model string, tokensPerSlot int, wrapper ...string) netip.AddrPort {
+	b.Helper()
+	root, err := gangwaytesting.Root()
+	if err != nil {
+		b.Fatal(err)
+	}
+	address := netip.MustParseAddrPort(gangwaytesting.FreeAddress(b))
+	args := slices.Concat(wrapper, []string{
+		filepath.Join(root, "bin/llama-server"), "--model", model, "--offline", "--no-jinja", "--threads", "1", "--parallel", "4",
+		"--ctx-size", strconv.Itoa(4 * tokensPerSlot), "--host", address.Addr().String(), "--port", strconv.Itoa(int(address.Port())),
+	})
+	cmd := exec.CommandContext(b.Context(), args[0], args[1:]...)
+	if err := cmd.Start(); err != nil {
+		b.Fatalf("%v; make llama-server installs it", err)
+	}
+	b.Cleanup(func() { _ = cmd.Wait() })
+	gangwaytesting.Eventually(b, "llama.cpp has loaded the model", func(ctx context.Context) error {
+		_, err := gangwaytesting.Get(ctx, "http://"+address.String()+"/health")
+		return err
+	})
+	return address
+}
