@@ -12,6 +12,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
@@ -26,8 +27,8 @@ func ready(ctx context.Context, client *ads.Client) error {
 	return nil
 }
 
-// startAdmin serves the probes and the metrics.
-func startAdmin(ctx context.Context, address string, registry *prometheus.Registry, ready func() error) (*http.Server, error) {
+// startAdmin serves the probes, the metrics and the backlogs of servers.
+func startAdmin(ctx context.Context, address string, registry *prometheus.Registry, backlogs http.HandlerFunc, ready func() error) (*http.Server, error) {
 	listener, err := (&net.ListenConfig{}).Listen(ctx, "tcp", address)
 	if err != nil {
 		return nil, fmt.Errorf("open --admin-bind-address: %w", err)
@@ -42,6 +43,7 @@ func startAdmin(ctx context.Context, address string, registry *prometheus.Regist
 		_, _ = io.WriteString(w, "ok\n")
 	})
 	mux.Handle("/metrics", promhttp.HandlerFor(registry, promhttp.HandlerOpts{}))
+	mux.Handle("GET "+adminapi.BacklogsPath, backlogs)
 	server := &http.Server{Handler: mux, ReadHeaderTimeout: 10 * time.Second}
 	go func() { _ = server.Serve(listener) }() // It ends with the process.
 	return server, nil

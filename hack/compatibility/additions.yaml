@@ -63,3 +63,6 @@
 - reason: A scale-down removes the units with the least open work.
   names:
     - plan/scale.Unit.Work
+- reason: gangway-proxy owns the admin port, on which the control plane asks for the load of servers to explain a request.
+  names:
+    - proxy.(*Proxy).ServeBacklogs

@@ -75,6 +75,7 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	r := e.request
 	operation := inference.Of(r.Method, f.Path.Apply(r.path))
 	served, total := e.addBackends(source.Backends, &operation)
+	e.addChoices(source, &operation)
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
 		e.Operation = describeOperation(&operation)
 	}

@@ -63,6 +63,9 @@ func newServer(t *testing.T, o Options, files ...string) *Server {
 		must(t, err)
 		published[name] = resources
 	}
+	if o.Live == nil {
+		o.Live = &gangwaytesting.Cache{}
+	}
 	o.Ready = http.NotFoundHandler()
 	s := New(o, nil)
 	s.Publish(objects, result, published)

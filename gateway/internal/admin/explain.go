@@ -29,7 +29,7 @@ type explanation struct {
 }
 
 // explain returns the Gateways in which the request gets furthest: a URL does not say which one has its address.
-func (*Server) explain(q *query) (rows []row, _ error) {
+func (s *Server) explain(q *query) (rows []row, _ error) {
 	furthest := 0
 	r, err := parseRequest(q)
 	if err != nil {
@@ -40,6 +40,9 @@ func (*Server) explain(q *query) (rows []row, _ error) {
 		own.Request = r.Clone(q.Context())
 		e := &explanation{Explanation: adminapi.Explanation{Gateway: g.name}, gateway: g, request: &own, compared: map[*route]bool{}}
 		e.follow()
+		if e.Status == 0 {
+			s.addBacklogs(q.Context(), g, e.Backends)
+		}
 		e.addOtherRoutes()
 		others := slices.Concat(e.Others, e.unlikely)
 		e.Others, e.Omitted = others[:min(len(others), maxOthers)], max(0, len(others)-maxOthers)

@@ -79,9 +79,11 @@ func TestExplainPreflights(t *testing.T) {
 	for _, tc := range []struct{ url, origin, headers, want string }{
 		{"llm/v1/completions", "mine", "authorization", byModel},
 		{"llm/v1/realtime?model=unknown", "mine", "", byModel},
-		{"llm/closed", "mine", "", byModel},
+		{"llm/closed", "mine", "", byModel + " this preflight request, and the data plane answers it"},
+		{"llm/v1/completions", "mine", "", byModel + " this preflight request, but no credentials; the data plane asks the engines of all"},
+		{"llm/v1/completions", "both", "", "200 the CORS filter of demo/with-cookies allows this preflight request, and the data plane answers it"},
 		{"llm/v1/completions", "mine", "x-other", byEngine},
-		{"llm/v1/completions", "other", "", byEngine},
+		{"llm/v1/completions", "other", "", byEngine + " this preflight request; the data plane asks the engines of all"},
 		{"llm/default", "default", "", "200 the CORS filter of demo/default allows"},
 		{"llm/default", "mine", "", "200 the CORS filter of demo/default does not allow"},
 		{"llm/closed", "other", "", "404 no route"},

@@ -63,7 +63,7 @@ func (g *gateway) row(name string, problems []string, item any) row {
 }
 
 func (s *Server) nodes(q *query) (rows []row, _ error) {
-	nodes, err := s.readNodes(q)
+	nodes, err := s.readNodes(q.Context(), q.gateways)
 	for g, list := range nodes {
 		for _, n := range list {
 			rows = append(rows, row{gateway: g, name: n.Pod, problem: len(n.Problems) > 0, item: n})
@@ -73,7 +73,7 @@ func (s *Server) nodes(q *query) (rows []row, _ error) {
 }
 
 func (s *Server) sync(q *query) (rows []row, _ error) {
-	nodes, err := s.readNodes(q)
+	nodes, err := s.readNodes(q.Context(), q.gateways)
 	if err != nil {
 		return nil, err
 	}
@@ -89,7 +89,7 @@ func (s *Server) sync(q *query) (rows []row, _ error) {
 }
 
 func (s *Server) summary(q *query) (rows []row, _ error) {
-	nodes, err := s.readNodes(q)
+	nodes, err := s.readNodes(q.Context(), q.gateways)
 	if err != nil {
 		return nil, err
 	}

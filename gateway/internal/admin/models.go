@@ -2,7 +2,6 @@ package admin
 
 import (
 	"net/http"
-	"strings"
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
@@ -41,44 +40,6 @@ func (e *explanation) readModel(routes *routing.Routes) (listed bool) {
 		e.respond(http.StatusBadRequest, "the request names no model; the host has %s", enumerate(names))
 	}
 	return outcome == bymodel.Listed
-}
-
-// answerPreflight returns true if the request is a preflight that a CORS filter answers, or that has no route of its own.
-func (e *explanation) answerPreflight(routes *routing.Routes) bool {
-	r := e.request
-	if !routing.IsPreflight(r.Request) {
-		return false
-	}
-	own := routes.Match(r.Request, r.path)
-	models, decides := routes.Models(r.Request, r.path)
-	asked := []*routing.Route{own}
-	for _, m := range models {
-		if decides || own == nil {
-			asked = append(asked, m.Route)
-		}
-	}
-	byFilter := func(route *routing.Route, verdict string) {
-		namespace, rest, _ := strings.Cut(route.Name, "/")
-		name, _, _ := strings.Cut(rest, "/")
-		e.respond(http.StatusOK, "the CORS filter of %s/%s %s this preflight request, and the data plane answers it", namespace, name, verdict)
-	}
-	for _, route := range asked {
-		if answer := (http.Header{}); route != nil && route.CORS != nil {
-			if route.CORS.Apply(r.Request, answer); bymodel.PreflightPasses(r.Request, answer) {
-				byFilter(route, "allows")
-				return true
-			}
-		}
-	}
-	switch {
-	case decides:
-		e.respond(0, "no CORS filter allows this preflight request; if the host has a model without one and without API keys, its server answers")
-	case own != nil && own.CORS != nil:
-		byFilter(own, "does not allow")
-	default:
-		return false
-	}
-	return true
 }
 
 // body returns that of a POST or of a request with a model, and nil for others.

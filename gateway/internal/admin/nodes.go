@@ -2,9 +2,12 @@ package admin
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"maps"
+	"net"
 	"slices"
+	"strconv"
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -22,15 +25,15 @@ import (
 // +kubebuilder:rbac:groups=coordination.k8s.io,resources=leases,verbs=list
 
 // readNodes returns the data planes, sorted by name. It starts from the Pods: one that never connected has no Lease.
-func (s *Server) readNodes(q *query) (map[*gateway][]adminapi.Node, error) {
+func (s *Server) readNodes(ctx context.Context, of []*gateway) (map[*gateway][]adminapi.Node, error) {
 	pods, leases := &corev1.PodList{}, &coordinationv1.LeaseList{}
 	for _, list := range []client.ObjectList{pods, leases} {
 		// With this version, older API servers too answer from their cache instead of reading all Pods from etcd.
 		options := &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}}
-		if len(q.gateways) == 1 {
-			options.Namespace = q.gateways[0].key.Namespace
+		if len(of) == 1 {
+			options.Namespace = of[0].key.Namespace
 		}
-		if err := s.options.Live.List(q.Context(), list, options, client.HasLabels{gatewayv1.GatewayNameLabelKey}); err != nil {
+		if err := s.options.Live.List(ctx, list, options, client.HasLabels{gatewayv1.GatewayNameLabelKey}); err != nil {
 			return nil, fmt.Errorf("read the data planes: %w", err)
 		}
 	}
@@ -39,7 +42,7 @@ func (s *Server) readNodes(q *query) (map[*gateway][]adminapi.Node, error) {
 		leaseOf[client.ObjectKeyFromObject(&leases.Items[i])] = &leases.Items[i]
 	}
 	gateways := map[types.NamespacedName]*gateway{}
-	for _, g := range q.gateways {
+	for _, g := range of {
 		gateways[g.key] = g
 	}
 	result := map[*gateway][]adminapi.Node{}
@@ -55,6 +58,16 @@ func (s *Server) readNodes(q *query) (map[*gateway][]adminapi.Node, error) {
 		slices.SortFunc(list, func(a, b adminapi.Node) int { return cmp.Compare(a.Pod, b.Pod) })
 	}
 	return result, nil
+}
+
+// trusted returns the data planes that the control plane may ask for their load. Any Pod can have the label of a Gateway, but
+// one that has connected has shown its certificate.
+func trusted(all []adminapi.Node) []adminapi.Node {
+	return slices.DeleteFunc(slices.Clone(all), func(n adminapi.Node) bool { return n.Changed.IsZero() || n.Address == "" })
+}
+
+func (s *Server) adminAddress(n adminapi.Node) string {
+	return net.JoinHostPort(n.Address, strconv.Itoa(s.dataPlanePort))
 }
 
 // node returns the state of a data plane. lease can be nil.

@@ -27,6 +27,7 @@ import (
 	"k8s.io/utils/lru"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
@@ -54,6 +55,8 @@ type Options struct {
 type Server struct {
 	http.Handler
 	options Options
+	// dataPlanePort is the admin port of data planes.
+	dataPlanePort int
 	// gateways is nil before the first translation.
 	gateways atomic.Pointer[func() []*gateway]
 
@@ -92,7 +95,7 @@ const (
 
 // New returns a Server and registers its metrics.
 func New(o Options, registry prometheus.Registerer) *Server {
-	s := &Server{options: o, limiters: lru.New(maxClients)}
+	s := &Server{options: o, dataPlanePort: ir.AdminPort, limiters: lru.New(maxClients)}
 	mux := http.NewServeMux()
 	mux.HandleFunc("/livez", func(w http.ResponseWriter, _ *http.Request) { fmt.Fprintln(w, "ok") })
 	mux.Handle("/readyz", o.Ready)

@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net"
 	"slices"
-	"strconv"
 	"sync"
 	"time"
 
@@ -14,7 +12,6 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/traffic"
-	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
@@ -30,7 +27,7 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 	if err != nil || window < minWindow || window > maxWindow {
 		return nil, invalid("window", q.values.Get("window"), fmt.Sprintf("use a time from %s to %s", minWindow, maxWindow))
 	}
-	nodes, err := s.readNodes(q)
+	nodes, err := s.readNodes(q.Context(), q.gateways)
 	if err != nil {
 		return nil, err
 	}
@@ -42,7 +39,7 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 			namespace = ""
 		}
 		all.Go(func() {
-			sum, problems := measure(q.Context(), nodes[g], window)
+			sum, problems := s.measure(q.Context(), trusted(nodes[g]), window)
 			item := adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Checks: sum.Checks(namespace), Problems: problems}
 			s.addDrains(q.Context(), &item, namespace)
 			if err := s.addAutoscalers(q.Context(), item.Models); err != nil {
@@ -74,16 +71,12 @@ func (s *Server) addAutoscalers(ctx context.Context, models []adminapi.Model) er
 	return err
 }
 
-func measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *traffic.Sum, problems []string) {
+func (s *Server) measure(ctx context.Context, nodes []adminapi.Node, window time.Duration) (sum *traffic.Sum, problems []string) {
 	sum, problems = &traffic.Sum{}, make([]string, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		// Any Pod can have the label of a Gateway. One that has connected has shown its certificate.
-		if n.Changed.IsZero() || n.Address == "" {
-			continue
-		}
 		all.Go(func() {
-			if err := sum.Measure(ctx, net.JoinHostPort(n.Address, strconv.Itoa(ir.AdminPort)), window); err != nil {
+			if err := sum.Measure(ctx, s.adminAddress(n), window); err != nil {
 				problems[i] = fmt.Sprintf("the requests of data plane %s are missing: %s", n.Pod, err)
 			}
 		})

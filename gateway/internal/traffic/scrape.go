@@ -54,26 +54,35 @@ type sample struct {
 	checks []adminapi.Check
 }
 
-func scrape(ctx context.Context, address string) (sample, error) {
+func scrape(ctx context.Context, address string) (s sample, err error) {
+	err = get(ctx, "http://"+address+"/metrics", func(body io.Reader) error {
+		s, err = decode(body, time.Now())
+		return err
+	})
+	return s, err
+}
+
+// get asks a data plane, and passes its answer to read.
+func get(ctx context.Context, url string, read func(io.Reader) error) error {
 	select {
 	case scrapes <- struct{}{}:
 		defer func() { <-scrapes }()
 	case <-ctx.Done():
-		return sample{}, ctx.Err()
+		return ctx.Err()
 	}
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+address+"/metrics", http.NoBody)
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
 	if err != nil {
-		return sample{}, err
+		return err
 	}
 	response, err := client.Do(request)
 	if err != nil {
-		return sample{}, fmt.Errorf("%w; check that it runs, and that NetworkPolicies admit the control plane", err)
+		return fmt.Errorf("%w; check that it runs, and that NetworkPolicies admit the control plane", err)
 	}
 	defer response.Body.Close()
 	if response.StatusCode != http.StatusOK {
-		return sample{}, fmt.Errorf("%s responds with status %d", request.URL, response.StatusCode)
+		return fmt.Errorf("%s responds with status %d", request.URL, response.StatusCode)
 	}
-	return decode(http.MaxBytesReader(nil, response.Body, maxBytes), time.Now())
+	return read(http.MaxBytesReader(nil, response.Body, maxBytes))
 }
 
 func decode(text io.Reader, now time.Time) (sample, error) {

@@ -189,6 +189,33 @@ type Share struct {
 	Weight uint32 `json:"weight"`
 	// Note says how it differs from an ordinary backend.
 	Note string `json:"note,omitempty"`
+	// Choice says which of several servers gets the request, and Balancer is the type of load balancing that decides it.
+	Choice   string `json:"choice,omitempty"`
+	Balancer string `json:"balancer,omitempty"`
+	// DataPlanes have the load by which prefix-aware picking chooses at this moment.
+	DataPlanes []Backlogs `json:"dataPlanes,omitempty"`
+}
+
+// Backlogs is what one data plane has sent to the servers of a backend, or why that is not known.
+type Backlogs struct {
+	Pod     string    `json:"pod,omitempty"`
+	Servers []Backlog `json:"servers,omitempty"`
+	Problem string    `json:"problem,omitempty"`
+}
+
+// BacklogsPath is where the admin port of a data plane has a list of Backlog, for the query parameter "backend".
+const BacklogsPath = "/backlogs"
+
+// Backlog is the open work of a server.
+type Backlog struct {
+	Server    string `json:"server"`
+	Sequences int    `json:"sequences"`
+	// PromptBytes is the size of the uncached prompts that the server has to compute before a new one.
+	PromptBytes int `json:"promptBytes"`
+	// LeastBusy says that it would get a request that gains from no cache.
+	LeastBusy bool `json:"leastBusy,omitempty"`
+	// PassedOver says that it has just failed, or is far above the mean load.
+	PassedOver bool `json:"passedOver,omitempty"`
 }
 
 // Other is a listener or route that does not get a request.

@@ -46,7 +46,14 @@ var responses = map[string]any{
 		Policies: []adminapi.Policy{{Kind: "TokenPolicy", Name: "ai/keys", Targets: []string{"Gateway/ai/llm"}}},
 		Backends: []adminapi.Share{{Backend: adminapi.Backend{Name: "Service/ai/a/80", Problems: []string{"no server is ready"}}}, {Backend: adminapi.Backend{
 			Name: "Service/ai/b/80", Servers: []string{"10.0.0.2:80"}, PrefillDecode: &adminapi.PrefillDecode{Prefill: []string{"10.0.0.1:80"}},
-		}}},
+		}}, {
+			Backend: adminapi.Backend{Name: "Service/ai/c/80"}, Balancer: "PrefixAware", Choice: "the soonest first token",
+			DataPlanes: []adminapi.Backlogs{{Pod: "b", Problem: "b is missing"}, {Pod: "a", Servers: []adminapi.Backlog{
+				{Server: "10.0.0.3:80", Sequences: 2, PromptBytes: 48200},
+				{Server: "10.0.0.4:80", Sequences: 5, LeastBusy: true},
+				{Server: "10.0.0.5:80\x1b[2J", Sequences: 40, PassedOver: true},
+			}}},
+		}},
 		Status: 503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
 	}),
 	"/v1/top?window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Drains: []adminapi.Drain{{Model: "ai/qwen", Pod: "qwen-1-a-0-0", Open: 3}}, Problems: []string{"b is missing"}, Models: []adminapi.Model{{Name: "ai/idle"}, {

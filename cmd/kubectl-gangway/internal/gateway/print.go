@@ -84,6 +84,9 @@ func printExplanations(o *cli.Options, list []adminapi.Explanation) {
 			fmt.Fprintln(o.Out)
 		}
 		printWay(o, &list[i])
+		for _, backend := range list[i].Backends {
+			printBacklogs(o, &backend)
+		}
 		printOthers(o, &list[i])
 	}
 }
@@ -135,6 +138,11 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		}
 		if len(b.Draining) > 0 {
 			line("Draining:", cli.Shorten(b.Draining, 8))
+		}
+		if b.Balancer != "" {
+			line("Choice:", b.Choice+" ("+b.Balancer+")")
+		} else if b.Choice != "" {
+			line("Choice:", b.Choice)
 		}
 	}
 	if e.Status == 0 {

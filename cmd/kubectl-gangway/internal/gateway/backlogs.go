@@ -1,0 +1,40 @@
+package gateway
+
+import (
+	"fmt"
+	"strconv"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+// printBacklogs prints what each data plane knows of the servers among which it chooses.
+func printBacklogs(o *cli.Options, backend *adminapi.Share) {
+	table := cli.Table{cli.Cells("DATA PLANE", "SERVER", "SEQUENCES", "PROMPTS AHEAD", "STATE")}
+	for _, plane := range backend.DataPlanes {
+		for _, b := range plane.Servers {
+			ahead := fmt.Sprintf("%.1f KB", float64(b.PromptBytes)/1000)
+			table.Add(cli.Cells(plane.Pod, plain(b.Server), strconv.Itoa(b.Sequences), ahead, stateOf(b))...)
+		}
+	}
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out)
+		table.Write(o.Out, 0)
+	}
+	for _, plane := range backend.DataPlanes {
+		if plane.Problem != "" {
+			fmt.Fprintln(o.ErrOut, "Warning:", plain(plane.Problem))
+		}
+	}
+}
+
+func stateOf(b adminapi.Backlog) string {
+	switch {
+	case b.LeastBusy:
+		return "least busy"
+	case b.PassedOver:
+		return "passed over: it has just failed, or is far above the mean load"
+	default:
+		return "chosen if its cache makes up for the wait"
+	}
+}

@@ -1,0 +1,46 @@
+package admin
+
+import (
+	"context"
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/gangway-serving/gangway/gateway/internal/traffic"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// backlogTimeout is short, because the rest of an explanation needs neither the API server nor a data plane.
+const backlogTimeout = 4 * time.Second
+
+// addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends.
+func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.Share) {
+	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
+	defer cancel()
+	readNodes := sync.OnceValues(func() (map[*gateway][]adminapi.Node, error) { return s.readNodes(ctx, []*gateway{g}) })
+	var all sync.WaitGroup
+	defer all.Wait()
+	for i := range backends {
+		b := &backends[i]
+		if b.Balancer != balancing.PrefixAware {
+			continue
+		}
+		nodes, err := readNodes()
+		if err != nil {
+			b.DataPlanes = []adminapi.Backlogs{{Problem: "the load of the servers is missing: " + err.Error()}}
+			continue
+		}
+		asked := trusted(nodes[g])
+		b.DataPlanes = make([]adminapi.Backlogs, len(asked))
+		for j, n := range asked {
+			all.Go(func() {
+				servers, err := traffic.ReadBacklogs(ctx, s.adminAddress(n), b.Name)
+				b.DataPlanes[j] = adminapi.Backlogs{Pod: n.Pod, Servers: servers}
+				if err != nil {
+					b.DataPlanes[j].Problem = fmt.Sprintf("the load from data plane %s is missing: %s", n.Pod, err)
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,78 @@
+package admin
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+const leastBusy = "the server with the fewest open requests"
+
+// addChoices says for each backend of a route by which rule a data plane chooses among its servers.
+func (e *explanation) addChoices(source *ir.Route, operation *inference.Operation) {
+	backends := e.gateway.snapshot.Backends
+	for i, weighted := range source.Backends {
+		share := &e.Backends[i]
+		at := slices.IndexFunc(backends, func(b ir.Backend) bool { return b.Name == weighted.Backend })
+		if at < 0 || weighted.Picker != nil || !hasSeveralServers(&share.Backend) {
+			continue
+		}
+		isEngine := backends[at].Model && !e.gateway.envoy
+		if isEngine && operation.ResponseID != "" {
+			share.Choice = "the server that has stored the response"
+			continue
+		}
+		settings := cmp.Or(backends[at].Balancing, &balancing.Settings{})
+		share.Balancer = cmp.Or(settings.Type, balancing.LeastRequest)
+		if isEngine && settings.Type == "" {
+			share.Balancer = balancing.PrefixAware
+		}
+		share.Choice = e.describeBalancer(share.Balancer, settings, operation)
+		if session := cmp.Or(source.Session, &settings.Session); session.Name != "" {
+			share.Choice = fmt.Sprintf("the server of the session in %s, or else %s", session.Name, share.Choice)
+		}
+	}
+}
+
+func hasSeveralServers(b *adminapi.Backend) bool {
+	return len(b.Servers) > 1 || b.PrefillDecode != nil && len(b.PrefillDecode.Prefill) > 1
+}
+
+func (e *explanation) describeBalancer(balancer string, settings *balancing.Settings, operation *inference.Operation) string {
+	switch balancer {
+	case balancing.PrefixAware:
+		if operation.Prompt == nil {
+			return "the least busy server, because the operation has no prompt to continue"
+		}
+		return "the soonest first token, by the prompts ahead on a server and how much of this prompt it has cached"
+	case balancing.RoundRobin:
+		return "each server in turn"
+	case balancing.Random:
+		return "any server"
+	case balancing.ConsistentHash:
+		return e.describeHash(settings)
+	default:
+		return leastBusy
+	}
+}
+
+// describeHash does not repeat the value of a header, which can be a credential.
+func (e *explanation) describeHash(settings *balancing.Settings) string {
+	switch {
+	case settings.HashKey == balancing.KeyHostname:
+		return "the same server for the same host"
+	case settings.HashKey != balancing.KeyHeader:
+		return "the same server for the same client address"
+	case e.request.Header.Get(settings.HashHeader) != "":
+		return "the same server for the same header " + settings.HashHeader
+	case e.gateway.envoy:
+		return "any server, because the request has no header " + settings.HashHeader
+	default:
+		return leastBusy + ", because the request has no header " + settings.HashHeader
+	}
+}

@@ -1,0 +1,66 @@
+package admin
+
+import (
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+const asksEngines = "the data plane asks the engines of all models without a CORS filter and without API keys, and gives the most permissive answer"
+
+// answerPreflight returns true if the request is a preflight that a CORS filter answers, or that has no route of its own.
+func (e *explanation) answerPreflight(routes *routing.Routes) bool {
+	r := e.request
+	if !routing.IsPreflight(r.Request) {
+		return false
+	}
+	own := routes.Match(r.Request, r.path)
+	models, isSharedHost := routes.Models(r.Request, r.path)
+	asked := []*routing.Route{own}
+	if isSharedHost || own == nil {
+		for _, m := range models {
+			asked = append(asked, m.Route)
+		}
+	}
+	switch allowing, withCredentials := mostPermissive(r.Request, asked); {
+	case allowing != nil && isSharedHost && !withCredentials:
+		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, but no credentials; %s", objectOf(allowing), asksEngines)
+	case allowing != nil:
+		e.respond(http.StatusOK, "the CORS filter of %s allows this preflight request, and the data plane answers it", objectOf(allowing))
+	case isSharedHost:
+		e.respond(0, "no CORS filter allows this preflight request; %s", asksEngines)
+	case own != nil && own.CORS != nil:
+		e.respond(http.StatusOK, "the CORS filter of %s does not allow this preflight request, and the data plane answers it", objectOf(own))
+	default:
+		return false
+	}
+	return true
+}
+
+// mostPermissive returns the first route whose CORS filter allows a preflight with credentials, or else the first that allows it at all.
+func mostPermissive(r *http.Request, routes []*routing.Route) (allowing *routing.Route, withCredentials bool) {
+	for _, route := range routes {
+		if route == nil || route.CORS == nil {
+			continue
+		}
+		answer := http.Header{}
+		route.CORS.Apply(r, answer)
+		switch {
+		case !bymodel.PreflightPasses(r, answer):
+		case answer.Get("Access-Control-Allow-Credentials") == "true":
+			return route, true
+		case allowing == nil:
+			allowing = route
+		}
+	}
+	return allowing, false
+}
+
+// objectOf returns NAMESPACE/NAME of the object that a route comes from.
+func objectOf(route *routing.Route) string {
+	namespace, rest, _ := strings.Cut(route.Name, "/")
+	name, _, _ := strings.Cut(rest, "/")
+	return namespace + "/" + name
+}

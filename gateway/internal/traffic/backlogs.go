@@ -1,0 +1,17 @@
+package traffic
+
+import (
+	"context"
+	"encoding/json"
+	"io"
+	"net/url"
+
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+)
+
+// ReadBacklogs returns what the data plane with an admin address has sent to each server of a backend.
+func ReadBacklogs(ctx context.Context, address, backend string) (servers []adminapi.Backlog, _ error) {
+	target := "http://" + address + adminapi.BacklogsPath + "?backend=" + url.QueryEscape(backend)
+	err := get(ctx, target, func(body io.Reader) error { return json.NewDecoder(body).Decode(&servers) })
+	return servers, err
+}
