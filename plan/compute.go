@@ -60,7 +60,7 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	}
 	targets := target.Decide(observed, strategy)
 	if targets.AwaitsSurvey() {
-		return askForSurvey(observed), nil
+		return askForSurvey(targets), nil
 	}
 	running := findRunning(targets) // An in-place update that starts below would hide them.
 	outcome := arbiter.Decide(targets, propose.Forced, propose.Chosen)
@@ -83,11 +83,12 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 	}, &reasons{outcome, writes, in}
 }
 
-// askForSurvey returns a plan that only asks the Gateway about the servers. All other decisions wait these few seconds too,
-// because their budgets depend on which units stay.
-func askForSurvey(observed *facts.Model) Plan {
-	p := Plan{Status: *observed.Status.DeepCopy(), RequeueAfter: observed.Survey.Wait}
-	meta.SetStatusCondition(&p.Status.Conditions, observed.Survey.Question(observed.Generation))
+// askForSurvey returns a plan that asks the Gateway about the servers. No Pod is created or deleted in these few seconds,
+// because all budgets depend on which units stay. A group that breaks meanwhile still stops getting requests at once.
+func askForSurvey(targets *target.Model) Plan {
+	unchanged := arbiter.Decide(targets, nil, nil)
+	p := Plan{Sequences: write.RequestLabels(unchanged), Status: *targets.Status.DeepCopy(), RequeueAfter: targets.Survey.Wait}
+	meta.SetStatusCondition(&p.Status.Conditions, targets.Survey.Question(targets.Generation))
 	return p
 }
 

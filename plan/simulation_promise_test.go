@@ -11,8 +11,10 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/survey"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -206,6 +208,9 @@ func (sim *simulation) checkAtRest() {
 		sim.violate("requests go to %v instead of %v", got, preferred)
 	}
 	sim.checkPrefillAtRest()
+	if sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout)) {
+		return // The counts follow when the scale-down has chosen its units.
+	}
 	if int(ms.Status.ServingReplicas) != len(c.serving) {
 		sim.violate("status.servingReplicas is %d, but %d groups serve", ms.Status.ServingReplicas, len(c.serving))
 	}

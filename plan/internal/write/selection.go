@@ -187,6 +187,25 @@ func countedPods(o *arbiter.Outcome) map[*state.Pod]bool {
 	return counted
 }
 
+// RequestLabels returns only the writes that decide which Pods get requests, for a plan that keeps the observed status. The
+// Pods that an autoscaler counts stay the same, because its selector is in that status.
+func RequestLabels(o *arbiter.Outcome) (sequences []action.Sequence) {
+	earlier := indexRemovals(o.Status.Removals)
+	selection := selectPods(o, earlier)
+	selection.counted = map[*state.Pod]bool{}
+	for _, g := range o.Groups {
+		for _, p := range g.AllPods() {
+			selection.counted[p] = hasLabel(p, names.LabelCounted)
+		}
+		w := writer{drainer: drainer{o: o, g: g, selection: &selection, earlier: earlier}}
+		w.updateLabels()
+		if stages := action.Stages(w.prefillLabels, w.labels); len(stages) > 0 {
+			sequences = append(sequences, action.Sequence{Name: g.Name, Stages: stages})
+		}
+	}
+	return sequences
+}
+
 // updateLabels writes the selection, and restores the labels and annotations that another client changed.
 func (w *writer) updateLabels() {
 	for r, p := range w.g.AllPods() {
