@@ -49,7 +49,9 @@ func TestReplicaWithoutAPIServerHandsOverItsDataPlanes(t *testing.T) {
 			if tc.leads {
 				healthy, faulty = faulty, healthy
 			}
-			plane := g.startDataPlane(outage.StartNetwork(t, faulty.xds, healthy.xds).Address)
+			service := outage.StartNetwork(t, faulty.xds)
+			plane := g.startDataPlane(service.Address)
+			service.SetEndpoints(faulty.xds, healthy.xds)
 			gangwaytesting.Eventually(t, "the first key is in force", plane.admitsOnly(firstKey))
 			noError(t, reaches(faulty.metrics, "gangway_gateway_xds_streams", 1)(t.Context()))
 
@@ -76,7 +78,9 @@ func TestDataPlanesKeepTheirConfigurationWhileNoReplicaIsFresh(t *testing.T) {
 			g := newGuardedGateway(t)
 			newer, older := g.startReplica(""), g.startReplica("leaderElection: {enabled: false}")
 			stateFile := filepath.Join(t.TempDir(), "state")
-			plane := g.startDataPlane(outage.StartNetwork(t, newer.xds, older.xds).Address, "--state-file="+stateFile)
+			service := outage.StartNetwork(t, newer.xds)
+			plane := g.startDataPlane(service.Address, "--state-file="+stateFile)
+			service.SetEndpoints(older.xds)
 			fault(older.access)
 			g.setKey(secondKey)
 			gangwaytesting.Eventually(t, "the first key is withdrawn", plane.admitsOnly(secondKey))

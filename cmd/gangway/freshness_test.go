@@ -54,7 +54,8 @@ func handsOverAdmission(t *testing.T, access *outage.Access, fault func()) *prog
 	certificate := newTestCertificate(t)
 	other := startReplica(t, certificate, signAs("other"))
 	certificate.ca = append(certificate.ca, secret.Data["ca.crt"]...)
-	admit := configureWebhook(t, outage.StartNetwork(t, p.webhook, other.address).Address+webhooks.PathPod, certificate)
+	service := outage.StartNetwork(t, p.webhook)
+	admit := configureWebhook(t, service.Address+webhooks.PathPod, certificate)
 	// Its webhook for Pods refuses a ConfigMap, or leaves it unsigned.
 	gangwaytesting.Eventually(t, "the API server calls it", func(ctx context.Context) error {
 		_, _ = admit(ctx)
@@ -62,6 +63,7 @@ func handsOverAdmission(t *testing.T, access *outage.Access, fault func()) *prog
 		return errors.Join(p.measures(isFresh)(ctx), gangwaytesting.Equal(false, unused(ctx) == nil))
 	})
 
+	service.SetEndpoints(other.address)
 	fault()
 	gangwaytesting.Eventually(t, "it is not ready", func(ctx context.Context) error {
 		err := p.ready(ctx)

@@ -3,6 +3,7 @@ package outage
 
 import (
 	"context"
+	"math/rand/v2"
 	"net"
 	"sync"
 	"sync/atomic"
@@ -17,34 +18,40 @@ type Network struct {
 	// Address is where clients connect.
 	Address string
 
+	endpoints      atomic.Pointer[[]string]
 	isCut, refuses atomic.Bool
 	// open has the connections of clients as keys.
 	open sync.Map
 }
 
-// StartNetwork forwards to the endpoints in turn, beginning with the first, until the test ends.
-func StartNetwork(t testing.TB, endpoints ...string) *Network {
+// StartNetwork forwards to an endpoint until the test ends.
+func StartNetwork(t testing.TB, endpoint string) *Network {
 	t.Helper()
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
 	n := &Network{Address: listener.Addr().String()}
+	n.SetEndpoints(endpoint)
 	t.Cleanup(func() {
 		_ = listener.Close()
 		n.Refuse()
 	})
 	go func() {
-		for i := 0; ; i++ {
+		for {
 			client, err := listener.Accept()
 			if err != nil {
 				return
 			}
-			go n.forward(t.Context(), client, endpoints[i%len(endpoints)])
+			endpoints := *n.endpoints.Load()
+			go n.forward(t.Context(), client, endpoints[rand.N(len(endpoints))])
 		}
 	}()
 	return n
 }
+
+// SetEndpoints lets each new connection go to a random one of the endpoints.
+func (n *Network) SetEndpoints(endpoints ...string) { n.endpoints.Store(&endpoints) }
 
 // Cut lets nothing pass, and tells neither side, as a firewall that drops packets.
 func (n *Network) Cut() { n.isCut.Store(true) }
