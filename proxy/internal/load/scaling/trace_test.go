@@ -14,14 +14,16 @@ var traceFile = flag.String("prompts", "", "a `file` with a trace in the format 
 
 // daily plays a trace in a loop, at its own speed at night and six times as fast at noon.
 func daily(calls []prompts.Call) clients {
-	const perInputToken, perOutputToken = 100 * time.Microsecond, 25 * time.Millisecond
 	var send func(m *model, i int)
 	send = func(m *model, i int) {
 		if m.now >= m.length {
 			return
 		}
 		c, next := calls[i], (i+1)%len(calls)
-		m.send(&request{prefill: time.Duration(len(c.Blocks)*prompts.BlockTokens) * perInputToken, decode: time.Duration(c.Output) * perOutputToken})
+		m.send(&request{
+			prefill: scale(time.Millisecond, float64(len(c.Blocks)*prompts.BlockTokens)*prompts.PrefillMilliseconds),
+			decode:  scale(time.Millisecond, float64(c.Output)*prompts.DecodeMilliseconds),
+		})
 		speed := 3.5 - 2.5*math.Cos(2*math.Pi*m.now.Hours()/24)
 		m.after(scale(time.Millisecond, max(0, calls[next].Millisecond-c.Millisecond)/speed), func() { send(m, next) })
 	}
