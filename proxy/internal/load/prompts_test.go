@@ -46,6 +46,7 @@ func TestPromptsAhead(t *testing.T) {
 
 func TestShortAnswersShowTheSpeedWithoutStreams(t *testing.T) {
 	var s promptSpeed
+	s.addFirstToken(1, time.Second) // One stream with a cached prompt must not decide for ever.
 	for i := range 500 {
 		generating := time.Duration((i+9)%10) * time.Second
 		s.addWholeAnswer(1000, time.Second+generating)

@@ -36,13 +36,13 @@ func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
 	}
 }
 
-// bytesPerSecond returns 0 before the first answer.
-func (s *promptSpeed) bytesPerSecond() float64 {
-	switch {
-	case s.seconds > 0:
-		return s.bytes / s.seconds
-	case s.fastest > 0:
-		return 1 / s.fastest
+// bytesPerSecond returns 0 before the first answer. Both measures include other delays, so the faster one is closer to the truth.
+func (s *promptSpeed) bytesPerSecond() (speed float64) {
+	if s.seconds > 0 {
+		speed = s.bytes / s.seconds
 	}
-	return 0
+	if s.fastest > 0 {
+		speed = max(speed, 1/s.fastest)
+	}
+	return speed
 }

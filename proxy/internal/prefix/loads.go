@@ -38,7 +38,13 @@ func (l loads) passesOver(s *Server) bool { return s.Load > l.least && (s.Failin
 // crowding is the moving average of how far a server is above the mean load, as a fraction of that mean.
 type crowding float64
 
-func (c crowding) cost() float64 { return crowdingCost * max(0, float64(c)-freeCrowding) }
+// costOfCrowding is 0 for a server that has at most one sequence more than any other: no move could even that out.
+func (l loads) costOfCrowding(s *Server) float64 {
+	if s.Load <= l.least+1 {
+		return 0
+	}
+	return crowdingCost * max(0, float64(s.crowding)-freeCrowding)
+}
 
 func (l loads) noteCrowding(servers []Server) {
 	for i := range servers {

@@ -121,7 +121,7 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 		p.estimates[i] = estimate{cost: (s.Ahead + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.Turn)}
 	}
 	if prompt != nil {
-		p.addCostsOf(prompt, servers, ownWeight+loads.leastAhead/busyStep)
+		p.addCostsOf(prompt, servers, loads)
 	}
 	for i := range p.estimates {
 		if p.estimates[i].isBetterThan(&p.estimates[best]) {
@@ -131,8 +131,9 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 	return best
 }
 
-// addCostsOf adds those that depend on the prompt. weight is the cost of one uncached byte.
-func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, weight float64) {
+// addCostsOf adds those that depend on the prompt.
+func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
+	weight := ownWeight + loads.leastAhead/busyStep
 	place := p.forks.Place(prompt, len(servers))
 	p.reuse.add(place.Shared, prompt.size-place.everywhere)
 
@@ -141,7 +142,7 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, weight float64) {
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
 		e.uncached, e.preference = prompt.size-s.cached(prompt), s.score(place.Shared)
-		e.cost += weight*float64(e.uncached) + s.crowding.cost()
+		e.cost += weight*float64(e.uncached) + loads.costOfCrowding(s)
 		e.hasSession = prompt.session != 0 && s.has(prompt.session)
 		if e.hasSession {
 			e.cost -= sessionBonus

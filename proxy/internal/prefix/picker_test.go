@@ -162,6 +162,21 @@ func TestAConversationStaysWhereItHasBegun(t *testing.T) {
 	}
 }
 
+func TestOnlyALastingImbalanceMovesAConversation(t *testing.T) {
+	for load, wantMove := range map[float64]bool{1: false, 3: true} {
+		p, servers, prompt := &Picker{Informed: true}, idle(2), promptOf(t, chat("", text(0, 50_000)))
+		first := send(p, prompt, servers)
+		servers[first].Load = load
+		turns := 0
+		for turns < 1000 && send(p, prompt, servers) == first {
+			turns++
+		}
+		if moved := turns < 1000; moved != wantMove || turns < 10 {
+			t.Errorf("beside %v other requests, it has stayed for %d turns", load, turns)
+		}
+	}
+}
+
 func TestANewServerGetsItsShareOfACommonPrefix(t *testing.T) {
 	p, servers, got := &Picker{Informed: true}, idle(4), 0
 	for i := range 200 {

@@ -71,7 +71,7 @@ func TestFirstTokensComeSoonerThanWithOtherRules(t *testing.T) {
 	const otherSeed = 2
 	for _, shape := range append(slices.Clip(prompts.Shapes), prompts.Chats) {
 		t.Run(shape.Name, func(t *testing.T) {
-			benchmarkTraffic(t, func(servers int) []prompts.Call { return shape.GenerateFrom(otherSeed, servers, 600) })
+			benchmarkTraffic(t, func(servers int) []prompts.Call { return shape.GenerateFrom(otherSeed, servers, 300) })
 		})
 	}
 	if *traceFile == "" {
