@@ -15,7 +15,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/gangway-serving/gangway/gateway/discovery"
-	"github.com/gangway-serving/gangway/gateway/store"
+	xdsstore "github.com/gangway-serving/gangway/gateway/store"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
@@ -27,7 +27,7 @@ func sharePrompts(t *testing.T, planes ...*bed) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	controlPlane := discovery.New(store.New(prometheus.NewRegistry()), logr.Discard(), prometheus.NewRegistry()).GRPC(nil)
+	controlPlane := discovery.New(xdsstore.New(prometheus.NewRegistry()), logr.Discard(), prometheus.NewRegistry()).GRPC(nil)
 	go func() { _ = controlPlane.Serve(l) }()
 	t.Cleanup(controlPlane.Stop)
 	for i, b := range planes {

@@ -1,9 +1,6 @@
 package prefix
 
-import (
-	"slices"
-	"sort"
-)
+import "sort"
 
 const (
 	// A generation is full with generationBytes of prompts, about 500,000 tokens, or with generationHashes.
@@ -15,20 +12,25 @@ const (
 // from its first use, whatever the traffic. The zero value is empty.
 //
 // Like a cache, it forgets what was not used for long: when the newer of its two generations is full, it drops the older one.
-type Memory struct{ newer, older *generation }
-
-// generation is a set of hashes. With each prefix it has all shorter ones. It is no map, since a pick asks those of all servers,
-// and a map takes several times as long.
-type generation struct {
-	// tags is a hash table with linear probing, in which 0 is a free place.
-	tags          [2 * generationHashes]uint32
+// With each prefix, a generation has all shorter ones.
+type Memory struct {
+	// tags has a hash table with linear probing for each generation, in which 0 is a free place. A pick asks the Memory of every
+	// server, so the two lie side by side, where the CPU loads both at once.
+	tags *[2 * generationHashes][2]uint32
+	// hashes and bytes say how full the newer generation is.
 	hashes, bytes int
 }
 
+// The generations of a Memory.
+const (
+	newer = iota
+	older
+)
+
 // find returns the place that has a hash, or else the free place for it.
-func (g *generation) find(hash uint64) *uint32 {
+func (m *Memory) find(generation int, hash uint64) *uint32 {
 	for i := hash; ; i++ {
-		if place := &g.tags[i%uint64(len(g.tags))]; *place == 0 || *place == tagOf(hash) {
+		if place := &m.tags[i%uint64(len(m.tags))][generation]; *place == 0 || *place == tagOf(hash) {
 			return place
 		}
 	}
@@ -36,47 +38,51 @@ func (g *generation) find(hash uint64) *uint32 {
 
 func tagOf(hash uint64) uint32 { return uint32(hash>>32) | 1 }
 
-func (g *generation) has(hash uint64) bool { return g != nil && *g.find(hash) != 0 }
-
-func (g *generation) add(hash uint64) {
-	if place := g.find(hash); *place == 0 {
-		*place = tagOf(hash)
-		g.hashes++
-	}
+func (m *Memory) has(hash uint64) bool {
+	return m.tags != nil && (*m.find(newer, hash) != 0 || *m.find(older, hash) != 0)
 }
 
-func (m *Memory) has(hash uint64) bool { return m.newer.has(hash) || m.older.has(hash) }
-
-// cached returns the size of the longest prefix of a prompt that the server has got.
-func (m *Memory) cached(p *Prompt) int {
-	if len(p.checkpoints) == 0 || !m.has(p.checkpoints[0].hash) {
-		return 0
+// known returns how many checkpoints of a prompt the server has got. A right guess saves the search.
+func (m *Memory) known(p *Prompt, guess int) int {
+	lacks := func(i int) bool { return i == len(p.checkpoints) || !m.has(p.checkpoints[i].hash) }
+	if lacks(guess) && (guess == 0 || !lacks(guess-1)) {
+		return guess
 	}
-	known := sort.Search(len(p.checkpoints), func(i int) bool { return !m.has(p.checkpoints[i].hash) })
-	return p.checkpoints[known-1].size
+	return sort.Search(len(p.checkpoints), lacks)
 }
 
 // Add notes that the server gets a prompt, and returns the size of the part that is new to it.
 func (m *Memory) Add(p *Prompt) (uncached int) {
-	uncached = p.size - m.cached(p)
-	if m.newer == nil {
-		m.newer, m.older = new(generation), new(generation)
+	uncached = p.sizeAfter(m.known(p, 0))
+	m.makeRoom(len(p.checkpoints))
+	left := len(p.checkpoints)
+	for left > 0 && *m.find(newer, p.checkpoints[left-1].hash) == 0 {
+		left--
+		m.add(p.checkpoints[left].hash)
 	}
-	if m.newer.bytes >= generationBytes || m.newer.hashes+len(p.checkpoints) >= generationHashes {
-		m.newer, m.older = m.older, m.newer
-		*m.newer = generation{}
-	}
-	added := p.size
-	for _, c := range slices.Backward(p.checkpoints) {
-		if m.newer.has(c.hash) {
-			added -= c.size
-			break
-		}
-		m.newer.add(c.hash)
-	}
-	m.newer.bytes += added
+	m.bytes += p.sizeAfter(left)
 	if p.session != 0 {
-		m.newer.add(p.session)
+		m.add(p.session)
 	}
 	return uncached
+}
+
+func (m *Memory) add(hash uint64) {
+	if place := m.find(newer, hash); *place == 0 {
+		*place = tagOf(hash)
+		m.hashes++
+	}
+}
+
+func (m *Memory) makeRoom(hashes int) {
+	if m.tags == nil {
+		m.tags = new([2 * generationHashes][2]uint32)
+	}
+	if m.bytes < generationBytes && m.hashes+hashes < generationHashes {
+		return
+	}
+	for i := range m.tags {
+		m.tags[i] = [2]uint32{older: m.tags[i][newer]}
+	}
+	m.hashes, m.bytes = 0, 0
 }

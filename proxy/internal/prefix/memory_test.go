@@ -19,8 +19,8 @@ func TestAMemoryForgetsWhatIsNotUsed(t *testing.T) {
 				t.Fatalf("after %d prompts of %d bytes, %d bytes of the one in use are unknown", i, size, uncached)
 			}
 		}
-		if cached := m.cached(unused); cached != 0 {
-			t.Errorf("after prompts of %d bytes, it still has %d bytes of an old one", size, cached)
+		if known := m.known(unused, 0); known != 0 {
+			t.Errorf("after prompts of %d bytes, it still has %d checkpoints of an old one", size, known)
 		}
 	}
 }

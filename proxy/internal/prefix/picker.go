@@ -139,9 +139,11 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 
 	// unseen is the size of the part that no server is known to have got.
 	unseen := prompt.size - place.common
+	known := 0
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
-		e.uncached, e.preference = prompt.size-s.cached(prompt), s.score(place.Shared)
+		known = s.known(prompt, known) // Most servers have the same part, such as the system prompt.
+		e.uncached, e.preference = prompt.sizeAfter(known), s.score(place.Shared)
 		e.cost += weight*float64(e.uncached) + loads.costOfCrowding(s)
 		e.hasSession = prompt.session != 0 && s.has(prompt.session)
 		if e.hasSession {

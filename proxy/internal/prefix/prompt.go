@@ -35,6 +35,14 @@ type Prompt struct {
 	session uint64
 }
 
+// sizeAfter returns the size of what follows a number of checkpoints.
+func (p *Prompt) sizeAfter(checkpoints int) int {
+	if checkpoints == 0 {
+		return p.size
+	}
+	return p.size - p.checkpoints[checkpoints-1].size
+}
+
 // mark is a prefix. Its place depends only on the bytes before it, so it stays when a conversation grows.
 type mark struct {
 	hash uint64
