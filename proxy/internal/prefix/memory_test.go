@@ -3,6 +3,7 @@ package prefix
 import (
 	"encoding/base64"
 	"slices"
+	"strings"
 	"testing"
 )
 
@@ -26,7 +27,8 @@ func TestAMemoryForgetsWhatIsNotUsed(t *testing.T) {
 }
 
 func TestAPromptOfManyMessagesReachesAnotherDataPlane(t *testing.T) {
-	sent, received := promptOf(t, `"prompt_cache_key":"k",`+chat("", slices.Repeat([]string{text(0, 400)}, 10_000)...)), new(Prompt)
+	messages := strings.Repeat(`{"content":"`+text(0, 400)+`"},`, 10_000)
+	sent, received := promptOf(t, `"prompt_cache_key":"k","messages":[`+messages+`{}]`), new(Prompt)
 	encoded, _ := sent.MarshalText()
 	if err := received.UnmarshalText(encoded); err != nil || len(encoded) > 8<<10 {
 		t.Fatalf("%d bytes: %v", len(encoded), err)

@@ -71,14 +71,14 @@ func TestFirstTokensComeSoonerThanWithOtherRules(t *testing.T) {
 	const otherSeed = 2
 	for _, shape := range append(slices.Clip(prompts.Shapes), prompts.Chats) {
 		t.Run(shape.Name, func(t *testing.T) {
-			benchmarkTraffic(t, func(servers int) []prompts.Call { return shape.GenerateFrom(otherSeed, servers, 300) })
+			benchmarkTraffic(t, 1.03, func(servers int) []prompts.Call { return shape.GenerateFrom(otherSeed, servers, 300) })
 		})
 	}
 	if *traceFile == "" {
 		return
 	}
 	t.Run("trace", func(t *testing.T) {
-		benchmarkTraffic(t, func(servers int) []prompts.Call { return prompts.ReadTrace(t, *traceFile, servers) })
+		benchmarkTraffic(t, 0.8, func(servers int) []prompts.Call { return prompts.ReadTrace(t, *traceFile, servers) })
 	})
 	trace := prompts.ReadTrace(t, *traceFile, 8)
 	t.Run("relay", func(t *testing.T) {
@@ -88,22 +88,22 @@ func TestFirstTokensComeSoonerThanWithOtherRules(t *testing.T) {
 	})
 	for i, half := range [][]prompts.Call{trace[:len(trace)/2], trace[len(trace)/2:]} {
 		t.Run(fmt.Sprint("half ", i+1, " of the trace"), func(t *testing.T) {
-			compareFirstTokens(t, readPrompts(t, half, true), 8, situations[:1], 1.03)
+			compareFirstTokens(t, readPrompts(t, half, true), 8, situations[:1], 0.8)
 		})
 	}
 }
 
-func benchmarkTraffic(t *testing.T, callsFor func(servers int) []prompts.Call) {
+func benchmarkTraffic(t *testing.T, limit float64, callsFor func(servers int) []prompts.Call) {
 	t.Run("8 servers", func(t *testing.T) {
 		calls := readPrompts(t, callsFor(8), true)
-		compareFirstTokens(t, calls, 8, situations, 1.03)
+		compareFirstTokens(t, calls, 8, situations, limit)
 		compareThroughput(t, calls, 8)
 	})
 	t.Run("plain texts", func(t *testing.T) {
-		compareFirstTokens(t, readPrompts(t, callsFor(8), false), 8, situations[:1], 1.03)
+		compareFirstTokens(t, readPrompts(t, callsFor(8), false), 8, situations[:1], limit)
 	})
 	t.Run("64 servers", func(t *testing.T) {
-		compareFirstTokens(t, readPrompts(t, callsFor(64), true), 64, situations[:1], 1.03)
+		compareFirstTokens(t, readPrompts(t, callsFor(64), true), 64, situations[:1], limit)
 	})
 }
 
