@@ -21,6 +21,22 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
+// freezeUntilSilent freezes the engine of a Pod, and waits until the check of a data plane has noticed.
+func freezeUntilSilent(t *testing.T, victim *corev1.Pod) {
+	t.Helper()
+	if _, err := modelserver.Request(t.Context(), clientFor(victim.Status.PodIP), http.MethodPost, podURL(victim)+"/engine/freeze", ""); err != nil {
+		t.Fatal(err)
+	}
+
+	gangwaytesting.Eventually(t, "top names the silent server", func(context.Context) error {
+		out := command(t, "bin/kubectl-gangway", "top", "--window=100ms", "--namespace="+victim.Namespace)
+		if !regexp.MustCompile(`server ` + victim.Status.PodIP + `:\d+ of \S+ produces no tokens`).MatchString(out) {
+			return errors.New(out)
+		}
+		return nil
+	})
+}
+
 func TestAnEngineThatHangsIsReplacedWithItsWorker(t *testing.T) {
 	t.Parallel()
 	m := newModel(t, withWorker(time.Second))
@@ -30,17 +46,7 @@ func TestAnEngineThatHangsIsReplacedWithItsWorker(t *testing.T) {
 	m.deploy(t)
 	before := m.pods(t)
 	victim := before[0]
-	if _, err := modelserver.Request(t.Context(), clientFor(victim.Status.PodIP), http.MethodPost, podURL(&victim)+"/engine/freeze", ""); err != nil {
-		t.Fatal(err)
-	}
-
-	gangwaytesting.Eventually(t, "top names the silent server", func(context.Context) error {
-		out := command(t, "bin/kubectl-gangway", "top", "--window=100ms", "--namespace="+m.Namespace)
-		if !regexp.MustCompile(`server ` + victim.Status.PodIP + `:\d+ of \S+ produces no tokens`).MatchString(out) {
-			return errors.New(out)
-		}
-		return nil
-	})
+	freezeUntilSilent(t, &victim)
 
 	setHealthCheck(t, m.Namespace, `{"replaceAfter": "5s"}`)
 	waitReplaced(t, &victim, "Recreating")

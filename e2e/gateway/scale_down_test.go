@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"fmt"
 	"io"
 	"net/http"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -29,7 +31,7 @@ type slowModel struct {
 	selector client.MatchingLabels
 }
 
-func deploySlowModel(t *testing.T, kind string, replicas int32) *slowModel {
+func deploySlowModel(t *testing.T, kind string) *slowModel {
 	g := makeGateway(namespace(t, nil), listener(nil))
 	create(t, g)
 	waitForDataPlanes(t, g)
@@ -40,16 +42,17 @@ func deploySlowModel(t *testing.T, kind string, replicas int32) *slowModel {
 		o.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Env, o.Spec.GatewayRef.DrainSeconds = slow, new(int32(1))
 		m.replicas, m.selector = &o.Spec.Replicas, client.MatchingLabels{names.LabelServing: names.EntryValue}
 	case *aiinfrav1alpha1.VLLMService:
+		o.Spec.Resources = corev1.ResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("10m")}}
 		o.Spec.Env, o.Spec.GatewayRef.DrainSeconds = slow, new(int32(1))
 		m.replicas, m.selector = &o.Spec.Replicas, client.MatchingLabels{names.LabelVLLMService: o.Name}
 	}
-	*m.replicas, m.client.Timeout = &replicas, 0
+	*m.replicas, m.client.Timeout = new(int32(1)), 0
 	create(t, m.Object)
 	m.address = m.waitReady(t)
 	return m
 }
 
-// waitServers waits until the model has n servers, and returns their sorted names.
+// waitServers waits until the model has n servers, and returns their names.
 func (m *slowModel) waitServers(t *testing.T, n int) (all []string) {
 	t.Helper()
 	var pods corev1.PodList
@@ -60,7 +63,6 @@ func (m *slowModel) waitServers(t *testing.T, n int) (all []string) {
 	for _, p := range pods.Items {
 		all = append(all, p.Name)
 	}
-	slices.Sort(all)
 	return all
 }
 
@@ -84,30 +86,52 @@ func (m *slowModel) streamOn(t *testing.T, server string, words int) (answer io.
 	return answer
 }
 
-func TestScaleDownKeepsTheBusyServer(t *testing.T) {
+// freeze makes the engine of a server hang, and waits until the health check has found that.
+func (m *slowModel) freeze(t *testing.T, server string) {
+	t.Helper()
+	pod := &corev1.Pod{}
+	kind, err := k8s.GroupVersionKindFor(m.Object)
+	if err := errors.Join(err, k8s.Get(t.Context(), client.ObjectKey{Namespace: m.GetNamespace(), Name: server}, pod)); err != nil {
+		t.Fatal(err)
+	}
+	const sample = "--filename=config/samples/policies/backendlbpolicy-hang.yaml"
+	kubectl(t, "apply", "--namespace="+pod.Namespace, sample)
+	kubectl(t, "patch", "--namespace="+pod.Namespace, sample, "--type=merge",
+		fmt.Sprintf(`--patch={"spec": {"targetRefs": [{"group": %q, "kind": %q, "name": %q}]}}`, kind.Group, kind.Kind, m.GetName()))
+	setHealthCheck(t, pod.Namespace, `{"interval": "500ms", "timeout": "3s", "replaceAfter": null}`)
+	freezeUntilSilent(t, pod)
+}
+
+func TestScaleDownUsesWhatTheGatewayKnows(t *testing.T) {
 	requiresGangway(t)
 	t.Parallel()
 	for kind := range kinds {
-		t.Run(kind, func(t *testing.T) {
-			t.Parallel()
-			m := deploySlowModel(t, kind, 1)
-			first := m.waitServers(t, 1)[0]
-			edit(t, m.Object, func(client.Object) { *m.replicas = new(int32(2)) })
-			// Without the Gateway's knowledge, both kinds remove the newer server.
-			busy := slices.DeleteFunc(m.waitServers(t, 2), func(name string) bool { return name == first })[0]
-			m.streamOn(t, busy, 6000)
-			edit(t, m.Object, func(client.Object) { *m.replicas = new(int32(1)) })
-			if kept := m.waitServers(t, 1)[0]; kept != busy {
-				t.Errorf("%s was kept, want %s", kept, busy)
-			}
-		})
+		// Without the Gateway's knowledge, both kinds would remove the newer server.
+		for name, prepare := range map[string]func(t *testing.T, m *slowModel, older, newer string){
+			"busy":   func(t *testing.T, m *slowModel, _, newer string) { m.streamOn(t, newer, 6000) },
+			"frozen": func(t *testing.T, m *slowModel, older, _ string) { m.freeze(t, older) },
+		} {
+			t.Run(kind+"/"+name, func(t *testing.T) {
+				t.Parallel()
+				m := deploySlowModel(t, kind)
+				older := m.waitServers(t, 1)[0]
+				edit(t, m.Object, func(client.Object) { *m.replicas = new(int32(2)) })
+				m.waitReady(t)
+				newer := slices.DeleteFunc(m.waitServers(t, 2), func(name string) bool { return name == older })[0]
+				prepare(t, m, older, newer)
+				edit(t, m.Object, func(client.Object) { *m.replicas = new(int32(1)) })
+				if kept := m.waitServers(t, 1)[0]; kept != newer {
+					t.Errorf("%s was kept, want %s", kept, newer)
+				}
+			})
+		}
 	}
 }
 
 func TestVLLMServiceFinishesALongStreamInARollout(t *testing.T) {
 	requiresGangway(t)
 	t.Parallel()
-	m := deploySlowModel(t, "VLLMService", 1)
+	m := deploySlowModel(t, "VLLMService")
 	old := m.waitServers(t, 1)[0]
 	answer := m.streamOn(t, old, 150)
 	edit(t, m.Object, func(o client.Object) { o.(*aiinfrav1alpha1.VLLMService).Spec.Image += "-2" })
