@@ -167,7 +167,7 @@ func (sim *simulation) hasNoGrace(p *pass, pod *corev1.Pod) bool {
 }
 
 // checkScaleDownOrder checks that scaling down keeps the units that have served for minReadySeconds, and after them those
-// that serve or have only just failed a probe.
+// that serve or have only just failed a probe. A unit that does not answer the Gateway is neither.
 func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 	isScaledDown := func(pod *corev1.Pod) bool {
 		r := removalOf(&p.plan.Status, pod)
@@ -183,9 +183,10 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 			}
 		}
 	}
-	check("stable", sim.stableUnits(p, pool, time.Second, noPod), sim.stableUnits(p, pool, 0, isScaledDown))
+	isUnresponsive := func(pod *corev1.Pod) bool { return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) }
+	check("stable", sim.stableUnits(p, pool, time.Second, isUnresponsive), sim.stableUnits(p, pool, 0, isScaledDown))
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
-	hasNoGrace := func(pod *corev1.Pod) bool { return sim.hasNoGrace(p, pod) }
+	hasNoGrace := func(pod *corev1.Pod) bool { return sim.hasNoGrace(p, pod) || isUnresponsive(pod) }
 	check("loaded", sim.workingUnits(p, pool, healed, hasNoGrace), sim.workingUnits(p, pool, healed, isScaledDown))
 }
 

@@ -71,7 +71,7 @@ func (w *writer) awaitsReadiness(r *state.Replica, p *state.Pod) bool {
 // selectPods decides which Pods get requests. Groups are written in parallel, so Pods that still work lose their label only
 // after their successors have it.
 func selectPods(o *arbiter.Outcome, earlier removals) Selection {
-	s := Selection{counted: countedPods(o)}
+	s := Selection{counted: countedPods(o, earlier)}
 	if o.Spec.GatewayRef == nil {
 		return s
 	}
@@ -165,12 +165,16 @@ func (s *Selection) routeInput(in route.Input) route.Input {
 
 // countedPods returns the Pods by which an autoscaler counts the groups. It needs a label of its own only if scaling down
 // has left a group without replica 0.
-func countedPods(o *arbiter.Outcome) map[*state.Pod]bool {
+func countedPods(o *arbiter.Outcome, earlier removals) map[*state.Pod]bool {
 	name := status.CountedRole(o.ModelServing)
 	first := func(g *arbiter.Group) *target.Replica {
 		for _, role := range g.Roles {
 			if role.Role == name && len(role.Replicas) > 0 {
-				return role.Replicas[0]
+				// A replica that scaling has removed can be wanted again while it still drains.
+				stays := func(r *target.Replica) bool {
+					return !r.Removing || earlier[removalKey{group: g.Name, roleID: r.ID}].Reason != arbiter.ReasonScaleDown
+				}
+				return role.Replicas[max(0, slices.IndexFunc(role.Replicas, stays))]
 			}
 		}
 		return nil
