@@ -28,6 +28,11 @@ func TestLlamaCppSampleAnswersRequestsWithoutAPause(t *testing.T) {
 		t.Fatalf("llama.cpp has not loaded a model; the log of the Pod:\n%s", log)
 	}
 
+	mistyped := newChatClient(t, m.gateway, m.Status.Address, "caht")
+	if err := mistyped.stream(t.Context(), "hello", minTokens, func(string) {}); err == nil || !strings.Contains(err.Error(), "model_not_found") {
+		t.Errorf("a mistyped name of the model: got %v", err)
+	}
+
 	const clients = 8
 	requests := 160
 	if gangwaytesting.AllVariants() {

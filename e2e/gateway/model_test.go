@@ -73,9 +73,13 @@ func (m *model) waitServed(t *testing.T) {
 	t.Helper()
 	m.waitSettled(t)
 	c := httpClient(m.gateway, nil)
+	health := m.Status.Address + "/health"
+	if models := m.Spec.GatewayRef.Models; models != nil && len(*models) > 0 {
+		health += "?model=" + (*models)[0]
+	}
 	gangwaytesting.Eventually(t, "the Gateway serves the model", func(ctx context.Context) error {
 		for range 4 {
-			r, err := modelserver.Request(ctx, c, http.MethodGet, m.Status.Address+"/health", "")
+			r, err := modelserver.Request(ctx, c, http.MethodGet, health, "")
 			if err != nil {
 				return err
 			}

@@ -4,7 +4,7 @@
 title "API keys and a limit of tokens"
 run kubectl -n ai-demo apply -f config/samples/llama-cpp/modelserving.yaml
 run kubectl -n ai-demo wait --for=condition=Available modelserving/chat --timeout=300s
-served chat.example.local "$address"
+served chat.example.local "$address" chat
 greeting='{"model": "chat", "max_tokens": 12, "messages": [{"role": "user", "content": "Hello"}]}'
 ask_chat="$(curl_for chat.example.local) -d '$greeting'"
 request="$ask_chat -w '\nstatus %{http_code}\n'"

@@ -4,9 +4,10 @@
 #   kubectl apply -f config/samples/llama-cpp
 #   kubectl wait --for=condition=Available modelserving/chat --timeout=10m
 #   kubectl port-forward chat-0-server-0-0 8080     # or use the address of the Gateway
-#   curl localhost:8080/v1/chat/completions -d '{"messages": [{"role": "user", "content": "Hello"}]}'
+#   curl localhost:8080/v1/chat/completions -d '{"model": "chat", "messages": [{"role": "user", "content": "Hello"}]}'
 #
-# On a cluster without the Gateway API, apply only this file, without gatewayRef.
+# On a cluster without the Gateway API, apply only this file, without gatewayRef. On another Gateway than Gangway's own,
+# or with Envoy, remove gatewayRef.models.
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing
 metadata:
@@ -16,7 +17,7 @@ spec:
   replicas: 1
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
-  gatewayRef: {name: llm, sectionName: http, host: chat.example.local, paths: [/v1, /health]}
+  gatewayRef: {name: llm, sectionName: http, host: chat.example.local, paths: [/v1, /health], models: [chat]}
   template:
     roles:
     - name: server
