@@ -62,7 +62,7 @@ uninstall: need-helm ## Uninstall, and keep all models and their Pods; optional:
 
 ##@ Test
 
-check: lint need-redis ## Run lint and short unit tests after a change; the first run in a clone takes minutes
+check: lint need-redis need-python ## Run lint and short unit tests after a change; the first run in a clone takes minutes
 	$(GOTEST) -short $(call unit_packages,all)
 	cd hack/programs && $(GOTEST) .
 
@@ -78,7 +78,7 @@ test-all: need-go ## Those and all others: variants of scenarios, the website, o
 
 unit: unit-go unit-race unit-hack unit-release ## Tests that need no cluster
 
-unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
+unit-go: need-prometheus need-python ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
 	$(GOTEST) -run='^TestSimulation$$' ./plan
 	promtool test rules config/*/rules_test.yaml
@@ -126,7 +126,7 @@ e2e-newest: need-root need-prometheus need-redis programs build need-iproute ## 
 
 e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP through Gangway's Gateway and through traefik; require root
 
-e2e-gangway-gateway: need-root programs build need-redis need-iproute llama-server ## Only those through Gangway's Gateway
+e2e-gangway-gateway: need-root programs build need-redis need-python need-iproute llama-server ## Only those through Gangway's Gateway
 	@$(PROVIDE) cert-manager
 	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip='^Test(VLLM|SGLang)'
 
@@ -266,7 +266,7 @@ FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)
 	@hack/fuzz.sh $(FUZZ)
 
-deflake: need-gcc need-redis need-assets ## Find flaky tests: ten runs in random order
+deflake: need-gcc need-redis need-python need-assets ## Find flaky tests: ten runs in random order
 	$(RACETEST) -count=10 -shuffle=on -failfast $(call unit_packages,all)
 	$(GOTEST) -count=10 -shuffle=on -failfast $$(go list $(ENVTEST) | grep -v '/controllers$$')
 	for run in $$(seq 10); do $(GOTEST) -count=1 -shuffle=on -failfast ./controllers -watch-lag=300ms || exit 1; done
@@ -472,6 +472,11 @@ need-git:
 
 need-gcc:
 	@hack/need.sh gcc gcc libc6-dev
+
+# The preStop hook of a VLLMService is Python.
+.PHONY: need-python
+need-python:
+	@hack/need.sh python3 python3
 
 .PHONY: need-redis
 need-redis:

@@ -44,10 +44,10 @@ var tests = []phase{
 	{name: "lint", after: []string{"verify"}, background: true},
 	{name: "lint-python", after: []string{"lint"}, background: true, needsVLLM: true},
 	{name: "unit-hack", after: []string{"lint-python"}, background: true, programs: []string{"git"}},
-	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
+	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus", "python3"}},
 
 	// Only one cluster at a time can have the Pod addresses.
-	{name: "e2e-gangway-gateway", clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server"}},
+	{name: "e2e-gangway-gateway", clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3"}},
 	{
 		// Without FLAGS it writes no report.
 		name: "conformance", targets: []string{"conformance", "FLAGS="}, after: []string{"e2e-gangway-gateway"},

@@ -70,7 +70,7 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 func TestReleasedDefaultsNeverChange(t *testing.T) {
 	want := [defaultsOpenRequests + 1]string{
 		defaultsInitial: "48fbcc09b437aefc", defaultsDrain: "b2cb7a2d93840386", defaultsStart: "c5008faed389f5a3", defaultsExitLog: "94dc4562a4360672",
-		defaultsOpenRequests: "b8b7c723ab4aeec5",
+		defaultsOpenRequests: "70c6405eefa4fdee",
 	}
 	for version, hash := range want {
 		if got := templateHash(upgradedSnapshot().VLLMService, defaultsVersion(version)); got != hash {

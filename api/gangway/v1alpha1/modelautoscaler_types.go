@@ -71,7 +71,7 @@ type ModelAutoscalerSpec struct {
 	TargetRequests int32 `json:"targetRequests,omitempty"`
 
 	// ScaleDownDelay is how long the load must stay lower before replicas are removed. Within this time, at most half of them
-	// are removed.
+	// are removed. Replicas that are still loading when the burst that they were added for has ended are removed sooner.
 	// +optional
 	// +kubebuilder:default="5m"
 	ScaleDownDelay PositiveDuration `json:"scaleDownDelay,omitempty"`

@@ -98,7 +98,9 @@ spec:
                 default: 5m
                 description: 'ScaleDownDelay is how long the load must stay lower
                   before replicas are removed. Within this time, at most half of them
-                  are removed. Default: 5m. Limits: up to 28 characters.'
+                  are removed. Replicas that are still loading when the burst that
+                  they were added for has ended are removed sooner. Default: 5m. Limits:
+                  up to 28 characters.'
                 maxLength: 28
                 type: string
                 x-kubernetes-validations:
