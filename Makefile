@@ -78,13 +78,13 @@ test-all: need-go ## Those and all others: variants of scenarios, the website, o
 
 unit: unit-go unit-race unit-hack unit-release ## Tests that need no cluster
 
-unit-go: need-prometheus need-python ## Test the packages without concurrency, the planner in its simulation, and the alerts
+unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
 	$(GOTEST) -run='^TestSimulation$$' ./plan
 	promtool test rules config/*/rules_test.yaml
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.
-unit-race: need-gcc need-redis ## Test the packages with concurrency under the race detector
+unit-race: need-gcc need-redis need-python ## Test the packages with concurrency under the race detector
 	$(RACETEST) -short $(call unit_packages,concurrent)
 	cd hack/programs && $(RACETEST) -count=1 .
 

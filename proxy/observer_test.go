@@ -75,7 +75,7 @@ func TestMetricsAndAccessLog(t *testing.T) {
 			Path: "/old", Status: 503, Bytes: 51, Route: "ai/old/0/0", Cluster: "old", Endpoint: hostPort(closed), Attempts: 1, UserAgent: "test",
 			Error: "no server is available\n" + hostPort(closed) + ": dial tcp " + hostPort(closed) + ": connect: connection refused",
 		},
-		{Path: "/other", Status: 404, Bytes: 29, UserAgent: "test"},
+		{Path: "/other", Status: 404, Bytes: 60, UserAgent: "test"},
 		{Path: "/fails", Status: 200, Bytes: 5, Route: "ai/llm/1/0", Cluster: "llm", Endpoint: endpoint, Attempts: 1, UserAgent: "Go-http-client/1.1", Error: errIncomplete.Error()},
 	}
 	for i := range want {

@@ -16,6 +16,7 @@ var prerequisites = map[string]struct{ packages, target string }{
 	"ip":           {"iproute2", "need-iproute"},
 	"npm":          {"nodejs npm", "need-npm"},
 	"prometheus":   {"prometheus", "need-prometheus"},
+	"python3":      {"python3", "need-python"},
 	"redis-server": {"redis-server", "need-redis"},
 }
 

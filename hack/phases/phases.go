@@ -44,7 +44,7 @@ var tests = []phase{
 	{name: "lint", after: []string{"verify"}, background: true},
 	{name: "lint-python", after: []string{"lint"}, background: true, needsVLLM: true},
 	{name: "unit-hack", after: []string{"lint-python"}, background: true, programs: []string{"git"}},
-	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus", "python3"}},
+	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses.
 	{name: "e2e-gangway-gateway", clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3"}},
@@ -57,7 +57,7 @@ var tests = []phase{
 	{name: "envtest", after: []string{"e2e-vllm"}, programs: []string{"redis-server"}},
 
 	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
-	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server"}},
+	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
 	{name: "e2e-engines", after: []string{"unit-race"}, network: true, programs: []string{"ip"}, needsVLLM: true},
 
 	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
