@@ -45,7 +45,7 @@ func BenchmarkRealEngines(b *testing.B) {
 	calls = calls[:len(calls)*85/100] // At the end, only a few chats go on.
 	for i := range calls {
 		calls[i].Output = 2         // On a CPU, long answers would take the time of the prompts.
-		calls[i].Millisecond /= 1.5 // The engines are then busy half of the time, so that prompts meet.
+		calls[i].Millisecond /= 1.5 // Simulated engines are then busy half of the time, so that prompts meet.
 	}
 
 	var simulated []*replay
