@@ -74,8 +74,11 @@ type census struct {
 	open [planes]int
 	// waiting are the requests that need nothing but a slot. Those that their client's own limits may hold are left out.
 	waiting []*request
-	// placed are the sequences on healthy engines, by data plane and priority. demand has also those of waiting requests.
-	placed, demand [planes][priorities]int
+	// placed are the sequences on healthy engines, by data plane and priority.
+	placed [planes][priorities]int
+	// held has also those on the other engines, and the empty slots that heavy requests can have collected. demand has the
+	// sequences on all engines and those of waiting requests.
+	held, demand [planes][priorities]int
 	// neglected has for each data plane a waiting request for which a healthy engine has room, or nil.
 	neglected [planes]*request
 }
@@ -87,17 +90,22 @@ func (c *census) placedBy(plane int) (sequences int) {
 	return sequences
 }
 
-func (d *deployment) takeCensus(now time.Duration) {
-	c := census{time: now}
-	healthy := d.healthyEngines(now)
-	for _, e := range healthy {
+func sequencesOn(engines []*engine) (sequences [planes][priorities]int) {
+	for _, e := range engines {
 		for _, j := range e.jobs {
 			if r := j.request; r != nil {
-				c.placed[r.plane][r.Priority] += len(j.tokensLeft)
+				sequences[r.plane][r.Priority] += len(j.tokensLeft)
 			}
 		}
 	}
-	c.demand = c.placed
+	return sequences
+}
+
+func (d *deployment) takeCensus(now time.Duration) {
+	c := census{time: now}
+	healthy := d.healthyEngines(now)
+	c.placed, c.held = sequencesOn(healthy), sequencesOn(d.engines)
+	c.demand = c.held
 	usage := d.usage()
 	// Sequences that must begin together need all their slots at once, and smaller requests must not starve them.
 	needed := 1
@@ -110,6 +118,7 @@ func (d *deployment) takeCensus(now time.Duration) {
 		if !d.mayBeAtLimit(r, usage[d.accountOf(r)]) {
 			c.waiting = append(c.waiting, r)
 			c.demand[r.plane][r.Priority] += r.undelivered()
+			c.held[r.plane][r.Priority] += d.slotsToBegin(r) - 1
 		}
 	}
 	free, freeOutsideReserve := d.freeSlots(healthy)

@@ -149,8 +149,8 @@ func (m moment) wasKnownToWait(r *request, plane int) bool {
 	if r.plane == plane {
 		return len(m.history) > 1 && slices.Contains(m.history[len(m.history)-2].waiting, r)
 	}
-	placed := m.latest().placed[r.plane][r.Priority]
-	return m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > placed })
+	held := m.latest().held[r.plane][r.Priority]
+	return m.throughout(sharesMove, func(c *census) bool { return c.demand[r.plane][r.Priority] > held })
 }
 
 func noRequestFailsWithoutCause(m moment) error {
