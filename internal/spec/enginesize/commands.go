@@ -117,7 +117,7 @@ func (env *environment) readScript(script string) (commands []command) {
 		assigned := assignment.FindStringSubmatch(token)
 		switch {
 		case token[0] == '#':
-		case strings.Contains(";&|\n", token):
+		case token == ";", token == "&", token == "|", token == "\n":
 			commands = append(commands, command{words: words, llamaParallel: env.values[envLlamaParallel]})
 			words = nil
 		case assigned != nil && hasBranched:

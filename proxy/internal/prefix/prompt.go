@@ -68,7 +68,7 @@ func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt 
 	p := &Prompt{size: h.size, session: named, checkpoints: appendCheckpoints(h.marks[len(h.marks):], h.marks)}
 	if named != 0 && opening <= shortPreamble {
 		// Nothing is lost if other conversations begin alike, and the name also holds when a client drops old messages.
-		p.marks = append(h.marks[:0:len(h.marks)], mark{hash: named})
+		p.marks = []mark{{hash: named}}
 	} else {
 		p.marks = h.marks[min(preamble, len(h.marks)-1):]
 	}

@@ -84,7 +84,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
 			return nil, err
 		}
-		if err := l.reserveTokens(cluster, req, attempt, r); err != nil {
+		if err := l.reserveTokens(req, attempt, r); err != nil {
 			return nil, err
 		}
 		attempt.UseLatestServers(req.Config)
@@ -103,7 +103,7 @@ func describe(req *request.Request, attempt *request.Attempt) queue.Request {
 func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket := attempt.Ticket
 	if !ticket.Admitted() {
-		return l.awaitTurn(cluster, req, attempt, r)
+		return l.awaitTurn(req, attempt, r)
 	}
 	if ticket.Slot && hasQueue(cluster) {
 		observeWait(req, ticket.Priority, 0)
@@ -112,20 +112,20 @@ func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attemp
 }
 
 // reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
-func (l *Link) reserveTokens(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Link) reserveTokens(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	for !req.ReserveTokens() {
 		attempt.Ticket.Yield()
 		if err := req.Usage.Limits.Await(r); err != nil {
 			return err
 		}
-		if err := l.awaitTurn(cluster, req, attempt, r); err != nil {
+		if err := l.awaitTurn(req, attempt, r); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (l *Link) awaitTurn(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http.Request) error {
 	ticket, reason := attempt.Ticket, "queue"
 	if ticket.Waking() {
 		reason = "cold_start"
