@@ -10,6 +10,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/enginesize"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -87,9 +88,12 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
-// podSpec returns the size of a Pod's engine and that of its role replica, as one container.
+// podSpec returns the size of a Pod's engine, that of its role replica, and the mark of a drain hook, as one container.
 func podSpec(pod *corev1.Pod) corev1.PodSpec {
 	args, env := enginesize.Reduce(&pod.Spec), groupSize(pod)
+	if drain.HasHook(pod) {
+		env = append(env, corev1.EnvVar{Name: drain.EnvPodIP})
+	}
 	if args == nil && env == nil {
 		return corev1.PodSpec{}
 	}

@@ -6,6 +6,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -24,6 +25,15 @@ func TestACachedPodShowsWhetherItHasLostItsReadiness(t *testing.T) {
 			if _, err := strip(pod.Obj()); err != nil || readiness.IsLost(pod.Obj()) == restarts {
 				t.Errorf("with a restart: %t, the cache has %+v, %v", restarts, pod.Status, err)
 			}
+		}
+	}
+}
+
+func TestACachedPodShowsItsDrainHook(t *testing.T) {
+	for name, want := range map[string]bool{drain.EnvPodIP: true, "HOME": false} {
+		pod := &corev1.Pod{Spec: corev1.PodSpec{Containers: []corev1.Container{{Env: []corev1.EnvVar{{Name: name}}}}}}
+		if _, err := strip(pod); err != nil || drain.HasHook(pod) != want {
+			t.Errorf("with %s, the cache has %+v, %v", name, pod.Spec, err)
 		}
 	}
 }

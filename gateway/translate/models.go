@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -83,6 +84,10 @@ func (i *index) mustFinishDrain(model policyTarget, servers []ir.Endpoint) bool 
 		return false
 	}
 	pods := i.pods[podLabel{model.name.Namespace, names.LabelVLLMService, model.name.Name}]
+	waitsForRequests := func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil && drain.HasHook(pod) }
+	if !slices.ContainsFunc(pods, waitsForRequests) {
+		return false // Pods that only sleep end no sooner without requests.
+	}
 	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
 		hasEnded := pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodFailed
 		return !hasEnded && !slices.ContainsFunc(pod.Status.Conditions, models.SaysUnschedulable)

@@ -46,7 +46,9 @@ const annotationDefaults = "gangway.dev/pod-defaults"
 func newestDefaults(s Snapshot) defaultsVersion {
 	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || servers.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
 	present := max(defaultsVersion(s.VLLMService.Status.PodDefaults.Version), annotatedDefaults(s.Deployment))
-	if isBehindOwnGateway || present >= defaultsOpenRequests {
+	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
+	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
+	if isBehindOwnGateway || precedesGateway || present >= defaultsOpenRequests {
 		return defaultsOpenRequests
 	}
 	return latestDefaults

@@ -15,8 +15,23 @@ import (
 
 	"k8s.io/apimachinery/pkg/api/meta"
 
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 )
+
+func TestAModelThatPrecedesItsGatewayGetsTheDrainHook(t *testing.T) {
+	s := new(readySnapshot())
+	gateway := s.Route.Gateway
+	s.Deployment, s.Route.Gateway = nil, nil
+	s.carryOut(now)
+	if s.Deployment.Spec.Template.Spec.Containers[0].Lifecycle.PreStop.Exec == nil {
+		t.Error("the Pods have no hook")
+	}
+	s.Route.Gateway = gateway
+	if written := s.carryOut(now); written != "" {
+		t.Errorf("when the Gateway arrives, it writes %q", written)
+	}
+}
 
 func TestDrainHookWaitsForTheNextChangeOfTheTemplate(t *testing.T) {
 	s := new(readySnapshot())
@@ -75,7 +90,7 @@ func TestDrainHookEnds(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
 			hook := exec.CommandContext(ctx, "python3", "-c", drainHook, port, "0", c.most, c.patience)
-			hook.Env = append(os.Environ(), envPodIP+"="+ip)
+			hook.Env = append(os.Environ(), drain.EnvPodIP+"="+ip)
 			if out, err := hook.CombinedOutput(); err != nil || questions.Load() < c.minQuestions {
 				t.Errorf("%s: it has ended after %d questions with %v: %s", name, questions.Load(), err, out)
 			}

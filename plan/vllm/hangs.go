@@ -6,6 +6,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -18,6 +19,8 @@ const (
 	reasonHung = "Hung"
 	// scheduleTime is how long a replacement may wait for the node of its predecessor.
 	scheduleTime = time.Minute
+	// hungGraceSeconds is short because the requests of a hung engine never end.
+	hungGraceSeconds = 1
 )
 
 // hangs are the Pods whose engines hang. They are deleted one at a time, so that a wrong report cannot stop
@@ -45,8 +48,13 @@ func findHangs(s Snapshot, now time.Time) hangs {
 
 // holdsUntil returns until when a Pod that starts or stops delays the next deletion. An unschedulable Pod does so only
 // briefly: autoscalers add Pods when an engine hangs, and the new Pod may be waiting for the GPUs of that very engine.
+// So does a Pod that drains, since a long answer can keep it for many minutes.
 func holdsUntil(pod *corev1.Pod, deadline time.Duration) time.Time {
+	graceSeconds := ptr.Deref(pod.DeletionGracePeriodSeconds, 0)
 	switch scheduled := (&state.Pod{Pod: pod}).Condition(corev1.PodScheduled); {
+	case pod.DeletionTimestamp != nil && graceSeconds > hungGraceSeconds:
+		deleted := pod.DeletionTimestamp.Add(-time.Duration(graceSeconds) * time.Second)
+		return deleted.Add(scheduleTime)
 	case pod.DeletionTimestamp != nil:
 		return pod.DeletionTimestamp.Add(deadline)
 	case hang.HasLoaded(pod):
@@ -62,8 +70,7 @@ func (h hangs) actions() []action.Action {
 	if len(h.pods) == 0 || h.awaited != "" {
 		return nil
 	}
-	// The requests of a hung engine never end, so a normal deletion would take the whole grace period.
-	return []action.Action{{Verb: action.Delete, Object: h.pods[0], Reason: reasonHung, GracePeriodSeconds: 1, Event: &action.Event{
+	return []action.Action{{Verb: action.Delete, Object: h.pods[0], Reason: reasonHung, GracePeriodSeconds: hungGraceSeconds, Event: &action.Event{
 		Type: corev1.EventTypeWarning, Reason: workloadv1alpha1.ConditionEnginesHung, Field: h.pods[0].Name,
 		Message: "deleting a Pod: " + hang.Cause(h.pods[0].Name),
 	}}}

@@ -22,6 +22,11 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 		p.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse}}
 		return p
 	}
+	deletedEarlier := func(graceSeconds int64) *gangwaytesting.PodWrapper {
+		p := ready("other").Terminating(now)
+		p.DeletionGracePeriodSeconds, p.DeletionTimestamp.Time = &graceSeconds, now.Add(time.Duration(graceSeconds)*time.Second-2*time.Minute)
+		return p
+	}
 	for name, c := range map[string]struct {
 		other            *gangwaytesting.PodWrapper
 		age              time.Duration
@@ -29,6 +34,8 @@ func TestHungPodsAreDeletedOneAtATime(t *testing.T) {
 	}{
 		"the others are Ready":     {ready("other"), 0, "a", "the same holds for b"},
 		"one stops":                {ready("other").Terminating(now), 0, "", `waits for Pod "other"`},
+		"one drains for long":      {deletedEarlier(730), 0, "a", "the same holds for b"},
+		"a hung one is not gone":   {deletedEarlier(1), 0, "", `waits for Pod "other"`},
 		"one starts":               {ownPod("other", time.Minute), 0, "", `waits for Pod "other"`},
 		"one has missed its start": {ownPod("other", 24*time.Hour), 0, "a", "the same holds for b"},
 		"one waits for a node":     {unschedulable(time.Second), 0, "", `waits for Pod "other"`},

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
 )
 
@@ -22,8 +23,6 @@ const (
 	defaultMaxDrainSeconds = 600
 	// frozenSeconds is how long drainHook waits for an engine that does no work. The requests of such an engine never end.
 	frozenSeconds = 60
-	// envPodIP tells drainHook where vLLM listens. The probes use the same address.
-	envPodIP = "GANGWAY_POD_IP"
 )
 
 // drainHook is a preStop hook that ends when vLLM's metrics show no open requests. The Pod has to do that itself: a Deployment
@@ -82,7 +81,7 @@ func (t termination) env() []corev1.EnvVar {
 	if !t.hasDrainHook() {
 		return nil
 	}
-	return []corev1.EnvVar{{Name: envPodIP, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "status.podIP"}}}}
+	return []corev1.EnvVar{{Name: drain.EnvPodIP, ValueFrom: &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{FieldPath: "status.podIP"}}}}
 }
 
 // arguments omits a timeout of 0, which is vLLM's default, so that it works with every version.

@@ -1,5 +1,6 @@
 # Sends the requests of each user to one server of the ModelServing in config/samples/llama-cpp, and avoids servers that
 # fail their health check.
+# A model has one BackendLBPolicy: this one takes the place of the others here.
 apiVersion: gangway.dev/v1alpha1
 kind: BackendLBPolicy
 metadata:

@@ -15,6 +15,7 @@ spec:
     - {group: aiinfra.example.com, kind: VLLMService, name: loading}
     - {group: aiinfra.example.com, kind: VLLMService, name: stuck}
     - {group: aiinfra.example.com, kind: VLLMService, name: none}
+    - {group: aiinfra.example.com, kind: VLLMService, name: sleeping} # Its Pod has no drain hook.
 ---
 apiVersion: aiinfra.example.com/v1alpha1
 kind: VLLMService
@@ -23,6 +24,7 @@ metadata: {namespace: demo, name: loading}
 apiVersion: v1
 kind: Pod
 metadata: {namespace: demo, name: loading-old, labels: {gangway.dev/vllmservice: loading}, deletionTimestamp: "2026-01-01T00:00:00Z"}
+spec: {containers: [{name: vllm, env: [{name: GANGWAY_POD_IP}]}]}
 status: {phase: Running, podIPs: [{ip: 10.0.0.1}], conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
@@ -37,6 +39,7 @@ metadata: {namespace: demo, name: stuck}
 apiVersion: v1
 kind: Pod
 metadata: {namespace: demo, name: stuck-old, labels: {gangway.dev/vllmservice: stuck}, deletionTimestamp: "2026-01-01T00:00:00Z"}
+spec: {containers: [{name: vllm, env: [{name: GANGWAY_POD_IP}]}]}
 status: {phase: Running, podIPs: [{ip: 10.0.0.2}], conditions: [{type: Ready, status: "True"}]}
 ---
 apiVersion: v1
@@ -51,4 +54,14 @@ metadata: {namespace: demo, name: none}
 apiVersion: v1
 kind: Pod
 metadata: {namespace: demo, name: none-old, labels: {gangway.dev/vllmservice: none}, deletionTimestamp: "2026-01-01T00:00:00Z"}
+spec: {containers: [{name: vllm, env: [{name: GANGWAY_POD_IP}]}]}
 status: {phase: Running, podIPs: [{ip: 10.0.0.3}], conditions: [{type: Ready, status: "True"}]}
+---
+apiVersion: aiinfra.example.com/v1alpha1
+kind: VLLMService
+metadata: {namespace: demo, name: sleeping}
+---
+apiVersion: v1
+kind: Pod
+metadata: {namespace: demo, name: sleeping-old, labels: {gangway.dev/vllmservice: sleeping}, deletionTimestamp: "2026-01-01T00:00:00Z"}
+status: {phase: Running, podIPs: [{ip: 10.0.0.4}], conditions: [{type: Ready, status: "True"}]}

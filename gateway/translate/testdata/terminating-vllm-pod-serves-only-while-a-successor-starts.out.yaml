@@ -24,6 +24,9 @@ gateways:
         name: VLLMService/demo/none/8000
         protocol: HTTP1
       - model: true
+        name: VLLMService/demo/sleeping/8000
+        protocol: HTTP1
+      - model: true
         name: VLLMService/demo/stuck/8000
         protocol: HTTP1
       endpoints:
@@ -33,6 +36,11 @@ gateways:
           port: 8000
         backend: VLLMService/demo/loading/8000
       - backend: VLLMService/demo/none/8000
+      - addresses:
+        - address: 10.0.0.4
+          draining: true
+          port: 8000
+        backend: VLLMService/demo/sleeping/8000
       - backend: VLLMService/demo/stuck/8000
       gateway:
         Name: gateway
@@ -51,6 +59,8 @@ gateways:
             - backend: VLLMService/demo/stuck/8000
               weight: 1
             - backend: VLLMService/demo/none/8000
+              weight: 1
+            - backend: VLLMService/demo/sleeping/8000
               weight: 1
             match:
               path:
