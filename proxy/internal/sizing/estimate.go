@@ -183,3 +183,15 @@ func (e *Estimate) followCache(perSequence float64) {
 		e.cacheWhenFull /= 2
 	}
 }
+
+// Siblings has, for each flag, the Estimate that a new server begins with. It outlasts the servers, for a model that wakes.
+type Siblings map[demand.Size]*Estimate
+
+// Note keeps the latest Estimate, but one of a server that was never full does not replace a measurement.
+func (s Siblings) Note(e Estimate) {
+	last := s[e.flag]
+	losesMeasurement := last != nil && last.hasMeasurement && !e.hasMeasurement
+	if e.Size().IsKnown() && !losesMeasurement {
+		s[e.flag] = &e
+	}
+}

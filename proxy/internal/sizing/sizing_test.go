@@ -109,6 +109,8 @@ type stub struct {
 	inherited  int
 	asked      int
 	estimate   Estimate
+	// fail replaces the answer at path, unless it is nil.
+	fail func(*http.Request) (*http.Response, error)
 }
 
 func (s *stub) locked(f func()) {
@@ -119,13 +121,18 @@ func (s *stub) locked(f func()) {
 
 func (s *stub) Send(r *http.Request) (*http.Response, error) {
 	w := httptest.NewRecorder()
+	var fails bool
 	s.locked(func() {
 		s.asked++
+		fails = s.fail != nil && r.URL.Path == s.path
 		if r.URL.Path != s.path {
 			w.WriteHeader(http.StatusNotFound)
 		}
 		fmt.Fprint(w, s.body)
 	})
+	if fails {
+		return s.fail(r)
+	}
 	return w.Result(), nil
 }
 
@@ -194,4 +201,26 @@ func TestAMeasuredSizeOutlastsOnlyAShortLossOfTheSignal(t *testing.T) {
 		s.expectAfter(t, 30*time.Second, measured(5))
 		s.expectAfter(t, time.Minute, flag64)
 	})
+}
+
+func TestABrokenServerKeepsItsMeasuredSize(t *testing.T) {
+	for name, fail := range map[string]func(*http.Request) (*http.Response, error){
+		"frozen": func(r *http.Request) (*http.Response, error) {
+			<-r.Context().Done()
+			return nil, r.Context().Err()
+		},
+		"status 500": func(*http.Request) (*http.Response, error) {
+			return &http.Response{StatusCode: http.StatusInternalServerError, Body: http.NoBody}, nil
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				s := &stub{hasDemand: true, path: "/metrics", body: "vllm:num_requests_running{} 5\nvllm:num_requests_waiting{} 9\n"}
+				go Watch(t.Context(), s, NewEstimate(flag64, nil))
+				s.expectAfter(t, 12*time.Second, measured(5))
+				s.locked(func() { s.fail = fail })
+				s.expectAfter(t, 10*time.Minute, measured(5))
+			})
+		})
+	}
 }

@@ -60,6 +60,8 @@ type watcher struct {
 	// signal is the one that the server has answered last time, or nil.
 	signal *occupancy.Signal
 	last   occupancy.Reading
+	// seemsBroken says that a request of the last reading got no answer, or a server error.
+	seemsBroken bool
 	// pause is the time from asked to the next reading, unless there are requests to follow.
 	asked time.Time
 	pause time.Duration
@@ -84,8 +86,10 @@ func (w *watcher) update(ctx context.Context) {
 		w.pause = interval
 	default:
 		w.pause = min(max(interval, 2*w.pause), restInterval)
-		// What was measured outlasts a short failure. Without readings for longer, it could never grow again.
-		if w.pause == restInterval || !w.estimate.stated.IsKnown() {
+		// On a server that works without a signal, a measured size could never grow again. A broken server keeps its size,
+		// or the autoscaler would take it for a large one and remove replicas.
+		worksWithoutSignal := w.pause == restInterval && !w.seemsBroken
+		if worksWithoutSignal || !w.estimate.stated.IsKnown() {
 			w.estimate = NewEstimate(w.estimate.flag, nil)
 			w.estimate.state(demand.Guess)
 		}
@@ -96,6 +100,7 @@ func (w *watcher) update(ctx context.Context) {
 func (w *watcher) read(ctx context.Context) (*occupancy.Signal, occupancy.Reading) {
 	ctx, cancel := context.WithTimeout(ctx, askTimeout)
 	defer cancel()
+	w.seemsBroken = false
 	signals := occupancy.Signals
 	if w.signal != nil {
 		signals = []occupancy.Signal{*w.signal}
@@ -109,7 +114,7 @@ func (w *watcher) read(ctx context.Context) (*occupancy.Signal, occupancy.Readin
 	return nil, occupancy.Reading{}
 }
 
-// get returns nil for any failure. Whether a server works is for the health checks to say.
+// get returns nil for any failure, and notes whether the server seems broken. Avoiding it is left to the health checks.
 func (w *watcher) get(ctx context.Context, path string) []byte {
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, path, nil) //nolint:gocritic // The transports take nil for no body.
 	if err != nil {
@@ -117,11 +122,17 @@ func (w *watcher) get(ctx context.Context, path string) []byte {
 	}
 	response, err := w.server.Send(request)
 	if err != nil {
+		w.seemsBroken = true
 		return nil
 	}
 	defer response.Body.Close()
 	body, err := io.ReadAll(io.LimitReader(response.Body, maxAnswer))
-	if err != nil || response.StatusCode != http.StatusOK {
+	isServerError := response.StatusCode >= http.StatusInternalServerError && response.StatusCode != http.StatusNotImplemented
+	if err != nil || isServerError {
+		w.seemsBroken = true
+		return nil
+	}
+	if response.StatusCode != http.StatusOK {
 		return nil
 	}
 	return body

@@ -61,8 +61,8 @@ type shared struct {
 	scratch     []candidate
 	// latencies tell an impatient client from a frozen server.
 	latencies latencies
-	// lastEstimate is the size of the server that was asked last, which a new server begins with. It can be nil.
-	lastEstimate *sizing.Estimate
+	// siblings has the sizes that new servers begin with.
+	siblings sizing.Siblings
 }
 
 // server is one server of a Cluster.
@@ -181,7 +181,7 @@ func newVersion(settings *routing.Cluster, role string, servers []server, last *
 		}
 		last.startSlowly(servers, since)
 	} else {
-		c.shared = &shared{latencies: latencies{}, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
+		c.shared = &shared{latencies: latencies{}, siblings: sizing.Siblings{}, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
 	}
 	if c.balancer == nil {
 		c.balancer = c.newBalancer()

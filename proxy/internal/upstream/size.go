@@ -62,7 +62,7 @@ func (c *Cluster) startSizeWatches() {
 		ctx, stop := context.WithCancel(context.Background())
 		w := &sizeWatch{checkedServer{asker, &s}, c.settings.Balancing.Sizing.Flags[s.Address], stop}
 		s.state.sizeWatch = w
-		estimate := sizing.NewEstimate(w.flag, c.lastEstimate)
+		estimate := sizing.NewEstimate(w.flag, c.siblings[w.flag])
 		c.load.SetSize(s.state.load, estimate.Slots(), estimate.Size())
 		go sizing.Watch(ctx, w, estimate)
 	}
@@ -81,7 +81,5 @@ func (w *sizeWatch) Resize(estimate sizing.Estimate) {
 		return // It was stopped during its reading.
 	}
 	w.cluster.load.SetSize(w.state.load, estimate.Slots(), estimate.Size())
-	if estimate.Size().IsKnown() {
-		w.cluster.lastEstimate = &estimate
-	}
+	w.cluster.siblings.Note(estimate)
 }

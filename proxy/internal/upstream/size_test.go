@@ -5,12 +5,15 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"slices"
 	"testing"
+	"testing/synctest"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -45,5 +48,51 @@ func TestAQueueFollowsTheSizesOfItsServers(t *testing.T) {
 	expect(32, 32, hasFlag)
 	if removed.sizeWatch != nil {
 		t.Error("a server that was removed is still asked")
+	}
+}
+
+// measuredAtTen is a vLLM of which other data planes have found that it is full with 10 requests.
+type measuredAtTen struct{ *sizeWatch }
+
+func (measuredAtTen) InheritedSlots() int { return 10 }
+
+func (measuredAtTen) Send(*http.Request) (*http.Response, error) {
+	w := httptest.NewRecorder()
+	fmt.Fprintln(w, "vllm:num_requests_running{} 7")
+	return w.Result(), nil
+}
+
+func TestANewServerBeginsWithWhatWasMeasuredForItsFlag(t *testing.T) {
+	for name, flagOfOther := range map[string]int{"beside another flag": 128, "beside a server that was never full": 256} {
+		t.Run(name, func(t *testing.T) {
+			var clusters map[string]*Cluster
+			var servers []routing.Server
+			flags := map[string]demand.Size{}
+			add := func(flag int) *sizeWatch {
+				s := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) { <-r.Context().Done() }))
+				t.Cleanup(s.Close)
+				address := s.Listener.Addr().String()
+				servers, flags[address] = append(servers, routing.Server{Address: address}), demand.Size{Slots: flag, Origin: demand.VLLMFlag}
+				settings := balancing.Settings{Sizing: &balancing.Sizing{Flags: flags}}
+				clusters = Clusters(&routing.Table{
+					Clusters:  map[string]*routing.Cluster{"llm": {Name: "llm", Service: "llm", ConnectTimeout: gangwaytesting.WaitLimit, Balancing: settings}},
+					Endpoints: map[string]*routing.Endpoints{"llm": {Servers: servers}},
+				}, clusters, nil)
+				all := clusters["llm"].servers
+				return all[slices.IndexFunc(all, func(s server) bool { return s.Address == address })].state.sizeWatch
+			}
+			defer func() { Clusters(&routing.Table{}, clusters, nil) }()
+
+			full, other := add(256), add(flagOfOther)
+			synctest.Test(t, func(t *testing.T) {
+				go sizing.Watch(t.Context(), measuredAtTen{full}, sizing.NewEstimate(full.flag, nil))
+				synctest.Wait()
+			})
+			other.Resize(sizing.NewEstimate(other.flag, nil))
+			added := add(256)
+			if got := added.cluster.load.SlotsOf(added.state.load); got != 10 {
+				t.Errorf("the new server has %d slots, want 10", got)
+			}
+		})
 	}
 }
