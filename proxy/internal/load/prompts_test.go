@@ -55,3 +55,25 @@ func TestShortAnswersShowTheSpeedWithoutStreams(t *testing.T) {
 		t.Errorf("%.0f bytes a second, want nearly 1000", got)
 	}
 }
+
+func TestAnswersFromACacheDoNotDecideTheSpeed(t *testing.T) {
+	for name, tc := range map[string]struct{ cached, computed, streams int }{
+		"one, and then a stream":      {cached: 1, streams: 1},
+		"one, and then other answers": {cached: 1, computed: 5},
+		"many, and then only streams": {cached: 20, streams: 500},
+	} {
+		var s promptSpeed
+		for range tc.cached {
+			s.addWholeAnswer(1000, time.Millisecond)
+		}
+		for range tc.computed {
+			s.addWholeAnswer(1000, time.Second)
+		}
+		for range tc.streams {
+			s.addFirstToken(1000, time.Second)
+		}
+		if got := s.bytesPerSecond(); got < 900 || got > 1400 {
+			t.Errorf("%s: %.0f bytes a second, want about 1000", name, got)
+		}
+	}
+}

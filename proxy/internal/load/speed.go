@@ -15,20 +15,24 @@ type promptSpeed struct {
 	bytes, seconds float64
 	// fastest is in seconds for a byte. It follows the fastest of the answers without a stream.
 	fastest float64
+	// wholeAnswers is a fading count of those answers. Streams make it fade too, so an outdated fastest loses its say.
+	wholeAnswers float64
 }
 
 func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
 	s.bytes += float64(uncached) - s.bytes/speedSamples
 	s.seconds += took.Seconds() - s.seconds/speedSamples
+	s.wholeAnswers -= s.wholeAnswers / speedSamples
 }
 
 // addWholeAnswer takes a time that includes generating the answer. The answers that are fastest for the size of their prompts
 // have generated the least, and so come closest to the time for the prompt alone.
 func (s *promptSpeed) addWholeAnswer(uncached int, took time.Duration) {
 	perByte := took.Seconds() / float64(max(1, uncached))
+	s.wholeAnswers += 1 - s.wholeAnswers/speedSamples
 	switch {
-	case s.fastest == 0:
-		s.fastest = perByte
+	case s.wholeAnswers < fasterSamples: // It begins as the mean of the first few.
+		s.fastest += (perByte - s.fastest) / s.wholeAnswers
 	case perByte < s.fastest:
 		s.fastest += (perByte - s.fastest) / fasterSamples
 	default:
@@ -41,7 +45,8 @@ func (s *promptSpeed) bytesPerSecond() (speed float64) {
 	if s.seconds > 0 {
 		speed = s.bytes / s.seconds
 	}
-	if s.fastest > 0 {
+	trustsFastest := s.wholeAnswers >= fasterSamples || speed == 0
+	if trustsFastest && s.fastest > 0 {
 		speed = max(speed, 1/s.fastest)
 	}
 	return speed

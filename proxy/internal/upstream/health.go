@@ -126,7 +126,7 @@ type lease struct {
 	complete bool
 	// promptID is that of its prompt until the server is done with it, or 0. The mutex guards it.
 	promptID uint64
-	// pastPrompt says that output or an error has come.
+	// pastPrompt says that further output does not show when the prompt was done, as after the first output or an error.
 	pastPrompt bool
 	// whileEjected says that it began after the ejection, and probe that it was due.
 	whileEjected, probe bool

@@ -3,13 +3,34 @@ package upstream
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/testing/prompts"
+	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
+
+func TestTheReceiptOfABackgroundJobShowsNoSpeed(t *testing.T) {
+	chat := inference.Of("POST", "/v1/chat/completions")
+	body, err := payload.Scan(prompts.Chats.Generate(8, 200)[0].AppendBody(nil, true), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, background := range []bool{false, true} {
+		withModel(t, 2, func(c *Cluster) {
+			l, _ := c.pick(&Attempts{Prompt: prefix.Of(&chat, nil, body), Call: &engine.Call{Background: background}})
+			time.Sleep(time.Millisecond)
+			l.Worked()
+			l.release()
+			if speed := c.load.PromptsAhead(l.state.load, time.Second, time.Now()); (speed == 0) != background {
+				t.Errorf("background is %t, and the speed %.0f bytes a second", background, speed)
+			}
+		})
+	}
+}
 
 // BenchmarkPick hashes a prompt, picks its server, and ends the call.
 func BenchmarkPick(b *testing.B) {

@@ -21,6 +21,8 @@ func (l *lease) beginPrompt(request *Attempts, now time.Time) {
 	}
 	l.promptID = rand.Uint64() | 1
 	streamed := l.cluster.role == balancing.Prefill || request.Call != nil && request.Call.Streams
+	// A job in the background is acknowledged before its prompt is computed.
+	l.pastPrompt = !streamed && request.Call != nil && request.Call.Background
 	l.work.BeginPrompt(load.Prompt{ID: l.promptID, Uncached: l.state.history.Add(request.Prompt), Streamed: streamed}, now)
 	l.tellPeers(request.Prompt)
 }
