@@ -98,6 +98,22 @@ func TestEachRequestThatFallsBackIsDemandOnce(t *testing.T) {
 	awaitDemand(t, demand.Requests{TurnedAway: 3}, fullEngine.bed)
 }
 
+func TestRetriesAddNoDemandIfTheFallbackRefusesToo(t *testing.T) {
+	for _, status := range []int{http.StatusTooManyRequests, http.StatusBadRequest} {
+		s := queued(countingSnapshot(t), oneMayWait)
+		s.Backends[0].Model = true
+		b := newProviderBed(t, addProvider(t, s, answerWith(status, "")))
+		b.withLongAnswers()
+		b.occupy(t)
+		b.enqueue(t, 1, "{}")
+		for range 3 {
+			wantAnswer(t, b.startChat(t, chatWith(`"seed":1`)), "429 Too")
+			wantAnswer(t, b.startChat(t, chatWith(`"seed":2`)), "429 Too")
+		}
+		awaitDemand(t, demand.Requests{Open: 1, Waiting: 1, TurnedAway: 2}, b.bed)
+	}
+}
+
 func TestOnlyAnswersOfTheModelShowHowLongARequestTakes(t *testing.T) {
 	b := newBed(t, queued(countingSnapshot(t)))
 	b.withLongAnswers()

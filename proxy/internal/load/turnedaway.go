@@ -55,10 +55,10 @@ func (s turnedAwaySum) beside(present demand.Sample) float64 {
 	return float64(s.fellBack) + min(float64(s.refused), maxRefusedFactor*max(1, present.Open+present.Waiting))
 }
 
-// NoteFallback counts a request that another backend gets instead.
+// NoteFallback counts a request that another backend serves instead.
 func (b *Backend) NoteFallback(w Weight) { b.turnAway(w, turnedAwayRequest{fellBack: true}) }
 
-// NoteRefusal counts a request that has left the queue without slots. A retry adds nothing while an earlier try still counts.
+// NoteRefusal counts a request that nobody has served. A retry adds nothing while an earlier try still counts.
 func (b *Backend) NoteRefusal(w Weight, f Fingerprint) {
 	b.turnAway(w, turnedAwayRequest{fingerprint: f})
 }

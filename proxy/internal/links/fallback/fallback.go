@@ -68,14 +68,12 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 		}
 	}
 	req.Log.Fallback = reason
-	if failed := first.attempt; failed.ToModel() && failed.RunsModel() {
-		failed.Cluster.Load().NoteFallback(failed.Weight)
-	}
 	for i, s := range services {
 		s.client.Fallbacks.Inc()
 		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)
 		isLast := i == len(services)-1 || !canRepeat(r)
 		if !next.refused() && (isLast || !next.backendFailed()) {
+			noteDemand(req, r, first.attempt, next)
 			return next
 		}
 		req.Log.Fallback += "; " + next.describe()
@@ -86,7 +84,21 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 			break
 		}
 	}
+	noteDemand(req, r, first.attempt, first)
 	return first
+}
+
+// noteDemand lets the autoscaler know of a request that a model has not served. If no service has served it either, its client
+// will retry, so it counts like one that the queue has refused.
+func noteDemand(req *request.Request, r *http.Request, failed *request.Attempt, final result) {
+	if !failed.ToModel() || !failed.RunsModel() {
+		return
+	}
+	if final.backendFailed() {
+		failed.Cluster.Load().NoteRefusal(failed.Weight, req.Fingerprint(r))
+	} else {
+		failed.Cluster.Load().NoteFallback(failed.Weight)
+	}
 }
 
 // send makes an attempt with a copy of the request, because the later links change it, and can close its body.

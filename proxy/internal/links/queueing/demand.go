@@ -2,16 +2,11 @@ package queueing
 
 import (
 	"errors"
-	"hash/maphash"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
-
-var fingerprintSeed = maphash.MakeSeed()
 
 // noteDemand lets the autoscaler know of a request whose wait has ended without slots. err is the result of the wait.
 func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request, err error) {
@@ -24,21 +19,8 @@ func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request,
 	gaveUp := errors.Is(err, r.Context().Err())
 	switch {
 	case err == nil:
-		attempt.Cluster.Load().NoteAdmission(fingerprint(req, r))
+		attempt.Cluster.Load().NoteAdmission(req.Fingerprint(r))
 	case gaveUp, refused && !isCountedElsewhere:
-		attempt.Cluster.Load().NoteRefusal(attempt.Weight, fingerprint(req, r))
+		attempt.Cluster.Load().NoteRefusal(attempt.Weight, req.Fingerprint(r))
 	}
-}
-
-// fingerprint hashes the client and the body. Headers are left out, because SDKs number their retries in them.
-func fingerprint(req *request.Request, r *http.Request) load.Fingerprint {
-	content := body.Of(r)
-	if content == nil {
-		return 0
-	}
-	data, isInMemory := content.Borrow()
-	if !isInMemory {
-		return 0
-	}
-	return load.Fingerprint(maphash.String(fingerprintSeed, req.Client.Name()) ^ maphash.Bytes(fingerprintSeed, data))
 }
