@@ -29,6 +29,9 @@ func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled
 		return findCanariesOfVLLMService(ctx, from, t, unscheduled)
 	}
 	ms, replicas := t.modelServing, sets.New[string]()
+	if t.subject.Role != "" && rolesGrowOnlyInUpdatedGroups(ms) {
+		return canaries{}, unscheduled, nil
+	}
 	for _, pod := range unscheduled {
 		if !isOnUpdateRevision(ms, pod) || !growsOnOldRevision(ms, pod.Labels[names.LabelRole]) {
 			others = append(others, pod)
@@ -42,6 +45,13 @@ func findCanaries(ctx context.Context, from client.Reader, t target, unscheduled
 		}
 	}
 	return canaries{exist: growsOnOldRevision(ms, t.subject.Role), unscheduled: replicas.Len()}, others, nil
+}
+
+// rolesGrowOnlyInUpdatedGroups reports whether an added role replica gets the revision of its ServingGroup, and none is old.
+func rolesGrowOnlyInUpdatedGroups(ms *workloadv1alpha1.ModelServing) bool {
+	strategy := ms.Spec.RolloutStrategy
+	replacesGroups := strategy == nil || strategy.Type != workloadv1alpha1.RoleRollingUpdate
+	return replacesGroups && ms.Status.UpdatedReplicas == ms.Status.Replicas
 }
 
 func isOnUpdateRevision(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
@@ -67,7 +77,9 @@ func findCanariesOfVLLMService(ctx context.Context, from client.Reader, t target
 		return canaries{}, nil, fmt.Errorf("get the Deployment of the VLLMService: %w", err)
 	}
 	isRollingOut := d.Status.UpdatedReplicas < d.Status.Replicas
-	if !isRollingOut || len(unscheduled) > int(d.Status.UpdatedReplicas) {
+	// With more unscheduled Pods, the old template finds no room either. With fewer, the new one fits, and the cluster is full.
+	onlyNewTemplateFails := len(unscheduled) == int(d.Status.UpdatedReplicas)
+	if !isRollingOut || !onlyNewTemplateFails {
 		return canaries{}, unscheduled, nil
 	}
 	return canaries{exist: true, unscheduled: len(unscheduled)}, nil, nil

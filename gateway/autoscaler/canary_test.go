@@ -68,19 +68,62 @@ func TestGrowsBesideACanaryThatAQuotaRefuses(t *testing.T) {
 	b.expect("a", 10, 4, "ReplicasLoading")
 }
 
+// addVLLMService adds one that has some open requests.
+func (b *bed) addVLLMService(replicas, ready, open int) (deployment string) {
+	b.Helper()
+	b.create(vllmService, fmt.Sprintf("spec: {replicas: %d, image: vllm, modelPath: /m, modelName: m, resources: {}, storage: {pvcName: m, mountPath: /m}}", replicas))
+	b.patch(vllmService, fmt.Sprintf("status: {readyReplicas: %d}", ready))
+	deployment = "{apiVersion: apps/v1, kind: Deployment, name: " + names.Deployment("qwen") + "}"
+	b.create(deployment, "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}")
+	b.loads[demand.Key("VLLMService", b.namespace, "qwen")] = demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: open}}}}
+	return deployment
+}
+
 func TestVLLMServiceGrowsInARolloutThatDoesNotFit(t *testing.T) {
 	b := newBed(t)
-	b.create(vllmService, "spec: {replicas: 2, image: vllm, modelPath: /m, modelName: m, resources: {}, storage: {pvcName: m, mountPath: /m}}")
-	b.patch(vllmService, "status: {readyReplicas: 1}")
-	deployment := "{apiVersion: apps/v1, kind: Deployment, name: " + names.Deployment("qwen") + "}"
-	b.create(deployment, "spec: {selector: {matchLabels: {a: b}}, template: {metadata: {labels: {a: b}}, spec: {containers: [{name: a, image: a}]}}}")
+	deployment := b.addVLLMService(2, 1, 40)
 	b.patch(deployment, "status: {replicas: 2, updatedReplicas: 2}")
 	b.addUnscheduledPod("new", names.LabelVLLMService+": qwen")
 	b.autoscale("a", vllmService)
-	b.loads[demand.Key("VLLMService", b.namespace, "qwen")] = demand.Total{Load: demand.Load{Requests: [demand.Roles]demand.Requests{{Open: 40}}}}
 	b.expect("a", 10, 2, "Unschedulable")
 	b.patch(deployment, "status: {updatedReplicas: 1}")
 	b.expect("a", 10, 5, "ReplicasLoading")
 	b.addUnscheduledPod("old", names.LabelVLLMService+": qwen")
 	b.expect("a", 10, 5, "Unschedulable")
+}
+
+func TestVLLMServiceStopsGrowingInARolloutOnAFullCluster(t *testing.T) {
+	b := newBed(t)
+	b.patch(b.addVLLMService(5, 4, 50), "status: {replicas: 5, updatedReplicas: 4}")
+	b.addUnscheduledPod("added", names.LabelVLLMService+": qwen")
+	b.autoscale("a", vllmService)
+	b.expect("a", 60, 5, "Unschedulable")
+}
+
+// A Deployment gives a single added replica to its larger ReplicaSet, which here is the one that does not fit.
+func TestReplacementsOfCanariesAreNotReplacedWithoutEnd(t *testing.T) {
+	b := newBed(t)
+	b.patch(b.addVLLMService(3, 1, 20), "status: {replicas: 3, updatedReplicas: 2}")
+	b.addUnscheduledPod("canary", names.LabelVLLMService+": qwen")
+	b.addUnscheduledPod("replacement", names.LabelVLLMService+": qwen")
+	b.autoscale("a", vllmService)
+	b.expect("a", 60, 3, "ReplicasLoading")
+}
+
+func TestARoleGrowsBesideCanariesOnlyIfAnOldGroupIsLeft(t *testing.T) {
+	for _, tc := range []struct {
+		updatedGroups int
+		replicas      int64
+		state         string
+	}{{1, 5, "ReplicasLoading"}, {2, 4, "Unschedulable"}} {
+		b := newBed(t)
+		b.patch(modelServing, "spec: {replicas: 2, rolloutStrategy: {paused: true}}")
+		b.patch(modelServing, fmt.Sprintf("status: {currentRevision: qwen-old, updateRevision: qwen-new, replicas: 2, updatedReplicas: %d}", tc.updatedGroups))
+		b.patch(modelServing, "status: {roles: [{name: decode, replicas: 4, readyReplicas: 3, updatedReplicas: 2}]}")
+		b.patch(adapter("decode"), "spec: {replicas: 4}")
+		b.addUnscheduledPod("added", inGroup("qwen-1", "new"))
+		b.autoscale("a", adapter("decode"))
+		b.load(40, 0, "")
+		b.expect("a", 10, tc.replicas, tc.state)
+	}
 }

@@ -143,7 +143,7 @@ func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 	if err != nil {
 		return p, err
 	}
-	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], total.Missing == "")
+	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], p.seen)
 	policy = p.goal.applyTo(policy, p.replicas)
 	policy.Unusable = p.unscheduledCanaries
 	if p.decision = r.decide(a, policy, p.seen); p.decision.Replicas != p.replicas {

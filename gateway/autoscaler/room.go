@@ -40,6 +40,8 @@ func findNoRoom(ctx context.Context, from client.Reader, t target, now time.Time
 	}
 	// A surge is not among the replicas that were asked for.
 	unscheduledCanaries = min(onTrial.unscheduled, t.replicas-t.serving)
+	// The replacement of a canary can get the new template too. So more are replaced only as far as more replicas serve.
+	unscheduledCanaries = min(unscheduledCanaries, max(1, t.serving))
 
 	var causes []string
 	for _, pod := range others {

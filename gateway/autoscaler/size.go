@@ -19,11 +19,11 @@ type goal struct {
 	replica demand.Size
 }
 
-// goalOf keeps the default that the status has while there is no news of the size, as when the model sleeps. allReport says
-// that no data plane is missing, which could be the one that has measured the size.
-func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, allReport bool) goal {
+// goalOf keeps the default that the status has while there is no news of the size. A missing data plane could be the one
+// that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known.
+func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) goal {
 	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
-	hasNews := replica.Slots > 0 && allReport
+	hasNews := replica.Slots > 0 && seen.Complete && seen.Serving > 0
 	switch {
 	case a.Spec.TargetRequests > 0:
 		return goal{int(a.Spec.TargetRequests), fromSpec, replica}

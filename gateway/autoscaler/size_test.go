@@ -39,6 +39,18 @@ func TestTheDefaultTargetFollowsTheSizeOfAReplica(t *testing.T) {
 	b.expectTarget(6, "three quarters of the 8 slots of a replica, as measured under load")
 }
 
+func TestTheFlagOfALoadingPodDoesNotReplaceAMeasuredTarget(t *testing.T) {
+	b := newBed(t)
+	b.create(autoscaler("a"), "spec: {maxReplicas: 8, scaleTargetRef: "+modelServing+"}")
+	b.loadOnSize(5, 0, demand.Size{Slots: 10, Origin: demand.Measured})
+	b.expect("a", 10, 1, "Scaled")
+
+	b.patch(modelServing, "status: {servingReplicas: 0}")
+	b.loadOnSize(0, 5, demand.Size{Slots: 256, Origin: demand.VLLMFlag})
+	b.expect("a", 10, 1, "ReplicasLoading")
+	b.expectTarget(7, "three quarters of the 10 slots of a replica, as measured under load")
+}
+
 func TestAGuessedSizeOnlyKeepsTheLimits(t *testing.T) {
 	b := newBed(t)
 	b.create(autoscaler("a"), "spec: {maxReplicas: 3, scaleDownDelay: 10s, scaleTargetRef: "+modelServing+"}")
