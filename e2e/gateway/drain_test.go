@@ -144,15 +144,25 @@ func (m *model) cutLongStreams(t *testing.T) time.Duration {
 	t.Helper()
 	m.deploy(t)
 	var servers sync.Map
-	ended, c := make(chan error, streamClients), m.client(t)
-	for i := range streamClients {
-		go func() {
-			ended <- c.stream(t.Context(), fmt.Sprint(i, " ", m.engine.prompt), maxTokens-1, func(server string) { servers.Store(server, true) })
-		}()
+	ended, c := make(chan error, 1), m.client(t)
+	stream := func(number int) {
+		err := c.stream(t.Context(), fmt.Sprint(number, " ", m.engine.prompt), maxTokens-1, func(server string) { servers.Store(server, true) })
+		select {
+		case ended <- err:
+		default: // Only the first counts.
+		}
 	}
-	gangwaytesting.Eventually(t, "the last server streams", func(context.Context) error {
-		_, streams := servers.Load(m.servers(t)[1])
-		return gangwaytesting.Equal(true, streams)
+	// The data planes may not know all servers yet, and the scale-down would remove an idle one.
+	sent := 0
+	gangwaytesting.Eventually(t, "all servers stream", func(context.Context) error {
+		for _, server := range m.servers(t) {
+			if _, streams := servers.Load(server); !streams {
+				sent++
+				go stream(sent)
+				return fmt.Errorf("%s has none of %d streams", server, sent)
+			}
+		}
+		return nil
 	})
 	began := time.Now()
 	m.scale(t, 1)
