@@ -78,18 +78,21 @@ func (p production) testFlood(t *testing.T) {
 	defer leave()
 	for range flood {
 		batch.Go(func() {
-			if err := p.ask(ctx, 1000, keyOf("batch")); ctx.Err() == nil {
-				t.Errorf("a request has ended early: %v", err)
+			var err error
+			for err == nil {
+				err = p.ask(ctx, 30, keyOf("batch"))
+			}
+			if ctx.Err() == nil {
+				t.Errorf("a request has failed: %v", err)
 			}
 		})
 	}
 	p.kubectl(t, "wait", "modelautoscaler/coder", "--for=jsonpath={.status.servingReplicas}=3", "--timeout=3m")
-	// Until they have divided the slots, both data planes may fill the first server, and these requests do not end.
-	const least, most = 3 * slotsPerServer, 4 * slotsPerServer
+	// Servers can be too full while the data planes divide the slots, until those requests have ended.
 	gangwaytesting.Eventually(t, "all servers are full, and the other requests wait", func(ctx context.Context) error {
 		running, runningErr := sumOfDataPlanes(ctx, p.Namespace, "gangway_proxy_queue_used_slots")
 		waiting, waitingErr := sumOfDataPlanes(ctx, p.Namespace, "gangway_proxy_model_waiting_requests")
-		if running < least || running > most || running+waiting != flood {
+		if running != 3*slotsPerServer || running+waiting != flood {
 			return errors.Join(fmt.Errorf("%d requests run, and %d wait", running, waiting), runningErr, waitingErr)
 		}
 		return nil
