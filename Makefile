@@ -131,7 +131,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip='^Test(VLLM|SGLang)'
 
 .PHONY: e2e-vllm lint-python vllm
-e2e-vllm: need-root vllm programs build need-iproute ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
+e2e-vllm: need-root vllm programs build need-iproute need-python ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/node_modules/.package-lock.json
 	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
