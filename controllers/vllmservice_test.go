@@ -94,9 +94,9 @@ func TestSecondPassWritesNothingForEverySpec(t *testing.T) {
 			}
 			v.ObjectMeta = metav1.ObjectMeta{Name: name}
 			if v.Spec.GatewayRef != nil {
-				v.Spec.GatewayRef.Namespace = r.infra
-				gateway := r.gateway(v.Spec.GatewayRef.Name)
-				r.create(gateway)
+				// Each input gets a Gateway of its own, since several can name the same one.
+				v.Spec.GatewayRef.Namespace, v.Spec.GatewayRef.Name = r.infra, name
+				r.create(r.gateway(name))
 			}
 			r.create(v)
 			r.waitForObserved(v)
