@@ -21,7 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
-// +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;delete
+// +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;update;delete
 // +kubebuilder:rbac:groups="",resources=pods/log,verbs=get
 
 // logTimeout is how long a kubelet that does not answer can delay a pass.

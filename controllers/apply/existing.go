@@ -10,13 +10,14 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// cacheLabels are the labels that the cache selects by. It does not show an object without them.
-var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy}
+// cacheLabels are the labels that the caches select by. They do not show an object without them.
+var cacheLabels = []string{names.LabelModelServing, names.LabelManagedBy, weightsjob.Label}
 
 // existing handles a create that finds an object of the same name. An object of the same owner is the wanted
 // one: the cache is stale, or the object lost a label that the cache selects by, and existing restores its

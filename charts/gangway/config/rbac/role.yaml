@@ -138,6 +138,7 @@ rules:
   - delete
   - get
   - list
+  - update
   - watch
 - apiGroups:
   - events.k8s.io

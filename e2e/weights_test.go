@@ -1,0 +1,76 @@
+//go:build !kind
+
+package e2e
+
+import (
+	"context"
+	"testing"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// No process runs on a simulated node, so a download never ends here. Those that do are in e2e/gateway.
+
+func modelWithWeights(t *testing.T) *workloadv1alpha1.ModelServing {
+	t.Helper()
+	ms := singleRole(t, 1, 0)
+	ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", ClaimName: "models"}
+	createClaim(t, ms.Namespace, "models")
+	return ms
+}
+
+func waitDownloadRuns(t *testing.T, ms *workloadv1alpha1.ModelServing) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "a running download", func(ctx context.Context) error {
+		var running corev1.PodList
+		err := k8s.List(ctx, &running, client.InNamespace(ms.Namespace),
+			client.MatchingLabels{weightsjob.Label: ms.Name}, client.MatchingFields{"status.phase": "Running"})
+		if err != nil {
+			return err
+		}
+		return gangwaytesting.Equal(1, len(running.Items))
+	})
+	waitCondition(t, ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, "Downloading")
+}
+
+// The cache does not show a Job without the label, so its end would go unnoticed.
+func TestLabelOfADownloadIsRestored(t *testing.T) {
+	t.Parallel()
+	ms := modelWithWeights(t)
+	create(t, ms)
+	waitDownloadRuns(t, ms)
+
+	job := listObjects(t, ms.Namespace, &batchv1.JobList{})[0].(*batchv1.Job)
+	patch(t, job, func(job *batchv1.Job) { delete(job.Labels, weightsjob.Label) })
+	uid := job.UID
+	gangwaytesting.Eventually(t, "the label is restored", func(ctx context.Context) error {
+		if err := k8s.Get(ctx, client.ObjectKeyFromObject(job), job); err != nil {
+			return err
+		}
+		return gangwaytesting.Equal(ms.Name, job.Labels[weightsjob.Label])
+	})
+	if job.UID != uid {
+		t.Error("the Job was replaced, which interrupts the download")
+	}
+}
+
+// Kubernetes keeps a claim for as long as a Pod uses it.
+func TestDownloadLetsADeletedClaimGo(t *testing.T) {
+	t.Parallel()
+	ms := modelWithWeights(t)
+	create(t, ms)
+	waitDownloadRuns(t, ms)
+
+	claim := &corev1.PersistentVolumeClaim{ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "models"}}
+	remove(t, claim)
+	waitDeleted(t, claim)
+	waitCondition(t, ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, "ClaimNotFound")
+	waitNoneLeft(t, ms.Namespace, &batchv1.JobList{}, &corev1.PodList{})
+}
