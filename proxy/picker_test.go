@@ -312,3 +312,18 @@ func TestPickerMovesToAnotherServer(t *testing.T) {
 		}
 	}
 }
+
+// A model's server gets a copy of the request with another ID, which other servers do not.
+func TestPickerLearnsWhichServerOfAModelHasResponded(t *testing.T) {
+	t.Parallel()
+	server := backend(t, http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "{}") }))
+	p := &testPicker{pick: func(context.Context, map[string]string, string) (string, *extprocv3.ImmediateResponse, error) {
+		return hostPort(server), nil, nil
+	}}
+	s := withPicker(p.start(t), false, server)
+	s.Backends[0].Model = true
+	r, _ := post(t, newBed(t, s).client(t), strings.NewReader("{}"))
+	if got := r.Header.Get("X-Served"); got != hostPort(server) {
+		t.Errorf("the picker was told of %q, want %q", got, hostPort(server))
+	}
+}

@@ -73,7 +73,8 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 			call.End()
 			return nil, err
 		}
-		call.Report(r.Context(), response)
+		_, server := attempt.Made()
+		call.Report(r.Context(), server, response)
 		return response, nil
 	}
 }

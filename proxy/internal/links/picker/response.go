@@ -27,12 +27,12 @@ const (
 
 // Report tells the picker which server has responded, and applies its changes to the headers of the response. The client
 // does not wait long for them. The picker then gets a copy of the body while that is read, until ctx ends.
-func (c *Call) Report(ctx context.Context, r *http.Response) {
+func (c *Call) Report(ctx context.Context, server string, r *http.Response) {
 	defer time.AfterFunc(max(c.clients.timeout/10, time.Second), c.End).Stop()
 	c.sending.Wait()
 	empty := r.ContentLength == 0 || r.StatusCode == http.StatusSwitchingProtocols
 	served := &corev3.Metadata{FilterMetadata: map[string]*structpb.Struct{
-		namespace: {Fields: map[string]*structpb.Value{servedKey: structpb.NewStringValue(r.Request.URL.Host)}},
+		namespace: {Fields: map[string]*structpb.Value{servedKey: structpb.NewStringValue(server)}},
 	}}
 	err := c.stream.Send(&extprocv3.ProcessingRequest{
 		Request: &extprocv3.ProcessingRequest_ResponseHeaders{ResponseHeaders: &extprocv3.HttpHeaders{
