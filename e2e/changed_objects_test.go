@@ -38,24 +38,29 @@ func TestRemovedLabelsAreRestored(t *testing.T) {
 	waitStable(t, ms)
 	pod := mustPods(t, ms, nil)[0]
 	revision := listObjects(t, ms.Namespace, &appsv1.ControllerRevisionList{})[0]
-	for o, label := range map[client.Object]string{
-		&pod:     names.LabelRevision,
-		revision: names.LabelModelServing, // the cache does not show it without this label
-	} {
-		uid, value := o.GetUID(), o.GetLabels()[label]
-		patch(t, o, func(o client.Object) { delete(o.GetLabels(), label) })
-		gangwaytesting.Eventually(t, "the label is restored", func(ctx context.Context) error {
-			if err := k8s.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
-				return err
-			}
-			if got := o.GetLabels()[label]; got != value {
-				return fmt.Errorf("label %s of %T is %q, want %q", label, o, got, value)
-			}
-			return nil
-		})
-		if o.GetUID() != uid {
-			t.Errorf("%T %q was recreated", o, o.GetName())
+	checkLabelIsRestored(t, &pod, names.LabelRevision)
+	checkLabelIsRestored(t, revision, names.LabelModelServing) // the cache does not show it without this label
+}
+
+// checkLabelIsRestored removes a label, and fails the test unless the same object gets it back.
+func checkLabelIsRestored(t *testing.T, o client.Object, label string) {
+	t.Helper()
+	uid, value := o.GetUID(), o.GetLabels()[label]
+	if value == "" {
+		t.Fatalf("%T %q has no label %s", o, o.GetName(), label)
+	}
+	patch(t, o, func(o client.Object) { delete(o.GetLabels(), label) })
+	gangwaytesting.Eventually(t, "the label is restored", func(ctx context.Context) error {
+		if err := k8s.Get(ctx, client.ObjectKeyFromObject(o), o); err != nil {
+			return err
 		}
+		if got := o.GetLabels()[label]; got != value {
+			return fmt.Errorf("label %s of %T is %q, want %q", label, o, got, value)
+		}
+		return nil
+	})
+	if o.GetUID() != uid {
+		t.Errorf("%T %q was recreated", o, o.GetName())
 	}
 }
 

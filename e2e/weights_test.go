@@ -47,17 +47,10 @@ func TestLabelOfADownloadIsRestored(t *testing.T) {
 	create(t, ms)
 	waitDownloadRuns(t, ms)
 
-	job := listObjects(t, ms.Namespace, &batchv1.JobList{})[0].(*batchv1.Job)
-	patch(t, job, func(job *batchv1.Job) { delete(job.Labels, weightsjob.Label) })
-	uid := job.UID
-	gangwaytesting.Eventually(t, "the label is restored", func(ctx context.Context) error {
-		if err := k8s.Get(ctx, client.ObjectKeyFromObject(job), job); err != nil {
-			return err
-		}
-		return gangwaytesting.Equal(ms.Name, job.Labels[weightsjob.Label])
-	})
-	if job.UID != uid {
-		t.Error("the Job was replaced, which interrupts the download")
+	job := listObjects(t, ms.Namespace, &batchv1.JobList{})[0]
+	checkLabelIsRestored(t, job, weightsjob.Label)
+	if got := job.GetLabels()[weightsjob.Label]; got != ms.Name {
+		t.Errorf("the label is %q, want %q", got, ms.Name)
 	}
 }
 
