@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,43 +33,13 @@ const (
 // apply applies an object with server-side apply if it differs. It does not change an object that the Gateway does not
 // own. An object with a UID is only updated, never created.
 func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, object client.Object) error {
-	desired, err := r.configuration(object)
-	if err != nil {
+	// The cache has no objects of others, and may not have the last write yet. So only the API server can show that one is needed.
+	desired, err := r.needed(ctx, r.owned, gateway, object)
+	if desired != nil {
+		desired, err = r.needed(ctx, r.live, gateway, object)
+	}
+	if desired == nil {
 		return err
-	}
-	kind, key := desired.GetKind(), client.ObjectKeyFromObject(object)
-	current := object.DeepCopyObject().(client.Object)
-	err = r.owned.Get(ctx, key, current)
-	if apierrors.IsNotFound(err) {
-		// The cache has no objects of others.
-		existing := &metav1.PartialObjectMetadata{}
-		existing.SetGroupVersionKind(desired.GroupVersionKind())
-		current = existing
-		err = r.live.Get(ctx, key, existing)
-	}
-	if client.IgnoreNotFound(err) != nil {
-		return fmt.Errorf("read %s %s: %w", kind, key, err)
-	}
-	if err == nil {
-		if !metav1.IsControlledBy(current, gateway) {
-			return fmt.Errorf("%s %s exists and does not belong to Gateway %s: delete it, or create a Gateway with another name", kind, key, gateway.Name)
-		}
-		sent, defeat := admitted.AsSent(r.admitted, current)
-		content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
-		if err != nil {
-			return fmt.Errorf("convert %s %s: %w", kind, key, err)
-		}
-		content["apiVersion"], content["kind"] = desired.GetAPIVersion(), kind // Objects from a cache have none.
-		wanted := desired.GetAnnotations()[annotationReplicas]
-		replicas, known, _ := unstructured.NestedInt64(content, "spec", "replicas") // It has this type, if it is there.
-		if known && wanted == current.GetAnnotations()[annotationReplicas] {
-			if err := unstructured.SetNestedField(desired.Object, replicas, "spec", "replicas"); err != nil {
-				return fmt.Errorf("keep the number of Pods of %s: %w", key, err)
-			}
-		}
-		if has(content, desired.Object) {
-			return defeat
-		}
 	}
 	sent := desired.DeepCopy()
 	err = r.writer.Apply(ctx, client.ApplyConfigurationFromUnstructured(desired), client.FieldOwner(fieldOwner), client.ForceOwnership)
@@ -77,9 +48,44 @@ func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, obje
 	}
 	// The event of the deletion starts another pass.
 	if deleted := object.GetUID() != "" && apierrors.IsConflict(err); !deleted {
-		return fmt.Errorf("apply %s %s: %w", kind, key, err)
+		return fmt.Errorf("apply %s %s: %w", sent.GetKind(), client.ObjectKeyFromObject(object), err)
 	}
 	return nil
+}
+
+// needed returns what has to be applied, or nil if the reader has the object like that already.
+func (r *reconciler) needed(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, object client.Object) (*unstructured.Unstructured, error) {
+	desired, err := r.configuration(object)
+	if err != nil {
+		return nil, err
+	}
+	kind, key := desired.GetKind(), client.ObjectKeyFromObject(object)
+	current := reflect.New(reflect.TypeOf(object).Elem()).Interface().(client.Object)
+	switch err := from.Get(ctx, key, current); {
+	case apierrors.IsNotFound(err):
+		return desired, nil
+	case err != nil:
+		return nil, fmt.Errorf("read %s %s: %w", kind, key, err)
+	case !metav1.IsControlledBy(current, gateway):
+		return nil, fmt.Errorf("%s %s exists and does not belong to Gateway %s: delete it, or create a Gateway with another name", kind, key, gateway.Name)
+	}
+	sent, defeat := admitted.AsSent(r.admitted, current)
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(sent)
+	if err != nil {
+		return nil, fmt.Errorf("convert %s %s: %w", kind, key, err)
+	}
+	content["apiVersion"], content["kind"] = desired.GetAPIVersion(), kind // Typed objects are read without them.
+	wanted := desired.GetAnnotations()[annotationReplicas]
+	replicas, known, _ := unstructured.NestedInt64(content, "spec", "replicas") // It has this type, if it is there.
+	if known && wanted == current.GetAnnotations()[annotationReplicas] {
+		if err := unstructured.SetNestedField(desired.Object, replicas, "spec", "replicas"); err != nil {
+			return nil, fmt.Errorf("keep the number of Pods of %s: %w", key, err)
+		}
+	}
+	if has(content, desired.Object) {
+		return nil, defeat
+	}
+	return desired, nil
 }
 
 // configuration returns what server-side apply sends.

@@ -6,6 +6,7 @@
 package infra
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -204,11 +205,11 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 		}
 	}
 	name := names.DataPlane(gateway.Name, class.Name)
-	secret := &corev1.Secret{}
-	if err := r.owned.Get(ctx, client.ObjectKey{Namespace: gateway.Namespace, Name: name}, secret); client.IgnoreNotFound(err) != nil {
-		return time.Time{}, fmt.Errorf("read Secret %s: %w", name, err)
+	secret, certificate, renewAt, err := r.certificate(ctx, r.owned, gateway, name)
+	if err == nil && !bytes.Equal(certificate[corev1.TLSCertKey], secret.Data[corev1.TLSCertKey]) {
+		// The last pass may have issued one that is not in the cache yet.
+		secret, certificate, renewAt, err = r.certificate(ctx, r.live, gateway, name)
 	}
-	certificate, renewAt, err := r.Identity.DataPlane(client.ObjectKeyFromObject(gateway), secret.Data)
 	if err != nil {
 		return time.Time{}, err
 	}
@@ -245,6 +246,19 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	return renewAt, cmp.Or(r.deleteExcept(ctx, gateway, name), stalled(deployment))
 }
 
+// certificate returns the Secret of the data planes, which is empty if there is none, and the files that it must have until
+// renewAt.
+func (r *reconciler) certificate(ctx context.Context, from client.Reader, gateway *gatewayv1.Gateway, name string) (
+	secret *corev1.Secret, files map[string][]byte, renewAt time.Time, err error,
+) {
+	secret = &corev1.Secret{}
+	if err := from.Get(ctx, client.ObjectKey{Namespace: gateway.Namespace, Name: name}, secret); client.IgnoreNotFound(err) != nil {
+		return nil, nil, time.Time{}, fmt.Errorf("read Secret %s: %w", name, err)
+	}
+	files, renewAt, err = r.Identity.DataPlane(client.ObjectKeyFromObject(gateway), secret.Data)
+	return secret, files, renewAt, err
+}
+
 // stalled returns why the Pods of a Deployment do not get its template, for example because a PriorityClass does not exist.
 func stalled(d *appsv1.Deployment) error {
 	if s := &d.Status; s.ObservedGeneration != d.Generation || s.Replicas > 0 && s.UpdatedReplicas == s.Replicas {
@@ -264,7 +278,7 @@ func stalled(d *appsv1.Deployment) error {
 
 // renew changes only the certificate of data planes that run. They continue while their parameters are invalid.
 func (r *reconciler) renew(ctx context.Context, d dataPlane, existing *corev1.Secret) error {
-	if existing.Name == "" {
+	if !metav1.IsControlledBy(existing, d.gateway) {
 		return nil
 	}
 	secret := d.secret()

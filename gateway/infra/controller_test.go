@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"sync"
@@ -48,7 +49,9 @@ type fixture struct {
 	writes atomic.Int64
 	// reported has the last problem of each Gateway, by name.
 	reported sync.Map
-	stop     func()
+	// lag, while it is locked, keeps all changes from the cache of the data planes' objects.
+	lag  sync.RWMutex
+	stop func()
 }
 
 type counter struct {
@@ -61,6 +64,32 @@ func (c counter) RoundTrip(r *http.Request) (*http.Response, error) {
 		c.writes.Add(1)
 	}
 	return c.next.RoundTrip(r)
+}
+
+// lagging delays the watches of the data planes' objects, which are the only ones with a selector.
+type lagging struct {
+	next http.RoundTripper
+	lag  *sync.RWMutex
+}
+
+func (l lagging) RoundTrip(r *http.Request) (*http.Response, error) {
+	response, err := l.next.RoundTrip(r)
+	if query := r.URL.Query(); err == nil && query.Has("watch") && query.Get("labelSelector") != "" {
+		response.Body = laggingBody{response.Body, l.lag}
+	}
+	return response, err
+}
+
+type laggingBody struct {
+	io.ReadCloser
+	lag *sync.RWMutex
+}
+
+func (b laggingBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	b.lag.RLock()
+	defer b.lag.RUnlock()
+	return n, err
 }
 
 func newFixture(t *testing.T) *fixture {
@@ -90,7 +119,7 @@ func newFixture(t *testing.T) *fixture {
 func (f *fixture) start() {
 	f.Helper()
 	counted := rest.CopyConfig(server.Config)
-	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return counter{next, &f.writes} })
+	counted.Wrap(func(next http.RoundTripper) http.RoundTripper { return counter{lagging{next, &f.lag}, &f.writes} })
 	mgr, err := ctrl.NewManager(counted, ctrl.Options{
 		Scheme:     gangwaytesting.Scheme(),
 		Metrics:    metricsserver.Options{BindAddress: "0"},
@@ -304,6 +333,41 @@ func TestNothingIsWrittenAtRest(t *testing.T) {
 	})
 	if got, want := f.writes.Load(), int64(len(kinds())+1); got != want {
 		t.Errorf("%d writes, want %d: one for each object of the other Gateway, and one for its port", got, want)
+	}
+}
+
+// reconciled waits until the current generation of a Gateway is reported without a problem.
+func (f *fixture) reconciled(gateway *gatewayv1.Gateway) {
+	f.Helper()
+	gangwaytesting.Eventually(f, "the Gateway is reconciled", func(context.Context) error {
+		if got, _ := f.reported.Load(gateway.Name); got != fmt.Sprintf("generation %d, invalid parameters false: ", gateway.Generation) {
+			return fmt.Errorf("the last report is: %v", got)
+		}
+		return nil
+	})
+}
+
+// The next pass can start before the cache has the writes of the last one.
+func TestALateCacheRepeatsNoWrite(t *testing.T) {
+	f := newFixture(t)
+	changed, created := f.gateway(), f.gateway()
+	f.create(changed)
+	f.reconciled(changed)
+
+	f.lag.Lock()
+	defer f.lag.Unlock()
+	f.writes.Store(0)
+	change(f, changed, "llm", func(g *gatewayv1.Gateway) { g.Spec.Listeners[0].Port = 81 })
+	created.Name = "other"
+	f.create(created)
+	for _, gateway := range []*gatewayv1.Gateway{changed, created} {
+		f.reconciled(gateway)
+		// No object of the data planes has the host name.
+		change(f, gateway, gateway.Name, func(g *gatewayv1.Gateway) { g.Spec.Listeners[0].Hostname = ptr.To[gatewayv1.Hostname]("example.com") })
+		f.reconciled(gateway)
+	}
+	if got, want := f.writes.Load(), int64(1+len(kinds())); got != want {
+		t.Errorf("%d writes, want %d: one for the port, and one for each object of the other Gateway", got, want)
 	}
 }
 
