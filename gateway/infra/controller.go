@@ -165,6 +165,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, nil // Changes has an event when it is.
 	}
 	renewAt, err := r.run(ctx, gateway, class)
+	if errors.Is(ctx.Err(), context.Canceled) {
+		return reconcile.Result{}, nil // The control plane stops, which is no problem of the Gateway. The next leader continues.
+	}
 	if apierrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		return reconcile.Result{}, nil // The Gateway will be deleted, too.
 	}
