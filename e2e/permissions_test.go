@@ -11,6 +11,7 @@ import (
 	"io"
 	"maps"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -192,26 +193,47 @@ func readAuditLog(path string) (used, forbidden sets.Set[permission], err error)
 		if ref := event.ObjectRef; ref != nil {
 			r.resource, r.name, r.namespace = qualified(ref.APIGroup, ref.Resource, ref.Subresource), ref.Name, ref.Namespace
 		}
+		verbs := []string{event.Verb}
+		if strings.Contains(event.RequestURI, "sendInitialEvents=true") {
+			verbs = append(verbs, "list") // informers send this instead if the API server cannot stream lists, or refuses to
+		}
 		switch event.Annotations["authorization.k8s.io/decision"] {
 		case "forbid":
 			refused[r] = r.permission
 			continue
 		case "allow":
-			delete(refused, r)
+			for _, verb := range verbs {
+				r.verb = verb
+				delete(refused, r)
+			}
 		}
 		role := allowedBy.FindStringSubmatch(event.Annotations["authorization.k8s.io/reason"])
 		if role == nil {
 			continue // permitted to all users
-		}
-		verbs := []string{event.Verb}
-		if strings.Contains(event.RequestURI, "sendInitialEvents=true") {
-			verbs = append(verbs, "list") // informers send this instead if the API server cannot stream lists
 		}
 		for _, verb := range verbs {
 			for _, name := range []string{r.name, ""} {
 				used.Insert(permission{role[1] + " " + role[2], r.resource, name, verb})
 			}
 		}
+	}
+}
+
+func TestARefusedListCountsUntilItIsAllowedAsAStream(t *testing.T) {
+	t.Parallel()
+	event := func(verb, resource, query, decision string) string {
+		return fmt.Sprintf(`{"verb": %q, "requestURI": "/api/v1/%s?%s", "objectRef": {"resource": %[2]q}, `+
+			`"annotations": {"authorization.k8s.io/decision": %[4]q}}`, verb, resource, query, decision)
+	}
+	path := filepath.Join(t.TempDir(), "audit.log")
+	log := event("list", "pods", "", "forbid") + event("watch", "pods", "sendInitialEvents=true", "allow") +
+		event("list", "nodes", "", "forbid") + event("watch", "nodes", "", "allow")
+	if err := os.WriteFile(path, []byte(log), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	_, forbidden, err := readAuditLog(path)
+	if got, want := list(forbidden), "  forbidden: list nodes"; err != nil || got != want {
+		t.Errorf("got %q and the error %v, want %q", got, err, want)
 	}
 }
 
