@@ -195,7 +195,7 @@ func readAuditLog(path string) (used, forbidden sets.Set[permission], err error)
 		}
 		verbs := []string{event.Verb}
 		if strings.Contains(event.RequestURI, "sendInitialEvents=true") {
-			verbs = append(verbs, "list") // informers send this instead if the API server cannot stream lists, or refuses to
+			verbs = append(verbs, "list") // An informer falls back to a plain list if its streamed list fails.
 		}
 		switch event.Annotations["authorization.k8s.io/decision"] {
 		case "forbid":

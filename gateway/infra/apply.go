@@ -33,7 +33,7 @@ const (
 // apply applies an object with server-side apply if it differs. It does not change an object that the Gateway does not
 // own. An object with a UID is only updated, never created.
 func (r *reconciler) apply(ctx context.Context, gateway *gatewayv1.Gateway, object client.Object) error {
-	// The cache has no objects of others, and may not have the last write yet. So only the API server can show that one is needed.
+	// The cache lacks the objects of others, and may lack the last write. So the API server must confirm that a write is needed.
 	desired, err := r.needed(ctx, r.owned, gateway, object)
 	if desired != nil {
 		desired, err = r.needed(ctx, r.live, gateway, object)

@@ -210,7 +210,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	name := names.DataPlane(gateway.Name, class.Name)
 	secret, certificate, renewAt, err := r.certificate(ctx, r.owned, gateway, name)
 	if err == nil && !bytes.Equal(certificate[corev1.TLSCertKey], secret.Data[corev1.TLSCertKey]) {
-		// The last pass may have issued one that is not in the cache yet.
+		// The last pass may have stored a new certificate that is not in the cache yet.
 		secret, certificate, renewAt, err = r.certificate(ctx, r.live, gateway, name)
 	}
 	if err != nil {
