@@ -293,19 +293,9 @@ deflake: need-gcc need-redis need-python need-assets ## Find flaky tests: ten ru
 	$(GOTEST) -count=10 -shuffle=on -failfast $$(go list $(ENVTEST) | grep -v '/controllers$$')
 	for run in $$(seq 10); do $(GOTEST) -count=1 -shuffle=on -failfast ./controllers -watch-lag=300ms || exit 1; done
 
-lint: export GOGC := 200
-# The linter caches findings with absolute paths. Another clone that read them would miss nolint comments and rules by path.
-lint fmt: export GOLANGCI_LINT_CACHE := $(CURDIR)/bin/lint-cache
 lint: golangci-lint lint-workflows ## Run golangci-lint, which includes go vet and the rules for imports, and check the workflows and the headers of if and switch
 	go run ./hack/sideeffects
-	@# With --build-tags, each run would analyze all dependencies again.
-	GOFLAGS="$$GOFLAGS -tags=inference,browser,rust" bin/assets/golangci-lint run
-	GOFLAGS="$$GOFLAGS -tags=kind" bin/assets/golangci-lint run ./e2e/...
-	@# The linter keeps a cache for each go.mod that it starts beside. From here, the other modules reuse what it knows of dependencies.
-	@for module in programs chart image release compatibility; do \
-	  export GOWORK=$(CURDIR)/bin/lint-$$module.work; rm -f "$$GOWORK"; go work init hack/$$module; \
-	  bin/assets/golangci-lint run ./hack/$$module/...; \
-	done
+	hack/lint.sh
 
 .PHONY: lint-workflows
 lint-workflows: ## Run actionlint on the workflows for GitHub
