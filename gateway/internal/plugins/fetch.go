@@ -28,8 +28,6 @@ func (l *Loader) guardedTransport(private []netip.Prefix) http.RoundTripper {
 }
 
 func (l *Loader) fetch(ctx context.Context, r Request) ([]byte, error) {
-	l.fetches <- struct{}{}
-	defer func() { <-l.fetches }()
 	file, err := get(ctx, &http.Client{Transport: l.transport(r.Private), Timeout: fetchTimeout, CheckRedirect: checkRequest}, r.Spec.Wasm.URL)
 	if withURL, ok := errors.AsType[*url.Error](err); ok {
 		err = withURL.Err // A URL can have credentials.

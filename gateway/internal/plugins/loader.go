@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/netip"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -26,15 +27,10 @@ const (
 	patience, firstPatience = 500 * time.Millisecond, 15 * time.Second
 
 	firstRetry, maxRetry = time.Second, time.Minute
-	maxFetches           = 4
-	// maxTotal is half of what a data plane accepts in one message.
-	maxTotal = 128 << 20
-)
 
-var tooMany = &policies.Plugin{
-	Reason:  policies.ReasonInvalidModule,
-	Message: "spec.wasm: with this one, the modules of all WasmPlugins have more than 128 MiB; use smaller or fewer ones",
-}
+	// A namespace whose servers are slow leaves fetches to the others.
+	maxFetches, maxFetchesOfNamespace = 4, 2
+)
 
 // Request is a WasmPlugin with what it depends on.
 type Request struct {
@@ -57,15 +53,24 @@ func (r Request) wasAccepted() bool {
 	})
 }
 
-// Loader keeps the modules of the current plugins.
+func (r Request) name() types.NamespacedName {
+	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
+}
+
+// Loader keeps the modules of the current plugins, as far as they have room. Of the others it keeps only the size.
 type Loader struct {
 	changed   func()
 	transport func(private []netip.Prefix) http.RoundTripper
 	cluster   atomic.Pointer[[]netip.Prefix]
-	// fetches and checks have an element for each that runs. Both take much memory.
-	fetches, checks chan struct{}
-	// jobs is nil before the first Load.
-	jobs map[types.NamespacedName]*job
+	// Both take much memory.
+	fetches, checks *turns
+	// progress wakes a Load that waits for results.
+	progress signal
+
+	// mu guards jobs and their results.
+	mu sync.Mutex
+	// jobs are sorted by the age of their plugins. It is nil before the first Load.
+	jobs []*job
 }
 
 // job loads one version of a plugin.
@@ -74,14 +79,35 @@ type job struct {
 	// inherited says that data planes have the module from an earlier control plane. They keep it while its server is down.
 	inherited bool
 	cancel    context.CancelFunc
-	// attempted is done when there is a first result.
-	attempted context.Context
-	result    atomic.Pointer[policies.Plugin]
+	// gotRoom asks for a module that was dropped to be loaded again.
+	gotRoom signal
+
+	result *policies.Plugin
+	// size is that of the module, also after it was dropped for lack of room.
+	size      int
+	lacksRoom bool
+}
+
+// signal holds at most one notice, so its sender never waits.
+type signal chan struct{}
+
+func (s signal) send() {
+	select {
+	case s <- struct{}{}:
+	default:
+	}
+}
+
+func (s signal) clear() {
+	select {
+	case <-s:
+	default:
+	}
 }
 
 // NewLoader returns a Loader that calls changed when Load has another result.
 func NewLoader(changed func()) *Loader {
-	l := &Loader{changed: changed, fetches: make(chan struct{}, maxFetches), checks: make(chan struct{}, 1)}
+	l := &Loader{changed: changed, fetches: newTurns(maxFetches, maxFetchesOfNamespace), checks: newTurns(1, 1), progress: make(signal, 1)}
 	l.transport = l.guardedTransport
 	l.SetClusterRanges(nil)
 	return l
@@ -95,93 +121,140 @@ func (l *Loader) Load(ctx context.Context, requests []Request) map[types.Namespa
 	slices.SortFunc(requests, func(a, b Request) int {
 		return cmp.Or(a.CreationTimestamp.Compare(b.CreationTimestamp.Time), cmp.Compare(a.UID, b.UID))
 	})
-	l.update(ctx, requests)
-	results, total := make(map[types.NamespacedName]*policies.Plugin, len(requests)), 0
-	for _, r := range requests {
-		result := l.jobs[r.name()].result.Load()
-		if total+len(result.Module) > maxTotal {
-			result = tooMany
+	started, wait := l.update(ctx, requests)
+	waiting, cancel := context.WithTimeout(ctx, wait)
+	defer cancel()
+	for waiting.Err() == nil && l.anyIsPending(started) {
+		select {
+		case <-l.progress:
+		case <-waiting.Done():
 		}
-		results[r.name()], total = result, total+len(result.Module)
+	}
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	results := make(map[types.NamespacedName]*policies.Plugin, len(l.jobs))
+	for _, j := range l.jobs {
+		results[j.name()] = j.result
 	}
 	return results
 }
 
-func (r Request) name() types.NamespacedName {
-	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}
-}
-
-func (l *Loader) update(ctx context.Context, requests []Request) {
-	jobs, wait := make(map[types.NamespacedName]*job, len(requests)), patience
-	var started []*job
-	for _, r := range requests {
-		j := l.jobs[r.name()]
-		if j == nil || !j.same(r) {
-			j = l.start(ctx, r, j)
-			started = append(started, j)
-		}
-		jobs[r.name()] = j
-	}
-	for name, j := range l.jobs {
-		if jobs[name] != j {
-			j.cancel()
-		}
-	}
+// update gives each request a job. It returns the new jobs, and how long to wait for them.
+func (l *Loader) update(ctx context.Context, requests []Request) (started []*job, wait time.Duration) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	wait = patience
 	if l.jobs == nil {
 		wait = firstPatience
 	}
-	l.jobs = jobs
-	waiting, cancel := context.WithTimeout(ctx, wait)
-	defer cancel()
-	for _, j := range started {
-		select {
-		case <-j.attempted.Done():
-		case <-waiting.Done():
-		}
+	outdated := make(map[types.NamespacedName]*job, len(l.jobs))
+	for _, j := range l.jobs {
+		outdated[j.name()] = j
 	}
+	jobs := make([]*job, 0, len(requests))
+	for _, r := range requests {
+		j := outdated[r.name()]
+		if j != nil && j.same(r) {
+			delete(outdated, r.name())
+		} else {
+			j = l.start(ctx, r, j)
+			started = append(started, j)
+		}
+		jobs = append(jobs, j)
+	}
+	for _, j := range outdated {
+		j.cancel()
+	}
+	l.jobs = jobs
+	l.divideRoom()
+	return started, wait
+}
+
+func (l *Loader) anyIsPending(jobs []*job) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return slices.ContainsFunc(jobs, func(j *job) bool { return j.result.Reason == policies.ReasonPending })
 }
 
 // start leaves the last version in force until the new one is checked. last can be nil.
 func (l *Loader) start(ctx context.Context, r Request, last *job) *job {
-	j := &job{Request: r, inherited: l.jobs == nil && r.wasAccepted()}
-	pending := policies.Plugin{Settings: settingsOf(r.WasmPlugin), Kept: j.inherited}
+	j := &job{Request: r, inherited: l.jobs == nil && r.wasAccepted(), gotRoom: make(signal, 1)}
+	j.result = j.pending()
 	var known []byte
-	if last != nil && last.UID == r.UID {
-		if before := last.result.Load(); before.Module != nil {
-			pending, pending.Kept = *before, true
-			if r.Spec.Wasm.URL != "" && r.Spec.Wasm.SHA256 == before.Settings.SHA256 {
-				known = before.Module
-			}
+	if last != nil && last.UID == r.UID && last.result.Module != nil {
+		before := last.result
+		j.result.Settings, j.result.Module, j.result.Kept = before.Settings, before.Module, true
+		j.size = len(before.Module)
+		if r.Spec.Wasm.URL != "" && r.Spec.Wasm.SHA256 == before.Settings.SHA256 {
+			known = before.Module
 		}
 	}
-	pending.Reason, pending.Message = policies.ReasonPending, "spec.wasm: the module is being fetched and checked"
-	j.result.Store(&pending)
 	ctx, j.cancel = context.WithCancel(ctx)
-	var attempted context.CancelFunc
-	j.attempted, attempted = context.WithCancel(ctx)
-	go l.run(ctx, j, known, attempted)
+	go l.run(ctx, j, known)
 	return j
 }
 
-func (l *Loader) run(ctx context.Context, j *job, known []byte, attempted func()) {
+func (j *job) pending() *policies.Plugin {
+	return &policies.Plugin{
+		Settings: settingsOf(j.WasmPlugin), Kept: j.inherited,
+		Reason: policies.ReasonPending, Message: "spec.wasm: the module is being fetched and checked",
+	}
+}
+
+func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 	for delay := firstRetry; ; delay = min(2*delay, maxRetry) {
 		result := l.load(ctx, j.Request, known)
+		known = nil // Only the job may hold the module, so that dropping it frees its memory.
 		if ctx.Err() != nil {
 			return
 		}
-		retry := j.Spec.Wasm.URL != "" && (result.Reason == policies.ReasonModuleNotFound || result.Reason == policies.ReasonChecksumMismatch)
-		result.Kept = retry && j.inherited
-		if last := j.result.Load(); result.Reason != last.Reason || result.Message != last.Message {
-			j.result.Store(result)
+		var retry <-chan time.Time
+		if j.Spec.Wasm.URL != "" && (result.Reason == policies.ReasonModuleNotFound || result.Reason == policies.ReasonChecksumMismatch) {
+			retry, result.Kept = time.After(delay), j.inherited
+		}
+		if l.record(j, result) {
+			l.progress.send()
 			l.changed()
 		}
-		if attempted(); !retry {
-			return
-		}
 		select {
-		case <-time.After(delay):
+		case <-retry:
+		case <-j.gotRoom:
 		case <-ctx.Done():
 			return
 		}
+	}
+}
+
+// record stores the result of an attempt, and reports whether it is news. It divides the room at once: the next Load can be
+// many modules later.
+func (l *Loader) record(j *job, result *policies.Plugin) bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	j.gotRoom.clear()
+	if result.Reason == j.result.Reason && result.Message == j.result.Message {
+		return false
+	}
+	j.result, j.size, j.lacksRoom = result, len(result.Module), false
+	l.divideRoom()
+	return true
+}
+
+// divideRoom drops the modules that have no room, and has those loaded again that have got some. The caller holds mu.
+func (l *Loader) divideRoom() {
+	claims := make([]claim, len(l.jobs))
+	for i, j := range l.jobs {
+		claims[i] = claim{j.Namespace, j.size}
+	}
+	for i, granted := range grant(claims) {
+		j := l.jobs[i]
+		switch {
+		case !granted && !j.lacksRoom:
+			j.result = &policies.Plugin{Reason: policies.ReasonInvalidModule, Message: claims[i].refusal()}
+		case granted && j.lacksRoom:
+			j.result = j.pending()
+			j.gotRoom.send()
+		}
+		j.lacksRoom = !granted
 	}
 }

@@ -49,19 +49,38 @@ func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.P
 		return &policies.Plugin{Settings: s, Reason: reason, Message: fmt.Sprintf("%.2000s", strings.ToValidUTF8(fmt.Sprintf(format, args...), "?"))}
 	}
 	field, read := l.sourceOf(r)
+	var file []byte
 	if module == nil {
-		file, err := read(ctx, r)
+		if r.Spec.Wasm.URL != "" {
+			// The turn lasts until the file is checked. Otherwise any number of files could wait for that in memory.
+			endFetch, err := l.fetches.take(ctx, r.Namespace)
+			if err != nil {
+				return refuse(policies.ReasonPending, "%s: %v", field, err)
+			}
+			defer endFetch()
+		}
+		var err error
+		file, err = read(ctx, r)
 		if err != nil {
 			return refuse(policies.ReasonModuleNotFound, "%s: %v", field, err)
 		}
 		if sum := fmt.Sprintf("%x", sha256.Sum256(file)); s.SHA256 != "" && !strings.EqualFold(sum, s.SHA256) {
 			return refuse(policies.ReasonChecksumMismatch, "spec.wasm.sha256 is %s, but the file of %s has %s; correct one of them", s.SHA256, field, sum)
 		}
-		if module, err = decompress(file); err != nil {
+	}
+	// A small file can hold a large module, so it is decompressed only in its turn.
+	endCheck, err := l.checks.take(ctx, r.Namespace)
+	if err != nil {
+		return refuse(policies.ReasonPending, "%s: %v", field, err)
+	}
+	defer endCheck()
+	if module == nil {
+		module, err = decompress(file)
+		if err != nil {
 			return refuse(policies.ReasonInvalidModule, "%s: %v", field, err)
 		}
 	}
-	switch err := l.check(ctx, module, s); {
+	switch err := wasm.Check(module, s); {
 	case errors.Is(err, wasm.ErrMemory):
 		return refuse(gatewayv1.PolicyReasonInvalid, "spec.sandbox.maxMemoryBytes is %d, but %v; raise it", s.MaxMemory, err)
 	case errors.Is(err, wasm.ErrStart):
@@ -72,15 +91,6 @@ func (l *Loader) load(ctx context.Context, r Request, module []byte) *policies.P
 		return refuse(policies.ReasonInvalidModule, "%s: %v; use a .wasm file that was built with an SDK for proxy-wasm 0.2", field, err)
 	}
 	return &policies.Plugin{Settings: s, Module: module}
-}
-
-func (l *Loader) check(ctx context.Context, module []byte, s settings.Plugin) error {
-	l.checks <- struct{}{}
-	defer func() { <-l.checks }()
-	if err := ctx.Err(); err != nil {
-		return err
-	}
-	return wasm.Check(module, s)
 }
 
 func (l *Loader) sourceOf(r Request) (field string, read func(context.Context, Request) ([]byte, error)) {
