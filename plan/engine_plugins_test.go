@@ -12,6 +12,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
+	planstatus "github.com/gangway-serving/gangway/plan/status"
 )
 
 var vllmPlugin = []workloadv1alpha1.PluginSpec{{Name: "vllm"}}
@@ -108,6 +109,46 @@ func TestAPluginThatAReleaseIgnoredWaitsForTheNextChange(t *testing.T) {
 	f.setImage(0, "llm:2")
 	f.expectRecreated("a new image", 2)
 	f.expectArgument("ms-1-a-0-0", added, true)
+}
+
+// hold writes the status of a manager that lacks the memory for the spec.
+func (f *fixture) hold() {
+	f.ModelServing.Status, _ = planstatus.InvalidSpec(f.ModelServing, "spec.replicas: too many", f.now)
+}
+
+func TestAPluginInAHeldSpec(t *testing.T) {
+	addPlugin := func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Plugins = vllmPlugin }
+	scale := func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(2)) }
+	// Gangway 0.3.0 has planned the spec, and ignored its plugin.
+	ignorePlugin := func(f *fixture) {
+		addPlugin(f.ModelServing)
+		st := &f.ModelServing.Status
+		st.LastServedRevision = ""
+		for i := range st.Roles {
+			st.Roles[i].LastServedRevision = ""
+		}
+	}
+	for name, tc := range map[string]struct {
+		before    func(*fixture)
+		recreated int
+	}{
+		"the held edit adds it":        {func(f *fixture) { f.updateSpec(addPlugin) }, 1},
+		"an earlier held edit did":     {func(f *fixture) { f.updateSpec(addPlugin); f.hold(); f.updateSpec(scale) }, 1},
+		"ignored, and held at once":    {ignorePlugin, 0},
+		"ignored, and held by 0.3.0":   {func(f *fixture) { ignorePlugin(f); f.updateSpec(scale) }, 0},
+		"ignored, and held much later": {func(f *fixture) { ignorePlugin(f); f.settle(); f.updateSpec(scale) }, 0},
+	} {
+		for _, kind := range rolloutTypes {
+			f := newReadyFixture(t, oneRole(1).Rollout(kind))
+			f.settle()
+			tc.before(f)
+			f.hold()
+			if got := f.settle().Recreated; len(got) != tc.recreated {
+				t.Errorf("%s, %s: %v are recreated, want %d Pods", name, kind, got, tc.recreated)
+			}
+			f.expectArgument("ms-0-a-0-0", "--enable-prompt-tokens-details", tc.recreated > 0)
+		}
+	}
 }
 
 func TestAddingAnEnginePluginStartsARollout(t *testing.T) {

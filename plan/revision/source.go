@@ -5,8 +5,10 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"slices"
 
 	appsv1 "k8s.io/api/apps/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -69,14 +71,37 @@ func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.Controll
 		return nil
 	}
 	// Earlier releases accepted these plugins as unknown ones, and ignored them. Their status then gives this very spec a
-	// revision without the plugins. A user who adds a plugin today has raised the generation instead.
-	isObserved := ms.Generation > 0 && ms.Status.ObservedGeneration == ms.Generation
+	// revision without the plugins. A user who adds a plugin today has a spec that no manager has planned yet.
+	isObserved := wasPlanned(ms) || wasHeldByEarlierRelease(ms)
 	ignoresPlugins := func(r *appsv1.ControllerRevision) bool {
 		return isObserved && r.Name == inUse && Equal(r, &appsv1.ControllerRevision{Data: runtime.RawExtension{Raw: s.plain}})
 	}
 	return preferred(owned, inUse, func(r *appsv1.ControllerRevision) bool {
 		return r.Annotations[annotationSourceHash] == s.hash || ignoresPlugins(r)
 	})
+}
+
+// wasPlanned reports whether the revisions in the status are those of the present spec. A manager that holds a spec, as for
+// lack of memory, raises status.observedGeneration without planning it, but leaves the condition Available as it was.
+func wasPlanned(ms *workloadv1alpha1.ModelServing) bool {
+	planned := ms.Status.ObservedGeneration
+	if available := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionAvailable); isHeld(ms) && available != nil {
+		planned = available.ObservedGeneration
+	}
+	return ms.Generation > 0 && planned == ms.Generation
+}
+
+// wasHeldByEarlierRelease reports whether a spec is held, and was last planned by a release that ignored the plugins. Such a
+// release recorded no lastServedRevision for a model that is available.
+func wasHeldByEarlierRelease(ms *workloadv1alpha1.ModelServing) bool {
+	hasLastServed := func(r workloadv1alpha1.RoleStatus) bool { return r.LastServedRevision != "" }
+	recordsLastServed := ms.Status.LastServedRevision != "" || slices.ContainsFunc(ms.Status.Roles, hasLastServed)
+	return isHeld(ms) && ms.Status.AvailableReplicas > 0 && !recordsLastServed
+}
+
+func isHeld(ms *workloadv1alpha1.ModelServing) bool {
+	ready := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionReady)
+	return ready != nil && ready.Reason == workloadv1alpha1.ReasonInvalidSpec && ready.ObservedGeneration == ms.Generation
 }
 
 // recordOn returns rev with the hash of the source. It returns a copy if that changes it.
