@@ -170,3 +170,23 @@ tests:
     exp_samples:
     - {labels: 'ALERTS{alertname="ModelServingGangPending",alertstate="firing",name="ms",namespace="ns",severity="warning"}', value: 1}
     - {labels: 'ALERTS{alertname="ModelServingRecoveries",alertstate="firing",policy="RoleRecreate",severity="warning"}', value: 1}
+
+- name: VLLMServiceDown, also after the leader has changed
+  interval: 1m
+  input_series:
+  - {series: 'gangway_webhook_certificate_expiry_timestamp_seconds{instance="a"}', values: "5000000x30"}
+  - {series: 'gangway_vllmservice_replicas_desired{namespace="ns",name="down",instance="a"}', values: "2x9 stale"}
+  - {series: 'gangway_vllmservice_replicas_ready{namespace="ns",name="down",instance="a"}', values: "0x9 stale"}
+  - {series: 'gangway_vllmservice_replicas_desired{namespace="ns",name="down",instance="b"}', values: "_x10 2x20"}
+  - {series: 'gangway_vllmservice_replicas_ready{namespace="ns",name="down",instance="b"}', values: "_x10 0x20"}
+  - {series: 'gangway_vllmservice_replicas_desired{namespace="ns",name="one-of-two"}', values: "2x30"}
+  - {series: 'gangway_vllmservice_replicas_ready{namespace="ns",name="one-of-two"}', values: "1x30"}
+  # It is asleep or scaled to zero, and then takes ten minutes to start.
+  - {series: 'gangway_vllmservice_replicas_desired{namespace="ns",name="asleep"}', values: "0x17 1x12"}
+  - {series: 'gangway_vllmservice_replicas_ready{namespace="ns",name="asleep"}', values: "0x27 1x2"}
+  promql_expr_test:
+  - {expr: 'ALERTS{alertstate="firing"}', eval_time: 10m, exp_samples: []}
+  - expr: ALERTS{alertstate="firing"}
+    eval_time: 20m
+    exp_samples:
+    - {labels: 'ALERTS{alertname="VLLMServiceDown",alertstate="firing",name="down",namespace="ns",severity="critical"}', value: 1}

@@ -147,3 +147,16 @@ spec:
       annotations:
         summary: ServingGroups or role replicas were recreated {{ $value | humanize }} times in an hour
         description: Pods fail repeatedly, or their nodes do.
+
+  - name: vllmservices
+    rules:
+    - alert: VLLMServiceDown
+      expr: |
+        max by (namespace, name) (gangway_vllmservice_replicas_ready) == 0
+        and max by (namespace, name) (gangway_vllmservice_replicas_desired) > 0
+      for: 15m
+      labels:
+        severity: critical
+      annotations:
+        summary: VLLMService {{ $labels.namespace }}/{{ $labels.name }} has no Pod that is Ready
+        description: The model answers no requests, and is neither asleep nor scaled to zero.

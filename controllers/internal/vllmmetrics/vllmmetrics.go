@@ -1,0 +1,43 @@
+// Package vllmmetrics holds the metrics of VLLMServices. The series of a VLLMService are deleted with it.
+package vllmmetrics
+
+import (
+	"github.com/prometheus/client_golang/prometheus"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	crmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+var (
+	replicasDesired = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_vllmservice_replicas_desired",
+		Help: "Number of Pods that the spec requires. 0 while the model is asleep.",
+	}, []string{"namespace", "name"})
+
+	replicasReady = prometheus.NewGaugeVec(prometheus.GaugeOpts{
+		Name: "gangway_vllmservice_replicas_ready",
+		Help: "Number of Pods that are Ready, of any revision.",
+	}, []string{"namespace", "name"})
+)
+
+func init() { crmetrics.Registry.MustRegister(replicasDesired, replicasReady) }
+
+// Report sets the series of a VLLMService from its status.
+func Report(v *aiinfrav1alpha1.VLLMService, status *aiinfrav1alpha1.VLLMServiceStatus) {
+	desired := ptr.Deref(v.Spec.Replicas, 1)
+	if meta.IsStatusConditionTrue(status.Conditions, workloadv1alpha1.ConditionAsleep) {
+		desired = 0 // Alerts must not take it for an outage.
+	}
+	replicasDesired.WithLabelValues(v.Namespace, v.Name).Set(float64(desired))
+	replicasReady.WithLabelValues(v.Namespace, v.Name).Set(float64(status.ReadyReplicas))
+}
+
+// Delete deletes the series of a VLLMService.
+func Delete(name types.NamespacedName) {
+	replicasDesired.DeleteLabelValues(name.Namespace, name.Name)
+	replicasReady.DeleteLabelValues(name.Namespace, name.Name)
+}
