@@ -9,10 +9,12 @@ import (
 )
 
 const (
-	// Models is the directory in a Pod with the models random and random-2048, and with an adapter for the first.
+	// Models is the directory in a Pod with the models random, random-2048 and random-deep, and with an adapter for the first.
 	Models = "/models"
 	// RandomModel answers with words of two letters, and never ends by itself.
 	RandomModel = Models + "/random"
+	// DeepModel is like it, but has 28 layers, as real models do.
+	DeepModel = RandomModel + "-deep"
 )
 
 // Engine is an installation that stands for an image.
