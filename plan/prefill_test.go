@@ -11,7 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/labels"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -55,7 +55,7 @@ func TestPodsGetTheSideChannelAndTheHook(t *testing.T) {
 		"vLLM":   {func(*spec) {}, [3]string{"status.podIP", "status.podIP", "status.podIP"}},
 		"SGLang": {func(s *spec) { s.GatewayRef.PrefillDecode.Protocol = workloadv1alpha1.ProtocolSGLang }, [3]string{}},
 		"own value": {func(s *spec) {
-			s.Template.Roles[1].EntryTemplate.Spec.Containers[0].Env = []corev1.EnvVar{{Name: prefilldecode.EnvSideChannelHost, Value: "$(RDMA_IP)"}}
+			s.Template.Roles[1].EntryTemplate.Spec.Containers[0].Env = []corev1.EnvVar{{Name: engine.EnvSideChannelHost, Value: "$(RDMA_IP)"}}
 		}, [3]string{"status.podIP", "status.podIP", "$(RDMA_IP)"}},
 	} {
 		f := newRoutedFixture(t, disaggregate, tc.change)
@@ -66,7 +66,7 @@ func TestPodsGetTheSideChannelAndTheHook(t *testing.T) {
 				t.Errorf("%s: Pod %s has no hook", name, pod)
 			}
 			for _, v := range server.Env {
-				if v.Name == prefilldecode.EnvSideChannelHost {
+				if v.Name == engine.EnvSideChannelHost {
 					got[i] += v.Value
 					if v.ValueFrom != nil {
 						got[i] += v.ValueFrom.FieldRef.FieldPath
@@ -82,7 +82,7 @@ func TestPodsGetTheSideChannelAndTheHook(t *testing.T) {
 
 func TestAddingPrefillDecodeRestartsNothing(t *testing.T) {
 	f := newRoutedFixture(t, func(s *workloadv1alpha1.ModelServingSpec) {
-		s.Template.Roles[0].EntryTemplate.Spec.Containers[0].Env = []corev1.EnvVar{{Name: prefilldecode.EnvSideChannelHost, Value: "$(POD_IP)"}}
+		s.Template.Roles[0].EntryTemplate.Spec.Containers[0].Env = []corev1.EnvVar{{Name: engine.EnvSideChannelHost, Value: "$(POD_IP)"}}
 	})
 	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { disaggregate(&ms.Spec) })
 	f.carryOut("ms-0/0: Update Pod ms-0-b-0-0 (Select)", "ms-1/0: Update Pod ms-1-b-0-0 (Select)")

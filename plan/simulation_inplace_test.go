@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/engine"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -119,7 +119,7 @@ func (sim *simulation) checkContent(p *corev1.Pod) {
 	ms.Spec.GatewayRef = nil
 	want := children.Pod(ms, t.Template, "", children.PodID{Group: g, Role: role, Replica: replica, Index: index}).Spec.Containers[0]
 	got := p.Spec.Containers[0]
-	got.Env = slices.DeleteFunc(slices.Clone(got.Env), func(v corev1.EnvVar) bool { return v.Name == prefilldecode.EnvSideChannelHost })
+	got.Env = slices.DeleteFunc(slices.Clone(got.Env), func(v corev1.EnvVar) bool { return v.Name == engine.EnvSideChannelHost })
 	if got.Image != want.Image || !slices.Equal(got.Env, want.Env) {
 		sim.violate("after convergence, Pod %s has %s and %v instead of %s and %v", p.Name, got.Image, got.Env, want.Image, want.Env)
 	}

@@ -8,6 +8,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -45,7 +46,7 @@ func (sim *simulation) checkPrefillAtRest() {
 	ms, all, replicas := sim.modelServing(), sim.ownedPods(), sim.podsByReplica()
 	for _, p := range all {
 		want := isEntry(p) && originalLabel(p, names.LabelRole) == prefilldecode.Of(ms).PrefillRole &&
-			slices.ContainsFunc(p.Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == prefilldecode.EnvSideChannelHost }) &&
+			slices.ContainsFunc(p.Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == engine.EnvSideChannelHost }) &&
 			!isRemoving(&ms.Status, p) && updateOf(&ms.Status, p) == nil &&
 			sim.available(replicas[groupOf(p)][originalLabel(p, names.LabelRoleID)]) &&
 			slices.ContainsFunc(all, func(decode *corev1.Pod) bool { return groupOf(decode) == groupOf(p) && sim.getsRequests(decode) })

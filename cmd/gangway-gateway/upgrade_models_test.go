@@ -25,6 +25,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
@@ -204,7 +205,7 @@ func createModelPods(t *testing.T, api *gangwaytesting.APIServer) []client.Objec
 	t.Helper()
 	prefill := entryPod("pair", 0, "prefill", serviceAddresses[0])
 	prefill.Labels[names.LabelServing] = prefilldecode.Serving
-	prefill.Spec.Containers[0].Env = []corev1.EnvVar{{Name: prefilldecode.EnvSideChannelHost, Value: serviceAddresses[0]}}
+	prefill.Spec.Containers[0].Env = []corev1.EnvVar{{Name: engine.EnvSideChannelHost, Value: serviceAddresses[0]}}
 	pods := []client.Object{prefill, entryPod("pair", 0, "decode", serviceAddresses[1]), frozenPod()}
 	for group, address := range serviceAddresses {
 		pods = append(pods, entryPod("queued", group, "server", address))

@@ -9,8 +9,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/inference/occupancy"
-	"github.com/gangway-serving/gangway/internal/spec/enginesize"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -36,7 +36,7 @@ var sizeSetUps = map[*engine]struct {
 func TestOccupancy(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {
 		setUp := sizeSetUps[e]
-		if size := enginesize.Of(&corev1.PodSpec{Containers: []corev1.Container{{Args: setUp.flags}}}); size.Slots != 3 {
+		if size := engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{Args: setUp.flags}}}).Size(); size.Slots != 3 {
 			t.Errorf("Gangway reads %+v in %q", size, setUp.flags)
 		}
 		s := e.start(t, slowTokens, setUp.flags...)

@@ -10,8 +10,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
-	"github.com/gangway-serving/gangway/internal/spec/enginesize"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -88,16 +88,15 @@ func podConditions(pod *corev1.Pod) (kept []corev1.PodCondition) {
 	return kept
 }
 
-// podSpec returns the size of a Pod's engine, that of its role replica, and the mark of a drain hook, as one container.
+// podSpec returns the server of a Pod, the size of its role replica, and the mark of a drain hook.
 func podSpec(pod *corev1.Pod) corev1.PodSpec {
-	args, env := enginesize.Reduce(&pod.Spec), groupSize(pod)
+	env := groupSize(pod)
 	if drain.HasHook(pod) {
 		env = append(env, corev1.EnvVar{Name: drain.EnvPodIP})
 	}
-	if args == nil && env == nil {
-		return corev1.PodSpec{}
-	}
-	return corev1.PodSpec{Containers: []corev1.Container{{Args: args, Env: env}}}
+	spec := engine.Reduce(&pod.Spec)
+	spec.Containers[0].Env = append(spec.Containers[0].Env, env...)
+	return spec
 }
 
 // groupSize returns the variable with the number of Pods in a role replica. It counts if the revision of the Pod is lost.

@@ -10,6 +10,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -110,7 +111,7 @@ func (b *builder) serversOfBothRoles(name types.NamespacedName, pods []*corev1.P
 	for _, pod := range pods {
 		for role, named := range map[string]string{balancing.Prefill: settings.PrefillRole, balancing.Decode: settings.DecodeRole} {
 			if isEntryOf(pod, named) {
-				address := addressOf(pod, prefilldecode.Port(&origins.Template(pod).Spec, port))
+				address := addressOf(pod, engine.Read(&origins.Template(pod).Spec).RequestPort(port, nil))
 				all = append(all, podServer{balancing.Server{Address: address, Role: role}, pod})
 			}
 		}

@@ -12,6 +12,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -52,12 +53,12 @@ func (b *builder) prefillDecode(name types.NamespacedName) *balancing.PrefillDec
 		for i, pod := range slices.Concat(pods.prefill, pods.decode) {
 			template := origins.Template(pod)
 			server := balancing.Server{
-				Address: addressOf(pod, prefilldecode.Port(&template.Spec, port)),
+				Address: addressOf(pod, engine.Read(&template.Spec).RequestPort(port, nil)),
 				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: pod.DeletionTimestamp != nil,
 			}
 			if i < len(pods.prefill) {
 				if server.Role = balancing.Prefill; isSGLang {
-					server.BootstrapPort, _ = prefilldecode.BootstrapPort(template)
+					server.BootstrapPort, _ = engine.BootstrapPort(template)
 				}
 			}
 			result.Servers = append(result.Servers, server)

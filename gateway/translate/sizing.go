@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/spec/enginesize"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -29,7 +29,7 @@ func (b *builder) statedSizes(of modelPort) *statedSizes {
 	flags := map[string]demand.Size{}
 	var withSlots []demand.Size
 	for _, s := range b.serversAmong(models.Newest(b.podsOf(of.pods())), of) {
-		size := enginesize.Of(&s.pod.Spec)
+		size := engine.Read(&s.pod.Spec).Size()
 		// With the network of the host, a Pod that terminates can have the address of its successor.
 		isSucceeded := s.pod.DeletionTimestamp != nil && flags[s.Address].IsKnown()
 		if !size.IsKnown() || podAddress(s.pod) == "" || isSucceeded {

@@ -8,6 +8,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -24,7 +25,7 @@ func DrainSeconds(ms *workloadv1alpha1.ModelServing) int64 {
 func Drains(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod) bool {
 	port := route.ForModelServing(ms).Backend.Port
 	if isPrefill(ms, pod.Labels[names.LabelRole]) {
-		port = prefilldecode.Port(&pod.Spec, port)
+		port = engine.Read(&pod.Spec).RequestPort(port, nil)
 	}
 	server := slices.IndexFunc(pod.Spec.Containers, func(c corev1.Container) bool {
 		return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.ContainerPort == port })
@@ -46,7 +47,7 @@ func addDrainHook(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID) 
 	if seconds == 0 {
 		return
 	}
-	getsRequests := id.Index == 0 && id.Role == route.ForModelServing(ms).Backend.Selector[names.LabelRole]
+	getsRequests := id.Index == 0 && id.Role == engine.RequestRole(ms)
 	hasEvictionStrategy := ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.EvictionStrategy != nil
 	needsHook := getsRequests || hasEvictionStrategy || isPrefill(ms, id.Role)
 	if !needsHook || Drains(ms, pod) {

@@ -4,6 +4,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
@@ -16,6 +17,6 @@ func addSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.Pod, id PodID
 		return
 	}
 	for i := range pod.Spec.Containers {
-		prefilldecode.AddSideChannel(&pod.Spec.Containers[i])
+		engine.AddSideChannel(&pod.Spec.Containers[i])
 	}
 }

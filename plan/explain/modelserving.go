@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
@@ -401,7 +402,7 @@ func (x *explanation) unusedPrefill() []Finding {
 	var pods []string
 	for _, p := range x.snapshot.Pods {
 		isServer := p.Labels[names.LabelRole] == prefilldecode.Of(x.ms).PrefillRole && p.Labels[names.LabelEntry] == names.EntryValue
-		if isServer && p.DeletionTimestamp == nil && prefilldecode.LacksSideChannel(x.ms, &p.Spec) {
+		if isServer && p.DeletionTimestamp == nil && engine.LacksSideChannel(x.ms, &p.Spec) {
 			pods = append(pods, p.Name)
 		}
 	}
@@ -411,7 +412,7 @@ func (x *explanation) unusedPrefill() []Finding {
 	}
 	return []Finding{{
 		Subject: "ModelServing", Names: []string{x.ms.Name}, State: "prefill servers get no requests",
-		Why:    []string{"only new Pods get " + prefilldecode.EnvSideChannelHost + ", so decode could not read from " + list(pods)},
+		Why:    []string{"only new Pods get " + engine.EnvSideChannelHost + ", so decode could not read from " + list(pods)},
 		Advice: "replace them with kubectl gangway restart ms/" + x.ms.Name,
 	}}
 }

@@ -1,7 +1,6 @@
 package route
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"strconv"
@@ -11,8 +10,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -50,7 +49,6 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 	ref := workloadv1alpha1.GatewayReference{}
 	if ms.Spec.GatewayRef != nil {
 		ref = *ms.Spec.GatewayRef
-		ref.Role = cmp.Or(ref.Role, prefilldecode.Of(ms).DecodeRole)
 		in.Ref = newRef(ref.Namespace, ms.Namespace, ref.Name, ref.SectionName, ref.Host)
 		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Host, ms.Status.Conditions)
 		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions)
@@ -66,18 +64,17 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 			in.Timeouts = newTimeouts(t.Request, t.BackendRequest)
 		}
 	}
+	requestRole := engine.RequestRole(ms)
 	in.Backend.Selector = map[string]string{
 		names.LabelModelServing: ms.Name,
-		names.LabelRole:         ref.Role,
+		names.LabelRole:         requestRole,
 		names.LabelEntry:        names.EntryValue,
 	}
-	role := targetRole(ms, ref.Role)
-	if role != nil {
-		in.Backend.Selector[names.LabelRole] = role.Name
+	if role := findRole(ms, requestRole); role != nil {
 		in.Backend.ContainerPorts = engineplugin.EntryPorts(ms, role)
 	} else {
 		in.Invalid = fmt.Sprintf("gatewayRef.role %q is not a role of the ModelServing; use one of %s, or omit it to use the first role",
-			ref.Role, roleNames(ms))
+			requestRole, roleNames(ms))
 	}
 	in.Backend.Port = names.DefaultPort
 	if len(in.Backend.ContainerPorts) > 0 {
@@ -140,11 +137,10 @@ func newRef(namespace, ownNamespace, name, sectionName, host string) *Ref {
 	return &Ref{Namespace: namespace, Name: name, SectionName: sectionName, Host: host}
 }
 
-// targetRole returns the role whose entry Pods get the traffic: the one with the wanted name, or the first one without
-// it. It returns nil when there is none, which admission rejects.
-func targetRole(ms *workloadv1alpha1.ModelServing, wanted string) *workloadv1alpha1.Role {
+// findRole returns nil if there is no such role, which admission rejects.
+func findRole(ms *workloadv1alpha1.ModelServing, wanted string) *workloadv1alpha1.Role {
 	for i := range ms.Spec.Template.Roles {
-		if wanted == "" || wanted == ms.Spec.Template.Roles[i].Name {
+		if wanted == ms.Spec.Template.Roles[i].Name {
 			return &ms.Spec.Template.Roles[i]
 		}
 	}

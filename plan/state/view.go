@@ -10,10 +10,10 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // View sorts the objects of a Snapshot into ServingGroups.
@@ -95,7 +95,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	places := v.places()
 	slices.SortFunc(v.UnexpectedPods, func(a, b *corev1.Pod) int { return cmp.Compare(a.Name, b.Name) })
 	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
-	v.RequestRole = route.ForModelServing(ms).Backend.Selector[names.LabelRole]
+	v.RequestRole = engine.RequestRole(ms)
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
 	set := schedulers.Of(gang.Support(s.Gang))
 	// A large model does not fit into the cache of the CPU, so each group is finished before the next.

@@ -9,7 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/enginepod"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -19,11 +19,11 @@ func startupProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	if !enabled(p, true) {
 		return nil
 	}
-	period := enginepod.ProbePeriodSeconds
+	period := engine.ProbePeriodSeconds
 	if p != nil {
 		period = ptr.Deref(p.PeriodSeconds, period)
 	}
-	return probe(p, 0, enginepod.StartupFailures(period))
+	return probe(p, 0, engine.StartupFailures(period))
 }
 
 // readinessProbe returns the readiness probe, which is enabled by default.
@@ -31,7 +31,7 @@ func readinessProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	if !enabled(v.Spec.ReadinessProbe, true) {
 		return nil
 	}
-	return probe(v.Spec.ReadinessProbe, 0, enginepod.ProbeFailureThreshold)
+	return probe(v.Spec.ReadinessProbe, 0, engine.ProbeFailureThreshold)
 }
 
 // livenessProbe returns the liveness probe, which is disabled by default. The kubelet starts it after the
@@ -43,9 +43,9 @@ func livenessProbe(v *aiinfrav1alpha1.VLLMService) *corev1.Probe {
 	}
 	var initialDelay int32
 	if !enabled(v.Spec.StartupProbe, true) {
-		initialDelay = enginepod.StartupSeconds
+		initialDelay = engine.StartupSeconds
 	}
-	return probe(v.Spec.LivenessProbe, initialDelay, enginepod.ProbeFailureThreshold)
+	return probe(v.Spec.LivenessProbe, initialDelay, engine.ProbeFailureThreshold)
 }
 
 func enabled(p *aiinfrav1alpha1.Probe, byDefault bool) bool {
@@ -59,7 +59,7 @@ func probe(p *aiinfrav1alpha1.Probe, initialDelay, failureThreshold int32) *core
 	if p == nil {
 		p = &aiinfrav1alpha1.Probe{}
 	}
-	out := enginepod.Probe(cmp.Or(p.Path, enginepod.HealthPath), intstr.FromString(names.PortHTTP))
+	out := engine.Probe(cmp.Or(p.Path, engine.HealthPath), intstr.FromString(names.PortHTTP))
 	out.InitialDelaySeconds = ptr.Deref(p.InitialDelaySeconds, initialDelay)
 	out.PeriodSeconds = ptr.Deref(p.PeriodSeconds, out.PeriodSeconds)
 	out.TimeoutSeconds = ptr.Deref(p.TimeoutSeconds, out.TimeoutSeconds)
@@ -73,7 +73,7 @@ func progressDeadlineSeconds(v *aiinfrav1alpha1.VLLMService) int32 {
 	const beforeStart = 10 * 60
 	p := startupProbe(v)
 	if p == nil {
-		return enginepod.StartupSeconds + beforeStart
+		return engine.StartupSeconds + beforeStart
 	}
 	seconds := int64(p.InitialDelaySeconds) + int64(p.PeriodSeconds)*int64(p.FailureThreshold) + beforeStart
 	return int32(min(seconds, math.MaxInt32))

@@ -6,9 +6,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
-	"github.com/gangway-serving/gangway/internal/spec/enginepod"
-	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 const (
@@ -41,19 +41,19 @@ type termination struct {
 }
 
 func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termination {
-	arg, inExtraArgs := vllmshutdown.InExtraArgs(s)
+	arg, inExtraArgs := vllmspec.ShutdownArgument(s)
 	t := termination{sleepSeconds: endpointSeconds, inExtraArgs: inExtraArgs}
 	switch {
 	case s.ShutdownTimeoutSeconds != nil:
 		t.shutdownSeconds = int64(*s.ShutdownTimeoutSeconds)
 	case version < defaultsDrain:
 	case inExtraArgs:
-		t.shutdownSeconds = enginepod.ShutdownSeconds
+		t.shutdownSeconds = engine.ShutdownSeconds
 		if seconds, valid := arg.Seconds(); valid {
 			t.shutdownSeconds = seconds
 		}
-	case vllmshutdown.ImageSupport(s.Image) == vllmshutdown.Supported:
-		t.shutdownSeconds = enginepod.ShutdownSeconds
+	case engine.VLLMShutdownSupport(s.Image) == engine.Supported:
+		t.shutdownSeconds = engine.ShutdownSeconds
 	default:
 		// This vLLM may not wait for its requests, so the Pod sleeps longer. It does so without a gatewayRef too, so that
 		// adding one restarts no Pod.
@@ -86,7 +86,7 @@ func (t termination) arguments() []string {
 	if t.inExtraArgs || t.shutdownSeconds <= 0 {
 		return nil
 	}
-	return []string{vllmshutdown.Flag, itoa(int32(t.shutdownSeconds))}
+	return []string{engine.VLLMShutdownFlag, itoa(int32(t.shutdownSeconds))}
 }
 
 // lifecycle omits a sleep of 0, which older API servers reject.
@@ -102,5 +102,5 @@ func (t termination) lifecycle(port int32) *corev1.Lifecycle {
 }
 
 func (t termination) gracePeriodSeconds() int64 {
-	return max(0, t.sleepSeconds, t.maxDrainSeconds) + enginepod.GraceSeconds(t.shutdownSeconds)
+	return max(0, t.sleepSeconds, t.maxDrainSeconds) + engine.GraceSeconds(t.shutdownSeconds)
 }

@@ -10,7 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/enginepod"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
@@ -31,9 +31,9 @@ func addVolumes(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) {
 			Name: volumeModel, MountPath: storage.MountPath, SubPath: storage.SubPath, ReadOnly: readOnly,
 		})
 	}
-	getsDefaultShm := version >= defaultsStart && !enginepod.HasSharedMemory(s.HostIPC, s.VolumeMounts)
+	getsDefaultShm := version >= defaultsStart && !engine.HasSharedMemory(s.HostIPC, s.VolumeMounts)
 	if s.ShmSize != nil || getsDefaultShm {
-		addEmptyDir(s, enginepod.SharedMemoryVolume, enginepod.SharedMemoryPath, enginepod.SharedMemory(s.ShmSize))
+		addEmptyDir(s, engine.SharedMemoryVolume, engine.SharedMemoryPath, engine.SharedMemory(s.ShmSize))
 	}
 	if version >= defaultsStart {
 		addWritableDirectories(s)
@@ -79,13 +79,13 @@ func runsAsUnknownUser(s *v1alpha1.VLLMServiceSpec) bool {
 	ofContainer := ptr.Deref(s.SecurityContext, corev1.SecurityContext{}).RunAsUser
 	ofPod := ptr.Deref(s.PodSecurityContext, corev1.PodSecurityContext{}).RunAsUser
 	user := ptr.Deref(cmp.Or(ofContainer, ofPod), 0)
-	return user != 0 && vllmspec.IsOfficialImage(s.Image)
+	return user != 0 && engine.IsOfficialVLLMImage(s.Image)
 }
 
 // needsWritableHome is true only for official images. Other images may keep their packages in the home directory, and
 // would not find them in another one.
 func needsWritableHome(s *v1alpha1.VLLMServiceSpec) bool {
-	return vllmspec.IsOfficialImage(s.Image) && (runsAsUnknownUser(s) || hasReadOnlyRoot(s))
+	return engine.IsOfficialVLLMImage(s.Image) && (runsAsUnknownUser(s) || hasReadOnlyRoot(s))
 }
 
 func needsCacheVolume(s *v1alpha1.VLLMServiceSpec) bool {

@@ -8,6 +8,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 const argumentFields = "spec.{command,extraArgs}[], *.{containers,initContainers}[].{command,args}[]"
@@ -37,10 +39,6 @@ var (
 	// word matches one argument of a command line. JSON and quoted texts stay whole.
 	word = regexp.MustCompile(`(?s)(\{.*\}|'[^']*'|"[^"]*"|[^\s\p{Zs}])+`)
 )
-
-// multiValueFlags take several values in vLLM, each as an argument of its own. With a comma, the server starts, and
-// then refuses the requests.
-var multiValueFlags = []string{"--served-model-name", "--lora-modules"}
 
 var shells = []string{"sh", "bash", "ash", "dash", "zsh"}
 
@@ -90,7 +88,7 @@ func argumentWarnings(args []string, path *field.Path) []Warning {
 
 // joinsValues reports whether one argument has several values of a flag.
 func joinsValues(flag, value string) bool {
-	takesSeveral := slices.Contains(multiValueFlags, strings.ReplaceAll(flag, "_", "-"))
+	takesSeveral := slices.Contains(engine.VLLMListFlags, strings.ReplaceAll(flag, "_", "-"))
 	isJSON := strings.Contains(value, "{")
 	return takesSeveral && !isJSON && len(listItems(value)) > 1
 }

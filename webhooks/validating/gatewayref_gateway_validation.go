@@ -9,7 +9,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -72,7 +72,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 	in := route.ForModelServing(ms)
 	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, ms.Status.Host}, s)
 	exposed := exposure{paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == workloadv1alpha1.TransferParamsRemove}
-	if role, _ := findRole(ms, in.Backend.Selector[names.LabelRole]); role != nil {
+	if role, _ := findRole(ms, engine.RequestRole(ms)); role != nil {
 		exposed.servers = role.EntryTemplate.Spec.Containers
 	}
 	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), exposed.warnings(s), prefillDecodeWarnings(ms, s))

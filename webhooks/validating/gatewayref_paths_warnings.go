@@ -1,13 +1,14 @@
 package validating
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -59,8 +60,8 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 	add := func(cause, effect string) {
 		warnings = append(warnings, warnOperatorPaths.warn(path, "%s %s: %s", cause, effect, warnOperatorPaths.Fix))
 	}
-	if e.turnsOn(runtimeAdapters) && (e.paths == nil || foreign && e.coversAdapterPaths()) {
-		add(runtimeAdapters, "lets clients load and unload adapters below /v1")
+	if e.turnsOn(engine.VLLMRuntimeAdapters) && (e.paths == nil || foreign && e.coversAdapterPaths()) {
+		add(engine.VLLMRuntimeAdapters, "lets clients load and unload adapters below /v1")
 	}
 	if setting := e.openPrefix(); setting != "" {
 		add(setting, "serves them below a prefix, where it does not know them")
@@ -71,8 +72,8 @@ func (e exposure) warnings(s ClusterState) (warnings []Warning) {
 		}
 		return warnings
 	}
-	if e.turnsOn(developmentMode) {
-		add(developmentMode, "lets clients stop the engine and call its workers")
+	if e.turnsOn(engine.VLLMDevelopmentMode) {
+		add(engine.VLLMDevelopmentMode, "lets clients stop the engine and call its workers")
 	}
 	if e.hasVLLMKey() {
 		warnings = append(warnings, warnKeyBypassed.warn(path, "%s", warnKeyBypassed.Fix))
@@ -91,34 +92,18 @@ func (e exposure) coversAdapterPaths() bool {
 	return !asked && (slices.Contains(*e.paths, "/v1") || slices.Contains(*e.paths, "/v1/"))
 }
 
-// Variables of vLLM and llama.cpp.
-const (
-	vllmKey         = "VLLM_API_KEY"
-	developmentMode = "VLLM_SERVER_DEV_MODE"
-	runtimeAdapters = "VLLM_ALLOW_RUNTIME_LORA_UPDATING"
-	llamaPrefix     = "LLAMA_ARG_API_PREFIX"
-)
-
-// A command can be a script for a shell, so flags and variables are searched in its text.
-var (
-	keyFlag        = regexp.MustCompile(`(^|\s)--api[-_]key($|[\s=])`)
-	pathPrefixFlag = regexp.MustCompile(`(?:^|\s)(--(?:root[-_]path|fastapi-root-path|api[-_]prefix))[\s=]+["']?([^\s"';]*)`)
-	otherEngine    = regexp.MustCompile(`sglang|llama[-._]?cpp|llama-server`)
-	assignment     = regexp.MustCompile(`\b((?:VLLM|LLAMA)_\w+)=["']?([^\s"';]*)`)
-)
-
-func commandOf(c *corev1.Container) string {
-	return strings.Join(slices.Concat(c.Command, c.Args), " ")
-}
-
 // openPrefix returns the flag or variable that gives an engine a prefix below which all paths are forwarded, or "".
 func (e exposure) openPrefix() string {
 	for i := range e.servers {
-		if m := pathPrefixFlag.FindStringSubmatch(commandOf(&e.servers[i])); len(m) > 0 && e.forwardsAllBelow(m[2]) {
-			return m[1]
-		}
-		if prefix, set := variable(&e.servers[i], llamaPrefix); set && e.forwardsAllBelow(prefix) {
-			return llamaPrefix
+		text := commandline.Text(&e.servers[i])
+		for _, known := range engine.All() {
+			flag, found := text.Last(func(name string) bool { return slices.Contains(known.PrefixFlag, name) })
+			if found && e.forwardsAllBelow(flag.Value) {
+				return flag.Name
+			}
+			if prefix := text.Variable(known.PrefixVariable); prefix != "" && e.forwardsAllBelow(prefix) {
+				return known.PrefixVariable
+			}
 		}
 	}
 	return ""
@@ -134,30 +119,11 @@ func (e exposure) forwardsAllBelow(prefix string) bool {
 // hasVLLMKey leaves out SGLang and llama.cpp. They have the same flag, and it guards all that runs their model.
 func (e exposure) hasVLLMKey() bool {
 	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool {
-		command := commandOf(&c)
-		_, hasVariable := variable(&c, vllmKey)
-		return hasVariable || keyFlag.MatchString(command) && !otherEngine.MatchString(c.Image+" "+command)
+		text := commandline.Text(&c)
+		return text.Variable(engine.VLLMKey) != "" || text.Has("--api-key") && !engine.SGLang.IsMentionedBy(&c) && !engine.LlamaCpp.IsMentionedBy(&c)
 	})
 }
 
 func (e exposure) turnsOn(name string) bool {
-	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool {
-		value, set := variable(&c, name)
-		return set && value != "0" && !strings.EqualFold(value, "false")
-	})
-}
-
-// variable returns the last value that a container gives a variable. set is also true for a value from a Secret or ConfigMap.
-func variable(c *corev1.Container, name string) (value string, set bool) {
-	for _, v := range c.Env {
-		if v.Name == name {
-			value, set = strings.TrimSpace(v.Value), v.Value != "" || v.ValueFrom != nil
-		}
-	}
-	for _, match := range assignment.FindAllStringSubmatch(commandOf(c), -1) {
-		if match[1] == name {
-			value, set = match[2], match[2] != ""
-		}
-	}
-	return value, set
+	return slices.ContainsFunc(e.servers, func(c corev1.Container) bool { return engine.TurnsOn(&c, name) })
 }

@@ -1,13 +1,15 @@
 package validating
 
 import (
-	"regexp"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
@@ -47,11 +49,11 @@ var (
 		ID: "prefill-bootstrap-port", Effect: Warns, Field: "spec.template.roles.entryTemplate",
 		Requirement: "Gangway cannot read the bootstrap port of SGLang, and uses the default",
 		Example:     "--disaggregation-bootstrap-port=$(PORT)",
-		Fix:         "write the number in the flag, or in the annotation " + prefilldecode.AnnotationBootstrapPort,
+		Fix:         "write the number in the flag, or in the annotation " + engine.AnnotationBootstrapPort,
 	})
 	warnNoSideChannel = newRule(Rule{
 		ID: "prefill-running-pods", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
-		Requirement: "only new Pods get " + prefilldecode.EnvSideChannelHost + ", and a prefill Pod without it gets no requests",
+		Requirement: "only new Pods get " + engine.EnvSideChannelHost + ", and a prefill Pod without it gets no requests",
 		Example:     "prefillDecode is added to a model that runs with a connector",
 		Fix:         "replace the Pods with kubectl gangway restart",
 	})
@@ -91,18 +93,18 @@ func validatePrefillDecode(ms *workloadv1alpha1.ModelServing) (errs field.ErrorL
 	return errs
 }
 
-// A command can be a script for a shell, so flags are searched in its text. A file with flags may have any of them.
-var (
-	connectorFlag = regexp.MustCompile(`(^|\s)--kv[-_]transfer[-_]config($|[\s=.])`)
-	prefillMode   = regexp.MustCompile(`(^|\s)--disaggregation-mode[\s=\\"']+prefill\b`)
-	decodeMode    = regexp.MustCompile(`(^|\s)--disaggregation-mode[\s=\\"']+decode\b`)
-	configFlag    = regexp.MustCompile(`(^|\s)--config[\s=]`)
-)
-
-func mayHaveFlag(role *workloadv1alpha1.Role, flag *regexp.Regexp) bool {
+// mayHandOver reports whether a role has the flag for its phase. A file with flags may have any of them.
+func mayHandOver(role *workloadv1alpha1.Role, protocol workloadv1alpha1.PrefillDecodeProtocol, phase engine.Phase) bool {
 	return slices.ContainsFunc(role.EntryTemplate.Spec.Containers, func(c corev1.Container) bool {
-		command := commandOf(&c)
-		return flag.MatchString(command) || configFlag.MatchString(command)
+		text := commandline.Text(&c)
+		for flag := range text.Flags() {
+			name, _, _ := strings.Cut(flag.Name, ".")
+			if protocol == workloadv1alpha1.ProtocolVLLM && name == engine.VLLMConnectorFlag ||
+				protocol == workloadv1alpha1.ProtocolSGLang && name == engine.SGLangModeFlag && flag.Value == string(phase) {
+				return true
+			}
+		}
+		return text.Has(engine.ConfigFlag)
 	})
 }
 
@@ -116,21 +118,21 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 	}
 	for i := range ms.Spec.Template.Roles {
 		role, path := &ms.Spec.Template.Roles[i], field.NewPath("spec", "template", "roles").Index(i).Child("entryTemplate")
-		needs := func(flag *regexp.Regexp, example string) {
-			if !mayHaveFlag(role, flag) {
+		needs := func(phase engine.Phase, example string) {
+			if !mayHandOver(role, settings.Protocol, phase) {
 				warnings = append(warnings, warnNoConnector.warn(path, "add %s", example))
 			}
 		}
 		switch isVLLM := settings.Protocol == workloadv1alpha1.ProtocolVLLM; {
 		case role.Name == settings.PrefillRole && isVLLM:
-			needs(connectorFlag, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_producer"}`)
+			needs(engine.Prefill, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_producer"}`)
 		case role.Name == settings.DecodeRole && isVLLM:
-			needs(connectorFlag, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_consumer"}`)
+			needs(engine.Decode, `--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_consumer"}`)
 		case role.Name == settings.DecodeRole:
-			needs(decodeMode, "--disaggregation-mode=decode")
+			needs(engine.Decode, "--disaggregation-mode=decode")
 		case role.Name == settings.PrefillRole:
-			needs(prefillMode, "--disaggregation-mode=prefill")
-			if port, unreadable := prefilldecode.BootstrapPort(&role.EntryTemplate); unreadable != "" {
+			needs(engine.Prefill, "--disaggregation-mode=prefill")
+			if port, unreadable := engine.BootstrapPort(&role.EntryTemplate); unreadable != "" {
 				warnings = append(warnings, warnBootstrapPort.warn(path, "that is %d, not %q: %s", port, clip(unreadable), warnBootstrapPort.Fix))
 			}
 		}
@@ -146,7 +148,7 @@ func sideChannelWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
 		return nil // The plugin puts the variable into the template, so a rollout replaces the Pods.
 	}
 	running, _ := findRole(old, now.PrefillRole)
-	if hadVariable || running == nil || !mayHaveFlag(running, connectorFlag) || !prefilldecode.LacksSideChannel(ms, &running.EntryTemplate.Spec) {
+	if hadVariable || running == nil || !mayHandOver(running, now.Protocol, engine.Prefill) || !engine.LacksSideChannel(ms, &running.EntryTemplate.Spec) {
 		return nil
 	}
 	return []Warning{warnNoSideChannel.warn(prefillDecodePath, "%s", warnNoSideChannel.Fix)}

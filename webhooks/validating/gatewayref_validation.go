@@ -1,7 +1,6 @@
 package validating
 
 import (
-	"cmp"
 	"net"
 	"net/netip"
 	"slices"
@@ -14,7 +13,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -158,7 +157,7 @@ func validateRefTarget(ms *workloadv1alpha1.ModelServing, path *field.Path) fiel
 	if len(roles) == 0 {
 		return nil // validateRoles reports this error.
 	}
-	name := cmp.Or(prefilldecode.Of(ms).DecodeRole, ref.Role, roles[0])
+	name := engine.RequestRole(ms)
 	role, i := findRole(ms, name)
 	if role == nil && ref.PrefillDecode != nil {
 		return nil // validatePrefillDecode reports this error.

@@ -8,10 +8,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/commandline"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
-	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -82,7 +82,7 @@ var (
 		ID: "engine-transfer-backend", Effect: Warns, Field: engineArgsField,
 		Requirement: "prefill and decode of SGLang need the same transfer backend",
 		Example:     "only the prefill role requests rdma/ib",
-		Fix:         "set " + engineplugin.TransferBackendFlag + " in both roles",
+		Fix:         "set " + engine.TransferBackendFlag + " in both roles",
 	})
 )
 
@@ -180,7 +180,7 @@ func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole) (errs f
 	case r.worker == nil && r.WorkerReplicas > 0:
 		return field.ErrorList{noEngineContainer(r, r.WorkerTemplate, "workerTemplate")}
 	}
-	errs = validateEngineRoute(engineplugin.RouteOf(ms), r)
+	errs = validateEngineRoute(engine.RouteOf(ms), r)
 	for _, s := range r.writtenServers() {
 		if s.LacksModel() {
 			errs = append(errs, ruleEngineModel.required(r.containerPath(s).Child("args"), "%s", ruleEngineModel.Fix))
@@ -190,11 +190,11 @@ func validateEngineRole(ms *workloadv1alpha1.ModelServing, r engineRole) (errs f
 }
 
 // validateEngineRoute checks what the plugin of a role takes from the gatewayRef.
-func validateEngineRoute(ref engineplugin.Route, r engineRole) (errs field.ErrorList) {
+func validateEngineRoute(ref engine.Route, r engineRole) (errs field.ErrorList) {
 	isPrefillOrDecode := ref.Protocol != "" && (r.Name == ref.PrefillRole || r.Name == ref.DecodeRole)
-	if isPrefillOrDecode && ref.Protocol != string(r.entry.Protocol()) {
+	if isPrefillOrDecode && ref.Protocol != string(r.entry.Engine.Protocol) {
 		errs = append(errs, ruleEngineProtocol.invalid(prefillDecodePath.Child("protocol"), ref.Protocol,
-			"role %q has the plugin %s: use %s, or change the plugin", clip(r.Name), r.plugin, r.entry.Protocol()))
+			"role %q has the plugin %s: use %s, or change the plugin", clip(r.Name), r.plugin, r.entry.Engine.Protocol))
 	}
 	for i, name := range r.entry.ServedNames() {
 		isRefused := strings.HasPrefix(name, "-") || r.plugin == plugins.SGLang && i == 0 && strings.Contains(name, ":")
@@ -211,7 +211,7 @@ func noEngineContainer(r engineRole, template *workloadv1alpha1.PodTemplateSpec,
 	for i := range template.Spec.Containers {
 		c := &template.Spec.Containers[i]
 		containers = append(containers, c.Name)
-		if other := engineplugin.OtherServer(r.plugin, c); other != "" {
+		if other := engine.Named(r.plugin).OtherServer(c); other != "" {
 			fix = fmt.Sprintf("role %q runs %s instead of %s: change the plugins, or", clip(r.Name), other, r.plugin)
 		}
 	}
@@ -256,7 +256,7 @@ func enginePortWarnings(ms *workloadv1alpha1.ModelServing, r engineRole) []Warni
 		return nil
 	}
 	backend := route.ForModelServing(ms).Backend
-	if backend.Selector[names.LabelRole] != r.Name || backend.Port == port {
+	if !r.entry.TakesRequests || backend.Port == port {
 		return nil
 	}
 	return []Warning{warnEnginePort.warn(field.NewPath("spec", "gatewayRef", "port"), "set it to %d for the engine, or to %d if that is a proxy", port, backend.Port)}

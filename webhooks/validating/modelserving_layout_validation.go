@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
@@ -96,8 +95,8 @@ func nodesError(r engineRole, s *engineplugin.Server) *field.Error {
 
 func ranksError(r engineRole, s *engineplugin.Server) *field.Error {
 	layout, ofEntry, args := s.Layout(), r.entry.Layout(), r.containerPath(s).Child("args")
-	_, gpus := gpusOf(s.Container())
-	switch sizes := strings.Join(layout.Sizes, " "); {
+	_, gpus := s.GPUs()
+	switch sizes := layout.Sizes.String(); {
 	case layout.Ranks == 0:
 		return nil
 	case ofEntry.Ranks > 0 && layout.Ranks != ofEntry.Ranks:
@@ -105,14 +104,14 @@ func ranksError(r engineRole, s *engineplugin.Server) *field.Error {
 	case layout.Ranks%s.Pods == 0:
 		return nil
 	case sizes == "":
-		return ruleEngineRanks.required(args, "add for example %s=%d for %d Pods, or remove workerReplicas", layout.TensorFlag, max(gpus, 1)*s.Pods, s.Pods)
+		return ruleEngineRanks.required(args, "add for example %s=%d for %d Pods, or remove workerReplicas", s.Engine.TensorFlag[0], max(gpus, 1)*s.Pods, s.Pods)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.Ranks, s.Pods, ruleEngineRanks.Fix)
 	}
 }
 
 func gpuCountError(r engineRole, s *engineplugin.Server) *field.Error {
-	resource, gpus := gpusOf(s.Container())
+	resource, gpus := s.GPUs()
 	layout := s.Layout()
 	if gpus == 0 || gpus >= layout.Ranks/s.Pods {
 		return nil
@@ -121,28 +120,18 @@ func gpuCountError(r engineRole, s *engineplugin.Server) *field.Error {
 	if layout.Ranks%gpus == 0 && layout.LocalCopies <= 1 {
 		fix += fmt.Sprintf(", set workerReplicas from %d to %d", r.WorkerReplicas, layout.Ranks/gpus-1)
 	}
-	return ruleEngineGPUs.invalid(r.containerPath(s).Child("resources", "limits").Key(resource), gpus,
-		"%s needs %d: %s, or lower the sizes", clip(strings.Join(layout.Sizes, " ")), layout.Ranks, fix)
+	return ruleEngineGPUs.invalid(r.containerPath(s).Child("resources", "limits").Key(string(resource)), gpus,
+		"%s needs %d: %s, or lower the sizes", clip(layout.Sizes.String()), layout.Ranks, fix)
 }
 
 func idleGPUWarnings(r engineRole) (warnings []Warning) {
 	for _, s := range r.writtenServers() {
-		resource, gpus := gpusOf(s.Container())
+		resource, gpus := s.GPUs()
 		ranks := s.Layout().Ranks
 		if used := ranks / s.Pods; used > 0 && used < gpus && ranks%s.Pods == 0 {
-			warnings = append(warnings, warnIdleGPUs.warn(r.containerPath(s).Child("resources", "limits").Key(resource),
+			warnings = append(warnings, warnIdleGPUs.warn(r.containerPath(s).Child("resources", "limits").Key(string(resource)),
 				"raise that from %d to %d, or request %d in each Pod", ranks, gpus*s.Pods, used))
 		}
 	}
 	return warnings
-}
-
-// gpusOf returns 0 if a container requests no GPUs, or if they cannot be counted.
-func gpusOf(c *corev1.Container) (resource string, gpus int) {
-	for _, name := range wholeGPUs {
-		if limit := c.Resources.Limits[name]; limit.Sign() > 0 && !hasUncountedDevices(c.Resources, c.SecurityContext, c.Env) {
-			return string(name), int(limit.Value())
-		}
-	}
-	return "", 0
 }

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 var (
@@ -25,8 +26,6 @@ var (
 		Fix:         "use one of the names that the message lists",
 	})
 )
-
-var dtypes = []string{"auto", "bfloat16", "float16", "float32", "half", "float"}
 
 var (
 	// scriptFlag matches the -c of a shell, also among other options as in -ec.
@@ -45,9 +44,9 @@ func vllmCommandLineWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Pat
 	if fix := vllmCommandFix(s.Command); fix != "" {
 		warnings = append(warnings, warnVLLMCommand.warn(spec.Child("command"), "%s", fix))
 	}
-	if dtype := s.EngineArgs.Dtype; dtype != "" && !slices.Contains(dtypes, dtype) {
+	if dtype := s.EngineArgs.Dtype; dtype != "" && !slices.Contains(engine.VLLM.DTypes, dtype) {
 		warnings = append(warnings, warnDtype.warn(spec.Child("engineArgs", "dtype"),
-			"replace %q with one of %s", clip(dtype), strings.Join(dtypes, ", ")))
+			"replace %q with one of %s", clip(dtype), strings.Join(engine.VLLM.DTypes, ", ")))
 	}
 	return warnings
 }

@@ -6,7 +6,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
@@ -27,13 +27,13 @@ var (
 
 // configWarnings reports what keeps a configuration file of vLLM from taking effect. Gangway cannot read the file.
 func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) []Warning {
-	config, found := vllmspec.LastFlag(s, func(name string) bool { return name == "--config" })
+	config, found := vllmspec.ExtraArgs(s).Last(func(name string) bool { return name == engine.ConfigFlag })
 	if !found {
 		return nil
 	}
 	path := extraArgs.Index(config.Index)
 	var warnings []Warning
-	if config.Args[0] != config.Name {
+	if config.Words[0] != config.Name {
 		warnings = append(warnings, warnConfigJoined.warn(path, "%s", warnConfigJoined.Fix))
 	}
 	var fields, flags []string
@@ -46,8 +46,8 @@ func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) [
 		warnings = append(warnings, warnConfigOverridden.warn(path,
 			"add %s to spec.engineArgs.omit, or vLLM gets %s", strings.Join(fields, ", "), strings.Join(flags, " ")))
 	}
-	_, inExtraArgs := vllmshutdown.InExtraArgs(s)
-	if !inExtraArgs && s.ShutdownTimeoutSeconds == nil && vllmshutdown.ImageSupport(s.Image) == vllmshutdown.Supported {
+	_, inExtraArgs := vllmspec.ShutdownArgument(s)
+	if !inExtraArgs && s.ShutdownTimeoutSeconds == nil && engine.VLLMShutdownSupport(s.Image) == engine.Supported {
 		warnings = append(warnings, warnConfigOverridden.warn(path,
 			"if the file has a shutdown timeout, set spec.shutdownTimeoutSeconds to it, so that the grace period covers it"))
 	}

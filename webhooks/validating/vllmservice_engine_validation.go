@@ -139,7 +139,7 @@ func numberOf(n *int32) string {
 func validateExtraArgs(s *aiinfrav1alpha1.VLLMServiceSpec, path *field.Path) field.ErrorList {
 	fields := flagFields(s)
 	var errs field.ErrorList
-	for flag := range vllmspec.Flags(s) {
+	for flag := range vllmspec.ExtraArgs(s).Flags() {
 		if len(errs) >= maxErrors {
 			break
 		}
@@ -151,7 +151,7 @@ func validateExtraArgs(s *aiinfrav1alpha1.VLLMServiceSpec, path *field.Path) fie
 			if f.omitAs != "" {
 				fix += fmt.Sprintf(", or add %s to spec.engineArgs.omit", f.omitAs)
 			}
-			errs = append(errs, ruleExtraArgs.invalid(path.Index(flag.Index), strings.Join(flag.Args, " "), "%s", fix))
+			errs = append(errs, ruleExtraArgs.invalid(path.Index(flag.Index), strings.Join(flag.Words, " "), "%s", fix))
 		}
 	}
 	return errs

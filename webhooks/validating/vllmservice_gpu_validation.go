@@ -2,14 +2,13 @@ package validating
 
 import (
 	"slices"
-	"strings"
+	"strconv"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
 var (
@@ -39,27 +38,35 @@ var (
 	})
 )
 
-// wholeGPUs are the resources of which each worker is known to need one.
-var wholeGPUs = []corev1.ResourceName{"nvidia.com/gpu", "amd.com/gpu"}
-
-func validateGPUs(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
-	if hasUncountedDevices(s.Resources, s.SecurityContext, s.Env) {
-		return nil
-	}
-	needed := vllmspec.GPUs(s)
-	for _, name := range wholeGPUs {
-		if limit := s.Resources.Limits[name]; limit.Sign() > 0 && limit.Value() < needed {
-			return field.ErrorList{ruleGPUCount.invalid(spec.Child("resources", "limits").Key(string(name)), limit.String(),
-				"request %d, or lower the sizes; use a ModelServing for several nodes", needed)}
-		}
-	}
-	return nil
+// vllmServer returns the server of a VLLMService.
+func vllmServer(s *aiinfrav1alpha1.VLLMServiceSpec) *engine.Server {
+	return engine.Read(&vllm.Deployment(&aiinfrav1alpha1.VLLMService{Spec: *s}).Spec.Template.Spec)
 }
 
-// hasUncountedDevices reports whether the container can have more devices than its limits show.
-func hasUncountedDevices(resources corev1.ResourceRequirements, security *corev1.SecurityContext, env []corev1.EnvVar) bool {
-	return len(resources.Claims) > 0 || security != nil && ptr.Deref(security.Privileged, false) ||
-		slices.ContainsFunc(env, func(e corev1.EnvVar) bool { return e.Name == "NVIDIA_VISIBLE_DEVICES" || e.Name == "RAY_ADDRESS" })
+// neededGPUs returns how many one Pod needs at least for some parallel sizes. It is 1 if ranks can be on other nodes.
+func neededGPUs(layout engine.Layout) int {
+	if layout.MaySpread {
+		return 1
+	}
+	ranks, _ := layout.Sizes.Product()
+	return ranks
+}
+
+// validateGPUs counts only the sizes that released versions refuse an object for: numbers, after the whole name of the tensor,
+// pipeline or data parallel size, in a field or in extraArgs. The others lead to a warning.
+func validateGPUs(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field.ErrorList {
+	resource, gpus := vllmServer(s).GPUs()
+	layout := vllmServer(&aiinfrav1alpha1.VLLMServiceSpec{EngineArgs: s.EngineArgs, ExtraArgs: s.ExtraArgs}).Layout()
+	layout.Sizes = slices.DeleteFunc(layout.Sizes, func(size engine.ParallelSize) bool {
+		_, err := strconv.Atoi(size.Written.Value)
+		return err != nil || size.Names[0] == engine.VLLMContextSizeFlag || !slices.Contains(size.Names, size.Written.Name)
+	})
+	if needed := neededGPUs(layout); gpus > 0 && gpus < needed {
+		limit := s.Resources.Limits[resource]
+		return field.ErrorList{ruleGPUCount.invalid(spec.Child("resources", "limits").Key(string(resource)), limit.String(),
+			"request %d, or lower the sizes; use a ModelServing for several nodes", needed)}
+	}
+	return nil
 }
 
 func gpuWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning {
@@ -72,19 +79,15 @@ func gpuWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning
 			return []Warning{warnClaimUnused.warn(spec.Child("resourceClaims").Index(i), "add {name: %q} to resources.claims", clip(claim.Name))}
 		}
 	}
-	if hasUncountedDevices(s.Resources, s.SecurityContext, s.Env) {
+	server := vllmServer(s)
+	if _, gpus := server.GPUs(); gpus > 0 || server.HasUncountedDevices() {
 		return nil
 	}
-	var devices int64
-	for name, limit := range s.Resources.Limits {
-		if slices.Contains(wholeGPUs, name) && limit.Sign() > 0 {
-			return nil // validateGPUs counts them.
-		}
-		if strings.Contains(string(name), "/") {
-			devices = max(devices, limit.Value())
-		}
+	var devices int
+	for _, name := range engine.Devices(server.Container()) {
+		devices = max(devices, int(s.Resources.Limits.Name(name, "").Value()))
 	}
-	switch needed, limits := vllmspec.GPUs(s), spec.Child("resources", "limits"); {
+	switch needed, limits := neededGPUs(server.Layout()), spec.Child("resources", "limits"); {
 	case needed <= max(devices, 1):
 		return nil
 	case devices == 0:

@@ -5,7 +5,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/vllmshutdown"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
 var (
@@ -42,7 +43,7 @@ func validateShutdown(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) fiel
 		errs = append(errs, notNegative(int64(ptr.Deref(ref.DrainSeconds, 0)), spec.Child("gatewayRef", "drainSeconds"))...)
 		errs = append(errs, validateMaxDrain(ptr.Deref(ref.MaxDrainSeconds, 0), ptr.Deref(ref.DrainSeconds, 0), spec.Child("gatewayRef"))...)
 	}
-	arg, found := vllmshutdown.InExtraArgs(s)
+	arg, found := vllmspec.ShutdownArgument(s)
 	if !found {
 		return errs
 	}
@@ -51,20 +52,20 @@ func validateShutdown(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) fiel
 	case !valid && !arg.HasVariable():
 		errs = append(errs, ruleShutdownArgument.invalid(path, arg.Value, "%s", ruleShutdownArgument.Fix))
 	case s.ShutdownTimeoutSeconds != nil && (!valid || seconds != timeout):
-		errs = append(errs, ruleExtraArgs.invalid(path, vllmshutdown.Flag+" "+arg.Value,
+		errs = append(errs, ruleExtraArgs.invalid(path, engine.VLLMShutdownFlag+" "+arg.Value,
 			"remove it, or change spec.shutdownTimeoutSeconds from %d", timeout))
 	}
 	return errs
 }
 
 func shutdownWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning {
-	arg, inExtraArgs := vllmshutdown.InExtraArgs(s)
+	arg, inExtraArgs := vllmspec.ShutdownArgument(s)
 	chosen := inExtraArgs || s.ShutdownTimeoutSeconds != nil || s.GatewayRef != nil && s.GatewayRef.DrainSeconds != nil
-	switch support := vllmshutdown.ImageSupport(s.Image); {
-	case support == vllmshutdown.Unsupported && (inExtraArgs || ptr.Deref(s.ShutdownTimeoutSeconds, 0) > 0):
+	switch support := engine.VLLMShutdownSupport(s.Image); {
+	case support == engine.Unsupported && (inExtraArgs || ptr.Deref(s.ShutdownTimeoutSeconds, 0) > 0):
 		return []Warning{warnShutdownUnsupported.warn(spec.Child("image"),
 			"use a later image than %q, or gatewayRef.drainSeconds instead of the timeout", clip(s.Image))}
-	case support == vllmshutdown.Unknown && !chosen && s.Image != "":
+	case support == engine.SupportUnknown && !chosen && s.Image != "":
 		return []Warning{warnShutdownUnknown.warn(spec.Child("shutdownTimeoutSeconds"),
 			"set it, for example to 120, if %q has vLLM 0.18 or later, otherwise set gatewayRef.drainSeconds", clip(s.Image))}
 	case arg.HasVariable():

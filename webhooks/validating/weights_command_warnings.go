@@ -10,7 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/commandline"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
 const engineFields = "spec.extraArgs, *Template.spec.containers[]"
@@ -34,18 +35,6 @@ var (
 		Example:     "weights with an adapter, a draft model or a tokenizer that is named on the hub",
 		Fix:         `put it on a volume and name its path, or set HF_HUB_OFFLINE to "0" in env`,
 	})
-)
-
-// The flags of vLLM, SGLang, llama.cpp and TGI that can name a repository on the hub.
-var (
-	// "serve" is read like a flag, because the model follows it.
-	modelFlags = []string{"serve", "--model", "--model-path", "--model-id", "-hf", "--hf-repo"}
-
-	otherRepositoryFlags = []string{
-		"--tokenizer", "--tokenizer-path", "--hf-config-path", "--lora-modules", "--lora-paths",
-		"--speculative-config", "--speculative-config.model", "-sc", "-sc.model", "--spec-model", "--speculative-model",
-		"--speculative-draft-model-path", "--speculative-draft-model",
-	}
 )
 
 var (
@@ -87,7 +76,9 @@ func setsVariable(c *corev1.Container, name string) bool {
 // remoteModel returns the model that a command would load in place of the downloaded one, or "". A container that may use the
 // hub can serve another model on purpose.
 func remoteModel(command commandline.Command, downloaded string, isOffline bool) string {
-	model, isNamed := command.Flag(modelFlags...)
+	// "serve" is read like a flag, because the model follows it. Python has a flag -m of its own.
+	flags := slices.DeleteFunc(append(engine.ModelFlags(), "serve"), func(name string) bool { return name == "-m" })
+	model, isNamed := command.Value(flags...)
 	if !isNamed && len(command.Words) > 0 && command.Words[0] == downloaded {
 		return downloaded // The entrypoint of vLLM's image takes the model as its first argument.
 	}
@@ -104,7 +95,7 @@ func isRepository(text string) bool { return strings.Contains(text, "/") && isHu
 func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Command, path *field.Path) []Warning {
 	var warnings []Warning
 	downloaded := cmp.Or(w.Revision, "main")
-	if revision, isSet := command.Flag("--revision"); isSet && revision != downloaded {
+	if revision, isSet := command.Value("--revision"); isSet && revision != downloaded {
 		warnings = append(warnings, warnWeightsFlag.warn(path,
 			"--revision has no effect, and the engine gets %q: move its value to weights.revision", clip(withoutCredentials(downloaded))))
 	}
@@ -116,8 +107,13 @@ func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.C
 
 // otherRepositories returns the adapters, draft models and tokenizers that a command names on the hub.
 func otherRepositories(command commandline.Command) []string {
-	var candidates []string
-	values := valuesOf(command, otherRepositoryFlags)
+	var candidates, values []string
+	names := engine.RepositoryFlags()
+	for flag := range command.Flags() {
+		if slices.Contains(names, flag.Name) {
+			values = append(values, command.List(flag)...)
+		}
+	}
 	for _, match := range repositoryInJSON.FindAllStringSubmatch(strings.Join(values, " "), maxErrors) {
 		candidates = append(candidates, match[1])
 	}
@@ -126,20 +122,4 @@ func otherRepositories(command commandline.Command) []string {
 	}
 	slices.Sort(candidates)
 	return slices.DeleteFunc(slices.Compact(candidates), func(text string) bool { return !isRepository(text) })
-}
-
-// valuesOf returns the words between each of the flags and the flag that follows it.
-func valuesOf(command commandline.Command, flags []string) (values []string) {
-	isWanted := false
-	for _, value := range command.Words {
-		if strings.HasPrefix(value, "-") {
-			var name string
-			name, value, _ = strings.Cut(value, "=")
-			isWanted = slices.Contains(flags, strings.ReplaceAll(name, "_", "-"))
-		}
-		if isWanted {
-			values = append(values, value)
-		}
-	}
-	return values
 }

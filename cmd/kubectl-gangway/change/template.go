@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/json"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
@@ -26,7 +26,7 @@ type template struct {
 type source struct {
 	Plugins []workloadv1alpha1.PluginSpec `json:"plugins"`
 	Roles   []map[string]any              `json:"roles"`
-	Route   engineplugin.Route            `json:"route"`
+	Route   engine.Route                  `json:"route"`
 }
 
 // readTemplate returns the template of a revision.

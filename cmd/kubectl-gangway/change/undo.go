@@ -17,6 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -145,7 +146,7 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 		}
 	}
 	result := outcome{fmt.Sprintf("rolled back to revision %d", target.Revision), describeRollout(ms), overwritten}
-	if stored.Source != nil && !equality.Semantic.DeepEqual(written.Route, engineplugin.RouteOf(ms)) {
+	if stored.Source != nil && !equality.Semantic.DeepEqual(written.Route, engine.RouteOf(ms)) {
 		return withOtherRoute(result, ms, obj, decoded, written.Route)
 	}
 	return result, nil
@@ -153,7 +154,7 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 
 // withOtherRoute corrects the outcome of a rollback to a revision whose commands a plugin derived from another gatewayRef.
 // A rollback leaves the gatewayRef alone, because clients depend on it.
-func withOtherRoute(result outcome, ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, target revision.Template, route engineplugin.Route) (outcome, error) {
+func withOtherRoute(result outcome, ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, target revision.Template, route engine.Route) (outcome, error) {
 	restored := &workloadv1alpha1.ModelServing{}
 	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, restored); err != nil {
 		return outcome{}, fmt.Errorf("decode the restored ModelServing %q: %w", ms.Name, err)

@@ -6,11 +6,10 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/enginesize"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/route"
 )
 
 // ServerSize returns the size of a server behind the target of a policy, which is KIND/NAMESPACE/NAME. It is zero until a
@@ -42,13 +41,13 @@ func (m *model) routedRole() string {
 	if m.serving == nil {
 		return ""
 	}
-	return route.ForModelServing(m.serving).Backend.Selector[names.LabelRole]
+	return engine.RequestRole(m.serving)
 }
 
 // serverSize returns that of the servers that get the requests. reported is demand.Load.Sizes.
 func (m *model) serverSize(reported [demand.Roles]demand.Size) demand.Size {
 	size := demand.BetterSize(m.statedSize(m.routedRole()), reported[demand.Main])
-	return enginesize.InQueue(size, m.fixedSlots)
+	return engine.SizeInQueue(size, m.fixedSlots)
 }
 
 // statedSize returns what the flags of a role's Pods say. A canary that does not start must not change it, so Pods that are
@@ -59,9 +58,9 @@ func (m *model) statedSize(role string) demand.Size {
 		switch {
 		case role != "" && pod.Labels[names.LabelRole] != role:
 		case isReady(pod):
-			ready = append(ready, enginesize.Of(&pod.Spec))
+			ready = append(ready, engine.Read(&pod.Spec).Size())
 		default:
-			others = append(others, enginesize.Of(&pod.Spec))
+			others = append(others, engine.Read(&pod.Spec).Size())
 		}
 	}
 	if len(ready) == 0 {

@@ -5,84 +5,40 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
-const (
-	servedNameFlag = "--served-model-name"
-	// joinSeconds is how long the Pods of a role replica wait for each other. One node can pull the image much later than another.
-	joinSeconds = "1800"
-)
-
-// flag is one that a plugin adds.
-type flag struct {
-	// names are all under which the user may have written it. The plugin uses the first.
-	names  []string
-	values []string
-	need   need
-}
-
-// need says what happens to a flag where the user's flags cannot all be seen, or cannot be added to.
-type need int
-
-const (
-	// optional flags are left out.
-	optional need = iota
-	// required flags are left out with a warning.
-	required
-	// perReplica flags are required, and are added beside --config, because a file that all Pods share cannot have them.
-	perReplica
-)
-
-func newFlag(need need, name string, values ...string) flag {
-	return flag{names: []string{name}, values: values, need: need}
-}
-
-func (f flag) words() []string {
-	if len(f.values) == 1 {
-		return []string{f.names[0] + "=" + f.values[0]}
-	}
-	return append([]string{f.names[0]}, f.values...)
-}
-
-// variable returns a reference that the kubelet replaces.
-func variable(name string) string { return "$(" + name + ")" }
-
-// commonFlags returns those that both engines have. An engine takes at most maxNames served names.
-func commonFlags(s *Server, maxNames int) (flags []flag) {
+// settings returns all flags that the server should have, whether or not the user has written them.
+func (s *Server) settings() (settings []engine.Setting) {
 	var names []string
 	for _, name := range s.ServedNames() {
 		// A name must turn neither into a flag nor into the value of a variable.
-		if len(names) < maxNames && !isFlag(name) {
+		if len(names) < s.Engine.MaxNames && !commandline.IsFlag(name) {
 			names = append(names, strings.ReplaceAll(name, "$", "$$"))
 		}
 	}
 	if len(names) > 0 {
-		flags = append(flags, newFlag(required, servedNameFlag, names...))
+		settings = append(settings, engine.NewSetting(engine.Required, engine.ServedNameFlag, names...))
 	}
 	if port := s.Port(); port > 0 {
-		flags = append(flags, newFlag(optional, "--port", strconv.Itoa(int(port))))
+		settings = append(settings, engine.NewSetting(engine.Optional, engine.PortFlag, strconv.Itoa(int(port))))
 	}
-	if s.joinsPods() {
-		flags = append(flags,
-			flag{s.engine.nodesFlag, []string{variable(naming.EnvGroupSize)}, perReplica},
-			flag{s.engine.rankFlag, []string{variable(naming.EnvWorkerIndex)}, perReplica})
-	}
-	return flags
+	return append(settings, s.Settings()...)
 }
 
 // missingFlags returns the words of the flags that the user has not written. The command line overrides a file of --config, so
 // a flag that the file may have is withheld.
 func (s *Server) missingFlags() (added, withheld []string) {
-	for _, f := range s.engine.flags(s) {
-		canAdd := s.IsDirect() && (!s.call.hasConfigFile() || f.need == perReplica)
+	for _, f := range s.settings() {
+		canAdd := s.IsDirect() && (!s.HasConfigFile() || f.Need == engine.PerReplica)
 		switch {
-		case s.call.has(f.names...), s.call.arguments.Has("--no-" + strings.TrimPrefix(f.names[0], "--")):
+		case s.Has(f.Names...), s.Arguments().Has("--no-" + strings.TrimPrefix(f.Names[0], "--")):
 		case canAdd:
-			added = append(added, f.words()...)
-		case f.need != optional:
-			withheld = append(withheld, f.words()...)
+			added = append(added, f.Words()...)
+		case f.Need != engine.Optional:
+			withheld = append(withheld, f.Words()...)
 		}
 	}
 	return added, withheld
@@ -102,21 +58,21 @@ func (s *Server) Withheld() []string {
 
 func (s *Server) missingModel() []string {
 	switch {
-	case s.source.WeightsModel == "" || s.writtenModel() != "":
+	case s.source.WeightsModel == "" || s.WrittenModel() != "":
 		return nil
-	case s.call.isModule:
-		return []string{s.engine.modelFlag[0] + "=" + variable(weightsmount.EnvModelPath)}
+	case s.IsModule():
+		return []string{s.Engine.ModelFlag[0] + "=" + engine.Reference(weightsmount.EnvModelPath)}
 	default:
-		return []string{variable(weightsmount.EnvModelPath)}
+		return []string{engine.Reference(weightsmount.EnvModelPath)}
 	}
 }
 
 // commandLine returns the completed command and args. Where it can, it keeps the user's args at their indexes, which errors
 // and warnings name.
 func (s *Server) commandLine() (command, args []string) {
-	words, commandLength := slices.Concat(s.call.command, s.Container().Args), len(s.call.command)
-	start := len(words) - len(s.call.arguments.Words)
-	if late := s.engine.positionalModel(s.call); late > 0 {
+	words, commandLength := slices.Concat(s.Command(), s.Container().Args), len(s.Command())
+	start := len(words) - len(s.Arguments().Words)
+	if late := s.PositionalModel(); late > 0 {
 		// Beside --served-model-name, vLLM takes the model only as the first argument.
 		model := words[start+late]
 		words = slices.Insert(slices.Delete(words, start+late, start+late+1), start, model)

@@ -9,11 +9,10 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 )
 
 // Source is all that the plugins read of a ModelServing. Revisions store and hash it, so a new field needs omitempty.
@@ -23,20 +22,8 @@ type Source struct {
 	// Roles have only their name, their templates and workerReplicas.
 	Roles []workloadv1alpha1.Role `json:"roles"`
 	// WeightsModel is spec.weights.model.
-	WeightsModel string `json:"weightsModel,omitempty"`
-	Route        Route  `json:"route,omitzero"`
-}
-
-// Route is what the plugins read of the gatewayRef.
-type Route struct {
-	Models []string `json:"models,omitempty"`
-	// Role and Port are empty unless the user has set them.
-	Role string `json:"role,omitempty"`
-	Port int32  `json:"port,omitempty"`
-
-	Protocol    string `json:"protocol,omitempty"`
-	PrefillRole string `json:"prefillRole,omitempty"`
-	DecodeRole  string `json:"decodeRole,omitempty"`
+	WeightsModel string       `json:"weightsModel,omitempty"`
+	Route        engine.Route `json:"route,omitzero"`
 }
 
 // SourceOf returns nil for a model without these plugins. The result shares memory with ms.
@@ -45,7 +32,7 @@ func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 	if len(engines) == 0 {
 		return nil
 	}
-	s := &Source{Plugins: engines, Route: RouteOf(ms)}
+	s := &Source{Plugins: engines, Route: engine.RouteOf(ms)}
 	for i := range ms.Spec.Template.Roles {
 		r := &ms.Spec.Template.Roles[i]
 		s.Roles = append(s.Roles, workloadv1alpha1.Role{
@@ -56,15 +43,6 @@ func SourceOf(ms *workloadv1alpha1.ModelServing) *Source {
 		s.WeightsModel = ms.Spec.Weights.Model
 	}
 	return s
-}
-
-// RouteOf returns zero for a model without a gatewayRef.
-func RouteOf(ms *workloadv1alpha1.ModelServing) Route {
-	ref, split := ptr.Deref(ms.Spec.GatewayRef, workloadv1alpha1.GatewayReference{}), prefilldecode.Of(ms)
-	return Route{
-		Models: ptr.Deref(ref.Models, nil), Role: ref.Role, Port: ptr.Deref(ref.Port, 0),
-		Protocol: string(split.Protocol), PrefillRole: split.PrefillRole, DecodeRole: split.DecodeRole,
-	}
 }
 
 // Expand returns a ModelServing with completed templates, and without the plugins that have completed them. The result is
@@ -98,7 +76,7 @@ func EntryPorts(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) 
 	for i := range role.EntryTemplate.Spec.Containers {
 		ports := role.EntryTemplate.Spec.Containers[i].Ports
 		if entry != nil && entry.Index == i {
-			ports = withPort(ports, &role.EntryTemplate.Spec, entry.Port())
+			ports = entry.withPort(ports, entry.Port())
 		}
 		for _, p := range ports {
 			numbers = append(numbers, p.ContainerPort)
@@ -138,7 +116,7 @@ func (s *Source) Servers(role *workloadv1alpha1.Role) (entry, worker *Server) {
 		template = role.EntryTemplate.DeepCopy()
 		removeServing(&template.Spec, index)
 	} else {
-		index = findContainer(entry.engine, template.Spec.Containers, true)
+		index = entry.Engine.FindContainer(template.Spec.Containers, true)
 	}
 	if index < 0 {
 		return entry, nil
@@ -148,21 +126,23 @@ func (s *Source) Servers(role *workloadv1alpha1.Role) (entry, worker *Server) {
 	if hasCommandOfEntry {
 		c.Command, c.Args = entry.Container().Command, entry.Container().Args
 	}
-	worker = newServer(s, role, template, index)
-	worker.IsWorker, worker.HasOwnCluster, worker.HasCommandOfEntry = true, entry.HasOwnCluster, hasCommandOfEntry
+	worker = s.newServer(role, template, index, true)
+	worker.HasOwnCluster, worker.HasCommandOfEntry = entry.HasOwnCluster, hasCommandOfEntry
 	return entry, worker
 }
 
 func (s *Source) entry(role *workloadv1alpha1.Role) *Server {
-	e := engineNamed(s.PluginOf(role.Name))
+	e := engine.Named(s.PluginOf(role.Name))
 	if e == nil {
 		return nil
 	}
-	index := findContainer(e, role.EntryTemplate.Spec.Containers, s.mustRunEngine(role.Name))
+	index := e.FindContainer(role.EntryTemplate.Spec.Containers, s.mustRunEngine(role.Name))
 	if index < 0 {
 		return nil
 	}
-	return newServer(s, role, &role.EntryTemplate, index)
+	entry := s.newServer(role, &role.EntryTemplate, index, false)
+	entry.HasOwnCluster = entry.Pods > 1 && entry.Layout().HasOwnCluster
+	return entry
 }
 
 // mustRunEngine reports whether the user certainly means a role, which could otherwise be a router that the scope forgets.
@@ -170,7 +150,7 @@ func (s *Source) mustRunEngine(role string) bool {
 	namesRole := func(p workloadv1alpha1.PluginSpec) bool {
 		return p.Scope != nil && slices.Contains(p.Scope.Roles, role)
 	}
-	return len(s.Roles) == 1 || s.Route.phaseOf(role) != "" || slices.ContainsFunc(s.Plugins, namesRole)
+	return len(s.Roles) == 1 || s.Route.PhaseOf(role) != "" || slices.ContainsFunc(s.Plugins, namesRole)
 }
 
 // removeServing makes a copy of the entry's Pod fit for a worker. That answers no requests, so it would fail the probes of the
@@ -185,26 +165,5 @@ func removeServing(pod *corev1.PodSpec, engineIndex int) {
 	for i := range pod.InitContainers {
 		c := &pod.InitContainers[i]
 		c.ReadinessProbe, c.LivenessProbe = nil, nil
-	}
-}
-
-// phase is the part of a request that a role computes; "" for all of it.
-type phase string
-
-const (
-	prefill phase = "prefill"
-	decode  phase = "decode"
-)
-
-func (r Route) phaseOf(role string) phase {
-	switch {
-	case r.Protocol == "":
-		return ""
-	case role == r.PrefillRole:
-		return prefill
-	case role == r.DecodeRole:
-		return decode
-	default:
-		return ""
 	}
 }

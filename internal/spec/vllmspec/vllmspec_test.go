@@ -4,8 +4,6 @@ import (
 	"strings"
 	"testing"
 
-	"k8s.io/utils/ptr"
-
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 )
 
@@ -24,22 +22,6 @@ func TestTakesPositionalModel(t *testing.T) {
 		words := strings.Fields(command)
 		if got := TakesPositionalModel(&v1alpha1.VLLMServiceSpec{Image: words[0], ModelPath: "m", ExtraArgs: words[1:]}); got != want {
 			t.Errorf("%s: got %t", command, got)
-		}
-	}
-}
-
-func TestGPUs(t *testing.T) {
-	for args, want := range map[string]int64{
-		"":                                   2,
-		"-pp 2 --data_parallel_size=3":       12,
-		"-dp $(SIZE)":                        2,
-		"--distributed-executor-backend mp":  2,
-		"--distributed-executor-backend ray": 1,
-		"-dp 8 --data-parallel-size-local 1": 1,
-	} {
-		s := &v1alpha1.VLLMServiceSpec{ExtraArgs: strings.Fields(args), EngineArgs: v1alpha1.EngineArgs{TensorParallelSize: ptr.To[int32](2)}}
-		if got := GPUs(s); got != want {
-			t.Errorf("%q: got %d, want %d", args, got, want)
 		}
 	}
 }

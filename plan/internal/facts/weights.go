@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -67,7 +68,7 @@ func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
 			pods = append(pods, &worker.Spec)
 		}
 	}
-	return &corev1.PodTemplateSpec{Spec: *weights.EnginePod(pods)}
+	return &corev1.PodTemplateSpec{Spec: *engine.LikeliestPod(pods)}
 }
 
 // recordedCommit returns the commit of a template, or of a stored revision with the same weights. They must agree, because

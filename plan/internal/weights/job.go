@@ -2,11 +2,8 @@ package weights
 
 import (
 	"cmp"
-	"maps"
 	"math"
-	"slices"
 	"strconv"
-	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -15,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -69,18 +67,18 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 // bound in the right zone and the engine can read the files.
 func jobPod(in *Input) corev1.PodSpec {
 	from := in.Pod.Spec.DeepCopy()
-	engine := engineOf(from)
+	server := engine.Read(from).Container()
 	c := corev1.Container{
 		Name:            weightsjob.Container,
-		Image:           cmp.Or(in.Spec.Image, engine.Image),
-		Resources:       jobResources(engine),
-		SecurityContext: engine.SecurityContext,
+		Image:           cmp.Or(in.Spec.Image, server.Image),
+		Resources:       jobResources(server),
+		SecurityContext: server.SecurityContext,
 		VolumeMounts:    []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}},
 	}
-	if c.Image == engine.Image {
-		c.ImagePullPolicy = engine.ImagePullPolicy
+	if c.Image == server.Image {
+		c.ImagePullPolicy = server.ImagePullPolicy
 	}
-	c.Env, c.EnvFrom = jobEnv(engine, in.Spec.SecretName)
+	c.Env, c.EnvFrom = jobEnv(server, in.Spec.SecretName)
 	pod := corev1.PodSpec{
 		Containers:                   []corev1.Container{c},
 		RestartPolicy:                corev1.RestartPolicyNever,
@@ -103,13 +101,13 @@ func jobPod(in *Input) corev1.PodSpec {
 		pod.Affinity.NodeAffinity = from.Affinity.NodeAffinity
 	}
 	// Many clusters taint their GPU nodes, and add this toleration only to Pods that request a GPU.
-	for _, device := range devicesOf(engine) {
+	for _, device := range engine.Devices(server) {
 		pod.Tolerations = append(pod.Tolerations, corev1.Toleration{
 			Key: string(device), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule,
 		})
 	}
 	addClaim(&pod, in.Spec.ClaimName)
-	addCertificates(&pod, from, engine)
+	addCertificates(&pod, from, server)
 	return pod
 }
 
@@ -129,43 +127,13 @@ func nearServers(model *metav1.OwnerReference) *corev1.PodAffinity {
 	}
 }
 
-// EnginePod returns the first of some Pods that runs an engine.
-func EnginePod(pods []*corev1.PodSpec) *corev1.PodSpec {
-	return slices.MaxFunc(pods, func(a, b *corev1.PodSpec) int { return signsOfEngine(engineOf(a)) - signsOfEngine(engineOf(b)) })
-}
-
-func engineOf(pod *corev1.PodSpec) *corev1.Container {
-	if len(pod.Containers) == 0 {
-		return &corev1.Container{} // The API server refuses such a Job, and the status says so.
-	}
-	return new(slices.MaxFunc(pod.Containers, func(a, b corev1.Container) int { return signsOfEngine(&a) - signsOfEngine(&b) }))
-}
-
-// signsOfEngine tells an engine from routers and sidecars: by its GPUs, or else by its use of the weights.
-func signsOfEngine(c *corev1.Container) int {
-	switch {
-	case len(devicesOf(c))+len(c.Resources.Claims) > 0:
-		return 2
-	case strings.Contains(strings.Join(slices.Concat(c.Command, c.Args), " "), weightsmount.EnvModelPath):
-		return 1
-	default:
-		return 0
-	}
-}
-
-// devicesOf returns the extended resources of a container, such as nvidia.com/gpu.
-func devicesOf(c *corev1.Container) []corev1.ResourceName {
-	all := slices.Sorted(maps.Keys(c.Resources.Limits))
-	return slices.DeleteFunc(all, func(name corev1.ResourceName) bool { return !strings.Contains(string(name), "/") })
-}
-
 // jobResources sets a limit only where the engine has one, because a ResourceQuota may then require it. No value is
 // above the engine's limit, which a LimitRange is known to allow.
-func jobResources(engine *corev1.Container) corev1.ResourceRequirements {
+func jobResources(server *corev1.Container) corev1.ResourceRequirements {
 	r := corev1.ResourceRequirements{Requests: corev1.ResourceList{}, Limits: corev1.ResourceList{}}
 	set := func(name corev1.ResourceName, request, limit string) {
 		r.Requests[name] = resource.MustParse(request)
-		if ofEngine, isLimited := engine.Resources.Limits[name]; isLimited {
+		if ofEngine, isLimited := server.Resources.Limits[name]; isLimited {
 			r.Requests[name] = smaller(r.Requests[name], ofEngine)
 			r.Limits[name] = smaller(resource.MustParse(limit), ofEngine)
 		}

@@ -12,15 +12,11 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.
-
-// ModelPath returns the folder in which containers find the weights.
-func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
-	return path.Join(weightsmount.ClaimPath, download.Path(spec.Model, commit, spec.Include))
-}
 
 // Mount gives a Pod the weights at a commit. It keeps the variables and mounts that the Pod has.
 func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit string) {
@@ -31,7 +27,7 @@ func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit strin
 	if claim.PersistentVolumeClaim.ReadOnly {
 		caches.Name = weightsmount.ScratchVolume
 	}
-	modelPath := corev1.EnvVar{Name: weightsmount.EnvModelPath, Value: ModelPath(spec, commit)}
+	modelPath := corev1.EnvVar{Name: weightsmount.EnvModelPath, Value: engine.ModelPath(spec, commit)}
 
 	// Init containers stay online, because they often fetch something else from the hub, such as an adapter.
 	for i := range pod.InitContainers {

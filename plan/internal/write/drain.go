@@ -6,6 +6,7 @@ import (
 	"time"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -170,9 +171,9 @@ func (d *drainer) hasFailed(r *state.Replica) bool {
 		return true
 	}
 	return slices.ContainsFunc(r.Pods, func(p *state.Pod) bool {
-		// The end of another container than the first one does not show that the server has ended.
+		// The end of another container than the engine's does not show that the server has ended.
 		switch c := ended.Container(p.Pod); {
-		case p.IsFinished(), c != nil && c.Name == p.Spec.Containers[0].Name:
+		case p.IsFinished(), c != nil && c.Name == engine.Read(&p.Spec).Container().Name:
 			return true
 		case p.DeletionTimestamp != nil:
 			return p.Index > 0 && !children.Drains(d.o.ModelServing, p.Pod)

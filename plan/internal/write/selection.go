@@ -9,6 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/children"
@@ -120,7 +121,7 @@ func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*sta
 		g := o.Group(d.Group.Ordinal)
 		for _, r := range d.Group.Replicas {
 			isPrefill := prefill.IsFront(r) && !o.View.IsFront(r)
-			if isPrefill && r.IsWhole(g.Gone) && !prefilldecode.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
+			if isPrefill && r.IsWhole(g.Gone) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
 				targets = append(targets, r)
 			}
 		}

@@ -7,10 +7,8 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/enginesize"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
@@ -28,12 +26,12 @@ func Of(model metav1.Object) Sizes {
 	s := Sizes{ByRole: map[string]demand.Size{}, servers: 1}
 	switch m := model.(type) {
 	case *aiinfrav1alpha1.VLLMService:
-		s.add("", enginesize.Of(&vllm.Deployment(m).Spec.Template.Spec))
+		s.add("", engine.Read(&vllm.Deployment(m).Spec.Template.Spec).Size())
 	case *workloadv1alpha1.ModelServing:
-		s.routed = route.ForModelServing(m).Backend.Selector[names.LabelRole]
+		s.routed = engine.RequestRole(m)
 		for i := range m.Spec.Template.Roles {
 			role := &m.Spec.Template.Roles[i]
-			s.add(role.Name, enginesize.Of(&role.EntryTemplate.Spec))
+			s.add(role.Name, engine.Read(&role.EntryTemplate.Spec).Size())
 			if role.Name == s.routed {
 				s.servers = int(ptr.Deref(role.Replicas, 1))
 			}
@@ -56,7 +54,7 @@ func (s Sizes) Replica(role string, requestsPerServer int) demand.Size {
 	if role != "" && role != s.routed {
 		return s.ByRole[role]
 	}
-	size := enginesize.InQueue(s.Server(), requestsPerServer)
+	size := engine.SizeInQueue(s.Server(), requestsPerServer)
 	if role == "" {
 		size.Slots *= s.servers
 	}

@@ -1,9 +1,4 @@
-// Package enginepod has what the Pod of an engine needs, whether a VLLMService or a Pod plugin builds it: probes, shared
-// memory, time to stop, and the names of flags.
-//
-// These values are in the Pod template of each VLLMService. A change of one needs a new version of the defaults in plan/vllm,
-// or an upgrade would restart those Pods.
-package enginepod
+package engine
 
 import (
 	"path"
@@ -13,6 +8,9 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
 )
+
+// This file has what the Pod of any engine needs: probes, shared memory and time to stop. These values are in the Pod template of
+// each VLLMService, so a change of one needs a new version of the defaults in plan/vllm, or an upgrade would restart those Pods.
 
 // StartupSeconds is how long a large model may take to load.
 const StartupSeconds int32 = 30 * 60

@@ -1,4 +1,4 @@
-package enginesize
+package engine
 
 import (
 	"strings"
@@ -11,11 +11,11 @@ import (
 func expectSlots(t *testing.T, written string, want int, containers ...corev1.Container) {
 	t.Helper()
 	pod := &corev1.PodSpec{Containers: containers}
-	got := Of(pod)
+	got := Read(pod).Size()
 	if got.Slots != want {
 		t.Errorf("%.200s: got %+v, want %d slots", written, got, want)
 	}
-	if reduced := Of(&corev1.PodSpec{Containers: []corev1.Container{{Args: Reduce(pod)}}}); reduced != got {
+	if reduced := Read(new(Reduce(pod))).Size(); reduced != got {
 		t.Errorf("%.200s: %+v is reduced to %+v", written, got, reduced)
 	}
 }

@@ -1,4 +1,4 @@
-package prefilldecode
+package engine
 
 import (
 	"testing"
@@ -24,7 +24,7 @@ func TestPort(t *testing.T) {
 		"others":       {corev1.PodSpec{Containers: with(8100, 5600), InitContainers: with(9090)}, 8100},
 		"in a sidecar": {corev1.PodSpec{Containers: with(8100), InitContainers: with(8000)}, 8000},
 	} {
-		if got := Port(&tc.pod, 8000); got != tc.want {
+		if got := Read(&tc.pod).RequestPort(8000, nil); got != tc.want {
 			t.Errorf("%s: got %d, want %d", name, got, tc.want)
 		}
 	}

@@ -1,0 +1,141 @@
+package engine
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// FindContainer returns the index of the engine's container, or -1 if no sign singles one out. If the Pod must run the engine,
+// its only container needs no sign.
+func (e *Engine) FindContainer(containers []corev1.Container, mustRunEngine bool) int {
+	signs := []func(*corev1.Container) bool{
+		func(c *corev1.Container) bool { return c.Name == e.Name },
+		e.isCalledBy,
+		e.isImageOf,
+		requestsDevices,
+		func(*corev1.Container) bool { return mustRunEngine },
+	}
+	for _, hasSign := range signs {
+		var found []int
+		for i := range containers {
+			if c := &containers[i]; hasSign(c) && e.OtherServer(c) == "" {
+				found = append(found, i)
+			}
+		}
+		if len(found) == 1 {
+			return found[0]
+		}
+	}
+	return -1
+}
+
+// likeliestContainer is FindContainer for a Pod whose engine no plugin names. It always chooses one.
+func likeliestContainer(containers []corev1.Container) int {
+	if len(containers) <= 1 {
+		return 0
+	}
+	// A sidecar can have the engine's image or name, but it gets no devices while the engine has none.
+	likeliest := 0
+	for i := range containers {
+		if likelihood(&containers[i]) > likelihood(&containers[likeliest]) {
+			likeliest = i
+		}
+	}
+	for i := range containers {
+		e := engineOf(&containers[i])
+		isAsLikely := requestsDevices(&containers[i]) || !requestsDevices(&containers[likeliest])
+		if e != nil && isAsLikely && e.FindContainer(containers, false) == i {
+			return i
+		}
+	}
+	return likeliest
+}
+
+// LikeliestPod returns the first of some Pods that runs an engine, and not a router.
+func LikeliestPod(pods []*corev1.PodSpec) *corev1.PodSpec {
+	return slices.MaxFunc(pods, func(a, b *corev1.PodSpec) int {
+		return likelihood(Read(a).Container()) - likelihood(Read(b).Container())
+	})
+}
+
+// likelihood tells any engine, also an unknown one, from routers and sidecars: by its GPUs, or else by its use of the weights.
+func likelihood(c *corev1.Container) int {
+	switch {
+	case requestsDevices(c):
+		return 2
+	case mentions(c, []string{weightsmount.EnvModelPath}):
+		return 1
+	default:
+		return 0
+	}
+}
+
+// engineOf returns the engine that a container runs, or nil. What it calls counts more than its image and its name.
+func engineOf(c *corev1.Container) *Engine {
+	commands := commandline.All(c)
+	if called := firstEngine(func(e *Engine) bool { return e.isAmong(commands) }); called != nil || runsRouter(c) {
+		return called
+	}
+	if e := firstEngine(func(e *Engine) bool { return e.isImageOf(c) }); e != nil {
+		return e
+	}
+	return Named(c.Name)
+}
+
+func (e *Engine) isCalledBy(c *corev1.Container) bool { return e.isAmong(commandline.All(c)) }
+
+func (e *Engine) isAmong(commands []commandline.Command) bool {
+	return slices.ContainsFunc(commands, func(command commandline.Command) bool { return e.argumentsStart(command.Words) > 0 })
+}
+
+func (e *Engine) isImageOf(c *corev1.Container) bool {
+	return len(c.Command) == 0 && e.isInNameOf(c.Image)
+}
+
+// IsMentionedBy reports whether the image or the command line of a container has the engine's name anywhere.
+func (e *Engine) IsMentionedBy(c *corev1.Container) bool {
+	return containsAny(c.Image, e.imageNames) || mentions(c, e.imageNames)
+}
+
+// OtherServer says what a container runs in place of the engine, or returns "". It recognizes the other engines that have a
+// plugin, and the engines' routers, whose images have similar names or are the same.
+func (e *Engine) OtherServer(c *corev1.Container) string {
+	commands := commandline.All(c)
+	if e.isAmong(commands) {
+		return ""
+	}
+	if runsRouter(c) {
+		return "a router"
+	}
+	for _, other := range engines {
+		hasItsImage := other.isInNameOf(c.Image) && !e.isInNameOf(c.Image)
+		if other != e && other.settings != nil && (hasItsImage || other.isAmong(commands)) {
+			return other.Name
+		}
+	}
+	return ""
+}
+
+func runsRouter(c *corev1.Container) bool {
+	return slices.ContainsFunc(engines, func(e *Engine) bool { return containsAny(c.Image, e.routerNames) || mentions(c, e.routerNames) })
+}
+
+// mentions reports whether command or args have one of some texts.
+func mentions(c *corev1.Container, texts []string) bool {
+	hasText := func(word string) bool { return containsAny(word, texts) }
+	return slices.ContainsFunc(c.Command, hasText) || slices.ContainsFunc(c.Args, hasText)
+}
+
+func requestsDevices(c *corev1.Container) bool { return len(Devices(c))+len(c.Resources.Claims) > 0 }
+
+// Devices returns the extended resources of a container, such as nvidia.com/gpu.
+func Devices(c *corev1.Container) []corev1.ResourceName {
+	all := slices.Sorted(maps.Keys(c.Resources.Limits))
+	return slices.DeleteFunc(all, func(name corev1.ResourceName) bool { return !strings.Contains(string(name), "/") })
+}

@@ -1,0 +1,103 @@
+package engine
+
+import (
+	"math"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+)
+
+// Layout is how the flags divide a model among the Pods of a role replica.
+type Layout struct {
+	// Sizes are the written parallel sizes.
+	Sizes Sizes
+	// Ranks is their product, or 0 if it is not known. Each rank needs one device.
+	Ranks int
+	// Nodes is the written number of nodes, or 0. FixedRank is the written rank of the node, unless that is a variable.
+	Nodes     int
+	FixedRank string
+	// SeparateServers is the flag with which workers would have servers of their own, or "".
+	SeparateServers string
+	// LocalCopies is the number of data-parallel copies of the model that the engine can run only within one Pod, or 0.
+	LocalCopies int
+	// HasOwnCluster says that the flags connect Pods in another way than a plugin would, such as with Ray.
+	HasOwnCluster bool
+	// MaySpread says that the flags can put ranks into Pods that the model does not count.
+	MaySpread bool
+}
+
+// ParallelSize is one factor of the number of ranks.
+type ParallelSize struct {
+	// Names are all that its flag has. The first is the usual one.
+	Names   []string
+	Written commandline.Flag
+}
+
+// Sizes are the factors of a number of ranks.
+type Sizes []ParallelSize
+
+// Product returns the least number of ranks. It is not exact if a size cannot be read.
+func (sizes Sizes) Product() (ranks int, isExact bool) {
+	ranks, isExact = 1, true
+	for _, size := range sizes {
+		n := commandline.Number(size.Written.Value)
+		ranks, isExact = min(ranks*max(n, 1), math.MaxInt32), isExact && n > 0
+	}
+	return ranks, isExact
+}
+
+// String returns the sizes as flags.
+func (sizes Sizes) String() string {
+	var flags []string
+	for _, size := range sizes {
+		flags = append(flags, size.Names[0]+"="+size.Written.Value)
+	}
+	return strings.Join(flags, " ")
+}
+
+// Layout is zero for an engine that does not divide models.
+func (s *Server) Layout() Layout {
+	if s.Engine == nil || s.Engine.layout == nil {
+		return Layout{}
+	}
+	l, sizeFlags := s.Engine.layout(s.call)
+	for _, names := range sizeFlags {
+		if written, found := s.call.last(names...); found {
+			l.Sizes = append(l.Sizes, ParallelSize{names, written})
+		}
+	}
+	l.HasOwnCluster = l.HasOwnCluster || s.HasOwnCluster
+	if ranks, isExact := l.Sizes.Product(); isExact && s.ShowsAllFlags() && !l.HasOwnCluster && l.SeparateServers == "" {
+		l.Ranks = ranks
+	}
+	nodes, hasNodes := s.Value(s.Engine.NodesFlag...)
+	l.Nodes, l.MaySpread = commandline.Number(nodes), l.MaySpread || hasNodes && s.Pods <= 1
+	if rank, _ := s.Value(s.Engine.RankFlag...); !strings.Contains(rank, commandline.Unreadable) {
+		l.FixedRank = rank
+	}
+	return l
+}
+
+// wholeGPUs are the resources of which each rank is known to need one.
+var wholeGPUs = []corev1.ResourceName{"nvidia.com/gpu", "amd.com/gpu"}
+
+// GPUs returns those that the server's container requests. It returns 0 if it has none, or if they cannot be counted.
+func (s *Server) GPUs() (resource corev1.ResourceName, gpus int) {
+	for _, name := range wholeGPUs {
+		if limit := s.Container().Resources.Limits[name]; limit.Sign() > 0 && !s.HasUncountedDevices() {
+			return name, int(limit.Value())
+		}
+	}
+	return "", 0
+}
+
+// HasUncountedDevices reports whether the server can have more devices than the limits of its container show.
+func (s *Server) HasUncountedDevices() bool {
+	c := s.Container()
+	return len(c.Resources.Claims) > 0 || c.SecurityContext != nil && ptr.Deref(c.SecurityContext.Privileged, false) ||
+		slices.ContainsFunc(c.Env, func(e corev1.EnvVar) bool { return e.Name == "NVIDIA_VISIBLE_DEVICES" || e.Name == "RAY_ADDRESS" })
+}

@@ -1,0 +1,127 @@
+package engine
+
+import (
+	"cmp"
+	"path"
+
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// Model is what a ModelServing, or one of its revisions, says of its servers.
+type Model struct {
+	// Roles have the templates as the plugins vllm and sglang have completed them.
+	Roles []workloadv1alpha1.Role
+	// Plugins are those that change each Pod.
+	Plugins []workloadv1alpha1.PluginSpec
+	Weights *workloadv1alpha1.WeightsSpec
+	// Commit is that of the Weights, or "" until they are downloaded.
+	Commit string
+	Route  Route
+}
+
+// ModelOf returns the Model of a spec whose templates are complete.
+func ModelOf(ms *workloadv1alpha1.ModelServing) Model {
+	return Model{Roles: ms.Spec.Template.Roles, Plugins: plugins.Effective(ms.Spec.Plugins), Weights: ms.Spec.Weights, Route: RouteOf(ms)}
+}
+
+// Entry returns the server of a role's entry Pods.
+func (m Model) Entry(role *workloadv1alpha1.Role) *Server {
+	return read(&role.EntryTemplate, m.PlaceOf(role, false))
+}
+
+// Worker returns what the workers of a role run, or nil if it has none.
+func (m Model) Worker(role *workloadv1alpha1.Role) *Server {
+	if role.WorkerReplicas <= 0 || role.WorkerTemplate == nil {
+		return nil
+	}
+	return read(role.WorkerTemplate, m.PlaceOf(role, true))
+}
+
+// PlaceOf returns that of the entry Pods or of the workers of a role.
+func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
+	place := Place{
+		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),
+		TakesRequests: !isWorker && role.Name == m.Route.requestRole(m.Roles), entry: &role.EntryTemplate,
+	}
+	if m.Weights != nil {
+		place.ModelPath = ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
+	}
+	for _, p := range m.Plugins {
+		if p.Name == plugins.PodTweaks && plugins.Applies(p, role.Name, !isWorker) {
+			tweaks, _ := plugins.TweaksOf(p) // Only valid plugins change Pods.
+			place.tweaks = append(place.tweaks, tweaks.Env...)
+		}
+	}
+	return place
+}
+
+// ModelPath returns the folder in which containers find the weights. Pods outlive an upgrade, so it must never change.
+func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
+	return path.Join(weightsmount.ClaimPath, download.Path(spec.Model, commit, spec.Include))
+}
+
+// Route is what the gatewayRef of a ModelServing says of its servers. Revisions store and hash it, so a new field needs omitempty.
+type Route struct {
+	Models []string `json:"models,omitempty"`
+	// Role and Port are empty unless the user has set them.
+	Role string `json:"role,omitempty"`
+	Port int32  `json:"port,omitempty"`
+
+	Protocol    string `json:"protocol,omitempty"`
+	PrefillRole string `json:"prefillRole,omitempty"`
+	DecodeRole  string `json:"decodeRole,omitempty"`
+}
+
+// RouteOf returns zero for a model without a gatewayRef.
+func RouteOf(ms *workloadv1alpha1.ModelServing) Route {
+	ref := ms.Spec.GatewayRef
+	if ref == nil {
+		return Route{}
+	}
+	split := prefilldecode.Of(ms)
+	return Route{
+		Models: ptr.Deref(ref.Models, nil), Role: ref.Role, Port: ptr.Deref(ref.Port, 0),
+		Protocol: string(split.Protocol), PrefillRole: split.PrefillRole, DecodeRole: split.DecodeRole,
+	}
+}
+
+// RequestRole returns the name of the role whose entry Pods get requests: that of the gatewayRef, the decode role, or the first one.
+func RequestRole(ms *workloadv1alpha1.ModelServing) string {
+	return RouteOf(ms).requestRole(ms.Spec.Template.Roles)
+}
+
+func (r Route) requestRole(roles []workloadv1alpha1.Role) string {
+	if named := cmp.Or(r.Role, r.DecodeRole); named != "" || len(roles) == 0 {
+		return named
+	}
+	return roles[0].Name
+}
+
+// Phase is the part of a request that a role computes; "" for all of it.
+type Phase string
+
+// The phases of a model with gatewayRef.prefillDecode.
+const (
+	Prefill Phase = "prefill"
+	Decode  Phase = "decode"
+)
+
+// PhaseOf returns that of a role.
+func (r Route) PhaseOf(role string) Phase {
+	switch {
+	case r.Protocol == "":
+		return ""
+	case role == r.PrefillRole:
+		return Prefill
+	case role == r.DecodeRole:
+		return Decode
+	default:
+		return ""
+	}
+}

@@ -1,0 +1,86 @@
+package engine
+
+import (
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// This file says what a server needs in its place. The plugin of its engine adds what the user has not written.
+
+// joinSeconds is how long the Pods of a role replica wait for each other. One node can pull the image much later than another.
+const joinSeconds = "1800"
+
+// Setting is a flag that a server should have.
+type Setting struct {
+	// Names are all under which the user may have written it. The first is the usual one.
+	Names  []string
+	Values []string
+	Need   Need
+}
+
+// Need says what happens to a Setting where the user's flags cannot all be seen, or cannot be added to.
+type Need int
+
+const (
+	// Optional settings are left out.
+	Optional Need = iota
+	// Required settings are left out with a warning.
+	Required
+	// PerReplica settings are required, and are added beside --config, because a file that all Pods share cannot have them.
+	PerReplica
+)
+
+// NewSetting returns a Setting that has only one name.
+func NewSetting(need Need, name string, values ...string) Setting {
+	return Setting{Names: []string{name}, Values: values, Need: need}
+}
+
+// Words returns the arguments for a setting.
+func (s Setting) Words() []string {
+	if len(s.Values) == 1 {
+		return []string{s.Names[0] + "=" + s.Values[0]}
+	}
+	return append([]string{s.Names[0]}, s.Values...)
+}
+
+// Reference returns the text that the kubelet replaces with the value of a variable.
+func Reference(variable string) string { return "$(" + variable + ")" }
+
+// Settings returns those of a server with a plugin, apart from its names and port, whether or not the user has written them.
+func (s *Server) Settings() (settings []Setting) {
+	if s.JoinsPods() {
+		settings = []Setting{
+			{s.Engine.NodesFlag, []string{Reference(naming.EnvGroupSize)}, PerReplica},
+			{s.Engine.RankFlag, []string{Reference(naming.EnvWorkerIndex)}, PerReplica},
+		}
+	}
+	return append(settings, s.Engine.settings(s)...)
+}
+
+// Complete adds what only this engine needs to a copy of the server's container, whose command line is complete.
+func (s *Server) Complete(c *corev1.Container) {
+	if s.Engine.complete != nil {
+		s.Engine.complete(s, c)
+	}
+}
+
+// JoinsPods reports whether it is the plugin's job to connect the entry and its workers.
+func (s *Server) JoinsPods() bool { return s.Pods > 1 && !s.HasOwnCluster }
+
+// ShutdownSeconds returns how long the engine is to wait for its open requests after SIGTERM.
+func (s *Server) ShutdownSeconds() int64 {
+	if s.Engine.shutdownSeconds != nil {
+		return s.Engine.shutdownSeconds(s)
+	}
+	return s.defaultShutdownSeconds()
+}
+
+// defaultShutdownSeconds is short for a server with workers. An entry that has lost a worker waits all of this time, even
+// without open requests, and the recovery of its replica waits for it.
+func (s *Server) defaultShutdownSeconds() int64 {
+	if s.Pods > 1 {
+		return corev1.DefaultTerminationGracePeriodSeconds - ExitSeconds
+	}
+	return ShutdownSeconds
+}

@@ -1,0 +1,51 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// Size returns how many sequences the server runs at once. The control plane takes the defaults of queues and autoscalers from
+// that, and admission warns of values that contradict it.
+//
+// The flags that state a size are unmistakable, so they count in any container and behind any wrapper. The size is zero if the
+// Pod states none, or different ones, as the branches of a script can. The data planes then ask the engine.
+func (s *Server) Size() demand.Size {
+	var stated []demand.Size
+	for i := range s.template.Spec.Containers {
+		c := s.template.Spec.Containers[i]
+		if i == s.Index {
+			c = s.started()
+		}
+		for _, command := range commandline.All(&c) {
+			if size := sizeOf(command); size.Origin != "" {
+				stated = append(stated, size)
+			}
+		}
+	}
+	stated = slices.Compact(stated)
+	if len(stated) != 1 || stated[0].Slots == 0 {
+		return demand.Size{}
+	}
+	stated[0].Slots = min(stated[0].Slots, demand.MaxSlots)
+	return stated[0]
+}
+
+func sizeOf(c commandline.Command) demand.Size {
+	for _, e := range engines {
+		if size := e.size(c); size.Origin != "" {
+			return size
+		}
+	}
+	return demand.Size{}
+}
+
+// SizeInQueue returns the size of a server behind a queue, whose requestsPerServer can be 0.
+func SizeInQueue(server demand.Size, requestsPerServer int) demand.Size {
+	if requestsPerServer > 0 && (!server.IsKnown() || requestsPerServer < server.Slots) {
+		return demand.Size{Slots: requestsPerServer, Origin: demand.QueueLimit}
+	}
+	return server
+}

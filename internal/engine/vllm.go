@@ -1,0 +1,305 @@
+package engine
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// VLLM answers 404 to a name that it does not have.
+var VLLM = &Engine{
+	Name:                plugins.VLLM,
+	subcommand:          "serve",
+	module:              "vllm.entrypoints.openai.api_server",
+	imageNames:          []string{"vllm"},
+	routerNames:         []string{"vllm-router"},
+	Protocol:            workloadv1alpha1.ProtocolVLLM,
+	DefaultPort:         8000,
+	MaxNames:            math.MaxInt,
+	DTypes:              []string{"auto", "bfloat16", "float16", "float32", "half", "float"},
+	ProbeTimeoutSeconds: ProbeTimeoutSeconds,
+
+	ModelFlag:        []string{"--model"},
+	NodesFlag:        []string{"--nnodes", "-n"},
+	RankFlag:         []string{"--node-rank", "-r"},
+	TensorFlag:       vllmTensorSize,
+	PrefixFlag:       []string{"--root-path"},
+	adapterFlag:      []string{vllmAdapterFlag},
+	adapterVariables: []string{VLLMRuntimeAdapters, VLLMAdapterFolder},
+	repositoryFlags: []string{
+		"--tokenizer", "--hf-config-path", "--speculative-config", "--speculative-config.model", "-sc", "-sc.model",
+		"--spec-model", "--speculative-model",
+	},
+
+	isEntrypointOf:  IsOfficialVLLMImage,
+	isLateModel:     vllmIsLateModel,
+	checksNames:     vllmChecksNames,
+	size:            vllmSize,
+	layout:          vllmLayout,
+	settings:        vllmSettings,
+	shutdownSeconds: vllmShutdownSeconds,
+	complete:        completeVLLM,
+}
+
+// Variables of vLLM.
+const (
+	VLLMKey             = "VLLM_API_KEY"
+	VLLMDevelopmentMode = "VLLM_SERVER_DEV_MODE"
+	VLLMRuntimeAdapters = "VLLM_ALLOW_RUNTIME_LORA_UPDATING"
+	// VLLMAdapterFolder is where vLLM looks for an adapter of any name.
+	VLLMAdapterFolder = "VLLM_LORA_RESOLVER_CACHE_DIR"
+	// EnvSideChannelHost has the address at which the NixlConnector is reached.
+	EnvSideChannelHost = "VLLM_NIXL_SIDE_CHANNEL_HOST"
+)
+
+// Flags of vLLM.
+const (
+	// VLLMConnectorFlag says how the cache gets from prefill to decode.
+	VLLMConnectorFlag = "--kv-transfer-config"
+	// VLLMShutdownFlag sets how many seconds vLLM waits for open requests at SIGTERM. Without it, vLLM 0.18 and later aborts
+	// them. Earlier versions do not start with that flag, and their open requests hang until SIGKILL.
+	VLLMShutdownFlag = "--shutdown-timeout"
+	// VLLMContextSizeFlag is the latest of the parallel sizes.
+	VLLMContextSizeFlag = "--prefill-context-parallel-size"
+
+	vllmAdapterFlag = "--lora-modules"
+)
+
+var (
+	// VLLMListFlags take several values, each as an argument of its own. With a comma, the server starts, and then refuses
+	// the requests.
+	VLLMListFlags = []string{ServedNameFlag, vllmAdapterFlag}
+
+	// These divide a model among devices.
+	vllmTensorSize   = []string{"--tensor-parallel-size", "-tp"}
+	vllmPipelineSize = []string{"--pipeline-parallel-size", "-pp"}
+	vllmContextSize  = []string{VLLMContextSizeFlag, "-pcp"}
+	vllmDataSize     = []string{"--data-parallel-size", "-dp"}
+	vllmLocalSize    = []string{"--data-parallel-size-local", "-dpl"}
+
+	// With these, the data-parallel ranks do not share one server.
+	vllmPortForEachRank = []string{"--data-parallel-rank", "-dpn", "--data-parallel-external-lb", "-dpe", "--data-parallel-multi-port-external-lb", "-dpm"}
+	vllmPortForEachNode = []string{"--data-parallel-hybrid-lb", "-dph", "--data-parallel-start-rank", "-dpr"}
+
+	// vllmSwitch matches the usual flags that take no value.
+	vllmSwitch = regexp.MustCompile(`^-ep$|^--(enable|no|enforce|trust|async|skip|disable.(log|custom|uvicorn))[-_][^.]*$`)
+	// vllmNameList matches the flags that take several values which can look like a model.
+	vllmNameList = regexp.MustCompile(`^--(served|lora|api.k|ignore)`)
+)
+
+// vllmIsLateModel reports whether a word cannot be a value of the flag before it. In doubt, it is one.
+func vllmIsLateModel(before []string, word string) bool {
+	if last := before[len(before)-1]; commandline.IsFlag(last) {
+		return !vllmTakesValue(last)
+	}
+	owner := before[max(0, len(before)-2)]
+	return commandline.IsFlag(owner) && !vllmNameList.MatchString(owner) && strings.Contains(word, "/")
+}
+
+// vllmTakesValue reports whether a word is a flag whose value is the next word.
+func vllmTakesValue(word string) bool {
+	return commandline.IsFlag(word) && !strings.Contains(word, "=") && !vllmSwitch.MatchString(word)
+}
+
+// vllmChecksNames is false where vLLM can have more names than the flags for them show.
+func vllmChecksNames(s *Server) bool {
+	arguments := s.Arguments()
+	for i, word := range arguments.Words {
+		// The shell splits a variable into any number of flags, but one that follows the name of a flag is meant as its value.
+		if s.IsInScript() && word == commandline.Unreadable && i > 0 && !vllmTakesValue(arguments.Words[i-1]) {
+			return false
+		}
+	}
+	_, hasOtherAdapters := arguments.Last(func(name string) bool {
+		return name == "--default-mm-loras" || strings.HasPrefix(name, vllmAdapterFlag) && name != vllmAdapterFlag
+	})
+	return !hasOtherAdapters && !s.Has("--middleware") && !s.mayTurnOn("VLLM_SKIP_MODEL_NAME_VALIDATION")
+}
+
+func vllmLayout(c call) (l Layout, sizeFlags [][]string) {
+	for _, name := range slices.Concat(vllmPortForEachRank, vllmPortForEachNode) {
+		if c.arguments.Has(name) {
+			l.SeparateServers = cmp.Or(l.SeparateServers, name)
+		}
+	}
+	executor, hasExecutor := c.value("--distributed-executor-backend")
+	dataParallel, hasDataParallel := c.value("--data-parallel-backend", "-dpb")
+	l.HasOwnCluster = executor == "ray" || executor == "external_launcher" || dataParallel == "ray" || c.has("--data-parallel-address", "-dpa")
+	l.MaySpread = hasExecutor && executor != "mp" || hasDataParallel || c.arguments.Has(vllmLocalSize...) || c.arguments.Has("--data-parallel-rank", "-dpn")
+	return l, [][]string{vllmTensorSize, vllmPipelineSize, vllmContextSize, vllmDataSize}
+}
+
+// vllmSize counts the data-parallel ranks behind one port. Each of them runs --max-num-seqs.
+func vllmSize(c commandline.Command) demand.Size {
+	// vLLM accepts any prefix that no other flag has.
+	value, found := c.Value(string(demand.VLLMFlag), "--max-num-seq", "--max-num-se")
+	if !found {
+		return demand.Size{}
+	}
+	ranks := "1"
+	switch {
+	case c.Has(vllmPortForEachRank...):
+	case c.Has(vllmPortForEachNode...):
+		ranks, _ = c.Value(vllmLocalSize...)
+	default:
+		written, _ := c.Value(vllmDataSize...)
+		ranks = cmp.Or(written, ranks)
+	}
+	return demand.Size{Slots: commandline.Number(value) * commandline.Number(ranks), Origin: demand.VLLMFlag}
+}
+
+// IsOfficialVLLMImage reports whether vLLM's makers publish an image of this name.
+func IsOfficialVLLMImage(image string) bool { return strings.Contains("/"+image, "/vllm/vllm-openai") }
+
+var (
+	// servesImage matches the official images of 0.12 and later, whose entrypoint is "vllm serve". The tag latest of a
+	// mirror can have any age.
+	servesImage = regexp.MustCompile(`^vllm/vllm-openai(:latest|:nightly)?$|(^|/)vllm/vllm-openai:v(0\.(1[2-9]|[2-9]\d|\d{3})|[1-9])\.`)
+	// serveCommand matches "vllm serve" with any path, also behind a wrapper or in the script of a shell.
+	serveCommand = regexp.MustCompile(`\bvllm\s+serve(\s|$)`)
+	// versionedImage matches an image with vllm in its name and a tag that starts with a version.
+	versionedImage = regexp.MustCompile(`vllm[^/:@]*:v?(\d)\.(\d{1,3})\b[^/]*$`)
+)
+
+// RunsVLLMServe reports whether a container is known to start "vllm serve", and not the api_server module, which is the
+// entrypoint of other images. The Pod templates of VLLMServices depend on it, so its answers must not change.
+func RunsVLLMServe(image string, command []string) bool {
+	if len(command) > 0 {
+		return serveCommand.MatchString(strings.Join(command, " "))
+	}
+	return servesImage.MatchString(image)
+}
+
+// Support is whether an image accepts a flag.
+type Support int
+
+// The values of Support.
+const (
+	SupportUnknown Support = iota
+	Unsupported
+	Supported
+)
+
+// VLLMShutdownSupport returns what the tag of an image shows of VLLMShutdownFlag. A wrong Supported would keep the Pods from
+// starting, so tags that may be the version of a vendor's product show nothing.
+func VLLMShutdownSupport(image string) Support {
+	m := versionedImage.FindStringSubmatch(image)
+	if m == nil {
+		return SupportUnknown
+	}
+	if major := m[1]; major != "0" {
+		if strings.Contains(image, "vllm/vllm-openai") {
+			return Supported
+		}
+		return SupportUnknown
+	}
+	if minor, err := strconv.Atoi(m[2]); err == nil && minor >= 18 {
+		return Supported
+	}
+	return Unsupported
+}
+
+// hasTimeoutFlags reports whether the image is known to be vLLM 0.18 or later. An older one would not start with these flags.
+func hasTimeoutFlags(s *Server) bool { return VLLMShutdownSupport(s.Container().Image) == Supported }
+
+func vllmShutdownSeconds(s *Server) int64 {
+	text, isWritten := s.Value(VLLMShutdownFlag)
+	written, isNumber := commandline.Integer(text)
+	switch grace := s.template.Spec.TerminationGracePeriodSeconds; {
+	case isNumber && written >= 0:
+		return written
+	case s.IsWorker, !isWritten && !hasTimeoutFlags(s):
+		return 0
+	case grace != nil:
+		return *grace - ExitSeconds
+	default:
+		return s.defaultShutdownSeconds()
+	}
+}
+
+func vllmSettings(s *Server) (settings []Setting) {
+	if s.JoinsPods() {
+		settings = append(settings, NewSetting(PerReplica, "--master-addr", Reference(naming.EnvEntryAddress)))
+		if s.IsWorker {
+			settings = append(settings, NewSetting(PerReplica, "--headless"))
+		}
+		if hasTimeoutFlags(s) {
+			settings = append(settings, NewSetting(Optional, "--distributed-timeout-seconds", joinSeconds))
+		}
+	}
+	if !s.IsWorker {
+		settings = append(settings, NewSetting(Optional, "--enable-prompt-tokens-details"))
+	}
+	if seconds := vllmShutdownSeconds(s); seconds > 0 {
+		settings = append(settings, NewSetting(Optional, VLLMShutdownFlag, strconv.FormatInt(seconds, 10)))
+	}
+	return append(settings, connectorSettings(s)...)
+}
+
+func connectorSettings(s *Server) []Setting {
+	const config, connector = VLLMConnectorFlag, "NixlConnector"
+	role := map[Phase]string{Prefill: "kv_producer", Decode: "kv_consumer"}[s.Phase]
+	if role == "" {
+		return nil
+	}
+	_, isDotted := s.Arguments().Last(func(name string) bool { return strings.HasPrefix(name, config+".") })
+	if !isDotted {
+		return []Setting{NewSetting(Required, config, fmt.Sprintf(`{"kv_connector":%q,"kv_role":%q}`, connector, role))}
+	}
+	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second names are as the reader spells them.
+	return []Setting{
+		{[]string{config + ".kv_connector", config + ".kv-connector"}, []string{connector}, Required},
+		{[]string{config + ".kv_role", config + ".kv-role"}, []string{role}, Required},
+	}
+}
+
+// waitForEntry runs the words that follow it once the entry Pod has an address. They never become part of the script.
+var waitForEntry = []string{"sh", "-c", `until getent hosts "$` + naming.EnvEntryAddress + `"; do sleep 2; done; exec "$@"`, "wait-for-entry"}
+
+func completeVLLM(s *Server, c *corev1.Container) {
+	if s.Phase != "" {
+		AddSideChannel(c)
+	}
+	isHeadless := s.IsWorker && s.JoinsPods() && s.IsDirect()
+	if !isHeadless {
+		return
+	}
+	c.Command = slices.Concat(waitForEntry, c.Command)
+	if s.Has("--api-server-count", "-asc") {
+		c.Args = append(c.Args, "--api-server-count=0") // The number is meant for the entry, and a worker refuses any other.
+	}
+}
+
+// CannotBeWorker is true for vLLM's Python module, which starts an API server in spite of --headless.
+func (s *Server) CannotBeWorker() bool { return s.Engine == VLLM && s.IsModule() }
+
+func isSideChannel(v corev1.EnvVar) bool { return v.Name == EnvSideChannelHost }
+
+// AddSideChannel sets EnvSideChannelHost to the address of the Pod, unless the container has the variable.
+func AddSideChannel(c *corev1.Container) {
+	if !slices.ContainsFunc(c.Env, isSideChannel) {
+		address := &corev1.EnvVarSource{FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "status.podIP"}}
+		c.Env = slices.Insert(c.Env, 0, corev1.EnvVar{Name: EnvSideChannelHost, ValueFrom: address})
+	}
+}
+
+// LacksSideChannel reports whether a prefill Pod of vLLM is without EnvSideChannelHost, as one that is older than the settings
+// can be. Its hand-overs would name localhost, and a decode engine dies when it finds itself there.
+func LacksSideChannel(ms *workloadv1alpha1.ModelServing, pod *corev1.PodSpec) bool {
+	return prefilldecode.Of(ms).Protocol == workloadv1alpha1.ProtocolVLLM && !slices.ContainsFunc(pod.Containers, func(c corev1.Container) bool {
+		return slices.ContainsFunc(c.Env, isSideChannel) || mentions(&c, []string{EnvSideChannelHost + "="})
+	})
+}
