@@ -2,7 +2,6 @@ package compatibility
 
 import (
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,15 +18,11 @@ func TestReleasedGoAPI(t *testing.T) {
 
 // A name that is released must be kept for ever.
 func TestNewExportedGoNamesAreListed(t *testing.T) {
-	commits, err := checkout(t).find("CHANGELOG.md", "^Commit `(\\w+)`")
-	if err != nil || len(commits) == 0 {
-		t.Fatalf("CHANGELOG.md names no commit of a release: %v", err)
-	}
 	api, err := checkout(t).goAPI()
 	if err != nil {
 		t.Fatal(err)
 	}
-	latest := commits[0]
+	latest := changelog(t)[1].commit
 	added, err := goAdditions(read(t, filepath.Join("testdata", latest, goAPIFile)), api)
 	if err != nil {
 		t.Fatal(err)
@@ -58,33 +53,25 @@ func TestReleasedCRDs(t *testing.T) {
 // compare fails for each change since the matching files of all releases, unless it is an exception with an upgrade step.
 func compare(t *testing.T, check, pattern string, changesSince func(file string) ([]string, error)) {
 	t.Helper()
-	var exceptions map[string]map[string]string
-	if err := yaml.UnmarshalStrict(read(t, "exceptions.yaml"), &exceptions); err != nil {
+	var allowed exceptions
+	if err := yaml.UnmarshalStrict(read(t, "exceptions.yaml"), &allowed); err != nil {
 		t.Fatal(err)
 	}
 	files, err := filepath.Glob("testdata/*/" + pattern)
 	if err != nil || len(files) == 0 {
 		t.Fatalf("no release has %s: %v", pattern, err)
 	}
-	var all []string
+	byCommit := map[string][]string{}
 	for _, file := range files {
 		changes, err := changesSince(file)
 		if err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
-		all = append(all, changes...)
-		if changes = slices.DeleteFunc(changes, func(c string) bool { return exceptions[check][c] != "" }); len(changes) > 0 {
-			t.Errorf("removed or changed since %s; see \"Keep releases working\" in CONTRIBUTING.md:\n%s", file, strings.Join(changes, "\n"))
-		}
+		commit := strings.Split(file, "/")[1]
+		byCommit[commit] = append(byCommit[commit], changes...)
 	}
-	page := string(read(t, checkout(t).path("docs/upgrade.md")))
-	for change, step := range exceptions[check] {
-		if !slices.Contains(all, change) {
-			t.Errorf("exceptions.yaml has %q, which no longer occurs; remove it", change)
-		}
-		if !strings.Contains(page, step) {
-			t.Errorf("docs/upgrade.md does not contain %q, the step for %q", step, change)
-		}
+	if err := allowed.judge(check, byCommit, changelog(t), string(read(t, checkout(t).path("docs/upgrade.md")))); err != nil {
+		t.Error(err)
 	}
 }
 
