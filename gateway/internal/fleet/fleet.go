@@ -139,7 +139,7 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			}
 			a.Measured = measuredSlots(planes, key)
 		}
-		a.Draining, a.SurveyAsked = m.draining, m.surveyAsked
+		a.Draining, a.ForeignPorts, a.SurveyAsked = m.draining, m.foreignPorts, m.surveyAsked
 		asksAboutPods := len(m.draining) > 0 || !m.surveyAsked.IsZero()
 		if routed.hasQueue || asksAboutPods || a.Measured != [demand.Roles]int{} {
 			for _, backend := range routed.backends {

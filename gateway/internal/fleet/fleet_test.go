@@ -318,6 +318,23 @@ func TestAPodHangsOnlyForAllDataPlanes(t *testing.T) {
 	})
 }
 
+func TestPodsOnTheNetworkOfOneNodeDifferInTheirPorts(t *testing.T) {
+	run(t, func(b *bed) {
+		b.pods[1].Status.PodIPs = b.pods[0].Status.PodIPs
+		for i, port := range []int32{8000, 9000} {
+			b.pods[i].Spec.Containers = []corev1.Container{{Ports: []corev1.ContainerPort{{ContainerPort: port}}}}
+		}
+		key := b.drain("first")
+		b.expect("question", map[string][]int32{key: {9000}}, b.report("llm", "a", nil)[service].ForeignPorts)
+		for _, server := range []string{"10.0.0.1:9000", "10.0.0.1:9000/1"} {
+			for _, plane := range []string{"a", "b"} {
+				b.report("llm", plane, demand.Report{service: {Hung: []string{server}}})
+			}
+			b.expect(server, []string{"qwen-1/qwen-1-uid"}, b.servers().Hung)
+		}
+	})
+}
+
 func TestAPodThatFailsItsProbeCanHang(t *testing.T) {
 	run(t, func(b *bed) {
 		pod := &gangwaytesting.PodWrapper{Pod: *b.pods[1]}

@@ -3,7 +3,6 @@ package fleet
 import (
 	"cmp"
 	"maps"
-	"net"
 	"slices"
 	"strings"
 	"time"
@@ -17,7 +16,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
-	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -56,8 +54,9 @@ type model struct {
 	fixedSlots int
 	// pods are those that can get requests.
 	pods []*corev1.Pod
-	// draining is as in demand.BackendAdvice.
-	draining map[string][]string
+	// draining and foreignPorts are as in demand.BackendAdvice.
+	draining     map[string][]string
+	foreignPorts map[string][]int32
 	// surveyAsked is zero unless the manager wants a survey.
 	surveyAsked time.Time
 }
@@ -168,6 +167,7 @@ func (x *index) addPods(pods []*corev1.Pod) {
 				m.draining = map[string][]string{}
 			}
 			m.draining[servers.DrainKey(pod)] = ipsOf(pod)
+			m.addForeignPorts(pod)
 		}
 	}
 }
@@ -188,23 +188,6 @@ func ipsOf(pod *corev1.Pod) (ips []string) {
 		ips = append(ips, ip.IP)
 	}
 	return ips
-}
-
-// podAt returns the servers.Key of the Pod that has loaded a server with this address. It is empty if Pods share the network of a
-// node, because the wrong one must not be replaced.
-func (m *model) podAt(address string) (key string) {
-	ip, _, _ := net.SplitHostPort(address) // An invalid address matches no Pod.
-	for _, pod := range m.pods {
-		hasLoaded := isReady(pod) || readiness.IsLost(pod)
-		if !hasLoaded || !slices.Contains(ipsOf(pod), ip) {
-			continue
-		}
-		if key != "" && key != servers.Key(pod) {
-			return ""
-		}
-		key = servers.Key(pod)
-	}
-	return key
 }
 
 // accept returns the load of the model in the report of a data plane, without the Pods of other models.

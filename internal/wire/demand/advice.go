@@ -22,6 +22,9 @@ type BackendAdvice struct {
 	Measured [Roles]int `json:"measured,omitzero"`
 	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
 	Draining map[string][]string `json:"draining,omitempty"`
+	// ForeignPorts has, by the same key, the ports at these addresses that belong to other Pods, as with the network of the host.
+	// Data planes before 0.5.0 wait for the requests of those Pods too.
+	ForeignPorts map[string][]int32 `json:"foreignPorts,omitempty"`
 	// SurveyAsked is set while the manager wants a Survey.
 	SurveyAsked time.Time `json:"surveyAsked,omitzero"`
 }

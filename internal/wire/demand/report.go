@@ -68,7 +68,7 @@ type Load struct {
 	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
 	Draining map[string]int `json:"draining,omitempty"`
 	// Hung are the servers that accept connections, and have failed their check for its replaceAfter. A data plane names
-	// their addresses, and the control plane their Pods. They are sorted.
+	// them as ParseServer reads it, and the control plane names their Pods. They are sorted.
 	Hung []string `json:"hung,omitempty"`
 	// Survey is nil unless the advice asks for one. Add leaves it out.
 	Survey *Survey `json:"survey,omitempty"`

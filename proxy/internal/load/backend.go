@@ -88,7 +88,7 @@ func (b *Backend) SetHung(address string, hung bool) {
 }
 
 // sample returns the load since the last call.
-func (b *Backend) sample() demand.Load {
+func (b *Backend) sample(inherited occupancy) demand.Load {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	now := time.Now()
@@ -100,7 +100,7 @@ func (b *Backend) sample() demand.Load {
 		Requests: b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p),
 		Claims:   b.sampleClaims(p),
 		Sizes:    b.sizes.sample(),
-		Draining: b.sampleDrains(),
+		Draining: b.sampleDrains(inherited),
 		Survey:   b.survey.Load(),
 		Hung:     slices.Sorted(maps.Keys(b.hung)),
 	}

@@ -45,9 +45,9 @@ func (c *Counts) Prune() {
 
 // Sample returns the Report for the time since the last call, which should be a demand.Interval ago.
 func (c *Counts) Sample() demand.Report {
-	report := demand.Report{}
-	for name, b := range c.all() {
-		if l := b.sample(); !l.IsZero() {
+	report, all := demand.Report{}, c.all()
+	for name, b := range all {
+		if l := b.sample(occupancyOfPredecessors(name, all)); !l.IsZero() {
 			report[name] = l
 		}
 	}

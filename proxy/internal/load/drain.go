@@ -1,9 +1,12 @@
 package load
 
 import (
-	"net"
+	"maps"
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 )
 
 // HandOver keeps the drain of a prefill server from ending, until done is called once. The server has finished its work, but
@@ -19,41 +22,82 @@ func (b *Backend) HandOver(s *Server) (done func()) {
 	return func() { add(-1) }
 }
 
-// sampleDrains returns demand.Load.Draining.
-func (b *Backend) sampleDrains() map[string]int {
-	draining, last := b.advice.Load().Draining, b.drains
-	if len(draining) == 0 {
+// occupancy is what keeps servers from being drained, by their IP address.
+type occupancy map[string][]occupant
+
+// occupant is a server that has requests or unread hand-overs, or that gets new requests.
+type occupant struct {
+	port     int32
+	requests int
+	isRouted bool
+}
+
+// addOccupants must be called with the mutex.
+func (b *Backend) addOccupants(o occupancy) {
+	for s := range b.busy {
+		at := demand.ParseServer(s.address)
+		o[at.IP] = append(o[at.IP], occupant{port: at.Port, requests: s.requests + s.handOvers})
+	}
+	for _, address := range b.routed {
+		at := demand.ParseServer(address)
+		o[at.IP] = append(o[at.IP], occupant{port: at.Port, isRouted: true})
+	}
+}
+
+// ofPod returns the requests of a Pod, and whether it can get more.
+func (o occupancy) ofPod(ips []string, foreignPorts []int32) (requests int, canGetMore bool) {
+	for _, ip := range ips {
+		for _, server := range o[ip] {
+			if !slices.Contains(foreignPorts, server.port) {
+				requests += server.requests
+				canGetMore = canGetMore || server.isRouted
+			}
+		}
+	}
+	return requests, canGetMore
+}
+
+func (b *Backend) isAskedAboutDrains() bool { return len(b.advice.Load().Draining) > 0 }
+
+// occupancyOfPredecessors returns that of the clusters which a model had before its port changed. The control plane no longer asks
+// about them, but their streams go on. It returns nil unless the backend has drains to report.
+func occupancyOfPredecessors(name string, all map[string]*Backend) occupancy {
+	if !all[name].isAskedAboutDrains() {
+		return nil
+	}
+	o := occupancy{}
+	for otherName, other := range all {
+		if xdsname.DifferOnlyInPort(name, otherName) && !other.isAskedAboutDrains() {
+			other.mu.Lock()
+			other.addOccupants(o)
+			other.mu.Unlock()
+		}
+	}
+	return o
+}
+
+// sampleDrains returns demand.Load.Draining. inherited can be nil.
+func (b *Backend) sampleDrains(inherited occupancy) map[string]int {
+	asked, last := b.advice.Load(), b.drains
+	if len(asked.Draining) == 0 {
 		b.drains = nil
 		return nil
 	}
-	busy, routed := map[string]int{}, map[string]bool{}
-	for s := range b.busy {
-		busy[ipOf(s.address)] += s.requests + s.handOvers
-	}
-	for _, address := range b.routed {
-		routed[ipOf(address)] = true
-	}
+	o := occupancy{}
+	maps.Copy(o, inherited)
+	b.addOccupants(o)
 	b.drains = map[string]drain{}
 	left := map[string]int{}
-	for key, ips := range draining {
-		requests := 0
-		for _, ip := range ips {
-			requests += busy[ip]
-		}
+	for key, ips := range asked.Draining {
+		requests, canGetMore := o.ofPod(ips, asked.ForeignPorts[key])
 		d := last[key]
 		reported := d.sample(requests)
 		b.drains[key] = d
-		canGetMore := slices.ContainsFunc(ips, func(ip string) bool { return routed[ip] })
 		if reported > 0 || !canGetMore {
 			left[key] = reported
 		}
 	}
 	return left
-}
-
-func ipOf(address string) string {
-	ip, _, _ := net.SplitHostPort(address) // The addresses of servers are valid.
-	return ip
 }
 
 // drain is the number of requests that was last reported for a Pod that is being drained.

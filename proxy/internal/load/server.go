@@ -51,6 +51,9 @@ func (b *Backend) Server(role demand.Role, address string) *Server {
 // ID returns the hash of the address.
 func (s *Server) ID() uint64 { return s.id }
 
+// Address returns HOST:PORT.
+func (s *Server) Address() string { return s.address }
+
 // Sequences returns those of all work at the server.
 func (s *Server) Sequences() int { return int(s.published.sequences.Load()) }
 

@@ -21,3 +21,17 @@ func Namespace(name string) string {
 	namespace, _, _ := strings.Cut(rest, "/")
 	return namespace
 }
+
+// DifferOnlyInPort reports whether two clusters KIND/NAMESPACE/NAME/PORT[/PROTOCOL] are different ports of one object, with one
+// protocol.
+func DifferOnlyInPort(a, b string) bool {
+	objectA, protocolA := withoutPort(a)
+	objectB, protocolB := withoutPort(b)
+	return a != b && objectA == objectB && protocolA == protocolB
+}
+
+func withoutPort(cluster string) (object, protocol string) {
+	object = cluster[:strings.IndexByte(cluster, '/')+1+len(Model(cluster))]
+	_, protocol, _ = strings.Cut(strings.TrimPrefix(cluster[len(object):], "/"), "/")
+	return object, protocol
+}
