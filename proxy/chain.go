@@ -93,6 +93,10 @@ func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request)
 		// The drain of a server may have ended while the body arrived, or since the last retry.
 		attempt.UseLatestServers(req.Config)
 		attempt.Operation = req.Operation()
+		req.FollowAlias(attempt, r)
+		if err := req.NoteName(attempt, r); err != nil {
+			return nil, err
+		}
 	}
 	return attempt.RoundTrip(r)
 }

@@ -158,6 +158,10 @@ func (e *exchange) match(c *config, r *http.Request) (*routing.Routes, *request.
 		trusted.Hops = max(trusted.Hops, chain.TrustedHops)
 		req.Client.MayUpgrade = chain.WebSocket
 	}
+	req.Entrance.Listener = c.listener.Address
+	if r.TLS != nil {
+		req.Entrance.ServerName = r.TLS.ServerName
+	}
 	req.Client.Origin = trusted.Origin(r, e.conn.peer, e.conn.peerText)
 	if chain == nil || chain.Routes == nil {
 		return nil, errMisdirected

@@ -53,6 +53,8 @@ type Settings struct {
 	Checked *Checked `json:"checked,omitzero"`
 	// Sizing is set if a queue or an autoscaler needs to know how many sequences the servers run at once.
 	Sizing *Sizing `json:"sizing,omitzero"`
+	// Names comes from the Pods of a model.
+	Names *Names `json:"names,omitzero"`
 }
 
 // Sizing makes a data plane ask the engines for their sizes, and watch whether they are full.

@@ -4,6 +4,7 @@ package body
 import (
 	"errors"
 	"io"
+	"math"
 	"net/http"
 	"sync"
 )
@@ -83,6 +84,19 @@ func Concat(budget *Budget, parts ...[]byte) (*Body, error) {
 	}
 	b.received, b.err = size, io.EOF
 	return b, nil
+}
+
+// Overdraft is a Budget without a limit, for what must not fail because the real one is used up.
+var Overdraft = Budget{Each: math.MaxInt64, Total: math.MaxInt64}
+
+// ConcatAnyway is Concat with the Overdraft as a reserve. It is for the copy that one call sends, so a request takes about as much
+// of the Overdraft as the budget has granted for its body.
+func ConcatAnyway(budget *Budget, parts ...[]byte) *Body {
+	b, err := Concat(budget, parts...)
+	if err != nil {
+		b, _ = Concat(&Overdraft, parts...) // It has no limit.
+	}
+	return b
 }
 
 // Same reports whether other, which can be nil, is b or a clone of it.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"math"
 	"net/http"
 	"sync"
 	"sync/atomic"
@@ -42,19 +41,6 @@ func (b *background) after(f func()) {
 		b.ended.Wait()
 		f()
 	}()
-}
-
-// overdraft is for what must not fail between the calls because the budget is used up. At any time, a request takes about as
-// much of it as the budget has granted for its body.
-var overdraft = body.Budget{Each: math.MaxInt64, Total: math.MaxInt64}
-
-// copyOf returns the body of a call.
-func copyOf(budget *body.Budget, parts [][]byte) *body.Body {
-	content, err := body.Concat(budget, parts...)
-	if err != nil {
-		content, _ = body.Concat(&overdraft, parts...) // It has no limit.
-	}
-	return content
 }
 
 // cancelAfter ends a call that is still open after some time.

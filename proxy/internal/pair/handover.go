@@ -57,7 +57,7 @@ type handOver struct {
 
 // prefill makes the first call. It returns nil if the server has answered, whatever it has said.
 func (h *handOver) prefill(ctx context.Context) (failure *Result) {
-	content := copyOf(h.budget, oneToken(&h.operation, h.payload, askForHandOver))
+	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, askForHandOver)...)
 	response, err := h.to.Prefill(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	content.Close()
 	if err != nil {
@@ -84,7 +84,7 @@ func (h *handOver) load(response *http.Response) (readable bool, _ error) {
 	}
 	budget := h.budget
 	if usual := response.ContentLength >= 0 && response.ContentLength <= int64(len(h.payload.Data))+body.Small; usual {
-		budget = &overdraft
+		budget = &body.Overdraft
 	}
 	answer := body.New(io.LimitReader(response.Body, maxAnswer), response.ContentLength, budget)
 	defer answer.Close()
@@ -134,7 +134,7 @@ func (h *handOver) release() {
 	ctx, cancel := detach(h.request.Context())
 	defer cancel(nil)
 	cancelAfter(ctx, orphanTime, cancel)
-	content := copyOf(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...))
+	content := body.ConcatAnyway(h.budget, oneToken(&h.operation, h.payload, h.params, releaseMembers(&h.operation, h.payload)...)...)
 	defer content.Close()
 	response, err := h.to.Aside(&engine.Call{Operation: h.operation}, withBody(ctx, h.request, content))
 	if !succeeded(response, err) {
@@ -168,7 +168,7 @@ func (h *handOver) decode(call *engine.Call) (*http.Response, error) {
 	}
 	h.cancelLate(client, call.Streams, over, cancel)
 
-	content := copyOf(h.budget, h.payload.Replace(nil, transferMember(h.params)))
+	content := body.ConcatAnyway(h.budget, h.payload.Replace(nil, transferMember(h.params))...)
 	response, err := h.to.Decode(withBody(ctx, h.request, content), wasRead)
 	content.Close()
 

@@ -79,7 +79,7 @@ func TestCallsWithoutAClientEnd(t *testing.T) {
 			_ = r.Body.Close()
 			x.AfterCalls(func() { close(ended) })
 			<-ended
-			if took, left := time.Since(start), budget.Used()+overdraft.Used(); result.Err == nil || took != c.ends || servers.handOvers != 0 || left != 0 {
+			if took, left := time.Since(start), budget.Used()+body.Overdraft.Used(); result.Err == nil || took != c.ends || servers.handOvers != 0 || left != 0 {
 				t.Errorf("%s has ended with %v after %s, want %s. %d hand-overs and %d bytes are left", name, result.Err, took, c.ends, servers.handOvers, left)
 			}
 		})

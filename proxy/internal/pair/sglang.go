@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
@@ -58,7 +59,7 @@ func refuse(code, message string) error {
 }
 
 func (sgLang) send(x *Request, r *http.Request, to Pair) Result {
-	content := copyOf(x.Budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to)))
+	content := body.ConcatAnyway(x.Budget, x.payload.Replace(nil, bootstrapMembers(&x.call.Operation, x.payload, to))...)
 	defer content.Close()
 	ctx, cancelDecode := context.WithCancelCause(r.Context()) // It ends with the request.
 	ofPrefill := &engine.Call{Operation: x.call.Operation, Background: x.call.Background}

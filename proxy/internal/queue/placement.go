@@ -44,6 +44,14 @@ func (q *queue) next() (first *Ticket) {
 			first = t
 		}
 	}
+	for _, l := range q.restricted {
+		if t := l.first(); t != nil && t.Slot && !q.isAsleepFor(t) {
+			v = q.slots.vacancy(t.Priority)
+			if v.freest(t) != nil || v.fitsAnywhere(t) {
+				first = earlier(first, t)
+			}
+		}
+	}
 	for s, t := range q.firstInLines(&v) {
 		canKeepSlots := s.keptFor != t && v.free(s, t) > 0
 		if canKeepSlots || v.fits(s, t) {
@@ -191,13 +199,13 @@ func (q *queue) admitAnywhere(t *Ticket) bool {
 	return t.state == admitted
 }
 
-// dissolveLines returns the requests in the lines of servers to their places in the main line, so that they are placed anew.
+// dissolveLines returns the requests in the lines of servers to their earlier places, so that they are placed anew.
 func (q *queue) dissolveLines() {
 	for t := range q.clients.waiting {
 		if t.chosen != nil {
 			t.leaveLine()
 			t.chosen, t.tied = nil, false
-			q.main.add(t)
+			q.lineFor(t).add(t)
 		}
 	}
 }

@@ -21,6 +21,8 @@ type queue struct {
 	clients clients
 	// main has the requests that wait for any server, and slotless those that only need the model to be awake.
 	main, slotless line
+	// restricted takes the place of both for the requests that only some servers can answer.
+	restricted map[restriction]*line
 	// waiting and bytes are for all lines.
 	waiting int
 	bytes   int64
@@ -50,6 +52,9 @@ func (q *queue) configure(b Backend) {
 	sleepChanged := last.isAsleep() != b.isAsleep()
 	if sleepChanged {
 		q.opens, q.woke = time.Time{}, time.Now()
+	}
+	if last.Names != b.Names {
+		q.regroup()
 	}
 	if last.Queue != b.Queue {
 		q.resetServers()
@@ -86,7 +91,9 @@ func (q *queue) isOpen() bool {
 }
 
 // needsSlots is false without a limit. It is also false without a server, since a request should then fail or fall back at once.
-func (q *queue) needsSlots(t *Ticket) bool { return t.Slot && len(q.usable) > 0 }
+func (q *queue) needsSlots(t *Ticket) bool {
+	return t.Slot && slices.ContainsFunc(q.slots.servers, t.canUse)
+}
 
 // enter admits a request if nobody waits and there is room.
 func (q *queue) enter(r Request) *Ticket {
@@ -94,10 +101,11 @@ func (q *queue) enter(r Request) *Ticket {
 	q.tickets++
 	q.all.arrivals++
 	t := &Ticket{Request: r, queue: q, arrival: q.all.arrivals, work: q.Load.NewWork(r.Weight)}
+	t.servers = q.serversFor(t)
 	if r.NotBefore.After(q.opens) {
 		q.opens = r.NotBefore
 	}
-	t.waking = !q.isOpen()
+	t.waking = !q.isOpen() || q.isAsleepFor(t)
 	if t.waking {
 		return t
 	}
@@ -135,14 +143,11 @@ func (q *queue) add(t *Ticket) {
 	q.nextParts.arrive(t)
 	t.work.Wait(q.slots.neededBy(t))
 	q.clients.addWaiting(t)
-	if t.chosen != nil && !slices.Contains(q.slots.servers, t.chosen) {
+	t.servers = q.serversFor(t)
+	if t.chosen != nil && (t.servers != nil || !slices.Contains(q.slots.servers, t.chosen)) {
 		t.chosen = nil
 	}
-	if t.Slot {
-		q.main.add(t)
-	} else {
-		q.slotless.add(t)
-	}
+	q.lineFor(t).add(t)
 	q.countWaiting(t, 1)
 	t.setAlarm()
 	q.dispatch()
@@ -155,10 +160,10 @@ func (q *queue) add(t *Ticket) {
 func (q *queue) dispatch() {
 	if q.waiting > 0 && q.isOpen() {
 		q.survey()
-		for _, l := range [...]*line{&q.slotless, &q.main} {
-			for !l.isEmpty() && !q.needsSlots(l.first()) {
-				q.admit(l.first(), nil)
-			}
+		q.admitWithoutSlots(&q.slotless)
+		q.admitWithoutSlots(&q.main)
+		for _, l := range q.restricted {
+			q.admitWithoutSlots(l)
 		}
 		q.placeAll()
 	}
@@ -169,6 +174,13 @@ func (q *queue) dispatch() {
 			q.review = nil
 			q.dispatch()
 		})
+	}
+}
+
+// admitWithoutSlots empties a line whose requests have nothing to wait for.
+func (q *queue) admitWithoutSlots(l *line) {
+	for !l.isEmpty() && !q.needsSlots(l.first()) && !q.isAsleepFor(l.first()) {
+		q.admit(l.first(), nil)
 	}
 }
 

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
 )
 
@@ -38,6 +39,8 @@ type Backend struct {
 	Ready bool
 
 	Servers Servers
+	// Names is nil unless the servers differ in their names.
+	Names *naming.Directory
 	// Load has the records of its work. It stays the same for as long as the cluster exists.
 	Load *load.Backend
 	// Owner is charged for its waiting requests.

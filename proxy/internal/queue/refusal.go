@@ -31,13 +31,13 @@ func (r *Refusal) Error() string {
 
 // refuse ends the wait of a request, with a Refusal unless it can begin after all.
 func (q *queue) refuse(t *Ticket, reason Reason) {
-	if !q.isAsleep() {
+	if !q.isAsleepFor(t) {
 		hasBegun := q.admitAnywhere(t)
 		if hasBegun {
 			return
 		}
 	}
-	t.refusal = &Refusal{Reason: reason, Asleep: q.isAsleep(), Unschedulable: q.Sleep.Unschedulable, SlotTime: q.Load.SlotTime()}
+	t.refusal = &Refusal{Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, SlotTime: q.Load.SlotTime()}
 	q.drop(t)
 }
 
@@ -114,8 +114,10 @@ func (q *queue) countWaiting(t *Ticket, sign int) {
 func (t *Ticket) deadline() time.Time {
 	q, began := t.queue, t.since.Add(-t.waited)
 	switch {
-	case q.onlyWaitsToWake():
+	case q.onlyWaitsToWake(), q.isAsleepFor(t):
 		return began.Add(q.Sleep.Hold)
+	case t.woke.After(began) && t.woke.After(q.woke):
+		return t.woke.Add(q.Queue.Timeout)
 	case q.woke.After(began):
 		return q.woke.Add(q.Queue.Timeout)
 	}

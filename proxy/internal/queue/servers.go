@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
@@ -38,6 +39,8 @@ type Offer struct {
 type Affinity struct {
 	// Pinned and Session are IDs of servers, and Key is that of consistent hashing. With them, only one server will do.
 	Pinned, Session, Key uint64
+	// Name keeps the request from the servers that refuse it.
+	Name naming.Name
 	// Prompt is worth a short wait.
 	Prompt *prefix.Prompt
 }

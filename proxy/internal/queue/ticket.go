@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 )
 
 // Request is what a queue needs to know of a request.
@@ -35,7 +36,7 @@ const (
 // Ticket is the place of a request in a queue, and then its slots. Leave can be called from any goroutine. The other methods
 // are for the goroutine of the request.
 type Ticket struct {
-	// The TextSize of the Request can be changed before Wait.
+	// The TextSize and the Name of the Request can be changed before Wait.
 	Request
 	queue   *queue
 	work    load.Work
@@ -47,6 +48,8 @@ type Ticket struct {
 	// atOnce and waking are the result of Enter.
 	atOnce, waking bool
 
+	// servers are those that know its name.
+	servers *naming.Subset
 	// chosen is the server that it waits for, or nil. tied says that no other will do.
 	tied   bool
 	chosen *server
@@ -66,6 +69,8 @@ type wait struct {
 	// waited is the length of the waits that have ended, and turn is when it began to wait for the chosen server.
 	waited time.Duration
 	turn   time.Time
+	// woke is when the first server for its name came, if the model had others before.
+	woke time.Time
 
 	backlog             *backlog
 	inBacklog, inClient *list.Element

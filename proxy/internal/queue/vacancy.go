@@ -106,7 +106,7 @@ func (v *vacancy) free(s *server, t *Ticket) int {
 
 // freest returns the server with the most free slots for a request, or nil if none has any.
 func (v *vacancy) freest(t *Ticket) *server {
-	return v.freestOf(t, func(*server) bool { return true })
+	return v.freestOf(t, t.canUse)
 }
 
 func (v *vacancy) freestOf(t *Ticket, accept func(*server) bool) (best *server) {
@@ -121,16 +121,27 @@ func (v *vacancy) freestOf(t *Ticket, accept func(*server) bool) (best *server) 
 
 // fits reports whether a request can begin on a server. One that is heavier than the slots that it may use needs all of them.
 func (v *vacancy) fits(s *server, t *Ticket) bool {
+	if !t.canUse(s) {
+		return false
+	}
 	most := v.most(s)
 	if most == 0 {
 		// The slots of this data plane are on other servers. A request that cannot go there would wait for ever.
-		return t.isTiedTo(s) && s.Slots() == 0 && v.freest(t) != nil
+		return s.Slots() == 0 && v.hasNoOtherPlace(s, t) && v.freestOf(t, func(*server) bool { return true }) != nil
 	}
 	if s.keptFor == t && v.all.now.Sub(t.turn) >= maxWaitForHigher {
 		// A trickle of higher priorities would keep the server nearly idle, and the request waiting, for ever.
 		most = min(most, v.shareOn(s).Slots-v.all.load.SlotsAbove(s.Server, t.Priority))
 	}
 	return v.free(s, t) >= max(1, min(t.Sequences, most))
+}
+
+// hasNoOtherPlace reports whether a request cannot go to a server on which this data plane has slots, instead of to s.
+func (v *vacancy) hasNoOtherPlace(s *server, t *Ticket) bool {
+	if t.servers == nil || t.tied {
+		return t.isTiedTo(s)
+	}
+	return !slices.ContainsFunc(v.all.servers, func(other *server) bool { return t.canUse(other) && v.most(other) > 0 })
 }
 
 // slotWait estimates how long it takes until a server has started the request and its part of the backlog.
@@ -149,5 +160,5 @@ func (v *vacancy) fitsAnywhere(t *Ticket) bool {
 
 // soonestFree is freest among the servers whose other slots can be expected to become free too.
 func (v *vacancy) soonestFree(t *Ticket) *server {
-	return v.freestOf(t, func(s *server) bool { return !v.all.isStalled(s) })
+	return v.freestOf(t, func(s *server) bool { return t.canUse(s) && !v.all.isStalled(s) })
 }

@@ -58,7 +58,7 @@ func (req *Request) NewAttempt(earlier *Attempt, to *routing.Destination) *Attem
 func (req *Request) attemptLike(earlier *Attempt, to *routing.Destination) *Attempt {
 	a := &Attempt{}
 	a.begin(req, to)
-	a.Decompress, a.Sequences = earlier.Decompress, earlier.Sequences
+	a.Decompress, a.Sequences, a.Name = earlier.Decompress, earlier.Sequences, earlier.Name
 	if c := earlier.Call; c != nil {
 		a.Call = &engine.Call{
 			Operation: c.Operation, Streams: c.Streams, Background: c.Background, MaxTokens: c.MaxTokens,
@@ -111,6 +111,6 @@ func (a *Attempt) NeedPlainResponse(r *http.Request) {
 // UseLatestServers gives an attempt that has waited the servers that its backend has now.
 func (a *Attempt) UseLatestServers(c *Config) {
 	if latest := c.Latest(); latest != c && a.Cluster != nil {
-		a.use(cmp.Or(latest.Clusters[a.Backend()], a.Cluster))
+		a.use(cmp.Or(latest.successorOf(a.Cluster), a.Cluster))
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
+	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -65,6 +66,24 @@ func (c *Config) HasReadyServer(cluster string) bool {
 		return pair.CanServe(settings.Balancing.PrefillDecode)
 	}
 	return slices.ContainsFunc(c.Servers(cluster), func(s routing.Server) bool { return !s.Draining })
+}
+
+// successorOf returns the present version of a cluster of an earlier Config, or nil. The name of a cluster has a port, so a model
+// gets a new cluster when a rollout changes its port.
+func (c *Config) successorOf(cluster *upstream.Cluster) *upstream.Cluster {
+	if same := c.Clusters[cluster.Name()]; same != nil || !cluster.Model() {
+		return same
+	}
+	var successor *upstream.Cluster
+	for name, candidate := range c.Clusters {
+		if xdsname.DifferOnlyInPort(name, cluster.Name()) {
+			if successor != nil {
+				return nil // Nothing says which of its ports has taken the place.
+			}
+			successor = candidate
+		}
+	}
+	return successor
 }
 
 // Sessions returns nil if the requests of a route to a cluster have no sessions.

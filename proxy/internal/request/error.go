@@ -170,6 +170,11 @@ func (req *Request) Cause(err error) error {
 	return err
 }
 
+var errNoServerForName = &Error{
+	Status: http.StatusServiceUnavailable, Code: "no_server",
+	Message: "the model is being updated, and none of its ready servers has this name; try again",
+}
+
 // forClient returns what the client is told of an error, which may name a server.
 func forClient(err error) *Error {
 	if e, ok := errors.AsType[*Error](err); ok {
@@ -180,6 +185,8 @@ func forClient(err error) *Error {
 	switch {
 	case routeTimedOut, engineTimedOut:
 		return ErrTimeout
+	case errors.Is(err, upstream.ErrNoServerForName):
+		return errNoServerForName
 	case errors.Is(err, upstream.ErrNoServer):
 		return ErrNoServer
 	case tcp.IsLost(err):

@@ -27,6 +27,7 @@ type Request struct {
 	// Context ends when the client leaves, the listener has drained, a pool evicts the request, or the timeout of the route expires.
 	Context  context.Context
 	Listener Listener
+	Entrance Entrance
 	// Config was in force when the request arrived.
 	Config *Config
 	Client Client

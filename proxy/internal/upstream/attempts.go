@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
@@ -37,6 +38,8 @@ type Attempts struct {
 	// KeepID says that an engine needs the X-Request-Id as it is. Otherwise each attempt at a model gets a unique one.
 	KeepID bool
 
+	// Name decides which servers get the request while they differ in their names.
+	Name naming.Name
 	// Pinned is the address of the only server that may get the request, whatever its health.
 	Pinned string
 	// Preferred are the addresses of the servers that get the request first. Those that the Cluster does not have are

@@ -5,6 +5,8 @@ import (
 	"math"
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 )
 
 // minWeight is that of a server at the beginning of its slow start.
@@ -18,9 +20,9 @@ func (c *Cluster) pick(request *Attempts) (*lease, error) {
 	if c.isOverloaded() {
 		return nil, ErrOverloaded
 	}
-	candidates := c.candidates(request.tried, now)
+	candidates := c.candidates(c.serversFor(request), request.tried, now)
 	if len(candidates) == 0 {
-		return nil, ErrNoServer
+		return nil, c.noServerFor(request)
 	}
 	if len(request.suspects) > 0 {
 		candidates = withoutFailing(candidates)
@@ -100,13 +102,22 @@ func (c *Cluster) Continues(sessionServer uint64) bool {
 // hasAlternative reports whether a request has a healthy server left to try. The others may not suit a request for which an
 // endpoint picker has named some.
 func (c *Cluster) hasAlternative(request *Attempts) bool {
-	now := time.Now()
+	now, subset := time.Now(), c.serversFor(request)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.ContainsFunc(c.servers, func(s server) bool {
-		return s.state.avoidedFor(now) == healthy && !slices.Contains(request.tried, s.state) &&
+		return s.state.avoidedFor(now) == healthy && subset.Has(s.Address) && !slices.Contains(request.tried, s.state) &&
 			(len(request.Preferred) == 0 || slices.Contains(request.Preferred, s.Address))
 	})
+}
+
+// hasTriedAll reports whether a request has no server left to try, whatever its health.
+func (c *Cluster) hasTriedAll(request *Attempts) bool {
+	subset := c.serversFor(request)
+	if subset == nil {
+		return len(request.tried) >= len(c.servers)
+	}
+	return !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) && !slices.Contains(request.tried, s.state) })
 }
 
 // firstOf returns the first healthy server with one of the addresses, else the first that is neither lost nor silent, or nil.
@@ -127,12 +138,12 @@ func (c *Cluster) firstOf(addresses []string, tried []*state, now time.Time) (fa
 }
 
 // candidates returns the untried servers of the best rank, in a list that is valid until the mutex is released.
-func (c *Cluster) candidates(tried []*state, now time.Time) []candidate {
+func (c *Cluster) candidates(among *naming.Subset, tried []*state, now time.Time) []candidate {
 	list, best, window := c.scratch[:0], math.MaxInt, c.settings.Balancing.SlowStart
 	for i := range c.servers {
 		s := &c.servers[i]
 		rank := s.rank(now)
-		if rank > best || slices.Contains(tried, s.state) {
+		if rank > best || !among.Has(s.Address) || slices.Contains(tried, s.state) {
 			continue
 		}
 		if rank < best {

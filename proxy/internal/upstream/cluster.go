@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -37,6 +38,8 @@ type Cluster struct {
 	role    string
 	prefill *Cluster
 	load    *load.Backend
+	// names is the same for both roles.
+	names *naming.Directory
 	*shared
 }
 
@@ -131,6 +134,9 @@ func (c *Cluster) routed() (addresses []string) {
 	return addresses
 }
 
+// Name returns that of the cluster in the configuration.
+func (c *Cluster) Name() string { return c.settings.Name }
+
 // HTTP2 reports whether the servers get requests with HTTP/2.
 func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 
@@ -155,7 +161,10 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		}
 		c = newVersion(settings, "", servers, last, m)
 	}
-	c.endpoints = endpoints
+	c.endpoints, c.names = endpoints, naming.New(settings.Balancing.Names, c.isReadyWith)
+	if c.prefill != nil {
+		c.prefill.names = c.names
+	}
 	return c
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
@@ -21,6 +22,7 @@ type pairCalls struct {
 	cluster  *Cluster
 	request  *pair.Request
 	span     *spans.Request
+	name     naming.Name
 
 	prefill, decode *lease
 	// calledDecode says that the call to decode has taken over its lease.
@@ -33,7 +35,7 @@ type pairCalls struct {
 // newPairCalls takes the lease of a decode server that has a prefill server.
 func newPairCalls(a *Attempts, r *http.Request, l *lease) *pairCalls {
 	p := &pairCalls{
-		attempts: a, cluster: a.cluster, request: a.Pair, span: a.Span,
+		attempts: a, cluster: a.cluster, request: a.Pair, span: a.Span, name: a.Name,
 		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(a.Call, r),
 	}
 	p.decodeWitness.Store(l.witness(a.Call, r))
@@ -42,7 +44,7 @@ func newPairCalls(a *Attempts, r *http.Request, l *lease) *pairCalls {
 
 // detached returns the Attempts of a call that can outlive the request, and so must not use those of the request.
 func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Attempts {
-	return &Attempts{Call: call, Span: p.span, Pair: p.request, Decompress: true, cluster: c}
+	return &Attempts{Call: call, Span: p.span, Pair: p.request, Name: p.name, Decompress: true, cluster: c}
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
@@ -67,9 +69,9 @@ func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, erro
 
 func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
-	l := p.cluster.pickPartner(&Attempts{}, p.prefill.pool, []*state{p.decodeWitness.Load().state})
+	l := p.cluster.pickPartner(&Attempts{Name: p.name}, p.prefill.pool, []*state{p.decodeWitness.Load().state})
 	if l == nil {
-		l = p.cluster.pickPartner(&Attempts{}, p.prefill.pool, nil)
+		l = p.cluster.pickPartner(&Attempts{Name: p.name}, p.prefill.pool, nil)
 	}
 	if l == nil {
 		return nil, ErrNoServer

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -82,7 +83,7 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 	defer c.prefill.mu.Unlock()
 	prefill, decode := c.pairCandidates(request, now)
 	if len(prefill) == 0 {
-		return nil, ErrNoServer
+		return nil, c.noServerFor(request)
 	}
 	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), request, now)
 	first.beginPrompt(request, now)
@@ -99,8 +100,9 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 // pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
 // both mutexes.
 func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, decode []candidate) {
+	subset := c.serversFor(request)
 	for skipped := slices.Clip(request.tried); ; {
-		decode = c.candidates(skipped, now)
+		decode = c.candidates(subset, skipped, now)
 		if len(decode) == 0 {
 			return nil, nil
 		}
@@ -109,7 +111,7 @@ func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, dec
 		if i := slices.IndexFunc(decode, func(d candidate) bool { return d.id == session }); i >= 0 {
 			decode = decode[i : i+1]
 		}
-		prefill = c.prefill.partnersOf(decode, request.triedPrefill, now)
+		prefill = c.prefill.partnersOf(decode, subset, request.triedPrefill, now)
 		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
 		switch needed := request.Pair.NeedsPair(); {
 		case len(prefill) > 0 && (needed || prefill[0].rank(now) == 0):
@@ -125,7 +127,7 @@ func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, dec
 
 // partnersOf returns the candidates that have a pool with one of the decode servers. Their load includes the mean of those:
 // the choice of a prefill server is also that of its group.
-func (c *Cluster) partnersOf(decode []candidate, tried []*state, now time.Time) []candidate {
+func (c *Cluster) partnersOf(decode []candidate, among *naming.Subset, tried []*state, now time.Time) []candidate {
 	pools := make([]struct {
 		servers, working int
 		load             float64
@@ -144,7 +146,7 @@ func (c *Cluster) partnersOf(decode []candidate, tried []*state, now time.Time) 
 			skipped = append(skipped, s.state)
 		}
 	}
-	prefill := c.candidates(skipped, now)
+	prefill := c.candidates(among, skipped, now)
 	for i := range prefill {
 		s, p := &prefill[i], pools[prefill[i].pool]
 		s.load, s.failing = s.load+p.load/float64(p.servers), s.failing || p.working == 0
@@ -174,7 +176,7 @@ func (c *Cluster) pickPartner(request *Attempts, pool int, tried []*state) *leas
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if decode := c.candidates(skipped, now); len(decode) > 0 {
+	if decode := c.candidates(c.serversFor(request), skipped, now); len(decode) > 0 {
 		return c.lease(c.choose(leastRequest{}, nil, decode), request, now)
 	}
 	return nil

@@ -73,11 +73,11 @@ func (c *Cluster) Explain() []Estimate {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	candidates := c.candidates(nil, now)
+	candidates := c.candidates(nil, nil, now)
 	if c.prefill != nil {
 		c.prefill.mu.Lock()
 		defer c.prefill.mu.Unlock()
-		candidates = c.prefill.partnersOf(candidates, nil, now)
+		candidates = c.prefill.partnersOf(candidates, nil, nil, now)
 	}
 	if len(candidates) == 0 {
 		return nil

@@ -18,7 +18,7 @@ func (c queueServers) AppendUsable(list []queue.Usable) []queue.Usable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	now := time.Now()
-	for _, s := range c.candidates(nil, now) {
+	for _, s := range c.candidates(nil, nil, now) {
 		onTrial := s.state.ejectedFor != healthy && s.state.avoidedFor(now) == healthy
 		list = append(list, queue.Usable{Server: s.state.load, OnTrial: onTrial})
 	}
@@ -31,7 +31,7 @@ func (c queueServers) Choose(a queue.Affinity, offer func(id uint64) queue.Offer
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	candidates := c.candidates(nil, time.Now())
+	candidates := c.candidates(c.names.Servers(a.Name), nil, time.Now())
 	if withID(candidates, a.Session) != nil {
 		return a.Session, true
 	}

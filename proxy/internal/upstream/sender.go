@@ -33,6 +33,6 @@ func (s plainSender) attempt(r *http.Request, content *body.Body, l *lease, harm
 
 func (s plainSender) hasAlternative() bool { return s.cluster.hasAlternative(s.Attempts) }
 
-func (s plainSender) hasTriedAll() bool { return len(s.tried) >= len(s.cluster.servers) }
+func (s plainSender) hasTriedAll() bool { return s.cluster.hasTriedAll(s.Attempts) }
 
 func (plainSender) canMoveStream() bool { return true }

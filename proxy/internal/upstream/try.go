@@ -24,7 +24,7 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 		l.attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 	}
 
-	response, err := a.sendOrResend(r, content, l.server, harmless)
+	response, err := a.sendUnderOwnName(r, content, l.server, harmless)
 	if err == nil && a.needsPlain(response) {
 		engine.Decompress(response)
 	}

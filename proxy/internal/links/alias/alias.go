@@ -4,17 +4,17 @@ package alias
 import (
 	"encoding/json"
 	"net/http"
-	"net/url"
 	"strings"
 
 	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/splice"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
-	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// Link gives servers the name of the model where a client says the alias, and the client the alias in the answer.
+// Link gives servers the name of the model where a client says the alias, and the client the alias in the answer. A server that
+// has another name during a rollout gets that one from package upstream.
 func Link(t link.Target, next link.Handler) link.Handler {
 	rules := request.Rules(t.Route)
 	if rules.Alias == "" {
@@ -27,7 +27,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 			return next(req, attempt, r)
 		}
 		attempt.NeedPlainResponse(r)
-		if err := a.resolve(&req.Body, r); err != nil && !request.IsUnreadable(err) {
+		if err := a.resolve(&req.Body, attempt, r); err != nil && !request.IsUnreadable(err) {
 			return nil, err
 		}
 		response, err := next(req, attempt, r)
@@ -45,29 +45,16 @@ type alias struct {
 }
 
 // resolve puts the model wherever a request has the alias. Another name, as from a plugin, stays.
-func (a *alias) resolve(body *request.Body, r *http.Request) error {
-	if r.Header.Get(routing.ModelHeader) == a.name {
-		r.Header.Set(routing.ModelHeader, a.model)
-	}
-	if u := r.URL; u.RawQuery != "" {
-		u.RawQuery = a.inQuery(u.RawQuery)
-	}
+func (a *alias) resolve(body *request.Body, attempt *request.Attempt, r *http.Request) error {
+	naming.RenameOutsideBody(r, a.name, a.model)
 	p, err := body.Payload(r)
+	if p == nil || p.Model == a.name {
+		attempt.Name = naming.Name{Model: a.model, Alias: a.name, Written: a.model}
+	}
 	if p == nil || p.Model != a.name {
 		return err
 	}
 	return body.SetPayload(r, p.With(p.ModelEdit(a.model)))
-}
-
-// inQuery keeps the order and the escapes of the other parameters.
-func (a *alias) inQuery(query string) string {
-	parameters := strings.Split(query, "&")
-	for i, parameter := range parameters {
-		if values, _ := url.ParseQuery(parameter); values.Get("model") == a.name {
-			parameters[i] = "model=" + url.QueryEscape(a.model)
-		}
-	}
-	return strings.Join(parameters, "&")
 }
 
 // restore makes the alias the model of an answer, whatever name a server or a fallback has put there.

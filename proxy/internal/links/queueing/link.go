@@ -51,7 +51,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		}
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready,
-			Servers: c.Clusters[name].QueueServers(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
+			Servers: c.Clusters[name].QueueServers(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
 		}
 	}
 	l.sleepers.Configure(sleeping)
@@ -65,6 +65,9 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		return next
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (response *http.Response, _ error) {
+		if err := req.NoteName(attempt, r); err != nil {
+			return nil, err
+		}
 		wanted := describe(req, attempt)
 		awake := l.sleepers.Begin(cluster.Name)
 		if awake != nil {
@@ -84,6 +87,9 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if err := l.awaitSlots(cluster, req, attempt, r); err != nil {
 			return nil, err
 		}
+		if err := l.followPort(cluster, admitted, req, attempt, r); err != nil {
+			return nil, err
+		}
 		if err := l.reserveTokens(req, attempt, r); err != nil {
 			return nil, err
 		}
@@ -95,8 +101,10 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 func describe(req *request.Request, attempt *request.Attempt) queue.Request {
 	return queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
-		Slot:     attempt.RunsModel(),
-		Affinity: queue.Affinity{Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Prompt: attempt.Prompt},
+		Slot: attempt.RunsModel(),
+		Affinity: queue.Affinity{
+			Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Name: attempt.Name, Prompt: attempt.Prompt,
+		},
 	}
 }
 
@@ -109,6 +117,21 @@ func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attemp
 		observeWait(req, ticket.Priority, 0)
 	}
 	return nil
+}
+
+// followPort lets a request wait again if its queue has ended, because the model has a new port and so a new cluster.
+func (l *Link) followPort(entered *routing.Cluster, admitted *admission, req *request.Request, attempt *request.Attempt, r *http.Request) error {
+	attempt.UseLatestServers(req.Config)
+	if attempt.Cluster.Name() == entered.Name {
+		return nil
+	}
+	attempt.Ticket.Leave()
+	attempt.Ticket = l.queues.Enter(attempt.Cluster.Name(), attempt.Ticket.Request)
+	admitted.ticket = attempt.Ticket
+	if attempt.Ticket.Admitted() {
+		return nil
+	}
+	return l.awaitTurn(req, attempt, r)
 }
 
 // reserveTokens is for a request that has its slot. While it waits for its own limit, other requests get that slot.
@@ -129,6 +152,11 @@ func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http
 	ticket, reason := attempt.Ticket, "queue"
 	if ticket.Waking() {
 		reason = "cold_start"
+		// The servers that wake can be of several revisions.
+		if err := req.ReadName(attempt, r); err != nil {
+			return err
+		}
+		ticket.Name = attempt.Name
 	}
 	defer req.Waiting(reason)()
 	defer req.PauseTimeout()()

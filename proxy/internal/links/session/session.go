@@ -10,7 +10,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// Link sends a request to the server of its session. It starts a new session if that server is gone or avoided.
+// Link sends a request to the server of its session. It starts a new session if that server is gone or avoided, or does not
+// know the model of the request.
 func Link(t link.Target, next link.Handler) link.Handler {
 	sessions := t.Config.Sessions(t.Route.Forward, t.Destination.Cluster)
 	if sessions == nil {
@@ -25,7 +26,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		}
 		_, address := attempt.Made()
 		answered := affinity.Hash(address)
-		if hasMoved := answered != 0 && answered != wanted; hasMoved && !cluster.Continues(wanted) {
+		if hasMoved := answered != 0 && answered != wanted; hasMoved && (!cluster.Continues(wanted) || attempt.Avoids(wanted)) {
 			sessions.Start(response.Header, answered, req.Client.Scheme == "https", time.Now())
 		}
 		return response, nil

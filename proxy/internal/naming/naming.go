@@ -1,0 +1,143 @@
+// Package naming decides which servers get a request, and under which name, while the revisions of a model differ in their names.
+//
+// Say that a rollout renames the model from "first" to "second" and adds the adapter "sql":
+//
+//	a request for                    an old server       a new server
+//	first                            gets it             is avoided
+//	second, sql                      is avoided          gets it
+//	an alias of first or second      gets it as first    gets it as second
+//	an alias of sql                  is avoided          gets it as sql
+//	a name that no revision has      answers with 404    answers with 404
+package naming
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// Name is the model that a request asks for. It is zero if that is not known.
+type Name struct {
+	// Model is the name of the client, or what its Alias stands for.
+	Model string
+	// Alias is empty unless the client has used one. Then Written is the name that the request has in its place. It is not the
+	// Model if the alias has got another meaning while the request waited.
+	Alias, Written string
+}
+
+// Subset is the servers that can answer a request. A nil Subset has all.
+type Subset struct {
+	avoided map[string]bool
+	// Ready says that the request can be answered without a server that is terminating.
+	Ready bool
+}
+
+// Has reports whether the server at an address can get the request.
+func (s *Subset) Has(address string) bool { return s == nil || !s.avoided[address] }
+
+// Directory has the names of the servers of one version of a cluster. It is nil while all servers are alike.
+type Directory struct {
+	revisions []balancing.Revision
+	byAddress map[string]*balancing.Revision
+	// listed has the names that some revision lists, and unlisted stands for all others.
+	listed   map[string]entry
+	unlisted entry
+}
+
+// entry is what holds for one name.
+type entry struct {
+	servers *Subset
+	// isModel says that the name is that of the model itself, so that any other name of the model means the same.
+	isModel bool
+}
+
+// New returns nil for nil. isReady computes Subset.Ready.
+func New(names *balancing.Names, isReady func(*Subset) bool) *Directory {
+	if names == nil {
+		return nil
+	}
+	d := &Directory{revisions: names.Revisions, byAddress: map[string]*balancing.Revision{}, listed: map[string]entry{}}
+	for i := range d.revisions {
+		r := &d.revisions[i]
+		for _, address := range r.Servers {
+			d.byAddress[address] = r
+		}
+		for _, name := range slices.Concat(r.Models, r.Adapters) {
+			d.listed[name] = d.newEntry(name, isReady)
+		}
+	}
+	if slices.ContainsFunc(d.revisions, func(r balancing.Revision) bool { return r.Others != balancing.RefusesOthers }) {
+		d.unlisted.servers = d.without(func(r *balancing.Revision) bool { return r.Others == balancing.RefusesOthers }, isReady)
+	}
+	return d
+}
+
+func (d *Directory) newEntry(name string, isReady func(*Subset) bool) entry {
+	isAdapter := slices.ContainsFunc(d.revisions, func(r balancing.Revision) bool { return slices.Contains(r.Adapters, name) })
+	if !isAdapter {
+		// A server that loads adapters is unlikely to have one with the name of another revision. It gets the request only
+		// while no other server can take it.
+		certain := d.without(func(r *balancing.Revision) bool { return mayRefuse(r, name) }, isReady)
+		if certain == nil || certain.Ready {
+			return entry{servers: certain, isModel: true}
+		}
+	}
+	return entry{servers: d.without(func(r *balancing.Revision) bool { return refuses(r, name) }, isReady), isModel: !isAdapter}
+}
+
+// without returns the servers that are left without some revisions.
+func (d *Directory) without(isAvoided func(*balancing.Revision) bool, isReady func(*Subset) bool) *Subset {
+	s := &Subset{avoided: map[string]bool{}}
+	for i := range d.revisions {
+		if r := &d.revisions[i]; isAvoided(r) {
+			for _, address := range r.Servers {
+				s.avoided[address] = true
+			}
+		}
+	}
+	if len(s.avoided) == 0 {
+		return nil
+	}
+	s.Ready = isReady(s)
+	return s
+}
+
+func lists(r *balancing.Revision, name string) bool {
+	return slices.Contains(r.Models, name) || slices.Contains(r.Adapters, name)
+}
+
+func refuses(r *balancing.Revision, name string) bool {
+	return r.Others == balancing.RefusesOthers && !lists(r, name)
+}
+
+func mayRefuse(r *balancing.Revision, name string) bool {
+	return (r.Others == balancing.RefusesOthers || r.Others == balancing.MayHaveOthers) && !lists(r, name)
+}
+
+// Servers returns those that can answer a request. Requests for one name get the same pointer.
+func (d *Directory) Servers(n Name) *Subset {
+	if d == nil || n.Model == "" {
+		return nil
+	}
+	e, isListed := d.listed[n.Model]
+	switch {
+	case !isListed:
+		return d.unlisted.servers
+	case e.isModel && n.Alias != "":
+		return nil // Each server gets its own name.
+	}
+	return e.servers
+}
+
+// Substitute returns the name that a server has for what an alias stands for, or "" if it needs no other. isCertain is false if
+// only the server's answer can show that it refuses the Model.
+func (d *Directory) Substitute(address string, n Name) (name string, isCertain bool) {
+	if d == nil || n.Alias == "" || !d.listed[n.Model].isModel {
+		return "", false
+	}
+	r := d.byAddress[address]
+	if r == nil || len(r.Models) == 0 || !mayRefuse(r, n.Model) {
+		return "", false
+	}
+	return r.Models[0], r.Others == balancing.RefusesOthers
+}

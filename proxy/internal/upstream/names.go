@@ -1,0 +1,102 @@
+package upstream
+
+import (
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
+)
+
+// During a rollout, the servers of a model can differ in their names. Package naming has the rules, and this file applies them.
+
+// ErrNoServerForName says that a Cluster has servers, but none for the model of a request.
+var ErrNoServerForName = fmt.Errorf("%w: those of the backend know their model by other names", ErrNoServer)
+
+// Names is nil unless the servers differ in their names.
+func (c *Cluster) Names() *naming.Directory { return c.names }
+
+// isReadyWith reports whether some servers can answer a request without one that is terminating.
+func (c *Cluster) isReadyWith(subset *naming.Subset) bool {
+	roles := c.settings.Balancing.PrefillDecode
+	if roles == nil {
+		return slices.ContainsFunc(c.servers, func(s server) bool { return !s.Draining && subset.Has(s.Address) })
+	}
+	left := *roles
+	left.Servers = slices.DeleteFunc(slices.Clone(roles.Servers), func(s balancing.Server) bool { return !subset.Has(s.Address) })
+	return pair.CanServe(&left)
+}
+
+// serversFor returns the servers that can answer a request. One that is pinned has no choice.
+func (c *Cluster) serversFor(request *Attempts) *naming.Subset {
+	if request.Pinned != "" {
+		return nil
+	}
+	return c.names.Servers(request.Name)
+}
+
+// noServerFor returns why a request has no candidate.
+func (c *Cluster) noServerFor(request *Attempts) error {
+	subset := c.serversFor(request)
+	if len(c.servers) > 0 && !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) }) {
+		return ErrNoServerForName
+	}
+	return ErrNoServer
+}
+
+// Avoids reports whether the name of the request keeps it from the server with an ID.
+func (a *Attempts) Avoids(id uint64) bool {
+	subset := a.cluster.serversFor(a)
+	return subset != nil && slices.ContainsFunc(a.cluster.servers, func(s server) bool { return s.id == id && !subset.Has(s.Address) })
+}
+
+// sendUnderOwnName is sendOrResend with the name that the server has for the alias of the request.
+func (a *Attempts) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
+	own, isCertain := a.cluster.names.Substitute(s.Address, a.Name)
+	// A server with a role gets no second call, because a refusal ends the hand-over.
+	if own != "" && (isCertain || a.cluster.role != "") {
+		return a.sendAs(own, r, content, s, harmless)
+	}
+	response, err := a.sendAs(a.Name.Model, r, content, s, harmless)
+	if own == "" || err != nil || response.StatusCode != http.StatusNotFound || !content.Repeatable() {
+		return response, err
+	}
+	_ = response.Body.Close() // Nobody reads it.
+	return a.sendAs(own, r, content, s, harmless)
+}
+
+// sendAs sends a copy of the request if it has an alias that is written as another name.
+func (a *Attempts) sendAs(name string, r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
+	if a.Name.Alias == "" || name == a.Name.Written {
+		return a.sendOrResend(r, content, s, harmless)
+	}
+	r = r.Clone(r.Context())
+	naming.RenameOutsideBody(r, a.Name.Written, name)
+	if data := renamedBody(r, content, a.Name.Written, name); data != nil {
+		content = body.ConcatAnyway(content.Budget(), data)
+		defer content.Close()
+		r.Body, r.ContentLength = content, int64(len(data))
+	}
+	return a.sendOrResend(r, content, s, harmless)
+}
+
+// renamedBody returns nil unless a body has the name. The link for aliases has loaded each body that can have it.
+func renamedBody(r *http.Request, content *body.Body, from, to string) []byte {
+	if content == nil {
+		return nil
+	}
+	data, isLoaded := content.Borrow()
+	if !isLoaded {
+		return nil
+	}
+	p, err := payload.Scan(data, strings.Join(r.Header["Content-Type"], ","))
+	if err != nil || p.Model != from {
+		return nil
+	}
+	return p.With(p.ModelEdit(to)).Data
+}
