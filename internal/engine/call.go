@@ -95,8 +95,9 @@ func (c call) last(names ...string) (_ commandline.Flag, found bool) {
 }
 
 func standsFor(written string, names []string) bool {
-	isLong := len(written) > len("--") && strings.HasPrefix(written, "--")
-	return slices.ContainsFunc(names, func(name string) bool { return name == written || isLong && strings.HasPrefix(name, written) })
+	// The keys after a dot are those of a JSON object, and have no abbreviations.
+	canBeShort := len(written) > len("--") && strings.HasPrefix(written, "--") && !strings.Contains(written, ".")
+	return slices.ContainsFunc(names, func(name string) bool { return name == written || canBeShort && strings.HasPrefix(name, written) })
 }
 
 func (c call) value(names ...string) (value string, found bool) {

@@ -51,6 +51,8 @@ type Engine struct {
 	subcommand, module string
 	// imageNames are parts of the names of its images, and routerNames of the images and programs of its router.
 	imageNames, routerNames []string
+	// officialImage begins the names of the images that its makers publish, after any registry.
+	officialImage string
 	// listensLocally says that its default host is localhost.
 	listensLocally bool
 
@@ -64,9 +66,12 @@ type Engine struct {
 	size func(commandline.Command) demand.Size
 	// layout returns what is particular to the engine, and the flags whose product is the number of devices.
 	layout func(call) (Layout, [][]string)
+	// These are behind the methods of Server with the same names.
+	transport, unusedRDMA func(*Server) string
 
-	// What its plugin adds: flags, the time for open requests after SIGTERM, and all else.
+	// What its plugin adds: flags, variables, the time for open requests after SIGTERM, and all else.
 	settings        func(*Server) []Setting
+	variables       func(*Server, *corev1.Container) []corev1.EnvVar
 	shutdownSeconds func(*Server) int64
 	complete        func(*Server, *corev1.Container)
 }
@@ -121,6 +126,11 @@ func (e *Engine) argumentsStart(words []string) int {
 }
 
 func (e *Engine) isInNameOf(image string) bool { return containsAny(path.Base(image), e.imageNames) }
+
+func (e *Engine) isOfficialImage(image string) bool { return isImage(image, e.officialImage) }
+
+// isImage reports whether the name of an image, in any registry, begins with a name.
+func isImage(image, name string) bool { return name != "" && strings.Contains("/"+image, "/"+name) }
 
 func containsAny(text string, parts []string) bool {
 	return slices.ContainsFunc(parts, func(part string) bool { return strings.Contains(text, part) })

@@ -49,6 +49,11 @@ func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
 		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),
 		TakesRequests: !isWorker && role.Name == m.Route.requestRole(m.Roles), entry: &role.EntryTemplate,
 	}
+	for i := range m.Roles {
+		if phase := m.Route.PhaseOf(m.Roles[i].Name); phase != "" && place.Phase != "" && phase != place.Phase {
+			place.partner = &m.Roles[i].EntryTemplate
+		}
+	}
 	if m.Weights != nil {
 		place.ModelPath = ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
 	}

@@ -41,6 +41,8 @@ type Place struct {
 
 	// entry is the template of the role's entry Pods.
 	entry *workloadv1alpha1.PodTemplateSpec
+	// partner is that of the role with the other Phase, or nil.
+	partner *workloadv1alpha1.PodTemplateSpec
 	// tweaks are the variables that a plugin adds to each container.
 	tweaks []corev1.EnvVar
 }

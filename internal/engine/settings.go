@@ -1,6 +1,9 @@
 package engine
 
 import (
+	"slices"
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/naming"
@@ -56,6 +59,32 @@ func (s *Server) Settings() (settings []Setting) {
 		}
 	}
 	return append(settings, s.Engine.settings(s)...)
+}
+
+// HasSetting reports whether the user has written a setting, or its opposite.
+func (s *Server) HasSetting(setting Setting) bool {
+	return s.Has(setting.Names...) || s.Arguments().Has("--no-"+strings.TrimPrefix(setting.Names[0], "--"))
+}
+
+// AddVariables appends the variables that the engine needs to a copy of the server's container, whose probes are complete.
+func (s *Server) AddVariables(c *corev1.Container) {
+	if s.Engine.variables == nil {
+		return
+	}
+	for _, v := range s.Engine.variables(s, c) {
+		if !maySet(c, v.Name) {
+			c.Env = append(c.Env, v)
+		}
+	}
+}
+
+// maySet reports whether the user may have given a variable a value, which one in env would override. Nobody here can look into
+// envFrom. A ConfigMap there has settings, whereas a Secret is taken to have only credentials.
+func maySet(c *corev1.Container, name string) bool {
+	mayHaveIt := func(from corev1.EnvFromSource) bool {
+		return from.ConfigMapRef != nil && strings.HasPrefix(name, from.Prefix)
+	}
+	return hasEnv(c, name) || mentions(c, []string{name}) || slices.ContainsFunc(c.EnvFrom, mayHaveIt)
 }
 
 // Complete adds what only this engine needs to a copy of the server's container, whose command line is complete.

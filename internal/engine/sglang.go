@@ -2,10 +2,8 @@ package engine
 
 import (
 	"cmp"
-	"regexp"
-	"slices"
+	"fmt"
 	"strconv"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -23,6 +21,7 @@ var SGLang = &Engine{
 	module:         "sglang.launch_server",
 	imageNames:     []string{"sglang"},
 	routerNames:    []string{"sglang_router", "sglang-router"},
+	officialImage:  "lmsysorg/sglang",
 	Protocol:       workloadv1alpha1.ProtocolSGLang,
 	DefaultPort:    30000,
 	listensLocally: true,
@@ -39,9 +38,12 @@ var SGLang = &Engine{
 	adapterFlag:     []string{"--lora-paths"},
 	repositoryFlags: []string{"--tokenizer-path", "--speculative-draft-model-path", "--speculative-draft-model"},
 
-	size:     sglangSize,
-	layout:   sglangLayout,
-	settings: sglangSettings,
+	size:       sglangSize,
+	layout:     sglangLayout,
+	transport:  sglangTransport,
+	unusedRDMA: sglangUnusedRDMA,
+	settings:   sglangSettings,
+	variables:  sglangVariables,
 }
 
 // The flags that divide a model among devices.
@@ -138,6 +140,10 @@ func (s *Server) TransferBackend() string {
 	if s.Engine != SGLang || s.Phase == "" {
 		return ""
 	}
+	return completedBackend(s)
+}
+
+func completedBackend(s *Server) string {
 	backend, isWritten := s.Value(TransferBackendFlag)
 	if isWritten || !s.IsDirect() || s.HasConfigFile() {
 		return backend
@@ -145,22 +151,82 @@ func (s *Server) TransferBackend() string {
 	return defaultBackend(s)
 }
 
+// The values of TransferBackendFlag. The first is SGLang's default.
+const (
+	backendMooncake    = "mooncake"
+	backendMooncakeTCP = "mooncake_tcp"
+	backendNIXL        = "nixl"
+)
+
 // defaultBackend avoids SGLang's own default where that would not start, for lack of RDMA.
 func defaultBackend(s *Server) string {
-	if s.Has("--disaggregation-ib-device") || hasRDMA(s.Container()) {
-		return "mooncake"
+	switch {
+	case s.usesEFA() && s.Arguments().Variable("MOONCAKE_PROTOCOL") == "efa":
+		return backendMooncake // The user has a build of Mooncake for EFA.
+	case s.Has("--disaggregation-ib-device"):
+		return backendMooncake
+	case s.usesEFA():
+		return backendNIXL
+	case s.usesRDMA():
+		return backendMooncake
+	default:
+		return backendMooncakeTCP
 	}
-	return "mooncake_tcp"
 }
 
-// rdmaResource matches the usual names of the resources of RDMA device plugins.
-var rdmaResource = regexp.MustCompile(`rdma|roce|infiniband|mlnx|/ib\b`)
+// mooncakeTCPLimits let any prompt pass Mooncake's queue for TCP. SGLang gives it an entry for each layer, for keys and for
+// values, and for each run of neighbors in the cache. Mooncake fails the request above 2,048 of them, and SGLang then takes
+// decode for dead. A chat with a model of 28 layers has that many after some dozen turns.
+//
+// The longest queue that Mooncake allows is still too short for a long prompt in a scattered cache. So SGLang also sends the
+// prompt in parts: those of its four threads then fit together, for up to 127 layers.
+var mooncakeTCPLimits = []corev1.EnvVar{
+	{Name: "MC_TCP_MAX_QUEUED_TRANSFERS_PER_PEER", Value: "65535"},
+	{Name: "SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES", Value: "64"},
+}
 
-func hasRDMA(c *corev1.Container) bool {
-	for name := range c.Resources.Limits {
-		if rdmaResource.MatchString(string(name)) {
-			return true
+func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
+	if s.Phase == "" {
+		return nil
+	}
+	backend := completedBackend(s)
+	if backend == "" || !isReadable(backend) {
+		backend = defaultBackend(s) // A file or a script chooses, and the variables do no harm if it chooses another.
+	}
+	switch {
+	case backend == backendNIXL && s.usesEFA():
+		return []corev1.EnvVar{{Name: "SGLANG_DISAGGREGATION_NIXL_BACKEND", Value: libfabricBackend}}
+	case backend == backendMooncakeTCP, backend == backendMooncake && s.Arguments().Variable("MC_FORCE_TCP") != "":
+		return mooncakeTCPLimits
+	default:
+		return nil
+	}
+}
+
+func sglangTransport(s *Server) string {
+	backend, isWritten := s.Value(TransferBackendFlag)
+	switch {
+	case isWritten && isReadable(backend):
+		return backend
+	case !isWritten && s.ShowsAllFlags():
+		return backendMooncake
+	default:
+		return ""
+	}
+}
+
+func sglangUnusedRDMA(s *Server) string {
+	if s.Has(TransferBackendFlag) || completedBackend(s) != backendMooncakeTCP {
+		return ""
+	}
+	for _, resource := range []corev1.ResourceName{efaResource, hostDeviceResource} {
+		if requests(s.Container(), resource) {
+			return fmt.Sprintf("only this role requests %s: request it in both, or pass %s=%s", resource, TransferBackendFlag, backendMooncakeTCP)
 		}
 	}
-	return slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.HasPrefix(m.MountPath, "/dev/infiniband") })
+	if s.hasDevicesOfNode() {
+		return fmt.Sprintf("it is privileged on the host's network: in both roles, pass %s=%s for InfiniBand or RoCE, or else %s",
+			TransferBackendFlag, backendMooncake, backendMooncakeTCP)
+	}
+	return ""
 }

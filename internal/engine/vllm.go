@@ -26,6 +26,7 @@ var VLLM = &Engine{
 	module:              "vllm.entrypoints.openai.api_server",
 	imageNames:          []string{"vllm"},
 	routerNames:         []string{"vllm-router"},
+	officialImage:       vllmOfficialImage,
 	Protocol:            workloadv1alpha1.ProtocolVLLM,
 	DefaultPort:         8000,
 	MaxNames:            math.MaxInt,
@@ -49,7 +50,10 @@ var VLLM = &Engine{
 	checksNames:     vllmChecksNames,
 	size:            vllmSize,
 	layout:          vllmLayout,
+	transport:       vllmTransport,
+	unusedRDMA:      vllmUnusedRDMA,
 	settings:        vllmSettings,
+	variables:       vllmVariables,
 	shutdownSeconds: vllmShutdownSeconds,
 	complete:        completeVLLM,
 }
@@ -89,6 +93,8 @@ var (
 	vllmContextSize  = []string{VLLMContextSizeFlag, "-pcp"}
 	vllmDataSize     = []string{"--data-parallel-size", "-dp"}
 	vllmLocalSize    = []string{"--data-parallel-size-local", "-dpl"}
+
+	vllmServerCount = []string{"--api-server-count", "-asc"}
 
 	// With these, the data-parallel ranks do not share one server.
 	vllmPortForEachRank = []string{"--data-parallel-rank", "-dpn", "--data-parallel-external-lb", "-dpe", "--data-parallel-multi-port-external-lb", "-dpm"}
@@ -161,8 +167,10 @@ func vllmSize(c commandline.Command) demand.Size {
 	return demand.Size{Slots: commandline.Number(value) * commandline.Number(ranks), Origin: demand.VLLMFlag}
 }
 
+const vllmOfficialImage = "vllm/vllm-openai"
+
 // IsOfficialVLLMImage reports whether vLLM's makers publish an image of this name.
-func IsOfficialVLLMImage(image string) bool { return strings.Contains("/"+image, "/vllm/vllm-openai") }
+func IsOfficialVLLMImage(image string) bool { return isImage(image, vllmOfficialImage) }
 
 var (
 	// servesImage matches the official images of 0.12 and later, whose entrypoint is "vllm serve". The tag latest of a
@@ -193,9 +201,22 @@ const (
 	Supported
 )
 
-// VLLMShutdownSupport returns what the tag of an image shows of VLLMShutdownFlag. A wrong Supported would keep the Pods from
-// starting, so tags that may be the version of a vendor's product show nothing.
-func VLLMShutdownSupport(image string) Support {
+// VLLMShutdownSupport returns what the tag of an image shows of VLLMShutdownFlag.
+func VLLMShutdownSupport(image string) Support { return vllmSupportSince(18, image) }
+
+// VLLMCachedTokens makes vLLM report in each response how many tokens of the prompt came from its cache.
+var VLLMCachedTokens = NewSetting(Optional, "--enable-prompt-tokens-details")
+
+// TakesVLLMCachedTokens reports whether a container is known to start with VLLMCachedTokens. The Pod templates of VLLMServices
+// depend on it, so its answers must not change.
+func TakesVLLMCachedTokens(image string, command []string) bool {
+	support := vllmSupportSince(7, image)
+	return support == Supported || support == SupportUnknown && RunsVLLMServe(image, command)
+}
+
+// vllmSupportSince returns what the tag of an image shows of a flag that vLLM has from version 0.firstMinor on. A wrong Supported
+// would keep the Pods from starting, so tags that may be the version of a vendor's product show nothing.
+func vllmSupportSince(firstMinor int, image string) Support {
 	m := versionedImage.FindStringSubmatch(image)
 	if m == nil {
 		return SupportUnknown
@@ -206,7 +227,7 @@ func VLLMShutdownSupport(image string) Support {
 		}
 		return SupportUnknown
 	}
-	if minor, err := strconv.Atoi(m[2]); err == nil && minor >= 18 {
+	if minor, err := strconv.Atoi(m[2]); err == nil && minor >= firstMinor {
 		return Supported
 	}
 	return Unsupported
@@ -241,7 +262,7 @@ func vllmSettings(s *Server) (settings []Setting) {
 		}
 	}
 	if !s.IsWorker {
-		settings = append(settings, NewSetting(Optional, "--enable-prompt-tokens-details"))
+		settings = append(settings, VLLMCachedTokens)
 	}
 	if seconds := vllmShutdownSeconds(s); seconds > 0 {
 		settings = append(settings, NewSetting(Optional, VLLMShutdownFlag, strconv.FormatInt(seconds, 10)))
@@ -249,21 +270,89 @@ func vllmSettings(s *Server) (settings []Setting) {
 	return append(settings, connectorSettings(s)...)
 }
 
+// vllmVariables leaves it to the startup probe to end a slow start. With several API servers, as with data parallelism, these
+// would give up on their engines after ten minutes. The Pod templates of VLLMServices depend on it.
+func vllmVariables(s *Server, c *corev1.Container) []corev1.EnvVar {
+	maybeSeveral := func(names ...string) bool {
+		number, isWritten := s.Value(names...)
+		return isWritten && number != "1"
+	}
+	if s.ShowsAllFlags() && !maybeSeveral(vllmDataSize...) && !maybeSeveral(vllmServerCount...) {
+		return nil
+	}
+	seconds := 2 * int64(StartupSeconds) // The longest that a default probe waits.
+	if p := c.StartupProbe; p != nil {
+		period, failures := cmp.Or(p.PeriodSeconds, ProbePeriodSeconds), cmp.Or(p.FailureThreshold, ProbeFailureThreshold)
+		seconds = max(seconds, int64(p.InitialDelaySeconds)+int64(period)*int64(failures))
+	}
+	const longest = math.MaxInt32 / 1000 // vLLM passes milliseconds to ZeroMQ.
+	return []corev1.EnvVar{{Name: "VLLM_ENGINE_READY_TIMEOUT_S", Value: strconv.FormatInt(min(seconds, longest), 10)}}
+}
+
+const nixlConnector = "NixlConnector"
+
+// writtenConnector returns the keys and values of the connector's flags as one text.
+func writtenConnector(s *Server) string {
+	var words []string
+	for flag := range s.Arguments().Flags() {
+		name, _, _ := strings.Cut(flag.Name, ".")
+		if standsFor(name, []string{VLLMConnectorFlag}) {
+			words = append(words, flag.Name, flag.Value)
+		}
+	}
+	return strings.Join(words, " ")
+}
+
 func connectorSettings(s *Server) []Setting {
-	const config, connector = VLLMConnectorFlag, "NixlConnector"
+	const config, backends = VLLMConnectorFlag, `["` + libfabricBackend + `"]`
 	role := map[Phase]string{Prefill: "kv_producer", Decode: "kv_consumer"}[s.Phase]
 	if role == "" {
 		return nil
 	}
-	_, isDotted := s.Arguments().Last(func(name string) bool { return strings.HasPrefix(name, config+".") })
-	if !isDotted {
-		return []Setting{NewSetting(Required, config, fmt.Sprintf(`{"kv_connector":%q,"kv_role":%q}`, connector, role))}
+	if !hasDottedConnector(s) {
+		members := fmt.Sprintf(`"kv_connector":%q,"kv_role":%q`, nixlConnector, role)
+		if s.usesEFA() {
+			members += `,"kv_connector_extra_config":{"backends":` + backends + `}`
+		}
+		return []Setting{NewSetting(Required, config, "{"+members+"}")}
 	}
 	// vLLM merges dotted keys with each other, and then ignores the JSON form. The second names are as the reader spells them.
-	return []Setting{
-		{[]string{config + ".kv_connector", config + ".kv-connector"}, []string{connector}, Required},
-		{[]string{config + ".kv_role", config + ".kv-role"}, []string{role}, Required},
+	connector := Setting{[]string{config + ".kv_connector", config + ".kv-connector"}, []string{nixlConnector}, Required}
+	settings := []Setting{connector, {[]string{config + ".kv_role", config + ".kv-role"}, []string{role}, Required}}
+	written, isWritten := s.Value(connector.Names...)
+	usesNIXL := !isWritten || written == nixlConnector
+	if usesNIXL && s.usesEFA() && !strings.Contains(writtenConnector(s), "backends") {
+		settings = append(settings, NewSetting(Required, config+".kv_connector_extra_config.backends", backends))
 	}
+	return settings
+}
+
+func hasDottedConnector(s *Server) bool {
+	_, isDotted := s.Arguments().Last(func(name string) bool { return strings.HasPrefix(name, VLLMConnectorFlag+".") })
+	return isDotted
+}
+
+// vllmTransport knows only NIXL's default, and the backend that the plugin sets.
+func vllmTransport(s *Server) string {
+	connector := writtenConnector(s)
+	switch {
+	case !strings.Contains(connector, nixlConnector) || !s.ShowsAllFlags() || !isReadable(connector):
+		return ""
+	case !strings.Contains(connector, "backends"):
+		return "UCX"
+	case strings.Contains(connector, `["`+libfabricBackend+`"]`):
+		return libfabricBackend
+	default:
+		return ""
+	}
+}
+
+// vllmUnusedRDMA is only about EFA, because NIXL's default backend finds other devices by itself.
+func vllmUnusedRDMA(s *Server) string {
+	if !s.usesEFA() || hasDottedConnector(s) || vllmTransport(s) != "UCX" {
+		return ""
+	}
+	return fmt.Sprintf(`it requests %s: add "kv_connector_extra_config":{"backends":[%q]} to %s`, efaResource, libfabricBackend, VLLMConnectorFlag)
 }
 
 // waitForEntry runs the words that follow it once the entry Pod has an address. They never become part of the script.
@@ -278,7 +367,7 @@ func completeVLLM(s *Server, c *corev1.Container) {
 		return
 	}
 	c.Command = slices.Concat(waitForEntry, c.Command)
-	if s.Has("--api-server-count", "-asc") {
+	if s.Has(vllmServerCount...) {
 		c.Args = append(c.Args, "--api-server-count=0") // The number is meant for the entry, and a worker refuses any other.
 	}
 }

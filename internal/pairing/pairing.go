@@ -2,7 +2,7 @@
 // useless to another, and an engine that reads it fails or answers nonsense.
 //
 // Two servers are a pair if one spec has described both, whatever their flags say: the user knows best. Servers of different
-// specs are a pair unless the weights of either role are known to differ between these specs.
+// specs are a pair unless the weights of either role, or the transport of its cache, are known to differ between these specs.
 //
 // A Pod belongs to every revision that has its template, not only to the one in its label. So being a pair is not transitive.
 // If one edit changes the weights of prefill and the next one those of decode, the old decode servers pair with old and new
@@ -80,7 +80,7 @@ func (r *Rule) judge(prefill, decode Origin) verdict {
 		for _, p := range ofPrefill {
 			for _, d := range ofDecode {
 				isUntried := p == hash || d == hash
-				if isUntried && (p == d || r.keepsWeights(prefill.Role, p, d) && r.keepsWeights(decode.Role, d, p)) {
+				if isUntried && (p == d || r.keepsCache(prefill.Role, p, d) && r.keepsCache(decode.Role, d, p)) {
 					return verdict{isPair: true, evidence: [2]string{p, d}}
 				}
 			}
@@ -100,9 +100,9 @@ func (r *Rule) describes(hash string, o Origin) bool {
 	return hasRole && (hash == o.Revision || roleHash == o.RoleHash)
 }
 
-// keepsWeights reports whether a role of one revision may have the same weights in another. If it has another name there, it
-// is the role in the same position.
-func (r *Rule) keepsWeights(role, own, other string) bool {
+// keepsCache reports whether a role of one revision may have the same weights and transport in another. If it has another
+// name there, it is the role in the same position.
+func (r *Rule) keepsCache(role, own, other string) bool {
 	before, after := r.get(own).Model, r.get(other).Model
 	hasName := func(candidate workloadv1alpha1.Role) bool { return candidate.Name == role }
 	i, j := slices.IndexFunc(before.Roles, hasName), slices.IndexFunc(after.Roles, hasName)
@@ -112,6 +112,9 @@ func (r *Rule) keepsWeights(role, own, other string) bool {
 	if j >= len(after.Roles) {
 		return true
 	}
-	a, b := before.Entry(&before.Roles[i]).Weights(), after.Entry(&after.Roles[j]).Weights()
-	return a == b || a == "" || b == ""
+	a, b := before.Entry(&before.Roles[i]), after.Entry(&after.Roles[j])
+	return mayBeEqual(a.Weights(), b.Weights()) && mayBeEqual(a.Transport(), b.Transport())
 }
+
+// mayBeEqual compares two facts, which are "" if they are unknown.
+func mayBeEqual(a, b string) bool { return a == b || a == "" || b == "" }

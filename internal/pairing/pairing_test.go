@@ -28,6 +28,11 @@ func vllm(prefill, decode string) *pairing.Revision {
 	return revision("vllm serve "+prefill, "vllm serve "+decode)
 }
 
+func sglang(backend string) *pairing.Revision {
+	command := "sglang serve a --disaggregation-transfer-backend=" + backend
+	return revision(command, command)
+}
+
 // downloaded returns a revision with spec.weights, which a wrapper loads.
 func downloaded(model, branch, claim, commit string) *pairing.Revision {
 	rev := revision("/start", "/start")
@@ -66,6 +71,7 @@ func TestPairs(t *testing.T) {
 		"new flags":                       {history{"old": vllm("a", "a"), "new": vllm("a --seed=1", "a --seed=1")}, true, true},
 		"new weights":                     {history{"old": vllm("a", "a"), "new": vllm("b", "b")}, false, false},
 		"a new --revision":                {history{"old": vllm("a", "a"), "new": vllm("a --revision=2", "a --revision=2")}, false, false},
+		"another transport":               {history{"old": sglang("mooncake_tcp"), "new": sglang("nixl")}, false, false},
 		"roles that always differ":        {history{"old": vllm("a", "b"), "new": vllm("a --seed=1", "b --seed=1")}, true, true},
 		"only one role changes":           {history{"old": vllm("a", "a"), "new": vllm("b", "a")}, true, true},
 		"new weights for one of two":      {history{"old": vllm("a", "a"), "new": vllm("b", "a --seed=1")}, false, false},

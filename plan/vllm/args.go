@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 )
 
@@ -16,6 +17,9 @@ func arguments(v *aiinfrav1alpha1.VLLMService, end termination, version defaults
 		"--model", v.Spec.ModelPath,
 		"--served-model-name", v.Spec.ModelName,
 		"--port", itoa(port(v)),
+	}
+	if version >= defaultsEngine && vllmspec.GetsCachedTokens(&v.Spec) {
+		args = append(args, engine.VLLMCachedTokens.Words()...)
 	}
 	for _, arg := range vllmspec.DefaultedArgs(&e) {
 		if !arg.Omitted {

@@ -17,8 +17,8 @@ import (
 // defaultsVersion selects Gangway's defaults for the Pod template. A Deployment keeps its version until the user
 // changes the template, so that an upgrade restarts no Pod.
 //
-// To add or change a default, add a version, and apply the default only from that version on. The template of a
-// released version never changes.
+// To add or change a default, add two versions, one of which waits for open requests, and apply the default only from
+// the first on. The template of a released version never changes.
 type defaultsVersion int32
 
 const (
@@ -32,24 +32,37 @@ const (
 	defaultsExitLog
 	// defaultsOpenRequests delays SIGTERM while vLLM has open requests. Only some models get it; see newestDefaults.
 	defaultsOpenRequests
+	// defaultsEngine is defaultsExitLog with the report of cached tokens, and with time for data-parallel ranks to start.
+	defaultsEngine
+	// defaultsEngineOpenRequests is defaultsEngine with the delay of defaultsOpenRequests.
+	defaultsEngineOpenRequests
 
 	// latestDefaults is the latest version that all models get.
-	latestDefaults = defaultsExitLog
+	latestDefaults = defaultsEngine
 )
+
+func (v defaultsVersion) waitsForOpenRequests() bool {
+	return v == defaultsOpenRequests || v >= defaultsEngineOpenRequests
+}
+
+// includes reports whether a version has all defaults of another one.
+func (v defaultsVersion) includes(other defaultsVersion) bool {
+	return v >= other && (v.waitsForOpenRequests() || !other.waitsForOpenRequests())
+}
 
 // annotationDefaults repeats the version on the Deployment, because a status can be lost.
 const annotationDefaults = "gangway.dev/pod-defaults"
 
 // newestDefaults returns the version for a new template. Another Gateway may send new requests to a terminating Pod, whose wait
-// for them would then never end, so defaultsOpenRequests is only for Gangway's own. A model that leaves that Gateway keeps
-// the version, so that no Pod restarts.
+// for them would then never end, so that wait is only for Gangway's own. A model that leaves that Gateway keeps
+// the wait, so that no Pod restarts.
 func newestDefaults(s Snapshot) defaultsVersion {
 	isBehindOwnGateway := s.Route.ControllerName == names.GatewayController || servers.Read(s.Route.HTTPRoute, s.VLLMService.UID) != nil
-	present := max(defaultsVersion(s.VLLMService.Status.PodDefaults.Version), annotatedDefaults(s.Deployment))
+	waitsAlready := defaultsVersion(s.VLLMService.Status.PodDefaults.Version).waitsForOpenRequests() || annotatedDefaults(s.Deployment).waitsForOpenRequests()
 	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
 	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
-	if isBehindOwnGateway || precedesGateway || present >= defaultsOpenRequests {
-		return defaultsOpenRequests
+	if isBehindOwnGateway || precedesGateway || waitsAlready {
+		return defaultsEngineOpenRequests
 	}
 	return latestDefaults
 }
@@ -72,7 +85,7 @@ func defaultsFor(s Snapshot) defaultsVersion {
 	recorded := v.Status.PodDefaults
 	version := min(defaultsVersion(recorded.Version), newest)
 	for candidate := newest; candidate >= max(version, defaultsInitial); candidate-- {
-		if hasTemplate(d, v, candidate) {
+		if newest.includes(candidate) && candidate.includes(version) && hasTemplate(d, v, candidate) {
 			return candidate
 		}
 	}

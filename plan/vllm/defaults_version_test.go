@@ -66,6 +66,43 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 	}
 }
 
+func TestDefaultsOfGangway04WaitForTheUser(t *testing.T) {
+	for released, next := range map[defaultsVersion]defaultsVersion{defaultsExitLog: defaultsEngine, defaultsOpenRequests: defaultsEngineOpenRequests} {
+		s := upgradedSnapshot()
+		spec := &s.VLLMService.Spec
+		spec.ExtraArgs = []string{"--data-parallel-size=2"}
+		setDeployment(s.Deployment, s.VLLMService, released)
+		s.VLLMService.Status.PodDefaults.Version = int32(released)
+		expect := func(after string, want defaultsVersion) {
+			t.Helper()
+			for range 2 {
+				status := Compute(s, now).Status
+				s.Deployment, _ = deploymentUpdate(s)
+				s.VLLMService.Status = status
+				if !hasTemplate(s.Deployment, s.VLLMService, want) || status.PodDefaults.Version != int32(want) {
+					t.Fatalf("version %d after %s: want version %d, got %+v and %v", released, after, want, status.PodDefaults, s.Deployment.Spec.Template.Spec)
+				}
+			}
+		}
+		expect("the upgrade", released)
+		*spec.Replicas++
+		expect("scaling", released)
+		spec.Image = "vllm/vllm-openai:v0.34.0"
+		expect("a new image", next)
+	}
+}
+
+// With maxDrainSeconds, versions with and without the wait have the same template.
+func TestAnUpgradeAddsNoWaitBehindAnotherGateway(t *testing.T) {
+	s := upgradedSnapshot()
+	s.VLLMService.Spec.GatewayRef.MaxDrainSeconds = new(int32(60))
+	setDeployment(s.Deployment, s.VLLMService, defaultsExitLog)
+	s.VLLMService.Status.PodDefaults.Version = int32(defaultsExitLog)
+	if got := defaultsFor(s); got != defaultsExitLog {
+		t.Errorf("got version %d, want %d", got, defaultsExitLog)
+	}
+}
+
 // Clusters store these templates and their hashes. A change of either restarts models at an upgrade.
 func TestReleasedDefaultsNeverChange(t *testing.T) {
 	want := [defaultsOpenRequests + 1]string{

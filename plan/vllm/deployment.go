@@ -14,6 +14,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -154,7 +155,7 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 	if version >= defaultsExitLog {
 		messagePolicy = corev1.TerminationMessageFallbackToLogsOnError
 	}
-	return corev1.Container{
+	c := corev1.Container{
 		Name:            containerName,
 		Image:           s.Image,
 		ImagePullPolicy: poddefaults.PullPolicy(s.Image),
@@ -175,6 +176,10 @@ func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpe
 		TerminationMessagePath:   corev1.TerminationMessagePathDefault,
 		TerminationMessagePolicy: messagePolicy,
 	}
+	if version >= defaultsEngine {
+		vllmspec.Server(c).AddVariables(&c)
+	}
+	return c
 }
 
 func port(v *aiinfrav1alpha1.VLLMService) int32 { return cmp.Or(v.Spec.Port, names.DefaultPort) }

@@ -62,7 +62,7 @@ func newTermination(s *v1alpha1.VLLMServiceSpec, version defaultsVersion) termin
 	if ref := s.GatewayRef; ref != nil && ref.DrainSeconds != nil {
 		t.sleepSeconds = int64(*ref.DrainSeconds)
 	}
-	if version >= defaultsOpenRequests && t.sleepSeconds > 0 {
+	if version.waitsForOpenRequests() && t.sleepSeconds > 0 {
 		t.maxDrainSeconds = defaultMaxDrainSeconds
 	}
 	if ref := s.GatewayRef; ref != nil && ref.MaxDrainSeconds != nil {

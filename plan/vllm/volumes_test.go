@@ -1,6 +1,7 @@
 package vllm
 
 import (
+	"slices"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -23,10 +24,12 @@ func TestReadOnlyPodGetsAHomeUnlessThatHidesItsModel(t *testing.T) {
 			Image: "vllm/vllm-openai", ModelPath: tc.model, SecurityContext: &corev1.SecurityContext{ReadOnlyRootFilesystem: new(true)},
 		}
 		for _, name := range tc.env {
-			addEnv(s, name, "1")
+			s.Env = append(s.Env, corev1.EnvVar{Name: name, Value: "1"})
 		}
 		addVolumes(s, latestDefaults)
-		if hasEnv(s, "HOME") != tc.want || mounts(s, cachePath) != tc.want {
+		hasHome := slices.ContainsFunc(s.Env, func(v corev1.EnvVar) bool { return v.Name == "HOME" })
+		mountsCache := slices.ContainsFunc(s.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == "/var/cache/vllm" })
+		if hasHome != tc.want || mountsCache != tc.want {
 			t.Errorf("%+v: got %v and %v", tc, s.Env, s.VolumeMounts)
 		}
 	}

@@ -30,6 +30,10 @@ func engineRole(name string, workers int, container string) string {
 	return fmt.Sprintf("{name: %s, workerReplicas: %d, entryTemplate: %s},", name, workers, engineTemplate(container))
 }
 
+func privilegedRole(name string) string {
+	return "{name: " + name + ", entryTemplate: {spec: {hostNetwork: true, containers: [{name: c, image: i, args: [m], securityContext: {privileged: true}}]}}},"
+}
+
 func vllmCase(name string, workers int, container string) messageCase {
 	return engineCase(name, "vllm", engineRole("a", workers, container), "")
 }
@@ -40,6 +44,7 @@ func ownWorkerCase(name, entry, worker string) messageCase {
 
 const (
 	routerRole  = "{name: router, entryTemplate: {spec: {containers: [{name: router, image: vllm/vllm-router}]}}},"
+	withEFA     = ", resources: {limits: {vpc.amazonaws.com/efa: 1}}"
 	splitSGLang = "gatewayRef: {prefillDecode: {protocol: SGLang}}"
 )
 
@@ -53,6 +58,13 @@ func engineMessages() []messageCase {
 		engineCase("the plugin of the other engine", "sglang", one, ""),
 		engineCase("the protocol of the other engine", "vllm", engineRole("prefill", 0, "args: [m]")+decode, splitSGLang),
 		engineCase("RDMA in one role", "sglang", engineRole("prefill", 0, "args: [m], resources: {limits: {rdma/ib: 1}}")+decode, splitSGLang),
+		engineCase("EFA in one role", "sglang", engineRole("prefill", 0, "args: [m]"+withEFA)+decode, splitSGLang),
+		engineCase("privileged Pods on the host's network", "sglang", privilegedRole("prefill")+privilegedRole("decode"), splitSGLang),
+		engineCase("EFA with a connector that lacks its backend", "vllm", engineRole("decode", 0, "args: [m]"+withEFA)+
+			engineRole("prefill", 0, `args: [m, '--kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_both"}']`+withEFA),
+			"gatewayRef: {prefillDecode: {protocol: vLLM}}"),
+		engineCase("workers on the host's network with another DNS policy", "vllm",
+			"{name: a, workerReplicas: 1, entryTemplate: {spec: {hostNetwork: true, dnsPolicy: ClusterFirst, containers: [{name: c, image: i, args: [m, -tp=2]}]}}}", ""),
 		engineCase("names that SGLang cannot serve", "sglang", decode, "gatewayRef: {models: ['qwen:8b', --chat]}"),
 		engineCase("a sidecar before the engine", "vllm", `{name: a, entryTemplate: {spec: {containers: [
   {name: exporter, image: e, ports: [{containerPort: 9400}]}, {name: vllm, image: i, args: [m]}]}}}`, ""),

@@ -84,6 +84,12 @@ var (
 		Example:     "only the prefill role requests rdma/ib",
 		Fix:         "set " + engine.TransferBackendFlag + " in both roles",
 	})
+	warnEngineRDMA = newRule(Rule{
+		ID: "engine-rdma-unused", Effect: Warns, Field: engineArgsField,
+		Requirement: "the cache can go from prefill to decode over TCP, although the Pod may have RDMA",
+		Example:     "a privileged Pod of SGLang with hostNetwork",
+		Fix:         "choose the network as the message says",
+	})
 )
 
 // engineRole is a role in the scope of the plugin vllm or sglang, as the user wrote it.
@@ -223,6 +229,9 @@ func engineWarnings(ms *workloadv1alpha1.ModelServing) (warnings []Warning) {
 	roles := slices.DeleteFunc(engineRoles(ms), func(r engineRole) bool { return r.entry == nil })
 	for _, r := range roles {
 		warnings = slices.Concat(warnings, withheldFlagWarnings(r), enginePortWarnings(ms, r), idleGPUWarnings(r))
+		if unused := r.entry.UnusedRDMA(); unused != "" {
+			warnings = append(warnings, warnEngineRDMA.warn(r.containerPath(r.entry).Child("args"), "%s", unused))
+		}
 	}
 	if slices.ContainsFunc(roles, func(r engineRole) bool { return r.plugin == plugins.SGLang && len(r.entry.ServedNames()) > 1 }) {
 		warnings = append(warnings, warnEngineNames.warn(field.NewPath("spec", "gatewayRef", "models"), "%s", warnEngineNames.Fix))

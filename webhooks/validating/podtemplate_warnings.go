@@ -47,6 +47,12 @@ var (
 		Example:     "hostname: server",
 		Fix:         "remove it, and use that plugin for a DNS name of each Pod",
 	})
+	warnPodDNS = newRule(Rule{
+		ID: "pod-dns-policy", Effect: Warns, Field: "*Template.spec.dnsPolicy",
+		Requirement: "with hostNetwork and this policy, ENTRY_ADDRESS does not resolve, so the workers wait for ever",
+		Example:     "hostNetwork: true with workerReplicas: 1, and no plugin for the engine",
+		Fix:         "set it to ClusterFirstWithHostNet",
+	})
 	warnPodMountPath = newRule(Rule{
 		ID: "pod-mount-path", Effect: Warns, Field: "*Template.spec.containers[].volumeMounts[].mountPath",
 		Requirement: "some container runtimes do not support ':' in a path",
@@ -87,6 +93,8 @@ func templateWarnings(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.
 		warnIf(replaced, warnPodHostname, at.Child("subdomain"))
 	}
 	warnIf(spec.RestartPolicy != "" && spec.RestartPolicy != corev1.RestartPolicyAlways, warnPodRestartPolicy, at.Child("restartPolicy"))
+	mayKnowTheCluster := !spec.HostNetwork || spec.DNSPolicy == corev1.DNSClusterFirstWithHostNet || spec.DNSPolicy == corev1.DNSNone
+	warnIf(role.WorkerReplicas > 0 && !mayKnowTheCluster, warnPodDNS, at.Child("dnsPolicy"))
 	checkMounts := func(c *corev1.Container, at *field.Path) {
 		if i := slices.IndexFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return strings.Contains(m.MountPath, ":") }); i >= 0 {
 			warnIf(true, warnPodMountPath, at.Child("volumeMounts").Index(i).Child("mountPath"))

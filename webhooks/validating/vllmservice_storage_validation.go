@@ -9,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 var (
@@ -82,7 +82,7 @@ func validateModelPath(s *aiinfrav1alpha1.VLLMServiceSpec, mountValid bool, mode
 	switch {
 	case model == "":
 		return vllmRequired(model, modelAt)
-	case !vllmspec.IsPath(model), s.Weights != nil:
+	case !engine.IsPath(model), s.Weights != nil:
 		return nil
 	case !path.IsAbs(model):
 		errs = append(errs, ruleModelPath.invalid(modelAt, model, "use the absolute path, for example %q", clip(path.Join("/", mount, model))))
@@ -104,13 +104,13 @@ func isInVolumeMount(s *aiinfrav1alpha1.VLLMServiceSpec) bool {
 }
 
 func modelPathWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, at *field.Path) []Warning {
-	cached := slices.ContainsFunc(s.Volumes, func(v corev1.Volume) bool { return v.Name == vllmspec.CacheVolume })
+	cached := slices.ContainsFunc(s.Volumes, func(v corev1.Volume) bool { return v.Name == engine.VLLM.CacheVolume() })
 	switch {
 	case s.Weights != nil, objectStorage.MatchString(s.ModelPath):
 		return nil
 	case strings.Contains(s.ModelPath, "://"):
 		return []Warning{warnModelURL.warn(at, "%s", warnModelURL.Fix)}
-	case s.ModelPath != "" && !vllmspec.IsPath(s.ModelPath) && !cached:
+	case s.ModelPath != "" && !engine.IsPath(s.ModelPath) && !cached:
 		return []Warning{warnHubModel.warn(at, "%s", warnHubModel.Fix)}
 	case path.IsAbs(s.ModelPath) && s.Storage.MountPath == "" && !isInVolumeMount(s):
 		return []Warning{warnModelInImage.warn(at, "if it has no %q, add storage or volumeMounts, or use a model ID", clip(s.ModelPath))}

@@ -9,7 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 var ruleWeightsModel = newRule(Rule{
@@ -59,7 +59,7 @@ func modelFix(text string) string {
 	switch {
 	case objectStorage.MatchString(text):
 		return "the engine loads from object storage itself: remove weights, and give it the URL as its model"
-	case vllmspec.IsPath(text), strings.HasPrefix(text, "file://"), strings.HasPrefix(text, "pvc://"):
+	case engine.IsPath(text), strings.HasPrefix(text, "file://"), strings.HasPrefix(text, "pvc://"):
 		return "files on a volume or in the image need no download: remove weights, and give the engine their path"
 	case address == "" && registryAddress.MatchString(text):
 		return "an OCI image needs no download: remove weights, mount it as an image volume, and give the engine its path"

@@ -34,7 +34,7 @@ func (s *Server) missingFlags() (added, withheld []string) {
 	for _, f := range s.settings() {
 		canAdd := s.IsDirect() && (!s.HasConfigFile() || f.Need == engine.PerReplica)
 		switch {
-		case s.Has(f.Names...), s.Arguments().Has("--no-" + strings.TrimPrefix(f.Names[0], "--")):
+		case s.HasSetting(f):
 		case canAdd:
 			added = append(added, f.Words()...)
 		case f.Need != engine.Optional:

@@ -2,7 +2,6 @@ package engineplugin
 
 import (
 	"cmp"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
@@ -22,9 +21,17 @@ func (s *Server) completed() *workloadv1alpha1.PodTemplateSpec {
 		c.Ports = s.withPort(c.Ports, port)
 		s.addProbes(c, port)
 	}
-	addSharedMemory(pod, c)
+	if !engine.HasSharedMemory(pod.HostIPC, c.VolumeMounts) {
+		engine.MountEmptyDir(pod, c, engine.SharedMemoryVolume, engine.SharedMemoryPath, engine.SharedMemory(nil))
+	}
+	engine.Directories{Engine: s.Engine, Pod: pod, Container: c, Model: cmp.Or(s.WrittenModel(), s.ModelPath)}.Add()
+	if pod.HostNetwork {
+		// Otherwise the Pod asks the node's resolver, which does not know the address of the entry.
+		pod.DNSPolicy = cmp.Or(pod.DNSPolicy, corev1.DNSClusterFirstWithHostNet)
+	}
 	// With service links, a Service named "vllm" sets VLLM_PORT=tcp://..., which the engine takes for its own setting.
 	pod.EnableServiceLinks = cmp.Or(pod.EnableServiceLinks, new(false))
+	s.AddVariables(c)
 	s.Complete(c)
 	pod.TerminationGracePeriodSeconds = cmp.Or(pod.TerminationGracePeriodSeconds, new(engine.GraceSeconds(s.ShutdownSeconds())))
 	return template
@@ -48,16 +55,4 @@ func (s *Server) addProbes(c *corev1.Container, port int32) {
 		startup.TimeoutSeconds = max(readiness.TimeoutSeconds, c.ReadinessProbe.TimeoutSeconds)
 	}
 	c.StartupProbe, c.ReadinessProbe = cmp.Or(c.StartupProbe, startup), cmp.Or(c.ReadinessProbe, readiness)
-}
-
-// addSharedMemory mounts an emptyDir, or the user's volume of the same name.
-func addSharedMemory(pod *corev1.PodSpec, c *corev1.Container) {
-	if engine.HasSharedMemory(pod.HostIPC, c.VolumeMounts) {
-		return
-	}
-	const name = engine.SharedMemoryVolume
-	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == name }) {
-		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: corev1.VolumeSource{EmptyDir: new(engine.SharedMemory(nil))}})
-	}
-	c.VolumeMounts = append(c.VolumeMounts, corev1.VolumeMount{Name: name, MountPath: engine.SharedMemoryPath})
 }

@@ -2,24 +2,28 @@
 package vllmspec
 
 import (
-	"strings"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
-// CacheVolume is the name of the volume that vLLM downloads and compiles to.
-const CacheVolume = "vllm-cache"
-
-// IsPath returns false for a model ID and for a URL.
-func IsPath(model string) bool {
-	return strings.HasPrefix(model, "/") || strings.HasPrefix(model, ".") || strings.HasPrefix(model, "~")
-}
-
 // ExtraArgs returns them as the user wrote them.
 func ExtraArgs(s *v1alpha1.VLLMServiceSpec) commandline.Command {
 	return commandline.Command{Words: s.ExtraArgs}
+}
+
+// Server returns what vLLM reads of a container.
+func Server(c corev1.Container) *engine.Server {
+	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}, 0, engine.Place{})
+}
+
+// GetsCachedTokens reports whether Gangway can add engine.VLLMCachedTokens: vLLM starts with it, and the user has not decided.
+func GetsCachedTokens(s *v1alpha1.VLLMServiceSpec) bool {
+	written := Server(corev1.Container{Command: s.Command, Args: s.ExtraArgs})
+	return engine.TakesVLLMCachedTokens(s.Image, s.Command) && !written.HasSetting(engine.VLLMCachedTokens) && !written.HasConfigFile()
 }
 
 // TakesPositionalModel reports whether the model can be the first argument. "vllm serve" has deprecated --model, but the

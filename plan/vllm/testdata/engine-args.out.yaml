@@ -3,7 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "3"
+    gangway.dev/pod-defaults: "5"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen
@@ -41,6 +41,7 @@ spec:
         - qwen
         - --port
         - "9000"
+        - --enable-prompt-tokens-details
         - --dtype
         - bfloat16
         - --max-model-len

@@ -3,7 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "3"
+    gangway.dev/pod-defaults: "5"
     gangway.dev/user-labels: team
   labels:
     app.kubernetes.io/managed-by: gangway
@@ -44,6 +44,7 @@ spec:
         - qwen
         - --port
         - "8000"
+        - --enable-prompt-tokens-details
         - --dtype
         - auto
         - --max-model-len

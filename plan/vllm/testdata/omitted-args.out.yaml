@@ -3,7 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "3"
+    gangway.dev/pod-defaults: "5"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen
@@ -47,6 +47,8 @@ spec:
         env:
         - name: XDG_CACHE_HOME
           value: /var/cache/vllm
+        - name: VLLM_ENGINE_READY_TIMEOUT_S
+          value: "3600"
         image: vllm/vllm-openai:v0.33.0
         imagePullPolicy: IfNotPresent
         lifecycle:

@@ -4,7 +4,7 @@ kind: Deployment
 metadata:
   annotations:
     gangway.dev/pod-annotations: team
-    gangway.dev/pod-defaults: "3"
+    gangway.dev/pod-defaults: "5"
   labels:
     app.kubernetes.io/managed-by: gangway
     gangway.dev/vllmservice: qwen
@@ -43,6 +43,7 @@ spec:
         - qwen
         - --port
         - "8000"
+        - --enable-prompt-tokens-details
         - --dtype
         - auto
         - --max-model-len

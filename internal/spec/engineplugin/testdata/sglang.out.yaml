@@ -13,6 +13,11 @@
         - sglang
         - serve
         - $(MODEL_PATH)
+        env:
+        - name: MC_TCP_MAX_QUEUED_TRANSFERS_PER_PEER
+          value: "65535"
+        - name: SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES
+          value: "64"
         image: lmsysorg/sglang:v1.0.1
         name: sglang
         ports:

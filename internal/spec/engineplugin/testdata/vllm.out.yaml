@@ -136,6 +136,8 @@
             fieldRef:
               apiVersion: v1
               fieldPath: status.podIP
+        - name: VLLM_ENGINE_READY_TIMEOUT_S
+          value: "3600"
         image: vllm/vllm-openai:v0.36.0
         name: server
         ports:
@@ -198,6 +200,8 @@
             fieldRef:
               apiVersion: v1
               fieldPath: status.podIP
+        - name: VLLM_ENGINE_READY_TIMEOUT_S
+          value: "3600"
         image: vllm/vllm-openai:v0.36.0
         name: server
         resources: {}
