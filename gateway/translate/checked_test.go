@@ -34,7 +34,7 @@ func failProbe(p *gangwaytesting.PodWrapper) { p.NotReady(checkedAt) }
 func (m *splitModel) expectChecked(want ...string) {
 	m.t.Helper()
 	backends := m.translator.Translate(new(*m.Resources)).Snapshots[splitGateway].Backends
-	if fresh := New(m.translator.options).Translate(m.Resources).Snapshots[splitGateway].Backends; !reflect.DeepEqual(backends, fresh) {
+	if fresh := New(Options{ControllerName: controllerName}).Translate(m.Resources).Snapshots[splitGateway].Backends; !reflect.DeepEqual(backends, fresh) {
 		m.t.Errorf("a new Translator differs:\n%s", cmp.Diff(backends, fresh))
 	}
 	var got []string

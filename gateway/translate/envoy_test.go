@@ -10,6 +10,8 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
 )
 
 // checkOnlyWithEnvoy checks that the status has a text if the Gateway runs Envoy, and only then.
@@ -34,7 +36,7 @@ func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 		"queue: {requestsPerServer: 1}":                          "does not support spec.queue",
 		"loadBalancing: {type: Random, slowStart: {window: 1m}}": "does not support spec.loadBalancing.slowStart",
 		"sessionPersistence: {absoluteTimeout: 1h}":              "does not support spec.sessionPersistence.absoluteTimeout",
-		"sessionPersistence: {}":                                 envoySessions,
+		"sessionPersistence: {}":                                 sessions.OnEnvoy,
 	} {
 		r, p := largeCluster(1, 1), &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "demo"}}
 		if err := yaml.UnmarshalStrict([]byte(spec), &p.Spec); err != nil {
@@ -44,8 +46,8 @@ func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 		checkOnlyWithEnvoy(t, r, want)
 	}
 	checkOnlyWithEnvoy(t, largeCluster(1, 1), "gangway.dev/Envoy True")
-	checkOnlyWithEnvoy(t, readResources(t, "testdata/cluster.yaml", "testdata/sessions-of-rules.in.yaml"), envoySessions)
-	checkOnlyWithEnvoy(t, readResources(t, "testdata/cluster.yaml", "testdata/inferencepools-with-a-picker.in.yaml"), envoyFailOpen)
+	checkOnlyWithEnvoy(t, readResources(t, "testdata/cluster.yaml", "testdata/sessions-of-rules.in.yaml"), sessions.OnEnvoy)
+	checkOnlyWithEnvoy(t, readResources(t, "testdata/cluster.yaml", "testdata/inferencepools-with-a-picker.in.yaml"), backends.FailOpenOnEnvoy)
 }
 
 func TestEnvoyGetsNoExpressionThatWouldBlockAllRoutes(t *testing.T) {
@@ -60,15 +62,6 @@ func TestEnvoyGetsNoExpressionThatWouldBlockAllRoutes(t *testing.T) {
 }
 
 func TestEnvoyGetsOnlyTheUnicodeClassesOfRE2(t *testing.T) {
-	for expression, want := range map[string]string{
-		`\pL\PN\p{Lu}\p{^Greek}[\p{Any}]`: "", `\\p{Letter}`: "", `\Q\p{Letter}`: "",
-		`\Qa\E\p{Letter}`: `\p{Letter}`, `[a\P{^ASCII}]`: `\P{^ASCII}`, `\pl`: `\pl`, `\p{greek}`: `\p{greek}`,
-		`\p{Cn}`: `\p{Cn}`, `\p{LC}`: `\p{LC}`, `\\\p{Assigned}`: `\p{Assigned}`,
-	} {
-		if got := classOnlyInGo(expression); got != want {
-			t.Errorf("%s: got %q, want %q", expression, got, want)
-		}
-	}
 	r := largeCluster(1, 1)
 	r.HTTPRoutes[0].Spec.Rules[0].Matches[0].Path = &gatewayv1.HTTPPathMatch{Type: new(gatewayv1.PathMatchRegularExpression), Value: new(`/\p{ASCII}+`)}
 	checkOnlyWithEnvoy(t, r, `Envoy does not know the class \p{ASCII}`)

@@ -14,6 +14,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
 // notForTranslation are the fields that need not change the configuration of data planes.
@@ -59,7 +65,8 @@ func TestEachFieldIsTranslatedOrUnsupported(t *testing.T) {
 				original := reflect.ValueOf(v.Interface())
 				defer v.Set(original)
 				for _, other := range []reflect.Value{reflect.Zero(v.Type()), someValue(v.Type())} {
-					if v.Set(other); configuration(t, r) != before {
+					v.Set(other)
+					if configuration(t, r) != before {
 						open.Delete(name)
 					}
 				}
@@ -75,10 +82,10 @@ func TestUnsupportedFieldsAreReported(t *testing.T) {
 	result := New(Options{ControllerName: controllerName}).Translate(readResources(t, "testdata/cluster.yaml", "testdata/unsupported-fields-are-reported.in.yaml"))
 	status := map[string]string{"BackendTLSPolicy": fmt.Sprint(result.BackendTLSPolicies)}
 	for _, s := range result.Gateways {
-		status[kindGateway] += fmt.Sprint(s.Conditions)
+		status[cluster.Gateway] += fmt.Sprint(s.Conditions)
 	}
 	for _, s := range result.ListenerSets {
-		status[kindListenerSet] += fmt.Sprint(s.Conditions)
+		status[cluster.ListenerSet] += fmt.Sprint(s.Conditions)
 	}
 	for name, parents := range result.Routes {
 		status[name.Kind] += fmt.Sprint(parents)
@@ -164,12 +171,17 @@ func someValue(t reflect.Type) reflect.Value {
 func configuration(t *testing.T, r *Resources) string {
 	t.Helper()
 	all := map[string]any{}
-	for name, s := range New(Options{ControllerName: controllerName}).Translate(r).Snapshots {
+	translator := New(Options{ControllerName: controllerName})
+	allBackends := backends.New(translator.cluster)
+	for name, s := range translator.Translate(r).Snapshots {
 		all[name.String()] = s
 	}
-	b := &builder{index: newIndex(r)}
-	for i, route := range r.routes() {
-		all[fmt.Sprint(i)] = b.rules(newRouteObject(route)).routes
+	for i, name := range clustertest.RouteNames((*cluster.Objects)(r)) {
+		var rules []*ir.Route
+		for _, rule := range routes.Read(translator.cluster, allBackends, name).Rules {
+			rules = append(rules, rule.Route)
+		}
+		all[fmt.Sprint(i)] = rules
 	}
 	data, err := json.Marshal(all)
 	if err != nil {

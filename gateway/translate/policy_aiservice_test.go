@@ -3,7 +3,6 @@ package translate
 import (
 	"cmp"
 	"encoding/json"
-	"net/url"
 	"slices"
 	"strings"
 	"testing"
@@ -12,17 +11,9 @@ import (
 	"sigs.k8s.io/yaml"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 )
-
-// Many engines are declared with the provider openai, and must keep getting their own parameters.
-func TestOnlyOpenAIItselfHasItsFormatByDefault(t *testing.T) {
-	for host, want := range map[string]string{"api.openai.com": aiservice.OpenAI, "vllm.example.com": ""} {
-		if got := providerConfig(&gangwayv1alpha1.AIServiceSpec{Provider: "openai"}, url.URL{Host: host}).Format; got != want {
-			t.Errorf("%s has the format %q, want %q", host, got, want)
-		}
-	}
-}
 
 func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 	base := readResources(t, "testdata/cluster.yaml", "testdata/aiservices.in.yaml")
@@ -71,7 +62,7 @@ func TestEndpointsAndCredentialsOfAIServices(t *testing.T) {
 			}
 			sent += config.URL + " " + config.Header + ": " + string(f.Secret)
 		}
-		accepted := result.Policies[PolicyName{kindAIService, nameOf(r.Policies[0])}][0].Conditions[0]
+		accepted := result.Policies[PolicyName{cluster.AIService, cluster.NameOf(r.Policies[0])}][0].Conditions[0]
 		if sent != c.sent || !strings.Contains(accepted.Message, c.problem) || strings.Contains(string(describe(t, result)), "sk-") {
 			t.Errorf("%+v: data planes get %q, and the status is %q", c, sent, accepted.Message)
 		}

@@ -10,10 +10,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
 	"github.com/gangway-serving/gangway/gateway/xds"
 )
 
@@ -23,11 +26,11 @@ var (
 )
 
 // policyRefs have the form KIND/NAME[/SECTION].
-func policyRefs(targets ...string) []gatewayv1.LocalPolicyTargetReferenceWithSectionName {
-	refs := make([]gatewayv1.LocalPolicyTargetReferenceWithSectionName, len(targets))
-	for i, target := range targets {
+func policyRefs(paths ...string) []gatewayv1.LocalPolicyTargetReferenceWithSectionName {
+	refs := make([]gatewayv1.LocalPolicyTargetReferenceWithSectionName, len(paths))
+	for i, target := range paths {
 		parts := strings.Split(target, "/")
-		refs[i].Group, refs[i].Kind, refs[i].Name = targetGroups[parts[0]], gatewayv1.Kind(parts[0]), gatewayv1.ObjectName(parts[1])
+		refs[i].Group, refs[i].Kind, refs[i].Name = targets.Groups[parts[0]], gatewayv1.Kind(parts[0]), gatewayv1.ObjectName(parts[1])
 		if len(parts) > 2 {
 			refs[i].SectionName = new(gatewayv1.SectionName(parts[2]))
 		}
@@ -78,7 +81,8 @@ func TestPoliciesOfRoutes(t *testing.T) {
 		r := largeCluster(2, 1)
 		r.HTTPRoutes[0].Spec.Rules[0].Name = new(gatewayv1.SectionName("models"))
 		r.Gateways[0].Spec.Listeners = append(r.Gateways[0].Spec.Listeners, gatewayv1.Listener{Name: "other", Port: 81, Protocol: gatewayv1.HTTPProtocolType})
-		if r.Policies, r.Secrets = c.policies, readResources(t, "testdata/cluster.yaml").Secrets; name == "Envoy" {
+		r.Policies, r.Secrets = c.policies, readResources(t, "testdata/cluster.yaml").Secrets
+		if name == "Envoy" {
 			r.Parameters = withEnvoy
 		}
 		result := New(Options{ControllerName: controllerName}).Translate(r)
@@ -94,7 +98,7 @@ func TestPoliciesOfRoutes(t *testing.T) {
 			rules = append(rules, text)
 		}
 		for _, p := range c.policies {
-			for _, a := range result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, nameOf(p)}] {
+			for _, a := range result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}] {
 				reasons = append(reasons, a.Conditions[0].Reason)
 			}
 		}
@@ -111,7 +115,7 @@ func TestAGatewayKeepsTheKeysOfATargetThatIsGone(t *testing.T) {
 	knowsKeys := func() bool {
 		r.Policies = []metav1.Object{p}
 		result := New(Options{ControllerName: controllerName}).Translate(r)
-		p.Status.Ancestors = result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, nameOf(p)}]
+		p.Status.Ancestors = result.Policies[PolicyName{gangwayv1alpha1.TokenPolicyKind, cluster.NameOf(p)}]
 		return slices.ContainsFunc(result.Snapshots[largeGateway].Filters, func(f ir.Filter) bool { return f.Policy == "TokenPolicy/demo/a" })
 	}
 	served := knowsKeys()
@@ -119,7 +123,8 @@ func TestAGatewayKeepsTheKeysOfATargetThatIsGone(t *testing.T) {
 	if gone, later := knowsKeys(), knowsKeys(); !served || !gone || !later {
 		t.Errorf("the Gateway has the keys with the route: %t, without it: %t, and later: %t", served, gone, later)
 	}
-	if p.Status.Ancestors = nil; knowsKeys() {
+	p.Status.Ancestors = nil
+	if knowsKeys() {
 		t.Error("a Gateway gets the keys of a policy that it has never served")
 	}
 }
@@ -136,12 +141,12 @@ func TestAnotherRangeOfTheClusterTranslatesOnlyProviders(t *testing.T) {
 	r.Policies = []metav1.Object{provider}
 	r.Parameters = map[types.NamespacedName]map[string]string{largeGateway: {}}
 	translator.Translate(r)
-	first := translator.last
 	for _, ranges := range []string{"1.2.3.5/32", "1.2.3.4/32", "1.2.3.6/32", "1.2.3.7/32", ""} {
 		r.Parameters = map[types.NamespacedName]map[string]string{largeGateway: {"clusterRanges": ranges}}
-		got, want := translator.Translate(r), New(Options{ControllerName: controllerName}).Translate(r)
-		if diff := cmp.Diff(want, got); diff != "" || translator.last != first {
-			t.Errorf("%q: a full translation: %t\n%s", ranges, translator.last != first, diff)
+		got, computed := translator.work(r)
+		// These are the provider, its outcome and its backend, and the filters of the Gateway.
+		if diff := cmp.Diff(New(Options{ControllerName: controllerName}).Translate(r), got); diff != "" || computed > 4 {
+			t.Errorf("%q: %d results are computed\n%s", ranges, computed, diff)
 		}
 		if refused := strings.Contains(fmt.Sprint(got.Policies), "belongs to the cluster"); refused != (ranges == "1.2.3.4/32") {
 			t.Errorf("%q: the provider is refused: %t", ranges, refused)
@@ -154,14 +159,14 @@ func TestAChangeAmongManyRoutesTranslatesOnlyItsTargets(t *testing.T) {
 	all := guard("all", "", "Gateway/gateway")
 	r.Policies = []metav1.Object{all}
 	last := servedRoutes(translator.Translate(r))
-	first := translator.last
 	step := func(name string, want int) {
 		t.Helper()
-		next := servedRoutes(translator.Translate(r))
-		_, changed := difference(last, next)
-		if last = next; len(changed) != want || translator.last != first {
-			t.Errorf("%s: %d rules are translated, want %d; a full translation: %t", name, len(changed), want, translator.last != first)
+		result, computed := translator.work(r)
+		next := servedRoutes(result)
+		if changed := sets.New(next...).Delete(last...); len(changed) != want || computed > 30 {
+			t.Errorf("%s: %d rules are translated, want %d; %d results are computed", name, len(changed), want, computed)
 		}
+		last = next
 	}
 	r.Policies = []metav1.Object{all, guard("one", "", "HTTPRoute/route-7")}
 	step("a new policy", 2)
@@ -180,9 +185,19 @@ func TestAChangeAmongManyRoutesTranslatesOnlyItsTargets(t *testing.T) {
 	step("a route wins a conflict", 1)
 	r.HTTPRoutes = slices.Clone(r.HTTPRoutes)
 	r.HTTPRoutes[0] = r.HTTPRoutes[0].DeepCopy()
+	step("the status of a route is written", 0)
+	r.HTTPRoutes = slices.Clone(r.HTTPRoutes)
+	r.HTTPRoutes[0] = r.HTTPRoutes[0].DeepCopy()
+	r.HTTPRoutes[0].Spec.Rules[0].BackendRefs[0].Weight = new(int32(2))
 	step("a route changes beside a conflict", 2)
 	r.GRPCRoutes = nil
 	step("the conflict ends", 2)
+	r.Gateways = []*gatewayv1.Gateway{r.Gateways[0].DeepCopy()}
+	step("the status of the Gateway is written", 0)
+	r.Services = slices.Clone(r.Services)
+	r.Services[0] = r.Services[0].DeepCopy()
+	r.Services[0].Annotations = map[string]string{"team": "web"}
+	step("a Service gets an annotation", 0)
 }
 
 // BenchmarkPolicy moves one policy between two of 5,000 routes, and builds the xDS resources.
@@ -202,7 +217,8 @@ func BenchmarkPolicy(b *testing.B) {
 					}
 					r.Policies = append(r.Policies[:others:others], guard("moved", "", fmt.Sprint("HTTPRoute/route-", i%2)))
 					var err error
-					if built, err = built.Update(translator.Translate(r).Snapshots[largeGateway]); err != nil {
+					built, err = built.Update(translator.Translate(r).Snapshots[largeGateway])
+					if err != nil {
 						b.Fatal(err)
 					}
 				}

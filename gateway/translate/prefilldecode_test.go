@@ -60,7 +60,7 @@ func (m *splitModel) start(group int, role string) *corev1.Pod {
 func (m *splitModel) servers() []balancing.Server {
 	m.t.Helper()
 	backends := m.translator.Translate(new(*m.Resources)).Snapshots[splitGateway].Backends
-	if fresh := New(m.translator.options).Translate(m.Resources).Snapshots[splitGateway].Backends; !reflect.DeepEqual(backends, fresh) {
+	if fresh := New(Options{ControllerName: controllerName}).Translate(m.Resources).Snapshots[splitGateway].Backends; !reflect.DeepEqual(backends, fresh) {
 		m.t.Errorf("a new Translator differs:\n%s", cmp.Diff(backends, fresh))
 	}
 	return backends[len(backends)-1].Balancing.PrefillDecode.Servers

@@ -1,8 +1,10 @@
 package translate
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"reflect"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -10,9 +12,10 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 )
 
-// Only routes and policies change, so that no full translation repairs a mistake. Conflicts are frequent.
+// Only routes and policies change, so that no change of a Gateway repairs a mistake. Conflicts are frequent.
 func TestChangesOfRoutesAndPoliciesGiveTheSameResultAsNewTranslation(t *testing.T) {
 	conflicts, options := 0, Options{ControllerName: controllerName}
 	for seed := range uint64(12) {
@@ -30,14 +33,15 @@ func TestChangesOfRoutesAndPoliciesGiveTheSameResultAsNewTranslation(t *testing.
 		}
 		translator := New(options)
 		translator.Translate(w.Resources)
-		first := translator.last
 		for step := range 200 {
 			change := w.changeRouteOrPolicy()
-			got := translator.Translate(w.Resources)
-			if want := New(options).Translate(w.Resources); !reflect.DeepEqual(want, got) || translator.last != first {
+			got, computed := translator.work(w.Resources)
+			if want, all := New(options).work(w.Resources); !reflect.DeepEqual(want, got) || computed >= all {
 				t.Fatalf("seed %d, step %d, %s: a full translation, or (-new +changed):\n%s", seed, step, change, cmp.Diff(want, got))
 			}
-			conflicts += min(1, len(first.conflicted))
+			if status := fmt.Sprint(got.Routes); strings.Contains(status, string(ReasonHostnameConflict)) || strings.Contains(status, "older ones get connections") {
+				conflicts++
+			}
 		}
 	}
 	if conflicts < 500 {
@@ -55,7 +59,9 @@ func (w *randomWorld) changeRouteOrPolicy() string {
 			TargetRefs: policyRefs(pick(w, "Service/a", "Service/b")), CircuitBreaker: &gangwayv1alpha1.CircuitBreaker{MaxInflightRequests: w.Int32N(9)},
 		}})
 	case 2, 3:
-		target := func() string { return pick(w, routeTargets...) + pick(w, "/a", "/b", "/c") + pick(w, "", "", "/l1") }
+		target := func() string {
+			return pick(w, policy.RouteTargets...) + pick(w, "/a", "/b", "/c") + pick(w, "", "", "/l1")
+		}
 		return put[metav1.Object](w, &w.Policies, guard(meta.Name, pick(w, "", "certificate", "missing"), target(), target()))
 	default:
 		return w.changeRoute(meta)

@@ -20,6 +20,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/xds"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -61,7 +62,8 @@ func TestChangesGiveTheSameResultAsNewTranslation(t *testing.T) {
 				if err != nil {
 					t.Fatalf("seed %d, step %d, %s: %v", seed, step, change, err)
 				}
-				if updated[name], err = updated[name].Update(s); err != nil || updated[name].Version != built.Version {
+				updated[name], err = updated[name].Update(s)
+				if err != nil || updated[name].Version != built.Version {
 					t.Fatalf("seed %d, step %d, %s: the resources of the changed Snapshot are not those of a new one: %v", seed, step, change, err)
 				}
 			}
@@ -295,7 +297,7 @@ func TestLimitsLeaveOutTheYoungest(t *testing.T) {
 			r := largeCluster(10, 10)
 			result := New(Options{ControllerName: controllerName, Limits: c.limits}).Translate(r)
 			for i, route := range r.HTTPRoutes {
-				accepted := result.Routes[RouteName{kindHTTPRoute, nameOf(route)}][0].Conditions[0]
+				accepted := result.Routes[RouteName{cluster.HTTPRoute, cluster.NameOf(route)}][0].Conditions[0]
 				want := string(ReasonLimitExceeded)
 				if i < c.accepted {
 					want = string(gatewayv1.RouteReasonAccepted)

@@ -1,0 +1,156 @@
+// Package assembly is the last step of the translator. It joins the results of the others to the Snapshot of each Gateway, and to
+// the status of each object.
+package assembly
+
+import (
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/hosts"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// Input is what the step reads.
+type Input struct {
+	Cluster     *cluster.Cluster
+	Gateways    *listeners.Gateways
+	Backends    *backends.Backends
+	Servers     *servers.Finder
+	Attachments *attachment.Attachments
+	Policies    *targets.Policies
+	Hosts       *hosts.Hosts
+	Controller  gatewayv1.GatewayController
+}
+
+// Assembly has the results of the step.
+type Assembly struct {
+	// RouteStatus and PoolStatus have the parents in the status of routes and InferencePools.
+	RouteStatus *memo.Table[cluster.Ref, *[]gatewayv1.RouteParentStatus]
+	PoolStatus  *memo.Table[types.NamespacedName, *[]gatewayv1.RouteParentStatus]
+
+	in Input
+	// These are the parts of the Snapshots. Each changes without the others.
+	listeners *memo.Table[types.NamespacedName, *[]ir.Listener]
+	filters   *memo.Table[types.NamespacedName, *[]ir.Filter]
+	backends  *memo.Table[types.NamespacedName, []ir.Backend]
+	endpoints *memo.Table[types.NamespacedName, []ir.Endpoints]
+	secrets   *memo.Table[types.NamespacedName, []ir.Secret]
+}
+
+// New adds the step.
+func New(in Input) *Assembly {
+	used := memo.Each(in.Attachments.Uses, func(use attachment.Use, _ []struct{}) *policy.Backend { return in.backend(use) })
+	return &Assembly{
+		in:          in,
+		RouteStatus: memo.Each(in.Attachments.Routes, in.routeStatus),
+		PoolStatus:  memo.Each(in.Cluster.InferencePools, in.poolStatus),
+		listeners:   memo.Each(in.Gateways.All, in.listeners),
+		filters:     memo.Each(in.Gateways.All, in.filters),
+		backends: memo.Group(used, func(a, b ir.Backend) int { return strings.Compare(a.Name, b.Name) },
+			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Backend)) {
+				put(use.Gateway, b.Backend)
+			}),
+		endpoints: memo.Group(used, func(a, b ir.Endpoints) int { return strings.Compare(a.Backend, b.Backend) },
+			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Endpoints)) {
+				put(use.Gateway, ir.Endpoints{Backend: b.Name, Addresses: b.Addresses})
+			}),
+		secrets: memo.Group(used, func(a, b ir.Secret) int { return strings.Compare(a.Name, b.Name) },
+			func(use attachment.Use, b *policy.Backend, put func(types.NamespacedName, ir.Secret)) {
+				for _, s := range b.Secrets {
+					put(use.Gateway, s)
+				}
+			}),
+	}
+}
+
+// Snapshot returns the configuration of the data planes of a Gateway. It only points to its large parts.
+func (a *Assembly) Snapshot(g *listeners.Gateway) *ir.Snapshot {
+	name := g.NamespacedName
+	s := &ir.Snapshot{
+		Gateway:           name,
+		Listeners:         *a.listeners.Get(name),
+		Backends:          a.backends.Get(name),
+		Endpoints:         a.endpoints.Get(name),
+		Secrets:           g.Secrets,
+		ClientCertificate: g.ClientCertificate,
+		Filters:           *a.filters.Get(name),
+	}
+	if ofBackends := a.secrets.Get(name); len(ofBackends) > 0 {
+		s.Secrets = listeners.SortSecrets(slices.Concat(g.Secrets, ofBackends))
+	}
+	for _, port := range g.Ports {
+		for _, t := range port.Tables {
+			if t.Chain.Table != "" {
+				s.Tables = append(s.Tables, ir.RouteTable{Name: t.Chain.Table, Hosts: a.in.Hosts.OfTable.Get(t.ID)})
+			}
+		}
+	}
+	slices.SortFunc(s.Tables, func(a, b ir.RouteTable) int { return strings.Compare(a.Name, b.Name) })
+	return s
+}
+
+func (in Input) listeners(_ types.NamespacedName, g *listeners.Gateway) *[]ir.Listener {
+	var all []ir.Listener
+	for _, port := range g.Ports {
+		l := ir.Listener{Port: port.Number, UDP: port.UDP}
+		for _, t := range port.Tables {
+			l.Chains = append(l.Chains, in.chains(t)...)
+		}
+		all = append(all, l)
+	}
+	return &all
+}
+
+// chains returns one Chain for HTTP, and otherwise one for each host, whose first rule gets all connections.
+func (in Input) chains(t listeners.Table) (chains []ir.Chain) {
+	if t.Chain.Table != "" {
+		return []ir.Chain{t.Chain}
+	}
+	for _, h := range in.Hosts.OfTable.Get(t.ID) {
+		chain := t.Chain
+		chain.ServerNames = listeners.ServerNames(h.Domain)
+		if len(h.Routes) > 0 {
+			chain.Backends = h.Routes[0].Backends
+		}
+		chains = append(chains, chain)
+	}
+	return chains
+}
+
+// filters adds the Filters of the Gateway itself to those of its policies. No route refers to them, so a data plane that does
+// not know one serves all routes, and does not get it.
+func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.Filter {
+	all := in.Policies.Filters.Get(name)
+	if in.Cluster.RunsEnvoy(name) {
+		return &all
+	}
+	add := func(f ir.Filter) {
+		f.Policy = cluster.Gateway + "/" + name.String()
+		i, _ := slices.BinarySearchFunc(all, f, targets.CompareFilters)
+		all = slices.Insert(slices.Clip(all), i, f)
+	}
+	// The seed for the ids of stored responses is a UID, as for sessions. Without one, anyone could derive the key.
+	if g.UID != "" {
+		add(ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
+	}
+	// No provider may have an address of the cluster.
+	hasProviders := slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter })
+	if ranges := in.Cluster.Parameter(name, egress.ClusterParameter); hasProviders && ranges != "" {
+		add(policy.NewFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil))
+	}
+	return &all
+}

@@ -1,0 +1,53 @@
+package assembly
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+)
+
+// GatewayStatus returns the status of a Gateway.
+func (a *Assembly) GatewayStatus(g *listeners.Gateway) *gatewayv1.GatewayStatus {
+	status := g.Status(a.in.Attachments.AttachedRoutes)
+	status.Conditions = append(status.Conditions, a.in.Policies.GatewayConditions(g)...)
+	return status
+}
+
+// ListenerSetStatus returns the status of a ListenerSet.
+func (a *Assembly) ListenerSetStatus(s *listeners.Parent) *gatewayv1.ListenerSetStatus {
+	return s.SetStatus(a.in.Attachments.AttachedRoutes)
+}
+
+// routeStatus tells the manager what later steps have found out about the route of a model.
+func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv1.RouteParentStatus {
+	if !a.Route.IsOfModel {
+		return &a.Status
+	}
+	later := append(in.Policies.ModelConditions(a), in.Hosts.ModelConditions(a.Route)...)
+	parents := slices.Clone(a.Status)
+	for i := range parents {
+		parents[i].Conditions = slices.Concat(parents[i].Conditions, later)
+	}
+	return &parents
+}
+
+// poolStatus has an entry for each Gateway whose routes refer to an InferencePool. It is nil without one.
+func (in Input) poolStatus(name types.NamespacedName, pool *inferencev1.InferencePool) *[]gatewayv1.RouteParentStatus {
+	var parents []gatewayv1.RouteParentStatus
+	for _, gateway := range in.Attachments.GatewaysReferringTo(cluster.Ref{Kind: cluster.InferencePool, NamespacedName: name}) {
+		parents = append(parents, gatewayv1.RouteParentStatus{
+			ParentRef: report.Gateway(gateway), ControllerName: in.Controller, Conditions: in.Backends.PoolConditions(pool, gateway),
+		})
+	}
+	if parents == nil {
+		return nil
+	}
+	return &parents
+}

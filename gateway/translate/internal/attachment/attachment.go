@@ -1,0 +1,151 @@
+// Package attachment is the step of the translator that decides on which listeners and host names each route is served, in three
+// parts:
+//
+//  1. claims.go: what each parentRef asks for and its listeners allow, whatever other routes there are.
+//  2. contest.go: what a route does not get of that, because older ones have it or have used up a limit.
+//  3. this file: what is left, and the status that says so.
+package attachment
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
+)
+
+// Attachment is where a route is served.
+type Attachment struct {
+	Route *routes.Route
+	// Gateways and Places have each Gateway and each listener once.
+	Gateways []types.NamespacedName
+	Places   []Place
+	// Status has an entry for each parentRef to one of our Gateways.
+	Status []gatewayv1.RouteParentStatus
+}
+
+// Place is a listener, with the domains on which it serves a route. It can have none.
+type Place struct {
+	*listeners.Point
+	Domains []string
+}
+
+// Encrypts reports whether the connections to a backend get TLS again after the listener has terminated it.
+func (p Place) Encrypts(b *backends.Backend) bool {
+	return p.Protocol == gatewayv1.TLSProtocolType && !p.Passthrough && b.HasTLSPolicy
+}
+
+// Use is a backend to which a Gateway sends requests or connections.
+type Use struct {
+	Gateway types.NamespacedName
+	Backend backends.ID
+	// Encrypted is the result of Place.Encrypts.
+	Encrypted bool
+}
+
+// Attachments are the results of the step.
+type Attachments struct {
+	Routes *memo.Table[cluster.Ref, *Attachment]
+	Uses   *memo.Table[Use, []struct{}]
+
+	// accepted counts the routes with valid rules, by the ID of their listener.
+	accepted *memo.Table[string, []struct{}]
+	// referrers have a Gateway once for each route that refers to an object.
+	referrers *memo.Table[cluster.Ref, []types.NamespacedName]
+}
+
+// Limits protect the data planes. Beyond one, the youngest routes are not accepted.
+type Limits struct {
+	Routes, RoutesPerListener, Endpoints report.Limit
+}
+
+// Input is what the step reads.
+type Input struct {
+	Cluster    *cluster.Cluster
+	Gateways   *listeners.Gateways
+	Servers    *servers.Finder
+	Routes     *memo.Table[cluster.Ref, *routes.Route]
+	Controller gatewayv1.GatewayController
+	Limits     Limits
+}
+
+// New adds the step.
+func New(in Input) *Attachments {
+	claimants := memo.Each(in.Routes, func(_ cluster.Ref, r *routes.Route) *claimant { return claimsOf(in.Cluster, in.Gateways, r) })
+	setbacks := findSetbacks(claimants, in.Servers, in.Limits)
+
+	a := &Attachments{}
+	a.Routes = memo.Each(claimants, func(name cluster.Ref, c *claimant) *Attachment { return attach(c, setbacks.Get(name), in.Controller) })
+	a.Uses = memo.Count(a.Routes, (*Attachment).uses)
+	a.accepted = memo.Count(a.Routes, (*Attachment).acceptingListeners)
+	a.referrers = memo.Group(a.Routes, cluster.CompareNames, referredObjects)
+	return a
+}
+
+// AttachedRoutes returns that field of the status of a listener.
+func (a *Attachments) AttachedRoutes(l *listeners.Point) int { return len(a.accepted.Get(l.ID)) }
+
+// GatewaysReferringTo returns the Gateways whose routes have a backend that is an object, or belongs to it.
+func (a *Attachments) GatewaysReferringTo(object cluster.Ref) []types.NamespacedName {
+	return slices.Compact(slices.Clone(a.referrers.Get(object)))
+}
+
+func attach(c *claimant, setbacks []setback, controller gatewayv1.GatewayController) *Attachment {
+	a := &Attachment{Route: c.route}
+	for i, claim := range c.claims {
+		if at := slices.IndexFunc(setbacks, func(s setback) bool { return s.position == i }); at >= 0 {
+			claim = setbacks[at].left
+		}
+		a.Status = append(a.Status, gatewayv1.RouteParentStatus{ParentRef: *claim.ref, ControllerName: controller, Conditions: claim.conditions(c.route)})
+		if claim.refusal.Found() {
+			continue
+		}
+		if !slices.Contains(a.Gateways, claim.gateway) {
+			a.Gateways = append(a.Gateways, claim.gateway)
+		}
+		for _, p := range claim.places {
+			if !slices.ContainsFunc(a.Places, func(other Place) bool { return other.ID == p.ID }) {
+				a.Places = append(a.Places, p)
+			}
+		}
+	}
+	return a
+}
+
+func (a *Attachment) uses(put func(Use)) {
+	for _, p := range a.Places {
+		if len(p.Domains) == 0 {
+			continue
+		}
+		for _, b := range a.Route.Backends {
+			put(Use{p.Gateway, b.ID, p.Encrypts(b)})
+		}
+	}
+}
+
+func (a *Attachment) acceptingListeners(put func(string)) {
+	if a.Route.Invalid.Found() {
+		return
+	}
+	for _, p := range a.Places {
+		put(p.ID)
+	}
+}
+
+func referredObjects(_ cluster.Ref, a *Attachment, put func(cluster.Ref, types.NamespacedName)) {
+	for _, gateway := range a.Gateways {
+		for _, b := range a.Route.Backends {
+			put(b.Object(), gateway)
+			if b.Owner.IsModel() {
+				put(b.Owner, gateway)
+			}
+		}
+	}
+}

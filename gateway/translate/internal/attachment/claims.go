@@ -1,0 +1,130 @@
+package attachment
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+)
+
+// claimant is a route with a claim for each entry of its status.
+type claimant struct {
+	route  *routes.Route
+	claims []claim
+}
+
+// claim is what one parentRef asks for.
+type claim struct {
+	ref *gatewayv1.ParentReference
+	// gateway is empty for a claim that does not even count as an attempt.
+	gateway types.NamespacedName
+	// envoy: the Gateway runs Envoy, and that makes a difference for the route.
+	envoy bool
+	// There are either places or a refusal. isUnread: the refusal comes before anything is said about the rules.
+	places   []Place
+	refusal  report.Problem
+	isUnread bool
+	// shared are the quoted names of the listeners on which older routes get some of the connections.
+	shared []string
+}
+
+// unread returns the claim of a route that is refused as a whole.
+func (c claim) unread(why report.Problem) claim {
+	return claim{ref: c.ref, refusal: why, isUnread: true}
+}
+
+func (c claim) refused(why report.Problem) claim {
+	c.places, c.refusal = nil, why
+	return c
+}
+
+func claimsOf(c *cluster.Cluster, gateways *listeners.Gateways, r *routes.Route) *claimant {
+	result := &claimant{route: r}
+	for i := range r.ParentRefs {
+		ref := &r.ParentRefs[i]
+		if parent := gateways.Parent(listeners.ParentOf(ref, r.Namespace)); parent != nil {
+			result.claims = append(result.claims, claimOn(c, parent, r, ref))
+		}
+	}
+	if r.UsesDefaultGateways {
+		result.claims = append(result.claims, refusedDefaults(gateways.Defaults(), r)...)
+	}
+	return result
+}
+
+func claimOn(c *cluster.Cluster, parent *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference) claim {
+	result := claim{ref: ref, gateway: parent.Gateway}
+	if r.TooLarge != "" {
+		return result.unread(report.New(ReasonLimitExceeded, r.TooLarge))
+	}
+	result.envoy = r.Envoy != routes.OnEnvoy{} && c.RunsEnvoy(parent.Gateway)
+	if result.envoy && r.Envoy.Refusal != "" {
+		return result.refused(report.New(gatewayv1.RouteReasonUnsupportedValue, r.Envoy.Refusal))
+	}
+	result.places, result.refusal = selectListeners(parent, r, ref, c.NamespaceLabels(r.Namespace))
+	return result
+}
+
+// selectListeners returns the listeners that ref selects and that allow the route, or why there are none. Whether a
+// listener is accepted has no influence, as the specification demands.
+func selectListeners(p *listeners.Parent, r *routes.Route, ref *gatewayv1.ParentReference, namespaceLabels map[string]string) ([]Place, report.Problem) {
+	var places []Place
+	// These tell how near the listeners come to a match.
+	var isAllowed bool
+	var notAllowed string
+	for _, l := range p.Listeners {
+		if ref.SectionName != nil && string(*ref.SectionName) != l.Name || ref.Port != nil && *ref.Port != l.Port {
+			continue
+		}
+		if why := l.Refusal(r.Ref, namespaceLabels); why != "" {
+			notAllowed = cmp.Or(notAllowed, fmt.Sprintf("Listener %q does not allow the %s: %s", l.Name, r.Kind, why))
+			continue
+		}
+		isAllowed = true
+		if domains, matches := l.Domains(r.Hostnames); matches {
+			places = append(places, Place{l.Point, domains})
+		}
+	}
+	switch {
+	case len(places) > 0:
+		return places, report.Problem{}
+	case len(p.Listeners) == 0:
+		return nil, report.New(gatewayv1.RouteReasonNoMatchingParent, "The "+p.Kind+" is not accepted; see its conditions")
+	case isAllowed:
+		return nil, report.New(gatewayv1.RouteReasonNoMatchingListenerHostname, "No hostname matches one of the listeners; they have "+describeListeners(p))
+	case notAllowed != "":
+		return nil, report.New(gatewayv1.RouteReasonNotAllowedByListeners, notAllowed)
+	default:
+		return nil, report.New(gatewayv1.RouteReasonNoMatchingParent, "No listener has this sectionName and port; the "+p.Kind+" has "+describeListeners(p))
+	}
+}
+
+func describeListeners(p *listeners.Parent) string {
+	list := make([]string, 0, len(p.Listeners))
+	for _, l := range p.Listeners {
+		list = append(list, fmt.Sprintf("%q (port %d, hostname %q)", l.Name, l.Port, l.Hostname))
+	}
+	return strings.Join(list, ", ")
+}
+
+// refusedDefaults refuses a route for each of our default Gateways that it does not name. Otherwise, a route without parentRefs
+// would have no status.
+func refusedDefaults(defaults []types.NamespacedName, r *routes.Route) (claims []claim) {
+	for _, name := range defaults {
+		isNamed := slices.ContainsFunc(r.ParentRefs, func(ref gatewayv1.ParentReference) bool {
+			return listeners.ParentOf(&ref, r.Namespace) == cluster.Ref{Kind: cluster.Gateway, NamespacedName: name}
+		})
+		if !isNamed {
+			claims = append(claims, claim{ref: new(report.Gateway(name))}.unread(report.New(gatewayv1.RouteReasonUnsupportedValue, routes.NoDefaultGateways)))
+		}
+	}
+	return claims
+}

@@ -1,0 +1,54 @@
+package attachment
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+)
+
+// These are the reasons of the condition Accepted that the Gateway API does not have.
+const (
+	ReasonLimitExceeded    = "LimitExceeded"
+	ReasonHostnameConflict = "HostnameConflict"
+)
+
+// reasonOtherListener is a reason of the condition Shadowed.
+const reasonOtherListener = "OtherListener"
+
+// conditions returns those of a parentRef.
+func (c claim) conditions(r *routes.Route) []metav1.Condition {
+	const accepted = gatewayv1.RouteConditionAccepted
+	if c.isUnread {
+		return []metav1.Condition{report.False(accepted, c.refusal, r.Generation)}
+	}
+	resolvedRefs := report.ResolvedRefs(r.Unresolved, r.Generation)
+	if refusal := cmp.Or(c.refusal, r.Invalid); refusal.Found() {
+		return []metav1.Condition{report.False(accepted, refusal, r.Generation), resolvedRefs}
+	}
+	message := "The " + r.Kind + " is accepted"
+	if len(c.shared) > 0 {
+		message += ", but older ones get connections of these listeners: " + strings.Join(c.shared, ", ")
+	}
+	if c.envoy && r.Envoy.HasSessions {
+		message += ". " + sessions.OnEnvoy
+	}
+	all := []metav1.Condition{report.True(accepted, report.New(gatewayv1.RouteReasonAccepted, message), r.Generation), resolvedRefs}
+	if r.PartiallyInvalid.Found() {
+		all = append(all, report.True(gatewayv1.RouteConditionPartiallyInvalid, r.PartiallyInvalid, r.Generation))
+	}
+	all = append(all, r.Ignored.Conditions(r.Generation)...)
+	isOutranked := func(p Place) bool { return p.Table != "" && len(p.Domains) == 0 }
+	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(c.places, isOutranked) {
+		all = append(all, report.True(conditions.Shadowed, report.New(reasonOtherListener,
+			"a listener with a more specific hostname gets all requests for this host; name that one in gatewayRef.sectionName, or use another host"), r.Generation))
+	}
+	return all
+}

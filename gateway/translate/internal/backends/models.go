@@ -1,0 +1,82 @@
+package backends
+
+import (
+	"cmp"
+	"slices"
+
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// ModelPort is a port of the servers of a ModelServing or VLLMService.
+type ModelPort struct {
+	Model cluster.Ref
+	Port  int32
+	// Disaggregated: the model has gatewayRef.prefillDecode for this port, whichever HTTPRoute refers to it.
+	Disaggregated bool
+}
+
+// ModelOf returns the entry Pods of a ModelServing or VLLMService, or nil if it does not exist.
+func ModelOf(c *cluster.Cluster, model cluster.Ref) *route.Input {
+	if model.Kind == cluster.ModelServing {
+		if ms := c.ModelServings.Get(model.NamespacedName); ms != nil {
+			return new(route.ForModelServing(ms))
+		}
+	} else if v := c.VLLMServices.Get(model.NamespacedName); v != nil {
+		return new(route.ForVLLMService(v))
+	}
+	return nil
+}
+
+// model returns a port of the entry Pods of a ModelServing or VLLMService. They need no Service.
+func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
+	model := ModelOf(b.cluster, wanted.Ref)
+	if model == nil {
+		return nil, notFound(wanted.Ref)
+	}
+	if model.Invalid != "" {
+		return nil, problemOf(wanted.Ref, gatewayv1.RouteReasonBackendNotFound, "is not valid: %s", model.Invalid)
+	}
+	id := wanted
+	id.Port = cmp.Or(wanted.Port, model.Backend.Port)
+	if id.Port != model.Backend.Port && !slices.Contains(model.Backend.ContainerPorts, id.Port) {
+		return nil, problemOf(id.Ref, gatewayv1.RouteReasonBackendNotFound,
+			"has no port %d in the template of its entry Pods; add it there, or omit the port to use %d", id.Port, model.Backend.Port)
+	}
+	if id.Protocol == ir.UDP {
+		return nil, problemOf(id.Ref, gatewayv1.RouteReasonUnsupportedProtocol, "has no UDP ports; use a TCPRoute")
+	}
+	result := newBackend(id, true)
+	result.Pods, result.PodPorts = cluster.Selector{Namespace: id.Namespace, Labels: model.Backend.Selector}, []int32{id.Port}
+	result.ScaleToZero, result.OfModel = b.scaleToZero(id.Ref), b.modelPort(id.Ref, id)
+	return result, report.Problem{}
+}
+
+// modelPort gets the ID of the model itself, or of its Service.
+func (b *Backends) modelPort(model cluster.Ref, id ID) ModelPort {
+	result := ModelPort{Model: model, Port: id.Port}
+	if model.Kind == cluster.ModelServing && id.Protocol == ir.HTTP1 {
+		ms := b.cluster.ModelServings.Get(model.NamespacedName)
+		result.Disaggregated = ms != nil && prefilldecode.Of(ms).Protocol != "" && id.Port == route.ForModelServing(ms).Backend.Port
+	}
+	return result
+}
+
+// scaleToZero returns zero unless the model can sleep.
+func (b *Backends) scaleToZero(model cluster.Ref) demand.Settings {
+	if model.Kind == cluster.ModelServing {
+		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
+			return models.ScaleToZero(ms)
+		}
+	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
+		return models.ScaleToZero(v)
+	}
+	return demand.Settings{}
+}

@@ -1,0 +1,141 @@
+package backends
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"k8s.io/utils/ptr"
+	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+)
+
+// kindEndpointPicker is a Service in the ID of a backend. Routes can refer to the same port, with other settings for TLS.
+const kindEndpointPicker = "EndpointPicker"
+
+// FailOpenOnEnvoy is what the status of a pool says if the Gateway runs Envoy, which does less than was asked for.
+const FailOpenOnEnvoy = "The Gateway runs Envoy, which applies FailOpen only until the body of a request arrives; later failures of the picker give status 503"
+
+// PoolLabels returns the labels of the Pods of an InferencePool, or none if no Pod can have them.
+func PoolLabels(pool *inferencev1.InferencePool) map[string]string {
+	if selectorProblem(pool) != "" {
+		return nil
+	}
+	set := map[string]string{}
+	for key, value := range pool.Spec.Selector.MatchLabels {
+		set[string(key)] = string(value)
+	}
+	return set
+}
+
+// selectorProblem returns why the selector of an InferencePool is not valid, or "". Its CRD checks only the values.
+func selectorProblem(pool *inferencev1.InferencePool) string {
+	for _, key := range slices.Sorted(maps.Keys(pool.Spec.Selector.MatchLabels)) {
+		if len(validation.IsQualifiedName(string(key))) > 0 {
+			return fmt.Sprintf("spec.selector.matchLabels: %.100q is not a valid key of a label; use one that the Pods have, such as app", key)
+		}
+	}
+	return ""
+}
+
+// pool returns the Pods of an InferencePool. The Inference Extension demands that the port of the reference has no effect. If
+// the reference to the endpoint picker is not valid, requests are handled as if the picker did not respond: with the failure
+// mode FailClose no Pod gets them. So are connections of TCPRoutes and TLSRoutes.
+func (b *Backends) pool(wanted ID) (*Backend, report.Problem) {
+	pool := b.cluster.InferencePools.Get(wanted.NamespacedName)
+	if pool == nil {
+		return nil, notFound(wanted.Ref)
+	}
+	id := ID{Ref: wanted.Ref, Protocol: protocolOnPort(wanted.Protocol, cmp.Or(string(pool.Spec.AppProtocol), "http"))}
+	if id.Protocol == ir.UDP || id.Protocol == "" {
+		return nil, onlyForHTTPRoutes(wanted.Ref)
+	}
+	var ports []int32
+	for _, port := range pool.Spec.TargetPorts {
+		ports = append(ports, int32(port.Number))
+	}
+	if len(ports) > 0 {
+		id.Port = ports[0]
+	}
+	result := newBackend(id, true)
+	if hasPicker(pool) && id.Protocol != ir.TCP {
+		result.Picker, _ = b.pickerOf(pool) // The status of the pool has the problem.
+		result.Picked, result.FailsOpen = result.Picker != nil, !failsClosed(pool)
+	}
+	if result.Picked || !failsClosed(pool) {
+		result.Pods, result.PodPorts = cluster.Selector{Namespace: pool.Namespace, Labels: PoolLabels(pool)}, ports
+	}
+	return result, report.Problem{}
+}
+
+func (b *Backends) pickerOf(pool *inferencev1.InferencePool) (*Backend, report.Problem) {
+	ref := &pool.Spec.EndpointPickerRef
+	to := cluster.NewRef(cmp.Or(string(ref.Kind), cluster.Service), pool.Namespace, string(ref.Name))
+	if group := ptr.Deref(ref.Group, ""); group != "" || to.Kind != cluster.Service {
+		return nil, problemOf(to, gatewayv1.RouteReasonInvalidKind, "is of the group %q, which is not supported with this kind; use a Service", group)
+	}
+	if ref.Port == nil {
+		return nil, problemOf(to, gatewayv1.RouteReasonBackendNotFound, "needs a port; set endpointPickerRef.port")
+	}
+	return b.picker(to.NamespacedName, int32(ref.Port.Number))
+}
+
+// unverified is for endpoint pickers, whose certificates are self-signed by default.
+var unverified = &ir.BackendTLS{Unverified: true}
+
+// picker returns the Service of an endpoint picker. It has TLS, unless the port says that it has not.
+func (b *Backends) picker(name types.NamespacedName, number int32) (*Backend, report.Problem) {
+	asService := cluster.Ref{Kind: cluster.Service, NamespacedName: name}
+	service, port, problem := b.portOfService(ID{asService, number, ir.H2C})
+	if problem.Found() {
+		return nil, problem
+	}
+	result := newBackend(ID{cluster.Ref{Kind: kindEndpointPicker, NamespacedName: name}, number, ir.H2C}, false)
+	result.Service, result.PortName, result.Owner = asService, port.Name, ownerOf(service)
+	if ptr.Deref(port.AppProtocol, "") != "kubernetes.io/h2c" {
+		result.TLS = unverified
+	}
+	return result, report.Problem{}
+}
+
+// hasPicker reports whether an InferencePool has an endpoint picker, which became optional in a later version.
+func hasPicker(pool *inferencev1.InferencePool) bool { return pool.Spec.EndpointPickerRef.Name != "" }
+
+func failsClosed(pool *inferencev1.InferencePool) bool {
+	return hasPicker(pool) && pool.Spec.EndpointPickerRef.FailureMode != inferencev1.EndpointPickerFailOpen
+}
+
+// PoolConditions returns the conditions of an InferencePool for a Gateway whose routes refer to it.
+func (b *Backends) PoolConditions(pool *inferencev1.InferencePool, gateway types.NamespacedName) []metav1.Condition {
+	if problem := selectorProblem(pool); problem != "" {
+		return []metav1.Condition{
+			report.False(inferencev1.InferencePoolConditionAccepted, report.New("InvalidSelector", problem), pool.Generation),
+			report.ResolvedRefs(report.Problem{}, pool.Generation),
+		}
+	}
+	accepted := report.New(inferencev1.InferencePoolReasonAccepted, "Each request is sent to the server with the fewest open requests")
+	var unresolved report.Problem
+	if hasPicker(pool) {
+		if _, problem := b.pickerOf(pool); problem.Found() {
+			unresolved = report.New(inferencev1.InferencePoolReasonInvalidExtensionRef, "spec.endpointPickerRef: "+problem.Message)
+		}
+		switch {
+		case !unresolved.Found():
+			accepted.Message = "The endpoint picker selects the server of each request"
+			if !failsClosed(pool) && b.cluster.RunsEnvoy(gateway) {
+				accepted.Message += ". " + FailOpenOnEnvoy
+			}
+		case failsClosed(pool):
+			accepted.Message = "Requests get status 503 until the reference to the endpoint picker is valid, because endpointPickerRef.failureMode is FailClose"
+		}
+	}
+	return []metav1.Condition{report.True(inferencev1.InferencePoolConditionAccepted, accepted, pool.Generation), report.ResolvedRefs(unresolved, pool.Generation)}
+}

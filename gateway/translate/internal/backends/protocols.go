@@ -1,0 +1,54 @@
+package backends
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+)
+
+// protocolOfRoutes returns how the routes of a kind use their backends.
+func protocolOfRoutes(kind string) ir.Protocol {
+	switch kind {
+	case cluster.GRPCRoute:
+		return ir.H2C
+	case cluster.TLSRoute, cluster.TCPRoute:
+		return ir.TCP
+	case cluster.UDPRoute:
+		return ir.UDP
+	default:
+		return ir.HTTP1
+	}
+}
+
+// protocolOnPort lets the port choose the version of HTTP for an HTTPRoute. It returns nothing if that cannot use the port.
+func protocolOnPort(wanted ir.Protocol, appProtocol string) ir.Protocol {
+	if wanted != ir.HTTP1 {
+		return wanted
+	}
+	switch strings.ToLower(appProtocol) {
+	case "http", "https", "kubernetes.io/ws", "kubernetes.io/wss":
+		return ir.HTTP1
+	case "kubernetes.io/h2c":
+		return ir.H2C
+	default:
+		return ""
+	}
+}
+
+// needsTLS reports whether the servers of a port would not understand requests without TLS.
+func needsTLS(port *corev1.ServicePort) bool {
+	protocol := strings.ToLower(ptr.Deref(port.AppProtocol, ""))
+	return protocol == "https" || protocol == "kubernetes.io/wss"
+}
+
+// Transport returns the protocol that the port has in a Service and in its EndpointSlices.
+func (id ID) Transport() corev1.Protocol {
+	if id.Protocol == ir.UDP {
+		return corev1.ProtocolUDP
+	}
+	return corev1.ProtocolTCP
+}

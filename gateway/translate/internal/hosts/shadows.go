@@ -1,0 +1,126 @@
+package hosts
+
+import (
+	"fmt"
+	"net/http"
+	"regexp"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/inference"
+)
+
+// The manager divides a host among gatewayRefs, but not among the HTTPRoutes that users write. Those have the precedence of
+// the specification, and the status of a model's route says when one gets its requests.
+
+// reasonOtherRoute is a reason of the condition Shadowed.
+const reasonOtherRoute = "OtherRoute"
+
+// shadow says that the route of a model loses requests on a host.
+type shadow struct {
+	route   cluster.Ref
+	host    hostName
+	message string
+}
+
+// findShadows returns one for each model that loses requests to a user's route. The entries are those of a host by their
+// precedence, and the first own of them are not inherited.
+func findShadows(host hostName, entries []entry, own int) (shadows []shadow) {
+	if !slices.ContainsFunc(entries, entry.isOfModel) {
+		return nil
+	}
+	var users []entry
+	known := &comparisons{patterns: map[string]*regexp.Regexp{}, shared: map[[2]ir.Value]bool{}}
+	found := sets.New[cluster.Ref]()
+	for i, e := range entries {
+		switch {
+		case e.source == nil:
+		case !e.source.IsOfModel:
+			users = append(users, e)
+		case !e.IsUnlisted && !found.Has(e.source.Ref):
+			if at := slices.IndexFunc(users, func(user entry) bool { return user.shadows(e, i >= own, known) }); at >= 0 {
+				found.Insert(e.source.Ref)
+				shadows = append(shadows, shadow{e.source.Ref, host, describeShadow(users[at], e)})
+			}
+		}
+	}
+	return shadows
+}
+
+// shadows reports whether e, which has precedence, gets requests that would run a model. A team can still set some of its
+// own requests aside, by a header, a query or a narrower host, and can put its own route in front of its model.
+func (e entry) shadows(model entry, onNarrowerHost bool, known *comparisons) bool {
+	conditional := onNarrowerHost || len(e.Match.Query) > 0
+	for _, h := range e.Match.Headers {
+		if h.Name != routes.ModelHeader {
+			conditional = true
+		} else if !known.matches(h.Value, routes.ModelOf(model.Route)) {
+			return false
+		}
+	}
+	setAside := conditional && e.source.Namespace == model.source.Namespace
+	reachesModel := slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool {
+		return b.Weight > 0 && b.Backend != "" && e.source.Backend(b.Backend).ID.NamespacedName == model.source.NamespacedName
+	})
+	canPost := e.Match.Method == "" || e.Match.Method == http.MethodPost
+	return canPost && !setAside && !reachesModel && known.shareOperation(e.Match.Path, model.Match.Path)
+}
+
+// comparisons keeps what is costly to find out, since each route of a user is compared with each of a model.
+type comparisons struct {
+	patterns map[string]*regexp.Regexp
+	shared   map[[2]ir.Value]bool
+}
+
+// shareOperation reports whether a path that runs a model matches both. The second is a prefix.
+func (c *comparisons) shareOperation(user, model ir.Value) bool {
+	pair := [2]ir.Value{user, model}
+	if shared, known := c.shared[pair]; known {
+		return shared
+	}
+	runsModel := func(path string) bool {
+		if !c.matches(user, path) || !c.matches(model, path) {
+			return false
+		}
+		o := inference.Of(http.MethodPost, path)
+		return o.Known() && o.Work != inference.NoWork
+	}
+	c.shared[pair] = runsModel(user.Value) || runsModel(model.Value) || slices.ContainsFunc(operations, func(o inference.Operation) bool {
+		return runsModel("/v1/"+o.Name) || runsModel(strings.TrimSuffix(model.Value, "/")+"/"+o.Name)
+	})
+	return c.shared[pair]
+}
+
+var operations = inference.Operations()
+
+func (c *comparisons) matches(v ir.Value, text string) bool {
+	switch v.Kind {
+	case ir.Prefix:
+		return strings.HasPrefix(text+"/", strings.TrimSuffix(v.Value, "/")+"/")
+	case ir.Regex:
+		re, known := c.patterns[v.Value]
+		if !known {
+			re, _ = regexp.Compile("^(?:" + v.Value + ")$") // An invalid one matches nothing.
+			c.patterns[v.Value] = re
+		}
+		return re != nil && re.MatchString(text)
+	}
+	return text == v.Value
+}
+
+// describeShadow names the other route only in the same namespace, whose readers may know it.
+func describeShadow(user, model entry) string {
+	requests := "requests for this host"
+	if name := routes.ModelOf(model.Route); name != "" {
+		requests = fmt.Sprintf("requests for the model %.256q", name)
+	}
+	if user.source.Namespace != model.source.Namespace {
+		return "an HTTPRoute in another namespace has precedence, and gets " + requests + "; an administrator finds it with kubectl gangway gateway explain"
+	}
+	return fmt.Sprintf("HTTPRoute %q has precedence, and gets %s; delete it, or narrow its matches", user.source.Name, requests)
+}

@@ -1,0 +1,97 @@
+package listeners
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+)
+
+// frontendTLS returns the part of spec.tls.frontend for a port, and a name for it.
+func (r reader) frontendTLS(port gatewayv1.PortNumber) (gatewayv1.TLSConfig, string) {
+	tls := r.gateway.Spec.TLS
+	if tls == nil || tls.Frontend == nil {
+		return gatewayv1.TLSConfig{}, ""
+	}
+	for _, p := range tls.Frontend.PerPort {
+		if p.Port == port {
+			return p.TLS, fmt.Sprintf("tls/frontend/%d", p.Port)
+		}
+	}
+	return tls.Frontend.Default, "tls/frontend/default"
+}
+
+// addClientValidation applies spec.tls.frontend of the Gateway, also to listeners of ListenerSets.
+func (r reader) addClientValidation(l *Listener) {
+	config, name := r.frontendTLS(l.Port)
+	if config.Validation == nil {
+		return
+	}
+	var unresolved report.Problem
+	authorities := ir.Secret{Name: name}
+	for i := range config.Validation.CACertificateRefs {
+		pem, problem := r.clientAuthorities(&config.Validation.CACertificateRefs[i])
+		unresolved = cmp.Or(unresolved, problem.At(fmt.Sprintf("spec.tls.frontend of the Gateway: caCertificateRefs[%d]", i)))
+		authorities.Authorities = append(authorities.Authorities, pem...)
+	}
+	l.unresolved = cmp.Or(unresolved, l.unresolved)
+	if len(authorities.Authorities) == 0 {
+		// Without the validation, everybody would have access.
+		l.unsupported = report.New(gatewayv1.ListenerReasonNoValidCACertificate, "The certificates of clients cannot be validated: "+unresolved.Message)
+		return
+	}
+	l.authorities = []ir.Secret{authorities}
+	l.validation = &ir.ClientValidation{Authorities: name, Optional: config.Validation.Mode == gatewayv1.AllowInsecureFallback}
+}
+
+// clientAuthorities returns the certificates to which an entry of caCertificateRefs refers, in PEM.
+func (r reader) clientAuthorities(ref *gatewayv1.ObjectReference) ([]byte, report.Problem) {
+	to := cluster.NewRef(string(ref.Kind), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(r.gateway.Namespace))), string(ref.Name))
+	if ref.Group != "" || to.Kind != cluster.ConfigMap && to.Kind != cluster.Secret {
+		return nil, report.Newf(gatewayv1.ListenerReasonInvalidCACertificateKind,
+			"The kind %q of group %q is not supported; use a ConfigMap or Secret", to.Kind, ref.Group)
+	}
+	if problem := r.permit(cluster.NewRef(cluster.Gateway, r.gateway.Namespace, r.gateway.Name), to); problem.Found() {
+		return nil, problem
+	}
+	data, exists := r.authoritiesIn(to)
+	if !exists {
+		return nil, report.Newf(gatewayv1.ListenerReasonInvalidCACertificateRef, "%s %s does not exist", to.Kind, to.NamespacedName)
+	}
+	pem, err := certificates.ReadAuthorities(data, r.envoy)
+	if err != nil {
+		return nil, report.Newf(gatewayv1.ListenerReasonInvalidCACertificateRef,
+			"%s %s must have certificates of authorities in %s: %v", to.Kind, to.NamespacedName, certificates.AuthoritiesKey, err)
+	}
+	return pem, report.Problem{}
+}
+
+func (r reader) authoritiesIn(object cluster.Ref) (data []byte, exists bool) {
+	if object.Kind == cluster.Secret {
+		if s := r.cluster.Secrets.Get(object.NamespacedName); s != nil {
+			return s.Data[certificates.AuthoritiesKey], true
+		}
+	} else if c := r.cluster.ConfigMaps.Get(object.NamespacedName); c != nil {
+		return []byte(c.Data[certificates.AuthoritiesKey]), true
+	}
+	return nil, false
+}
+
+// allowsInvalidClients reports whether some listeners accept clients without a valid certificate, although they validate it.
+func (r reader) allowsInvalidClients() bool {
+	tls := r.gateway.Spec.TLS
+	if tls == nil || tls.Frontend == nil {
+		return false
+	}
+	insecure := func(c gatewayv1.TLSConfig) bool {
+		return c.Validation != nil && c.Validation.Mode == gatewayv1.AllowInsecureFallback
+	}
+	return insecure(tls.Frontend.Default) || slices.ContainsFunc(tls.Frontend.PerPort, func(p gatewayv1.TLSPortConfig) bool { return insecure(p.TLS) })
+}

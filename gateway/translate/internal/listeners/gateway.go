@@ -1,0 +1,96 @@
+package listeners
+
+import (
+	"cmp"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// reader reads one Gateway.
+type reader struct {
+	cluster *cluster.Cluster
+	keyPair func(keySource) certificates.KeyPair
+	gateway *gatewayv1.Gateway
+	envoy   bool
+}
+
+// read gives the listeners of the Gateway precedence over those of its ListenerSets, which have the oldest first.
+func (r reader) read(sets []*gatewayv1.ListenerSet, limit report.Limit) *Gateway {
+	g := &Gateway{Parent: r.parent(cluster.Gateway, r.gateway), UID: r.gateway.UID, isDefault: HasScope(r.gateway.Spec.DefaultScope)}
+	for i := range r.gateway.Spec.Listeners {
+		g.Listeners = append(g.Listeners, r.listener(&g.Parent, &r.gateway.Spec.Listeners[i]))
+	}
+	contenders := markConflicts(nil, g.Listeners)
+	for _, s := range sets {
+		set := new(r.parent(cluster.ListenerSet, s))
+		g.Sets = append(g.Sets, set)
+		if refusal := r.refusalOfSet(g, s.Namespace); refusal.Found() {
+			set.conditions = refusedSet(refusal, s.Generation)
+			continue
+		}
+		for _, spec := range s.Spec.Listeners {
+			set.Listeners = append(set.Listeners, r.listener(set, new(gatewayv1.Listener(spec))))
+		}
+		contenders = markConflicts(contenders, markExcess(len(contenders), set.Listeners, limit))
+		set.conditions = r.setConditions(set)
+	}
+	markOverlaps(contenders)
+
+	var secrets []ir.Secret
+	g.Ports, secrets = openPorts(contenders)
+	certificate, unresolved := r.clientCertificate(g.Ref)
+	if certificate.Name != "" {
+		g.ClientCertificate, secrets = certificate.Name, append(secrets, certificate)
+	}
+	g.Secrets = SortSecrets(secrets)
+	g.conditions = r.gatewayConditions(g, unresolved)
+	return g
+}
+
+func (r reader) parent(kind string, o metav1.Object) Parent {
+	return Parent{Ref: cluster.Ref{Kind: kind, NamespacedName: cluster.NameOf(o)}, Gateway: cluster.NameOf(r.gateway), Generation: o.GetGeneration()}
+}
+
+// refusalOfSet returns why a Gateway does not use the ListenerSets of a namespace. The rules for namespaces are those for
+// routes, but without a value none is allowed.
+func (r reader) refusalOfSet(g *Gateway, namespace string) report.Problem {
+	allowed := gatewayv1.RouteNamespaces{From: new(gatewayv1.NamespacesFromNone)}
+	if spec := r.gateway.Spec.AllowedListeners; spec != nil && spec.Namespaces != nil {
+		allowed = gatewayv1.RouteNamespaces{From: cmp.Or(spec.Namespaces.From, allowed.From), Selector: spec.Namespaces.Selector}
+	}
+	asListener := &gatewayv1.Listener{AllowedRoutes: &gatewayv1.AllowedRoutes{Namespaces: &allowed}}
+	if why := route.NamespaceNotAllowed(asListener, g.Namespace, namespace, r.cluster.NamespaceLabels(namespace)); why != "" {
+		return report.New(gatewayv1.ListenerSetReasonNotAllowed, "spec.allowedListeners of the Gateway does not allow the ListenerSet: "+why)
+	}
+	if !slices.ContainsFunc(g.Listeners, (*Listener).isAccepted) {
+		return report.New(gatewayv1.ListenerSetReasonParentNotAccepted, "The Gateway is not accepted; see its conditions")
+	}
+	return report.Problem{}
+}
+
+// markExcess refuses the listeners of a ListenerSet that a Gateway cannot have in addition to others, and returns the rest.
+func markExcess(others int, listeners []*Listener, limit report.Limit) []*Listener {
+	if !limit.IsExceededBy(others + len(listeners)) {
+		return listeners
+	}
+	room := max(0, int(limit)-others)
+	for _, l := range listeners[room:] {
+		l.unsupported = report.Newf(gatewayv1.ListenerEntryReasonTooManyListeners,
+			"The Gateway and older ListenerSets have %d listeners, the limit is %d; use another Gateway", others, limit)
+	}
+	return listeners[:room]
+}
+
+// SortSecrets sorts a list by name, and leaves one of each name.
+func SortSecrets(secrets []ir.Secret) []ir.Secret {
+	slices.SortStableFunc(secrets, func(a, b ir.Secret) int { return cmp.Compare(a.Name, b.Name) })
+	return slices.CompactFunc(secrets, func(a, b ir.Secret) bool { return a.Name == b.Name })
+}

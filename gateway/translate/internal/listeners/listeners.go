@@ -1,0 +1,130 @@
+// Package listeners is the step of the translator that reads Gateways, ListenerSets and their certificates. It decides which
+// listeners are accepted, and how they share their ports. It knows nothing of routes.
+package listeners
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+)
+
+// Gateways are those of our GatewayClasses.
+type Gateways struct {
+	All *memo.Table[types.NamespacedName, *Gateway]
+	// Parent returns a Gateway or ListenerSet, or nil if it is not ours.
+	Parent func(cluster.Ref) *Parent
+	// IsOurs reports whether there is such a Parent. Who asks only that does not depend on its listeners.
+	IsOurs func(cluster.Ref) bool
+
+	defaults *memo.Table[struct{}, []types.NamespacedName]
+}
+
+// Gateway is a Gateway with its ListenerSets.
+type Gateway struct {
+	Parent
+	UID types.UID
+	// Sets have the oldest first.
+	Sets []*Parent
+	// Ports and Secrets are sorted as in a Snapshot.
+	Ports   []Port
+	Secrets []ir.Secret
+	// ClientCertificate is the name of the Secret for backends, or empty.
+	ClientCertificate string
+
+	isDefault bool
+}
+
+// Parent is a Gateway or ListenerSet, to which the parentRefs of routes refer.
+type Parent struct {
+	cluster.Ref
+	Gateway    types.NamespacedName
+	Generation int64
+	// Listeners are all in its spec, also those that are not accepted. A ListenerSet that is refused has none.
+	Listeners  []*Listener
+	conditions []metav1.Condition
+}
+
+// New adds the step. A Gateway can have limit listeners, together with its ListenerSets.
+func New(c *cluster.Cluster, controller gatewayv1.GatewayController, limit report.Limit) *Gateways {
+	sets := memo.Group(c.ListenerSets, func(a, b *gatewayv1.ListenerSet) int { return policies.CompareAge(a, b) },
+		func(_ types.NamespacedName, s *gatewayv1.ListenerSet, put func(types.NamespacedName, *gatewayv1.ListenerSet)) {
+			put(gatewayOf(s), s)
+		})
+	keyPair := memo.Func(c.Graph, func(of keySource) certificates.KeyPair {
+		return certificates.ReadKeyPair(c.Secrets.Get(of.secret), of.use, of.envoy)
+	})
+
+	gateways := &Gateways{}
+	gateways.All = memo.Each(c.Gateways, func(name types.NamespacedName, g *gatewayv1.Gateway) *Gateway {
+		class := c.GatewayClasses.Get(types.NamespacedName{Name: string(g.Spec.GatewayClassName)})
+		if class == nil || class.Spec.ControllerName != controller {
+			return nil
+		}
+		return reader{cluster: c, keyPair: keyPair, gateway: g, envoy: c.RunsEnvoy(name)}.read(sets.Get(name), limit)
+	})
+	gateways.Parent = memo.Func(c.Graph, func(ref cluster.Ref) *Parent { return findParent(c, gateways.All, ref) })
+	gateways.IsOurs = memo.Func(c.Graph, func(ref cluster.Ref) bool { return gateways.Parent(ref) != nil })
+	gateways.defaults = memo.Group(gateways.All, cluster.CompareNames,
+		func(name types.NamespacedName, g *Gateway, put func(struct{}, types.NamespacedName)) {
+			if g.isDefault {
+				put(struct{}{}, name)
+			}
+		})
+	return gateways
+}
+
+// Defaults returns the Gateways that have spec.defaultScope.
+func (g *Gateways) Defaults() []types.NamespacedName { return g.defaults.Get(struct{}{}) }
+
+// HasScope reports whether spec.defaultScope of a Gateway, or spec.useDefaultGateways of a route, is in use.
+func HasScope(scope gatewayv1.GatewayDefaultScope) bool {
+	return scope != "" && scope != gatewayv1.GatewayDefaultScopeNone
+}
+
+// ParentOf returns what a parentRef of an object in a namespace names. It is empty for another group than the Gateway API.
+func ParentOf(ref *gatewayv1.ParentReference, namespace string) cluster.Ref {
+	if ptr.Deref(ref.Group, gatewayv1.GroupName) != gatewayv1.GroupName {
+		return cluster.Ref{}
+	}
+	return cluster.NewRef(string(ptr.Deref(ref.Kind, cluster.Gateway)), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(namespace))), string(ref.Name))
+}
+
+// gatewayOf returns the name of the Gateway of a ListenerSet, which is empty if its parent is no Gateway.
+func gatewayOf(s *gatewayv1.ListenerSet) types.NamespacedName {
+	ref := s.Spec.ParentRef
+	parent := ParentOf(&gatewayv1.ParentReference{Group: ref.Group, Kind: ref.Kind, Namespace: ref.Namespace, Name: ref.Name}, s.Namespace)
+	if parent.Kind != cluster.Gateway {
+		return types.NamespacedName{}
+	}
+	return parent.NamespacedName
+}
+
+func findParent(c *cluster.Cluster, gateways *memo.Table[types.NamespacedName, *Gateway], ref cluster.Ref) *Parent {
+	var gateway types.NamespacedName
+	switch ref.Kind {
+	case cluster.Gateway:
+		gateway = ref.NamespacedName
+	case cluster.ListenerSet:
+		if s := c.ListenerSets.Get(ref.NamespacedName); s != nil {
+			gateway = gatewayOf(s)
+		}
+	}
+	g := gateways.Get(gateway)
+	if g == nil {
+		return nil
+	}
+	if i := slices.IndexFunc(g.Sets, func(s *Parent) bool { return s.Ref == ref }); i >= 0 {
+		return g.Sets[i]
+	}
+	return &g.Parent
+}

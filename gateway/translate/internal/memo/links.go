@@ -1,0 +1,48 @@
+package memo
+
+// source and reader are the two ends of a link: entries of Tables of any type.
+type (
+	source interface {
+		firstReader() **link
+		dropIfUnused()
+	}
+	reader interface{ outdate() }
+)
+
+// link says that one entry has read another. The readers of an entry are a linked list, because a Gateway has thousands, and
+// each must be able to leave without a search.
+type link struct {
+	source         source
+	reader         reader
+	previous, next *link
+}
+
+func connect(r reader, sources []source) []link {
+	links := make([]link, len(sources))
+	for i, s := range sources {
+		l, first := &links[i], s.firstReader()
+		*l = link{source: s, reader: r, next: *first}
+		if l.next != nil {
+			l.next.previous = l
+		}
+		*first = l
+	}
+	return links
+}
+
+func (g *Graph) disconnect(links []link) {
+	for i := range links {
+		l, first := &links[i], links[i].source.firstReader()
+		if l.next != nil {
+			l.next.previous = l.previous
+		}
+		if l.previous != nil {
+			l.previous.next = l.next
+		} else {
+			*first = l.next
+		}
+		if *first == nil {
+			g.unread = append(g.unread, l.source)
+		}
+	}
+}

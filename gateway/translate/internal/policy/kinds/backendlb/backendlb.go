@@ -1,0 +1,91 @@
+// Package backendlb translates a BackendLBPolicy. If one is not accepted, its targets keep the defaults.
+package backendlb
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// Kind is BackendLBPolicy.
+var Kind = policy.Kind{
+	Name:         gangwayv1alpha1.BackendLBPolicyKind,
+	Targets:      []string{cluster.Service, cluster.ServiceImport, cluster.ModelServing, cluster.VLLMService},
+	WorksOnEnvoy: true,
+	Translate:    policy.Typed(translate),
+}
+
+// change gives a backend the settings. Each backend has sessions of its own, which are read from session, if that is set.
+type change struct {
+	settings balancing.Settings
+	session  *gatewayv1.SessionPersistence
+	owner    types.UID
+}
+
+func (c change) Apply(b policy.Backend) policy.Backend {
+	own := c.settings
+	if b.Protocol == ir.TCP || b.Protocol == ir.UDP {
+		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
+	} else if c.session != nil {
+		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // It is valid.
+	}
+	b.Balancing = &own
+	return b
+}
+
+func translate(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway types.NamespacedName) (result policy.Result) {
+	settings := settingsOf(&p.Spec)
+	if p.Spec.SessionPersistence != nil {
+		session, err := sessions.Read(p.Spec.SessionPersistence, p.UID, "")
+		if err != nil {
+			result.Invalid = report.New(gatewayv1.PolicyReasonInvalid, "spec.sessionPersistence."+err.Error())
+			return result
+		}
+		settings.Session = session
+	}
+	if c.RunsEnvoy(gateway) {
+		if field := beyondEnvoy(&settings); field != "" {
+			result.Invalid = report.New(policy.ReasonUnsupportedProxy,
+				"The Gateway runs Envoy, which does not support "+field+"; remove it, or set the parameter proxy to gangway")
+			return result
+		}
+		if p.Spec.SessionPersistence != nil {
+			result.Note = sessions.OnEnvoy
+		}
+	}
+	if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
+		result.Filters, result.Unresolved = checkKey(c, p.Namespace, h.APIKeySecret)
+	}
+	if settings.HealthCheck.ReplaceAfter > 0 {
+		result.Note = describeUnreplaced(c, p)
+	}
+	result.OnBackend = change{settings, p.Spec.SessionPersistence, p.UID}
+	return result
+}
+
+// beyondEnvoy returns a field that Envoy has no configuration for, or "".
+func beyondEnvoy(s *balancing.Settings) string {
+	switch {
+	case s.Type == balancing.PrefixAware:
+		return "spec.loadBalancing.type PrefixAware"
+	case s.Type == balancing.Random && s.SlowStart > 0:
+		return "spec.loadBalancing.slowStart with the type Random"
+	case s.Session.Lifetime > 0 && !s.Session.Permanent:
+		return "spec.sessionPersistence.absoluteTimeout without a Permanent cookie"
+	case s.Timeouts != balancing.Timeouts{}:
+		return "spec.timeouts"
+	case s.Queue != balancing.Queue{}:
+		return "spec.queue"
+	case s.HealthCheck.Generate:
+		return "spec.healthCheck.generate"
+	default:
+		return ""
+	}
+}

@@ -1,0 +1,46 @@
+package backendlb
+
+import (
+	"fmt"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// checkKey returns the Filter with the API key of the engines. Without it the policy still applies: the engines refuse the
+// checks, and that counts against no server. The problem says nothing about a Secret that does not allow its use.
+func checkKey(c *cluster.Cluster, namespace, name string) ([]ir.Filter, report.Problem) {
+	const field, label = "spec.healthCheck.apiKeySecret", gangwayv1alpha1.LabelHealthCheck
+	secret := c.Secrets.Get(types.NamespacedName{Namespace: namespace, Name: name})
+	if secret == nil || secret.Labels[label] != "true" {
+		return nil, report.Newf(policy.ReasonInvalidCredential, "%s: Secret %s does not exist, or lacks the label %s=true; create and label it", field, name, label)
+	}
+	key, problem := policy.ReadCredential(secret.Data["apiKey"])
+	if problem != "" {
+		return nil, report.Newf(policy.ReasonInvalidCredential, `%s: "apiKey" in Secret %s %s`, field, name, problem)
+	}
+	return []ir.Filter{{Name: balancing.CheckKeyFilter, Secret: []byte(strings.TrimPrefix(key, "Bearer "))}}, report.Problem{}
+}
+
+// describeUnreplaced names a target for which replaceAfter has no effect, or returns "". The manager learns of a server
+// that hangs through the route of a gatewayRef.
+func describeUnreplaced(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy) string {
+	for _, t := range p.Spec.TargetRefs {
+		target := cluster.NewRef(string(t.Kind), p.Namespace, string(t.Name))
+		if !target.IsModel() {
+			return fmt.Sprintf("spec.healthCheck.replaceAfter replaces only the Pods of models, and %s %s may be none; name the model instead", t.Kind, t.Name)
+		}
+		if model := backends.ModelOf(c, target); model != nil && model.Ref == nil {
+			return fmt.Sprintf("spec.healthCheck.replaceAfter has no effect for %s %s; give it a gatewayRef", t.Kind, t.Name)
+		}
+	}
+	return ""
+}

@@ -1,0 +1,132 @@
+// Package provider translates an AIService. It is a backend and its own policy, whose filter sends the requests to a provider.
+package provider
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"net/netip"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+)
+
+// Kind is AIService.
+var Kind = policy.Kind{Name: cluster.AIService, Targets: []string{cluster.AIService}, Translate: policy.Typed(translate)}
+
+const defaultMaxTokens = 4096
+
+func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.NamespacedName) (result policy.Result) {
+	endpoint, rule := endpointOf(c, s.Spec.Endpoint, gateway)
+	if rule != "" {
+		result.Invalid = report.New(gatewayv1.PolicyReasonInvalid, "spec.endpoint: "+rule)
+		return result
+	}
+	config, value := configOf(&s.Spec, *endpoint), ""
+	if name := s.Spec.CAConfigMap; name != "" {
+		const envoy = false // It gets no AIServices.
+		pem, problem := policy.Authorities(c, types.NamespacedName{Namespace: s.Namespace, Name: name}, envoy)
+		if problem.Found() {
+			return unresolved(problem.Reason, "spec.caConfigMap: "+problem.Message+"; provide it with the key ca.crt, or remove the field")
+		}
+		config.Authorities = pem
+	}
+	if config.PromptCache != "" && config.Format != aiservice.Anthropic {
+		result.Note = "spec.promptCache has no effect, because it is only for the format anthropic; remove it"
+	}
+	if auth := s.Spec.Auth; auth != nil {
+		credential, problem := credentialOf(c, s.Namespace, auth, endpoint)
+		if problem != "" {
+			return unresolved(policy.ReasonInvalidCredential, problem)
+		}
+		config.Header, value = credentialHeader(auth, config.Format, credential)
+		if endpoint.Scheme == "http" {
+			result.Note = "Its credential is sent without TLS; use an endpoint with https"
+		}
+	}
+	result.Filters = []ir.Filter{policy.NewFilter(aiservice.Filter, config, []byte(value))}
+	return result
+}
+
+func unresolved(reason, message string) policy.Result {
+	return policy.Result{Verdict: policy.Verdict{Unresolved: report.New(reason, message), Invalid: report.New(gatewayv1.PolicyReasonInvalid, message)}}
+}
+
+// endpointOf returns a URL, or the rule that it breaks. Only data planes can check the addresses of a name.
+func endpointOf(c *cluster.Cluster, text string, gateway types.NamespacedName) (endpoint *url.URL, rule string) {
+	u, err := url.Parse(text)
+	if err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Hostname() == "" || u.User != nil || strings.Contains(text, " ") {
+		return nil, "must be a URL with a host and without spaces, such as https://api.openai.com/v1"
+	}
+	if port, err := strconv.ParseUint(cmp.Or(u.Port(), "443"), 10, 16); err != nil || port == 0 || port == ir.AdminPort {
+		return nil, fmt.Sprintf("the port %s must be from 1 to 65535, and not %d, which data planes use; use another one", u.Port(), ir.AdminPort)
+	}
+	for _, operation := range []string{"/chat/completions", "/messages"} {
+		if strings.HasSuffix(strings.TrimRight(u.Path, "/"), operation) {
+			return nil, fmt.Sprintf("the path %q must be the base of the API; remove %s", u.Path, operation)
+		}
+	}
+	if strings.EqualFold(u.Hostname(), "localhost") {
+		return nil, "localhost is the data plane itself; use another host"
+	}
+	if address, err := netip.ParseAddr(u.Hostname()); err == nil {
+		// An invalid range allows nothing, and the Gateway reports it.
+		guard := egress.Guard{
+			Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
+			Cluster: egress.ParseRanges(c.Parameter(gateway, egress.ClusterParameter)),
+		}
+		if err := guard.Check(address); err != nil {
+			return nil, err.Error()
+		}
+	}
+	return u, ""
+}
+
+// configOf relies on the CRD for valid durations.
+func configOf(s *gangwayv1alpha1.AIServiceSpec, base url.URL) aiservice.Config {
+	c := aiservice.Config{Model: s.Model, Format: s.Format, Fallback: s.Fallback, PromptCache: s.PromptCache}
+	if c.Format == "" && slices.Contains([]string{aiservice.Anthropic, aiservice.Ollama}, s.Provider) {
+		c.Format = s.Provider
+	}
+	// The provider openai does not tell: many declare an engine so.
+	if c.Format == "" && base.Hostname() == "api.openai.com" {
+		c.Format = aiservice.OpenAI
+	}
+	// Anthropic's clients add the version to a base URL, and OpenAI's do not.
+	if path := strings.TrimRight(base.Path, "/"); path == "" || c.Format == aiservice.Anthropic && !strings.HasSuffix(path, "/v1") {
+		base.Path = path + "/v1"
+	}
+	c.URL = base.String()
+	if c.Format == aiservice.Anthropic {
+		c.MaxTokens = cmp.Or(s.DefaultMaxTokens, defaultMaxTokens)
+	}
+	c.Timeout, _ = time.ParseDuration(s.Timeout)
+	if s.Retry != nil {
+		c.Retries = int(ptr.Deref(s.Retry.MaxRetries, 0))
+		c.Backoff, _ = time.ParseDuration(s.Retry.Backoff)
+	}
+	if p := s.Parameters; p != nil {
+		c.Set = map[string]json.RawMessage{}
+		for _, set := range p.Set {
+			c.Set[string(set.Name)] = set.Value.Raw
+		}
+		for _, name := range p.Drop {
+			c.Drop = append(c.Drop, string(name))
+		}
+	}
+	return c
+}

@@ -1,0 +1,127 @@
+// Package token translates a TokenPolicy: API keys, and limits of tokens and requests.
+package token
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// Kind is TokenPolicy.
+var Kind = policy.Kind{Name: gangwayv1alpha1.TokenPolicyKind, Targets: policy.RouteTargets, Translate: policy.Typed(translate)}
+
+// Reasons of the condition ResolvedRefs of a TokenPolicy.
+const (
+	reasonKeysNotFound  = "SecretNotFound"
+	reasonInvalidKeys   = "InvalidKeys"
+	reasonUnknownClient = "UnknownClient"
+)
+
+func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policy.Result {
+	config := configOf(&p.Spec)
+	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
+	result := policy.Result{Effects: policy.Effects{IsGuard: config.APIKeys || refuses, Authenticates: config.APIKeys}}
+	var hashes []byte
+	if config.APIKeys {
+		keys, problem := apiKeys(c, p)
+		if keys == nil {
+			result.Invalid, result.Unresolved = report.New(gatewayv1.PolicyReasonInvalid, problem.Message), problem
+			return result
+		}
+		result.Unresolved = cmp.Or(problem, unknownClient(p, keys))
+		hashes, _ = json.Marshal(keys) // They are strings.
+	}
+	result.Filters = []ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}
+	result.Note = describeCounters(&config, c.Parameter(gateway, "rateLimitStore") != "")
+	if config.Scope == tokenpolicy.ScopeModel && len(policies.ClientRates(&p.Spec)) > 0 {
+		result.Ignored.Add("spec.clients: their limits have no effect with scope: model, where all clients share a counter; use another scope")
+	}
+	return result
+}
+
+func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
+	c := tokenpolicy.Config{
+		APIKeys: s.APIKeys != nil, TokensPerMinute: s.TokensPerMinute, TokensPerHour: s.TokensPerHour, RequestsPerMinute: s.RequestsPerMinute,
+		Burst: s.Burst, Scope: cmp.Or(s.Scope, tokenpolicy.ScopeAPIKey), OnLimit: cmp.Or(s.OnLimit, tokenpolicy.Reject),
+		Terms: tokenpolicy.Terms{Priority: s.Priority, MaxOpenRequests: s.MaxOpenRequests}, Clients: map[string]tokenpolicy.Terms{},
+	}
+	for _, client := range s.Clients {
+		c.Clients[client.Name] = tokenpolicy.Terms{Priority: client.Priority, MaxOpenRequests: client.MaxOpenRequests}
+	}
+	if c.Scope != tokenpolicy.ScopeModel {
+		c.ClientRates = policies.ClientRates(s)
+	}
+	if c.LimitsTokens() || len(c.ClientRates) > 0 {
+		c.ReservedOutputTokens = cmp.Or(s.ReservedOutputTokens, 4096)
+	}
+	if c.OnLimit == tokenpolicy.Queue {
+		queue := ptr.Deref(s.Queue, gangwayv1alpha1.TokenPolicyQueue{})
+		c.QueueLength, c.QueueSeconds = cmp.Or(queue.MaxRequests, 100), cmp.Or(queue.TimeoutSeconds, 60)
+	}
+	return c
+}
+
+// apiKeys returns nil if the Secret does not exist. An empty one is valid: the last key can be withdrawn.
+func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, report.Problem) {
+	name := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
+	subject := fmt.Sprintf("spec.apiKeys.secret: the Secret %s", name)
+	secret := c.Secrets.Get(name)
+	if secret == nil {
+		return nil, report.New(reasonKeysNotFound, subject+" does not exist; create it with an entry CLIENT=KEY for each client")
+	}
+	keys, problems := tokenpolicy.ReadKeys(secret.Data)
+	switch {
+	case len(problems) > 0:
+		return keys, report.Newf(reasonInvalidKeys, "%s has keys that get status 401 (1 of %d): %s", subject, len(problems), problems[0])
+	case len(keys) == 0:
+		return keys, report.New(reasonInvalidKeys, subject+" is empty, so all requests get status 401; add an entry CLIENT=KEY")
+	}
+	return keys, report.Problem{}
+}
+
+// unknownClient finds a misspelled name, whose client would silently get the terms of the rest.
+func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report.Problem {
+	known := sets.New(slices.Collect(maps.Values(keys))...)
+	for i, client := range p.Spec.Clients {
+		if !known.Has(client.Name) {
+			return report.Newf(reasonUnknownClient, "spec.clients[%d].name: the Secret %s/%s has no entry %q; add it there, or correct the name",
+				i, p.Namespace, p.Spec.APIKeys.Secret, client.Name)
+		}
+	}
+	return report.Problem{}
+}
+
+func describeCounters(c *tokenpolicy.Config, hasStore bool) string {
+	var notes []string
+	switch {
+	case !c.LimitsAnyClient():
+	case hasStore:
+		notes = append(notes, conditions.SharedLimitsNote)
+	default:
+		notes = append(notes, "Limits hold for each data plane; set the Gateway's parameter rateLimitStore to share them.")
+	}
+	if c.LimitsOpenRequests() {
+		notes = append(notes, "maxOpenRequests holds for each data plane.")
+	}
+	if len(notes) > 0 && !c.APIKeys && c.Scope == tokenpolicy.ScopeAPIKey {
+		notes = append(notes, "All requests share one counter, unless a TokenPolicy above this one has apiKeys.")
+	}
+	return strings.Join(notes, " ")
+}

@@ -1,0 +1,44 @@
+package policy
+
+import (
+	"strings"
+
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/certificates"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+)
+
+// ReasonInvalidCredential is a reason of the condition ResolvedRefs.
+const ReasonInvalidCredential = "InvalidSecretRef"
+
+const maxCredential = 16 << 10
+
+// ReadCredential returns a value of a Secret as a header can have it, or what is wrong with it.
+func ReadCredential(value []byte) (credential, problem string) {
+	// Editors add a line ending, and some a byte order mark.
+	credential = strings.TrimSpace(strings.TrimPrefix(string(value), "\uFEFF"))
+	switch {
+	case credential == "":
+		return "", "is missing or empty; add it"
+	case len(credential) > maxCredential, strings.ContainsFunc(credential, func(r rune) bool { return r < ' ' || r == 0x7f }):
+		return "", "must be one line of at most 16 KiB in UTF-8; store only the credential"
+	}
+	return credential, ""
+}
+
+// Authorities returns the certificates in a ConfigMap, in PEM.
+func Authorities(c *cluster.Cluster, name types.NamespacedName, envoy bool) ([]byte, report.Problem) {
+	configMap := c.ConfigMaps.Get(name)
+	if configMap == nil {
+		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef, "ConfigMap %s does not exist", name.Name)
+	}
+	pem, err := certificates.ReadAuthorities([]byte(configMap.Data[certificates.AuthoritiesKey]), envoy)
+	if err != nil {
+		return nil, report.Newf(gatewayv1.BackendTLSPolicyReasonInvalidCACertificateRef,
+			"ConfigMap %s must have certificates of authorities in %s: %s", name.Name, certificates.AuthoritiesKey, err)
+	}
+	return pem, report.Problem{}
+}

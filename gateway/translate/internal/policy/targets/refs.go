@@ -1,0 +1,105 @@
+package targets
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	mcsv1alpha1 "sigs.k8s.io/mcs-api/pkg/apis/v1alpha1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+)
+
+// subject is a policy of any kind.
+type subject struct {
+	metav1.Object
+	name cluster.Ref
+	kind *policy.Kind
+	refs []targetRef
+	// isOwnTarget: it is a backend, and has no targetRefs.
+	isOwnTarget bool
+}
+
+// targetRef is an entry of spec.targetRefs.
+type targetRef struct {
+	target
+	group       gatewayv1.Group
+	isSupported bool
+}
+
+// Groups have the API group of each kind of target.
+var Groups = map[string]gatewayv1.Group{
+	cluster.Gateway: gatewayv1.GroupName, cluster.ListenerSet: gatewayv1.GroupName,
+	cluster.HTTPRoute: gatewayv1.GroupName, cluster.GRPCRoute: gatewayv1.GroupName,
+	cluster.Service: corev1.GroupName, cluster.ServiceImport: mcsv1alpha1.GroupName,
+	cluster.ModelServing: workloadv1alpha1.GroupName, cluster.VLLMService: aiinfrav1alpha1.GroupName,
+}
+
+func (j *judge) kindNamed(name string) *policy.Kind {
+	i := slices.IndexFunc(j.Kinds, func(k policy.Kind) bool { return k.Name == name })
+	if i < 0 {
+		panic("the translator does not list the kind " + name)
+	}
+	return &j.Kinds[i]
+}
+
+func (j *judge) read(name cluster.Ref, o metav1.Object) *subject {
+	_, fields := policies.Read(o)
+	p := &subject{Object: o, name: name, kind: j.kindNamed(name.Kind), isOwnTarget: fields.Self}
+	if p.isOwnTarget {
+		p.refs = []targetRef{{target{Ref: name}, gangwayv1alpha1.GroupName, true}}
+	}
+	for _, ref := range fields.Targets {
+		t := target{cluster.NewRef(string(ref.Kind), name.Namespace, string(ref.Name)), string(ptr.Deref(ref.SectionName, ""))}
+		p.refs = append(p.refs, targetRef{t, ref.Group, slices.Contains(p.kind.Targets, t.Kind) && Groups[t.Kind] == ref.Group})
+	}
+	return p
+}
+
+// names reports whether a policy has a target.
+func (p *subject) names(t target) bool {
+	return slices.ContainsFunc(p.refs, func(r targetRef) bool { return r.isSupported && r.target == t })
+}
+
+// gatewaysOf returns the Gateways that serve an object.
+func (j *judge) gatewaysOf(object cluster.Ref) []types.NamespacedName {
+	if a := j.Attachments.Routes.Get(object); a != nil {
+		return a.Gateways
+	}
+	if parent := j.parentNamed(object); parent != nil {
+		return []types.NamespacedName{parent.Gateway}
+	}
+	return j.Attachments.GatewaysReferringTo(object)
+}
+
+// parentNamed returns nil if an object is not one of our Gateways or ListenerSets.
+func (j *judge) parentNamed(object cluster.Ref) *listeners.Parent {
+	if object.Kind != cluster.Gateway && object.Kind != cluster.ListenerSet {
+		return nil
+	}
+	return j.Gateways.Parent(object)
+}
+
+// findSection returns what the section of a target should name, and whether that exists. A target without one does.
+func (j *judge) findSection(t target) (what string, exists bool) {
+	if t.section == "" {
+		return "", true
+	}
+	if a := j.Attachments.Routes.Get(t.Ref); a != nil {
+		return "rule", slices.Contains(a.Route.RuleNames, t.section)
+	}
+	if parent := j.parentNamed(t.Ref); parent != nil {
+		return "HTTP or HTTPS listener", slices.ContainsFunc(parent.Listeners, func(l *listeners.Listener) bool { return l.Name == t.section && l.IsHTTP() })
+	}
+	s := j.Cluster.Services.Get(t.NamespacedName)
+	return "port", t.Kind == cluster.Service && s != nil && slices.ContainsFunc(s.Spec.Ports, func(port corev1.ServicePort) bool { return port.Name == t.section })
+}

@@ -1,0 +1,99 @@
+package targets
+
+import (
+	"cmp"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+)
+
+// reasonPolicyNotEnforced is the reason of the condition Closed.
+const reasonPolicyNotEnforced = "PolicyNotEnforced"
+
+// ancestor returns an entry of the status of a policy. problem is that of one of its targets.
+func (j *judge) ancestor(p *subject, ref gatewayv1.ParentReference, gateway types.NamespacedName, problem report.Problem) gatewayv1.PolicyAncestorStatus {
+	verdict, generation := j.resultOf(objectOnGateway{gateway, p.name}).Verdict, p.GetGeneration()
+	var accepted metav1.Condition
+	if refusal := cmp.Or(problem, verdict.Invalid); refusal.Found() {
+		accepted = report.False(gatewayv1.PolicyConditionAccepted, refusal, generation)
+	} else {
+		accepted = report.True(gatewayv1.PolicyConditionAccepted, report.New(gatewayv1.PolicyReasonAccepted, "The "+p.name.Kind+" is accepted"), generation)
+		if verdict.Note != "" {
+			accepted.Message += ". " + verdict.Note
+		}
+	}
+	all := append([]metav1.Condition{accepted, report.ResolvedRefs(verdict.Unresolved, generation)}, verdict.Ignored.Conditions(generation)...)
+	return gatewayv1.PolicyAncestorStatus{AncestorRef: ref, ControllerName: j.Controller, Conditions: all}
+}
+
+// notServed returns the problem of a target without a Gateway.
+func (j *judge) notServed(p *subject, index int) report.Problem {
+	if p.isOwnTarget {
+		return report.Newf(gatewayv1.PolicyReasonTargetNotFound, "No route of a Gateway refers to the %s; add it to the backendRefs of one", p.name.Kind)
+	}
+	t := p.refs[index]
+	return report.Newf(gatewayv1.PolicyReasonTargetNotFound,
+		"spec.targetRefs[%d]: %s %s does not exist, or is not served by %s; create it, or correct the name. The policy applies as soon as it is served",
+		index, t.Kind, t.NamespacedName, j.Controller)
+}
+
+// reference names a target in the place of its Gateway.
+func (r targetRef) reference() gatewayv1.ParentReference {
+	ref := report.Gateway(r.NamespacedName)
+	ref.Group, ref.Kind = new(r.group), new(gatewayv1.Kind(r.Kind))
+	if r.section != "" {
+		ref.SectionName = new(gatewayv1.SectionName(r.section))
+	}
+	return ref
+}
+
+// GatewayConditions returns the condition DetachedGuard of a Gateway, or none.
+func (p *Policies) GatewayConditions(g *listeners.Gateway) []metav1.Condition {
+	all := p.detached.Get(g.NamespacedName)
+	if len(all) == 0 {
+		return nil
+	}
+	first := all[0]
+	return []metav1.Condition{report.True(conditions.DetachedGuard, report.Newf(gatewayv1.PolicyReasonTargetNotFound,
+		"%s %s: %s (1 of %d)", first.policy.Kind, first.policy.NamespacedName, first.message, len(all)), g.Generation)}
+}
+
+// ModelConditions returns the condition Closed for the route of a model whose requests a policy fails, or none. The manager
+// reads no policies, and takes RouteReady from this condition.
+func (p *Policies) ModelConditions(a *attachment.Attachment) []metav1.Condition {
+	failure := p.failureOfModel(a)
+	if failure == nil {
+		return nil
+	}
+	// The problem can name Secrets and URLs, so it is told only in the policy's own namespace.
+	detail := "ask its owner to look at its status"
+	if a.Route.Namespace == failure.Policy.Namespace {
+		detail = failure.Problem
+	}
+	return []metav1.Condition{report.True(conditions.Closed, report.Newf(reasonPolicyNotEnforced,
+		"all requests get status 503, because %s %s cannot be enforced: %s", failure.Policy.Kind, failure.Policy.NamespacedName, detail), a.Route.Generation)}
+}
+
+// failureOfModel relies on that the route of a model has one listener, and its rules the same policies and the same backend.
+func (p *Policies) failureOfModel(a *attachment.Attachment) *Failure {
+	r := a.Route
+	if len(a.Places) == 0 || len(r.Rules) == 0 {
+		return nil
+	}
+	l := a.Places[0].Point
+	if failure := p.ForRule(l, r.Ref, r.Rules[0].Section).Failure; failure != nil || len(r.Backends) == 0 {
+		return failure
+	}
+	for _, e := range p.forBackend(l.Gateway, r.Backends[0]) {
+		if e.failure != "" {
+			return &Failure{e.policy, e.failure}
+		}
+	}
+	return nil
+}

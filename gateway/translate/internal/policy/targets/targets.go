@@ -1,0 +1,240 @@
+// Package targets is the step of the translator that decides which policies apply where, for all kinds:
+//
+//   - decide.go: whether a policy applies to one of its targets, loses to another policy, or closes the target.
+//   - levels.go: which targets a request passes, and so which policies a rule or a backend gets.
+//   - status.go: what the policy's status says of that.
+//
+// What a policy does where it applies is up to the package of its kind.
+package targets
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+)
+
+// Policies are the results of the step.
+type Policies struct {
+	// Outcomes have the policies that have a status.
+	Outcomes *memo.Table[cluster.Ref, *Outcome]
+	// Filters have those of each Gateway, sorted as in a Snapshot.
+	Filters *memo.Table[types.NamespacedName, []ir.Filter]
+
+	// effects have those on an object and its sections, the oldest policy first.
+	effects *memo.Table[objectOnGateway, []effect]
+	// detached are the guards of each Gateway whose listener does not exist, the oldest first.
+	detached *memo.Table[types.NamespacedName, []detachedGuard]
+}
+
+// Outcome is all that follows from one policy.
+type Outcome struct {
+	// Status has an entry for each target that no Gateway serves, then one for each Gateway.
+	Status []gatewayv1.PolicyAncestorStatus
+
+	effects  []effect
+	filters  map[types.NamespacedName][]ir.Filter
+	detached []detachedGuard
+}
+
+// target is an object, or one of its listeners, rules or ports.
+type target struct {
+	cluster.Ref
+	section string
+}
+
+func (t target) withSection(name string) target { return target{t.Ref, name} }
+
+type objectOnGateway struct {
+	gateway types.NamespacedName
+	object  cluster.Ref
+}
+
+// origin is a policy, and one of its targetRefs.
+type origin struct {
+	policy    cluster.Ref
+	created   time.Time
+	targetRef int
+}
+
+func (a origin) compare(b origin) int {
+	return cmp.Or(a.created.Compare(b.created), cluster.CompareNames(a.policy.NamespacedName, b.policy.NamespacedName),
+		cmp.Compare(a.policy.Kind, b.policy.Kind), cmp.Compare(a.targetRef, b.targetRef))
+}
+
+// effect is what a policy does to one target on one Gateway.
+type effect struct {
+	origin
+	gateway types.NamespacedName
+	on      target
+	// filters handle its requests.
+	filters   []ir.FilterRef
+	onBackend policy.BackendChange
+	// failure is why all its requests get status 503, or empty.
+	failure string
+}
+
+// detachedGuard is a guard that names a listener which does not exist.
+type detachedGuard struct {
+	origin
+	gateway types.NamespacedName
+	message string
+}
+
+// Input is what the step reads.
+type Input struct {
+	Cluster     *cluster.Cluster
+	Kinds       []policy.Kind
+	Gateways    *listeners.Gateways
+	Attachments *attachment.Attachments
+	Controller  gatewayv1.GatewayController
+}
+
+// judge decides about policies. It only reads.
+type judge struct {
+	Input
+	// contenders have the policies of one kind that name a target, the oldest first.
+	contenders *memo.Table[kindOnTarget, []metav1.Object]
+	resultOf   func(objectOnGateway) *policy.Result
+}
+
+type kindOnTarget struct {
+	kind string
+	on   target
+}
+
+// New adds the step.
+func New(in Input) *Policies {
+	j := &judge{Input: in}
+	j.contenders = memo.Group(in.Cluster.Policies, policies.CompareAge, func(name cluster.Ref, o metav1.Object, put func(kindOnTarget, metav1.Object)) {
+		for _, ref := range j.read(name, o).refs {
+			if ref.isSupported {
+				put(kindOnTarget{name.Kind, ref.target}, o)
+			}
+		}
+	})
+	j.resultOf = memo.Func(in.Cluster.Graph, j.translate)
+
+	p := &Policies{Outcomes: memo.Each(in.Cluster.Policies, func(name cluster.Ref, o metav1.Object) *Outcome { return j.outcomeOf(j.read(name, o)) })}
+	p.effects = memo.Group(p.Outcomes, func(a, b effect) int { return a.compare(b.origin) },
+		func(_ cluster.Ref, o *Outcome, put func(objectOnGateway, effect)) {
+			for _, e := range o.effects {
+				put(objectOnGateway{e.gateway, e.on.Ref}, e)
+			}
+		})
+	p.Filters = memo.Group(p.Outcomes, CompareFilters, func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, ir.Filter)) {
+		for gateway, filters := range o.filters {
+			for _, f := range filters {
+				put(gateway, f)
+			}
+		}
+	})
+	p.detached = memo.Group(p.Outcomes, func(a, b detachedGuard) int { return a.compare(b.origin) },
+		func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, detachedGuard)) {
+			for _, d := range o.detached {
+				put(d.gateway, d)
+			}
+		})
+	return p
+}
+
+// CompareFilters sorts as in a Snapshot.
+func CompareFilters(a, b ir.Filter) int {
+	return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Policy, b.Policy))
+}
+
+// translate returns what a policy becomes on a Gateway, or nil if it is gone.
+func (j *judge) translate(of objectOnGateway) *policy.Result {
+	o, kind := j.Cluster.Policies.Get(of.object), j.kindNamed(of.object.Kind)
+	if o == nil {
+		return nil
+	}
+	result := kind.Translate(j.Cluster, o, of.gateway)
+	if !kind.WorksOnEnvoy && j.Cluster.RunsEnvoy(of.gateway) {
+		result.Invalid = report.Newf(policy.ReasonUnsupportedProxy,
+			"The Gateway runs Envoy, which does not support the kind %s; set its parameter proxy to gangway", kind.Name)
+	}
+	if result.Invalid.Found() {
+		result.Filters = nil
+	}
+	for i := range result.Filters {
+		result.Filters[i].Policy = kind.Name + "/" + of.object.String()
+	}
+	return &result
+}
+
+// outcomeOf decides about each target of a policy, on each Gateway that serves it. It returns nil if the policy is not for us.
+func (j *judge) outcomeOf(p *subject) *Outcome {
+	outcome := &Outcome{filters: map[types.NamespacedName][]ir.Filter{}}
+	// These have the first problem on each Gateway that serves a target, and on each that has served one.
+	serving, former := map[types.NamespacedName]report.Problem{}, map[types.NamespacedName]report.Problem{}
+	for i, ref := range p.refs {
+		gateways := j.gatewaysOf(ref.Ref)
+		for _, gateway := range gateways {
+			result := j.resultOf(objectOnGateway{gateway, p.name})
+			d := j.decide(p, i, gateway, result)
+			serving[gateway] = cmp.Or(serving[gateway], d.reported())
+			outcome.add(d, origin{p.name, p.GetCreationTimestamp().Time, i}, gateway, result)
+		}
+		if len(gateways) > 0 || p.kind.IsStandard || slices.Contains(p.refs[:i], ref) {
+			continue
+		}
+		notServed := j.notServed(p, i)
+		outcome.Status = append(outcome.Status, j.ancestor(p, ref.reference(), types.NamespacedName{}, notServed))
+		// The keys of a policy whose target is gone stay with the Gateways that had them. Clients still send them, and could
+		// reach another team. Other Gateways must not learn their hashes.
+		for _, gateway := range policies.GatewaysWithKeys(p.Object) {
+			if j.Gateways.IsOurs(cluster.Ref{Kind: cluster.Gateway, NamespacedName: gateway}) {
+				outcome.filters[gateway], former[gateway] = j.resultOf(objectOnGateway{gateway, p.name}).Filters, notServed
+			}
+		}
+	}
+	problems := former
+	maps.Copy(problems, serving)
+	for _, gateway := range slices.SortedFunc(maps.Keys(problems), cluster.CompareNames) {
+		outcome.Status = append(outcome.Status, j.ancestor(p, report.Gateway(gateway), gateway, problems[gateway]))
+	}
+	if len(outcome.Status) == 0 {
+		return nil
+	}
+	return outcome
+}
+
+// add carries out a decision.
+func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, result *policy.Result) {
+	e := effect{origin: from, gateway: gateway, on: d.on}
+	switch d.action {
+	case apply:
+		for _, f := range result.Filters {
+			e.filters = append(e.filters, ir.FilterRef{Name: f.Name, Policy: f.Policy, Optional: !result.IsGuard})
+		}
+		e.onBackend = result.OnBackend
+		if result.RemovesServers {
+			e.failure = cmp.Or(result.Unresolved, result.Invalid).Message
+		}
+		o.effects, o.filters[gateway] = append(o.effects, e), result.Filters
+	case closeRoutes:
+		e.failure = d.problem.Message
+		o.effects = append(o.effects, e)
+	}
+	if result.Authenticates && d.action != ignore {
+		// Its keys must not reach other teams, even while it does not apply.
+		o.filters[gateway] = result.Filters
+	}
+	if d.isDetached {
+		o.detached = append(o.detached, detachedGuard{from, gateway, d.reported().Message})
+	}
+}

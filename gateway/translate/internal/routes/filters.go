@@ -1,0 +1,157 @@
+package routes
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/net/http/httpguts"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+)
+
+// The CRD does not check all values of filters. Data planes would reject their complete configuration because of one
+// that is malformed.
+
+// urlPath is the format of HTTPRouteMatch.path.
+var urlPath = regexp.MustCompile(`^(?:[-A-Za-z0-9/._~!$&'()*+,;=:@]|%[0-9a-fA-F]{2})*$`)
+
+// filters returns a Route with the effect of the filters only. It has a Status if requests must fail.
+func (r *reader) filters(path *field.Path, filters []gatewayv1.HTTPRouteFilter) ir.Route {
+	var result ir.Route
+	for i := range filters {
+		f, path := &filters[i], path.Index(i)
+		switch {
+		case f.RequestHeaderModifier != nil:
+			result.RequestHeaders = r.headers(path.Child("requestHeaderModifier"), f.RequestHeaderModifier)
+		case f.ResponseHeaderModifier != nil:
+			result.ResponseHeaders = r.headers(path.Child("responseHeaderModifier"), f.ResponseHeaderModifier)
+		case f.RequestRedirect != nil:
+			result.Redirect = r.redirect(path.Child("requestRedirect"), f.RequestRedirect)
+		case f.URLRewrite != nil:
+			result.Rewrite = &ir.Rewrite{
+				Host: string(ptr.Deref(f.URLRewrite.Hostname, "")),
+				Path: r.pathChange(path.Child("urlRewrite", "path"), f.URLRewrite.Path),
+			}
+		case f.RequestMirror != nil && ptr.Deref(f.RequestMirror.BackendRef.Kind, "") == cluster.AIService:
+			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
+				path.Child("requestMirror", "backendRef").String()+": an AIService gets no copies of requests; give it a weight in backendRefs"))
+		case f.RequestMirror != nil:
+			m := share(f.RequestMirror)
+			if b := r.backend(path.Child("requestMirror", "backendRef"), &f.RequestMirror.BackendRef); b != nil && m.Numerator > 0 {
+				m.Backend = b.Name
+				result.Mirrors = append(result.Mirrors, m)
+			}
+		case f.CORS != nil:
+			result.CORS = cors(f.CORS)
+		case f.ExtensionRef != nil:
+			ref := f.ExtensionRef
+			r.unresolved = append(r.unresolved, report.New(gatewayv1.RouteReasonInvalidKind,
+				path.Child("extensionRef").String()+": filters of the kind "+string(ref.Kind)+" in group "+string(ref.Group)+
+					" are not supported, requests get status 500; remove the filter"))
+			result.Status = r.statusInvalid()
+		default:
+			r.unsupported(path.Child("type"), "%q is not supported; remove the filter", f.Type)
+		}
+	}
+	if result.Redirect != nil && (result.Rewrite != nil || result.Mirrors != nil) {
+		r.incompatible(path, "RequestRedirect cannot be combined with URLRewrite or RequestMirror: no request is forwarded")
+	}
+	return result
+}
+
+func share(m *gatewayv1.HTTPRequestMirrorFilter) ir.Mirror {
+	if f := m.Fraction; f != nil {
+		return ir.Mirror{Numerator: f.Numerator, Denominator: ptr.Deref(f.Denominator, 100)}
+	}
+	return ir.Mirror{Numerator: ptr.Deref(m.Percent, 100), Denominator: 100}
+}
+
+// headers allows one change of each header, as the specification does.
+func (r *reader) headers(path *field.Path, f *gatewayv1.HTTPHeaderFilter) *ir.HeaderChanges {
+	fields := map[string]string{}
+	// add reports whether the header is to be changed: of several entries in one list, only the first one applies.
+	add := func(list string, i int, name, value string) bool {
+		path := path.Child(list).Index(i)
+		switch other := fields[name]; {
+		case other == list:
+			return false
+		case other != "":
+			r.unsupported(path, "header %q is also in %s; only one change of each header is permitted", name, other)
+		case !httpguts.ValidHeaderFieldName(name):
+			r.unsupported(path, "%.100q is not the name of a header", name)
+		case name == "host":
+			r.unsupported(path, "header %q cannot be changed by this filter; use the hostname of a URLRewrite filter", name)
+		case strings.ContainsFunc(value, func(c rune) bool { return unicode.IsControl(c) && c != '\t' }):
+			r.unsupported(path, "the value %.100q of header %q has control characters; remove them", value, name)
+		}
+		fields[name] = list
+		return true
+	}
+	result := &ir.HeaderChanges{}
+	for i, h := range f.Set {
+		if name := strings.ToLower(string(h.Name)); add("set", i, name, h.Value) {
+			result.Set = append(result.Set, ir.Header{Name: name, Value: h.Value})
+		}
+	}
+	for i, h := range f.Add {
+		if name := strings.ToLower(string(h.Name)); add("add", i, name, h.Value) {
+			result.Add = append(result.Add, ir.Header{Name: name, Value: h.Value})
+		}
+	}
+	for i, name := range f.Remove {
+		if name := strings.ToLower(name); add("remove", i, name, "") {
+			result.Remove = append(result.Remove, name)
+		}
+	}
+	return result
+}
+
+func (r *reader) redirect(path *field.Path, f *gatewayv1.HTTPRequestRedirectFilter) *ir.Redirect {
+	result := &ir.Redirect{
+		Scheme: ptr.Deref(f.Scheme, ""),
+		Host:   string(ptr.Deref(f.Hostname, "")),
+		Port:   ptr.Deref(f.Port, 0),
+		Path:   r.pathChange(path.Child("path"), f.Path),
+		Status: ptr.Deref(f.StatusCode, 302),
+	}
+	if !slices.Contains([]string{"", "http", "https"}, result.Scheme) {
+		r.unsupported(path.Child("scheme"), "%q is not supported; use http or https", result.Scheme)
+	}
+	if !slices.Contains([]int{301, 302, 303, 307, 308}, result.Status) {
+		r.unsupported(path.Child("statusCode"), "%d is not supported; use 301, 302, 303, 307 or 308", result.Status)
+	}
+	return result
+}
+
+// pathChange returns paths that start with a slash. Slashes at the end of a prefix have no meaning.
+func (r *reader) pathChange(path *field.Path, m *gatewayv1.HTTPPathModifier) *ir.PathChange {
+	if m == nil {
+		return nil
+	}
+	check := func(name, value string) {
+		if !urlPath.MatchString(value) {
+			r.unsupported(path.Child(name), "%.100q is not a path; encode other characters with %%", value)
+		}
+	}
+	switch {
+	case m.ReplaceFullPath != nil:
+		check("replaceFullPath", *m.ReplaceFullPath)
+		return &ir.PathChange{Full: ptr.To("/" + strings.TrimLeft(*m.ReplaceFullPath, "/"))}
+	case m.ReplacePrefixMatch != nil:
+		check("replacePrefixMatch", *m.ReplacePrefixMatch)
+		if !r.prefixes {
+			r.incompatible(path.Child("replacePrefixMatch"), "all matches of the rule must have the path type PathPrefix")
+		}
+		return &ir.PathChange{Prefix: ptr.To("/" + strings.Trim(*m.ReplacePrefixMatch, "/"))}
+	default:
+		r.unsupported(path.Child("type"), "%q is not supported; use ReplaceFullPath or ReplacePrefixMatch", m.Type)
+		return nil
+	}
+}

@@ -1,0 +1,120 @@
+package routes
+
+import (
+	"cmp"
+	"net/http"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// ModelHeader has the model of a request, in the lower case of an ir.Match.
+const ModelHeader = "x-gateway-model-name"
+
+// AllPaths matches every path.
+var AllPaths = ir.Value{Kind: ir.Prefix, Value: "/"}
+
+// addReach gives the Rules of an HTTPRoute what their clients may reach on model servers.
+func (r *reader) addReach() {
+	if r.route.Kind != cluster.HTTPRoute {
+		return
+	}
+	opensAll := r.annotated(reach.AnnotationOperatorPaths, reach.Open, "Closed")
+	removes := r.annotated(reach.AnnotationTransferParams, reach.Remove, "Forward")
+	aliases, err := reach.ParseAliases(r.object.GetAnnotations()[reach.AnnotationAliases])
+	if err != nil {
+		r.ignored.Add("metadata.annotations[%s] has no effect; %v", reach.AnnotationAliases, err)
+	}
+	for _, x := range r.rules {
+		rules := reach.Rules{RemoveTransferParams: removes && len(x.Backends) > 0}
+		if name := ModelOf(x.Route); name != "" && aliases[name] != "" && len(x.Backends) > 0 {
+			rules.Alias, rules.Model = name, aliases[name]
+		}
+		if opensAll {
+			rules.Open = reach.AllPaths
+		} else if r.reachesModel(x.Route) {
+			rules.Open = inference.OperatorPath("", namedPath(x.Route))
+		}
+		x.Filters = referTo(rules)
+	}
+	if kind, _ := owner.Model(r.object); kind != "" {
+		r.closeUnlistedPaths()
+	}
+}
+
+// annotated reports whether an annotation of the route has the value on. The status names a value that is neither on nor off.
+func (r *reader) annotated(key, on, off string) bool {
+	value := cmp.Or(r.object.GetAnnotations()[key], off)
+	if !strings.EqualFold(value, on) && !strings.EqualFold(value, off) {
+		r.ignored.Add("metadata.annotations[%s] is %.100q, which has no effect; use %s or %s", key, value, on, off)
+	}
+	return strings.EqualFold(value, on)
+}
+
+func (r *reader) reachesModel(route *ir.Route) bool {
+	isModel := func(name string) bool {
+		b := named(r.resolved, name)
+		return b != nil && b.Model
+	}
+	return slices.ContainsFunc(route.Backends, func(b ir.WeightedBackend) bool { return isModel(b.Backend) }) ||
+		slices.ContainsFunc(route.Mirrors, func(m ir.Mirror) bool { return isModel(m.Backend) })
+}
+
+// namedPath returns the path of the server that a Route spells out, in its match or in its rewrite.
+func namedPath(route *ir.Route) string {
+	switch {
+	case route.Rewrite != nil && route.Rewrite.Path != nil:
+		return *cmp.Or(route.Rewrite.Path.Full, route.Rewrite.Path.Prefix)
+	case route.Match.Path.Kind == ir.Regex:
+		return ""
+	default:
+		return route.Match.Path.Value
+	}
+}
+
+// referTo puts the rules in the place of the name of a policy, which is where released data planes read them.
+func referTo(rules reach.Rules) []ir.FilterRef {
+	if rules == (reach.Rules{}) {
+		return nil
+	}
+	return []ir.FilterRef{{Name: reach.Filter, Policy: rules.Encode(), Optional: true}}
+}
+
+// closeUnlistedPaths adds to the route of a gatewayRef with paths a 404 for all other paths, for each of its models. So these
+// requests do not go to the default of the host, the models stay in its list, and the client learns the reason.
+func (r *reader) closeUnlistedPaths() {
+	closed := sets.New[string]()
+	for i, x := range r.rules {
+		if x.Match.Path == AllPaths {
+			continue
+		}
+		model := ModelOf(x.Route)
+		r.rules[i].IsHostDefault = model == ""
+		if !closed.Has(model) {
+			closed.Insert(model)
+			x.Route = &ir.Route{
+				Name: x.Name, Match: ir.Match{Path: AllPaths, Headers: x.Match.Headers},
+				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(reach.Rules{Unlisted: true}),
+			}
+			x.Index, x.IsUnlisted = len(r.rules), true
+			r.rules = append(r.rules, x)
+		}
+	}
+}
+
+// ModelOf returns the model that a Route matches, or "".
+func ModelOf(route *ir.Route) string {
+	for _, h := range route.Match.Headers {
+		if h.Name == ModelHeader {
+			return h.Value.Value
+		}
+	}
+	return ""
+}

@@ -1,0 +1,257 @@
+package routes
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// reader reads the rules of one route, and collects what it finds.
+type reader struct {
+	backends *backends.Backends
+	object   metav1.Object
+	route    *Route
+
+	rules []Rule
+	// resolved are the backends of all valid references.
+	resolved []*backends.Backend
+	// prefixes is true if all matches of the current rule have the path type PathPrefix.
+	prefixes bool
+	// unresolved are references, invalid are values of the rules.
+	unresolved, invalid []report.Problem
+	ignored             report.Ignored
+	envoy               OnEnvoy
+}
+
+// read translates the rules of a route.
+//
+// Requests for a rule that is not valid get status 500. They never fall through to another rule, which could lack a
+// filter that this one has, for example for authentication. Only a match that is itself not valid has no effect.
+//
+// Not supported are the filters ExternalAuth and ExtensionRef, and in backendRefs also RequestRedirect and CORS.
+func (r *reader) read() Content {
+	if r.route.UsesDefaultGateways {
+		r.ignored.Add(NoDefaultGateways)
+	}
+	var dropped []string
+	for i := range r.route.RuleNames {
+		before := len(r.invalid)
+		r.rule(i)
+		if len(r.invalid) > before {
+			dropped = append(dropped, strconv.Itoa(i))
+		}
+	}
+	r.addReach()
+
+	content := Content{Rules: r.rules, Backends: r.usedBackends(), Unresolved: report.Join(r.unresolved), Ignored: r.ignored, Envoy: r.envoy}
+	if invalid := report.Join(r.invalid); len(dropped) == len(r.route.RuleNames) {
+		content.Invalid = invalid
+	} else if len(dropped) > 0 {
+		// The specification demands this prefix.
+		content.PartiallyInvalid = invalid.At(fmt.Sprintf("Dropped Rule %s (requests that match get status %d)", strings.Join(dropped, ", "), r.statusInvalid()))
+	}
+	return content
+}
+
+// usedBackends leaves out those of rules that are not valid, and those that get no requests.
+func (r *reader) usedBackends() (used []*backends.Backend) {
+	use := func(name string) {
+		if name != "" && named(used, name) == nil {
+			used = append(used, named(r.resolved, name))
+		}
+	}
+	for _, rule := range r.rules {
+		for _, b := range rule.Backends {
+			use(b.Backend)
+			if b.Picker != nil {
+				use(b.Picker.Backend)
+			}
+		}
+		for _, m := range rule.Mirrors {
+			use(m.Backend)
+		}
+	}
+	slices.SortFunc(used, func(a, b *backends.Backend) int { return cmp.Compare(a.Name, b.Name) })
+	return used
+}
+
+func (r *reader) unsupported(path *field.Path, format string, args ...any) {
+	r.invalid = append(r.invalid, report.Newf(gatewayv1.RouteReasonUnsupportedValue, format, args...).At(path.String()))
+}
+
+func (r *reader) incompatible(path *field.Path, message string) {
+	r.invalid = append(r.invalid, report.New(gatewayv1.RouteReasonIncompatibleFilters, message).At(path.String()))
+}
+
+// translateRule adds a Rule for each match.
+func translateRule[M any](
+	r *reader, path *field.Path, index int, rule *gatewayv1.HTTPRouteRule, matches []M, translate func(*field.Path, *M) (m ir.Match, service int),
+) {
+	if len(matches) == 0 {
+		matches = make([]M, 1)
+	}
+	before, first := len(r.invalid), len(r.rules)
+	r.prefixes = true
+	for i := range matches {
+		valid := len(r.invalid)
+		match, service := translate(path.Child("matches").Index(i), &matches[i])
+		if len(r.invalid) > valid {
+			continue
+		}
+		r.prefixes = r.prefixes && match.Path.Kind == ir.Prefix
+		r.rules = append(r.rules, Rule{
+			Route:   &ir.Route{Name: r.route.Path + "/" + strconv.Itoa(index) + "/" + strconv.Itoa(i), Match: match},
+			Section: r.route.RuleNames[index], Index: len(r.rules), ServiceLength: service,
+		})
+	}
+	action := r.action(path, index, rule)
+	if len(r.invalid) > before {
+		action = ir.Route{Status: r.statusInvalid()}
+	}
+	for i := first; i < len(r.rules); i++ {
+		action.Name, action.Match = r.rules[i].Name, r.rules[i].Match
+		*r.rules[i].Route = action
+	}
+	if action.CORS != nil {
+		r.addPreflights(first)
+	}
+}
+
+// statusInvalid is what the specification demands for references that are not valid. For gRPC it is UNAVAILABLE.
+func (r *reader) statusInvalid() int {
+	if r.route.Kind == cluster.GRPCRoute {
+		return http.StatusServiceUnavailable
+	}
+	return http.StatusInternalServerError
+}
+
+// action returns what happens to the requests of a rule.
+func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRule) ir.Route {
+	result := r.filters(path.Child("filters"), rule.Filters)
+	if t := rule.Timeouts; t != nil {
+		result.RequestTimeout = r.duration(path.Child("timeouts", "request"), t.Request)
+		result.BackendTimeout = r.duration(path.Child("timeouts", "backendRequest"), t.BackendRequest)
+	}
+	if rule.Retry != nil {
+		result.Retry = r.retry(path.Child("retry"), rule.Retry)
+	}
+	result.Session = r.session(path, index, rule.SessionPersistence)
+	r.addBackends(&result, path, rule.BackendRefs)
+	getsRequests := func(b ir.WeightedBackend) bool { return b.Backend != "" && b.Weight > 0 || r.isReserve(b) }
+	if result.Status != 0 || result.Redirect == nil && !slices.ContainsFunc(result.Backends, getsRequests) {
+		return ir.Route{Status: r.statusInvalid()}
+	}
+	return result
+}
+
+// addBackends adds the backendRefs of a rule to its action, the reserves last.
+func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gatewayv1.HTTPBackendRef) {
+	var reserves []ir.WeightedBackend
+	for i := range refs {
+		ref, path := &refs[i], rulePath.Child("backendRefs").Index(i)
+		own := r.filters(path.Child("filters"), ref.Filters)
+		target := ir.WeightedBackend{Weight: uint32(max(0, ptr.Deref(ref.Weight, 1))), RequestHeaders: own.RequestHeaders, ResponseHeaders: own.ResponseHeaders}
+		if b := r.backend(path, &ref.BackendObjectReference); b != nil && own.Status == 0 {
+			target.Backend = b.Name
+			if b.Picker != nil {
+				target.Picker, r.resolved = &ir.Picker{Backend: b.Picker.Name, FailOpen: b.FailsOpen}, append(r.resolved, b.Picker)
+			}
+		}
+		switch {
+		case own.Redirect != nil:
+			r.incompatible(path.Child("filters"), "RequestRedirect is not supported in backendRefs; use the filters of a rule without backendRefs")
+		case own.CORS != nil:
+			r.incompatible(path.Child("filters"), "CORS is not supported in backendRefs; use the filters of the rule")
+		case own.Rewrite == nil && own.Mirrors == nil:
+		case len(refs) > 1:
+			r.incompatible(path.Child("filters"), "URLRewrite and RequestMirror are supported only in the filters of the rule if it has several backendRefs")
+		case own.Rewrite != nil && action.Rewrite != nil:
+			r.incompatible(path.Child("filters"), "the rule has a URLRewrite filter already; use one of them")
+		default:
+			action.Rewrite = cmp.Or(own.Rewrite, action.Rewrite)
+			action.Mirrors = append(action.Mirrors, own.Mirrors...)
+		}
+		if r.isReserve(target) {
+			reserves = append(reserves, target)
+		} else if target.Weight > 0 || action.Session != nil {
+			// A backend without weight keeps its sessions.
+			action.Backends = append(action.Backends, target)
+		}
+	}
+	for _, reserve := range reserves {
+		// If no other backend has a weight, the first reserve gets the requests.
+		reserve.Weight = 1
+		if slices.ContainsFunc(action.Backends, func(b ir.WeightedBackend) bool { return b.Weight > 0 }) {
+			reserve.Weight = 0
+		}
+		action.Backends = append(action.Backends, reserve)
+	}
+}
+
+func (r *reader) isReserve(target ir.WeightedBackend) bool {
+	b := named(r.resolved, target.Backend)
+	return b != nil && b.IsReserve
+}
+
+// retry repeats a request once by default: each attempt costs a model server the same work.
+func (r *reader) retry(path *field.Path, retry *gatewayv1.HTTPRouteRetry) *ir.Retry {
+	result := &ir.Retry{Attempts: ptr.Deref(retry.Attempts, 1), Backoff: r.duration(path.Child("backoff"), retry.Backoff)}
+	for _, code := range retry.Codes {
+		result.Statuses = append(result.Statuses, int(code))
+	}
+	return result
+}
+
+// backend returns nil if the reference is not valid.
+func (r *reader) backend(path *field.Path, ref *gatewayv1.BackendObjectReference) *backends.Backend {
+	b, problem := r.backends.Resolve(r.route.Ref, ref)
+	if problem.Found() {
+		r.unresolved = append(r.unresolved, problem.At(path.String()))
+		return nil
+	}
+	r.resolved = append(r.resolved, b)
+	return b
+}
+
+// session returns nil if a rule has no valid sessionPersistence. It is then served without sessions.
+func (r *reader) session(path *field.Path, index int, spec *gatewayv1.SessionPersistence) *balancing.Session {
+	if spec == nil {
+		return nil
+	}
+	s, err := sessions.Read(spec, r.object.GetUID(), r.route.Path+"/"+cmp.Or(r.route.RuleNames[index], strconv.Itoa(index)))
+	if err != nil {
+		r.ignored.Add("%s.%s", path.Child("sessionPersistence"), err)
+		return nil
+	}
+	r.envoy.HasSessions = true
+	return &s
+}
+
+// duration returns 0 for no limit, which is also the default: a model may need any time for its answer.
+func (r *reader) duration(path *field.Path, d *gatewayv1.Duration) time.Duration {
+	if d == nil {
+		return 0
+	}
+	// The format of the specification is a subset of Go's.
+	value, err := time.ParseDuration(string(*d))
+	if err != nil || value < 0 {
+		r.unsupported(path, "%q is not a duration; use a value such as 10s or 1h30m", *d)
+	}
+	return value
+}

@@ -1,0 +1,52 @@
+package servers
+
+import (
+	"net"
+	"slices"
+	"strconv"
+
+	corev1 "k8s.io/api/core/v1"
+	utilnet "k8s.io/utils/net"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+)
+
+// podEndpoints returns the servers of Pods. The conditions are those that Kubernetes uses for EndpointSlices: a Pod gets
+// requests while it is ready, and after its deletion only if no other is left.
+func podEndpoints(pods []*corev1.Pod, ports []int32) []ir.Endpoint {
+	all := endpoints{}
+	for _, pod := range pods {
+		address := podAddress(pod)
+		if address == "" || !podReady(pod) {
+			continue
+		}
+		for _, port := range ports {
+			if port != 0 {
+				all.add(address, port, pod.DeletionTimestamp != nil)
+			}
+		}
+	}
+	return all.list()
+}
+
+func podReady(pod *corev1.Pod) bool {
+	return pod.Status.Phase != corev1.PodFailed && pod.Status.Phase != corev1.PodSucceeded &&
+		slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+			return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+		})
+}
+
+// podAddress prefers IPv4, as for Services.
+func podAddress(pod *corev1.Pod) string {
+	address := ""
+	for _, ip := range pod.Status.PodIPs {
+		if address == "" || utilnet.IsIPv4String(ip.IP) {
+			address = ip.IP
+		}
+	}
+	return address
+}
+
+func addressOf(pod *corev1.Pod, port int32) string {
+	return net.JoinHostPort(podAddress(pod), strconv.Itoa(int(port)))
+}

@@ -1,0 +1,95 @@
+// Package servers is the step of the translator that finds the servers of a backend. It is the only one that reads Pods and
+// EndpointSlices, which change most often.
+package servers
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// Servers are those of one backend.
+type Servers struct {
+	// Addresses are those that are ready, and those that still serve while they terminate.
+	Addresses []ir.Endpoint
+	// Roles is nil without gatewayRef.prefillDecode. With it, the Addresses are the decode servers.
+	Roles *balancing.PrefillDecode
+	// Count is for the limit of a Gateway.
+	Count int
+	// CannotWake: the model scales to zero, and its Pods cannot be scheduled.
+	CannotWake bool
+}
+
+// Finder finds servers. Each of its results is computed only for those who ask for it.
+type Finder struct {
+	Of func(backends.ID) *Servers
+	// Checked returns the servers of a model that have served and still run, or nil if there are none.
+	Checked func(backends.ModelPort) *balancing.Checked
+	// Sizes returns what the Pods of a model say of their sizes.
+	Sizes func(backends.ModelPort) *Sizes
+}
+
+// New adds the step.
+func New(c *cluster.Cluster, all *backends.Backends) *Finder {
+	return &Finder{
+		Of: memo.Func(c.Graph, func(id backends.ID) *Servers {
+			if b := all.Get(id); b != nil {
+				return serversOf(c, b)
+			}
+			return &Servers{}
+		}),
+		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked { return checked(c, of) }),
+		Sizes:   memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of) }),
+	}
+}
+
+func serversOf(c *cluster.Cluster, b *backends.Backend) *Servers {
+	s := &Servers{}
+	if b.Service != (cluster.Ref{}) {
+		s.Addresses = serviceEndpoints(c.EndpointSlices.Get(b.Service), b)
+	} else {
+		s.Addresses = podEndpoints(servingPods(c, b), b.PodPorts)
+	}
+	s.Count = len(s.Addresses)
+	if b.OfModel.Disaggregated {
+		s.Roles = prefillDecode(c, b.OfModel.Model)
+	}
+	if s.Roles != nil {
+		s.Count = max(s.Count, len(s.Roles.Servers))
+	}
+	if mustFinishDrain(c, b.OfModel.Model, s.Addresses) {
+		s.Addresses = nil
+	}
+	if b.ScaleToZero.Model != "" && !hasActiveServer(s.Addresses) {
+		s.CannotWake = models.AreUnschedulable(c.PodsOfModel(cmp.Or(b.Owner, b.OfModel.Model)))
+	}
+	return s
+}
+
+// endpoints have whether they are draining.
+type endpoints map[ir.Endpoint]bool
+
+// add adds a server. If it is there already, it is draining only if both are.
+func (e endpoints) add(address string, port int32, draining bool) {
+	server := ir.Endpoint{Address: address, Port: port}
+	other, found := e[server]
+	e[server] = draining && (!found || other)
+}
+
+func (e endpoints) list() []ir.Endpoint {
+	list := make([]ir.Endpoint, 0, len(e))
+	for server, draining := range e {
+		server.Draining = draining
+		list = append(list, server)
+	}
+	slices.SortFunc(list, func(a, b ir.Endpoint) int {
+		return cmp.Or(cmp.Compare(a.Address, b.Address), cmp.Compare(a.Port, b.Port))
+	})
+	return list
+}

@@ -1,0 +1,38 @@
+package servers
+
+import (
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// A user states the size of an engine once, in its flags. This file finds it for the data planes. It comes from each Pod and
+// not from the model's spec, because the Pods of a rollout differ.
+
+// Sizes is what the Pods of a model say of their sizes.
+type Sizes struct {
+	Sizing balancing.Sizing
+	// Mean is that of the servers that have slots, which prefill servers do not. It is 0 if none states a size.
+	Mean int
+}
+
+func statedSizes(c *cluster.Cluster, of backends.ModelPort) *Sizes {
+	flags := map[string]demand.Size{}
+	var withSlots []demand.Size
+	for _, s := range serversAmong(c, models.Newest(c.PodsOfModel(of.Model)), of) {
+		size := engine.Read(&s.pod.Spec).Size()
+		// With the network of the host, a Pod that terminates can have the address of its successor.
+		isSucceeded := s.pod.DeletionTimestamp != nil && flags[s.Address].IsKnown()
+		if !size.IsKnown() || podAddress(s.pod) == "" || isSucceeded {
+			continue
+		}
+		flags[s.Address] = size
+		if s.Role != balancing.Prefill {
+			withSlots = append(withSlots, size)
+		}
+	}
+	return &Sizes{balancing.Sizing{Flags: flags}, demand.MeanSize(withSlots).Slots}
+}

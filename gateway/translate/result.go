@@ -1,0 +1,51 @@
+package translate
+
+import (
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/assembly"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/backendtls"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
+)
+
+// collectResult returns a function that puts the current results of the steps into a Result.
+func collectResult(gateways *listeners.Gateways, p *targets.Policies, a *assembly.Assembly) func() *Result {
+	type (
+		parents   = []gatewayv1.RouteParentStatus
+		ancestors = []gatewayv1.PolicyAncestorStatus
+	)
+	allGateways := memo.Collect(gateways.All, func(name types.NamespacedName, g *listeners.Gateway) (types.NamespacedName, *listeners.Gateway, bool) {
+		return name, g, true
+	})
+	routeStatus := memo.Collect(a.RouteStatus, func(name cluster.Ref, status *parents) (RouteName, parents, bool) {
+		return RouteName(name), *status, true
+	})
+	poolStatus := memo.Collect(a.PoolStatus, func(name types.NamespacedName, status *parents) (types.NamespacedName, parents, bool) {
+		return name, *status, true
+	})
+	policyStatus := memo.Collect(p.Outcomes, func(name cluster.Ref, o *targets.Outcome) (PolicyName, ancestors, bool) {
+		return PolicyName(name), o.Status, true
+	})
+	tlsStatus := memo.Collect(p.Outcomes, func(name cluster.Ref, o *targets.Outcome) (types.NamespacedName, ancestors, bool) {
+		return name.NamespacedName, o.Status, name.Kind == backendtls.Kind.Name
+	})
+	return func() *Result {
+		r := &Result{
+			Snapshots: map[types.NamespacedName]*ir.Snapshot{}, Gateways: map[types.NamespacedName]*gatewayv1.GatewayStatus{},
+			ListenerSets: map[types.NamespacedName]*gatewayv1.ListenerSetStatus{},
+			Routes:       routeStatus(), InferencePools: poolStatus(), Policies: policyStatus(), BackendTLSPolicies: tlsStatus(),
+		}
+		for name, g := range allGateways() {
+			r.Snapshots[name], r.Gateways[name] = a.Snapshot(g), a.GatewayStatus(g)
+			for _, s := range g.Sets {
+				r.ListenerSets[s.NamespacedName] = a.ListenerSetStatus(s)
+			}
+		}
+		return r
+	}
+}
