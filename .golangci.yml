@@ -129,6 +129,40 @@ linters:
           files: ["${base-path}/gateway/source/**"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/gateway/discovery, desc: the Store is between the source and the data planes}
+        # A step of the translator imports only earlier ones. Each rule lists those that come before its step.
+        translate-cluster:
+          files: ["${base-path}/gateway/translate/internal/{memo,report}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/cluster, desc: it is a later step}]
+        translate-listeners:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/listeners, desc: it is a later step}]
+        translate-backends:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/backends, desc: it is a later step}]
+        translate-servers:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/servers, desc: it is a later step}]
+        translate-routes:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/routes, desc: it is a later step}]
+        translate-attachment:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/attachment, desc: it is a later step}]
+        translate-policy:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy, desc: it is a later step}]
+        translate-targets:
+          files: ["${base-path}/gateway/translate/internal/policy/*.go", "${base-path}/gateway/translate/internal/policy/kinds/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets, desc: it is a later step}]
+        translate-hosts:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/hosts, desc: it is a later step}]
+        translate-assembly:
+          files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy,hosts}/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/assembly, desc: it is a later step}]
+        translate-kinds:
+          files: ["${base-path}/gateway/translate/internal/**"]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy/kinds/, desc: only translate.go names a kind of policy}]
         gateway-status:
           files: ["${base-path}/gateway/status/**", "!$test"]
           deny:
