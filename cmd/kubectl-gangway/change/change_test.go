@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -74,6 +75,26 @@ func TestRollBack(t *testing.T) {
 		if choices = strings.TrimSpace(strings.ReplaceAll(choices, "\n", "|")); strings.Trim(choices, "|") != tc.want {
 			t.Errorf("choices for %q are %q, want %q", tc.line, choices, tc.want)
 		}
+	}
+}
+
+func TestRollBackOfACanary(t *testing.T) {
+	env := newTestEnv(t)
+	ms := env.create(small().Partition("1"))
+	env.change(ms, func(ms *workloadv1alpha1.ModelServing) {
+		ms.Spec.Template.Roles[1].EntryTemplate.Spec.Containers[0].Image = "registry.example/llm:2"
+	})
+	Eventually(t, "one ServingGroup is updated", func(ctx context.Context) error {
+		if err := env.client.Get(ctx, client.ObjectKeyFromObject(ms), ms); err != nil {
+			return err
+		}
+		return Equal([]int32{1, 2}, []int32{ms.Status.UpdatedReplicas, ms.Status.AvailableReplicas})
+	})
+	protected, canary := env.podUIDs("sample-0"), env.podUIDs("sample-1")
+	env.expect("undo ms/sample", sample+"rolled back to revision 1: Gangway replaces 1 ServingGroup; at most 1 unavailable at a time\n")
+	env.waitForRollout(ms)
+	if kept, gone := replaced(protected, env.podUIDs("sample-0")), replaced(canary, env.podUIDs("sample-1")); len(kept) != 0 || len(gone) != 3 {
+		t.Errorf("Pods %v and %v were replaced, want only the 3 of sample-1", kept, gone)
 	}
 }
 

@@ -96,7 +96,7 @@ func (r *restart) run(ctx context.Context, argument string) error {
 		if r.group >= 0 {
 			return r.restartGroup(ctx, c, obj)
 		}
-		return r.change(ctx, c, obj, editModelServing(r.annotate).untyped)
+		return r.change(ctx, c, obj, r.withRollout(ctx, c, r.annotate, describeRestart))
 	}
 	return nil
 }
@@ -127,7 +127,7 @@ func (r *restart) annotate(ms *workloadv1alpha1.ModelServing, obj *unstructured.
 	if r.role != "" {
 		done += " role " + r.role
 	}
-	return outcome{done, describeRestart(ms), "will remove the annotation of the restart, and the Pods will restart again; server-side apply keeps it"}, nil
+	return outcome{done: done, reapplied: "will remove the annotation of the restart, and the Pods will restart again; server-side apply keeps it"}, nil
 }
 
 // now returns the value of the annotation. It has fractions of a second, so that two restarts always differ.

@@ -1,19 +1,96 @@
 package change
 
 import (
+	"context"
 	"fmt"
+	"reflect"
+	"slices"
+	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
-	"k8s.io/apimachinery/pkg/util/intstr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// describeRollout describes what a changed template does to the Pods of a ModelServing, and within which limits.
-func describeRollout(ms *workloadv1alpha1.ModelServing) string {
+// outdatedGroups counts the ServingGroups that exist and have another template than the spec. In the middle of a rollout,
+// and under a partition, that is not all of them.
+type outdatedGroups struct {
+	// replaced are those that the rollout replaces, and protected those that the partition keeps from it.
+	replaced, protected int
+}
+
+// withRollout returns an edit of the template whose outcome says what the rollout does.
+func (w *writer) withRollout(ctx context.Context, c client.Client, change editModelServing, describe describer) edit {
+	return func(obj *unstructured.Unstructured) (outcome, error) {
+		before := obj.DeepCopy()
+		result, err := change.untyped(obj)
+		if err != nil || reflect.DeepEqual(before.Object, obj.Object) {
+			return result, err
+		}
+		changed := &workloadv1alpha1.ModelServing{}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, changed); err != nil {
+			return outcome{}, fmt.Errorf("read its changed fields: %w", err)
+		}
+		var groups *outdatedGroups
+		// Whoever may change a model can do so without the permission to read its Pods.
+		if s, err := readPodsAndRevisions(ctx, c, changed); err == nil {
+			groups = new(countOutdated(s, w.Clock.Now()))
+		}
+		result.next = describe(changed, groups)
+		return result, nil
+	}
+}
+
+func readPodsAndRevisions(ctx context.Context, c client.Client, ms *workloadv1alpha1.ModelServing) (state.Snapshot, error) {
+	h, err := readRevisions(ctx, c, ms)
+	if err != nil {
+		return state.Snapshot{}, err
+	}
+	var pods corev1.PodList
+	if err := c.List(ctx, &pods, client.InNamespace(ms.Namespace), client.MatchingLabels{names.LabelModelServing: ms.Name}); err != nil {
+		return state.Snapshot{}, fmt.Errorf("read the Pods of ModelServing %q: %w", ms.Name, err)
+	}
+	s := state.Snapshot{ModelServing: ms, Revisions: h.revisions}
+	for i := range pods.Items {
+		if metav1.IsControlledBy(&pods.Items[i], ms) {
+			s.Pods = append(s.Pods, &pods.Items[i])
+		}
+	}
+	return s, nil
+}
+
+// countOutdated asks the planner. A group that an earlier rollout has only added is deleted, and does not count.
+func countOutdated(s state.Snapshot, now time.Time) (groups outdatedGroups) {
+	isPartition := func(w action.Wait) bool { return w.Reason == action.WaitPartition && w.RoleID == "" }
+	for _, g := range plan.Explain(s, now).Groups {
+		switch {
+		case !g.Outdated || !g.Wanted || g.Surge:
+		case slices.ContainsFunc(g.Waits, isPartition):
+			groups.protected++
+		default:
+			groups.replaced++
+		}
+	}
+	return groups
+}
+
+// describer says what the changed template of ms does to its Pods. groups is nil if they could not be read.
+type describer func(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string
+
+// describeRollout is the describer that names the number of ServingGroups, and the limits of the rollout.
+func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	replicas := int(ptr.Deref(ms.Spec.Replicas, 1))
 	limits, err := rollout.GroupLimits(&ms.Spec, replicas)
 	switch {
@@ -23,20 +100,22 @@ func describeRollout(ms *workloadv1alpha1.ModelServing) string {
 		return "the rollout is paused until kubectl gangway resume " + cli.ModelServing.Argument(ms.Name)
 	case replicas == 0, meta.IsStatusConditionTrue(ms.Status.Conditions, workloadv1alpha1.ConditionAsleep):
 		return "there are no Pods to replace"
+	case groups == nil:
+		return "Gangway replaces the Pods that have another template, within the limits of the rollout"
+	case *groups == outdatedGroups{}:
+		return "there are no Pods to replace"
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
 		return "Gangway replaces the changed roles, within the limits of each role"
-	case limits.Partition >= replicas:
+	case groups.protected == replicas:
 		return fmt.Sprintf("the partition protects all %s from the rollout", count(replicas, "ServingGroup"))
+	case groups.replaced == 0:
+		return fmt.Sprintf("Gangway replaces no ServingGroup, and the partition protects %d", groups.protected)
 	}
-	text := "Gangway replaces " + count(replicas, "ServingGroup")
-	switch {
-	case limits.Partition == 0:
-	case ms.Spec.RolloutStrategy.RollingUpdateConfiguration.Partition.Type == intstr.String:
-		text = fmt.Sprintf("the partition keeps %s at the current revision, and Gangway replaces the others", count(limits.Partition, "ServingGroup"))
-	default:
-		text = fmt.Sprintf("Gangway replaces the ServingGroups from number %d, and the partition protects the others", limits.Partition)
+	text := "Gangway replaces " + count(groups.replaced, "ServingGroup")
+	if groups.protected > 0 {
+		text += fmt.Sprintf(", and the partition protects %d", groups.protected)
 	}
-	switch unavailable := min(limits.MaxUnavailable, replicas-limits.Partition); unavailable {
+	switch unavailable := min(limits.MaxUnavailable, groups.replaced); unavailable {
 	case 0:
 		return text + "; all of them stay available"
 	case replicas:
@@ -47,11 +126,11 @@ func describeRollout(ms *workloadv1alpha1.ModelServing) string {
 }
 
 // describeRestart also names a wait for the weights. A rollback cannot do that, because it may change them.
-func describeRestart(ms *workloadv1alpha1.ModelServing) string {
+func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) string {
 	if meta.IsStatusConditionFalse(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
 		return "no Pod restarts until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
 	}
-	return describeRollout(ms)
+	return describeRollout(ms, groups)
 }
 
 func count(n int, what string) string {

@@ -73,9 +73,10 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 	case target == nil:
 		return fmt.Errorf("ModelServing %q has no earlier revision", h.ms.Name)
 	}
-	return w.change(ctx, c, h.ms, editModelServing(func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
+	toTarget := func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
 		return rollBack(ms, obj, target)
-	}).untyped)
+	}
+	return w.change(ctx, c, h.ms, w.withRollout(ctx, c, toTarget, describeRollout))
 }
 
 // rollBack applies the template of a revision to obj. ms is the same object.
@@ -145,7 +146,7 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 			}
 		}
 	}
-	result := outcome{fmt.Sprintf("rolled back to revision %d", target.Revision), describeRollout(ms), overwritten}
+	result := outcome{done: fmt.Sprintf("rolled back to revision %d", target.Revision), reapplied: overwritten}
 	if stored.Source != nil && !equality.Semantic.DeepEqual(written.Route, engine.RouteOf(ms)) {
 		return withOtherRoute(result, ms, obj, decoded, written.Route)
 	}
