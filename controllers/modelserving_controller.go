@@ -37,6 +37,7 @@ const modelServingController = "modelserving"
 type ModelServingReconciler struct {
 	client   client.Client
 	gather   *gather.ModelServings
+	reserved reservations
 	writer   *apply.Writer
 	clock    clock.PassiveClock
 	failures workqueue.TypedRateLimiter[reconcile.Request]
@@ -101,6 +102,9 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	}
 	if pending := r.own.missingIn(snapshot); pending != nil {
 		return r.waitForCache(ctx, snapshot, pending)
+	}
+	if err := r.reserved.addTo(snapshot); err != nil {
+		return ctrl.Result{}, err
 	}
 	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()

@@ -45,6 +45,7 @@ func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilitie
 	plans := &memos{off: len(opts.Namespaces) > 0}
 	r := &ModelServingReconciler{
 		admitted: policies,
+		reserved: gangScheduler.reservations,
 		client:   mgr.GetClient(),
 		gather: &gather.ModelServings{
 			Cache:     mgr.GetCache(),

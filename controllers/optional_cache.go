@@ -21,7 +21,7 @@ import (
 // optionalCache holds objects of a kind that the manager may not be permitted to read. In the manager's cache, such a
 // kind would block every read of it, and the start of the controller.
 type optionalCache struct {
-	informer toolscache.SharedInformer
+	informer toolscache.SharedIndexInformer
 	live     client.Reader
 	// last is the result of the informer's last request.
 	last atomic.Pointer[error]
@@ -36,7 +36,7 @@ func newOptionalCache(c client.WithWatch, obj client.Object, list client.ObjectL
 		}
 		return &client.ListOptions{Namespace: only.Namespace, Limit: o.Limit, Continue: o.Continue, Raw: &o}
 	}
-	oc.informer = toolscache.NewSharedInformer(&toolscache.ListWatch{
+	oc.informer = toolscache.NewSharedIndexInformer(&toolscache.ListWatch{
 		ListWithContextFunc: func(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
 			into := list.DeepCopyObject().(client.ObjectList)
 			err := c.List(ctx, into, options(o))
@@ -48,7 +48,7 @@ func newOptionalCache(c client.WithWatch, obj client.Object, list client.ObjectL
 			oc.last.Store(&err)
 			return w, err
 		},
-	}, obj, 0)
+	}, obj, 0, toolscache.Indexers{})
 	if err := oc.informer.SetTransform(cache.TransformStripManagedFields()); err != nil {
 		return nil, err
 	}

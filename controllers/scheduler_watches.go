@@ -21,8 +21,11 @@ import (
 // +kubebuilder:rbac:groups=scheduling.volcano.sh,resources=queues,verbs=get;list;watch
 // +kubebuilder:rbac:groups="",resources=configmaps,resourceNames=volcano-scheduler-configmap,verbs=get;list;watch
 
-// schedulerObjects are the queues and the configuration of the gang scheduler.
-type schedulerObjects struct{ queues, config *optionalCache }
+// schedulerObjects are the queues, the configuration and the reservations of the gang scheduler.
+type schedulerObjects struct {
+	queues, config *optionalCache
+	reservations   reservations
+}
 
 func newSchedulerObjects(mgr ctrl.Manager) (*schedulerObjects, error) {
 	c, err := client.NewWithWatch(mgr.GetConfig(), client.Options{Scheme: mgr.GetScheme(), Mapper: mgr.GetRESTMapper(), HTTPClient: mgr.GetHTTPClient()})
@@ -34,7 +37,11 @@ func newSchedulerObjects(mgr ctrl.Manager) (*schedulerObjects, error) {
 		return nil, err
 	}
 	config, err := newOptionalCache(c, &corev1.ConfigMap{}, &corev1.ConfigMapList{}, client.ObjectKey{Namespace: volcano.ConfigNamespace, Name: volcano.ConfigName})
-	return &schedulerObjects{queues, config}, err
+	if err != nil {
+		return nil, err
+	}
+	reserved, err := newReservations(c)
+	return &schedulerObjects{queues, config, reserved}, err
 }
 
 func (s *schedulerObjects) get(ctx context.Context, key client.ObjectKey, into gang.Object) error {
@@ -78,6 +85,6 @@ func (s *schedulerObjects) changes(r *ModelServingReconciler) source.Func {
 			}
 			go c.informer.RunWithContext(ctx)
 		}
-		return nil
+		return s.reservations.run(ctx, func() { enqueue(false) })
 	}
 }

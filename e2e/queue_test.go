@@ -144,6 +144,54 @@ func TestQueueIsMissingThenFullThenClosed(t *testing.T) {
 	checkImage(t, mustPods(t, ms, nil), imageName(2))
 }
 
+// A node has 8 GPUs, and the queue has 12. Volcano admits the model with 10, and then no other that needs 4.
+func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
+	big, neighbor, stranger := singleRole(t, 1, 0), singleRole(t, 1, 0), singleRole(t, 1, 0)
+	big.Name, neighbor.Namespace = "big", big.Namespace
+	queue := &schedulingv1beta1.Queue{
+		ObjectMeta: metav1.ObjectMeta{Name: stranger.Namespace},
+		Spec:       schedulingv1beta1.QueueSpec{Capability: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("12")}},
+	}
+	createForTest(t, queue)
+	for ms, gpus := range map[*workloadv1alpha1.ModelServing]string{big: "10", neighbor: "4", stranger: "4"} {
+		requestGPUs(ms, gpus)
+		metav1.SetMetaDataAnnotation(&ms.ObjectMeta, names.AnnotationQueue, queue.Name)
+	}
+	const ready, pending = workloadv1alpha1.ConditionReady, workloadv1alpha1.ReasonGangPending
+	create(t, big)
+	waitMessage(t, big, ready, pending, "Insufficient nvidia.com/gpu")
+
+	for ms, holder := range map[*workloadv1alpha1.ModelServing]string{neighbor: `ModelServing "big"`, stranger: "a PodGroup in another namespace"} {
+		held := fmt.Sprintf("queue %q is held by %s:", queue.Name, holder)
+		create(t, ms)
+		waitMessage(t, ms, ready, pending, held)
+		kubectl(t, "create", "rolebinding", "viewer", "-n", ms.Namespace, "--clusterrole=view", "--user=viewer")
+		for _, user := range []string{"", "viewer"} {
+			gangwaytesting.Eventually(t, "why names the queue", func(context.Context) error {
+				out := pluginOutput(t, "why", "ms/single", "-n", ms.Namespace, "--as="+user)
+				if !strings.Contains(out, held) || !strings.Contains(out, "shrink or delete what holds the queue") || strings.Contains(out, "add nodes") {
+					return fmt.Errorf("as user %q: %s", user, out)
+				}
+				return nil
+			})
+		}
+		waitUnchanged(t, ms)
+	}
+	if status := fmt.Sprint(stranger.Status); strings.Contains(status, big.Namespace) || strings.Contains(status, big.Name) {
+		t.Errorf("the status tells of another namespace: %s", status)
+	}
+
+	// Both ways out work. With 14 GPUs, the queue admits one more model.
+	kubectl(t, "delete", "ms/single", "-n", stranger.Namespace, "--cascade=foreground")
+	kubectl(t, "patch", "queue", queue.Name, "--type=merge", "-p", `{"spec": {"capability": {"nvidia.com/gpu": "14"}}}`)
+	waitReady(t, neighbor)
+	edit(t, neighbor, func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Replicas = new(int32(2)) })
+	waitMessage(t, neighbor, ready, pending, `is held by ModelServing "big"`)
+	edit(t, big, func(ms *workloadv1alpha1.ModelServing) { requestGPUs(ms, "6") })
+	waitRolledOut(t, neighbor)
+	waitRolledOut(t, big)
+}
+
 // configureVolcano replaces a text in the configuration of the scheduler for a test, and publishes the result as an
 // installed Volcano does.
 func configureVolcano(t *testing.T, old, replacement string) {

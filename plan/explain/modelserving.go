@@ -1,6 +1,7 @@
 package explain
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -17,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan"
@@ -242,7 +244,7 @@ var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
 
 // advice returns what a user can do about a problem, with the names of the Pod and the container.
 func advice(reason, message string) string {
-	text := problems[reason].advice
+	text := cmp.Or(volcano.Advice(message), problems[reason].advice)
 	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
 		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)
 	}

@@ -137,7 +137,12 @@ func (o *Observer) noteDownload(download *weightsjob.Observed) {
 // assumeQueue relies on the status of the model if its queue could not be read. Queues belong to no namespace, and files
 // rarely contain one with its state.
 func (o *Observer) assumeQueue(s *state.Snapshot) {
-	if v, ok := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler); ok && v.Queue.Name != "" && (o.isFiles || v.Queue.State == volcano.QueueUnknown) {
+	v, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
+	if !isVolcano || v.Queue.Name == "" {
+		return
+	}
+	v.RecallHold(s.ModelServing.Status.Conditions)
+	if o.isFiles || v.Queue.State == volcano.QueueUnknown {
 		v.Recall(s.ModelServing.Status.Conditions)
 	}
 }

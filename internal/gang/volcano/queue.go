@@ -47,14 +47,25 @@ type Queue struct {
 	State QueueState
 	// Limits are those of the queue and of its ancestors.
 	Limits []Limit
-	// Reported are the shortages that Recall has found.
-	Reported []string
+	// Reservations are those of all queues. The controller adds them for a model with a gang that AwaitsAdmission.
+	Reservations []Reservation
+	// Reported are the shortages that Recall has found, and ReportedHold is what RecallHold has found.
+	Reported     []string
+	ReportedHold string
 }
 
 // Limit is the capability of a queue, and how much of it is used.
 type Limit struct {
 	Queue                 string
 	Capability, Allocated corev1.ResourceList
+}
+
+// hasRoom reports whether an amount of a resource fits into what is not allocated.
+func (l Limit) hasRoom(name corev1.ResourceName, amount resource.Quantity) bool {
+	capability, total := l.Capability[name], l.Allocated[name].DeepCopy()
+	total.Add(amount)
+	unlimited := capability.IsZero() && (name == corev1.ResourceCPU || name == corev1.ResourceMemory)
+	return unlimited || total.Cmp(capability) <= 0
 }
 
 const (
@@ -160,6 +171,13 @@ func (s *Scheduler) Recall(conditions []metav1.Condition) {
 	}
 }
 
+// RecallHold takes from a model's conditions what holds its queue. Only the controller reads the gangs of all namespaces.
+func (s *Scheduler) RecallHold(conditions []metav1.Condition) {
+	for _, c := range conditions {
+		s.Queue.ReportedHold = cmp.Or(s.Queue.ReportedHold, heldPattern.FindString(c.Message))
+	}
+}
+
 const shortageAdvice = "; raise the capability, or free some of it"
 
 var shortagePattern = regexp.MustCompile(`queue "[^;]+` + shortageAdvice)
@@ -181,10 +199,8 @@ func (q *Queue) shortages(pods []*corev1.Pod) []string {
 	var found []string
 	for _, limit := range q.Limits {
 		for _, name := range slices.Sorted(maps.Keys(limit.Capability)) {
-			capability, need, total := limit.Capability[name], needed[name], limit.Allocated[name].DeepCopy()
-			total.Add(need)
-			unlimited := capability.IsZero() && (name == corev1.ResourceCPU || name == corev1.ResourceMemory)
-			if !unlimited && !need.IsZero() && total.Cmp(capability) > 0 {
+			capability, need := limit.Capability[name], needed[name]
+			if !need.IsZero() && !limit.hasRoom(name, need) {
 				found = append(found, fmt.Sprintf("queue %q has too little %s left: the Pods need %s of its capability of %s"+shortageAdvice,
 					limit.Queue, name, &need, &capability))
 			}
