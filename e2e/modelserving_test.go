@@ -13,12 +13,13 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 )
 
-// sample returns the ModelServing of config/samples/modelserving-pd.yaml in a new Namespace.
+// sample returns the ModelServing of config/samples/modelserving-pd.yaml in a new Namespace, with the default
+// rollout settings.
 func sample(t *testing.T) *workloadv1alpha1.ModelServing {
 	t.Helper()
 	ms := &workloadv1alpha1.ModelServing{}
 	readManifest(t, "config/samples/modelserving-pd.yaml", ms)
-	ms.Namespace = namespace(t)
+	ms.Namespace, ms.Spec.RolloutStrategy = namespace(t), nil
 	prepare(ms)
 	return ms
 }

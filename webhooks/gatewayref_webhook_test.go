@@ -181,7 +181,7 @@ func TestHostOfAnotherObjectIsWarning(t *testing.T) {
 		if err := c.Create(t.Context(), v.DeepCopy(), client.DryRunAll); err != nil {
 			return err
 		}
-		want := []string{`spec.gatewayRef.host: another object has the same host on the same listener; the first on the host gets the traffic; "shared.example.com" is the host of an object in another namespace: use another host or listener, or set models`}
+		want := []string{`spec.gatewayRef.host: another object has the same host on the same listener; the first on the host gets the traffic; "shared.example.com" is the host of an object in another namespace: use another host or listener, or set models and ask its owner to add "` + infra + `" to gatewayRef.allowedNamespaces`}
 		if diff := cmp.Diff(want, warnings.take()); diff != "" {
 			return errors.New(diff)
 		}

@@ -31,7 +31,7 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 		"create the claim, or name another one", // It has no claim for weights.
 		// The guides explain these.
 		"spec.plugins",
-		"a rollout of a single replica",
+		"a rollout that stops all replicas",
 	}
 	block := regexp.MustCompile("(?s)\n```yaml\n(.*?\n)```")
 	for _, page := range pages {

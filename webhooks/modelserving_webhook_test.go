@@ -63,8 +63,8 @@ func TestModelServingWarnings(t *testing.T) {
 		t.Fatal(err)
 	}
 	want := []string{
-		"spec.replicas: a rollout of a single replica without maxSurge causes downtime; set rolloutStrategy.rollingUpdateConfiguration.maxSurge to 1, if the cluster has the capacity, or use more replicas",
-		`spec.plugins[0]: Gangway ignores plugins, settings and roles that it does not know; put the changes of "gang" into the templates, ` +
+		"spec.replicas: a rollout that stops all replicas at once causes downtime; in rolloutStrategy.rollingUpdateConfiguration, set maxSurge: 1 and maxUnavailable: 0 if the cluster has the capacity, or use 2 or more replicas with maxUnavailable: 1",
+		`spec.plugins[0]: Gangway ignores plugins, settings and roles that it does not know; remove it and put the changes of "gang" into the templates, ` +
 			`or use type BuiltIn with one of "vllm", "sglang", "headless-service", "lws-standard-labels", "demo-pod-tweaks"`,
 	}
 	if diff := cmp.Diff(want, warnings.take()); diff != "" {

@@ -2,6 +2,11 @@ spec:
   recoveryPolicy: RoleRecreate
   replicas: 1
   revisionHistoryLimit: 10
+  rolloutStrategy:
+    rollingUpdateConfiguration:
+      maxSurge: 1
+      maxUnavailable: 0
+    type: ServingGroupRollingUpdate
   schedulerName: volcano
   template:
     gangPolicy:

@@ -8,6 +8,8 @@ metadata:
 spec:
   replicas: 1
   schedulerName: default-scheduler
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     gangPolicy:
       minRoleReplicas:

@@ -9,6 +9,8 @@ metadata:
     scheduling.volcano.sh/queue-name: default
 spec:
   replicas: 1
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     gangPolicy:
       minRoleReplicas:

@@ -6,6 +6,8 @@ metadata:
 spec:
   schedulerName: volcano
   replicas: 1
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     restartGracePeriodSeconds: 60
     gangPolicy:

@@ -8,6 +8,8 @@ metadata:
 spec:
   replicas: 1
   recoveryPolicy: ServingGroupRecreate
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     restartGracePeriodSeconds: 30
     roles:

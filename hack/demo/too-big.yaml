@@ -8,6 +8,8 @@ metadata:
 spec:
   schedulerName: volcano
   replicas: 1
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     gangPolicy:
       minRoleReplicas:

@@ -7,6 +7,8 @@ spec:
   plugins: [{name: vllm}]
   weights: {model: HuggingFaceTB/SmolLM2-135M-Instruct, claimName: models, revision: 12fd25f77366fa6b3b4b768ec3050bf629380bac}
   gatewayRef: {name: llm, sectionName: http, host: split.example.local, paths: [/v1], prefillDecode: {protocol: vLLM}}
+  rolloutStrategy:
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     roles:
     - name: prefill

@@ -56,9 +56,9 @@ func TestValidModelServing(t *testing.T) {
 		{"maxUnavailable 0 with maxSurge", valid("sample").MaxUnavailable("0").MaxSurge("1").Obj(), installed},
 		{"maxUnavailable 0 with maxSurge in percent", valid("sample").Replicas(0).MaxUnavailable("0").MaxSurge("10%").Obj(), installed},
 		{"maxUnavailable 0%, which is rounded up to 1", valid("sample").MaxUnavailable("0%").Obj(), installed},
-		{"fewer replicas than maxUnavailable", valid("sample").Replicas(2).MaxUnavailable("5").Obj(), installed},
+		{"fewer replicas than maxUnavailable", valid("sample").Replicas(2).MaxUnavailable("5").Partition("1").Obj(), installed},
 		{"maxSurge above 100%", valid("sample").MaxSurge("200%").Obj(), installed},
-		{"single replica with maxSurge", valid("sample").Replicas(1).MaxSurge("1").Obj(), installed},
+		{"single replica with maxSurge", valid("sample").Replicas(1).MaxSurge("1").MaxUnavailable("0").Obj(), installed},
 		{"single replica below the partition", valid("sample").Replicas(1).Partition("1").Obj(), installed},
 		{"gang of all replicas", valid("sample").MinRoleReplicas("prefill", 2).MinRoleReplicas("decode", 2).Obj(), installed},
 		{

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 
@@ -58,7 +59,7 @@ var (
 		ID: "gateway-aliases-not-rewritten", Effect: Warns, Field: "spec.gatewayRef.aliases",
 		Requirement: "the data plane of the Gateway does not change bodies, so that the server gets the alias as its model",
 		Example:     "aliases with a Gateway of Istio",
-		Fix:         "use Gangway's own Gateway and data plane, or teach the server the names and list them in models",
+		Fix:         "use Gangway's own Gateway and data plane, or teach the server the names and move them to models",
 	})
 	warnModelNotServed = newRule(Rule{
 		ID: "model-not-served", Effect: Warns, Field: "spec.gatewayRef.models",
@@ -135,13 +136,19 @@ func claimWarnings(in route.Input, s served, others []route.Claim, path *field.P
 	// A default also competes with the models of a wider host, whose requests it would get.
 	isWider := func(c route.Claim) bool { return slices.Contains(hostpattern.Wildcards(in.Ref.Host), c.Ref.Host) }
 	rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return len(c.Models) > 0 && !isWider(c) })
-	if len(all) == 0 && len(rivals) > 0 {
-		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is the host of %s: use another host or listener, or set models",
-			clip(in.Ref.Host), claimants(rivals, namespace))}
-	}
 	owners := hostOwners(in, others)
-	if slices.ContainsFunc(owners, func(owner route.Claim) bool { return !owner.Allows(namespace) }) {
-		return []Warning{warnHostNotShared.warn(path.Child("host"), "ask its owner to add %q to gatewayRef.allowedNamespaces, or use another host", namespace)}
+	needsPermission := slices.ContainsFunc(owners, func(owner route.Claim) bool { return !owner.Allows(namespace) })
+	ask := fmt.Sprintf("ask its owner to add %q to gatewayRef.allowedNamespaces", namespace)
+	if len(all) == 0 && len(rivals) > 0 {
+		share := "set models"
+		if needsPermission {
+			share += " and " + ask
+		}
+		return []Warning{warnHostClaimed.warn(path.Child("host"), "%q is the host of %s: use another host or listener, or %s",
+			clip(in.Ref.Host), claimants(rivals, namespace), share)}
+	}
+	if needsPermission {
+		return []Warning{warnHostNotShared.warn(path.Child("host"), "%s, or use another host", ask)}
 	}
 	// What a namespace lists without permission is no conflict, and no business of this one.
 	others = slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {

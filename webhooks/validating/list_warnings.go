@@ -54,7 +54,7 @@ func modelNameWarnings(name string, path *field.Path) []Warning {
 		return nil
 	}
 	return []Warning{warnListInString.warn(path,
-		"clients must send %q as a whole: keep one name, and list the others in gatewayRef.aliases", clip(name))}
+		"clients must send %q as a whole: keep one name, list it in gatewayRef.models, and the others in gatewayRef.aliases", clip(name))}
 }
 
 // flowList returns a list as it can be pasted into a manifest. A long list is cut.

@@ -3,6 +3,7 @@ package validating
 import (
 	"encoding/json"
 	"fmt"
+	"math"
 	"slices"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
@@ -57,7 +58,7 @@ var (
 		ID: "eviction-unused", Effect: Warns, Field: evictionMinimumFields,
 		Requirement: "the field has no effect at this protectionLevel",
 		Example:     "minAvailable: 2 with protectionLevel: Role",
-		Fix:         "remove it, or change protectionLevel",
+		Fix:         "remove it, or change protectionLevel and remove the other minimum",
 	})
 	warnEvictionNever = newRule(Rule{
 		ID: "eviction-never", Effect: Warns, Field: evictionMinimumFields,
@@ -113,10 +114,9 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 	if s.Unused != "" {
 		warnings = append(warnings, warnEvictionUnused.warn(evictionstrategy.Path.Child(s.Unused), "%s", warnEvictionUnused.Fix))
 	}
-	const lower = "it requires %d of %d replicas: lower it, add replicas, or set a maxSurge"
 	allSurge := !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return !drainSurges(ms, &r) })
 	if n := ptr.Deref(ms.Spec.Replicas, 1); n > 0 && blocksDrains(s.Groups.Of(n), n, allSurge) {
-		warnings = append(warnings, warnEvictionNever.warn(evictionstrategy.Path.Child(evictionstrategy.FieldGroups), lower, s.Groups.Of(n), n))
+		warnings = append(warnings, neverEvicts(ms, evictionstrategy.Path.Child(evictionstrategy.FieldGroups), s.Groups, n))
 	}
 	for i := range ms.Spec.Template.Roles {
 		role := &ms.Spec.Template.Roles[i]
@@ -129,12 +129,34 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 		switch surges := drainSurges(ms, role); {
 		case ms.Spec.RecoveryPolicy == workloadv1alpha1.RecoverServingGroup && !surges:
 			warnings = append(warnings, warnEvictionNever.warn(path,
-				"ServingGroupRecreate recreates all replicas after an eviction: use protectionLevel ServingGroup, or recoveryPolicy RoleRecreate"))
+				"ServingGroupRecreate recreates all replicas after an eviction: use protectionLevel ServingGroup with minAvailable, or recoveryPolicy RoleRecreate"))
 		case blocksDrains(minimum, n, surges):
-			warnings = append(warnings, warnEvictionNever.warn(path, lower, minimum, n))
+			warnings = append(warnings, neverEvicts(ms, path, s.Roles[role.Name], n))
 		}
 	}
 	return warnings
+}
+
+// neverEvicts names only the ways out that work for a minimum. A percentage grows with the replicas, and a maxSurge makes
+// up only for the one replica that is evicted.
+func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32) Warning {
+	required := minimum.Of(replicas)
+	ways := fmt.Sprintf("lower it to %d", replicas-1)
+	// Even 99% leaves one of 100 replicas.
+	for more := int64(required) + 1; more <= min(int64(required)+100, math.MaxInt32); more++ {
+		if int64(minimum.Of(int32(more))) < more {
+			ways += fmt.Sprintf(", or use %d replicas", more)
+			break
+		}
+	}
+	switch {
+	case required > int(replicas):
+	case rollout.IsRoleRollingUpdate(&ms.Spec):
+		ways += ", or set maxSurge of the role to 1"
+	default:
+		ways += ", or set rollingUpdateConfiguration.maxSurge to 1"
+	}
+	return warnEvictionNever.warn(path, "it requires %d of %d replicas: %s", required, replicas, ways)
 }
 
 func blocksDrains(minimum int, replicas int32, surges bool) bool {

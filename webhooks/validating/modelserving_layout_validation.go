@@ -104,7 +104,8 @@ func ranksError(r engineRole, s *engineplugin.Server) *field.Error {
 	case layout.Ranks%s.Pods == 0:
 		return nil
 	case sizes == "":
-		return ruleEngineRanks.required(args, "add for example %s=%d for %d Pods, or remove workerReplicas", s.Engine.TensorFlag[0], max(gpus, 1)*s.Pods, s.Pods)
+		flag, each := s.Engine.TensorFlag[0], max(gpus, 1)
+		return ruleEngineRanks.required(args, "add for example %s=%d for %d Pods, or remove workerReplicas and use %s=%d", flag, each*s.Pods, s.Pods, flag, each)
 	default:
 		return ruleEngineRanks.invalid(args, sizes, "it is %d for %d Pods (1 + workerReplicas): %s", layout.Ranks, s.Pods, ruleEngineRanks.Fix)
 	}

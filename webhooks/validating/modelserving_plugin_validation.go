@@ -42,7 +42,7 @@ func pluginWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warni
 	for i, p := range ms.Spec.Plugins {
 		at := path.Index(i)
 		if !plugins.IsKnown(p) {
-			warnings = append(warnings, warnPlugins.warn(at, "put the changes of %q into the templates, or use type BuiltIn with one of %s", clip(p.Name), quotedList(plugins.Names())))
+			warnings = append(warnings, warnPlugins.warn(at, "remove it and put the changes of %q into the templates, or use type BuiltIn with one of %s", clip(p.Name), quotedList(plugins.Names())))
 			continue
 		}
 		for j, role := range ptr.Deref(p.Scope, workloadv1alpha1.PluginScope{}).Roles {

@@ -13,19 +13,19 @@ var (
 		ID: "group-configuration", Effect: Warns, Field: "spec.rolloutStrategy.rollingUpdateConfiguration",
 		Requirement: "RoleRollingUpdate ignores partition and maxSurge of ServingGroups",
 		Example:     "type: RoleRollingUpdate with rollingUpdateConfiguration.partition: 1",
-		Fix:         "set it on the roles, or use ServingGroupRollingUpdate",
+		Fix:         "move it to the roles, or use ServingGroupRollingUpdate",
 	})
 	warnRoleUnderGroup = newRule(Rule{
 		ID: "role-configuration", Effect: Warns, Field: "spec.template.roles[].{partition,maxUnavailable,maxSurge}, roleCoordination",
 		Requirement: "ServingGroupRollingUpdate ignores the rollout settings of roles",
 		Example:     "maxUnavailable: 2 on a role, without rolloutStrategy",
-		Fix:         "set spec.rolloutStrategy.type to RoleRollingUpdate, or use rollingUpdateConfiguration",
+		Fix:         "set spec.rolloutStrategy.type to RoleRollingUpdate, or move it to rollingUpdateConfiguration",
 	})
 	warnNoEffect = newRule(Rule{
 		ID: "no-effect", Effect: Warns, Field: "spec.rolloutStrategy.progressDeadlineSeconds",
 		Requirement: "the field applies only to in-place updates",
 		Example:     "progressDeadlineSeconds: 600 without updateMethod",
-		Fix:         "set updateMethod to InPlace, or use spec.template.progressDeadlineSeconds",
+		Fix:         "set updateMethod to InPlace, or move it to spec.template.progressDeadlineSeconds",
 	})
 )
 
@@ -46,7 +46,7 @@ func rolloutWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) []Warn
 			warnIf(!isZero(c.Partition), warnGroupUnderRole, at.Child("partition"))
 			warnIf(!isZero(c.MaxSurge), warnGroupUnderRole, at.Child("maxSurge"))
 			if isIntZero(c.MaxUnavailable) {
-				warnings = append(warnings, warnGroupUnderRole.warn(at.Child("maxUnavailable"), "0 therefore counts as 1: set maxSurge and maxUnavailable on the roles"))
+				warnings = append(warnings, warnGroupUnderRole.warn(at.Child("maxUnavailable"), "0 therefore counts as 1: remove it, and set maxSurge: 1 and maxUnavailable: 0 on the roles"))
 			}
 		}
 		return warnings

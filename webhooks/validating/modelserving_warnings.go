@@ -5,9 +5,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/validation/field"
-	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
@@ -38,12 +36,6 @@ var (
 		Requirement: "the gang requires no Pods, so that the Pods are scheduled one by one",
 		Example:     "minRoleReplicas: {prefill: 0, decode: 0}",
 		Fix:         "require at least one replica, or remove minRoleReplicas to require all",
-	})
-	warnDowntime = newRule(Rule{
-		ID: "rollout-downtime", Effect: Warns, Field: "spec.replicas",
-		Requirement: "a rollout of a single replica without maxSurge causes downtime",
-		Example:     "replicas: 1 without maxSurge",
-		Fix:         "set rollingUpdateConfiguration.maxSurge to 1, if the cluster has the capacity, or use more replicas",
 	})
 	warnReservedEnv = newRule(Rule{
 		ID: "reserved-env", Effect: Warns, Field: "spec.template.roles[].*Template.spec.containers[].env[].name",
@@ -108,38 +100,6 @@ func gangWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warning
 		return nil
 	}
 	return []Warning{warnGangOmits.warn(path, "add %s if a group requires it to serve", quotedList(omitted))}
-}
-
-func downtimeWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) []Warning {
-	if ptr.Deref(ms.Spec.Replicas, 1) != 1 {
-		return nil
-	}
-	if rolloutType(ms) == workloadv1alpha1.RoleRollingUpdate {
-		for i := range ms.Spec.Template.Roles {
-			if r := &ms.Spec.Template.Roles[i]; ptr.Deref(r.Replicas, 1) == 1 && (isZero(r.MaxSurge) || !isIntZero(r.MaxUnavailable)) {
-				return []Warning{warnDowntime.warn(spec.Child("template", "roles").Index(i).Child("replicas"),
-					"set maxSurge of the role to 1 and its maxUnavailable to 0, or use more replicas of the role or of the ModelServing")}
-			}
-		}
-		return nil
-	}
-	if s := ms.Spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil {
-		c := s.RollingUpdateConfiguration
-		if !isZero(c.MaxSurge) || keepsGroupZero(c.Partition) {
-			return nil
-		}
-	}
-	return []Warning{warnDowntime.warn(spec.Child("replicas"),
-		"set rolloutStrategy.rollingUpdateConfiguration.maxSurge to 1, if the cluster has the capacity, or use more replicas")}
-}
-
-// keepsGroupZero returns true if the partition excludes the only group from rollouts.
-func keepsGroupZero(partition *intstr.IntOrString) bool {
-	if partition == nil {
-		return false
-	}
-	n, err := intstr.GetScaledValueFromIntOrPercent(partition, 1, true)
-	return err == nil && n > 0
 }
 
 func reservedEnvWarnings(template *workloadv1alpha1.PodTemplateSpec, path *field.Path) []Warning {

@@ -45,7 +45,7 @@ var (
 		ID: "pod-hostname", Effect: Warns, Field: "*Template.spec.{hostname,subdomain,hostnameOverride}",
 		Requirement: "all Pods of the template get this name, unless the plugin headless-service overwrites hostname and subdomain",
 		Example:     "hostname: server",
-		Fix:         "remove it, and use that plugin for a DNS name of each Pod",
+		Fix:         "remove it; for a DNS name of each Pod, use that plugin and give the role a workerTemplate",
 	})
 	warnPodDNS = newRule(Rule{
 		ID: "pod-dns-policy", Effect: Warns, Field: "*Template.spec.dnsPolicy",

@@ -41,7 +41,7 @@ var (
 		ID: "model-url", Effect: Warns, Field: "spec.modelPath",
 		Requirement: "vLLM takes a URL only for object storage: s3://, gs:// or az://",
 		Example:     "modelPath: oci://registry.example/qwen",
-		Fix:         "name a model on Hugging Face as OWNER/NAME, or mount an OCI image as an image volume and use its path",
+		Fix:         "name a model on Hugging Face as OWNER/NAME and add weights, or mount an OCI image as an image volume and use its path",
 	})
 	warnModelInImage = newRule(Rule{
 		ID: "model-in-image", Effect: Warns, Field: "spec.modelPath",
@@ -65,15 +65,23 @@ func validateStorage(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) field
 	mountValid := false
 	switch {
 	case mount == "":
-		errs = append(errs, ruleMountPath.required(mountAt, "add the path at which to mount the claim, for example \"/data/models\""))
+		errs = append(errs, ruleMountPath.required(mountAt, "add the path at which to mount the claim, for example %q", clip(mountAbove(s.ModelPath))))
 	case !path.IsAbs(mount):
 		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use %q", clip(path.Clean("/"+mount))))
 	case strings.Contains(mount, ":") || path.Clean(mount) == "/":
-		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use for example \"/data/models\""))
+		errs = append(errs, ruleMountPath.invalid(mountAt, mount, "use for example %q", clip(mountAbove(s.ModelPath))))
 	default:
 		mountValid = true
 	}
 	return append(errs, validateModelPath(s, mountValid, spec.Child("modelPath"))...)
+}
+
+// mountAbove returns an example of a mount path that has the model below it.
+func mountAbove(model string) string {
+	if folder := path.Dir(path.Clean(model)); path.IsAbs(folder) && folder != "/" && !strings.Contains(folder, ":") {
+		return folder
+	}
+	return "/data/models"
 }
 
 func validateModelPath(s *aiinfrav1alpha1.VLLMServiceSpec, mountValid bool, modelAt *field.Path) field.ErrorList {
@@ -113,7 +121,7 @@ func modelPathWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, at *field.Path) []War
 	case s.ModelPath != "" && !engine.IsPath(s.ModelPath) && !cached:
 		return []Warning{warnHubModel.warn(at, "%s", warnHubModel.Fix)}
 	case path.IsAbs(s.ModelPath) && s.Storage.MountPath == "" && !isInVolumeMount(s):
-		return []Warning{warnModelInImage.warn(at, "if it has no %q, add storage or volumeMounts, or use a model ID", clip(s.ModelPath))}
+		return []Warning{warnModelInImage.warn(at, "if it has no %q, add storage or volumeMounts, or use a model ID with weights", clip(s.ModelPath))}
 	}
 	return nil
 }

@@ -100,7 +100,7 @@ func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService, state ClusterState) []W
 	spec, s := field.NewPath("spec"), &v.Spec
 	return slices.Concat(
 		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), gpuWarnings(s, spec),
-		vllmServiceWeightsWarnings(s, state, spec),
+		vllmServiceWeightsWarnings(s, state, spec), vllmDowntimeWarnings(v, spec),
 		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
 }
 

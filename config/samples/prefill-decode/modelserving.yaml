@@ -14,6 +14,8 @@ spec:
     host: split.example.local
     paths: [/v1]
     prefillDecode: {protocol: vLLM}
+  rolloutStrategy: # A change starts a second pair before it stops the first. Without two more GPUs, remove this.
+    rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}
   template:
     roles:
     - name: prefill
