@@ -1,0 +1,102 @@
+package advice
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/distribution/reference"
+	corev1 "k8s.io/api/core/v1"
+)
+
+// hub has the files of each model, which are the same in its revisions main and v1.
+var hub = map[string][]string{
+	"Qwen/Qwen3-8B": {"config.json", "model.safetensors"},
+	"Qwen/Qwen3-4B": {"config.json", "model.safetensors"},
+	"team/adapter":  {"adapter_config.json"},
+}
+
+// downloadFails asks the hub for what the planner has recorded as the source of the weights.
+func downloadFails(w *world) error {
+	if w.value("spec.weights") == nil {
+		return nil
+	}
+	records := w.deploy("model").weights
+	if len(records) == 0 {
+		return errors.New("nothing is downloaded")
+	}
+	if secret := w.value("spec.weights.secretName"); secret != nil && secret != "hugging-face" {
+		return errors.New("the Secret does not exist")
+	}
+	if image, isSet := w.value("spec.weights.image").(string); isSet {
+		if _, err := reference.ParseNormalizedNamed(image); err != nil {
+			return err
+		}
+	}
+	source := records[0]
+	switch files := hub[source.Model]; {
+	case files == nil:
+		return fmt.Errorf("the hub has no model %q", source.Model)
+	case !slices.Contains([]string{"", "main", "v1"}, source.Revision):
+		return fmt.Errorf("the hub has no revision %q", source.Revision)
+	default:
+		for _, pattern := range source.Include {
+			if !slices.ContainsFunc(files, func(file string) bool { matches, _ := path.Match(pattern, file); return matches }) {
+				return fmt.Errorf("no file matches %q", pattern)
+			}
+		}
+	}
+	return nil
+}
+
+// checkFiles loads the model of an engine, and its adapters.
+func (w *world) checkFiles(p *process) error {
+	if p.flag("--model") == "" {
+		return errors.New("no model is named")
+	}
+	err := w.cannotLoad(p, p.flag("--model"))
+	for _, module := range p.flags["--lora-modules"] {
+		_, source, _ := strings.Cut(module, "=")
+		err = cmp.Or(err, w.cannotLoad(p, source))
+	}
+	return err
+}
+
+// cannotLoad finds files on a claim or in an image volume, but not in the image of an engine.
+func (w *world) cannotLoad(p *process, source string) error {
+	switch scheme, _, isURL := strings.Cut(source, "://"); {
+	case isURL && scheme == "s3":
+		return nil
+	case hub[source] != nil && p.env["HF_HUB_OFFLINE"] == "1":
+		return fmt.Errorf("cannot get %s in offline mode", source)
+	case hub[source] != nil:
+		return nil
+	case !path.IsAbs(source):
+		return fmt.Errorf("%q is neither a folder nor a model on the hub", source)
+	}
+	var innermost corev1.VolumeMount
+	for _, mount := range p.container.VolumeMounts {
+		// The kubelet reads a relative path from the root.
+		if strings.HasPrefix(source+"/", path.Clean("/"+mount.MountPath)+"/") && len(mount.MountPath) > len(innermost.MountPath) {
+			innermost = mount
+		}
+	}
+	hasFiles := func(v corev1.Volume) bool {
+		return v.Name == innermost.Name && (v.PersistentVolumeClaim != nil || v.Image != nil)
+	}
+	if !slices.ContainsFunc(p.pod.Spec.Volumes, hasFiles) {
+		return fmt.Errorf("there are no files in %s", source)
+	}
+	return nil
+}
+
+// eachPodDownloads is the harm that an engine gets its model from the hub when it starts.
+var eachPodDownloads = inEachEngine(func(_ *world, p *process) error {
+	if hub[p.flag("--model")] != nil {
+		return errors.New("the engine downloads " + p.flag("--model"))
+	}
+	return nil
+})
