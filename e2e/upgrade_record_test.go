@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -197,6 +198,6 @@ func recordNamespace(t *testing.T, ns, file string) {
 		&workloadv1alpha1.ModelServingList{}, &aiinfrav1alpha1.VLLMServiceList{}, &appsv1.ControllerRevisionList{},
 		&schedulingv1beta1.PodGroupList{}, &corev1.ServiceList{}, &appsv1.DeploymentList{}, &appsv1.ReplicaSetList{},
 		&corev1.PodList{}, &gatewayv1.GatewayList{}, &gatewayv1.HTTPRouteList{}, &corev1.PersistentVolumeClaimList{},
-		&gangwayv1alpha1.RoleScalingAdapterList{}, &gangwayv1alpha1.ModelAutoscalerList{},
+		&gangwayv1alpha1.RoleScalingAdapterList{}, &gangwayv1alpha1.ModelAutoscalerList{}, &batchv1.JobList{},
 	))
 }

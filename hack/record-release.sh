@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# Records a release in a folder of its own: its interfaces, and what its programs store for models and for a Gateway.
-# Usage: make programs build && hack/record-release.sh GIT-REVISION
+# Records a release in a folder of its own: its interfaces, what its programs store, and what its chart and samples do.
+# Usage: make programs build hub-clients need-redis && hack/record-release.sh GIT-REVISION
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export CGO_ENABLED=0
@@ -15,9 +15,14 @@ trap 'rm -rf "$source"' EXIT
 git archive "$revision" | tar -x -C "$source"
 out=$source/.record
 
+go -C hack/programs run . helm
 # This also builds the programs of the release.
 go -C hack/compatibility run ./record "$source" "$out"
 go test ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
-go test ./cmd/gangway-gateway -count=1 -run='^TestRecordGateway$' -programs="$source/bin" -record="$out"
+go test ./e2e/download -count=1 -run='^TestRecordVolume$' -record="$out"
+for test in TestRecordGateway TestRecordCountersInClusterMode; do
+  go test ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
+done
+go test ./hack/behavior -count=1 -run='^TestRecordBehavior$' -release="$source" -record="$out"
 mv "$out" "$record"
 echo "recorded in $record"

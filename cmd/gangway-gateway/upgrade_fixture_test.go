@@ -39,6 +39,7 @@ const (
 	dataPlaneAddress = "127.0.99.100"
 	modelAddress     = "127.0.99.4"
 	frozenAddress    = "127.0.99.5"
+	sizedAddress     = "127.0.99.6"
 	policiesURL      = "http://policies.example.com"
 )
 
@@ -75,8 +76,8 @@ func startUpgradeAPIServer(t *testing.T) *gangwaytesting.APIServer {
 // startServers waits for their addresses, which a test of another checkout may have.
 func startServers(t *testing.T) {
 	t.Helper()
-	for _, address := range append(slices.Clone(serviceAddresses), modelAddress, frozenAddress) {
-		s := &httptest.Server{Config: &http.Server{Handler: engine(address)}}
+	for _, address := range append(slices.Clone(serviceAddresses), modelAddress, frozenAddress, sizedAddress) {
+		s := &httptest.Server{Config: &http.Server{Handler: modelServer(address)}}
 		gangwaytesting.Eventually(t, "listen on "+address, func(context.Context) (err error) {
 			s.Listener, err = net.Listen("tcp", address+":28001")
 			return err
@@ -86,15 +87,15 @@ func startServers(t *testing.T) {
 	}
 }
 
-// engine is the server with an address. It has one stored response, and hands prompts over as vLLM does.
-type engine string
+// modelServer is the server with an address. It has one stored response, and hands prompts over as vLLM does.
+type modelServer string
 
 // holdHeader makes a request stay open until its client leaves.
 const holdHeader = "Hold"
 
-func (e engine) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
+func (e modelServer) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
 
-func (e engine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	body, _ := io.ReadAll(r.Body) // Only then does the server notice that the client leaves.
 	transfer := gjson.GetBytes(body, "kv_transfer_params")
 	w.Header().Set("Served-By", string(e))
@@ -104,6 +105,8 @@ func (e engine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch path := r.URL.Path; {
 	case e == frozenAddress, r.Header.Get(holdHeader) != "":
 		<-r.Context().Done()
+	case e == sizedAddress && path == "/metrics":
+		serveSizedMetrics(w)
 	case transfer.Get("do_remote_decode").Bool():
 		fmt.Fprintf(w, `{"kv_transfer_params": {"do_remote_prefill": true, "do_remote_decode": false, "remote_block_ids": [1], `+
 			`"remote_engine_id": "engine", "remote_host": %q, "remote_port": 5600}}`, e)
@@ -134,12 +137,13 @@ func startProgram(t *testing.T, program string, args ...string) {
 	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
 }
 
-// startDataPlane returns when it has a configuration.
+// startDataPlane returns when it has a configuration. args can override its node.
 func startDataPlane(t *testing.T, program string, store *redistest.Server, args ...string) {
 	t.Helper()
 	admin := gangwaytesting.FreeAddress(t)
-	startProgram(t, program, append(args,
-		"--node=default/llm/"+recordedLease.Name, "--address="+dataPlaneAddress, "--admin-bind-address="+admin, "--rate-limit-store="+store.URL)...)
+	startProgram(t, program, append([]string{
+		"--node=default/llm/" + recordedLease.Name, "--address=" + dataPlaneAddress, "--admin-bind-address=" + admin, "--rate-limit-store=" + store.URL,
+	}, args...)...)
 	gangwaytesting.Eventually(t, "the data plane is ready", func(ctx context.Context) error {
 		_, err := gangwaytesting.Get(ctx, "http://"+admin+"/readyz")
 		return err

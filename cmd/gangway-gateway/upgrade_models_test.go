@@ -206,7 +206,7 @@ func createModelPods(t *testing.T, api *gangwaytesting.APIServer) []client.Objec
 	prefill := entryPod("pair", 0, "prefill", serviceAddresses[0])
 	prefill.Labels[names.LabelServing] = prefilldecode.Serving
 	prefill.Spec.Containers[0].Env = []corev1.EnvVar{{Name: engine.EnvSideChannelHost, Value: serviceAddresses[0]}}
-	pods := []client.Object{prefill, entryPod("pair", 0, "decode", serviceAddresses[1]), frozenPod()}
+	pods := []client.Object{prefill, entryPod("pair", 0, "decode", serviceAddresses[1]), frozenPod(), sizedPod()}
 	for group, address := range serviceAddresses {
 		pods = append(pods, entryPod("queued", group, "server", address))
 	}

@@ -38,6 +38,8 @@ func TestRecordGateway(t *testing.T) {
 	}
 	api := startUpgradeAPIServer(t)
 	objects := append(createRecordedObjects(t, api), createModelPods(t, api)...)
+	sizedIsFull.Store(true)
+	defer sizedIsFull.Store(false)
 	startServers(t)
 	wakeModel(t, api)
 
@@ -52,12 +54,15 @@ func TestRecordGateway(t *testing.T) {
 	gangwaytesting.Eventually(t, "the model is idle", func(ctx context.Context) error { return isIdle(ctx, api, metav1.ConditionTrue) })
 	// The manager would delete it.
 	noError(t, api.Client.Delete(t.Context(), modelPod(), client.GracePeriodSeconds(0)))
-	traffic, err := yaml.Marshal(recordedTraffic{Sessions: startSessions(t), Counters: exhaustLimit(t, store)})
+	sessions := startSessions(t)
+	exhaustLimit(t)
+	traffic, err := yaml.Marshal(recordedTraffic{Sessions: sessions, Counters: readCounters(t, store)})
 	noError(t, err)
 	noError(t, os.WriteFile(filepath.Join(*record, "traffic.yaml"), traffic, 0o644))
 	responses, err := yaml.Marshal(storeResponses(t))
 	noError(t, err)
 	noError(t, os.WriteFile(filepath.Join(*record, responsesFile), responses, 0o644))
+	recordSizes(t, api)
 	putUnderLoad(t, api)
 
 	gangwaytesting.Eventually(t, "the Gateway is programmed and its configuration is saved", func(ctx context.Context) error {
@@ -118,11 +123,16 @@ func startSessions(t *testing.T) []recordedSession {
 	return sessions
 }
 
-// exhaustLimit uses up the tokens of the client alice, and returns the counters in the store.
-func exhaustLimit(t *testing.T, store *redistest.Server) map[string][]byte {
+// exhaustLimit uses up the tokens of the client alice.
+func exhaustLimit(t *testing.T) {
 	t.Helper()
+	waitForPlugin(t)
 	noError(t, chat(t.Context(), "key-of-alice", http.StatusOK))
 	gangwaytesting.Eventually(t, "the usage is counted", func(ctx context.Context) error { return hasDebt(ctx, "key-of-alice") })
+}
+
+func readCounters(t *testing.T, store *redistest.Server) map[string][]byte {
+	t.Helper()
 	conn := connectStore(t, store)
 	keys, err := redis.Strings(conn.Do("KEYS", "*"))
 	noError(t, err)

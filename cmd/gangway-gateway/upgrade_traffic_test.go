@@ -54,12 +54,18 @@ func (r recordedTraffic) restoreCounters(t *testing.T) *redistest.Server {
 	return store
 }
 
-func (r recordedTraffic) check(t *testing.T) {
+// waitForPlugin returns when the host of the policies answers, which needs its WasmPlugin.
+func waitForPlugin(t *testing.T) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the plugin runs", func(ctx context.Context) error {
 		got, err := send(ctx, policiesURL+"/header", "", nil)
 		return errors.Join(err, gangwaytesting.Equal("ran", got.header.Get("Plugin")))
 	})
+}
+
+func (r recordedTraffic) check(t *testing.T) {
+	t.Helper()
+	waitForPlugin(t)
 	if len(r.Sessions) == 0 {
 		t.Error("no sessions are recorded")
 	}

@@ -52,6 +52,8 @@ type job struct {
 	tmpfs string
 	// constants replaces values in the script, so that a test need not wait for minutes.
 	constants map[string]string
+	// releasedCommand is that of a Job of a release. It replaces today's.
+	releasedCommand []string
 }
 
 // newJob is for what does not depend on the client. It has the oldest Python.
@@ -120,6 +122,9 @@ func (j job) start() pod {
 	defer log.Close()
 
 	argv := download.Command(j.volume, j.Request)
+	if j.releasedCommand != nil {
+		argv = slices.Replace(slices.Clone(j.releasedCommand), 3, 4, j.volume)
+	}
 	for name, value := range j.constants {
 		assignment := regexp.MustCompile(`(?m)^` + name + ` = .*`)
 		if !assignment.MatchString(argv[2]) {

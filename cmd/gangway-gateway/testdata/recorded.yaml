@@ -271,3 +271,43 @@ metadata: {namespace: default, name: frozen}
 spec:
   targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: frozen}]
   healthCheck: {generate: true, model: m, interval: 1s, timeout: 1s, replaceAfter: 2s}
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: sized, uid: sized}
+spec:
+  replicas: 1
+  gatewayRef: {name: llm, sectionName: http, host: sized.example.com}
+  template:
+    roles:
+    - name: server
+      entryTemplate:
+        spec:
+          containers:
+          - {name: server, image: "llm:1", command: [vllm, serve, m, --port=28001, --max-num-seqs=64], ports: [{containerPort: 28001}]}
+status: {replicas: 1, servingReplicas: 1}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: sized
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: sized, uid: sized, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [sized.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: sized}]}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {namespace: default, name: sized}
+spec:
+  targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: sized}]
+  queue: {}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: ModelAutoscaler
+metadata: {namespace: default, name: sized}
+spec:
+  scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: sized}
+  maxReplicas: 2

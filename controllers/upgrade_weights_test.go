@@ -1,0 +1,108 @@
+package controllers_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// The models are those of TestRecordWeightsAndPlugins in e2e. The new manager must start no download and replace no Pod.
+// A lost Pod must return as the release made it, whatever the plugins add today, and a running download must count.
+func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
+	t.Parallel()
+	gangwaytesting.ForEachRelease(t, "models-with-weights.yaml", func(t *testing.T, recorded []byte) {
+		env, objects := newRecordedEnv(t, asIfRecordedAt(t, time.Now(), recorded))
+		env.startKubelet()
+		env.moveToKubelet(objects)
+		env.store(objects)
+
+		env.startAndSettle()
+		if writes := env.childWrites(); len(writes) > 0 {
+			t.Errorf("writes after an upgrade: %v", writes)
+		}
+		for _, o := range objects {
+			if err := shared.HasWhole(t.Context(), o); err != nil {
+				t.Errorf("after an upgrade: %v", err)
+			}
+		}
+
+		models := map[string]*workloadv1alpha1.ModelServing{}
+		for _, name := range []string{"vllm-pair", "sglang-pair", "canary", "downloading"} {
+			models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
+			env.expectSamePodsAfterLoss(models[name])
+		}
+		env.finishRecordedDownload(models["downloading"])
+		if i := slices.IndexFunc(env.childWrites(), func(w string) bool { return strings.Contains(w, "/jobs") }); i >= 0 {
+			t.Errorf("a download was started or ended: %s", env.childWrites()[i])
+		}
+	})
+}
+
+// expectSamePodsAfterLoss deletes all Pods of a model.
+func (env *testEnv) expectSamePodsAfterLoss(ms *workloadv1alpha1.ModelServing) {
+	env.Helper()
+	before := env.pods(ms)
+	if len(before) == 0 {
+		env.Fatalf("%q has no Pods", ms.Name)
+	}
+	for _, pod := range before {
+		env.must(client.IgnoreNotFound(env.client.Delete(env.Context(), pod, client.Preconditions{UID: &pod.UID})))
+	}
+	gangwaytesting.Eventually(env, "the Pods of "+ms.Name+" are back", func(context.Context) (err error) {
+		after := env.pods(ms)
+		for name, pod := range before {
+			if after[name] == nil || after[name].UID == pod.UID {
+				return fmt.Errorf("%q is not recreated", name)
+			}
+			err = errors.Join(err, gangwaytesting.Equal(whatRuns(pod), whatRuns(after[name])))
+		}
+		return err
+	})
+}
+
+// whatRuns leaves out the token of the service account, which only a whole cluster mounts.
+func whatRuns(pod *corev1.Pod) []any {
+	isToken := func(name string) bool { return strings.HasPrefix(name, "kube-api-access-") }
+	spec := pod.Spec.DeepCopy()
+	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return isToken(v.Name) })
+	for i := range spec.Containers {
+		c := &spec.Containers[i]
+		c.VolumeMounts = slices.DeleteFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return isToken(m.Name) })
+	}
+	return []any{pod.Labels[names.LabelRevision], spec.Containers, spec.Volumes, spec.TerminationGracePeriodSeconds}
+}
+
+// finishRecordedDownload ends the Job that the release has started. The model must roll out to these weights.
+func (env *testEnv) finishRecordedDownload(ms *workloadv1alpha1.ModelServing) {
+	env.Helper()
+	var running corev1.PodList
+	env.must(env.client.List(env.Context(), &running, client.InNamespace(env.ns), client.MatchingLabels{weightsjob.Label: ms.Name}))
+	env.must(gangwaytesting.Equal(1, len(running.Items)))
+	env.kubelet.Update(running.Items[0].Name, func(pod *corev1.Pod) {
+		pod.Status.Phase = corev1.PodSucceeded
+		pod.Status.ContainerStatuses[0].Ready = false
+		pod.Status.ContainerStatuses[0].State = corev1.ContainerState{
+			Terminated: &corev1.ContainerStateTerminated{Message: completeReport, FinishedAt: metav1.Now()},
+		}
+	})
+	env.waitForCondition(ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionTrue, "Downloaded", weightsCommit)
+	env.waitForAvailable(ms, 1)
+	for name, pod := range env.pods(ms) {
+		if variables := fmt.Sprint(pod.Spec.Containers[0].Env); !strings.Contains(variables, weightsCommit) {
+			env.Errorf("Pod %q lacks the new weights: %s", name, variables)
+		}
+	}
+}
