@@ -28,7 +28,7 @@ HELM = $$(command -v helm || echo bin/assets/helm)
 
 # Packages whose tests start an API server. All others have unit tests.
 ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/autoscaler ./gateway/identity ./gateway/infra ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks
-unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance)
+unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance ./hack/behavior)
 
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
 GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=30m $(TESTFLAGS)
@@ -101,6 +101,11 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 # Go's test cache does not notice changes of the CRDs that TestMain reads.
 envtest: need-assets need-redis ## Tests against a real API server
 	$(GOTEST) -count=1 $(ENVTEST)
+
+.PHONY: behavior
+behavior: need-assets ## Compare what the chart and the samples of the last release do with its record
+	@$(PROVIDE) helm
+	$(GOTEST) -count=1 ./hack/behavior
 
 e2e: need-prometheus programs build ## End-to-end tests on the local cluster
 	@$(PROVIDE) cert-manager helm

@@ -1,0 +1,113 @@
+package behavior
+
+import (
+	"flag"
+	"maps"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"testing"
+
+	"sigs.k8s.io/yaml"
+)
+
+const (
+	checkout = "../.."
+	// recordFolder is in the record of a release. It has the inputs, and a file for what each chart and scenario gave.
+	recordFolder = "behavior"
+)
+
+var (
+	record  = flag.String("record", "", "write the behavior of a release to a `directory`, see hack/record-release.sh")
+	release = flag.String("release", "", "the `directory` with the source and the programs of that release")
+)
+
+func TestUnchangedManifestsDoTheSame(t *testing.T) {
+	changelog := readFile(t, filepath.Join(checkout, "CHANGELOG.md"))
+	versions := regexp.MustCompile("(?ms)^## (\\S+).*?^Commit `(\\w+)`").FindSubmatch(changelog)
+	if versions == nil {
+		t.Fatal("CHANGELOG.md names no commit of a release")
+	}
+	next, lastCommit := string(versions[1]), string(versions[2])
+	if err := checkReasons(differencesSince(t, lastCommit), readFile(t, "differences.yaml"), next); err != nil {
+		t.Errorf("since %s; see \"Keep releases working\" in CONTRIBUTING.md:\n%v", lastCommit, err)
+	}
+}
+
+func TestRecordBehavior(t *testing.T) {
+	if *record == "" {
+		t.Skip("there is no --record")
+	}
+	dir, scenarios := filepath.Join(*record, recordFolder), filepath.Join("testdata", scenariosFile)
+	in := readInputs(t, scenarios, filepath.Join(*release, "config/samples"))
+	observed := observe(t, *release, in)
+	writeFile(t, filepath.Join(dir, scenariosFile), readFile(t, scenarios))
+	for _, file := range in.samples() {
+		writeFile(t, filepath.Join(dir, "samples", file), readFile(t, filepath.Join(in.samplesDir, file)))
+	}
+	for name, text := range observed {
+		writeFile(t, filepath.Join(dir, name+".yaml"), append([]byte("# Written by hack/record-release.sh\n"), text...))
+	}
+}
+
+// differencesSince gives the inputs of a release to the checkout.
+func differencesSince(t *testing.T, commit string) (lines []string) {
+	t.Helper()
+	build := exec.CommandContext(t.Context(), "go", "build", "-o", "bin/", "./cmd/gangway", "./cmd/gangway-gateway", "./cmd/gangway-proxy")
+	build.Dir, build.Env, build.Stderr = checkout, append(os.Environ(), "CGO_ENABLED=0"), t.Output() // As make build, whose programs then stay.
+	noError(t, build.Run())
+
+	dir := filepath.Join(checkout, "hack/compatibility/testdata", commit, recordFolder)
+	observed := observe(t, checkout, readInputs(t, filepath.Join(dir, scenariosFile), filepath.Join(dir, "samples")))
+	for _, name := range slices.Sorted(maps.Keys(observed)) {
+		var was, is any
+		noError(t, yaml.Unmarshal(readFile(t, filepath.Join(dir, name+".yaml")), &was))
+		noError(t, yaml.Unmarshal(observed[name], &is))
+		lines = append(lines, differences(name, was, is)...)
+	}
+	return lines
+}
+
+// observe returns as YAML what the chart and the programs in a directory make of each input.
+func observe(t *testing.T, source string, in *inputs) map[string][]byte {
+	t.Helper()
+	observed := map[string][]byte{}
+	for name, values := range in.Charts {
+		observed["chart-"+name] = stableYAML(t, renderChart(t, source, values))
+	}
+	gangway := install(t, source)
+	namespaces := map[string]*namespace{}
+	for name := range in.Scenarios {
+		namespaces[name] = gangway.apply(t, name, in.manifests(t, name))
+	}
+	for name, ns := range namespaces {
+		ns.runModels(t)
+		objects := ns.createdObjects(t) // Before requests, which could make an autoscaler act.
+		observed[name] = stableYAML(t, map[string]any{"objects": objects, "answers": ns.answers(t, in.Scenarios[name].Clients, in.Requests)})
+	}
+	return observed
+}
+
+func readFile(t *testing.T, file string) []byte {
+	t.Helper()
+	content, err := os.ReadFile(file)
+	noError(t, err)
+	return content
+}
+
+// writeFile creates the folder of the file, and returns its path.
+func writeFile(t *testing.T, file string, content []byte) string {
+	t.Helper()
+	noError(t, os.MkdirAll(filepath.Dir(file), 0o755))
+	noError(t, os.WriteFile(file, content, 0o644))
+	return file
+}
+
+func noError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

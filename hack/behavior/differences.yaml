@@ -1,0 +1,10 @@
+# What the chart and the samples of the last release do differently in the checkout. No user may have to act on any of it.
+#
+# - release: 0.5.0   # the next one; the entry expires with it
+#   reason: Why this changes, and why no user has to act.
+#   differences:     # lines that the test reports; * stands for any text
+#     - 'sglang-pair: objects: Pod *: spec: containers: sglang: args: adds "--enable-metrics"'
+- release: 0.5.0
+  reason: The alert for a model that is down covered only ModelServings. The new one fires only for a VLLMService that answers nothing.
+  differences:
+    - 'chart-everything: PrometheusRule gangway: spec: groups: adds {"name":"vllmservices",*'

@@ -1,0 +1,6 @@
+// Package behavior finds changes of what unchanged manifests do, which no comparison of interfaces shows.
+//
+// Its test renders the chart, applies the samples of the last release to an API server with the manager and the Gateway,
+// and sends requests through the data planes. It compares the objects and the answers with what the programs of that
+// release gave, which hack/record-release.sh has recorded. Each difference needs a reason in differences.yaml.
+package behavior

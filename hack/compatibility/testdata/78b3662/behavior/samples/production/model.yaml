@@ -1,0 +1,48 @@
+# A whole model for production: keys, limits, a queue, an autoscaler and a check for hangs. docs/production.md explains it.
+# It needs a PersistentVolumeClaim with the name models, which all nodes with GPUs can write.
+#
+#   kubectl create secret generic api-keys --from-literal=alice="sk-$(openssl rand -hex 24)" --from-literal=batch="sk-$(openssl rand -hex 24)"
+#   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/production
+apiVersion: aiinfra.example.com/v1alpha1
+kind: VLLMService
+metadata: {name: coder}
+spec:
+  image: vllm/vllm-openai:v0.36.0
+  modelPath: Qwen/Qwen3-8B
+  modelName: coder
+  engineArgs:
+    maxModelLen: 32768
+    maxNumSeqs: 32 # The queue and the autoscaler follow this number.
+  resources:
+    requests: {cpu: "2", memory: 16Gi}
+    limits: {nvidia.com/gpu: 1}
+  volumes: # New Pods find the downloaded model here.
+  - {name: vllm-cache, persistentVolumeClaim: {claimName: models}}
+  gatewayRef: {name: llm, sectionName: http, host: coder.example.local, paths: [/v1], models: [coder]}
+---
+# Who may ask, and how much.
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {name: coder}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: coder}]
+  apiKeys: {secret: api-keys}
+  tokensPerMinute: 200000
+  clients:
+  - {name: batch, tokensPerMinute: 2000000, priority: -1}
+---
+# A model has only one BackendLBPolicy, so the queue and the check for hangs share it.
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {name: coder}
+spec:
+  targetRefs: [{group: aiinfra.example.com, kind: VLLMService, name: coder}]
+  queue: {}
+  healthCheck: {generate: true, replaceAfter: 5m}
+---
+apiVersion: gangway.dev/v1alpha1
+kind: ModelAutoscaler
+metadata: {name: coder}
+spec:
+  scaleTargetRef: {apiVersion: aiinfra.example.com/v1alpha1, kind: VLLMService, name: coder}
+  maxReplicas: 3
