@@ -12,11 +12,9 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
-	"github.com/gangway-serving/gangway/internal/spec/plugins"
-	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/vllm"
+	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
 )
 
 // podTemplate is a Pod template of an object.
@@ -45,7 +43,7 @@ func modelServingTemplates(ms *workloadv1alpha1.ModelServing) []podTemplate {
 			templates = append(templates, podTemplate{
 				id:     role.Name + "/" + field,
 				path:   fmt.Sprintf("spec.template.roles[%d].%s", i, field),
-				source: modelServingSource{ms.Spec.SchedulerName, template, ms.Spec.Plugins},
+				source: modelServingSource{ms.Spec.SchedulerName, template, ms.Spec.Plugins, ms.Spec.Weights},
 				spec:   func() corev1.PodTemplateSpec { return modelServingSpec(ms, template) },
 				pod:    func() *corev1.Pod { return modelServingPod(ms, role, index) },
 			})
@@ -58,6 +56,7 @@ type modelServingSource struct {
 	schedulerName string
 	template      *workloadv1alpha1.PodTemplateSpec
 	plugins       []workloadv1alpha1.PluginSpec
+	weights       *workloadv1alpha1.WeightsSpec
 }
 
 func modelServingSpec(ms *workloadv1alpha1.ModelServing, template *workloadv1alpha1.PodTemplateSpec) corev1.PodTemplateSpec {
@@ -70,13 +69,7 @@ func modelServingSpec(ms *workloadv1alpha1.ModelServing, template *workloadv1alp
 }
 
 func modelServingPod(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
-	template := revision.Template{
-		SchedulerName: ms.Spec.SchedulerName,
-		Roles:         []workloadv1alpha1.Role{*role},
-		Plugins:       plugins.Effective(ms.Spec.Plugins),
-		RoleHashes:    map[string]string{role.Name: ""},
-	}
-	pod := children.Pod(ms, template, "", children.PodID{Role: role.Name, Index: index})
+	pod := firstpod.OfRole(ms, role, index)
 	// Without these fields, the Pod is not a member of a gang, and the API server does not call the Pod
 	// webhook of Gangway. A new ModelServing has no UID for an owner reference yet.
 	delete(pod.Labels, names.LabelGroup)
@@ -89,14 +82,14 @@ func modelServingPod(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.R
 func vllmServiceTemplates(v *aiinfrav1alpha1.VLLMService) []podTemplate {
 	template := vllm.Deployment(v).Spec.Template
 	return []podTemplate{{
-		path: "spec", source: &template,
+		path: "spec", source: []any{&template, v.Spec.Weights},
 		spec: func() corev1.PodTemplateSpec { return template },
 		pod: func() *corev1.Pod {
 			return withValidNames(&corev1.Pod{
 				ObjectMeta: metav1.ObjectMeta{
 					Namespace: v.Namespace, Name: v.Name, Labels: maps.Clone(template.Labels), Annotations: template.Annotations,
 				},
-				Spec: template.Spec,
+				Spec: *firstpod.OfVLLMService(v),
 			})
 		},
 	}}

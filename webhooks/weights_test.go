@@ -1,8 +1,12 @@
 package webhooks_test
 
 import (
+	"context"
+	"net/http"
+	"strings"
 	"testing"
 
+	admissionregistrationv1 "k8s.io/api/admissionregistration/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -57,6 +61,27 @@ func TestScaleBeyondTheClaimOfWeightsGetsAWarning(t *testing.T) {
 	user, warnings := c.recordingClient(t, "")
 	scale := &autoscalingv1.Scale{Spec: autoscalingv1.ScaleSpec{Replicas: 3}}
 	warnings.expect(t, user.SubResource("scale").Update(t.Context(), ms, client.WithSubResourceBody(scale)), "the model has 3 replicas")
+}
+
+// The policy of this test conflicts only with Pods that mount the weights.
+func TestDryRunHasTheWeights(t *testing.T) {
+	c := sharedCluster(t)
+	namespace := c.Namespace(t, nil)
+	c.createManifests(t, namespace, claimWithMode("models", "ReadWriteMany"))
+	podWebhook(t, c, namespace, admissionregistrationv1.SideEffectClassNone, func(*http.Request) string {
+		return `[{"op": "add", "path": "/spec/volumes/-", "value": {"name": "gangway-weights", "emptyDir": {}}}]`
+	})
+	ms := oneRole(namespace)
+	ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "Qwen/Qwen3-8B", ClaimName: "models"}
+	user, warnings := c.recordingClient(t, "")
+	for _, model := range []client.Object{ms, manifestOf(t, namespace, vllmOfHub("chat", "weights: {claimName: models}"))} {
+		gangwaytesting.Eventually(t, "a warning about the volume of "+model.GetName(), func(context.Context) error {
+			if err := warnings.dryRunInTime(t, user, model.DeepCopyObject().(client.Object)); err != nil {
+				return err
+			}
+			return gangwaytesting.Equal(true, strings.Contains(strings.Join(warnings.take(), " "), `Duplicate value: "gangway-weights"`))
+		})
+	}
 }
 
 func (c *testCluster) createManifests(t *testing.T, namespace string, texts ...string) {

@@ -120,5 +120,5 @@ func (c call) showsAllFlags() bool {
 	return c.form != hidden && !c.isAssumed && !c.hasConfigFile() && !hasOpenVariable
 }
 
-// isReadable is false for a value that is known only when the container runs. The kubelet also changes "$$".
-func isReadable(value string) bool { return !strings.ContainsAny(value, commandline.Unreadable+"$`") }
+// IsReadable is false for a value that is known only when the container runs. The kubelet also changes "$$".
+func IsReadable(value string) bool { return !strings.ContainsAny(value, commandline.Unreadable+"$`") }

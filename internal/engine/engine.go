@@ -33,6 +33,8 @@ type Engine struct {
 	ProbeTimeoutSeconds int32
 	// MaxNames is how many served names it takes.
 	MaxNames int
+	// NeedsModel says that it does not start without one.
+	NeedsModel bool
 	// DTypes are the values of --dtype.
 	DTypes []string
 
@@ -44,6 +46,10 @@ type Engine struct {
 	PrefixVariable string
 	// adapterVariables let it load adapters while it runs.
 	adapterVariables []string
+	// joinFlag has the address at which its Pods meet.
+	joinFlag []string
+	// numberFlags take a whole number, as do those for the port and the nodes.
+	numberFlags [][]string
 	// repositoryFlags can name something else on the hub than the model.
 	repositoryFlags []string
 

@@ -2,12 +2,10 @@ package engine
 
 import (
 	"cmp"
-	"path"
 
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
@@ -55,7 +53,7 @@ func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
 		}
 	}
 	if m.Weights != nil {
-		place.ModelPath = ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
+		place.ModelPath = weightsmount.ModelPath(m.Weights, cmp.Or(m.Commit, m.Weights.Revision, "main"))
 	}
 	for _, p := range m.Plugins {
 		if p.Name == plugins.PodTweaks && plugins.Applies(p, role.Name, !isWorker) {
@@ -64,11 +62,6 @@ func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
 		}
 	}
 	return place
-}
-
-// ModelPath returns the folder in which containers find the weights. Pods outlive an upgrade, so it must never change.
-func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
-	return path.Join(weightsmount.ClaimPath, download.Path(spec.Model, commit, spec.Include))
 }
 
 // Route is what the gatewayRef of a ModelServing says of its servers. Revisions store and hash it, so a new field needs omitempty.

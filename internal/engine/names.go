@@ -88,7 +88,7 @@ func (s *Server) baseNames() (names []string) {
 			names = names[:end]
 		}
 	}
-	if slices.ContainsFunc(names, func(name string) bool { return name == "" || !isReadable(name) }) {
+	if slices.ContainsFunc(names, func(name string) bool { return name == "" || !IsReadable(name) }) {
 		return nil
 	}
 	return names
@@ -122,6 +122,6 @@ func (s *Server) Adapters() (names []string, areAll bool) {
 			}
 		}
 	}
-	readable := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !isReadable(name) })
+	readable := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return !IsReadable(name) })
 	return readable, areAll && len(readable) == len(names)
 }

@@ -98,7 +98,10 @@ func (s *Server) Container() *corev1.Container {
 // Arguments returns the words that follow the engine's program. Behind a wrapper, they are all words of the container.
 func (s *Server) Arguments() commandline.Command { return s.call.arguments }
 
-// Value returns that of the last flag with one of the names, which may be abbreviated.
+// Last returns the last flag with one of the names, which may be abbreviated.
+func (s *Server) Last(names ...string) (_ commandline.Flag, found bool) { return s.call.last(names...) }
+
+// Value returns that of the Last flag.
 func (s *Server) Value(names ...string) (value string, found bool) { return s.call.value(names...) }
 
 // Has reports whether Value finds a flag.

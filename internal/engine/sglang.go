@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// SGLang answers to any name.
+// SGLang answers chats and completions for any name.
 var SGLang = &Engine{
 	Name:           plugins.SGLang,
 	subcommand:     "serve",
@@ -25,6 +25,7 @@ var SGLang = &Engine{
 	Protocol:       workloadv1alpha1.ProtocolSGLang,
 	DefaultPort:    30000,
 	listensLocally: true,
+	NeedsModel:     true,
 	MaxNames:       1,
 	DTypes:         []string{"auto", "bfloat16", "float16", "float32", "half", "float"},
 	// SGLang's /health generates a token.
@@ -36,6 +37,8 @@ var SGLang = &Engine{
 	TensorFlag:      sglangTensorSize,
 	PrefixFlag:      []string{"--fastapi-root-path"},
 	adapterFlag:     []string{"--lora-paths"},
+	joinFlag:        []string{"--dist-init-addr", "--nccl-init-addr"},
+	numberFlags:     [][]string{sglangTensorSize, sglangPipelineSize, sglangDataSize},
 	repositoryFlags: []string{"--tokenizer-path", "--speculative-draft-model-path", "--speculative-draft-model"},
 
 	size:       sglangSize,
@@ -83,7 +86,7 @@ func sglangSize(c commandline.Command) demand.Size {
 func sglangSettings(s *Server) (settings []Setting) {
 	if s.JoinsPods() {
 		// SGLang itself waits until the name resolves.
-		address := Setting{[]string{"--dist-init-addr", "--nccl-init-addr"}, []string{Reference(naming.EnvEntryAddress) + ":20000"}, PerReplica}
+		address := Setting{s.Engine.joinFlag, []string{Reference(naming.EnvEntryAddress) + ":20000"}, PerReplica}
 		settings = append(settings, address, NewSetting(Optional, "--dist-timeout", joinSeconds))
 	}
 	settings = append(settings,
@@ -190,7 +193,7 @@ func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
 		return nil
 	}
 	backend := completedBackend(s)
-	if backend == "" || !isReadable(backend) {
+	if backend == "" || !IsReadable(backend) {
 		backend = defaultBackend(s) // A file or a script chooses, and the variables do no harm if it chooses another.
 	}
 	switch {
@@ -206,7 +209,7 @@ func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
 func sglangTransport(s *Server) string {
 	backend, isWritten := s.Value(TransferBackendFlag)
 	switch {
-	case isWritten && isReadable(backend):
+	case isWritten && IsReadable(backend):
 		return backend
 	case !isWritten && s.ShowsAllFlags():
 		return backendMooncake

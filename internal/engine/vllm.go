@@ -39,6 +39,8 @@ var VLLM = &Engine{
 	TensorFlag:       vllmTensorSize,
 	PrefixFlag:       []string{"--root-path"},
 	adapterFlag:      []string{vllmAdapterFlag},
+	joinFlag:         []string{vllmJoinFlag},
+	numberFlags:      [][]string{vllmTensorSize, vllmPipelineSize, vllmContextSize, vllmDataSize, {VLLMShutdownFlag}},
 	adapterVariables: []string{VLLMRuntimeAdapters, VLLMAdapterFolder},
 	repositoryFlags: []string{
 		"--tokenizer", "--hf-config-path", "--speculative-config", "--speculative-config.model", "-sc", "-sc.model",
@@ -79,6 +81,7 @@ const (
 	// VLLMContextSizeFlag is the latest of the parallel sizes.
 	VLLMContextSizeFlag = "--prefill-context-parallel-size"
 
+	vllmJoinFlag    = "--master-addr"
 	vllmAdapterFlag = "--lora-modules"
 )
 
@@ -253,7 +256,7 @@ func vllmShutdownSeconds(s *Server) int64 {
 
 func vllmSettings(s *Server) (settings []Setting) {
 	if s.JoinsPods() {
-		settings = append(settings, NewSetting(PerReplica, "--master-addr", Reference(naming.EnvEntryAddress)))
+		settings = append(settings, NewSetting(PerReplica, vllmJoinFlag, Reference(naming.EnvEntryAddress)))
 		if s.IsWorker {
 			settings = append(settings, NewSetting(PerReplica, "--headless"))
 		}
@@ -336,7 +339,7 @@ func hasDottedConnector(s *Server) bool {
 func vllmTransport(s *Server) string {
 	connector := writtenConnector(s)
 	switch {
-	case !strings.Contains(connector, nixlConnector) || !s.ShowsAllFlags() || !isReadable(connector):
+	case !strings.Contains(connector, nixlConnector) || !s.ShowsAllFlags() || !IsReadable(connector):
 		return ""
 	case !strings.Contains(connector, "backends"):
 		return "UCX"

@@ -11,14 +11,14 @@ import (
 // the value of --revision. The folder of spec.weights has their commit in its path.
 func (s *Server) Weights() string {
 	model := s.WrittenModel()
-	if model == "" || !isReadable(model) || s.call.hasBranches {
+	if model == "" || !IsReadable(model) || s.call.hasBranches {
 		// A wrapper or a file names the model, and spec.weights are there to be used.
 		model = s.call.arguments.Variable(weightsmount.EnvModelPath)
 	}
 	if revision, isSet := s.call.arguments.Value("--revision"); isSet && model != "" {
 		model += "@" + revision
 	}
-	if !isReadable(model) {
+	if !IsReadable(model) {
 		return ""
 	}
 	return model

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/plan/internal/weights"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -69,7 +69,7 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 	}
 	applyPlugins(ms, t, pod, id)
 	if t.Weights != nil {
-		weights.Mount(&pod.Spec, t.Weights, t.Commit)
+		weightsmount.Mount(&pod.Spec, t.Weights, t.Commit)
 	}
 	for _, key := range append(names.ReservedLabels(), names.LabelServing, names.LabelCounted) {
 		delete(pod.Labels, key)

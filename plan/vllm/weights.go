@@ -14,7 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 )
@@ -75,10 +75,10 @@ func mountWeights(s *v1alpha1.VLLMServiceSpec, commit string) {
 		Volumes: slices.Concat(storage, s.Volumes), InitContainers: s.InitContainers, SecurityContext: s.PodSecurityContext,
 		Containers: []corev1.Container{{Env: s.Env, VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext}},
 	}
-	weights.Mount(&pod, s.Weights, commit)
+	weightsmount.Mount(&pod, s.Weights, commit)
 	s.Volumes, s.InitContainers = pod.Volumes[len(storage):], pod.InitContainers
 	s.Env, s.VolumeMounts = pod.Containers[0].Env, pod.Containers[0].VolumeMounts
-	s.ModelPath = engine.ModelPath(s.Weights, commit)
+	s.ModelPath = weightsmount.ModelPath(s.Weights, commit)
 }
 
 // deployedCommit returns the commit of the Deployment, if that has the weights of the spec.

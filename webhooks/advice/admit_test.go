@@ -23,7 +23,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
@@ -72,6 +74,13 @@ func (w *world) admit() (all complaints) {
 		case w.settings().Scales:
 			all.add(validating.Scale(was, *model.Spec.Replicas), nil)
 		case isUpdate:
+			if w.settings().IgnoredPlugins {
+				plain, _, _, err := revision.Resolve(engineplugin.WithoutPlugins(was), nil)
+				if err != nil {
+					w.t.Fatal(err)
+				}
+				was.Status.UpdateRevision = plain.Labels[names.LabelRevision]
+			}
 			model.Status = was.Status
 			all.add(validating.ModelServingUpdate(model, was, w.clusterState(model)))
 		default:

@@ -89,7 +89,7 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 		paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove,
 		servers: []corev1.Container{{Command: v.Spec.Command, Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
 	}
-	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), servedModelWarnings(&v.Spec), exposed.warnings(s))
+	return errs, slices.Concat(warnings, gatewayRefListWarnings(ref.Paths, ref.Models, ref.Aliases), exposed.warnings(s))
 }
 
 // validateGateway validates a gatewayRef against the Gateway. If validateRef finds errors in the fields

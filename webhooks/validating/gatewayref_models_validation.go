@@ -5,13 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
-	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -60,12 +58,6 @@ var (
 		Requirement: "the data plane of the Gateway does not change bodies, so that the server gets the alias as its model",
 		Example:     "aliases with a Gateway of Istio",
 		Fix:         "use Gangway's own Gateway and data plane, or teach the server the names and move them to models",
-	})
-	warnModelNotServed = newRule(Rule{
-		ID: "model-not-served", Effect: Warns, Field: "spec.gatewayRef.models",
-		Requirement: "vLLM answers 404 for a model that it does not know",
-		Example:     "modelName: qwen with models: [chat]",
-		Fix:         "use spec.modelName and list other names in aliases, or add the name to --served-model-name or --lora-modules in extraArgs",
 	})
 )
 
@@ -198,21 +190,4 @@ func bodyRoutingWarnings(in route.Input, s ClusterState, path *field.Path) []War
 		return nil
 	}
 	return []Warning{warnBodyRouting.warn(path.Child("models"), "it has the class %q: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnBodyRouting.Fix)}
-}
-
-// servedModelWarnings rejects nothing, because vLLM can load adapters while it runs.
-func servedModelWarnings(s *aiinfrav1alpha1.VLLMServiceSpec) (warnings []Warning) {
-	// vLLM looks for an adapter of any name in this directory.
-	if slices.ContainsFunc(s.Env, func(e corev1.EnvVar) bool { return e.Name == "VLLM_LORA_RESOLVER_CACHE_DIR" }) {
-		return nil
-	}
-	// An adapter is NAME=PATH, or a JSON object.
-	words := strings.FieldsFunc(strings.Join(s.ExtraArgs, " "), func(r rune) bool { return strings.ContainsRune(` ="`, r) })
-	for i, name := range ptr.Deref(s.GatewayRef.Models, nil) {
-		if name != s.ModelName && !slices.Contains(words, name) {
-			warnings = append(warnings, warnModelNotServed.warn(field.NewPath("spec", "gatewayRef", "models").Index(i),
-				"use %[1]q with aliases: [%[2]q], or add [--served-model-name, %[1]q, %[2]q] to spec.extraArgs", clip(s.ModelName), clip(name)))
-		}
-	}
-	return warnings
 }

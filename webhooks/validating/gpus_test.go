@@ -18,7 +18,8 @@ func TestGPUsOfAVLLMService(t *testing.T) {
 		"-dp 8 --data-parallel-size-local 1": 1,
 	} {
 		s := &aiinfrav1alpha1.VLLMServiceSpec{ExtraArgs: strings.Fields(args), EngineArgs: aiinfrav1alpha1.EngineArgs{TensorParallelSize: new(int32(2))}}
-		if got := neededGPUs(vllmServer(s).Layout()); got != want {
+		server := vllmServer(s)
+		if got := neededGPUs(server, server.Layout()); got != want {
 			t.Errorf("%q: got %d, want %d", args, got, want)
 		}
 	}

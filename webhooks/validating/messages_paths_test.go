@@ -77,7 +77,7 @@ func TestOperatorPathsBelowAPrefixAreWarnedOf(t *testing.T) {
 		want  int
 	}{
 		"vLLM":                   {engine(nil, "vllm serve --root_path=/llm"), 1},
-		"SGLang":                 {engine(nil, "sglang serve --fastapi-root-path /llm"), 1},
+		"SGLang":                 {engine(nil, "sglang serve m --host 0.0.0.0 --port 8000 --fastapi-root-path /llm"), 1},
 		"llama.cpp":              {engine(nil, "llama-server --api-prefix /llm"), 1},
 		"a variable":             {engine(nil, "llama-server", "LLAMA_ARG_API_PREFIX=/llm"), 1},
 		"a variable in a script": {engine(nil, "LLAMA_ARG_API_PREFIX=/llm llama-server"), 1},

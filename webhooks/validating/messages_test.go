@@ -30,6 +30,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, pathMessages()...)
 	cases = append(cases, prefillMessages()...)
 	cases = append(cases, engineMessages()...)
+	cases = append(cases, serverMessages()...)
 	cases = append(cases, vllmServiceMessages()...)
 	cases = append(cases, weightsMessages()...)
 	cases = append(cases, spellingMessages()...)

@@ -228,7 +228,7 @@ func noEngineContainer(r engineRole, template *workloadv1alpha1.PodTemplateSpec,
 func engineWarnings(ms *workloadv1alpha1.ModelServing) (warnings []Warning) {
 	roles := slices.DeleteFunc(engineRoles(ms), func(r engineRole) bool { return r.entry == nil })
 	for _, r := range roles {
-		warnings = slices.Concat(warnings, withheldFlagWarnings(r), enginePortWarnings(ms, r), idleGPUWarnings(r))
+		warnings = slices.Concat(warnings, withheldFlagWarnings(r), enginePortWarnings(ms, r))
 		if unused := r.entry.UnusedRDMA(); unused != "" {
 			warnings = append(warnings, warnEngineRDMA.warn(r.containerPath(r.entry).Child("args"), "%s", unused))
 		}

@@ -35,12 +35,6 @@ var (
 		Example:     "--data-parallel-hybrid-lb with workerReplicas: 1",
 		Fix:         "remove the flag, so that the entry balances the ranks",
 	})
-	warnIdleGPUs = newRule(Rule{
-		ID: "engine-idle-gpus", Effect: Warns, Field: "*Template.spec.containers[].resources.limits",
-		Requirement: "the engine uses only as many GPUs as the product of its parallel sizes",
-		Example:     "--tensor-parallel-size=8 in two Pods with nvidia.com/gpu: 8",
-		Fix:         "raise the sizes, which count the GPUs of all Pods, or request fewer",
-	})
 )
 
 // validateLayout compares the flags that divide a model with the Pods of a role replica. It returns at most one error for a
@@ -123,16 +117,4 @@ func gpuCountError(r engineRole, s *engineplugin.Server) *field.Error {
 	}
 	return ruleEngineGPUs.invalid(r.containerPath(s).Child("resources", "limits").Key(string(resource)), gpus,
 		"%s needs %d: %s, or lower the sizes", clip(layout.Sizes.String()), layout.Ranks, fix)
-}
-
-func idleGPUWarnings(r engineRole) (warnings []Warning) {
-	for _, s := range r.writtenServers() {
-		resource, gpus := s.GPUs()
-		ranks := s.Layout().Ranks
-		if used := ranks / s.Pods; used > 0 && used < gpus && ranks%s.Pods == 0 {
-			warnings = append(warnings, warnIdleGPUs.warn(r.containerPath(s).Child("resources", "limits").Key(string(resource)),
-				"raise that from %d to %d, or request %d in each Pod", ranks, gpus*s.Pods, used))
-		}
-	}
-	return warnings
 }

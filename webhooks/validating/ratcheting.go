@@ -34,13 +34,15 @@ func ratchet(errs, oldErrs field.ErrorList, normalize, normalizeOld pathNormaliz
 	return added, asWarnings(kept)
 }
 
+const acceptedAsUnchanged = " (accepted, since the update does not change it)"
+
 func asWarnings(errs field.ErrorList) []Warning {
 	var warnings []Warning
 	for _, err := range errs {
 		warnings = append(warnings, Warning{
 			Rule:    err.Origin,
 			Field:   err.Field,
-			Message: err.ErrorBody() + " (accepted, since the update does not change it)",
+			Message: err.ErrorBody() + acceptedAsUnchanged,
 		})
 	}
 	return warnings

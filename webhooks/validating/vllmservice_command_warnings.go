@@ -9,7 +9,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 var (
@@ -18,12 +17,6 @@ var (
 		Requirement: "Gangway appends the model and all flags to the command, which must pass them to vLLM",
 		Example:     "command: [sh, -c, vllm serve Qwen/Qwen3-8B]",
 		Fix:         `use [vllm, serve], or end the script with exec vllm serve "$@"`,
-	})
-	warnDtype = newRule(Rule{
-		ID: "engine-dtype", Effect: Warns, Field: "spec.engineArgs.dtype",
-		Requirement: "vLLM does not start with a dtype that it does not know",
-		Example:     "dtype: bf16",
-		Fix:         "use one of the names that the message lists",
 	})
 )
 
@@ -36,25 +29,35 @@ var (
 
 // vllmCommandLineWarnings checks the fields from which the command lines of the Pod are built.
 func vllmCommandLineWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Warning {
-	warnings := slices.Concat(
+	return slices.Concat(
 		commandWarnings(s.Command, spec.Child("command")),
 		argumentWarnings(s.ExtraArgs, spec.Child("extraArgs")),
 		modelNameWarnings(s.ModelName, spec.Child("modelName")),
 		containerCommandLineWarnings(s.InitContainers, spec.Child("initContainers")))
-	if fix := vllmCommandFix(s.Command); fix != "" {
-		warnings = append(warnings, warnVLLMCommand.warn(spec.Child("command"), "%s", fix))
+}
+
+func vllmCommandFaults(s server) []startFault {
+	command := s.service.Command
+	fix := vllmCommandFix(command)
+	if fix == "" {
+		return nil
 	}
-	if dtype := s.EngineArgs.Dtype; dtype != "" && !slices.Contains(engine.VLLM.DTypes, dtype) {
-		warnings = append(warnings, warnDtype.warn(spec.Child("engineArgs", "dtype"),
-			"replace %q with one of %s", clip(dtype), strings.Join(engine.VLLM.DTypes, ", ")))
-	}
-	return warnings
+	// A script can start a server with arguments of its own.
+	script, hasShell := afterScriptFlag(command)
+	isCertain := hasShell && len(script) == 0 || !hasShell && len(command) == 1
+	return []startFault{{Warning: warnVLLMCommand.warn(s.containerPath.Child("command"), "%s", fix), value: fix, isCertain: isCertain}}
+}
+
+// afterScriptFlag returns what follows the -c of a shell: the script, the value of $0, and the arguments.
+func afterScriptFlag(words []string) (_ []string, found bool) {
+	i := slices.IndexFunc(words, scriptFlag.MatchString)
+	return words[i+1:], i > 0 && slices.ContainsFunc(words[:i], isShell)
 }
 
 // vllmCommandFix returns how to correct a command that is known not to work with Gangway's arguments, or "".
 func vllmCommandFix(command []string) string {
-	if i := slices.IndexFunc(command, scriptFlag.MatchString); i > 0 && slices.ContainsFunc(command[:i], isShell) {
-		return scriptFix(command[i+1:])
+	if script, hasShell := afterScriptFlag(command); hasShell {
+		return scriptFix(script)
 	}
 	if len(command) == 1 && gopath.Base(command[0]) == "vllm" {
 		return `add the entry "serve"`

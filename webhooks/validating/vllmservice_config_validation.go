@@ -18,7 +18,7 @@ var (
 		Fix:         "add their fields to spec.engineArgs.omit, and set spec.shutdownTimeoutSeconds",
 	})
 	warnConfigJoined = newRule(Rule{
-		ID: "config-joined", Effect: Warns, Field: "spec.extraArgs[]",
+		ID: "config-joined", Effect: Warns, Field: serverArgsFields,
 		Requirement: "vLLM may ignore --config=FILE without an error",
 		Example:     "extraArgs: [--config=/etc/vllm/config.yaml]",
 		Fix:         "write --config and the file as two elements",
@@ -33,9 +33,6 @@ func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) [
 	}
 	path := extraArgs.Index(config.Index)
 	var warnings []Warning
-	if config.Words[0] != config.Name {
-		warnings = append(warnings, warnConfigJoined.warn(path, "%s", warnConfigJoined.Fix))
-	}
 	var fields, flags []string
 	for _, arg := range vllmspec.DefaultedArgs(&s.EngineArgs) {
 		if !arg.Omitted && arg.Value == arg.Default {
@@ -52,4 +49,12 @@ func configWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, extraArgs *field.Path) [
 			"if the file has a shutdown timeout, set spec.shutdownTimeoutSeconds to it, so that the grace period covers it"))
 	}
 	return warnings
+}
+
+func joinedConfigWarnings(s server) []Warning {
+	config, found := s.Arguments().Last(func(name string) bool { return name == engine.ConfigFlag })
+	if !found || s.Engine != engine.VLLM || config.Words[0] == config.Name || s.service == nil && !s.IsDirect() {
+		return nil
+	}
+	return []Warning{warnConfigJoined.warn(s.pathOf(config), "%s", warnConfigJoined.Fix)}
 }

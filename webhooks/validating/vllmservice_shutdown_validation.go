@@ -22,12 +22,6 @@ var (
 		Example:     "image: vllm/vllm-openai:latest",
 		Fix:         "set it if the image has vLLM 0.18 or later, otherwise set gatewayRef.drainSeconds",
 	})
-	warnShutdownUnsupported = newRule(Rule{
-		ID: "shutdown-old-version", Effect: Warns, Field: "spec.image",
-		Requirement: "vLLM before 0.18 does not start with --shutdown-timeout",
-		Example:     "shutdownTimeoutSeconds: 60 with image: vllm/vllm-openai:v0.11.0",
-		Fix:         "use a later image, or gatewayRef.drainSeconds instead of the timeout",
-	})
 	warnShutdownVariable = newRule(Rule{
 		ID: "shutdown-variable", Effect: Warns, Field: "spec.extraArgs[]",
 		Requirement: "Gangway cannot read this value of --shutdown-timeout, so the grace period of the Pods may be shorter",
@@ -62,9 +56,6 @@ func shutdownWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, spec *field.Path) []Wa
 	arg, inExtraArgs := vllmspec.ShutdownArgument(s)
 	chosen := inExtraArgs || s.ShutdownTimeoutSeconds != nil || s.GatewayRef != nil && s.GatewayRef.DrainSeconds != nil
 	switch support := engine.VLLMShutdownSupport(s.Image); {
-	case support == engine.Unsupported && (inExtraArgs || ptr.Deref(s.ShutdownTimeoutSeconds, 0) > 0):
-		return []Warning{warnShutdownUnsupported.warn(spec.Child("image"),
-			"use a later image than %q, or gatewayRef.drainSeconds instead of the timeout", clip(s.Image))}
 	case support == engine.SupportUnknown && !chosen && s.Image != "":
 		return []Warning{warnShutdownUnknown.warn(spec.Child("shutdownTimeoutSeconds"),
 			"set it, for example to 120, if %q has vLLM 0.18 or later, otherwise set gatewayRef.drainSeconds", clip(s.Image))}

@@ -69,7 +69,7 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs)...)
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
 	warnings = append(warnings, smallDefaultWarnings(v, old)...)
-	return errs, append(warnings, refWarnings...)
+	return refuse(addedFaults([]server{vllmServer(&v.Spec)}, []server{vllmServer(&old.Spec)}), "", errs, append(warnings, refWarnings...))
 }
 
 func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResult) field.ErrorList {
@@ -99,7 +99,8 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 func vllmServiceWarnings(v *aiinfrav1alpha1.VLLMService, state ClusterState) []Warning {
 	spec, s := field.NewPath("spec"), &v.Spec
 	return slices.Concat(
-		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), gpuWarnings(s, spec),
+		modelPathWarnings(s, spec.Child("modelPath")), configWarnings(s, spec.Child("extraArgs")), shutdownWarnings(s, spec), claimUseWarnings(s, spec),
+		serverWarnings(vllmServer(s)),
 		vllmServiceWeightsWarnings(s, state, spec), vllmDowntimeWarnings(v, spec),
 		vllmCommandLineWarnings(s, spec), schedulerNameWarnings(s.SchedulerName, spec), topologyKeyWarnings(s.TopologySpreadConstraints, spec))
 }

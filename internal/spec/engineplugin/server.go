@@ -34,7 +34,7 @@ func (s *Source) newServer(role *workloadv1alpha1.Role, template *workloadv1alph
 
 // LacksModel reports whether it is certain that nothing names a model.
 func (s *Server) LacksModel() bool {
-	return s.source.WeightsModel == "" && s.ShowsAllFlags() && s.WrittenModel() == ""
+	return s.source.WeightsModel == "" && s.Server.LacksModel()
 }
 
 // ServedNames returns the names that the plugin would give the model. It is empty if the user has written some.

@@ -1,4 +1,4 @@
-// Package weightsmount names the volumes and folders that Pods get for spec.weights. Pods outlive an upgrade of Gangway,
+// Package weightsmount gives Pods the volumes, folders and variables for spec.weights. Pods outlive an upgrade of Gangway,
 // so none of them may change.
 package weightsmount
 

@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -35,7 +36,7 @@ func wantGolden(t *testing.T, file string, value any) {
 // A change of this golden file would restart models at an upgrade.
 func TestWhatPodsGet(t *testing.T) {
 	m := newModel(t)
-	Mount(&m.Pod.Spec, m.Spec, first)
+	weightsmount.Mount(&m.Pod.Spec, m.Spec, first)
 	wantGolden(t, "testdata/mounted.yaml", m.Pod)
 }
 

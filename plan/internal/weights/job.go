@@ -106,7 +106,7 @@ func jobPod(in *Input) corev1.PodSpec {
 			Key: string(device), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule,
 		})
 	}
-	addClaim(&pod, in.Spec.ClaimName)
+	weightsmount.AddClaim(&pod, in.Spec.ClaimName)
 	addCertificates(&pod, from, server)
 	return pod
 }

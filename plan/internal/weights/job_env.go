@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	corev1 "k8s.io/api/core/v1"
 )
 
@@ -47,8 +48,8 @@ func addCertificates(job, from *corev1.PodSpec, engine *corev1.Container) {
 	for _, mount := range engine.VolumeMounts {
 		i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
 		if i >= 0 && isConfiguration(&from.Volumes[i]) && hasCertificates(mount.MountPath, engine.Env) {
-			addVolume(job, from.Volumes[i])
-			addMounts(&job.Containers[0], mount)
+			weightsmount.AddVolume(job, from.Volumes[i])
+			weightsmount.AddMounts(&job.Containers[0], mount)
 		}
 	}
 }

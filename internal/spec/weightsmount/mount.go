@@ -1,4 +1,4 @@
-package weights
+package weightsmount
 
 import (
 	"cmp"
@@ -12,36 +12,39 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Pods outlive an upgrade of Gangway, so nothing that this file gives them may change. A golden file pins it.
 
+// ModelPath returns the folder in which containers find the weights.
+func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
+	return path.Join(ClaimPath, download.Path(spec.Model, commit, spec.Include))
+}
+
 // Mount gives a Pod the weights at a commit. It keeps the variables and mounts that the Pod has.
 func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit string) {
-	claim := addClaim(pod, spec.ClaimName)
-	addVolume(pod, corev1.Volume{Name: weightsmount.ScratchVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
-	files := corev1.VolumeMount{Name: claim.Name, MountPath: weightsmount.ClaimPath, ReadOnly: true}
-	caches := corev1.VolumeMount{Name: claim.Name, MountPath: weightsmount.CachesPath, SubPath: download.CacheFolder}
+	claim := AddClaim(pod, spec.ClaimName)
+	AddVolume(pod, corev1.Volume{Name: ScratchVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
+	files := corev1.VolumeMount{Name: claim.Name, MountPath: ClaimPath, ReadOnly: true}
+	caches := corev1.VolumeMount{Name: claim.Name, MountPath: CachesPath, SubPath: download.CacheFolder}
 	if claim.PersistentVolumeClaim.ReadOnly {
-		caches.Name = weightsmount.ScratchVolume
+		caches.Name = ScratchVolume
 	}
-	modelPath := corev1.EnvVar{Name: weightsmount.EnvModelPath, Value: engine.ModelPath(spec, commit)}
+	modelPath := corev1.EnvVar{Name: EnvModelPath, Value: ModelPath(spec, commit)}
 
 	// Init containers stay online, because they often fetch something else from the hub, such as an adapter.
 	for i := range pod.InitContainers {
-		addMounts(&pod.InitContainers[i], files)
+		AddMounts(&pod.InitContainers[i], files)
 		prependEnv(&pod.InitContainers[i], modelPath)
 	}
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
-		addMounts(c, files, caches, corev1.VolumeMount{Name: weightsmount.ScratchVolume, MountPath: weightsmount.ScratchPath})
+		AddMounts(c, files, caches, corev1.VolumeMount{Name: ScratchVolume, MountPath: ScratchPath})
 		cache := cacheFolder(pod, c, spec.Model)
 		prependEnv(c, modelPath,
 			corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"},
 			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
-			corev1.EnvVar{Name: "HF_MODULES_CACHE", Value: weightsmount.ScratchPath + "/modules"},
+			corev1.EnvVar{Name: "HF_MODULES_CACHE", Value: ScratchPath + "/modules"},
 			corev1.EnvVar{Name: "VLLM_CACHE_ROOT", Value: cache + "/vllm"},
 			// Not SGLANG_CACHE_DIR, which also has files that two servers must not share.
 			corev1.EnvVar{Name: "SGLANG_DG_CACHE_DIR", Value: cache + "/deep_gemm"},
@@ -53,7 +56,7 @@ func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit strin
 
 // cacheFolder has the user in its name, because one user cannot write to the folders that another has created.
 func cacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string {
-	folder := weightsmount.CachesPath + "/" + strings.ReplaceAll(model, "/", "--")
+	folder := CachesPath + "/" + strings.ReplaceAll(model, "/", "--")
 	ofContainer := ptr.Deref(c.SecurityContext, corev1.SecurityContext{}).RunAsUser
 	ofPod := ptr.Deref(pod.SecurityContext, corev1.PodSecurityContext{}).RunAsUser
 	if user := cmp.Or(ofContainer, ofPod); user != nil {
@@ -62,27 +65,29 @@ func cacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string 
 	return folder
 }
 
-// addClaim reuses a volume of the claim, because the kubelet may never start a Pod that names one claim twice.
-func addClaim(pod *corev1.PodSpec, name string) corev1.Volume {
+// AddClaim reuses a volume of the claim, because the kubelet may never start a Pod that names one claim twice.
+func AddClaim(pod *corev1.PodSpec, name string) corev1.Volume {
 	for i := range pod.Volumes {
 		if claim := pod.Volumes[i].PersistentVolumeClaim; claim != nil && claim.ClaimName == name {
 			return pod.Volumes[i]
 		}
 	}
-	volume := corev1.Volume{Name: weightsmount.ClaimVolume, VolumeSource: corev1.VolumeSource{
+	volume := corev1.Volume{Name: ClaimVolume, VolumeSource: corev1.VolumeSource{
 		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name},
 	}}
 	pod.Volumes = append(pod.Volumes, volume)
 	return volume
 }
 
-func addVolume(pod *corev1.PodSpec, volume corev1.Volume) {
+// AddVolume adds one whose name the Pod does not use yet.
+func AddVolume(pod *corev1.PodSpec, volume corev1.Volume) {
 	if !slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volume.Name }) {
 		pod.Volumes = append(pod.Volumes, volume)
 	}
 }
 
-func addMounts(c *corev1.Container, mounts ...corev1.VolumeMount) {
+// AddMounts adds those whose paths the container does not use yet.
+func AddMounts(c *corev1.Container, mounts ...corev1.VolumeMount) {
 	for _, mount := range mounts {
 		if !slices.ContainsFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return path.Clean(m.MountPath) == mount.MountPath }) {
 			c.VolumeMounts = append(c.VolumeMounts, mount)

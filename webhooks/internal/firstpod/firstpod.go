@@ -1,0 +1,47 @@
+// Package firstpod builds the first Pod that Gangway would create from a template, for admission to check.
+package firstpod
+
+import (
+	"cmp"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/plan/children"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// someCommit stands for that of the weights, which only the download finds out.
+var someCommit = strings.Repeat("0", 40)
+
+// OfRole returns the entry Pod of a role for index 0, and otherwise a worker. The templates of ms must be complete.
+func OfRole(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
+	template := revision.Template{
+		SchedulerName: ms.Spec.SchedulerName,
+		Roles:         []workloadv1alpha1.Role{*role},
+		Plugins:       plugins.Effective(ms.Spec.Plugins),
+		Weights:       ms.Spec.Weights,
+		Commit:        someCommit,
+		RoleHashes:    map[string]string{role.Name: ""},
+	}
+	return children.Pod(ms, template, "", children.PodID{Role: role.Name, Index: index})
+}
+
+// OfVLLMService returns the spec of its Pods.
+func OfVLLMService(written *aiinfrav1alpha1.VLLMService) *corev1.PodSpec {
+	v, s := new(*written), &written.Spec
+	if s.Weights == nil {
+		return &vllm.Deployment(v).Spec.Template.Spec
+	}
+	weights := *s.Weights
+	weights.Model = cmp.Or(weights.Model, s.ModelPath)
+	v.Spec.ModelPath = weightsmount.ModelPath(&weights, someCommit)
+	pod := &vllm.Deployment(v).Spec.Template.Spec
+	weightsmount.Mount(pod, &weights, someCommit)
+	return pod
+}

@@ -1,0 +1,172 @@
+package validating
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+)
+
+var (
+	ruleEditCannotStart = newRule(Rule{
+		ID: "edit-cannot-start", Effect: Rejects, Field: serverArgsFields,
+		Requirement: "this edit would replace the Pods with ones that cannot start",
+		Example:     "an edit that adds --node-rank=$(LWS_WORKER_INDEX)",
+		Fix:         "follow the advice in the message",
+	})
+	warnPluginBegins = newRule(Rule{
+		ID: "engine-plugin-begins", Effect: Warns, Field: "*Template.spec.containers[].command",
+		Requirement: "an earlier release has ignored the plugin, which from this edit on replaces the entrypoint of the image",
+		Example:     "a new tag for a model of 0.3.0 that lists the plugin vllm",
+		Fix:         "remove the plugin, or write the entrypoint as the command",
+	})
+)
+
+// addedFaults returns the certain faults that an edit adds. A model that has one already can still be changed in other ways.
+func addedFaults(servers, old []server) (added []startFault) {
+	type identity struct{ rule, value string }
+	isOld := map[identity]bool{}
+	for _, s := range old {
+		for _, fault := range append(startFaults(s), joinedArgumentFaults(s)...) {
+			isOld[identity{fault.Rule, fault.value}] = true
+		}
+	}
+	wasSet := func(name string) bool {
+		return slices.ContainsFunc(old, func(s server) bool {
+			return len(s.pod.Containers) > 0 && slices.ContainsFunc(s.pod.Containers[s.Index].Env, func(v corev1.EnvVar) bool { return v.Name == name })
+		})
+	}
+	for _, s := range servers {
+		for _, fault := range append(startFaults(s), joinedArgumentFaults(s)...) {
+			isCertain := fault.isCertain || fault.ifRemoved != "" && wasSet(fault.ifRemoved)
+			if isCertain && !isOld[identity{fault.Rule, fault.value}] && len(added) < maxErrors {
+				added = append(added, fault)
+			}
+		}
+	}
+	return added
+}
+
+// joinedArgumentFaults returns those of argumentWarnings that keep an engine from starting: it knows no such flag.
+func joinedArgumentFaults(s server) (faults []startFault) {
+	if !s.IsCertain() {
+		return nil
+	}
+	words, path := s.Container().Args, s.argsPath
+	if s.service != nil {
+		words = s.service.ExtraArgs
+	}
+	offset := len(s.Arguments().Words) - len(words)
+	for i, word := range words {
+		isMisspelled := flagWithSpace.MatchString(word) || flagWithDash.MatchString(word)
+		if isMisspelled && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
+			warning := argumentWarnings([]string{word}, path)[0]
+			warning.Field = path.Index(i).String()
+			faults = append(faults, startFault{Warning: warning, value: word, isCertain: true})
+		}
+	}
+	return faults
+}
+
+// refuse turns the warnings about some faults into errors, whose messages begin with a cause.
+func refuse(faults []startFault, cause string, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+	for _, fault := range faults {
+		warnings = slices.DeleteFunc(warnings, func(w Warning) bool { return w == fault.Warning })
+		errs = append(errs, &field.Error{
+			Type: field.ErrorTypeForbidden, Field: fault.Field, BadValue: "", Origin: ruleEditCannotStart.ID,
+			Detail: ruleEditCannotStart.Requirement + ": " + cause + strings.TrimSuffix(fault.Message, acceptedAsUnchanged),
+		})
+	}
+	return errs, warnings
+}
+
+// modelServingEdit refuses an edit whose Pods cannot start. errs and warnings are those of all other rules.
+//
+// Releases before 0.4.0 accepted the plugins vllm and sglang as unknown ones. Such a model runs as it is written, until an edit
+// gives it a new revision. What is wrong with the command that the plugin makes is then new, although the old object has it too.
+func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
+	running := old
+	if engineplugin.SourceOf(ms) != nil && engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
+		faults := pluginFaults(ms, warnings)
+		errs, warnings = refuse(faults, pluginTakesEffect, errs, warnings)
+		if ignoresPlugins(old) {
+			running = engineplugin.WithoutPlugins(old)
+			if len(faults) == 0 {
+				warnings = append(warnings, entrypointWarnings(ms)...)
+			}
+		}
+	}
+	servers := modelServingServers(running)
+	if running != old {
+		// The entrypoint of an unknown image may have coped with arguments that the plugin now gives to the engine.
+		servers = slices.DeleteFunc(servers, func(s server) bool { return !s.IsCertain() })
+	}
+	return refuse(addedFaults(modelServingServers(ms), servers), "", errs, warnings)
+}
+
+// changesRevision reports whether the plugins complete the templates anew. They do not for an edit of the replicas, for example.
+func changesRevision(ms, old *workloadv1alpha1.ModelServing) bool {
+	now, _, _, errNow := revision.Resolve(ms, nil)
+	before, _, _, errBefore := revision.Resolve(old, nil)
+	return errNow == nil && errBefore == nil && !bytes.Equal(now.Data.Raw, before.Data.Raw)
+}
+
+// ignoresPlugins reports whether the status of a model has the revision that its spec would have without the plugins.
+func ignoresPlugins(ms *workloadv1alpha1.ModelServing) bool {
+	plain, _, _, err := revision.Resolve(engineplugin.WithoutPlugins(ms), nil)
+	return err == nil && plain.Labels[names.LabelRevision] == ms.Status.UpdateRevision
+}
+
+// pluginFaults returns the old errors, which have become warnings, that keep a command from starting once a plugin has changed it.
+// Admission refuses them in new objects, so a model that has one has never run with its plugin.
+func pluginFaults(ms *workloadv1alpha1.ModelServing, warnings []Warning) (faults []startFault) {
+	for _, r := range engineRoles(ms) {
+		if r.entry == nil {
+			continue // The plugin leaves this role alone.
+		}
+		var fatal []string
+		if r.entry.JoinsPods() && r.entry.IsDirect() {
+			fatal = append(fatal, ruleEngineServers.ID, ruleEngineNodes.ID, ruleEngineRanks.ID, ruleEngineGPUs.ID)
+		}
+		if slices.ContainsFunc(r.writtenServers(), replacesEntrypoint) {
+			fatal = append(fatal, ruleEngineModel.ID, ruleEngineNodes.ID, ruleEngineRanks.ID, ruleEngineGPUs.ID)
+		}
+		served := r.entry.ServedNames()
+		getsBadName := r.entry.Engine == engine.SGLang && r.entry.IsDirect() && len(served) > 0 && strings.Contains(served[0], ":")
+		for _, w := range warnings {
+			isOfRole := slices.Contains(fatal, w.Rule) && strings.HasPrefix(w.Field, r.path.String()+".")
+			isKnown := slices.ContainsFunc(faults, func(fault startFault) bool { return fault.Warning == w })
+			if (isOfRole || getsBadName && w.Rule == ruleEngineName.ID) && !isKnown {
+				faults = append(faults, startFault{Warning: w})
+			}
+		}
+	}
+	return faults
+}
+
+const pluginTakesEffect = "the plugin, which earlier releases ignored, now takes effect; remove it, or correct this: "
+
+// replacesEntrypoint reports whether the plugin gives a container another program than its image starts.
+func replacesEntrypoint(s *engineplugin.Server) bool {
+	c := s.Container()
+	getsCommand := len(c.Command) == 0 && len(s.Command()) > 0
+	return s.HasCommandOfEntry || getsCommand && !engine.IsOfficialVLLMImage(c.Image)
+}
+
+func entrypointWarnings(ms *workloadv1alpha1.ModelServing) (warnings []Warning) {
+	for _, r := range engineRoles(ms) {
+		if r.entry != nil && replacesEntrypoint(r.entry) && len(warnings) < maxErrors {
+			warnings = append(warnings, warnPluginBegins.warn(r.containerPath(r.entry).Child("command"),
+				"if the image must not run %s, %s", flowList(r.entry.Command()), warnPluginBegins.Fix))
+		}
+	}
+	return warnings
+}

@@ -1,0 +1,63 @@
+package validating
+
+import (
+	"k8s.io/apimachinery/pkg/util/validation/field"
+)
+
+var (
+	warnLocalhost = newRule(Rule{
+		ID: "engine-localhost", Effect: Warns, Field: serverArgsFields,
+		Requirement: "the engine takes connections only from its own Pod, so neither requests nor probes reach it",
+		Example:     "args: [--host=127.0.0.1], or SGLang without --host and without its plugin",
+		Fix:         "pass --host=0.0.0.0",
+	})
+	warnOtherPort = newRule(Rule{
+		ID: "engine-other-port", Effect: Warns, Field: serverArgsFields,
+		Requirement: "requests go to a port on which the engine does not listen",
+		Example:     "args: [--port=9000] with containerPort: 8000",
+		Fix:         "pass the port that the message names",
+	})
+	warnModelNotServed = newRule(Rule{
+		ID: "model-not-served", Effect: Warns, Field: "spec.gatewayRef.models",
+		Requirement: "vLLM answers 404 for a model that it does not know",
+		Example:     "modelName: qwen with models: [chat]",
+		Fix:         "use the name of the model and list other names in aliases, or add the name to --served-model-name or --lora-modules",
+	})
+)
+
+// listenWarnings checks that requests reach a server. Workers take none.
+func listenWarnings(s server) []Warning {
+	port := s.ListenPort()
+	mayHaveProxy := s.hasSidecar() && (port == 0 || port != s.requestPort || s.IsPortOfSidecar(port))
+	switch flag := s.LocalFlag(); {
+	case s.IsWorker, s.Engine == nil, mayHaveProxy:
+		return nil
+	case flag != "":
+		return []Warning{warnLocalhost.warn(s.argsPath, "replace %s with --host=0.0.0.0", flag)}
+	case s.ListensLocally() && !s.hasPlugin: // A plugin lists the flags that it cannot add.
+		return []Warning{warnLocalhost.warn(s.argsPath, "that is the default of %s: %s", s.Engine.Name, warnLocalhost.Fix)}
+	case port > 0 && s.requestPort > 0 && port != s.requestPort && s.service == nil: // There, a --port that contradicts the field is an error.
+		return []Warning{warnOtherPort.warn(s.argsPath, "it listens on %d: pass --port=%d", port, s.requestPort)}
+	default:
+		return nil
+	}
+}
+
+// servedModelWarnings checks that the servers know the names of their route.
+func servedModelWarnings(servers []server) (warnings []Warning) {
+	isReported := map[string]bool{}
+	for _, s := range servers {
+		served, flags := s.NamesAt(s.requestPort), "the arguments of role "+clip(s.Role)
+		if s.service != nil {
+			flags = "spec.extraArgs"
+		}
+		for i, name := range s.models {
+			if served.Refuses(name) && !isReported[name] && len(warnings) < maxErrors {
+				isReported[name] = true
+				warnings = append(warnings, warnModelNotServed.warn(field.NewPath("spec", "gatewayRef", "models").Index(i),
+					"use %[1]q with aliases: [%[2]q], or add [--served-model-name, %[1]q, %[2]q] to %[3]s", clip(served.Base[0]), clip(name), flags))
+			}
+		}
+	}
+	return warnings
+}

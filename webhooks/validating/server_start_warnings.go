@@ -1,0 +1,231 @@
+package validating
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+const serverArgsFields = "spec.extraArgs, *Template.spec.containers[].args"
+
+var (
+	warnUnsetVariable = newRule(Rule{
+		ID: "variable-not-replaced", Effect: Warns, Field: "spec.extraArgs, *.{containers,initContainers}[]",
+		Requirement: "the command uses a variable that gets no value",
+		Example:     "args: [--node-rank=$(LWS_WORKER_INDEX)], or $PORT without a shell",
+		Fix:         "set it in env, or use the one that the message names, and write it as $(NAME)",
+	})
+	warnNoNumber = newRule(Rule{
+		ID: "engine-flag-number", Effect: Warns, Field: serverArgsFields,
+		Requirement: "the engine does not start unless this flag has a whole number",
+		Example:     "args: [--tensor-parallel-size=auto]",
+		Fix:         "write a number",
+	})
+	warnDtype = newRule(Rule{
+		ID: "engine-dtype", Effect: Warns, Field: "spec.engineArgs.dtype, " + serverArgsFields,
+		Requirement: "the engine does not start with a dtype that it does not know",
+		Example:     "dtype: bf16",
+		Fix:         "use one of the names that the message lists",
+	})
+	warnShutdownUnsupported = newRule(Rule{
+		ID: "shutdown-old-version", Effect: Warns, Field: "spec.image, *Template.spec.containers[].image",
+		Requirement: "vLLM before 0.18 does not start with --shutdown-timeout",
+		Example:     "shutdownTimeoutSeconds: 60 with image: vllm/vllm-openai:v0.11.0",
+		Fix:         "use a later image, or gatewayRef.drainSeconds instead of the timeout",
+	})
+	warnIncompleteCommand = newRule(Rule{
+		ID: "engine-command", Effect: Warns, Field: engineArgsField,
+		Requirement: "the command does not start the engine with its model and flags",
+		Example:     "command: [sh, -c] with args: [vllm, serve, Qwen/Qwen3-8B]",
+		Fix:         "use command: [vllm, serve], and make the model the first argument",
+	})
+)
+
+// startFault is a reason why a command cannot start. A wrapper, an image or a policy of the cluster can do what nobody here sees, so
+// it leads to a warning. Only an edit that adds a certain one is refused.
+type startFault struct {
+	Warning
+	// value is what is wrong. With the rule, it identifies the fault in the old and the new object.
+	value     string
+	isCertain bool
+	// ifRemoved is a variable. The fault is also certain if the old object has set it, because then nothing else does.
+	ifRemoved string
+}
+
+func startFaults(s server) []startFault {
+	return slices.Concat(unsetVariableFaults(s), shellVariableFaults(s), numberFaults(s), dtypeFaults(s), shutdownFaults(s), commandFaults(s))
+}
+
+// counterparts are the variables of a ModelServing for those of a LeaderWorkerSet.
+var counterparts = map[string]string{
+	"LWS_GROUP_SIZE": names.EnvGroupSize, "LWS_WORKER_INDEX": names.EnvWorkerIndex, "LWS_LEADER_ADDRESS": names.EnvEntryAddress,
+}
+
+func unsetVariableFaults(s server) (faults []startFault) {
+	vital := vitalVariables(s)
+	check := func(c *corev1.Container, path *field.Path, isServer bool) {
+		for _, name := range commandline.Unset(c) {
+			if len(faults) >= maxErrors {
+				return
+			}
+			fault := startFault{Warning: warnUnsetVariable.warn(path, "nothing sets %s: %s", clip(name), variableFix(s, name)), value: name}
+			if isServer && slices.Contains(vital, name) {
+				fault.isCertain, fault.ifRemoved = commandline.IsOfLeaderWorkerSet(name) && len(c.EnvFrom) == 0, name
+			}
+			faults = append(faults, fault)
+		}
+	}
+	for i := range s.pod.InitContainers {
+		check(&s.pod.InitContainers[i], s.podPath.Child("initContainers").Index(i), false)
+	}
+	for i := range s.pod.Containers {
+		if i == s.Index {
+			check(&s.pod.Containers[i], s.argsPath, true)
+		} else {
+			check(&s.pod.Containers[i], s.podPath.Child("containers").Index(i), false)
+		}
+	}
+	return faults
+}
+
+func variableFix(s server, name string) string {
+	switch counterpart := counterparts[name]; {
+	case counterpart != "" && s.service == nil:
+		return "use " + counterpart + " in its place"
+	case name == weightsmount.EnvModelPath:
+		return "add spec.weights, or write the model"
+	default:
+		return "set it in env before it is used, or write the value"
+	}
+}
+
+// vitalVariables returns those without which the engine certainly does not start: it gets them as a number, as its model, or as
+// the address of the other Pods.
+func vitalVariables(s server) (vital []string) {
+	if !s.IsCertain() {
+		return nil
+	}
+	flags := s.NumberFlags()
+	if address, found := s.JoinFlag(); found {
+		flags = append(flags, address)
+	}
+	if model, found := s.Last(s.Engine.ModelFlag...); found {
+		flags = append(flags, model)
+	}
+	written := s.Written().Words
+	for _, flag := range flags {
+		vital = append(vital, commandline.References(strings.Join(written[flag.Index:][:len(flag.Words)], " "))...)
+	}
+	if i := s.PositionalModel(); i >= 0 {
+		vital = append(vital, commandline.References(written[i])...)
+	}
+	return vital
+}
+
+// shellVariable matches an argument whose value is a variable that only a shell would replace.
+var shellVariable = regexp.MustCompile(`^(?:-\S+=)?(\$([A-Z_]\w*)|\$\{([A-Za-z_]\w*)\})`)
+
+func shellVariableFaults(s server) (faults []startFault) {
+	numbers := s.NumberFlags()
+	for i, word := range s.Written().Words {
+		match := shellVariable.FindStringSubmatch(word)
+		if match == nil || len(faults) >= maxErrors {
+			continue
+		}
+		name := match[2] + match[3]
+		if name == weightsmount.EnvModelPath && s.Arguments().Variable(name) != "" {
+			continue // The rules for weights report it.
+		}
+		isNumber := slices.ContainsFunc(numbers, func(flag commandline.Flag) bool { return flag.Index+len(flag.Words)-1 == i })
+		faults = append(faults, startFault{
+			Warning: warnUnsetVariable.warn(s.argsPath, "no shell replaces %s: write $(%s), and set it in env", clip(match[1]), clip(name)),
+			value:   match[1], isCertain: s.IsCertain() && (isNumber || i == s.PositionalModel()),
+		})
+	}
+	return faults
+}
+
+func numberFaults(s server) (faults []startFault) {
+	if !s.IsDirect() && !s.IsInScript() {
+		return nil // The flags may be those of the wrapper.
+	}
+	for _, flag := range s.NumberFlags() {
+		_, isNumber := commandline.Integer(flag.Value)
+		hasOwnRule := s.service != nil && strings.HasPrefix(engine.VLLMShutdownFlag, flag.Name)
+		if !isNumber && engine.IsReadable(flag.Value) && !hasOwnRule {
+			faults = append(faults, startFault{
+				Warning: warnNoNumber.warn(s.pathOf(flag), "%s has %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),
+				value:   flag.Name + "=" + flag.Value, isCertain: s.IsCertain(),
+			})
+		}
+	}
+	return faults
+}
+
+// isOfficial reports whether it is certain that the Arguments reach the vLLM of its makers, and not that of a vendor.
+func (s server) isOfficial() bool {
+	return s.IsCertain() && engine.IsOfficialVLLMImage(s.Container().Image)
+}
+
+func dtypeFaults(s server) []startFault {
+	flag, found := s.Last("--dtype")
+	if !found || s.Engine == nil || len(s.Engine.DTypes) == 0 || slices.Contains(s.Engine.DTypes, flag.Value) || !engine.IsReadable(flag.Value) {
+		return nil
+	}
+	path := s.pathOf(flag)
+	if s.service != nil && s.service.EngineArgs.Dtype == flag.Value {
+		path = s.containerPath.Child("engineArgs", "dtype")
+	}
+	return []startFault{{
+		Warning: warnDtype.warn(path, "replace %q with one of %s", clip(flag.Value), strings.Join(s.Engine.DTypes, ", ")),
+		value:   flag.Value, isCertain: s.isOfficial(),
+	}}
+}
+
+func shutdownFaults(s server) []startFault {
+	image := s.Container().Image
+	if s.Engine != engine.VLLM || !s.Has(engine.VLLMShutdownFlag) || engine.VLLMShutdownSupport(image) != engine.Unsupported {
+		return nil
+	}
+	return []startFault{{
+		Warning: warnShutdownUnsupported.warn(s.containerPath.Child("image"),
+			"use a later image than %q, or gatewayRef.drainSeconds instead of the timeout", clip(image)),
+		value: image, isCertain: s.isOfficial(),
+	}}
+}
+
+// anyArgument matches each way in which a script can use its arguments.
+var anyArgument = regexp.MustCompile(`\$\{?[@*\d]`)
+
+// commandFaults checks that the engine gets its arguments. Those of a VLLMService are Gangway's, which its command must pass on.
+func commandFaults(s server) []startFault {
+	if s.service != nil {
+		return vllmCommandFaults(s)
+	}
+	fault := func(isCertain bool, fix string, args ...any) []startFault {
+		return []startFault{{Warning: warnIncompleteCommand.warn(s.argsPath, fix, args...), value: fmt.Sprintf(fix, args...), isCertain: isCertain}}
+	}
+	words := slices.Concat(s.Container().Command, s.Container().Args)
+	script, hasShell := afterScriptFlag(words)
+	// The first word after a script is its name, and not an argument.
+	dropsArguments := hasShell && len(script) > 1 && !anyArgument.MatchString(script[0]) && (len(script) > 2 || commandline.IsFlag(script[1]))
+	switch {
+	case s.Engine != nil && dropsArguments:
+		return fault(script[0] == s.Engine.Name, "the shell drops %s: make them part of its script", flowList(script[1:]))
+	case s.LacksSubcommand():
+		return fault(len(s.Container().Command) > 0, `add "serve" after %q`, clip(words[0]))
+	case s.LacksModel() && s.Engine.NeedsModel && !s.hasPlugin:
+		return fault(false, "name a model, as the first argument or with %s", s.Engine.ModelFlag[0])
+	default:
+		return nil
+	}
+}
