@@ -37,7 +37,7 @@ type ways map[string]string
 func given(edits ...string) []string { return edits }
 
 var entries = slices.Concat(modelServingEntries, rolloutEntries, evictionEntries, podEntries, gatewayEntries, prefillEntries,
-	engineEntries, serverEntries, vllmServiceEntries, weightsEntries, policyEntries)
+	engineEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries)
 
 // withoutAdvice are the rules that find no fault in an object. They say that a check could not be made.
 var withoutAdvice = sets.New("gateway-unchecked", "pod-not-checked")

@@ -71,7 +71,7 @@ func asStored(t *testing.T, written map[string]any, key string) *unstructured.Un
 		manifest, _ := json.Marshal(written) // It was read from JSON.
 		set(obj.Object, []string{"metadata", "annotations", corev1.LastAppliedConfigAnnotation}, string(manifest))
 	}
-	if obj.GetNamespace() == "" {
+	if obj.GetNamespace() == "" && obj.GetKind() != "GatewayClass" {
 		obj.SetNamespace(namespace)
 	}
 	if created := obj.GetCreationTimestamp(); created.IsZero() && strings.HasPrefix(key, "other") {
