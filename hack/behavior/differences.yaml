@@ -8,3 +8,20 @@
   reason: The alert for a model that is down covered only ModelServings. The new one fires only for a VLLMService that answers nothing.
   differences:
     - 'chart-everything: PrometheusRule gangway: spec: groups: adds {"name":"vllmservices",*'
+- release: 0.5.0
+  reason: >-
+    A new VLLMService reports cached tokens, as a model with the plugin does. Responses only gain a member. A Deployment that
+    exists keeps its version of the defaults until the user changes its Pods.
+  differences:
+    - '*: objects: Deployment *: spec: template: spec: containers: vllm: args: adds "--enable-prompt-tokens-details"'
+    - 'other-gateway: objects: Deployment qwen-demo: annotations: gangway.dev/pod-defaults: was "3", is "5"'
+    - 'vllm: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "4", is "6"'
+- release: 0.5.0
+  reason: >-
+    Without these variables, SGLang's prefill and decode over TCP fail in long chats. They change the hashes of a new model. One
+    that exists keeps its revision until the user changes it.
+  differences:
+    - 'sglang: objects: Pod split-*: spec: containers: sglang: env: adds {"name":"MC_TCP_MAX_QUEUED_TRANSFERS_PER_PEER","value":"65535"}'
+    - 'sglang: objects: Pod split-*: spec: containers: sglang: env: adds {"name":"SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES","value":"64"}'
+    - 'sglang: objects: Pod split-*: labels: modelserving.volcano.sh/role-template-hash: was *'
+    - 'sglang: objects: Pod* split-*: labels: modelserving.volcano.sh/revision: was "544dc7f7cb", is *'
