@@ -109,7 +109,8 @@ func (s *Server) ports() (all []corev1.ContainerPort) {
 
 // DeclaresPort reports whether any container of the Pod has a port that matches.
 func (s *Server) DeclaresPort(matches func(corev1.ContainerPort) bool) bool {
-	return slices.ContainsFunc(s.ports(), matches)
+	declares := func(c corev1.Container) bool { return slices.ContainsFunc(c.Ports, matches) }
+	return slices.ContainsFunc(s.template.Spec.Containers, declares) || slices.ContainsFunc(s.template.Spec.InitContainers, declares)
 }
 
 // IsPortOfSidecar reports whether another container of the Pod declares a port, and the engine's does not.

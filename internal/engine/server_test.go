@@ -222,5 +222,10 @@ func BenchmarkRead(b *testing.B) {
 				server.Size()
 			}
 		})
+		b.Run(form+"/size", func(b *testing.B) {
+			for b.Loop() {
+				SizeOf(&s.Template().Spec)
+			}
+		})
 	}
 }

@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -13,14 +15,19 @@ import (
 // The flags that state a size are unmistakable, so they count in any container and behind any wrapper. The size is zero if the
 // Pod states none, or different ones, as the branches of a script can. The data planes then ask the engine.
 func (s *Server) Size() demand.Size {
+	containers := slices.Clone(s.template.Spec.Containers)
+	if len(containers) > 0 {
+		containers[s.Index] = s.started()
+	}
+	return SizeOf(&corev1.PodSpec{Containers: containers})
+}
+
+// SizeOf returns the Size of a Pod's server for much less than Read costs, for loops over Pods that need nothing else.
+func SizeOf(pod *corev1.PodSpec) demand.Size {
 	var stated []demand.Size
-	for i := range s.template.Spec.Containers {
-		c := s.template.Spec.Containers[i]
-		if i == s.Index {
-			c = s.started()
-		}
-		for _, command := range commandline.All(&c) {
-			if size := sizeOf(command); size.Origin != "" {
+	for i := range pod.Containers {
+		for _, command := range commandline.All(&pod.Containers[i]) {
+			if size := statedSize(command); size.Origin != "" {
 				stated = append(stated, size)
 			}
 		}
@@ -33,7 +40,7 @@ func (s *Server) Size() demand.Size {
 	return stated[0]
 }
 
-func sizeOf(c commandline.Command) demand.Size {
+func statedSize(c commandline.Command) demand.Size {
 	for _, e := range engines {
 		if size := e.size(c); size.Origin != "" {
 			return size

@@ -58,9 +58,9 @@ func (m *model) statedSize(role string) demand.Size {
 		switch {
 		case role != "" && pod.Labels[names.LabelRole] != role:
 		case isReady(pod):
-			ready = append(ready, engine.Read(&pod.Spec).Size())
+			ready = append(ready, engine.SizeOf(&pod.Spec))
 		default:
-			others = append(others, engine.Read(&pod.Spec).Size())
+			others = append(others, engine.SizeOf(&pod.Spec))
 		}
 	}
 	if len(ready) == 0 {

@@ -23,7 +23,7 @@ func statedSizes(c *cluster.Cluster, of backends.ModelPort) *Sizes {
 	flags := map[string]demand.Size{}
 	var withSlots []demand.Size
 	for _, s := range serversAmong(c, models.Newest(c.PodsOfModel(of.Model)), of) {
-		size := engine.Read(&s.pod.Spec).Size()
+		size := engine.SizeOf(&s.pod.Spec)
 		// With the network of the host, a Pod that terminates can have the address of its successor.
 		isSucceeded := s.pod.DeletionTimestamp != nil && flags[s.Address].IsKnown()
 		if !size.IsKnown() || podAddress(s.pod) == "" || isSucceeded {
