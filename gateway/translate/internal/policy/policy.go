@@ -58,9 +58,10 @@ type Verdict struct {
 type Effects struct {
 	// Filters handle the requests of the target. A backend has at most one. Those of an invalid policy are dropped.
 	Filters []ir.Filter
-	// IsGuard: where the policy cannot be enforced, its routes respond with status 503.
+	// IsGuard: if the policy is invalid, or its rule or listener is gone, routes respond with status 503 rather than be served
+	// without it. A guard that loses a conflict is only skipped.
 	IsGuard bool
-	// Authenticates: they also do if it loses a conflict to a policy that lets everybody in.
+	// Authenticates: the policy has API keys. If it loses a conflict to one without keys, routes respond with status 503.
 	Authenticates bool
 
 	// OnBackend changes a target that is a backend, also if the policy is invalid. Optional.

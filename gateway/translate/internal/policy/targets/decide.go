@@ -62,11 +62,10 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 		return decision{action: skip, problem: missing}
 	}
 
-	// Of the policies of one kind for the same target, the oldest applies. Only WasmPlugins all do.
-	if oldest := j.contenders.Get(kindOnTarget{p.name.Kind, ref.target})[0]; policies.Displaces(oldest, p.Object) {
-		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s has precedence for the same target; merge the two, or delete one", p.name.Kind, oldest.GetName())
-		winner := j.resultOf(objectOnGateway{gateway, cluster.Ref{Kind: p.name.Kind, NamespacedName: cluster.NameOf(oldest)}})
-		if result.Authenticates && !winner.Authenticates {
+	// The loser of a conflict is skipped, even a guard. Only if it has keys and the winner has none is the target closed.
+	if winner, loses := j.displacedBy(p, ref.target); loses {
+		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s has precedence for the same target; merge the two, or delete one", winner.Kind, winner.Name)
+		if result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
 			return decision{action: closeRoutes, on: ref.target, problem: conflict}
 		}
 		return decision{action: skip, problem: conflict}
@@ -79,20 +78,27 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 	return decision{action: apply, on: ref.target}
 }
 
+// displacedBy returns the policy that applies to a target in the place of p: the oldest one of its kind, even if that is invalid.
+// WasmPlugins displace nothing, so all of them apply.
+func (j *judge) displacedBy(p *subject, t target) (winner cluster.Ref, loses bool) {
+	oldest := j.contenders.Get(kindOnTarget{p.name.Kind, t})[0]
+	return cluster.Ref{Kind: p.name.Kind, NamespacedName: cluster.NameOf(oldest)}, policies.Displaces(oldest, p.Object)
+}
+
 // guardWithoutSection decides about a guard whose rule or listener does not exist. It may have been renamed, and must then not
 // be served without the guard.
 func (j *judge) guardWithoutSection(p *subject, t target, missing report.Problem) decision {
-	parent := j.parentNamed(t.Ref)
-	if parent == nil {
-		// Any rule of the route can be meant: an older CRD drops the names of rules.
-		return decision{action: closeRoutes, on: t.withSection(""), problem: missing}
+	if !hasListeners(t.Ref) {
+		// Any rule of the route can be meant, so all are closed: an older CRD drops the names of rules.
+		return decision{action: closeRoutes, on: t.wholeObject(), problem: missing}
 	}
+	parent := j.parentNamed(t.Ref)
 	// The objects do not show which of several listeners was renamed, so one is closed only if no other can be meant.
 	hasOtherProtocol := slices.ContainsFunc(parent.Listeners, func(l *listeners.Listener) bool { return l.Name == t.section })
 	candidates := slices.DeleteFunc(slices.Clone(parent.Listeners), func(l *listeners.Listener) bool { return !l.IsHTTP() })
 	if len(candidates) == 1 && !hasOtherProtocol {
-		only := t.withSection(candidates[0].Name)
-		if isGuarded := p.names(only) || p.names(t.withSection("")); !isGuarded {
+		only := target{t.Ref, candidates[0].Name}
+		if isGuarded := p.names(only) || p.names(t.wholeObject()); !isGuarded {
 			return decision{action: closeRoutes, on: only, problem: missing, isDetached: true}
 		}
 	}

@@ -28,11 +28,12 @@ type Failure struct {
 	Problem string
 }
 
-// ForRule returns the policies of a rule of a route, which has a name or "". The policies of all levels apply, so that a route
-// cannot loosen those of its Gateway. One that names several of the levels applies once.
+// ForRule returns the policies of a rule of a route, which has a name or "". Policies conflict only on the same target, which
+// decide has settled. Those that are left apply on all levels, the widest first, so that a route cannot loosen those of its
+// Gateway. One that names several of the levels applies once.
 func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (result OnRule) {
 	if !l.IsHTTP() {
-		return OnRule{} // Connections pass no policy.
+		return OnRule{} // These policies handle requests. Connections get only those of their backends.
 	}
 	levels := []target{
 		{Ref: cluster.Ref{Kind: cluster.Gateway, NamespacedName: l.Gateway}},
@@ -54,7 +55,8 @@ func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (
 	return result
 }
 
-// forBackend returns the policies of a backend. Of each kind, only that of the most specific level applies, even if it is invalid.
+// forBackend returns the policies of a backend. Unlike those of a rule, they do not add up: the levels have the narrowest first,
+// and of each kind only the first policy applies, even if it is invalid.
 func (p *Policies) forBackend(gateway types.NamespacedName, b *backends.Backend) (applying []effect) {
 	levels := []target{
 		{b.Object(), b.PortName},

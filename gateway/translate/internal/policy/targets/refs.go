@@ -81,9 +81,13 @@ func (j *judge) gatewaysOf(object cluster.Ref) []types.NamespacedName {
 	return j.Attachments.GatewaysReferringTo(object)
 }
 
+func hasListeners(object cluster.Ref) bool {
+	return object.Kind == cluster.Gateway || object.Kind == cluster.ListenerSet
+}
+
 // parentNamed returns nil if an object is not one of our Gateways or ListenerSets.
 func (j *judge) parentNamed(object cluster.Ref) *listeners.Parent {
-	if object.Kind != cluster.Gateway && object.Kind != cluster.ListenerSet {
+	if !hasListeners(object) {
 		return nil
 	}
 	return j.Gateways.Parent(object)

@@ -31,7 +31,8 @@ import (
 type Policies struct {
 	// Outcomes have the policies that have a status.
 	Outcomes *memo.Table[cluster.Ref, *Outcome]
-	// Filters have those of each Gateway, sorted as in a Snapshot.
+	// Filters are those that the data planes of each Gateway know, sorted as in a Snapshot. A request passes only those that
+	// its rule or its backend refers to.
 	Filters *memo.Table[types.NamespacedName, []ir.Filter]
 
 	// effects have those on an object and its sections, the oldest policy first.
@@ -45,8 +46,9 @@ type Outcome struct {
 	// Status has an entry for each target that no Gateway serves, then one for each Gateway.
 	Status []gatewayv1.PolicyAncestorStatus
 
-	effects  []effect
-	filters  map[types.NamespacedName][]ir.Filter
+	effects []effect
+	// known are the Filters that each Gateway gets. They apply only where an effect refers to them.
+	known    map[types.NamespacedName][]ir.Filter
 	detached []detachedGuard
 }
 
@@ -56,7 +58,7 @@ type target struct {
 	section string
 }
 
-func (t target) withSection(name string) target { return target{t.Ref, name} }
+func (t target) wholeObject() target { return target{Ref: t.Ref} }
 
 type objectOnGateway struct {
 	gateway types.NamespacedName
@@ -80,7 +82,7 @@ type effect struct {
 	origin
 	gateway types.NamespacedName
 	on      target
-	// filters handle its requests.
+	// filters handle the requests of the target.
 	filters   []ir.FilterRef
 	onBackend policy.BackendChange
 	// failure is why all its requests get status 503, or empty.
@@ -136,7 +138,7 @@ func New(in Input) *Policies {
 			}
 		})
 	p.Filters = memo.Group(p.Outcomes, CompareFilters, func(_ cluster.Ref, o *Outcome, put func(types.NamespacedName, ir.Filter)) {
-		for gateway, filters := range o.filters {
+		for gateway, filters := range o.known {
 			for _, f := range filters {
 				put(gateway, f)
 			}
@@ -178,7 +180,7 @@ func (j *judge) translate(of objectOnGateway) *policy.Result {
 
 // outcomeOf decides about each target of a policy, on each Gateway that serves it. It returns nil if the policy is not for us.
 func (j *judge) outcomeOf(p *subject) *Outcome {
-	outcome := &Outcome{filters: map[types.NamespacedName][]ir.Filter{}}
+	outcome := &Outcome{known: map[types.NamespacedName][]ir.Filter{}}
 	// These have the first problem on each Gateway that serves a target, and on each that has served one.
 	serving, former := map[types.NamespacedName]report.Problem{}, map[types.NamespacedName]report.Problem{}
 	for i, ref := range p.refs {
@@ -198,7 +200,7 @@ func (j *judge) outcomeOf(p *subject) *Outcome {
 		// reach another team. Other Gateways must not learn their hashes.
 		for _, gateway := range policies.GatewaysWithKeys(p.Object) {
 			if j.Gateways.IsOurs(cluster.Ref{Kind: cluster.Gateway, NamespacedName: gateway}) {
-				outcome.filters[gateway], former[gateway] = j.resultOf(objectOnGateway{gateway, p.name}).Filters, notServed
+				outcome.known[gateway], former[gateway] = j.resultOf(objectOnGateway{gateway, p.name}).Filters, notServed
 			}
 		}
 	}
@@ -225,14 +227,14 @@ func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, res
 		if result.RemovesServers {
 			e.failure = cmp.Or(result.Unresolved, result.Invalid).Message
 		}
-		o.effects, o.filters[gateway] = append(o.effects, e), result.Filters
+		o.effects, o.known[gateway] = append(o.effects, e), result.Filters
 	case closeRoutes:
 		e.failure = d.problem.Message
 		o.effects = append(o.effects, e)
 	}
 	if result.Authenticates && d.action != ignore {
-		// Its keys must not reach other teams, even while it does not apply.
-		o.filters[gateway] = result.Filters
+		// This makes the policy apply nowhere. Data planes only learn its keys, to keep them from reaching other teams.
+		o.known[gateway] = result.Filters
 	}
 	if d.isDetached {
 		o.detached = append(o.detached, detachedGuard{from, gateway, d.reported().Message})
