@@ -21,6 +21,17 @@ type claimant struct {
 	claims []claim
 }
 
+// gateways yields each Gateway once on which the route has a claim.
+func (c *claimant) gateways(yield func(types.NamespacedName) bool) {
+	for i := range c.claims {
+		gateway := c.claims[i].gateway
+		isFirst := !slices.ContainsFunc(c.claims[:i], func(other claim) bool { return other.gateway == gateway })
+		if isFirst && gateway.Name != "" && !yield(gateway) {
+			return
+		}
+	}
+}
+
 // claim is what one parentRef asks for.
 type claim struct {
 	ref *gatewayv1.ParentReference

@@ -31,15 +31,17 @@ type setback struct {
 func findSetbacks(claimants *memo.Table[cluster.Ref, *claimant], finder *servers.Finder, limits Limits) *memo.Table[cluster.Ref, []setback] {
 	byGateway := memo.Group(claimants, func(a, b *claimant) int { return routes.CompareAge(a.route, b.route) },
 		func(_ cluster.Ref, c *claimant, put func(types.NamespacedName, *claimant)) {
-			for i, own := range c.claims {
-				isFirst := !slices.ContainsFunc(c.claims[:i], func(other claim) bool { return other.gateway == own.gateway })
-				if isFirst && !own.isUnread {
-					put(own.gateway, c)
-				}
+			for gateway := range c.gateways {
+				put(gateway, c)
 			}
 		})
+	crowded := findCrowding(claimants, finder, limits.Endpoints)
 	contests := memo.Each(byGateway, func(gateway types.NamespacedName, oldestFirst []*claimant) *[]setback {
-		return new(holdContest(gateway, oldestFirst, limits, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
+		relevant := limits
+		if crowded.Get(gateway) == nil {
+			relevant.Endpoints = 0
+		}
+		return new(holdContest(gateway, oldestFirst, relevant, func(b *backends.Backend) int { return finder.Of(b.ID).Count }))
 	})
 	return memo.Group(contests, func(a, b setback) int { return cmp.Compare(a.position, b.position) },
 		func(_ types.NamespacedName, all *[]setback, put func(cluster.Ref, setback)) {
@@ -47,6 +49,33 @@ func findSetbacks(claimants *memo.Table[cluster.Ref, *claimant], finder *servers
 				put(s.route, s)
 			}
 		})
+}
+
+// findCrowding has an entry for each Gateway whose claimants have more endpoints together than the limit. Only there does the
+// contest depend on endpoints, which change all the time.
+func findCrowding(claimants *memo.Table[cluster.Ref, *claimant], finder *servers.Finder, limit report.Limit) *memo.Table[types.NamespacedName, *struct{}] {
+	wanted := memo.Count(claimants, func(c *claimant, put func(Use)) {
+		if limit == 0 {
+			return
+		}
+		for gateway := range c.gateways {
+			for _, b := range c.route.Backends {
+				put(Use{Gateway: gateway, Backend: b.ID})
+			}
+		}
+	})
+	counts := memo.Each(wanted, func(use Use, _ []struct{}) *int { return new(finder.Of(use.Backend).Count) })
+	byGateway := memo.Group(counts, cmp.Compare[int], func(use Use, count *int, put func(types.NamespacedName, int)) { put(use.Gateway, *count) })
+	return memo.Each(byGateway, func(_ types.NamespacedName, counts []int) *struct{} {
+		sum := 0
+		for _, count := range counts {
+			sum += count
+		}
+		if !limit.IsExceededBy(sum) {
+			return nil
+		}
+		return &struct{}{}
+	})
 }
 
 // contest has what the routes of one Gateway have got so far.

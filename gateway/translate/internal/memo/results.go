@@ -1,6 +1,9 @@
 package memo
 
-import "maps"
+import (
+	"maps"
+	"slices"
+)
 
 // Func returns f with a memory. A result is computed when it is first asked for, and kept while another result reads it.
 func Func[K comparable, V any](g *Graph, f func(K) V) func(K) V {
@@ -23,6 +26,7 @@ func Each[K comparable, S, V any](from *Table[K, S], f func(K, S) *V) *Table[K, 
 	}
 	t.update = func() {
 		t.reserve(len(from.changes))
+		t.outdated = slices.Grow(t.outdated, len(from.changes))
 		for _, c := range from.changes {
 			t.entry(c.key).outdate()
 		}

@@ -22,9 +22,13 @@ import (
 // urlPath is the format of HTTPRouteMatch.path.
 var urlPath = regexp.MustCompile(`^(?:[-A-Za-z0-9/._~!$&'()*+,;=:@]|%[0-9a-fA-F]{2})*$`)
 
-// filters returns a Route with the effect of the filters only. It has a Status if requests must fail.
-func (r *reader) filters(path *field.Path, filters []gatewayv1.HTTPRouteFilter) ir.Route {
+// filters returns a Route with the effect of only the filters of a rule or backendRef. It has a Status if requests must fail.
+func (r *reader) filters(parent *field.Path, filters []gatewayv1.HTTPRouteFilter) ir.Route {
 	var result ir.Route
+	if len(filters) == 0 {
+		return result
+	}
+	path := parent.Child("filters")
 	for i := range filters {
 		f, path := &filters[i], path.Index(i)
 		switch {

@@ -12,8 +12,10 @@ import (
 // The rules of all kinds of routes are read as those of HTTPRoutes, from which they differ in their matches. TLSRoutes,
 // TCPRoutes and UDPRoutes have one rule for all connections.
 
+var rulesPath = field.NewPath("spec", "rules")
+
 func (r *reader) rule(index int) {
-	path := field.NewPath("spec", "rules").Index(index)
+	path := rulesPath.Index(index)
 	switch route := r.object.(type) {
 	case *gatewayv1.HTTPRoute:
 		rule := &route.Spec.Rules[index]

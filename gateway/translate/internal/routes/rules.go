@@ -143,7 +143,7 @@ func (r *reader) statusInvalid() int {
 
 // action returns what happens to the requests of a rule.
 func (r *reader) action(path *field.Path, index int, rule *gatewayv1.HTTPRouteRule) ir.Route {
-	result := r.filters(path.Child("filters"), rule.Filters)
+	result := r.filters(path, rule.Filters)
 	if t := rule.Timeouts; t != nil {
 		result.RequestTimeout = r.duration(path.Child("timeouts", "request"), t.Request)
 		result.BackendTimeout = r.duration(path.Child("timeouts", "backendRequest"), t.BackendRequest)
@@ -165,7 +165,7 @@ func (r *reader) addBackends(action *ir.Route, rulePath *field.Path, refs []gate
 	var reserves []ir.WeightedBackend
 	for i := range refs {
 		ref, path := &refs[i], rulePath.Child("backendRefs").Index(i)
-		own := r.filters(path.Child("filters"), ref.Filters)
+		own := r.filters(path, ref.Filters)
 		target := ir.WeightedBackend{Weight: uint32(max(0, ptr.Deref(ref.Weight, 1))), RequestHeaders: own.RequestHeaders, ResponseHeaders: own.ResponseHeaders}
 		if b := r.backend(path, &ref.BackendObjectReference); b != nil && own.Status == 0 {
 			target.Backend = b.Name
