@@ -8,9 +8,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 const (
@@ -33,6 +36,21 @@ func TestUnchangedManifestsDoTheSame(t *testing.T) {
 	next, lastCommit := string(versions[1]), string(versions[2])
 	if err := checkReasons(differencesSince(t, lastCommit), readFile(t, "differences.yaml"), next); err != nil {
 		t.Errorf("since %s; see \"Keep releases working\" in CONTRIBUTING.md:\n%v", lastCommit, err)
+	}
+}
+
+// The check of interfaces missed these changes of 0.4.0. The record of 0.3.0 has only the inputs that show them.
+func TestChangesSince030AreFound(t *testing.T) {
+	gangwaytesting.Variant(t)
+	found := differencesSince(t, "7954f2c")
+	for _, want := range []string{
+		`chart-defaults: Deployment gangway: spec: template: spec: securityContext: runAsUser: drops 65532`,
+		`vllm: answers: llm.example.local sleep: status: was 200, is 404`,
+		`vllm: objects: Deployment qwen: spec: template: spec: terminationGracePeriodSeconds: was *`,
+	} {
+		if !slices.ContainsFunc(found, pattern(want).MatchString) {
+			t.Errorf("%q is not among the differences:\n%s", want, strings.Join(found, "\n"))
+		}
 	}
 }
 
