@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
-	"github.com/gangway-serving/gangway/internal/engine"
+	knownengine "github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/inference/occupancy"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
@@ -36,7 +36,7 @@ var sizeSetUps = map[*engine]struct {
 func TestOccupancy(t *testing.T) {
 	eachEngine(t, func(t *testing.T, e *engine) {
 		setUp := sizeSetUps[e]
-		if size := engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{Args: setUp.flags}}}).Size(); size.Slots != 3 {
+		if size := knownengine.SizeOf(&corev1.PodSpec{Containers: []corev1.Container{{Args: setUp.flags}}}); size.Slots != 3 {
 			t.Errorf("Gangway reads %+v in %q", size, setUp.flags)
 		}
 		s := e.start(t, slowTokens, setUp.flags...)
