@@ -6,9 +6,14 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/models"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
 func TestACachedPodShowsWhetherItHasLostItsReadiness(t *testing.T) {
@@ -35,5 +40,29 @@ func TestACachedPodShowsItsDrainHook(t *testing.T) {
 		if _, err := strip(pod); err != nil || drain.HasHook(pod) != want {
 			t.Errorf("with %s, the cache has %+v, %v", name, pod.Spec, err)
 		}
+	}
+}
+
+func TestTheCacheKeepsTheNamesOfAVLLMServiceAndOfItsPods(t *testing.T) {
+	v := &aiinfrav1alpha1.VLLMService{Spec: aiinfrav1alpha1.VLLMServiceSpec{
+		Image: "vllm/vllm-openai", ModelPath: "org/model", ModelName: "first",
+		ExtraArgs: []string{"--enable-lora", "--lora-modules", "sql=/sql"}, Env: []corev1.EnvVar{{Name: engine.VLLMRuntimeAdapters, Value: "true"}},
+	}}
+	pod := &corev1.Pod{Spec: vllm.Deployment(v).Spec.Template.Spec}
+	for _, o := range []any{v, pod} {
+		if _, err := strip(o); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := models.LineupOfVLLMService(v, []*corev1.Pod{pod}, 8000); got.Names != nil || got.Ports != nil {
+		t.Errorf("a Pod of the spec differs from it: %+v, %v", got.Names, got.Ports)
+	}
+	v.Spec.ModelName = "second"
+	want := &balancing.Names{Revisions: []balancing.Revision{
+		{Models: []string{"first"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
+		{Models: []string{"second"}, Adapters: []string{"sql"}, Others: balancing.MayHaveOthers},
+	}}
+	if err := gangwaytesting.Equal(want, models.LineupOfVLLMService(v, []*corev1.Pod{pod}, 8000).Names); err != nil {
+		t.Error(err)
 	}
 }

@@ -83,6 +83,7 @@ func newObjects(s *Source) objects {
 		}),
 		vllmServices: newKind(s, &aiinfrav1alpha1.VLLMService{}, "vllmservices.aiinfra.example.com", func(before, now *aiinfrav1alpha1.VLLMService) bool {
 			return before.Spec.Port != now.Spec.Port || models.ScaleToZero(before) != models.ScaleToZero(now) || !before.DeletionTimestamp.Equal(now.DeletionTimestamp) ||
+				!equality.Semantic.DeepEqual(models.ForNames(&before.Spec), models.ForNames(&now.Spec)) ||
 				!equality.Semantic.DeepEqual(before.Status, now.Status)
 		}),
 		secrets:    newReferenced(s, "Secret", &corev1.Secret{}, sameSecret),

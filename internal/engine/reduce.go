@@ -43,7 +43,10 @@ func (s *Server) reducedArguments(names Names) (args []string) {
 	if s.ListensLocally() {
 		args = append(args, HostFlag, "localhost")
 	}
-	if names.IsComplete || names.LoadsAdapters {
+	if len(names.Base) > 0 && s.Engine == VLLM {
+		if !names.IsComplete && !names.LoadsAdapters {
+			args = append(args, "--middleware", "unknown") // It stands for whatever leaves the names open.
+		}
 		args = append(append(args, ServedNameFlag), names.Base...)
 		if len(names.Adapters) > 0 {
 			args = append(args, s.Engine.adapterFlag[0])

@@ -66,6 +66,7 @@ var public = sets.New(strings.Fields(`
 	Filter.Name Filter.Policy FilterRef.Name FilterRef.Policy Route.Closed Backend.Filter
 	Settings.Type Settings.HashKey Settings.HashHeader Session.Name Settings.Model
 	PrefillDecode.Protocol Server.Address Server.Role Server.Group Server.Revision
+	Revision.Models Revision.Adapters Revision.Others Revision.Servers
 `)...)
 
 // credential matches the names of headers and query parameters by which routes check a credential.

@@ -8,23 +8,47 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/pairing"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Origins says from which templates the Pods of a ModelServing were created.
+// Origins says from which templates the Pods of a ModelServing were created. It is not safe for concurrent use.
 type Origins struct {
 	ms *workloadv1alpha1.ModelServing
 	// revisions are nil if they are broken. The manager reports that, and it must not become an outage.
 	revisions *state.Revisions
+	pairs     *pairing.Rule
+	// servers has those that were read, by revision and role. The revision of the spec has no name here.
+	servers map[[2]string]*engine.Server
 }
 
 // NewOrigins reads the revisions of a ModelServing.
 func NewOrigins(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) Origins {
 	decoded, _ := decode(ms, revisions)
-	return Origins{ms, decoded}
+	o := Origins{ms: ms, revisions: decoded, servers: map[[2]string]*engine.Server{}}
+	if decoded == nil {
+		return o
+	}
+	hashes := []string{decoded.Update.Hash}
+	for _, r := range revisions {
+		hashes = append(hashes, decoded.HashOf(r.Name))
+	}
+	o.pairs = pairing.New(hashes, func(hash string) *pairing.Revision {
+		if rev := decoded.Get(hash); rev != nil {
+			return &pairing.Revision{Model: o.modelOf(rev.Template), RoleHashes: rev.Template.RoleHashes}
+		}
+		return nil
+	})
+	return o
+}
+
+func (o Origins) modelOf(t revision.Template) engine.Model {
+	return engine.Model{Roles: t.Roles, Plugins: t.Plugins, Weights: t.Weights, Commit: t.Commit, Route: engine.RouteOf(o.ms)}
 }
 
 func decode(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision) (*state.Revisions, error) {
@@ -53,6 +77,66 @@ func (o Origins) Template(pod *corev1.Pod) *workloadv1alpha1.PodTemplateSpec {
 	}
 	role, _ := template.Role(pod.Labels[names.LabelRole])
 	return &role.EntryTemplate
+}
+
+// server returns that of an entry Pod. Without its revision, the Pod has to tell, and if it does not, the spec is the best guess.
+func (o Origins) server(pod *corev1.Pod) *engine.Server {
+	role := pod.Labels[names.LabelRole]
+	if own := o.of(pod); own != nil {
+		return o.read(own.Hash, role, func() engine.Model { return o.modelOf(own.Template) })
+	}
+	if len(pod.Spec.Containers) > 0 {
+		return engine.Read(&pod.Spec)
+	}
+	return o.newest(cmp.Or(o.placeOf(pod), role))
+}
+
+// newest returns the server that the next entry Pod of a role gets.
+func (o Origins) newest(role string) *engine.Server {
+	if o.revisions == nil {
+		return o.read("", role, func() engine.Model { return engine.ModelOf(engineplugin.Expand(o.ms)) })
+	}
+	update := o.revisions.Update
+	return o.read(update.Hash, role, func() engine.Model { return o.modelOf(update.Template) })
+}
+
+func (o Origins) read(hash, role string, model func() engine.Model) *engine.Server {
+	key := [2]string{hash, role}
+	if o.servers[key] == nil {
+		m := model()
+		own, _ := (&revision.Template{Roles: m.Roles}).Role(role)
+		o.servers[key] = m.Entry(&own)
+	}
+	return o.servers[key]
+}
+
+// placeOf returns the role of the spec in whose place a Pod gets requests, or "" if it gets none. After the rename of a role, only
+// the label that the manager has set shows that.
+func (o Origins) placeOf(pod *corev1.Pod) string {
+	role, serving := pod.Labels[names.LabelRole], pod.Labels[names.LabelServing]
+	front, prefill := engine.RequestRole(o.ms), prefilldecode.Of(o.ms).PrefillRole
+	switch {
+	case pod.Labels[names.LabelEntry] != names.EntryValue:
+		return ""
+	case role == front, role == prefill:
+		return role
+	case serving == prefilldecode.Serving:
+		return prefill
+	case serving != "":
+		return front
+	}
+	return ""
+}
+
+// Port returns the port on which an entry Pod takes the requests of a route with the port of the spec.
+func (o Origins) Port(pod *corev1.Pod, ofRoute int32) int32 {
+	newest := o.newest(cmp.Or(o.placeOf(pod), pod.Labels[names.LabelRole]))
+	own := o.server(pod).RequestPort(ofRoute, newest)
+	// A gatewayRef can name a port that its Pods do not declare. Only the servers of a pair are then called on another.
+	if own == newest.RequestPort(ofRoute, nil) && prefilldecode.Of(o.ms).Protocol == "" {
+		return ofRoute
+	}
+	return own
 }
 
 // Pairs returns, for the prefill and decode Pods of one group, the revisions by which they belong together. It returns nil

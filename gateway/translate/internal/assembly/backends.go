@@ -30,6 +30,9 @@ func (in Input) backend(use attachment.Use) *policy.Backend {
 		return &result
 	}
 	result.Balancing = in.withSizing(withRoles(result.Balancing, found.Roles), b)
+	if b.Protocol != ir.TCP && b.Protocol != ir.UDP {
+		result.Balancing = withNames(result.Balancing, found.Names)
+	}
 	return &result
 }
 
@@ -52,6 +55,16 @@ func withRoles(settings *balancing.Settings, roles *balancing.PrefillDecode) *ba
 	}
 	own := ptr.Deref(settings, balancing.Settings{})
 	own.PrefillDecode = roles
+	return &own
+}
+
+// withNames adds the names of servers that differ in them.
+func withNames(settings *balancing.Settings, names *balancing.Names) *balancing.Settings {
+	if names == nil {
+		return settings
+	}
+	own := ptr.Deref(settings, balancing.Settings{})
+	own.Names = names
 	return &own
 }
 

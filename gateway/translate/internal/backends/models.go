@@ -19,6 +19,8 @@ import (
 type ModelPort struct {
 	Model cluster.Ref
 	Port  int32
+	// IsOfRoute: it is the port of the model's Service or of its spec, and so stands for the one on which each Pod takes requests.
+	IsOfRoute bool
 	// Disaggregated: the model has gatewayRef.prefillDecode for this port, whichever HTTPRoute refers to it.
 	Disaggregated bool
 }
@@ -55,16 +57,16 @@ func (b *Backends) model(wanted ID) (*Backend, report.Problem) {
 	}
 	result := newBackend(id, true)
 	result.Pods, result.PodPorts = cluster.Selector{Namespace: id.Namespace, Labels: model.Backend.Selector}, []int32{id.Port}
-	result.ScaleToZero, result.OfModel = b.scaleToZero(id.Ref), b.modelPort(id.Ref, id)
+	result.ScaleToZero, result.OfModel = b.scaleToZero(id.Ref), b.modelPort(id.Ref, id, id.Port == model.Backend.Port)
 	return result, report.Problem{}
 }
 
 // modelPort gets the ID of the model itself, or of its Service.
-func (b *Backends) modelPort(model cluster.Ref, id ID) ModelPort {
-	result := ModelPort{Model: model, Port: id.Port}
-	if model.Kind == cluster.ModelServing && id.Protocol == ir.HTTP1 {
+func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort {
+	result := ModelPort{Model: model, Port: id.Port, IsOfRoute: isOfRoute}
+	if model.Kind == cluster.ModelServing && isOfRoute && id.Protocol == ir.HTTP1 {
 		ms := b.cluster.ModelServings.Get(model.NamespacedName)
-		result.Disaggregated = ms != nil && prefilldecode.Of(ms).Protocol != "" && id.Port == route.ForModelServing(ms).Backend.Port
+		result.Disaggregated = ms != nil && prefilldecode.Of(ms).Protocol != ""
 	}
 	return result
 }

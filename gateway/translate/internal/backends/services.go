@@ -59,10 +59,26 @@ func (b *Backends) service(wanted ID) (*Backend, report.Problem) {
 	if result.Model && result.Owner.IsModel() {
 		result.ScaleToZero = b.scaleToZero(result.Owner)
 		if service.Name == names.Service(result.Owner.Name) {
-			result.OfModel = b.modelPort(result.Owner, result.ID)
+			result.OfModel = b.modelPort(result.Owner, result.ID, true)
 		}
 	}
 	return result, report.Problem{}
+}
+
+// ResolveOwn is Resolve for the HTTPRoute of a model. The manager changes the port of the model's Service and that of the route in
+// two writes, and no request must fail between them. So the port of the Service counts.
+func (b *Backends) ResolveOwn(from cluster.Ref, ref *gatewayv1.BackendObjectReference) (*Backend, report.Problem) {
+	result, problem := b.Resolve(from, ref)
+	if !problem.Found() {
+		return result, problem
+	}
+	service := b.cluster.Services.Get(types.NamespacedName{Namespace: from.Namespace, Name: string(ref.Name)})
+	if service == nil || len(service.Spec.Ports) != 1 || !ownerOf(service).IsModel() || ref.Namespace != nil {
+		return nil, problem
+	}
+	onPresentPort := *ref
+	onPresentPort.Port = &service.Spec.Ports[0].Port
+	return b.Resolve(from, &onPresentPort)
 }
 
 func (b *Backends) portOfService(wanted ID) (*corev1.Service, *corev1.ServicePort, report.Problem) {

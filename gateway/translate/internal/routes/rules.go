@@ -220,7 +220,11 @@ func (r *reader) retry(path *field.Path, retry *gatewayv1.HTTPRouteRetry) *ir.Re
 
 // backend returns nil if the reference is not valid.
 func (r *reader) backend(path *field.Path, ref *gatewayv1.BackendObjectReference) *backends.Backend {
-	b, problem := r.backends.Resolve(r.route.Ref, ref)
+	resolve := r.backends.Resolve
+	if r.route.IsOfModel {
+		resolve = r.backends.ResolveOwn
+	}
+	b, problem := resolve(r.route.Ref, ref)
 	if problem.Found() {
 		r.unresolved = append(r.unresolved, problem.At(path.String()))
 		return nil

@@ -1,13 +1,14 @@
 package servers
 
 import (
+	"cmp"
+
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
-	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/spec/readiness"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -18,9 +19,9 @@ import (
 // healthCheck.replaceAfter. This file lists the servers that healthCheck.generate must follow all the same.
 
 // checked returns the servers of a model that have served and still run, or nil if there are none.
-func checked(c *cluster.Cluster, of backends.ModelPort) *balancing.Checked {
+func checked(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) *balancing.Checked {
 	var all []balancing.Server
-	for _, s := range serversAmong(c, podsThatHaveServed(c, of.Model), of) {
+	for _, s := range serversAmong(c, podsThatHaveServed(c, of.Model), of, l) {
 		all = append(all, s.Server)
 	}
 	if len(all) == 0 {
@@ -36,17 +37,17 @@ type podServer struct {
 }
 
 // serversAmong returns the servers among some Pods of a model: the entry Pods of the roles that get requests.
-func serversAmong(c *cluster.Cluster, pods []*corev1.Pod, of backends.ModelPort) (all []podServer) {
+func serversAmong(c *cluster.Cluster, pods []*corev1.Pod, of backends.ModelPort, l models.Lineup) (all []podServer) {
 	model := backends.ModelOf(c, of.Model)
 	if model == nil {
 		return nil
 	}
 	if of.Disaggregated {
-		return serversOfBothRoles(c, of.Model.NamespacedName, pods, of.Port)
+		return serversOfBothRoles(c, of.Model.NamespacedName, pods, model.Backend.Port)
 	}
 	for _, pod := range pods {
 		if isEntryOf(pod, model.Backend.Selector[names.LabelRole]) {
-			all = append(all, podServer{balancing.Server{Address: addressOf(pod, of.Port)}, pod})
+			all = append(all, podServer{balancing.Server{Address: addressOf(pod, cmp.Or(l.Ports[pod.Name], of.Port))}, pod})
 		}
 	}
 	return all
@@ -77,7 +78,7 @@ func serversOfBothRoles(c *cluster.Cluster, name types.NamespacedName, pods []*c
 	for _, pod := range pods {
 		for role, named := range map[string]string{balancing.Prefill: settings.PrefillRole, balancing.Decode: settings.DecodeRole} {
 			if isEntryOf(pod, named) {
-				address := addressOf(pod, engine.Read(&origins.Template(pod).Spec).RequestPort(port, nil))
+				address := addressOf(pod, origins.Port(pod, port))
 				all = append(all, podServer{balancing.Server{Address: address, Role: role}, pod})
 			}
 		}

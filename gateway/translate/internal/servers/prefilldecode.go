@@ -27,24 +27,31 @@ func prefillDecode(c *cluster.Cluster, model cluster.Ref) *balancing.PrefillDeco
 	settings, port := prefilldecode.Of(ms), route.ForModelServing(ms).Backend.Port
 	origins, isSGLang := models.NewOrigins(ms, c.Revisions.Get(model.NamespacedName)), settings.Protocol == workloadv1alpha1.ProtocolSGLang
 	result := &balancing.PrefillDecode{Protocol: string(settings.Protocol), MinPromptBytes: int(settings.MinPromptBytes)}
-	for group, pods := range rolesByGroup(c.PodsOfModel(model), isSGLang) {
-		if len(pods.decode) == 0 {
-			continue // The first server of a model ends the wait of held requests, so it must be able to answer them.
-		}
-		revisions := origins.Pairs(pods.prefill, pods.decode)
-		for i, pod := range slices.Concat(pods.prefill, pods.decode) {
-			template := origins.Template(pod)
+	add := func(group string, partners models.Partners) {
+		revisions := origins.Pairs(partners.Prefill, partners.Decode)
+		for i, pod := range slices.Concat(partners.Prefill, partners.Decode) {
 			server := balancing.Server{
-				Address: addressOf(pod, engine.Read(&template.Spec).RequestPort(port, nil)),
+				Address: addressOf(pod, origins.Port(pod, port)),
 				Role:    balancing.Decode, Group: group, Revision: revisions[pod], Draining: pod.DeletionTimestamp != nil,
 			}
-			if i < len(pods.prefill) {
+			if i < len(partners.Prefill) {
 				server.Role = balancing.Prefill
 				if isSGLang {
-					server.BootstrapPort, _ = engine.BootstrapPort(template)
+					server.BootstrapPort, _ = engine.BootstrapPort(origins.Template(pod))
 				}
 			}
 			result.Servers = append(result.Servers, server)
+		}
+	}
+	// A prefill server without a partner is left out: the first server of a model ends the wait of held requests, so it must be
+	// able to answer them.
+	for group, pods := range rolesByGroup(c.PodsOfModel(model), isSGLang) {
+		for i, partners := range origins.Partners(pods.prefill, pods.decode) {
+			if i == 0 {
+				add(group, partners)
+			} else {
+				add(group+"/"+strconv.Itoa(i), partners)
+			}
 		}
 	}
 	result.Servers = onePerAddress(result.Servers)

@@ -20,6 +20,8 @@ type Servers struct {
 	Addresses []ir.Endpoint
 	// Roles is nil without gatewayRef.prefillDecode. With it, the Addresses are the decode servers.
 	Roles *balancing.PrefillDecode
+	// Names is nil unless the servers of a model differ in their names.
+	Names *balancing.Names
 	// Count is for the limit of a Gateway.
 	Count int
 	// CannotWake: the model scales to zero, and its Pods cannot be scheduled.
@@ -37,24 +39,32 @@ type Finder struct {
 
 // New adds the step.
 func New(c *cluster.Cluster, all *backends.Backends) *Finder {
+	lineupOf := memo.Func(c.Graph, func(of backends.ModelPort) models.Lineup { return lineup(c, of) })
 	return &Finder{
 		Of: memo.Func(c.Graph, func(id backends.ID) *Servers {
 			if b := all.Get(id); b != nil {
-				return serversOf(c, b)
+				return serversOf(c, b, lineupOf)
 			}
 			return &Servers{}
 		}),
-		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked { return checked(c, of) }),
-		Sizes:   memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of) }),
+		Checked: memo.Func(c.Graph, func(of backends.ModelPort) *balancing.Checked { return checked(c, of, lineupOf(of)) }),
+		Sizes:   memo.Func(c.Graph, func(of backends.ModelPort) *Sizes { return statedSizes(c, of, lineupOf(of)) }),
 	}
 }
 
-func serversOf(c *cluster.Cluster, b *backends.Backend) *Servers {
+func serversOf(c *cluster.Cluster, b *backends.Backend, lineupOf func(backends.ModelPort) models.Lineup) *Servers {
 	s := &Servers{}
 	if b.Service != (cluster.Ref{}) {
 		s.Addresses = serviceEndpoints(c.EndpointSlices.Get(b.Service), b)
 	} else {
 		s.Addresses = podEndpoints(servingPods(c, b), b.PodPorts)
+	}
+	if b.OfModel.Model.IsModel() {
+		l := lineupOf(b.OfModel)
+		s.Names = l.Names
+		if l.Ports != nil {
+			s.Addresses = atOwnPorts(s.Addresses, c.PodsOfModel(b.OfModel.Model), l.Ports)
+		}
 	}
 	s.Count = len(s.Addresses)
 	if b.OfModel.Disaggregated {

@@ -19,10 +19,10 @@ type Sizes struct {
 	Mean int
 }
 
-func statedSizes(c *cluster.Cluster, of backends.ModelPort) *Sizes {
+func statedSizes(c *cluster.Cluster, of backends.ModelPort, l models.Lineup) *Sizes {
 	flags := map[string]demand.Size{}
 	var withSlots []demand.Size
-	for _, s := range serversAmong(c, models.Newest(c.PodsOfModel(of.Model)), of) {
+	for _, s := range serversAmong(c, models.Newest(c.PodsOfModel(of.Model)), of, l) {
 		size := engine.SizeOf(&s.pod.Spec)
 		// With the network of the host, a Pod that terminates can have the address of its successor.
 		isSucceeded := s.pod.DeletionTimestamp != nil && flags[s.Address].IsKnown()

@@ -1,0 +1,206 @@
+package models
+
+import (
+	"cmp"
+	"net"
+	"slices"
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// Lineup says how the Pods behind a backend differ from the spec of their model, as they do during a rollout or under a partition.
+// It is zero if they do not.
+type Lineup struct {
+	// Ports has the port of each Pod by its name, if any of them is not that of the backend.
+	Ports map[string]int32
+	// Names is set if it matters which server gets a request for a name.
+	Names *balancing.Names
+}
+
+// Port is that of a backend of a model.
+type Port struct {
+	Number int32
+	// IsOfRoute says that it stands for the port on which each Pod takes requests. Otherwise a user has asked for this number.
+	IsOfRoute bool
+}
+
+// LineupOfModelServing gets all Pods of the model.
+func LineupOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1.ControllerRevision, pods []*corev1.Pod, port Port) Lineup {
+	if isAtRest(ms, pods) {
+		return Lineup{}
+	}
+	origins, ofRoute := NewOrigins(ms, revisions), route.ForModelServing(ms).Backend.Port
+	var members []member
+	for _, pod := range Newest(pods) {
+		role := origins.placeOf(pod)
+		if role == "" || hasEnded(pod) {
+			continue
+		}
+		own, newest := origins.server(pod), origins.newest(role)
+		m := member{pod: pod, port: port.Number}
+		portOfNewest := port.Number
+		if port.IsOfRoute {
+			m.port, portOfNewest = origins.Port(pod, ofRoute), newest.RequestPort(ofRoute, nil)
+		}
+		m.names, m.namesOfSpec = namesOf(own, m.port), namesOf(newest, portOfNewest)
+		members = append(members, m)
+	}
+	return lineupOf(members, port.Number)
+}
+
+// isAtRest reports whether all Pods are known to have the revision of the spec. It saves the decoding of the revisions.
+func isAtRest(ms *workloadv1alpha1.ModelServing, pods []*corev1.Pod) bool {
+	isStatusCurrent := ms.Status.UpdateRevision != "" && ms.Status.ObservedGeneration == ms.Generation
+	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		return !isStatusCurrent || pod.Labels[names.LabelRevision] != ms.Status.UpdateRevision
+	})
+}
+
+// LineupOfVLLMService gets all Pods of the model. It has only one port.
+func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, port int32) Lineup {
+	if len(pods) == 0 {
+		return Lineup{}
+	}
+	namesOfSpec := namesOfVLLMService(v)
+	byTemplate := map[string]member{}
+	var members []member
+	for _, pod := range Newest(pods) {
+		if hasEnded(pod) {
+			continue
+		}
+		template := cmp.Or(pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey], pod.Name)
+		m, isKnown := byTemplate[template]
+		if !isKnown {
+			own := engine.Read(&pod.Spec)
+			m = member{port: declaredPort(own, port), namesOfSpec: namesOfSpec}
+			m.names = namesOf(own, m.port)
+			byTemplate[template] = m
+		}
+		m.pod = pod
+		members = append(members, m)
+	}
+	return lineupOf(members, port)
+}
+
+// namesOfVLLMService returns those that the next Pod of a VLLMService gets. It reads only the fields of ForNames.
+func namesOfVLLMService(v *aiinfrav1alpha1.VLLMService) balancing.Revision {
+	s := &v.Spec
+	return namesOf(engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
+		Name: engine.VLLM.Name, Image: s.Image, Command: s.Command, Env: s.Env, EnvFrom: s.EnvFrom,
+		Args: slices.Concat([]string{"--model", s.ModelPath, engine.ServedNameFlag, s.ModelName}, s.ExtraArgs),
+	}}}), s.Port)
+}
+
+// ForNames returns the fields of a spec that decide the names of its servers.
+func ForNames(s *aiinfrav1alpha1.VLLMServiceSpec) aiinfrav1alpha1.VLLMServiceSpec {
+	return aiinfrav1alpha1.VLLMServiceSpec{
+		Image: s.Image, Command: s.Command, ModelPath: s.ModelPath, ModelName: s.ModelName, ExtraArgs: s.ExtraArgs, Env: s.Env, EnvFrom: s.EnvFrom,
+	}
+}
+
+// declaredPort returns the port that spec.port has given to a Pod of a VLLMService.
+func declaredPort(s *engine.Server, otherwise int32) int32 {
+	for _, p := range s.Container().Ports {
+		if p.Name == names.PortHTTP {
+			return p.ContainerPort
+		}
+	}
+	return otherwise
+}
+
+func hasEnded(pod *corev1.Pod) bool {
+	return pod.Status.Phase == corev1.PodFailed || pod.Status.Phase == corev1.PodSucceeded
+}
+
+// member is a Pod that gets requests, or will get them once it is ready.
+type member struct {
+	pod  *corev1.Pod
+	port int32
+	// namesOfSpec are those that its successor would have. Neither has Servers.
+	names, namesOfSpec balancing.Revision
+}
+
+func namesOf(s *engine.Server, port int32) balancing.Revision {
+	known := s.NamesAt(port)
+	r := balancing.Revision{Models: known.Base, Adapters: known.Adapters}
+	switch {
+	case known.IsComplete:
+		r.Others = balancing.RefusesOthers
+	case len(known.Base) > 0 && s.Engine == engine.VLLM:
+		r.Others = balancing.MayHaveOthers
+	}
+	return r
+}
+
+func compareNames(a, b balancing.Revision) int {
+	return cmp.Or(slices.Compare(a.Models, b.Models), slices.Compare(a.Adapters, b.Adapters), cmp.Compare(a.Others, b.Others))
+}
+
+func lineupOf(members []member, port int32) (l Lineup) {
+	if slices.ContainsFunc(members, func(m member) bool { return m.port != port }) {
+		l.Ports = make(map[string]int32, len(members))
+		for _, m := range members {
+			l.Ports[m.pod.Name] = m.port
+		}
+	}
+	differs := func(m member) bool { return compareNames(m.names, m.namesOfSpec) != 0 }
+	canRefuse := func(m member) bool { return m.names.Others != balancing.AcceptsOthers }
+	if slices.ContainsFunc(members, differs) && slices.ContainsFunc(members, canRefuse) {
+		l.Names = &balancing.Names{Revisions: revisionsOf(members)}
+	}
+	return l
+}
+
+// revisionsOf returns the names of the members and of the spec, each with its servers.
+func revisionsOf(members []member) (all []balancing.Revision) {
+	add := func(r balancing.Revision) *balancing.Revision {
+		i, found := slices.BinarySearchFunc(all, r, compareNames)
+		if !found {
+			all = slices.Insert(all, i, r)
+		}
+		return &all[i]
+	}
+	// With the network of the host, a Pod that terminates can have the address of its successor.
+	slices.SortFunc(members, func(a, b member) int {
+		return cmp.Or(cmp.Compare(Precedence(a.pod), Precedence(b.pod)), cmp.Compare(a.pod.Name, b.pod.Name))
+	})
+	isTaken := map[string]bool{}
+	for _, m := range members {
+		add(m.namesOfSpec)
+		r := add(m.names)
+		for _, ip := range m.pod.Status.PodIPs {
+			if address := net.JoinHostPort(ip.IP, strconv.Itoa(int(m.port))); !isTaken[address] {
+				r.Servers, isTaken[address] = append(r.Servers, address), true
+			}
+		}
+	}
+	for i := range all {
+		slices.Sort(all[i].Servers)
+	}
+	return all
+}
+
+// Precedence is lower for a Pod that is more likely to be the one that gets the requests to its IP address.
+func Precedence(pod *corev1.Pod) int {
+	isReady := slices.ContainsFunc(pod.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+	switch isLeaving := pod.DeletionTimestamp != nil || pod.Annotations[names.AnnotationServedUntil] != ""; {
+	case !isReady:
+		return 3
+	case isLeaving:
+		return 2
+	case pod.Labels[names.LabelServing] == "":
+		return 1
+	}
+	return 0
+}
