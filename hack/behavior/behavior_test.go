@@ -28,21 +28,30 @@ var (
 )
 
 func TestUnchangedManifestsDoTheSame(t *testing.T) {
-	changelog := readFile(t, filepath.Join(checkout, "CHANGELOG.md"))
-	versions := regexp.MustCompile("(?ms)^## (\\S+).*?^Commit `(\\w+)`").FindSubmatch(changelog)
-	if versions == nil {
-		t.Fatal("CHANGELOG.md names no commit of a release")
-	}
-	next, lastCommit := string(versions[1]), string(versions[2])
-	if err := checkReasons(differencesSince(t, lastCommit), readFile(t, "differences.yaml"), next); err != nil {
+	next, lastCommit := releases(t)
+	found := differencesSince(t, lastCommit, buildCheckout(t))
+	if err := parseReasons(t, readFile(t, "differences.yaml")).check(found, next); err != nil {
 		t.Errorf("since %s; see \"Keep releases working\" in CONTRIBUTING.md:\n%v", lastCommit, err)
 	}
+}
+
+// During an upgrade, the data planes of the last release get their configuration from the new control plane.
+func TestReleasedDataPlanesAnswerTheSame(t *testing.T) {
+	gangwaytesting.Variant(t)
+	_, lastCommit := releases(t)
+	build := exec.CommandContext(t.Context(), filepath.Join(checkout, "hack/build-release.sh"), lastCommit, "gangway-proxy")
+	build.Stderr = t.Output()
+	folder, err := build.Output()
+	noError(t, err)
+	mixed := buildCheckout(t)
+	mixed.dataPlane = filepath.Join(strings.TrimSpace(string(folder)), "gangway-proxy")
+	noError(t, parseReasons(t, readFile(t, "differences.yaml")).explain(differencesSince(t, lastCommit, mixed)))
 }
 
 // The check of interfaces missed these changes of 0.4.0. The record of 0.3.0 has only the inputs that show them.
 func TestChangesSince030AreFound(t *testing.T) {
 	gangwaytesting.Variant(t)
-	found := differencesSince(t, "7954f2c")
+	found := differencesSince(t, "7954f2c", buildCheckout(t))
 	for _, want := range []string{
 		`chart-defaults: Deployment gangway: spec: template: spec: securityContext: runAsUser: drops 65532`,
 		`vllm: answers: llm.example.local sleep: status: was 200, is 404`,
@@ -60,7 +69,7 @@ func TestRecordBehavior(t *testing.T) {
 	}
 	dir, scenarios := filepath.Join(*record, recordFolder), filepath.Join("testdata", scenariosFile)
 	in := readInputs(t, scenarios, filepath.Join(*release, "config/samples"))
-	observed := observe(t, *release, in)
+	observed := observe(t, versionIn(*release), in)
 	writeFile(t, filepath.Join(dir, scenariosFile), readFile(t, scenarios))
 	for _, file := range in.samples() {
 		writeFile(t, filepath.Join(dir, "samples", file), readFile(t, filepath.Join(in.samplesDir, file)))
@@ -70,15 +79,29 @@ func TestRecordBehavior(t *testing.T) {
 	}
 }
 
-// differencesSince gives the inputs of a release to the checkout.
-func differencesSince(t *testing.T, commit string) (lines []string) {
+// releases returns the version of the next release, and the commit of the last one.
+func releases(t *testing.T) (next, lastCommit string) {
+	t.Helper()
+	m := regexp.MustCompile("(?ms)^## (\\S+).*?^Commit `(\\w+)`").FindSubmatch(readFile(t, filepath.Join(checkout, "CHANGELOG.md")))
+	if m == nil {
+		t.Fatal("CHANGELOG.md names no commit of a release")
+	}
+	return string(m[1]), string(m[2])
+}
+
+func buildCheckout(t *testing.T) version {
 	t.Helper()
 	build := exec.CommandContext(t.Context(), "go", "build", "-o", "bin/", "./cmd/gangway", "./cmd/gangway-gateway", "./cmd/gangway-proxy")
 	build.Dir, build.Env, build.Stderr = checkout, append(os.Environ(), "CGO_ENABLED=0"), t.Output() // As make build, whose programs then stay.
 	noError(t, build.Run())
+	return versionIn(checkout)
+}
 
+// differencesSince gives the inputs of a release to a later version.
+func differencesSince(t *testing.T, commit string, later version) (lines []string) {
+	t.Helper()
 	dir := filepath.Join(checkout, "hack/compatibility/testdata", commit, recordFolder)
-	observed := observe(t, checkout, readInputs(t, filepath.Join(dir, scenariosFile), filepath.Join(dir, "samples")))
+	observed := observe(t, later, readInputs(t, filepath.Join(dir, scenariosFile), filepath.Join(dir, "samples")))
 	for _, name := range slices.Sorted(maps.Keys(observed)) {
 		var was, is any
 		noError(t, yaml.Unmarshal(readFile(t, filepath.Join(dir, name+".yaml")), &was))
@@ -88,14 +111,14 @@ func differencesSince(t *testing.T, commit string) (lines []string) {
 	return lines
 }
 
-// observe returns as YAML what the chart and the programs in a directory make of each input.
-func observe(t *testing.T, source string, in *inputs) map[string][]byte {
+// observe returns as YAML what a version makes of each input.
+func observe(t *testing.T, v version, in *inputs) map[string][]byte {
 	t.Helper()
 	observed := map[string][]byte{}
 	for name, values := range in.Charts {
-		observed["chart-"+name] = stableYAML(t, renderChart(t, source, values))
+		observed["chart-"+name] = stableYAML(t, renderChart(t, v.source, values))
 	}
-	gangway := install(t, source)
+	gangway := install(t, v)
 	namespaces := map[string]*namespace{}
 	for name := range in.Scenarios {
 		namespaces[name] = gangway.apply(t, name, in.manifests(t, name))

@@ -28,26 +28,34 @@ const (
 	dataPlaneName = "llm-gangway"
 )
 
+// version is a directory with the manifests and the chart of Gangway, and the paths of its programs.
+type version struct{ source, manager, controlPlane, dataPlane string }
+
+func versionIn(source string) version {
+	bin := filepath.Join(source, "bin")
+	return version{source, filepath.Join(bin, "gangway"), filepath.Join(bin, "gangway-gateway"), filepath.Join(bin, "gangway-proxy")}
+}
+
 // installation is an API server with the manager and the control plane of one version of Gangway.
 type installation struct {
-	api    *gangwaytesting.APIServer
-	source string
-	xds    string
+	version
+	api *gangwaytesting.APIServer
+	xds string
 	// addresses counts those that newAddress has returned.
 	addresses int
 }
 
 // install uses only what all releases promise: their manifests, flags and configuration.
-func install(t *testing.T, source string) *installation {
+func install(t *testing.T, v version) *installation {
 	t.Helper()
 	ctrllog.SetLogger(logr.Discard()) // It would get the warnings of admission, whose texts can change.
 	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
-		Webhooks: envtest.WebhookInstallOptions{Paths: []string{filepath.Join(source, "config/webhook/manifests.yaml")}},
+		Webhooks: envtest.WebhookInstallOptions{Paths: []string{filepath.Join(v.source, "config/webhook/manifests.yaml")}},
 	})
 	noError(t, err)
 	t.Cleanup(func() { noError(t, api.Stop()) })
-	if source != checkout {
-		api.InstallCRDFiles(t, filepath.Join(source, "config/crd/bases"))
+	if v.source != checkout {
+		api.InstallCRDFiles(t, filepath.Join(v.source, "config/crd/bases"))
 	}
 	for _, o := range []client.Object{
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: gangwayNamespace}},
@@ -59,16 +67,16 @@ func install(t *testing.T, source string) *installation {
 		ObjectMeta: metav1.ObjectMeta{Name: "default", UID: "default"}, Status: schedulingv1beta1.QueueStatus{State: schedulingv1beta1.QueueStateOpen},
 	})
 
-	g := &installation{api: api, source: source, xds: gangwaytesting.FreeAddress(t)}
+	g := &installation{version: v, api: api, xds: gangwaytesting.FreeAddress(t)}
 	kubeconfig := writeFile(t, filepath.Join(t.TempDir(), "kubeconfig"), api.Environment.KubeConfig)
 	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, "+
 		"leaderElection: {enabled: false}, dataPlane: {image: gangway, controlPlaneAddress: 'control-plane:18000'}}",
 		g.xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
-	g.start(t, "gangway-gateway", "--kubeconfig="+kubeconfig, "--namespace="+gangwayNamespace,
+	start(t, "control-plane", v.controlPlane, "--kubeconfig="+kubeconfig, "--namespace="+gangwayNamespace,
 		"--config="+writeFile(t, filepath.Join(t.TempDir(), "config.yaml"), configuration))
 
 	webhooks, health := api.Environment.WebhookInstallOptions, gangwaytesting.FreeAddress(t)
-	g.start(t, "gangway", "--kubeconfig="+kubeconfig, "--namespace="+gangwayNamespace, "--leader-elect=false",
+	start(t, "manager", v.manager, "--kubeconfig="+kubeconfig, "--namespace="+gangwayNamespace, "--leader-elect=false",
 		"--webhook-host="+webhooks.LocalServingHost,
 		fmt.Sprintf("--webhook-bind-address=%s:%d", webhooks.LocalServingHost, webhooks.LocalServingPort),
 		"--health-probe-bind-address="+health, "--metrics-bind-address="+gangwaytesting.FreeAddress(t))
@@ -77,12 +85,12 @@ func install(t *testing.T, source string) *installation {
 }
 
 // start runs a program until the test ends. Its log is in dist/test-logs, because it would bury the differences.
-func (g *installation) start(t *testing.T, program string, args ...string) {
+func start(t *testing.T, logName, program string, args ...string) {
 	t.Helper()
-	log, err := os.OpenFile(writeFile(t, filepath.Join(checkout, "dist/test-logs/behavior", program+".log"), nil), os.O_WRONLY|os.O_APPEND, 0)
+	log, err := os.Create(writeFile(t, filepath.Join(checkout, "dist/test-logs/behavior", logName+".log"), nil))
 	noError(t, err)
 	defer log.Close()
-	cmd := exec.CommandContext(t.Context(), filepath.Join(g.source, "bin", program), args...)
+	cmd := exec.CommandContext(t.Context(), program, args...)
 	cmd.Stdout, cmd.Stderr = log, log
 	noError(t, cmd.Start())
 	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
@@ -97,7 +105,7 @@ func (g *installation) startDataPlane(t *testing.T, ns string) string {
 		writeFile(t, filepath.Join(dir, name), content)
 	}
 	address, admin := g.newAddress(), gangwaytesting.FreeAddress(t)
-	g.start(t, "gangway-proxy", "--node="+ns+"/llm/data-plane", "--control-plane="+g.xds, "--tls-dir="+dir, "--address="+address, "--admin-bind-address="+admin)
+	start(t, "data-plane-"+ns, g.dataPlane, "--node="+ns+"/llm/data-plane", "--control-plane="+g.xds, "--tls-dir="+dir, "--address="+address, "--admin-bind-address="+admin)
 	waitUntilReady(t, "the data plane of "+ns, admin)
 	return fmt.Sprintf("%s:%d", address, listenerPort)
 }

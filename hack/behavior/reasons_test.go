@@ -11,24 +11,43 @@ import (
 	"sigs.k8s.io/yaml"
 )
 
-// checkReasons returns an error unless the text of differences.yaml explains exactly the differences of the next release.
-func checkReasons(found []string, reasons []byte, next string) error {
-	var entries []struct {
-		Release     string   `json:"release"`
-		Reason      string   `json:"reason"`
-		Differences []string `json:"differences"`
+// reasons is the content of differences.yaml.
+type reasons []struct {
+	Release     string   `json:"release"`
+	Reason      string   `json:"reason"`
+	Differences []string `json:"differences"`
+}
+
+func parseReasons(t *testing.T, text []byte) (r reasons) {
+	t.Helper()
+	if err := yaml.UnmarshalStrict(text, &r); err != nil {
+		t.Fatalf("differences.yaml: %v", err)
 	}
-	if err := yaml.UnmarshalStrict(reasons, &entries); err != nil {
-		return fmt.Errorf("differences.yaml: %w", err)
-	}
-	var problems []error
+	return r
+}
+
+// explain returns an error for the differences that have no reason.
+func (r reasons) explain(found []string) error {
 	unexplained := slices.Clone(found)
-	for _, entry := range entries {
-		switch {
-		case entry.Release != next:
+	for _, entry := range r {
+		for _, line := range entry.Differences {
+			unexplained = slices.DeleteFunc(unexplained, pattern(line).MatchString)
+		}
+	}
+	if len(unexplained) > 0 {
+		return fmt.Errorf("these differences have no reason in hack/behavior/differences.yaml:\n%s", strings.Join(unexplained, "\n"))
+	}
+	return nil
+}
+
+// check returns an error unless the reasons are for exactly the differences of the next release.
+func (r reasons) check(found []string, next string) error {
+	problems := []error{r.explain(found)}
+	for _, entry := range r {
+		if entry.Release != next {
 			problems = append(problems, fmt.Errorf("differences.yaml has %q for the release %q, but the next one is %s; remove it", entry.Differences, entry.Release, next))
-			continue
-		case strings.TrimSpace(entry.Reason) == "":
+		}
+		if strings.TrimSpace(entry.Reason) == "" {
 			problems = append(problems, fmt.Errorf("differences.yaml has no reason for %q", entry.Differences))
 		}
 		for _, line := range entry.Differences {
@@ -37,13 +56,8 @@ func checkReasons(found []string, reasons []byte, next string) error {
 				problems = append(problems, fmt.Errorf("differences.yaml has %q, which could excuse any change; name the field, and what happens to it", line))
 			case !slices.ContainsFunc(found, pattern(line).MatchString):
 				problems = append(problems, fmt.Errorf("differences.yaml has %q, which no longer occurs; remove it", line))
-			default:
-				unexplained = slices.DeleteFunc(unexplained, pattern(line).MatchString)
 			}
 		}
-	}
-	if len(unexplained) > 0 {
-		problems = append(problems, fmt.Errorf("these differences have no reason in hack/behavior/differences.yaml:\n%s", strings.Join(unexplained, "\n")))
 	}
 	return errors.Join(problems...)
 }
@@ -58,7 +72,7 @@ func pattern(line string) *regexp.Regexp {
 
 func TestEachDifferenceNeedsAReason(t *testing.T) {
 	found := []string{`chat: Pod a: args: adds "--fast"`, `chat: Pod b: args: adds "--fast"`}
-	for reasons, want := range map[string]string{
+	for text, want := range map[string]string{
 		`- {release: 0.5.0, reason: faster, differences: ['chat: Pod *: args: adds "--fast"']}`:  "",
 		`- {release: 0.5.0, reason: faster, differences: ['chat: Pod a: args: adds *']}`:         "chat: Pod b",
 		`- {release: 0.5.0, reason: faster, differences: ['*: args: adds *', '*: env: adds *']}`: `"*: env: adds *", which no longer occurs`,
@@ -69,11 +83,11 @@ func TestEachDifferenceNeedsAReason(t *testing.T) {
 		`# no entries`: "chat: Pod a",
 	} {
 		got := ""
-		if err := checkReasons(found, []byte(reasons), "0.5.0"); err != nil {
+		if err := parseReasons(t, []byte(text)).check(found, "0.5.0"); err != nil {
 			got = err.Error()
 		}
 		if (got == "") != (want == "") || !strings.Contains(got, want) {
-			t.Errorf("%s: got %q, want %q", reasons, got, want)
+			t.Errorf("%s: got %q, want %q", text, got, want)
 		}
 	}
 }
