@@ -103,9 +103,7 @@ func (r *ModelServingReconciler) Reconcile(ctx context.Context, req ctrl.Request
 	if pending := r.own.missingIn(snapshot); pending != nil {
 		return r.waitForCache(ctx, snapshot, pending)
 	}
-	if err := r.reserved.addTo(snapshot); err != nil {
-		return ctrl.Result{}, err
-	}
+	r.reserved.addTo(snapshot)
 	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
 	p := r.compute(ctx, snapshot, now)

@@ -33,13 +33,9 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory) error {
+func setupModelServing(mgr ctrl.Manager, opts Options, capabilities *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
 	indexer := mgr.GetFieldIndexer()
 	if err := gather.Index(context.Background(), indexer); err != nil {
-		return err
-	}
-	gangScheduler, err := newSchedulerObjects(mgr)
-	if err != nil {
 		return err
 	}
 	plans := &memos{off: len(opts.Namespaces) > 0}

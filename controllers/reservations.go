@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"time"
 
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -11,12 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
+	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
 // reservations are what Volcano keeps for gangs that wait for nodes. The manager's cache has only the PodGroups of
 // ModelServings, but any workload can hold a queue, also a VLLMService.
-type reservations struct{ informer toolscache.SharedIndexInformer }
+type reservations struct {
+	informer toolscache.SharedIndexInformer
+}
 
 // indexReserving is the name of the index of PodGroups with a reservation, and its only value.
 const indexReserving = "reserving"
@@ -28,7 +33,7 @@ func newReservations(c client.WithWatch) (reservations, error) {
 	}
 	err = all.informer.SetTransform(func(obj any) (any, error) {
 		if pg, isGang := obj.(*volcano.PodGroup); isGang {
-			return volcano.KeepReservation(pg), nil
+			return volcano.KeepWaiting(pg), nil
 		}
 		return obj, nil
 	})
@@ -73,21 +78,50 @@ func (r reservations) run(ctx context.Context, changed func()) error {
 }
 
 // addTo adds the reservations to the snapshot of a model with a gang that Volcano has not admitted.
-func (r reservations) addTo(s state.Snapshot) error {
+func (r reservations) addTo(s state.Snapshot) {
 	scheduler, isVolcano := schedulers.Of(gang.Support(s.Gang)).Scheduler.(*volcano.Scheduler)
 	if !isVolcano || !slices.ContainsFunc(s.PodGroups, volcano.AwaitsAdmission) {
-		return nil
+		return
 	}
 	if !r.informer.HasSynced() {
 		scheduler.RecallHold(s.ModelServing.Status.Conditions) // A new leader keeps the message until it knows better.
-		return nil
+		return
 	}
-	reserving, err := r.informer.GetIndexer().ByIndex(indexReserving, indexReserving)
-	if err != nil {
-		return fmt.Errorf("list the PodGroups that wait for nodes: %w", err)
-	}
+	scheduler.Queue.Reservations = r.list()
+}
+
+func (r reservations) list() (all []volcano.Reservation) {
+	reserving, _ := r.informer.GetIndexer().ByIndex(indexReserving, indexReserving) // The index exists.
 	for _, pg := range reserving {
-		scheduler.Queue.Reservations = append(scheduler.Queue.Reservations, *volcano.ReservationOf(pg.(*volcano.PodGroup)))
+		all = append(all, *volcano.ReservationOf(pg.(*volcano.PodGroup)))
 	}
-	return nil
+	return all
+}
+
+// queueCheck is how often the queue is read for a VLLMService whose Pods wait. Its changes start no pass.
+const queueCheck = 10 * time.Second
+
+// explainPods tells the Pods of a VLLMService what keeps them out of their queue. It returns when to do so again, or 0.
+func (s *schedulerObjects) explainPods(ctx context.Context, snapshot *vllm.Snapshot) (again time.Duration, err error) {
+	if !slices.ContainsFunc(snapshot.Pods, volcano.IsWaiting) {
+		return 0, nil
+	}
+	gangs := s.reservations.informer
+	snapshot.Pods = slices.Clone(snapshot.Pods)
+	for i, pod := range snapshot.Pods {
+		cached, _, _ := gangs.GetStore().GetByKey(toolscache.NewObjectName(pod.Namespace, volcano.API.GangOf(pod)).String()) // A map has no errors.
+		switch pg, exists := cached.(*volcano.PodGroup); {
+		case !volcano.IsWaiting(pod):
+		case !gangs.HasSynced():
+			snapshot.Pods[i] = volcano.RecallPod(pod, snapshot.VLLMService.Status.Conditions)
+		case exists && volcano.AwaitsAdmission(pg):
+			scheduler, err := volcano.Observe(ctx, s.get, gang.Support{}, map[string]string{names.AnnotationQueue: pg.Spec.Queue})
+			if err != nil {
+				return 0, err
+			}
+			scheduler.Queue.Reservations = s.reservations.list()
+			snapshot.Pods[i] = scheduler.ExplainPod(pod, pg)
+		}
+	}
+	return queueCheck, nil
 }

@@ -91,11 +91,15 @@ func SetupWithManager(mgr ctrl.Manager, opts Options) error {
 	if err != nil {
 		return err
 	}
+	gangScheduler, err := newSchedulerObjects(mgr)
+	if err != nil {
+		return err
+	}
 	policies := admitted.NewMemory()
-	if err := setupModelServing(mgr, opts, capabilities, routes, downloads, policies); err != nil {
+	if err := setupModelServing(mgr, opts, capabilities, routes, downloads, policies, gangScheduler); err != nil {
 		return fmt.Errorf("set up the ModelServing controller: %w", err)
 	}
-	if err := setupVLLMService(mgr, opts, capabilities, routes, downloads, policies); err != nil {
+	if err := setupVLLMService(mgr, opts, capabilities, routes, downloads, policies, gangScheduler); err != nil {
 		return fmt.Errorf("set up the VLLMService controller: %w", err)
 	}
 	if err := setupRoleScaling(mgr, opts, capabilities); err != nil {

@@ -45,6 +45,7 @@ const vllmServiceController = "vllmservice"
 type VLLMServiceReconciler struct {
 	client   client.Client
 	gather   *gather.VLLMServices
+	volcano  *schedulerObjects
 	writer   *apply.Writer
 	admitted *admitted.Memory
 	clock    clock.PassiveClock
@@ -78,6 +79,10 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 	if err != nil {
 		return ctrl.Result{}, err
 	}
+	recheck, err := r.volcano.explainPods(ctx, &snapshot)
+	if err != nil {
+		return ctrl.Result{}, err
+	}
 	now, undone := r.clock.Now(), undoAdmission(r.admitted, &snapshot.Route)
 	planStart := time.Now()
 	p := vllm.Compute(snapshot, now)
@@ -106,7 +111,7 @@ func (r *VLLMServiceReconciler) Reconcile(ctx context.Context, req ctrl.Request)
 		return ctrl.Result{RequeueAfter: earlier(r.failures.When(req), p.RequeueAfter)}, nil
 	}
 	r.failures.Forget(req)
-	return ctrl.Result{RequeueAfter: p.RequeueAfter}, nil
+	return ctrl.Result{RequeueAfter: earlier(recheck, p.RequeueAfter)}, nil
 }
 
 // emit emits and logs Events. Call it after the status update that they describe.
@@ -119,13 +124,14 @@ func (r *VLLMServiceReconciler) emit(ctx context.Context, v *aiinfrav1alpha1.VLL
 }
 
 // setupVLLMService registers the controller of VLLMServices.
-func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory) error {
+func setupVLLMService(mgr ctrl.Manager, opts Options, caps *Capabilities, routes *routes, downloads *downloads, policies *admitted.Memory, gangScheduler *schedulerObjects) error {
 	pods, err := vllmPods(mgr, opts.Namespaces)
 	if err != nil {
 		return err
 	}
 	r := &VLLMServiceReconciler{
 		admitted: policies,
+		volcano:  gangScheduler,
 		client:   mgr.GetClient(),
 		gather: &gather.VLLMServices{
 			Cache: mgr.GetCache(), Live: mgr.GetAPIReader(), Routes: routes.Routes, Pods: pods, Downloads: downloads,

@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -40,6 +41,9 @@ func keepStatus(obj any) (any, error) {
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds, kept.Spec.NodeName = pod.DeletionGracePeriodSeconds, pod.Spec.NodeName
 	deletioncost.Copy(kept, pod)
+	if volcano.IsWaiting(pod) { // Its gang and its requests say why.
+		kept.Annotations, kept.Spec = pod.Annotations, pod.Spec
+	}
 	return kept, nil
 }
 

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -181,7 +182,29 @@ func TestModelThatFitsNoNodeHoldsItsQueue(t *testing.T) {
 		t.Errorf("the status tells of another namespace: %s", status)
 	}
 
+	v := &aiinfrav1alpha1.VLLMService{
+		ObjectMeta: metav1.ObjectMeta{Namespace: big.Namespace, Name: "small"},
+		Spec: aiinfrav1alpha1.VLLMServiceSpec{
+			Image: imageName(1), ModelName: "small", ModelPath: "/model", SchedulerName: names.SchedulerVolcano,
+			PodAnnotations: map[string]string{names.AnnotationQueue: queue.Name},
+			Resources:      neighbor.Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Resources,
+		},
+	}
+	create(t, v)
+	gangwaytesting.Eventually(t, "a VLLMService names the queue", func(ctx context.Context) error {
+		if err := k8s.Get(ctx, client.ObjectKeyFromObject(v), v); err != nil {
+			return err
+		}
+		const held = `is held by ModelServing "big"`
+		why := pluginOutput(t, "why", "vllm/small", "-n", v.Namespace, "--as=viewer")
+		if status := fmt.Sprint(v.Status.Conditions); !strings.Contains(status, held) || !strings.Contains(why, held) || strings.Contains(why, "add nodes") {
+			return fmt.Errorf("the status is %s, and why says %s", status, why)
+		}
+		return nil
+	})
+
 	// Both ways out work. With 14 GPUs, the queue admits one more model.
+	kubectl(t, "delete", "vllm/small", "-n", v.Namespace, "--cascade=foreground")
 	kubectl(t, "delete", "ms/single", "-n", stranger.Namespace, "--cascade=foreground")
 	kubectl(t, "patch", "queue", queue.Name, "--type=merge", "-p", `{"spec": {"capability": {"nvidia.com/gpu": "14"}}}`)
 	waitReady(t, neighbor)

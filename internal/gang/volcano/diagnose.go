@@ -18,11 +18,7 @@ func (s *Scheduler) Diagnose(o gang.Object, waiting []*corev1.Pod) (message stri
 	if len(pg.Spec.SubGroupPolicy) > 0 {
 		role = pg.Spec.SubGroupPolicy[0].NetworkTopology // All roles have the same rolePolicy.
 	}
-	obstacles = s.Queue.shortages(waiting)
-	if len(obstacles) == 0 {
-		obstacles = append(obstacles, s.Queue.whyHeld(pg))
-	}
-	obstacles = append(obstacles, constraint(group, "groupPolicy", "the group"), constraint(role, "rolePolicy", "each role replica"))
+	obstacles = append(s.Queue.obstacles(pg, waiting), constraint(group, "groupPolicy", "the group"), constraint(role, "rolePolicy", "each role replica"))
 	// Only the required Pods preempt, and a running gang has them.
 	if pg.Spec.PriorityClassName != "" && pg.Status.Phase != schedulingv1beta1.PodGroupRunning &&
 		slices.ContainsFunc(waiting, func(p *corev1.Pod) bool { return mayPreempt(&p.Spec) }) {

@@ -182,6 +182,17 @@ const shortageAdvice = "; raise the capability, or free some of it"
 
 var shortagePattern = regexp.MustCompile(`queue "[^;]+` + shortageAdvice)
 
+// obstacles names what the queue lacks for the waiting Pods of a gang or, if that is nothing, what holds it.
+func (q *Queue) obstacles(pg *PodGroup, waiting []*corev1.Pod) []string {
+	if found := q.shortages(waiting); len(found) > 0 {
+		return found
+	}
+	if why := q.whyHeld(pg); why != "" {
+		return []string{why}
+	}
+	return nil
+}
+
 // shortages names the resources of which a queue has too little left for Pods. It leaves out how much is left, which
 // changes with every Pod of other workloads.
 func (q *Queue) shortages(pods []*corev1.Pod) []string {

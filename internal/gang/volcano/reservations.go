@@ -12,8 +12,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
-
-	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 // Volcano first admits a gang to its queue, and only then looks for nodes. It admits one if its minResources fit into the
@@ -24,10 +22,10 @@ import (
 // Reservation is what Volcano keeps for a gang that it has admitted, and has found no nodes for.
 type Reservation struct {
 	Namespace, PodGroup string
-	// ModelServing is "" for the gang of another workload.
-	ModelServing string
-	Queue        string
-	Resources    corev1.ResourceList
+	// Workload has the kind and the name of what controls the PodGroup.
+	Workload  string
+	Queue     string
+	Resources corev1.ResourceList
 }
 
 // ReservationOf returns nil for a gang that has none, and for one that Volcano has not tried to place yet.
@@ -36,9 +34,16 @@ func ReservationOf(pg *PodGroup) *Reservation {
 		return nil
 	}
 	return &Reservation{
-		Namespace: pg.Namespace, PodGroup: pg.Name, ModelServing: pg.Labels[naming.LabelModelServing],
+		Namespace: pg.Namespace, PodGroup: pg.Name, Workload: workloadOf(pg),
 		Queue: API.State(pg).Queue, Resources: *pg.Spec.MinResources,
 	}
+}
+
+func workloadOf(pg *PodGroup) string {
+	if owner := metav1.GetControllerOfNoCopy(pg); owner != nil {
+		return fmt.Sprintf("%s %q", owner.Kind, owner.Name)
+	}
+	return fmt.Sprintf("PodGroup %q", pg.Name)
 }
 
 // SameReservation reports whether two versions of a PodGroup have the same.
@@ -46,11 +51,11 @@ func SameReservation(a, b *PodGroup) bool {
 	return equality.Semantic.DeepEqual(ReservationOf(a), ReservationOf(b))
 }
 
-// KeepReservation returns a PodGroup without the fields that ReservationOf does not read, for a cache of all PodGroups.
-func KeepReservation(pg *PodGroup) *PodGroup {
+// KeepWaiting reduces a PodGroup for a cache of all of them. Of one that runs, only the name is left.
+func KeepWaiting(pg *PodGroup) *PodGroup {
 	kept := &PodGroup{ObjectMeta: metav1.ObjectMeta{Namespace: pg.Namespace, Name: pg.Name, ResourceVersion: pg.ResourceVersion}}
-	if ReservationOf(pg) != nil {
-		kept.Labels, kept.Status = pg.Labels, pg.Status
+	if ReservationOf(pg) != nil || AwaitsAdmission(pg) {
+		kept.OwnerReferences, kept.Status = pg.OwnerReferences, pg.Status
 		kept.Spec.Queue, kept.Spec.MinResources = pg.Spec.Queue, pg.Spec.MinResources
 	}
 	return kept
@@ -119,7 +124,7 @@ func (q *Queue) whyClusterIsHeld(pg *PodGroup, others []Reservation) string {
 	}
 	for _, name := range needed {
 		holders := slices.DeleteFunc(slices.Clone(others), func(r Reservation) bool {
-			isSameModel := r.Namespace == pg.Namespace && r.ModelServing == pg.Labels[naming.LabelModelServing]
+			isSameModel := r.Namespace == pg.Namespace && r.Workload == workloadOf(pg)
 			return isSameModel || !r.has(name)
 		})
 		if len(holders) > 0 {
@@ -139,12 +144,8 @@ func (r Reservation) has(name corev1.ResourceName) bool {
 func describeHolders(holders []Reservation, namespace string) string {
 	var named []string
 	for _, r := range holders {
-		switch {
-		case r.Namespace != namespace:
-		case r.ModelServing != "":
-			named = append(named, fmt.Sprintf("ModelServing %q", r.ModelServing))
-		default:
-			named = append(named, fmt.Sprintf("PodGroup %q", r.PodGroup))
+		if r.Namespace == namespace {
+			named = append(named, r.Workload)
 		}
 	}
 	hasOtherNamespace := len(named) < len(holders)

@@ -10,7 +10,6 @@ import (
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/naming"
 )
 
 func gpus(n int64) corev1.ResourceList {
@@ -24,7 +23,7 @@ func waitingGang(namespace, model, queue string, phase schedulingv1beta1.PodGrou
 		needs["nvidia.com/gpu"] = gpus(gpuCount)["nvidia.com/gpu"]
 	}
 	return &volcano.PodGroup{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: model + "-0", Labels: map[string]string{naming.LabelModelServing: model}},
+		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: model + "-0", OwnerReferences: []metav1.OwnerReference{{Kind: "ModelServing", Name: model, Controller: new(true)}}},
 		Spec:       schedulingv1beta1.PodGroupSpec{Queue: queue, MinResources: &needs},
 		Status: schedulingv1beta1.PodGroupStatus{Phase: phase, Conditions: []schedulingv1beta1.PodGroupCondition{{
 			Type: schedulingv1beta1.PodGroupUnschedulableType, Status: corev1.ConditionTrue, Message: "1/1 tasks in gang unschedulable",
@@ -37,7 +36,7 @@ func TestWhatHoldsAQueue(t *testing.T) {
 		return waitingGang(namespace, model, queue, "Inqueue", gpuCount)
 	}
 	job, sibling, untried := admitted("a", "job", "q", 10), admitted("a", "small", "q", 10), admitted("a", "new", "q", 10)
-	job.Labels, sibling.Name, untried.Status.Conditions = nil, "small-1", nil
+	job.OwnerReferences, sibling.Name, untried.Status.Conditions = nil, "small-1", nil
 	limit := func(queue string, allocated int64) []volcano.Limit {
 		return []volcano.Limit{{Queue: queue, Capability: gpus(12), Allocated: gpus(allocated)}}
 	}
@@ -68,7 +67,7 @@ func TestWhatHoldsAQueue(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			s := &volcano.Scheduler{Queue: volcano.Queue{Name: "q", Limits: tc.limits}}
 			for _, pg := range tc.others {
-				if r := volcano.ReservationOf(volcano.KeepReservation(pg)); r != nil {
+				if r := volcano.ReservationOf(volcano.KeepWaiting(pg)); r != nil {
 					s.Queue.Reservations = append(s.Queue.Reservations, *r)
 				}
 			}
@@ -87,6 +86,12 @@ func TestWhatHoldsAQueue(t *testing.T) {
 			user.RecallHold([]metav1.Condition{{}, {Message: "no nodes; " + got + "; more"}, {}})
 			if recalled := diagnose(user, "Pending"); recalled != got {
 				t.Errorf("recalled %q, want %q", recalled, got)
+			}
+			pod := &corev1.Pod{Status: corev1.PodStatus{Conditions: []corev1.PodCondition{{Type: "PodScheduled", Reason: "Unschedulable", Message: "not ready"}}}}
+			explained := s.ExplainPod(pod, waitingGang("a", "small", "q", "Pending", 4)).Status.Conditions[0].Message
+			recalled := volcano.RecallPod(pod, []metav1.Condition{{}, {Message: explained}}).Status.Conditions[0].Message
+			if want := strings.TrimSuffix("not ready; "+got, "; "); explained != want || recalled != want {
+				t.Errorf("the Pod of a Deployment gets %q, and %q is recalled; want %q", explained, recalled, want)
 			}
 			if got := diagnose(s, "Inqueue") + diagnose(user, "Inqueue"); got != "" {
 				t.Errorf("a gang that is admitted gets %q", got)
