@@ -23,6 +23,10 @@ var engineEntries = []entry{
 		advice: ways{`give each its own scope.roles`: `spec.plugins.0.scope.roles: [prefill], spec.plugins.1.scope.roles: [decode]`},
 	},
 	{
+		rule: "engine-plugins", given: given(modelServing, `container: `+sglangContainer+`, spec.plugins: [{name: vllm}, {name: sglang}]`), harm: doesNotRun, because: "starts no engine",
+		advice: ways{`remove one`: `spec.plugins.0: null`},
+	},
+	{
 		rule: "engine-container", given: given(modelServing, plugin, `container: `+sglangContainer), harm: doesNotRun, because: "starts no engine",
 		advice: ways{`change the plugins`: `spec.plugins: [{name: sglang}]`},
 	},

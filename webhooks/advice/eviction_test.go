@@ -66,6 +66,10 @@ var evictionEntries = []entry{
 		advice: ways{`lower it to 0`: `eviction.roleMinAvailable.server: 0`, `use 2 replicas`: `role.replicas: 2`, `set maxSurge of the role to 1`: `role.maxSurge: 1`},
 	},
 	{
+		rule: "eviction-never", given: given(modelServing, twoRoles, byRoles, `role.replicas: 1, role2.replicas: 1, eviction.minAvailable: 2`), harm: drainNeverEnds, because: "refused",
+		advice: ways{`set maxSurge of each role to 1`: `role.maxSurge: 1, role2.maxSurge: 1`},
+	},
+	{
 		rule: "eviction-never", given: given(modelServing, threeByThree, `spec.recoveryPolicy: ServingGroupRecreate, eviction: {protectionLevel: Role, roleMinAvailable: {server: 1}}`),
 		harm: drainNeverEnds, because: "refused",
 		advice: ways{`use protectionLevel ServingGroup with minAvailable`: `eviction: {protectionLevel: ServingGroup, minAvailable: 1}`, `recoveryPolicy RoleRecreate`: `spec.recoveryPolicy: RoleRecreate`},

@@ -78,6 +78,10 @@ var rolloutEntries = []entry{
 		advice: ways{`use a percentage from 1% to 100%`: `rollout.roleCoordination.maxSkew: 100%`},
 	},
 	{
+		rule: "role-configuration", given: given(modelServing, twoRoles, coordinated, `rollout.type: null`), harm: callsOtherVersion, because: "a new prefill",
+		advice: ways{`set spec.rolloutStrategy.type to RoleRollingUpdate`: byRoles},
+	},
+	{
 		rule: "coordination-role", given: given(modelServing, twoRoles, coordinated, `rollout.roleCoordination.dependencies.0.dependsOn: [decoder]`), harm: callsOtherVersion, because: "a new prefill",
 		advice: ways{`did you mean "decode"?`: `rollout.roleCoordination.dependencies.0.dependsOn: [decode]`},
 	},

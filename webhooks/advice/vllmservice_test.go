@@ -158,6 +158,10 @@ var vllmServiceEntries = []entry{
 		advice: ways{`remove rollingUpdate`: `spec.strategy.rollingUpdate: null`, `use type RollingUpdate`: `spec.strategy.type: RollingUpdate`},
 	},
 	{
+		rule: "vllm-strategy", given: given(vllmService, `spec.strategy.rollingUpdate: {maxUnavailable: 0, maxSurge: 0}`), harm: doesNotRun, because: "may not be 0",
+		advice: ways{`increase it`: `spec.strategy.rollingUpdate.maxUnavailable: 1`, `or maxSurge, to 1`: `spec.strategy.rollingUpdate.maxSurge: 1`},
+	},
+	{
 		rule: "shm-size", given: given(vllmService, `spec.shmSize: "0"`), harm: sharedMemoryHasNoLimit, because: "no limit",
 		advice: ways{`use for example 8Gi`: `spec.shmSize: 8Gi`, `remove it`: `spec.shmSize: null`},
 	},

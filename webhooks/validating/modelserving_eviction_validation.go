@@ -116,7 +116,7 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 	}
 	allSurge := !slices.ContainsFunc(ms.Spec.Template.Roles, func(r workloadv1alpha1.Role) bool { return !drainSurges(ms, &r) })
 	if n := ptr.Deref(ms.Spec.Replicas, 1); n > 0 && blocksDrains(s.Groups.Of(n), n, allSurge) {
-		warnings = append(warnings, neverEvicts(ms, evictionstrategy.Path.Child(evictionstrategy.FieldGroups), s.Groups, n))
+		warnings = append(warnings, neverEvicts(ms, evictionstrategy.Path.Child(evictionstrategy.FieldGroups), s.Groups, n, "each role"))
 	}
 	for i := range ms.Spec.Template.Roles {
 		role := &ms.Spec.Template.Roles[i]
@@ -131,15 +131,15 @@ func evictionWarnings(ms *workloadv1alpha1.ModelServing) []Warning {
 			warnings = append(warnings, warnEvictionNever.warn(path,
 				"ServingGroupRecreate recreates all replicas after an eviction: use protectionLevel ServingGroup with minAvailable, or recoveryPolicy RoleRecreate"))
 		case blocksDrains(minimum, n, surges):
-			warnings = append(warnings, neverEvicts(ms, path, s.Roles[role.Name], n))
+			warnings = append(warnings, neverEvicts(ms, path, s.Roles[role.Name], n, "the role"))
 		}
 	}
 	return warnings
 }
 
 // neverEvicts names only the ways out that work for a minimum. A percentage grows with the replicas, and a maxSurge makes
-// up only for the one replica that is evicted.
-func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32) Warning {
+// up only for the one replica that is evicted. roles says which of them need one with RoleRollingUpdate.
+func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum evictionstrategy.Minimum, replicas int32, roles string) Warning {
 	required := minimum.Of(replicas)
 	ways := fmt.Sprintf("lower it to %d", replicas-1)
 	// Even 99% leaves one of 100 replicas.
@@ -152,7 +152,7 @@ func neverEvicts(ms *workloadv1alpha1.ModelServing, path *field.Path, minimum ev
 	switch {
 	case required > int(replicas):
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
-		ways += ", or set maxSurge of the role to 1"
+		ways += ", or set maxSurge of " + roles + " to 1"
 	default:
 		ways += ", or set rollingUpdateConfiguration.maxSurge to 1"
 	}
