@@ -3,6 +3,7 @@ package advice
 import (
 	"fmt"
 	"maps"
+	"runtime/debug"
 	"slices"
 	"strings"
 	"testing"
@@ -65,6 +66,7 @@ func TestAdviceMendsTheFault(t *testing.T) {
 	for _, e := range entries {
 		t.Run(e.rule, func(t *testing.T) {
 			t.Parallel()
+			defer failInsteadOfPanic(t)
 			broken := newWorld(t, e.given...)
 			if e.update != "" {
 				broken = broken.updated(e.update)
@@ -92,6 +94,13 @@ func TestAdviceMendsTheFault(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// failInsteadOfPanic is for a harm that misses an object. A panic would end all tests, and leave the API server running.
+func failInsteadOfPanic(t *testing.T) {
+	if cause := recover(); cause != nil {
+		t.Errorf("%v\n%s", cause, debug.Stack())
 	}
 }
 

@@ -86,10 +86,10 @@ func (w *world) send(r request) (delivery, error) {
 	if err := w.dryRun(d.route.HTTPRoute).err; err != nil {
 		return delivery{}, err
 	}
-	_, snapshot := w.translate()
-	if snapshot == nil {
+	if w.value("class.spec.controllerName") != names.GatewayController {
 		return w.sendThroughOtherGateway(r)
 	}
+	_, snapshot := w.translate()
 	post := &http.Request{Method: http.MethodPost, Host: d.route.Ref.Host, URL: &url.URL{Path: r.path}, Header: http.Header{}}
 	bymodel.Select(post, r.model)
 	listeners := d.route.Gateway.Spec.Listeners
