@@ -3,7 +3,6 @@ package controllers
 import (
 	"context"
 	"fmt"
-	"time"
 
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/client-go/util/workqueue"
@@ -16,11 +15,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/gangway-serving/gangway/internal/admitted"
+	"github.com/gangway-serving/gangway/internal/kube/served"
 )
-
-// schemaDelay is the time that API servers get to use a changed CRD. Until they do, they still drop its new fields, and no
-// event tells when that ends.
-const schemaDelay = 5 * time.Second
 
 // writtenKinds are the kinds of other projects' CRDs that Gangway writes.
 var writtenKinds = map[Capability]string{PodGroups: "PodGroup", HTTPRoutes: "HTTPRoute", ServiceMonitors: "ServiceMonitor"}
@@ -37,7 +33,7 @@ func setupSchemaChanges(mgr ctrl.Manager, opts Options, capabilities *Capabiliti
 	enqueue := func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[schemaChange]) {
 		change := schemaChange{Capability(e.ObjectNew.GetName()), e.ObjectNew.GetGeneration()}
 		if writtenKinds[change.of] != "" && change.generation != e.ObjectOld.GetGeneration() {
-			q.AddAfter(change, schemaDelay)
+			q.AddAfter(change, served.SchemaDelay) // Until then, API servers still drop the new fields.
 		}
 	}
 	writeAgain := func(_ context.Context, change schemaChange) (ctrl.Result, error) {

@@ -6,11 +6,13 @@ import (
 	"fmt"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
@@ -29,6 +31,8 @@ func TestReleasesOfTheGatewayAPI(t *testing.T) {
 
 	template, err := os.ReadFile("testdata/all-kinds.yaml")
 	noError(t, err)
+	// The objects of earlier releases stay, as in a user's cluster. An upgrade drops fields from them without a new generation.
+	var earlier []*unstructured.Unstructured
 	for _, release := range []struct{ version, channel, grant, policy, tls, tcp string }{
 		{"@v1.1.0", "experimental", "v1beta1", "v1alpha3", "v1alpha2", "v1alpha2"},
 		{"@v1.2.1", "experimental", "v1beta1", "v1alpha3", "v1alpha2", "v1alpha2"},
@@ -48,13 +52,17 @@ func TestReleasesOfTheGatewayAPI(t *testing.T) {
 			gangwaytesting.Eventually(t, "create a "+o.GetKind(), func(ctx context.Context) error { return s.Client.Create(ctx, o) })
 			objects = append(objects, o)
 		}
-		for _, o := range objects {
+		for _, o := range slices.Concat(objects, earlier) {
 			gangwaytesting.EventuallyWithin(t, 2*time.Minute, o.GetKind()+release.version, func(ctx context.Context) error {
 				return errors.Join(s.Client.Get(ctx, client.ObjectKeyFromObject(o), o), isAccepted(o), namesRemovedFields(o))
 			})
 		}
+		earlier = append(earlier, slices.DeleteFunc(objects, func(o *unstructured.Unstructured) bool { return !hadRemovedFields.Has(o.GetKind()) })...)
 	}
 }
+
+// hadRemovedFields are the kinds that have lost fields. All releases serve them in the same version.
+var hadRemovedFields = sets.New("Gateway", "HTTPRoute", "GRPCRoute")
 
 // isAccepted checks the conditions wherever the status of a kind has them.
 func isAccepted(o *unstructured.Unstructured) error {
@@ -76,8 +84,8 @@ func isAccepted(o *unstructured.Unstructured) error {
 func namesRemovedFields(o *unstructured.Unstructured) error {
 	spec, status := fmt.Sprint(o.Object["spec"]), fmt.Sprint(o.Object["status"])
 	for _, field := range []string{"frontendValidation", "backendTLS", "idleTimeout"} {
-		if strings.Contains(spec, field) && !strings.Contains(status, field+" is not supported") {
-			return fmt.Errorf("the status does not name %s: %s", field, status)
+		if want := strings.Contains(spec, field); strings.Contains(status, field+" is not supported") != want {
+			return fmt.Errorf("want a status that names %s: %t, got %s", field, want, status)
 		}
 	}
 	const refusal = "reason:UnsupportedValue status:False type:Accepted"

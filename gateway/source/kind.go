@@ -41,6 +41,8 @@ type kind[T client.Object] struct {
 	informer toolscache.SharedIndexInformer
 	// stale: list does not have the latest changes.
 	stale bool
+	// upgraded: the CRD has changed since list was made, so objects can differ although their generations do not.
+	upgraded bool
 
 	list  []T
 	byUID map[types.UID]T
@@ -83,6 +85,9 @@ func (k *kind[T]) watch(ctx context.Context) {
 		}))
 		if errors.Is(err, context.Canceled) {
 			return // GetInformer reports the other errors.
+		}
+		if err := served.AfterUpgrade(ctx, k.manager, k.crd, k.notifyOfUpgrade); err != nil && ctx.Err() == nil {
+			log.Error(err, "Cannot watch for upgrades of the CustomResourceDefinition")
 		}
 	}
 	var informer cache.Informer
@@ -151,21 +156,31 @@ func (k *kind[T]) notify(urgent bool) {
 	k.changes.add(urgent)
 }
 
+func (k *kind[T]) notifyOfUpgrade() {
+	k.mu.Lock()
+	k.upgraded = true
+	k.mu.Unlock()
+	k.notify(false)
+}
+
 // objects returns the pointers of the informer. An object of which only other fields have changed, for example its
-// status, is still the earlier pointer, and is not translated again.
+// status, is still the earlier pointer, and is not translated again. After an upgrade of the CRD, all pointers are new.
 func (k *kind[T]) objects() []T {
 	k.mu.Lock()
-	informer, stale := k.informer, k.stale
-	k.stale = false
+	informer, stale, upgraded := k.informer, k.stale, k.upgraded
+	k.stale, k.upgraded = false, false
 	k.mu.Unlock()
-	if informer == nil || !stale {
+	if informer == nil || !stale && !upgraded {
 		return k.list
 	}
 	stored := informer.GetStore().List()
 	list, byUID := make([]T, 0, len(stored)), make(map[types.UID]T, len(stored))
 	for _, o := range stored {
 		object := o.(T)
-		if before, exists := k.byUID[object.GetUID()]; exists && !k.changed(before, object) {
+		switch before, exists := k.byUID[object.GetUID()]; {
+		case upgraded:
+			object = object.DeepCopyObject().(T)
+		case exists && !k.changed(before, object):
 			object = before
 		}
 		byUID[object.GetUID()] = object

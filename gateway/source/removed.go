@@ -23,7 +23,7 @@ type wholeGateway struct {
 	validating []gatewayv1.SectionName
 }
 
-// addFrontendValidations reads each generation of our Gateways with certificates once without its Go type.
+// addFrontendValidations reads each of our Gateways with certificates without its Go type, once for each of its pointers.
 func (s *Source) addFrontendValidations(ctx context.Context, r *translate.Resources) error {
 	cached, current := r.Gateways, sets.New(r.Gateways...)
 	maps.DeleteFunc(s.wholeGateways, func(g *gatewayv1.Gateway, _ wholeGateway) bool { return !current.Has(g) })

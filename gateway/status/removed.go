@@ -9,15 +9,19 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/kube/served"
 )
 
 // removedFields are those of older experimental CRDs that the Go types lack.
 var removedFields = []struct{ path, effect string }{
-	{"spec.listeners.tls.frontendValidation", "a listener that terminates TLS is not served with it; install Gateway API 1.4 or later, and use spec.tls.frontend"},
+	{"spec.listeners.tls.frontendValidation", "a listener that terminates TLS is not served with it; remove that listener, " +
+		"install Gateway API 1.4 or later, which drops the field, and add the listener again with spec.tls.frontend"},
 	{"spec.backendTLS", "backends get no client certificate; install Gateway API 1.4 or later, and use spec.tls.backend"},
 	{"spec.rules.sessionPersistence.idleTimeout", "idle sessions do not end; use absoluteTimeout"},
 }
@@ -81,6 +85,26 @@ func (w *Writer) checkRemovedFields(ctx context.Context, o client.Object) (strin
 	message := strings.Join(messages, "; ")
 	w.checked.Add(key, message)
 	return message, nil
+}
+
+// followUpgrades checks all objects again when a CRD may have dropped their removedFields.
+func (w *Writer) followUpgrades(ctx context.Context, mgr ctrl.Manager) error {
+	checkAgain := func() {
+		w.checked.Clear()
+		w.mu.Lock()
+		result := w.result
+		w.mu.Unlock()
+		if result != nil {
+			w.triggerGateways(result)
+			w.triggerShared(&translate.Result{}, result)
+		}
+	}
+	for _, resource := range []string{"gateways", "httproutes", "grpcroutes"} {
+		if err := served.AfterUpgrade(ctx, mgr, resource+"."+gatewayv1.GroupName, checkAgain); err != nil {
+			return fmt.Errorf("watch the CRD of %s: %w", resource, err)
+		}
+	}
+	return nil
 }
 
 // hasField looks into all items of the lists on the path.

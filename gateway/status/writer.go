@@ -24,6 +24,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -131,6 +132,9 @@ func SetupWithManager(mgr ctrl.Manager, o Options) (*Writer, error) {
 	if err := w.addControllers(mgr); err != nil {
 		return nil, err
 	}
+	if err := mgr.Add(manager.RunnableFunc(func(ctx context.Context) error { return w.followUpgrades(ctx, mgr) })); err != nil {
+		return nil, err
+	}
 	return w, nil
 }
 
@@ -144,11 +148,15 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 	w.mu.Unlock()
 
 	w.sleepers.publish(result)
-	for name := range result.Gateways {
-		w.gateways.add(name)
-	}
+	w.triggerGateways(result)
 	if last != nil {
 		w.triggerShared(last, result)
+	}
+}
+
+func (w *Writer) triggerGateways(result *translate.Result) {
+	for name := range result.Gateways {
+		w.gateways.add(name)
 	}
 }
 

@@ -77,14 +77,8 @@ func isInstalled(ctx context.Context, mgr ctrl.Manager, resource schema.GroupVer
 	return false, nil
 }
 
-// watchCRD reports the changes of a CRD until the context ends. All callers share one watch, which gets no schemas.
+// watchCRD reports the changes of a CRD until the context ends.
 func watchCRD(ctx context.Context, mgr ctrl.Manager, name string) (<-chan struct{}, error) {
-	crd := &metav1.PartialObjectMetadata{}
-	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
-	informer, err := mgr.GetCache().GetInformer(ctx, crd, cache.BlockUntilSynced(false))
-	if err != nil {
-		return nil, err
-	}
 	changes := make(chan struct{}, 1)
 	notify := func(o any) {
 		if o.(metav1.Object).GetName() == name {
@@ -94,12 +88,26 @@ func watchCRD(ctx context.Context, mgr ctrl.Manager, name string) (<-chan struct
 			}
 		}
 	}
-	registration, err := informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{AddFunc: notify, UpdateFunc: func(_, o any) { notify(o) }})
-	if err != nil {
+	if err := handleCRDs(ctx, mgr, toolscache.ResourceEventHandlerFuncs{AddFunc: notify, UpdateFunc: func(_, o any) { notify(o) }}); err != nil {
 		return nil, err
 	}
-	context.AfterFunc(ctx, func() { _ = informer.RemoveEventHandler(registration) }) // It fails only for a foreign registration.
 	return changes, nil
+}
+
+// handleCRDs gives the events of all CRDs to a handler until the context ends. All callers share one watch, which gets no schemas.
+func handleCRDs(ctx context.Context, mgr ctrl.Manager, h toolscache.ResourceEventHandler) error {
+	crd := &metav1.PartialObjectMetadata{}
+	crd.SetGroupVersionKind(apiextensionsv1.SchemeGroupVersion.WithKind("CustomResourceDefinition"))
+	informer, err := mgr.GetCache().GetInformer(ctx, crd, cache.BlockUntilSynced(false))
+	if err != nil {
+		return err
+	}
+	registration, err := informer.AddEventHandler(h)
+	if err != nil {
+		return err
+	}
+	context.AfterFunc(ctx, func() { _ = informer.RemoveEventHandler(registration) }) // It fails only for a foreign registration.
+	return nil
 }
 
 // Kind watches a custom resource as soon as it is served. The controller does not wait for that. The source of the library
