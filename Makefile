@@ -30,6 +30,9 @@ HELM = $$(command -v helm || echo bin/assets/helm)
 ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/autoscaler ./gateway/identity ./gateway/infra ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks
 unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance ./hack/behavior)
 
+# With PART=main, a phase runs only its tests in hack/main-scenarios.txt, and with PART=rest the others.
+part_of = $$(hack/part.sh '$(PART)' '$(2)' $(1))
+
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
 GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=30m $(TESTFLAGS)
 # The race detector needs cgo and compiles everything again. Large generated APIs compile faster without inlining.
@@ -62,21 +65,27 @@ uninstall: need-helm ## Uninstall, and keep all models and their Pods; optional:
 
 ##@ Test
 
-check: lint need-redis need-python ## Run lint and short unit tests after a change; the first run in a clone takes minutes
-	$(GOTEST) -short $(call unit_packages,all)
+check: lint unit-short ## Run lint and short unit tests after a change; the first run on a machine takes minutes
 	cd hack/programs && $(GOTEST) .
 
-PHASES_RUN = go build -o bin/ ./hack/phases && exec bin/phases $(if $(filter 1,$(SERIAL)),-serial)
+PHASES_RUN = go build -o bin/ ./hack/phases && exec bin/phases -suite=$@ $(if $(filter 1,$(SERIAL)),-serial) $(PHASES)
 # See Variant in internal/testing.
-check test: export GANGWAY_VARIANTS := skip
+check test test-full: export GANGWAY_VARIANTS := skip
 
-test: need-go ## The checks and tests before a pull request, with a list of results; optional: PHASES="lint e2e", SERIAL=1
-	@$(PHASES_RUN) $(PHASES)
+test: need-go ## The unit tests and the main scenario of every feature, with a list of results; optional: PHASES="lint e2e" of any suite, SERIAL=1
+	@$(PHASES_RUN)
 
-test-all: need-go ## Those and all others: variants of scenarios, the website, other versions of Kubernetes, traefik, kind; lists what could not run
-	@$(PHASES_RUN) -all $(PHASES)
+.PHONY: test-full unit-short
+test-full: need-go ## The rest of what a pull request must pass: linters, the race detector, real engines, conformance, more scenarios
+	@$(PHASES_RUN)
+
+test-all: need-go ## Both, with variants of scenarios, and the website, other versions of Kubernetes, traefik, kind; continues where it stopped
+	@$(PHASES_RUN)
 
 unit: unit-go unit-race unit-hack unit-release ## Tests that need no cluster
+
+unit-short: need-redis need-python ## Test all packages that need no API server, with few seeds and without the race detector
+	$(GOTEST) -short $(call unit_packages,all)
 
 unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
@@ -100,7 +109,7 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 
 # Go's test cache does not notice changes of the CRDs that TestMain reads.
 envtest: need-assets need-redis ## Tests against a real API server
-	$(GOTEST) -count=1 $(ENVTEST)
+	$(GOTEST) -count=1 $(call part_of,$(ENVTEST))
 
 .PHONY: behavior
 behavior: need-assets ## Compare what the chart and the samples of the last release do with its record
@@ -109,7 +118,7 @@ behavior: need-assets ## Compare what the chart and the samples of the last rele
 
 e2e: need-prometheus programs build ## End-to-end tests on the local cluster
 	@$(PROVIDE) cert-manager helm
-	$(GOTEST) -count=1 -v ./e2e
+	$(GOTEST) -count=1 -v $(call part_of,./e2e) -forbidden
 
 OLDEST := -bin-dir=$(CURDIR)/bin/oldest/assets -manifest-dir=$(CURDIR)/bin/oldest/manifests
 MAIN_GATEWAY_TESTS := -run='^Test(AddressServes|ModelsAsBackends|HTTPSListener|RequestsDuring)'
@@ -132,9 +141,10 @@ e2e-newest: need-root need-prometheus need-redis programs build need-iproute ## 
 
 e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP through Gangway's Gateway and through traefik; require root
 
+REAL_ENGINE_TESTS := ^Test(VLLM|SGLang)
 e2e-gangway-gateway: need-root programs build need-redis need-python need-iproute llama-server ## Only those through Gangway's Gateway
 	@$(PROVIDE) cert-manager
-	$(GOTEST) -count=1 -parallel=5 -v ./e2e/gateway -skip='^Test(VLLM|SGLang)'
+	$(GOTEST) -count=1 -parallel=5 -v $(call part_of,./e2e/gateway,$(REAL_ENGINE_TESTS))
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute need-python ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
@@ -408,8 +418,12 @@ kind-down: ## Delete the kind cluster, and stop Docker if make started it
 
 ##@ Tools, downloaded or built once
 
-tools: ## The tools of make test
-	@$(PROVIDE) controller-gen crd-ref-docs $(PROGRAMS) cert-manager helm golangci-lint actionlint crds
+tools: test-tools ## The tools of make test and make test-full
+	@$(PROVIDE) controller-gen crd-ref-docs golangci-lint actionlint
+
+.PHONY: test-tools
+test-tools: ## The tools of make test
+	@$(PROVIDE) $(PROGRAMS) cert-manager helm crds
 
 programs: need-linux ## The programs and CRDs of the local cluster
 	@$(PROVIDE) $(PROGRAMS) crds

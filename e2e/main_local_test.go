@@ -57,7 +57,7 @@ func runOnCluster(ctx context.Context, m *testing.M) (code int, err error) {
 		return 1, err
 	}
 	code = m.Run()
-	if wholeSuite() {
+	if wholeSuite() || *checkForbidden {
 		if err := checkPermissions(ctx); err != nil {
 			return 1, err
 		}

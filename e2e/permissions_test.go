@@ -49,6 +49,8 @@ var necessary = sets.New(
 	"patch events.events.k8s.io",
 )
 
+var checkForbidden = flag.Bool("forbidden", false, "fail if a request of Gangway was forbidden, also if only some tests run")
+
 // wholeSuite reports whether this run includes all tests.
 func wholeSuite() bool {
 	for _, name := range []string{"test.run", "test.skip", "test.list"} {
@@ -75,7 +77,7 @@ func checkPermissions(ctx context.Context) error {
 	maps.DeleteFunc(unused, func(p permission, _ sets.Empty) bool { return p.resource == "podgroups.scheduling.k8s.io" })
 	var errs []error
 	// Only variants use some of the permissions.
-	if len(unused) > 0 && gangwaytesting.AllVariants() {
+	if len(unused) > 0 && wholeSuite() && gangwaytesting.AllVariants() {
 		errs = append(errs, fmt.Errorf("no test used these permissions; remove them, or add a test that uses them:\n%s", list(unused)))
 	}
 	if len(forbidden) > 0 {

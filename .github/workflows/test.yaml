@@ -30,6 +30,7 @@ jobs:
     - uses: mamba-org/setup-micromamba@v3
     # The tests of the Gateway add network addresses, which requires root.
     - run: sudo --preserve-env env "PATH=$PATH" make test
+    - run: sudo --preserve-env env "PATH=$PATH" make test-full
     - if: failure()
       run: sudo make logs
     - if: failure()

@@ -1,5 +1,5 @@
-// Command phases implements make test and make test-all. It runs targets of the Makefile, some of them at the same
-// time, and ends with a list of what ran and what did not.
+// Command phases implements make test, make test-full and make test-all. It runs targets of the Makefile, some of them
+// at the same time, and ends with a list of what ran and what did not.
 package main
 
 import (
@@ -7,35 +7,65 @@ import (
 	"errors"
 	"flag"
 	"fmt"
+	"io"
 	"log"
 	"os"
 	"os/signal"
+	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 )
 
+// logs is the folder for the complete output.
+const logs = "dist/test-logs"
+
 func main() {
+	superviseIfAsked()
 	serial := flag.Bool("serial", false, "run one phase at a time")
-	all := flag.Bool("all", false, "add the phases of make test-all")
+	name := flag.String("suite", string(quickSuite), fmt.Sprintf("one of %q", suites))
 	flag.Parse()
-	if err := run(flag.Args(), *all, *serial); err != nil {
+	if err := run(suite(*name), flag.Args(), *serial); err != nil {
 		fmt.Fprintln(os.Stderr, "error:", err)
 		os.Exit(1)
 	}
 }
 
-func run(names []string, all, serial bool) error {
-	phases, err := choose(names, all, thisMachine())
+func run(s suite, names []string, serial bool) error {
+	if !slices.Contains(suites, s) {
+		return fmt.Errorf("-suite is %q; use one of %q", s, suites)
+	}
+	phases, err := choose(s, names, thisMachine())
 	if err != nil {
 		return err
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	r := &runner{out: log.New(os.Stdout, "", 0), logs: "dist/test-logs", serial: serial}
+	return runSuite(ctx, os.Stdout, s, phases, serial)
+}
+
+func runSuite(ctx context.Context, out io.Writer, s suite, phases []phase, serial bool) error {
+	r := &runner{out: log.New(out, "", 0), logs: logs, serial: serial}
+	if s == allSuite {
+		if commit, err := testedCommit(); err != nil {
+			r.out.Printf("=== a later run cannot continue this one: %v", err)
+		} else {
+			r.ledger = openLedger(filepath.Join(logs, "passed.json"), commit)
+			r.ledger.resume(phases)
+		}
+	}
 	start := time.Now()
 	results := r.runAll(ctx, phases)
-	if !summarize(os.Stdout, results, time.Since(start)) {
+	passed := summarize(out, results, time.Since(start))
+	wholeSuite := !slices.ContainsFunc(phases, func(p phase) bool { return p.named })
+	switch {
+	case !passed && r.ledger != nil:
+		return fmt.Errorf("not all phases passed; make test-all continues with those, unless you delete %s", r.ledger.file)
+	case !passed:
 		return errors.New("not all phases passed")
+	case r.ledger != nil && wholeSuite:
+		return r.ledger.remove()
+	default:
+		return nil
 	}
-	return nil
 }

@@ -34,7 +34,7 @@ func (c counts) empty() bool { return c.passed+len(c.failed)+len(c.skipped) == 0
 func (c counts) String() string {
 	text := fmt.Sprintf("%d passed, %d failed, %d skipped", c.passed, len(c.failed), len(c.skipped))
 	if c.variants > 0 {
-		text += fmt.Sprintf(", %d %s", c.variants, leftToAll)
+		text += fmt.Sprintf(", %d %s", c.variants, allSuite.left())
 	}
 	return text
 }
@@ -92,7 +92,7 @@ func (o *output) read(line []byte) {
 	case "fail":
 		o.fail(test)
 	case "skip":
-		if reason := skipReason(o.running[test]); strings.HasSuffix(reason, leftToAll) {
+		if reason := skipReason(o.running[test]); strings.HasSuffix(reason, allSuite.left()) {
 			o.counts.variants++
 		} else {
 			o.counts.skipped = append(o.counts.skipped, test+": "+reason)

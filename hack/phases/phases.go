@@ -23,86 +23,106 @@ type phase struct {
 	clusters []string
 	// network: it adds addresses and network namespaces to the machine.
 	network bool
-	// onlyAll: it belongs to make test-all, or runs when PHASES names it.
-	onlyAll bool
+	// suite runs the phase, and so does each other one if PHASES names it.
+	suite suite
+	// split: make test runs the main scenarios of the phase, and make test-full its other tests.
+	split bool
+	// prepares: it builds or installs what other phases need.
+	prepares bool
 	// needsVLLM: only continuous integration must be able to install it, or another Python from micromamba.
 	needsVLLM bool
+
+	// choose sets the following fields.
+
+	// named: PHASES has it.
+	named bool
+	part  part
 	// optional: it is no failure if the machine lacks what the phase needs.
 	optional bool
 	// omitted is the reason why it does not run.
 	omitted string
+	// earlier is its result in the run that this one continues.
+	earlier *entry
 }
-
-// leftToAll is the reason for which make test omits a phase, and for which gangwaytesting.Variant skips a test.
-const leftToAll = "left to make test-all"
 
 // tests form two chains, and a third in the background. Tests on a cluster mostly wait, but more than two phases with
 // deadlines would overload two cores.
 var tests = []phase{
-	{name: "race-build", background: true, programs: []string{"gcc"}},
-	{name: "verify", after: []string{"race-build"}, background: true},
-	{name: "lint", after: []string{"verify"}, background: true},
-	{name: "lint-python", after: []string{"lint"}, background: true, needsVLLM: true},
-	{name: "unit-hack", after: []string{"lint-python"}, background: true, programs: []string{"git"}},
-	{name: "unit-go", after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
+	{name: "unit-short", suite: quickSuite, background: true, programs: []string{"npm", "redis-server", "python3"}},
+	{name: "race-build", suite: fullSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
+	{name: "verify", suite: fullSuite, after: []string{"race-build"}, background: true},
+	{name: "lint", suite: fullSuite, after: []string{"verify"}, background: true},
+	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
+	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, background: true, programs: []string{"git"}},
+	{name: "unit-go", suite: fullSuite, after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses.
-	{name: "e2e-gangway-gateway", clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3"}},
+	{
+		name: "e2e-gangway-gateway", split: true,
+		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3"},
+	},
 	{
 		// Without FLAGS it writes no report.
-		name: "conformance", targets: []string{"conformance", "FLAGS="}, after: []string{"e2e-gangway-gateway"},
+		name: "conformance", targets: []string{"conformance", "FLAGS="}, suite: fullSuite, after: []string{"e2e-gangway-gateway"},
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
-	{name: "e2e-vllm", after: []string{"conformance"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}, needsVLLM: true},
-	{name: "envtest", after: []string{"e2e-vllm"}, programs: []string{"redis-server"}},
-
-	{name: "e2e", clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
-	{name: "unit-race", after: []string{"e2e", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
-	{name: "e2e-engines", after: []string{"unit-race"}, network: true, programs: []string{"ip"}, needsVLLM: true},
-	{name: "e2e-download", after: []string{"e2e-engines"}, network: true, needsVLLM: true},
-
-	{name: "unit-release", onlyAll: true, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
-	{name: "wasm-rust", onlyAll: true, after: []string{"unit-release"}, background: true},
-	{name: "docs-test", onlyAll: true, after: []string{"e2e-download"}, programs: []string{"npm", "chromium"}},
-	{name: "e2e-sglang", onlyAll: true, after: []string{"envtest"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{
-		name: "e2e-traefik-gateway", onlyAll: true, after: []string{"e2e-sglang"},
+		name: "e2e-vllm", suite: fullSuite, after: []string{"conformance"},
+		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}, needsVLLM: true,
+	},
+
+	{name: "e2e", split: true, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
+	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server"}},
+	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
+	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
+	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip"}, needsVLLM: true},
+	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, needsVLLM: true},
+
+	{name: "unit-release", suite: allSuite, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
+	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
+	{name: "docs-test", suite: allSuite, after: []string{"e2e-download"}, programs: []string{"npm", "chromium"}},
+	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-vllm"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
+	{
+		name: "e2e-traefik-gateway", suite: allSuite, after: []string{"e2e-sglang"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"},
 	},
 	{
-		name: "conformance-inference", targets: []string{"conformance-inference", "FLAGS="}, onlyAll: true, after: []string{"e2e-traefik-gateway"},
+		name: "conformance-inference", targets: []string{"conformance-inference", "FLAGS="}, suite: allSuite, after: []string{"e2e-traefik-gateway"},
 		clusters: []string{".cluster-conformance"}, network: true, programs: []string{"ip"},
 	},
 	{
-		name: "e2e-oldest", onlyAll: true, after: []string{"conformance-inference", "docs-test"},
+		name: "e2e-oldest", suite: allSuite, after: []string{"conformance-inference", "docs-test"},
 		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip"},
 	},
 	{
-		name: "e2e-newest", onlyAll: true, after: []string{"e2e-oldest"},
+		name: "e2e-newest", suite: allSuite, after: []string{"e2e-oldest"},
 		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus", "redis-server"},
 	},
-	{name: "e2e-envoy", onlyAll: true, after: []string{"e2e-newest"}, programs: []string{"npm"}},
+	{name: "e2e-envoy", suite: allSuite, after: []string{"e2e-newest"}, programs: []string{"npm"}},
 	// It needs the whole machine.
-	{name: "e2e-kind", onlyAll: true, after: []string{"e2e-envoy", "wasm-rust"}},
-	{name: "e2e-quick-start", onlyAll: true, after: []string{"e2e-kind"}},
-	{name: "e2e-publish", onlyAll: true, after: []string{"e2e-quick-start"}, programs: []string{"git", "docker-registry"}},
+	{name: "e2e-kind", suite: allSuite, after: []string{"e2e-envoy", "wasm-rust"}},
+	{name: "e2e-quick-start", suite: allSuite, after: []string{"e2e-kind"}},
+	{name: "e2e-publish", suite: allSuite, after: []string{"e2e-quick-start"}, programs: []string{"git", "docker-registry"}},
 }
 
-// choose returns all phases, with a reason for each one that does not run. No names select those of make test, or of
-// make test-all, that the machine supports. The error lists everything that has to be corrected first.
-func choose(names []string, all bool, m machine) ([]phase, error) {
+// choose returns all phases, with a reason for each one that does not run. Without names, those of the suite run
+// that the machine supports. A phase that is named runs whole. The error lists everything that has to be corrected first.
+func choose(s suite, names []string, m machine) ([]phase, error) {
 	errs := unknown(names)
 	chosen := slices.Clone(tests)
 	for i := range chosen {
 		p := &chosen[i]
-		named := slices.ContainsFunc(names, p.matches)
-		p.optional = !named && (p.onlyAll || p.needsVLLM && os.Getenv("CI") == "")
+		p.named = slices.ContainsFunc(names, p.matches)
+		p.optional = !p.named && (p.suite == allSuite || p.needsVLLM && os.Getenv("CI") == "")
+		if p.split && !p.named {
+			p.part = partOf[s]
+		}
 		switch reason, missing := m.unsupported(*p), m.missing(*p); {
-		case p.onlyAll && !named && !all:
-			p.omitted = leftToAll
-		case len(names) > 0 && !named:
+		case !s.has(*p) && !p.named:
+			p.omitted = p.suite.left()
+		case len(names) > 0 && !p.named:
 			p.omitted = "not in PHASES"
-		case reason != "" && (named || p.needsVLLM && !p.optional):
+		case reason != "" && (p.named || p.needsVLLM && !p.optional):
 			errs = append(errs, fmt.Errorf("%s %s", p.name, reason))
 		case reason != "":
 			p.omitted = reason
@@ -118,6 +138,8 @@ func choose(names []string, all bool, m machine) ([]phase, error) {
 func (p phase) matches(name string) bool {
 	return p.name == name || name == "unit" && strings.HasPrefix(p.name, "unit-")
 }
+
+func (p phase) isLeftToAnotherSuite() bool { return p.omitted == p.suite.left() }
 
 func unknown(names []string) (errs []error) {
 	known := []string{"unit"}
@@ -136,10 +158,10 @@ func unknown(names []string) (errs []error) {
 // System packages are installed meanwhile.
 func withPreparation(chosen []phase) []phase {
 	var preparation []phase
-	packages, clusters := phase{name: "packages"}, false
+	packages, clusters := phase{name: "packages", prepares: true}, false
 	for i := range chosen {
 		p := &chosen[i]
-		p.after = slices.Concat(p.after, []string{"packages", "tools"})
+		p.after = slices.Concat(p.after, []string{"packages", "test-tools"})
 		if p.omitted != "" {
 			continue
 		}
@@ -149,21 +171,25 @@ func withPreparation(chosen []phase) []phase {
 			}
 		}
 		if len(p.clusters) > 0 {
-			p.needs, clusters = []string{"build", "tools"}, true
+			p.needs, clusters = []string{"build", "test-tools"}, true
 		}
 	}
 	if len(packages.targets) > 0 {
 		preparation = append(preparation, packages)
 	}
 	if clusters {
-		preparation = append(preparation, phase{name: "build"}, phase{name: "tools", after: []string{"build"}})
+		preparation = append(preparation, phase{name: "build", prepares: true}, phase{name: "test-tools", prepares: true, after: []string{"build"}})
 	}
 	return append(preparation, chosen...)
 }
 
 func (p phase) arguments() []string {
-	if p.targets == nil {
+	switch {
+	case p.targets != nil:
+		return p.targets
+	case p.part != "":
+		return []string{p.name, "PART=" + string(p.part)}
+	default:
 		return []string{p.name}
 	}
-	return p.targets
 }

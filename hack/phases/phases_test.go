@@ -14,31 +14,37 @@ func TestChoose(t *testing.T) {
 	noChromium := func(program string) bool { return program != "chromium" }
 	root, user := machine{"linux", true, networkCapabilities, onlyApt}, machine{"linux", false, 0, all}
 	for _, tt := range []struct {
-		name, phases string // with "-all" for make test-all
+		name, phases string // after "-all" or "-full" for those suites
 		machine      machine
 		want         []string
 	}{
-		{"root installs what is missing", "", root, []string{"packages()", "tools()", "conformance()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
-		{"all", "-all", root, []string{"e2e()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
+		{"root installs what is missing", "", root, []string{"packages()", "tools()", "unit-short()", "e2e-envoy(left to make test-all)", "docs-test(left to"}},
+		{"quick", "", root, []string{"e2e() main", "envtest() main", "behavior()", "conformance(left to make test-full)", "lint(left to make test-full)"}},
+		{"full", "-full", root, []string{"e2e() rest", "conformance()", "e2e-vllm()", "unit-race()", "unit-short(left to make test)", "docs-test(left to"}},
+		{"a phase that is named runs whole", "e2e conformance", root, []string{"e2e() \n", "conformance()"}},
+		{"all", "-all", root, []string{"e2e() \n", "behavior()", "lint()", "docs-test()", "e2e-newest()", "e2e-kind()"}},
 		{"all as a user", "-all", user, []string{"docs-test()", "e2e-oldest(requires root"}},
 		{"all without Chromium", "-all", machine{"linux", false, 0, noChromium}, []string{"e2e()", "docs-test(needs chromium (Debian"}},
 		{"a phase of test-all by its name", "docs-test", user, []string{"docs-test()"}},
 		{"named but not installed", "docs-test", machine{"linux", false, 0, noChromium}, []string{"error: docs-test needs chromium"}},
-		{"user", "", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
-		{"container", "", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
+		{"user", "-full", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
+		{"container", "-full", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
 		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
-		{"missing programs", "", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install gcc libc6-dev"}},
+		{"missing programs", "-full", machine{"linux", false, 0, onlyApt}, []string{"error: ", "e2e needs prometheus", "install gcc libc6-dev"}},
 	} {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Setenv("CI", "")
-			names, all := strings.CutPrefix(tt.phases, "-all")
-			phases, err := choose(strings.Fields(names), all, tt.machine)
+			s, names := quickSuite, strings.Fields(tt.phases)
+			if strings.HasPrefix(tt.phases, "-") {
+				s, names = suite("test"+names[0]), names[1:]
+			}
+			phases, err := choose(s, names, tt.machine)
 			got := ""
 			for _, p := range phases {
-				got += p.name + "(" + p.omitted + ")\n"
+				got += p.name + "(" + p.omitted + ") " + string(p.part) + "\n"
 			}
 			if err != nil {
 				got = "error: " + err.Error()
@@ -51,7 +57,7 @@ func TestChoose(t *testing.T) {
 func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 	for ci, wantOptional := range map[string]bool{"": true, "true": false} {
 		t.Setenv("CI", ci)
-		phases, err := choose(nil, false, machine{"linux", true, networkCapabilities, func(string) bool { return true }})
+		phases, err := choose(fullSuite, nil, machine{"linux", true, networkCapabilities, func(string) bool { return true }})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -60,7 +66,7 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 				t.Errorf("with CI=%s, %s is optional: %v, and omitted for %q", ci, name, p.optional, p.omitted)
 			}
 		}
-		if _, err := choose(nil, false, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
+		if _, err := choose(fullSuite, nil, machine{"linux", false, 0, func(string) bool { return true }}); (err == nil) != wantOptional {
 			t.Errorf("with CI=%s, a user who cannot run vLLM gets the error %v", ci, err)
 		}
 	}
@@ -83,6 +89,9 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 			if !strings.Contains(target, "=") && !strings.Contains(string(makefile), "\n"+target+":") {
 				t.Errorf("%s: the Makefile has no target %q", p.name, target)
 			}
+		}
+		if !p.prepares && !p.split && !slices.Contains(suites, p.suite) {
+			t.Errorf("%s is in no suite", p.name)
 		}
 		if listed := regexp.MustCompile(`\n` + p.name + `:.*## `); p.name != "packages" && !listed.Match(makefile) {
 			t.Errorf("make does not list the target %s; describe it after ##", p.name)

@@ -14,13 +14,19 @@ import (
 	"time"
 )
 
-// progressPeriod is how often a running phase reports its counts.
-const progressPeriod = time.Minute
+const (
+	// progressPeriod is how often a running phase reports its counts.
+	progressPeriod = time.Minute
+	// interruptGrace is the time that an interrupted phase gets to clean up, for example to delete a kind cluster.
+	interruptGrace = 15 * time.Second
+)
 
 type runner struct {
 	out    *log.Logger
 	logs   string // the folder for the complete output
 	serial bool
+	// ledger is nil unless a later run can continue this one.
+	ledger *ledger
 }
 
 // result is how a phase ended. It may be read when done is closed.
@@ -38,7 +44,7 @@ func (r *runner) runAll(ctx context.Context, phases []phase) []*result {
 	var results []*result
 	var group sync.WaitGroup
 	for _, p := range phases {
-		if p.omitted != "" && p.omitted != leftToAll {
+		if p.omitted != "" && !p.isLeftToAnotherSuite() {
 			r.out.Printf("=== %s will not run: %s", p.name, p.omitted)
 		}
 		earlier, own := results, &result{phase: p, done: make(chan struct{})}
@@ -49,10 +55,14 @@ func (r *runner) runAll(ctx context.Context, phases []phase) []*result {
 			blocked := r.await(ctx, p, earlier)
 			switch {
 			case own.omitted != "":
+			case p.earlier != nil:
+				own.took, own.cpu, own.tests = p.earlier.Took, p.earlier.CPU, counts{passed: p.earlier.Tests, skipped: p.earlier.Skipped}
+				r.out.Printf("=== %s has passed in an earlier run of this commit", p.name)
 			case blocked != nil:
 				own.omitted, own.err = blocked.Error(), blocked
 			default:
 				r.run(ctx, own)
+				r.note(own)
 			}
 		})
 	}
@@ -93,10 +103,19 @@ func (r *runner) run(ctx context.Context, p *result) {
 	}
 	r.out.Printf("=== %s FAILED after %s: %v", p.name, p.took, p.err)
 	for _, cluster := range p.clusters {
-		// Tests that were interrupted or have panicked leave their cluster running.
+		// Tests that were interrupted or have panicked leave the state of their cluster behind.
 		if out, err := exec.Command("bin/cluster", "down", "--state-dir", cluster).CombinedOutput(); err != nil {
 			r.out.Printf("stop the cluster in %s: %v: %s", cluster, err, out)
 		}
+	}
+}
+
+func (r *runner) note(p *result) {
+	if r.ledger == nil {
+		return
+	}
+	if err := r.ledger.note(p); err != nil {
+		r.out.Print("warning: ", err)
 	}
 }
 
@@ -111,11 +130,13 @@ func (r *runner) make(ctx context.Context, p *result) error {
 	}
 	defer file.Close()
 	out := newOutput(file, func(line string) { r.out.Printf("[%s] %s", p.name, line) })
-	cmd := command(ctx, p.phase)
-	cmd.Stdout, cmd.Stderr = out, out
+	cmd := supervised(command(p.phase)...)
+	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = out, out, interruptGrace
 	if err := cmd.Start(); err != nil {
 		return err
 	}
+	stop := context.AfterFunc(ctx, func() { interrupt(cmd) })
+	defer stop()
 	ended := make(chan error)
 	go func() { ended <- cmd.Wait() }()
 	for progress := time.Tick(progressPeriod); ; {
@@ -133,7 +154,7 @@ func (r *runner) make(ctx context.Context, p *result) error {
 	}
 }
 
-func command(ctx context.Context, p phase) *exec.Cmd {
+func command(p phase) []string {
 	args := []string{"make", "--silent", "--keep-going", "TESTFLAGS=-json"}
 	if p.background {
 		args = append([]string{"nice"}, args...)
@@ -141,10 +162,5 @@ func command(ctx context.Context, p phase) *exec.Cmd {
 	for _, made := range p.needs {
 		args = append(args, "--assume-old="+made)
 	}
-	args = append(args, p.arguments()...)
-	cmd := exec.CommandContext(ctx, args[0], args[1:]...)
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
-	cmd.Cancel = func() error { return syscall.Kill(-cmd.Process.Pid, syscall.SIGTERM) }
-	cmd.WaitDelay = 15 * time.Second
-	return cmd
+	return append(args, p.arguments()...)
 }

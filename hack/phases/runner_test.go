@@ -53,7 +53,7 @@ func TestTheSummaryEndsWithAFailureOutsideOfTests(t *testing.T) {
 
 func TestOnlyAnOptionalPhasePassesWithoutWhatItNeeds(t *testing.T) {
 	inProject(t)
-	out, passed := runPhases(t.Context(), phase{name: "docker", optional: true}, phase{name: "go", omitted: leftToAll})
+	out, passed := runPhases(t.Context(), phase{name: "docker", optional: true}, phase{name: "go", suite: allSuite, omitted: allSuite.left()})
 	if !passed {
 		t.Errorf("the run has failed: %s", out)
 	}

@@ -11,19 +11,25 @@ import (
 func summarize(w io.Writer, results []*result, took time.Duration) bool {
 	fmt.Fprintf(w, "\n=== results after %s\n", took.Round(time.Second))
 	var total counts
-	var left []string
+	left := map[string][]string{}
 	passed := true
 	for _, r := range results {
 		passed = passed && r.err == nil
-		if r.omitted == leftToAll {
-			left = append(left, r.name)
+		if r.isLeftToAnotherSuite() {
+			left[r.omitted] = append(left[r.omitted], r.name)
 			continue
+		}
+		if r.part != "" && r.omitted == "" {
+			left[r.part.leaves()] = append(left[r.part.leaves()], "a part of "+r.name)
 		}
 		if r.omitted != "" {
 			fmt.Fprintf(w, "%-21s not run: %s\n", r.name, r.omitted)
 			continue
 		}
 		line := fmt.Sprintf("passed in %s", r.took)
+		if r.earlier != nil {
+			line = fmt.Sprintf("passed in an earlier run, in %s", r.took)
+		}
 		if r.err != nil {
 			line = fmt.Sprintf("FAILED after %s", r.took)
 		}
@@ -49,8 +55,10 @@ func summarize(w io.Writer, results []*result, took time.Duration) bool {
 		total.failed = append(total.failed, r.tests.failed...)
 		total.skipped = append(total.skipped, r.tests.skipped...)
 	}
-	if len(left) > 0 {
-		fmt.Fprintf(w, "%s: %s\n", leftToAll, strings.Join(left, " "))
+	for _, s := range suites {
+		if names := left[s.left()]; len(names) > 0 {
+			fmt.Fprintf(w, "%s: %s\n", s.left(), strings.Join(names, ", "))
+		}
 	}
 	// CI systems often keep only the end of the output.
 	for _, r := range results {

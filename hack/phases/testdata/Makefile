@@ -15,4 +15,15 @@ receive:
 docker:
 	echo "error: cannot run here: it needs Docker" >&2; exit 1
 
-.PHONY: docker go first second receive
+# These two print the result of one test, as go test -json does.
+PASS := echo '{"Action": "pass", "Test": "TestOne"}'
+
+counted:
+	echo run >>dist/runs
+	$(PASS)
+
+mended:
+	test -e dist/mended
+	$(PASS)
+
+.PHONY: docker go first second receive counted mended
