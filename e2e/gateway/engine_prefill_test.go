@@ -17,6 +17,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -280,4 +281,39 @@ func (p *onePair) answersAsAPlainServer(t *testing.T) {
 		answers = append(answers, got)
 	}
 	wantTransferred(answers)
+}
+
+// deployDeep starts prefill and decode with the deep model in place of the random one, and at their full speed.
+func deployDeep(t *testing.T, m *model, env ...corev1.EnvVar) *onePair {
+	t.Helper()
+	for i := range m.Spec.Template.Roles {
+		c := &m.Spec.Template.Roles[i].EntryTemplate.Spec.Containers[0]
+		c.Args[slices.Index(c.Args, realengine.RandomModel)] = realengine.DeepModel
+		c.Env = append(slices.DeleteFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == slowSteps.Name }), env...)
+	}
+	d := &disaggregated{m.fleet(), m}
+	d.deploy(t)
+	return d.onePair(t)
+}
+
+// holdsLongChats has two chats that take turns, so that each turn lies in another part of the cache than the one before it.
+// They are completions, because a chat's template would make each turn seven times as long.
+func (p *onePair) holdsLongChats(t *testing.T) {
+	const turns = 100
+	var chats [2]string
+	for turn := 1; turn <= turns; turn++ {
+		for i := range chats {
+			chats[i] += words(fmt.Sprint("chat ", i, " turn ", turn), 3)
+			r := p.send(t, nil, http.MethodPost, completionsPath, completionRequest(chats[i]).with(members{"max_tokens": 1}).String())
+			got := answerOf(r)
+			if got.Code != http.StatusOK || got.Texts[0] == "" {
+				t.Fatalf("turn %d of chat %d: %d %s", turn, i, r.Code, r.Body)
+			}
+			if turn == turns && got.CachedTokens < got.PromptTokens/2 {
+				t.Errorf("the last turn is %+v: prefill has not kept the chat, so the test shows nothing", got)
+			}
+			chats[i] += got.Texts[0]
+		}
+	}
+	p.wantNoCrash(t)
 }

@@ -109,6 +109,29 @@ func TestSGLangPrefillAndDecode(t *testing.T) {
 	})
 }
 
+// SGLang gives Mooncake one entry for each layer, for keys and for values, and for each run of neighbors in the cache.
+func TestSGLangPrefillAndDecodeOfADeepModel(t *testing.T) {
+	p := deployDeep(t, sglangSample(t, "sglang/prefill-decode"), corev1.EnvVar{Name: "PLAINCPU_FLUSH_SCATTERS", Value: "1"})
+	t.Run("long chats", p.holdsLongChats)
+	t.Run("a long prompt in a scattered cache", p.transfersAScatteredPrompt)
+}
+
+// transfersAScatteredPrompt has 72,800 entries, more than any queue that Mooncake can be given.
+func (p *onePair) transfersAScatteredPrompt(t *testing.T) {
+	request := completionRequest(words("scattered", 1300)).String()
+	want := answerOf(p.send(t, nil, http.MethodPost, completionsPath, request))
+	if want.Texts[0] == "" {
+		t.Fatalf("before the cache is scattered, the answer is %+v", want)
+	}
+	gangwaytesting.Eventually(t, "prefill is idle, and flushes its cache", func(context.Context) error {
+		return gangwaytesting.Equal(http.StatusOK, p.send(t, p.prefill, http.MethodPost, "/flush_cache", "").Code)
+	})
+	r := p.send(t, nil, http.MethodPost, completionsPath, request)
+	if err := gangwaytesting.Equal(want, answerOf(r)); err != nil {
+		t.Errorf("%v\n%s", err, r.Body)
+	}
+}
+
 func (d *disaggregated) heldSGLangTokens(t *testing.T, pod *corev1.Pod) float64 {
 	t.Helper()
 	r := d.send(t, pod, http.MethodGet, "/v1/loads", "")

@@ -40,6 +40,11 @@ func TestVLLMPrefillAndDecodeOfTheSample(t *testing.T) {
 	transfersItsCache(t, vllmEngine().modelOf(t, readRepositoryFile(t, "config/samples/prefill-decode/modelserving.yaml")))
 }
 
+func TestVLLMPrefillAndDecodeOfADeepModel(t *testing.T) {
+	gangwaytesting.Variant(t)
+	deployDeep(t, vllmEngine().modelOf(t, readRepositoryFile(t, "config/samples/prefill-decode/modelserving.yaml"))).holdsLongChats(t)
+}
+
 // The guide has weights, the plugin, workers and both roles at once.
 func TestVLLMPrefillAndDecodeOnTheNodesOfTheGuide(t *testing.T) {
 	gangwaytesting.Variant(t)

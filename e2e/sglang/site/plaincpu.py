@@ -3,9 +3,14 @@
 import os
 import socket
 import time
+from typing import TYPE_CHECKING
 
+import torch
 from sglang.srt.plugins.hook_registry import HookRegistry, HookType
 from uvicorn import Config
+
+if TYPE_CHECKING:
+    from sglang.srt.managers.scheduler import Scheduler
 
 # The flags of the command line come after these, and so have priority.
 CPU_FLAGS = [
@@ -40,10 +45,19 @@ def name_the_pod(_result: None, config: Config) -> None:
     config.encoded_headers.append((b"x-served-by", socket.gethostname().encode()))
 
 
+def scatter_the_cache(_result: bool, scheduler: "Scheduler", *_args: object, **_kwargs: object) -> None:
+    """Leaves the free slots in no order, as many evictions do. No two tokens of a prompt are then neighbors."""
+    allocator = scheduler.token_to_kv_pool_allocator
+    order = torch.randperm(len(allocator.free_pages), generator=torch.Generator().manual_seed(1))
+    allocator.free_pages = allocator.free_pages[order]
+
+
 def register() -> None:
     """SGLang calls this in each of its processes."""
     HookRegistry.register("sglang.srt.server_args.prepare_server_args", add_cpu_flags, HookType.BEFORE)
     if STEP_SECONDS:
         HookRegistry.register("sglang.srt.managers.scheduler.Scheduler.run_batch", wait_for_step, HookType.BEFORE)
+    if os.environ.get("PLAINCPU_FLUSH_SCATTERS"):
+        HookRegistry.register("sglang.srt.managers.scheduler.Scheduler.flush_cache", scatter_the_cache, HookType.AFTER)
     if os.environ.get("PLAINCPU_SERVED_BY"):
         HookRegistry.register("uvicorn.Config.load", name_the_pod, HookType.AFTER)
