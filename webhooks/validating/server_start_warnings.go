@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -160,7 +161,7 @@ func numberFaults(s server) (faults []startFault) {
 	}
 	for _, flag := range s.NumberFlags() {
 		_, isNumber := commandline.Integer(flag.Value)
-		hasOwnRule := s.service != nil && strings.HasPrefix(engine.VLLMShutdownFlag, flag.Name)
+		hasOwnRule := s.service != nil && vllmspec.IsShutdownFlag(flag.Name)
 		if !isNumber && engine.IsReadable(flag.Value) && !hasOwnRule {
 			faults = append(faults, startFault{
 				Warning: warnNoNumber.warn(s.pathOf(flag), "%s has %q: %s", flag.Name, clip(flag.Value), warnNoNumber.Fix),

@@ -11,14 +11,12 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 )
 
-var (
-	warnVLLMCommand = newRule(Rule{
-		ID: "vllm-command", Effect: Warns, Field: "spec.command",
-		Requirement: "Gangway appends the model and all flags to the command, which must pass them to vLLM",
-		Example:     "command: [sh, -c, vllm serve Qwen/Qwen3-8B]",
-		Fix:         `use [vllm, serve], or end the script with exec vllm serve "$@"`,
-	})
-)
+var warnVLLMCommand = newRule(Rule{
+	ID: "vllm-command", Effect: Warns, Field: "spec.command",
+	Requirement: "Gangway appends the model and all flags to the command, which must pass them to vLLM",
+	Example:     "command: [sh, -c, vllm serve Qwen/Qwen3-8B]",
+	Fix:         `use [vllm, serve], or end the script with exec vllm serve "$@"`,
+})
 
 var (
 	// scriptFlag matches the -c of a shell, also among other options as in -ec.

@@ -18,16 +18,19 @@ type Argument struct {
 // ShutdownArgument returns the last occurrence, which is the one that vLLM uses. The Pod template depends on it, so it must not
 // learn to read more.
 func ShutdownArgument(s *v1alpha1.VLLMServiceSpec) (arg Argument, found bool) {
-	// vLLM accepts any prefix that no other flag has.
-	flag, found := ExtraArgs(s).Last(func(name string) bool {
-		return strings.HasPrefix(name, "--shu") && strings.HasPrefix(engine.VLLMShutdownFlag, name)
-	})
+	flag, found := ExtraArgs(s).Last(IsShutdownFlag)
 	for _, env := range s.Env {
 		if env.ValueFrom == nil && flag.Value == engine.Reference(env.Name) {
 			return Argument{flag.Index, env.Value}, found
 		}
 	}
 	return Argument{flag.Index, flag.Value}, found
+}
+
+// IsShutdownFlag reports whether a name stands for --shutdown-timeout. vLLM accepts any prefix that no other flag has.
+func IsShutdownFlag(name string) bool {
+	_, isPrefix := strings.CutPrefix(engine.VLLMShutdownFlag, name)
+	return isPrefix && strings.HasPrefix(name, "--shu")
 }
 
 // Seconds parses the value.
