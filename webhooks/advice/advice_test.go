@@ -127,8 +127,13 @@ func (e entry) faultsAfter(mended *world, before complaints, stays bool) (faults
 // Each harm of an entry comes from its own edits.
 func TestTheBasesAreSound(t *testing.T) {
 	for _, base := range [][]string{
-		{modelServing}, {modelServing, twoRoles}, {modelServing, plugin}, {modelServing, twoRoles, plugin, prefillDecode}, {modelServing, weights},
-		{vllmService}, {vllmService, vllmWeights},
+		{modelServing},
+		{modelServing, twoRoles},
+		{modelServing, plugin},
+		{modelServing, twoRoles, plugin, prefillDecode},
+		{modelServing, weights},
+		{vllmService},
+		{vllmService, vllmWeights},
 	} {
 		w := newWorld(t, base...)
 		if complaints := w.admit(); len(complaints) > 0 {

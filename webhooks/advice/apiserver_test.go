@@ -51,7 +51,8 @@ var schemas = sync.OnceValues(func() (map[string]*structuralschema.Structural, e
 		if err := apiextensionsv1.Convert_v1_JSONSchemaProps_To_apiextensions_JSONSchemaProps(crd.Spec.Versions[0].Schema.OpenAPIV3Schema, props, nil); err != nil {
 			return nil, err
 		}
-		if all[crd.Spec.Names.Kind], err = structuralschema.NewStructural(props); err != nil {
+		all[crd.Spec.Names.Kind], err = structuralschema.NewStructural(props)
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -119,8 +119,7 @@ func drainTakesAGroup(w *world) error {
 func drainNeverEnds(w *world) error {
 	d := w.deploy("model")
 	s, pod := d.forecast.End, d.pods[0].DeepCopy()
-	verdict := w.evict(s, pod.Name)
-	if verdict.Allowed {
+	if w.evict(s, pod.Name).Allowed {
 		return nil
 	}
 	pod.Spec.NodeName = "drained"
@@ -134,7 +133,7 @@ func drainNeverEnds(w *world) error {
 			s.Pods[i] = gangwaytesting.WrapPod(p, d.now).Ready(d.now).Obj()
 		}
 	}
-	if verdict = w.evict(s, pod.Name); !verdict.Allowed {
+	if verdict := w.evict(s, pod.Name); !verdict.Allowed {
 		return fmt.Errorf("the eviction is refused: %s", verdict.Reason)
 	}
 	return nil

@@ -193,7 +193,8 @@ func abortsRequestOf(seconds int) harm {
 		} else {
 			waits += seconds // The hook waits for open requests.
 		}
-		if waits = min(waits, int(*p.pod.Spec.TerminationGracePeriodSeconds)); waits < seconds {
+		waits = min(waits, int(*p.pod.Spec.TerminationGracePeriodSeconds))
+		if waits < seconds {
 			return fmt.Errorf("the request ends after %d s", waits)
 		}
 		return nil
