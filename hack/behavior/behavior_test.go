@@ -82,7 +82,7 @@ func TestRecordBehavior(t *testing.T) {
 // releases returns the version of the next release, and the commit of the last one.
 func releases(t *testing.T) (next, lastCommit string) {
 	t.Helper()
-	m := regexp.MustCompile("(?ms)^## (\\S+).*?^Commit `(\\w+)`").FindSubmatch(readFile(t, filepath.Join(checkout, "CHANGELOG.md")))
+	m := regexp.MustCompile("(?s)\n## (\\S+).*?\nCommit `(\\w+)`").FindSubmatch(readFile(t, filepath.Join(checkout, "CHANGELOG.md")))
 	if m == nil {
 		t.Fatal("CHANGELOG.md names no commit of a release")
 	}
