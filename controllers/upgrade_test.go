@@ -149,6 +149,20 @@ func (env *testEnv) startAndSettle() {
 	}
 }
 
+// expectUpgradeKeeps starts the manager, which must leave all objects as they were recorded.
+func (env *testEnv) expectUpgradeKeeps(objects []*unstructured.Unstructured) {
+	env.Helper()
+	env.startAndSettle()
+	if writes := env.childWrites(); len(writes) > 0 {
+		env.Errorf("writes after an upgrade: %v", writes)
+	}
+	for _, o := range objects {
+		if err := shared.HasWhole(env.Context(), o); err != nil {
+			env.Errorf("after an upgrade: %v", err)
+		}
+	}
+}
+
 // childWrites returns the writes so far, except those to the status of ModelServings and VLLMServices.
 func (env *testEnv) childWrites() []string {
 	writes := slices.DeleteFunc(env.net.writes(), func(w string) bool { return strings.HasSuffix(w, "/status") })

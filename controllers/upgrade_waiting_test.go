@@ -42,15 +42,7 @@ func TestUpgradeKeepsWaiting(t *testing.T) {
 			before[name] = env.pods(models[name])
 		}
 
-		env.startAndSettle()
-		if writes := env.childWrites(); len(writes) > 0 {
-			t.Errorf("writes after an upgrade: %v", writes)
-		}
-		for _, o := range objects {
-			if err := shared.HasWhole(t.Context(), o); err != nil {
-				t.Errorf("after an upgrade: %v", err)
-			}
-		}
+		env.expectUpgradeKeeps(objects)
 
 		env.clock.frozen.Store(nil)
 		env.kubelet.Release("stuck")

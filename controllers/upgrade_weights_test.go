@@ -29,15 +29,7 @@ func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 		env.moveToKubelet(objects)
 		env.store(objects)
 
-		env.startAndSettle()
-		if writes := env.childWrites(); len(writes) > 0 {
-			t.Errorf("writes after an upgrade: %v", writes)
-		}
-		for _, o := range objects {
-			if err := shared.HasWhole(t.Context(), o); err != nil {
-				t.Errorf("after an upgrade: %v", err)
-			}
-		}
+		env.expectUpgradeKeeps(objects)
 
 		models := map[string]*workloadv1alpha1.ModelServing{}
 		for _, name := range []string{"vllm-pair", "sglang-pair", "canary", "downloading"} {
