@@ -54,7 +54,8 @@ func Explain(s state.Snapshot, now time.Time) Explanation {
 	out := Explanation{Plan: p, MinAvailable: o.Pool.Limits.MinAvailable(o.Pool.Wanted)}
 	for i, g := range o.Groups {
 		e := GroupState{
-			Group: g.Observed, Wanted: g.Wanted, Surge: g.Surge, Serving: g.Serving, Available: g.Available, Outdated: g.Outdated,
+			Group: g.Observed, Wanted: g.Wanted, Surge: g.Surge, Available: g.Available, Outdated: g.Outdated,
+			Serving:      g.Serving && why.writes.Selection.Reaches(g.Observed),
 			RevisionName: o.Revisions.NameOf(g.Hash), Waits: o.Waits(g, why.writes.Groups[i].Drain),
 		}
 		if p, ok := problems[g.Name]; ok && !g.Available { // The plan may replace an available group.

@@ -22,11 +22,13 @@ type capacity struct {
 	whole map[int]map[string]int
 	// serving maps the groups that serve to their revision.
 	serving map[int]string
+	// entries are the entry Pods of the whole role replicas.
+	entries []*corev1.Pod
 }
 
 // capacityOf counts the capacity of some Pods, without those that are gone.
 func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, gone func(*corev1.Pod) bool) capacity {
-	c := capacity{map[int]map[string]int{}, map[int]string{}}
+	c := capacity{whole: map[int]map[string]int{}, serving: map[int]string{}}
 	for g, replicas := range sim.byReplica(all) {
 		whole, present := map[string]int{}, map[string]bool{}
 		var layouts [][]workloadv1alpha1.Role
@@ -36,6 +38,7 @@ func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*core
 				continue
 			}
 			whole[r.role]++
+			c.entries = append(c.entries, r.pods[slices.IndexFunc(r.pods, isEntry)])
 			t, _ := sim.template(r.hash)
 			hashes := sim.roleHashes(ms)
 			if byRole(&ms.Spec) || maps.Equal(t.RoleHashes, hashes) {
@@ -46,6 +49,11 @@ func (sim *simulation) capacityOf(ms *workloadv1alpha1.ModelServing, all []*core
 			}
 		}
 		c.whole[g] = whole
+		isDecode := func(p *corev1.Pod) bool { return groupOf(p) == g && isFront(ms, p) }
+		canAnswer := func(p *corev1.Pod) bool { return isDecode(p) && !sim.lacksPartner(ms, p, c.entries) }
+		if slices.ContainsFunc(c.entries, isDecode) && !slices.ContainsFunc(c.entries, canAnswer) {
+			continue
+		}
 		for _, roles := range layouts {
 			if !slices.ContainsFunc(roles, func(r workloadv1alpha1.Role) bool {
 				return whole[r.Name] == 0 && sim.isNeeded(ms, r.Name) && (present[r.Name] || ptr.Deref(r.Replicas, 1) > 0)
@@ -98,7 +106,7 @@ func (sim *simulation) expect(f []string) {
 	for _, p := range sim.ownedPods() {
 		is := map[string]bool{"ready": isReady(p), "pods": p.DeletionTimestamp == nil, "requests": sim.getsRequests(p)}
 		is["restarted"] = isReady(p) && p.Status.ContainerStatuses[0].RestartCount > 0
-		if is[f[0]] && strings.Contains(p.Name+" "+p.Spec.Containers[0].Image+" "+modelPath(p), strings.Join(f[2:], " ")) {
+		if is[f[0]] && strings.Contains(p.Name+" "+p.Spec.Containers[0].Image+" "+weightsOf(p), strings.Join(f[2:], " ")) {
 			got++
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -49,6 +50,11 @@ type simulation struct {
 	lastRequest map[types.UID]time.Time
 	gateway     ownGateway
 	volume      volume
+	// controller is that of the Gateway; "" for a cluster without one. httpRoute is nil for none.
+	controller gatewayv1.GatewayController
+	httpRoute  *gatewayv1.HTTPRoute
+	// routedSince has the Pods whose name the HTTPRoute has had.
+	routedSince map[types.UID]bool
 	// mostScheduled is the highest number of replicas with nodes so far, by "group/role".
 	mostScheduled map[string]int32
 	// specHashes caches the hashes of the roles of each spec.
@@ -104,6 +110,7 @@ func newSimulation(ms *workloadv1alpha1.ModelServing, support state.GangSupport)
 		sickPods:        map[types.UID]bool{},
 		probeFailures:   map[types.UID]time.Time{},
 		lastRequest:     map[types.UID]time.Time{},
+		routedSince:     map[types.UID]bool{},
 		mostScheduled:   map[string]int32{},
 		specHashes:      map[string]map[string]string{},
 		noFaults:        true,
@@ -191,6 +198,10 @@ var success response
 
 // write carries out an action of the manager, as controllers/apply does.
 func (sim *simulation) write(a action.Action) response {
+	if route, isRoute := a.Object.(*gatewayv1.HTTPRoute); isRoute {
+		sim.writeRoute(a.Verb, route)
+		return success
+	}
 	k, name := kindOf(a.Object), a.Object.GetName()
 	s := sim.stores[k]
 	uid := sim.manager.pass.snapshot.ModelServing.UID

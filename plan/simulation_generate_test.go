@@ -20,6 +20,8 @@ type generator struct {
 	opening []string
 	// versions is the number of images that an autoscaled cluster has tried.
 	versions int
+	// downloads is true if new weights are those of spec.weights, and false if a flag names them.
+	downloads bool
 }
 
 func newGenerator(seed uint64) *generator {

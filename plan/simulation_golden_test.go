@@ -92,7 +92,7 @@ func (t *recorder) summary() []string {
 	byTitle := map[string][]string{}
 	var order []string
 	for _, a := range t.written {
-		title := fmt.Sprintf("%s %s", a.Verb, singular[kindOf(a.Object)])
+		title := fmt.Sprintf("%s %s", a.Verb, shortKind(a.Object))
 		if a.Reason != "" {
 			title = fmt.Sprintf("%s (%s)", title, a.Reason)
 		}

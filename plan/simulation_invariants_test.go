@@ -105,10 +105,12 @@ type decision struct {
 	// update is the name of the update revision at that time.
 	update   string
 	snapshot *state.Snapshot
+	// planned is the status of that pass.
+	planned *workloadv1alpha1.ModelServingStatus
 }
 
 func (p *pass) newDecision(why string) decision {
-	return decision{why, &p.snapshot.ModelServing.Spec, p.availability, p.plan.Status.UpdateRevision, &p.snapshot}
+	return decision{why, &p.snapshot.ModelServing.Spec, p.availability, p.plan.Status.UpdateRevision, &p.snapshot, &p.plan.Status}
 }
 
 // isRepair reports whether a rollout decided to delete a Pod while the model was down. If the group got requests, it
@@ -326,7 +328,7 @@ func (sim *simulation) checkRoleBudget(d decision, pod *corev1.Pod) {
 		}) {
 			fit = min(fit, sim.scheduledReplicas(d.snapshot.Pods, groupOf(pod))[role])
 		}
-		if left < fit-maxUnavailable {
+		if left < fit-maxUnavailable && !sim.isStranded(d.snapshot, d.planned, pod) {
 			sim.violate("the rollout deletes role replica %s (Pod %s), which leaves %d, fewer than replicas %d - maxUnavailable %d",
 				id, pod.Name, left, replicas, maxUnavailable)
 		}

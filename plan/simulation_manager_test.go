@@ -119,6 +119,8 @@ func (m *manager) startPass() {
 	m.sim.plannedFor = ms
 	m.sim.checkSpread(p)
 	m.sim.checkWeightsGate(p)
+	m.sim.checkAnswers(p)
+	m.sim.recordNames()
 	m.sim.onPassStarted(p)
 	m.pass = p
 	m.advance()
@@ -140,6 +142,7 @@ func (m *manager) snapshot(ms *workloadv1alpha1.ModelServing) state.Snapshot {
 	if report := m.sim.gateway.report; report != nil && ms.Spec.GatewayRef != nil {
 		s.Route.HTTPRoute = gangwaytesting.ReportedRoute(ms, report)
 	}
+	m.sim.observeGateway(&s)
 	if s.Gang.PodGroups {
 		s.PodGroups = owned[*schedulingv1beta1.PodGroup](m.sim.stores[podGroups], ms)
 	}
@@ -333,7 +336,7 @@ func (m *manager) execute(a action.Action, fault string) bool {
 	case "quota":
 		got = response{action.QuotaExceeded, "exceeded quota: gpus"}
 	default:
-		m.sim.log("  %-6s %-9s %s (%s)", a.Verb, singular[kindOf(a.Object)], a.Object.GetName(), a.Reason)
+		m.sim.log("  %-6s %-9s %s (%s)", a.Verb, shortKind(a.Object), a.Object.GetName(), a.Reason)
 		got = m.sim.write(a)
 		if got == success {
 			m.sim.onWrite(a)
@@ -352,7 +355,7 @@ func (m *manager) execute(a action.Action, fault string) bool {
 	return false
 }
 
-var singular = map[kind]string{pods: "Pod", services: "Service", podGroups: "PodGroup", revisions: "Revision", jobs: "Job"}
+func shortKind(o action.Object) string { return strings.TrimPrefix(action.KindOf(o), "Controller") }
 
 // writeStatus writes the status when it differs, at the observed resourceVersion. It reports whether the
 // pass continues.

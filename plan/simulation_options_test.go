@@ -61,9 +61,12 @@ func (sim *simulation) checkRoleSurge(pod *corev1.Pod) {
 	}
 }
 
-// endCanary removes the partitions of coordinated roles, behind which the other roles rightly wait for ever.
+// endCanary removes the partitions of coordinated roles, and of prefill and decode with two weights. Behind these, the other
+// roles rightly wait for ever.
 func (sim *simulation) endCanary() {
-	if s := sim.modelServing().Spec.RolloutStrategy; s != nil && s.RoleCoordination != nil {
+	ms := sim.modelServing()
+	isSplit := byRole(&ms.Spec) && hasSplitGroup(ms, sim.ownedPods())
+	if s := ms.Spec.RolloutStrategy; isSplit || s != nil && s.RoleCoordination != nil {
 		sim.unblockRollout()
 	}
 }

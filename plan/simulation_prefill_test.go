@@ -49,7 +49,9 @@ func (sim *simulation) checkPrefillAtRest() {
 			slices.ContainsFunc(p.Spec.Containers[0].Env, func(v corev1.EnvVar) bool { return v.Name == engine.EnvSideChannelHost }) &&
 			!isRemoving(&ms.Status, p) && updateOf(&ms.Status, p) == nil &&
 			sim.available(replicas[groupOf(p)][originalLabel(p, names.LabelRoleID)]) &&
-			slices.ContainsFunc(all, func(decode *corev1.Pod) bool { return groupOf(decode) == groupOf(p) && sim.getsRequests(decode) })
+			slices.ContainsFunc(all, func(decode *corev1.Pod) bool {
+				return groupOf(decode) == groupOf(p) && sim.getsRequests(decode) && sharesCache(p, decode)
+			})
 		if got := getsPrompts(p); got != want {
 			sim.violate("prefill servers: Pod %s gets prompts: %t, want %t", p.Name, got, want)
 		}

@@ -146,7 +146,7 @@ func (sim *simulation) checkBriefFailures(p *pass, pool unitPool) {
 	stops := func(pod *corev1.Pod) bool { return isStopping(&p.plan.Status, pod) }
 	isUnprotected := func(pod *corev1.Pod) bool {
 		reason := removalOf(&p.plan.Status, pod).Reason
-		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod)
+		return reason != "" && reason != "Rollout" || sim.hasNoGrace(p, pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
 	}
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
 	before, after := sim.workingUnits(p, pool, healed, isUnprotected), sim.workingUnits(p, pool, healed, stops)
@@ -183,7 +183,9 @@ func (sim *simulation) checkScaleDownOrder(p *pass, pool unitPool) {
 			}
 		}
 	}
-	isUnresponsive := func(pod *corev1.Pod) bool { return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) }
+	isUnresponsive := func(pod *corev1.Pod) bool {
+		return p.surveyed(pod).Unresponsive || p.report.IsHung(pod) || pool.role != "" && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
+	}
 	check("stable", sim.stableUnits(p, pool, time.Second, isUnresponsive), sim.stableUnits(p, pool, 0, isScaledDown))
 	healed := sim.withoutBriefFailures(p.snapshot.Pods)
 	hasNoGrace := func(pod *corev1.Pod) bool { return sim.hasNoGrace(p, pod) || isUnresponsive(pod) }

@@ -81,8 +81,14 @@ func (sim *simulation) checkScaleDown(p *pass, before, after capacity) {
 			}
 			continue
 		}
+		if before.serving[g] != "" && after.serving[g] == "" && hasTwoWeights(ms, p.snapshot.Pods, g) && len(after.whole[g]) == len(roles) {
+			sim.violate("scaling down leaves group %d without a pair", g)
+		}
 		for role, n := range roles {
-			if after.whole[g][role] < min(n, sim.replicasOf(ms, role)) {
+			isStranded := func(pod *corev1.Pod) bool {
+				return groupOf(pod) == g && originalLabel(pod, names.LabelRole) == role && sim.isStranded(&p.snapshot, &p.plan.Status, pod)
+			}
+			if after.whole[g][role] < min(n, sim.replicasOf(ms, role)) && !slices.ContainsFunc(before.entries, isStranded) {
 				sim.violate("scaling down role %s of group %d keeps %d of %d whole replicas", role, g, after.whole[g][role], n)
 			}
 		}
@@ -171,7 +177,7 @@ func (sim *simulation) checkDrain(pod *corev1.Pod, a action.Action, d decision) 
 		behind := !isEntry(pod) && isEntry(entry) && unitOf(entry) == unitOf(pod) ||
 			isEntry(pod) && isFront(ms, entry) && groupOf(entry) == groupOf(pod) && isRemoving(&sim.modelServing().Status, entry) &&
 				originalLabel(pod, names.LabelRole) != originalLabel(entry, names.LabelRole)
-		if behind && d.availability[unitOf(entry)] && (entry.DeletionTimestamp == nil || sim.now.Before(entry.DeletionTimestamp.Time)) {
+		if behind && d.availability[unitOf(entry)] && sim.hasBeenReady[entry.UID] && (entry.DeletionTimestamp == nil || sim.now.Before(entry.DeletionTimestamp.Time)) {
 			sim.violate("drain order: Pod %s is deleted (%s) while entry Pod %s runs", pod.Name, a.Reason, entry.Name)
 		}
 	}
@@ -196,7 +202,7 @@ func (sim *simulation) checkAtRest() {
 		}
 		if isFront(ms, p) && isReady(p) && !isRemoving(&ms.Status, p) && updateOf(&ms.Status, p) == nil {
 			ready = append(ready, p.Name)
-			if c.serving[groupOf(p)] != "" && sim.available(replicas[groupOf(p)][originalLabel(p, names.LabelRoleID)]) {
+			if c.serving[groupOf(p)] != "" && sim.available(replicas[groupOf(p)][originalLabel(p, names.LabelRoleID)]) && !sim.lacksPartner(ms, p, c.entries) {
 				preferred = append(preferred, p.Name)
 			}
 		}
@@ -208,11 +214,12 @@ func (sim *simulation) checkAtRest() {
 		sim.violate("requests go to %v instead of %v", got, preferred)
 	}
 	sim.checkPrefillAtRest()
+	sim.checkNamesAtRest()
 	if sim.now.Before(servers.SurveyAsked(ms.Status.Conditions).Add(survey.Timeout)) {
 		return // The counts follow when the scale-down has chosen its units.
 	}
-	if int(ms.Status.ServingReplicas) != len(c.serving) {
-		sim.violate("status.servingReplicas is %d, but %d groups serve", ms.Status.ServingReplicas, len(c.serving))
+	if reached := sim.reachedGroups(c); int(ms.Status.ServingReplicas) != reached {
+		sim.violate("status.servingReplicas is %d, but %d groups serve", ms.Status.ServingReplicas, reached)
 	}
 	for g := range c.serving {
 		first := ms.Spec.Template.Roles[0]

@@ -234,6 +234,9 @@ func (sim *simulation) checkFinishedWork(p *pass, pool unitPool, before, after m
 	if isPaused(&ms.Spec) || !sim.noFaults || pool.more > 0 || slices.ContainsFunc(ms.Spec.Template.Roles, isAtZero) || ms.Status.SurgeReplicas > 0 {
 		return
 	}
+	if pool.role != "" && hasSplitGroup(ms, p.snapshot.Pods) {
+		return // Old replicas stay for their partners.
+	}
 	for _, r := range p.plan.Status.Removals {
 		g, _ := names.GroupOrdinal(modelServingName, r.Group)
 		role, ordinal, isReplica := strings.Cut(r.RoleID, "-")

@@ -61,6 +61,8 @@ import (
 //	set route DRAINSECONDS, set prefill ROLE, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
 //	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
 //	set weights NAME|none, expect jobs N
+//	set model|name|port VALUE   the flags of all roles change, and with the name also gatewayRef.models
+//	listen CONTROLLER           the cluster gets a Gateway
 //	download, download-fails    the Jobs that run end
 //	lose-status                 another client empties the status
 //	freeze POD                  after "gateway": its engine hangs, and the data planes report that
@@ -107,6 +109,8 @@ func (sim *simulation) step(line string) {
 		sim.endDownloads(f[0] == "download")
 	case "lose-status":
 		updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) { ms.Status = workloadv1alpha1.ModelServingStatus{} })
+	case "listen":
+		sim.listen(f[1])
 	case "heal":
 		clear(sim.sickPods)
 	case "check-proofs":

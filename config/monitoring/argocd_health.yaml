@@ -19,7 +19,7 @@ data:
     end
     local degraded = {
       InvalidSpec = true, NameConflict = true, CreateFailed = true, ImagePullFailed = true,
-      ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, RolloutStalled = true,
+      ContainerConfigError = true, InitContainerFailed = true, CrashLooping = true, NoPair = true, RolloutStalled = true,
       QueueNotFound = true, QueueNotOpen = true, Overwritten = true, WeightsFailed = true,
     }
     local conditions = {}

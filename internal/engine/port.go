@@ -76,6 +76,9 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if isListenPortUsable && !newest.IsPortOfSidecar(wanted) {
 		return listens
 	}
+	if i := slices.IndexFunc(ofNewest, hasNumber(wanted)); i >= 0 && len(own) == len(ofNewest) {
+		return own[i].ContainerPort // The edit has only changed numbers.
+	}
 	return cmp.Or(s.firstPort(), DefaultPort)
 }
 

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
@@ -127,6 +128,8 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		if f[1] != "none" {
 			ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/" + f[1], ClaimName: "models"}
 		}
+	case "model", "name", "port":
+		changeEngines(ms, f[0], f[1])
 	case "minimum":
 		if ms.Spec.Template.GangPolicy == nil {
 			ms.Spec.Template.GangPolicy = &workloadv1alpha1.GangPolicy{MinRoleReplicas: map[string]int32{}}
@@ -155,6 +158,28 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		}
 	default:
 		panic(fmt.Sprintf("cannot set %v", f))
+	}
+}
+
+// changeEngines lets the entry Pods of all roles run vLLM, and sets its model, its name or its port. The name is also that
+// of the gatewayRef.
+func changeEngines(ms *workloadv1alpha1.ModelServing, what, value string) {
+	for i := range ms.Spec.Template.Roles {
+		c := &ms.Spec.Template.Roles[i].EntryTemplate.Spec.Containers[0]
+		if c.Command == nil {
+			c.Command, c.Args = []string{"vllm", "serve", "$(MODEL_PATH)"}, []string{"--served-model-name=llm", "--port=8000"}
+		}
+		switch what {
+		case "model":
+			c.Command[2] = "org/" + value
+		case "name":
+			c.Args[0] = "--served-model-name=" + value
+		case "port":
+			c.Args[1], c.Ports = "--port="+value, []corev1.ContainerPort{{ContainerPort: int32(parseInt(value))}}
+		}
+	}
+	if ref := ms.Spec.GatewayRef; ref != nil && what == "name" {
+		ref.Models = &[]string{value}
 	}
 }
 

@@ -57,7 +57,7 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	if !a.Healthy {
 		a.Summary = fmt.Sprintf("ModelServing %q is not Ready: %s", x.ms.Name, ready.Message)
 	}
-	if st := &x.plan.Status; st.ServingReplicas > st.AvailableReplicas {
+	if st := &x.plan.Status; st.ServingReplicas > st.AvailableReplicas || slices.ContainsFunc(x.plan.Groups, isUnreached) {
 		a.Summary += fmt.Sprintf("; %d of %d ServingGroups serve", st.ServingReplicas, ptr.Deref(x.ms.Spec.Replicas, 1))
 	}
 	a.Summary += whyAwake(x.plan.Status.Conditions)
@@ -229,6 +229,9 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	default:
 		return nil
 	}
+	if isUnreached(*g) {
+		f.Why = append(f.Why, "it gets no requests: its Pods have another port than the Service, and only Gangway's own Gateway calls each Pod on its own")
+	}
 	f.Next = append(f.Next, x.steps(g, g.Waits)...)
 	if g.Problem != nil {
 		if len(f.Next) == 0 && problems[g.Problem.Reason].waitsFor != "" {
@@ -238,6 +241,9 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	}
 	return f
 }
+
+// isUnreached reports whether a group has all of its Pods and still does not serve, for which its port is the only cause.
+func isUnreached(g plan.GroupState) bool { return g.Available && g.ActivePods > 0 && !g.Serving }
 
 // quoted matches the Pod and the container that a message names.
 var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)

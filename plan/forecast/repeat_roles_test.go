@@ -64,6 +64,13 @@ func TestRepeatedStepsOfRolesEqualThoseOfThePlanner(t *testing.T) {
 	}
 }
 
+func TestRepeatedStepsEndWhereAReplicaWaitsForItsPartners(t *testing.T) {
+	for _, roles := range []string{"decode:20:0,prefill:1:0", "decode:20:0,prefill:10:0", "decode:10:0,prefill:20:0"} {
+		in := settled(t, gangwaytesting.ParseSpec("llm", "type=role replicas=1 roles="+roles+" route=30 prefill=prefill model=old"))
+		expectStepsOfThePlanner(t, roles, apply(in, func(ms *gangwaytesting.ModelServingWrapper) { gangwaytesting.ChangeSpec(ms.Obj(), "model", "new") }))
+	}
+}
+
 func TestRepeatedStepsEndWhereARoleStartsOrStopsToWait(t *testing.T) {
 	for _, prefill := range []string{"role prefill 3 0", "role prefill 20 0"} {
 		expectStepsOfThePlanner(t, prefill, roleRollout(t, prefill, "role decode 40 0", "coordination 25%"))

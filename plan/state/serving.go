@@ -12,7 +12,8 @@ import (
 // Three words describe the health of a model:
 //
 //   - A role replica is whole if its entry Pod and all of its workers are Ready and not terminating.
-//   - A ServingGroup is serving if it has a whole replica of every role that it needs.
+//   - A ServingGroup is serving if it has a whole replica of every role that it needs. With prefill and decode, two of
+//     these must be a pair.
 //   - A ServingGroup is available if all of its wanted role replicas are whole.
 
 // Gone selects role replicas that count as deleted, to find out what a deletion would leave. Nil selects none.
@@ -57,9 +58,12 @@ func (g *Group) IsAvailable(rev *Revision, wanted func(role string) int, gone Go
 	return !g.Removing
 }
 
-// IsServing reports whether a group can answer requests. A group with several revisions serves if it has the roles of
-// one of them, so that it keeps serving while a rollout adds or removes a role.
-func (v *View) IsServing(g *Group, gone Gone) bool {
+// IsServing reports whether a group can answer requests.
+func (v *View) IsServing(g *Group, gone Gone) bool { return v.hasRoles(g, gone) && v.hasPair(g, gone) }
+
+// hasRoles reports whether a group has the roles that it needs. With several revisions, those of one of them are enough, so
+// that it keeps serving while a rollout adds or removes a role.
+func (v *View) hasRoles(g *Group, gone Gone) bool {
 	var tried *Revision
 	for _, r := range g.Replicas {
 		if !r.IsWhole(gone) {
@@ -115,22 +119,25 @@ func (v *View) NeedsRole(g *Group, rev *Revision, role string) bool {
 
 // IsFront reports whether a role replica is of the role that gets requests. If a rollout renames that role, so are those
 // of the role that had its position.
-func (v *View) IsFront(r *Replica) bool {
+func (v *View) IsFront(r *Replica) bool { return v.isOfRole(r, v.RequestRole) }
+
+func (v *View) isOfRole(r *Replica, name string) bool {
 	update := v.Revisions.Update
 	if update.Workers(r.Role) >= 0 {
-		return r.Role == v.RequestRole
+		return r.Role == name
 	}
 	own := v.Revisions.Get(r.Revision)
-	at := slices.IndexFunc(update.Template.Roles, func(role workloadv1alpha1.Role) bool { return role.Name == v.RequestRole })
-	isRenamed := own != nil && own.Workers(v.RequestRole) < 0
+	at := slices.IndexFunc(update.Template.Roles, func(role workloadv1alpha1.Role) bool { return role.Name == name })
+	isRenamed := own != nil && own.Workers(name) < 0
 	if !isRenamed || at < 0 {
 		return false
 	}
 	return at < len(own.Template.Roles) && own.Template.Roles[at].Name == r.Role
 }
 
-// RequestTargets returns the role replicas whose entry Pods get requests: the whole ones in serving groups. If there are
-// none, it returns all with a Ready entry Pod, so that a wrong probe on one role does not become an outage.
+// RequestTargets returns the role replicas whose entry Pods get requests: the whole ones in serving groups, unless they
+// lack a prefill server. If there are none, it returns all with a Ready entry Pod, so that a wrong probe on one role does not
+// become an outage.
 func (v *View) RequestTargets(gone Gone) []*Replica {
 	var serving, ready []*Replica
 	for _, g := range v.Groups {
@@ -138,7 +145,7 @@ func (v *View) RequestTargets(gone Gone) []*Replica {
 		for _, r := range g.Replicas {
 			switch {
 			case !v.IsFront(r), !r.hasReadyEntry(), gone.selects(r):
-			case serves && r.Available:
+			case serves && r.Available && !v.lacksPrefill(g, r, gone):
 				serving = append(serving, r)
 			default:
 				ready = append(ready, r)

@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/pairing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -29,6 +30,9 @@ type View struct {
 	RequestRole string
 
 	byRole bool
+	// pairs is nil, and prefillRole "", for a model without prefill and decode.
+	pairs       *pairing.Rule
+	prefillRole string
 }
 
 // Group holds the observed objects of a ServingGroup.
@@ -97,6 +101,7 @@ func NewView(s Snapshot, revisions *Revisions) *View {
 	slices.SortFunc(v.UnexpectedPodGroups, func(a, b *schedulingv1beta1.PodGroup) int { return cmp.Compare(a.Name, b.Name) })
 	v.RequestRole = engine.RequestRole(ms)
 	v.byRole = ms.Spec.RolloutStrategy != nil && ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
+	v.readPairs()
 	set := schedulers.Of(gang.Support(s.Gang))
 	// A large model does not fit into the cache of the CPU, so each group is finished before the next.
 	for _, ordinal := range slices.Sorted(maps.Keys(places)) {

@@ -12,6 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -57,6 +58,7 @@ var checks = []check{
 	terminating,
 	creating,
 	eachPod(notReady),
+	(*diagnoser).noPair,
 }
 
 // diagnose returns the first problem of the groups that are desired and not available.
@@ -84,6 +86,16 @@ func (d *diagnoser) diagnose(groups []Group) *problem {
 		}
 	}
 	return nil
+}
+
+// noPair explains a group that has all of its replicas and does not serve, for which there is no other cause.
+func (d *diagnoser) noPair(g *Group) *problem {
+	roles := prefilldecode.Of(d.ModelServing)
+	if roles.Protocol == "" || g.Serving || !g.Mixed || facts.Count(g.Replicas, func(r *state.Replica) bool { return r.IsWhole(g.ToDelete) }) < g.DesiredReplicas {
+		return nil
+	}
+	return &problem{reason: workloadv1alpha1.ReasonNoPair, message: fmt.Sprintf(
+		"ServingGroup %q has no pair: its replicas of %s and of %s have the weights of different revisions", g.Name, roles.PrefillRole, roles.DecodeRole)}
 }
 
 // eachPod checks those Pods of a group that are neither Ready nor being deleted.

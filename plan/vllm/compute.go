@@ -29,7 +29,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 		p.addSequence("adopt", adoptions)
 		return p
 	}
-	s = withSleep(withWeights(s, nil, now))
+	s = withOldNames(withSleep(withWeights(s, nil, now)))
 	routed := route.Decide(s.Route)
 	p := Plan{RequeueAfter: routed.RequeueAfter}
 	if down := findScaleDown(s, now); down.survey.Wait > 0 {
@@ -40,7 +40,7 @@ func Compute(s Snapshot, now time.Time) Plan {
 	p.addSequence("weights", s.download.Actions)
 	p.requeueWithin(s.download.RequeueAt.Sub(now))
 	// The Service is created before the HTTPRoute that refers to it.
-	p.addSequence("route", append([][]action.Action{route.ServiceActions(s.Route)}, routed.Stages...)...)
+	p.addSequence("route", append([][]action.Action{serviceActions(s)}, routed.Stages...)...)
 	p.addSequence("monitoring", serviceMonitorActions(s))
 	hung := findHangs(s, now)
 	p.addSequence("recovery", hung.actions())
@@ -78,7 +78,7 @@ func (p Plan) StatusAfter(s Snapshot, faults []action.Fault, now time.Time) (v1a
 	if len(faults) == 0 || s.VLLMService.DeletionTimestamp != nil {
 		return p.Status, p.Events
 	}
-	s = withSleep(withWeights(s, faults, now))
+	s = withOldNames(withSleep(withWeights(s, faults, now)))
 	st := newStatus(s, route.Decide(s.Route).WithFaults(faults), faults, now)
 	return st, conditionEvents(s.VLLMService.Status.Conditions, st.Conditions)
 }

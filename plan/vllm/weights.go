@@ -43,19 +43,9 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 	}
 	if s.awaitsWeights() && s.ownsDeployment() {
 		s.Route.AwaitsWeights = true
-		s.Route.Backend.Port = cmp.Or(deployedPort(s.Deployment), s.Route.Backend.Port)
+		s.Route.Backend.Port = cmp.Or(portOfPod(&s.Deployment.Spec.Template.Spec), s.Route.Backend.Port)
 	}
 	return s
-}
-
-// deployedPort returns the port on which the Pods of a Deployment serve; 0 if another client has removed it.
-func deployedPort(d *appsv1.Deployment) int32 {
-	for i := range d.Spec.Template.Spec.Containers {
-		if c := &d.Spec.Template.Spec.Containers[i]; c.Name == containerName && len(c.Ports) > 0 {
-			return c.Ports[0].ContainerPort
-		}
-	}
-	return 0
 }
 
 // awaitsWeights reports whether the spec can have no Pods yet.

@@ -29,6 +29,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, corsMessages()...)
 	cases = append(cases, pathMessages()...)
 	cases = append(cases, prefillMessages()...)
+	cases = append(cases, editMessages()...)
 	cases = append(cases, engineMessages()...)
 	cases = append(cases, serverMessages()...)
 	cases = append(cases, vllmServiceMessages()...)

@@ -69,6 +69,7 @@ func VLLMServiceUpdate(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) (fie
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inVLLMService(&v.Spec), errs)...)
 	warnings = append(warnings, schedulerWarnings(s, "spec.podAnnotations", inVLLMService(&v.Spec))...)
 	warnings = append(warnings, smallDefaultWarnings(v, old)...)
+	warnings = append(warnings, vllmServiceEditWarnings(v, old, s)...)
 	return refuse(addedFaults([]server{vllmServer(&v.Spec)}, []server{vllmServer(&old.Spec)}), "", errs, append(warnings, refWarnings...))
 }
 

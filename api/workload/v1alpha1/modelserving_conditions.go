@@ -17,7 +17,8 @@ const (
 	ConditionSchedulingSupported = "SchedulingSupported"
 	// ConditionRouteReady is True when the Gateway has accepted the route. It is set only with a gatewayRef.
 	ConditionRouteReady = "RouteReady"
-	// ConditionCoordinatedRoleRolloutBlocked is True while roles wait for one another. It is set only with a roleCoordination.
+	// ConditionCoordinatedRoleRolloutBlocked is True while roles wait for one another. It is set only with a roleCoordination,
+	// and while a RoleRollingUpdate changes the weights of prefill or decode.
 	ConditionCoordinatedRoleRolloutBlocked = "CoordinatedRoleRolloutBlocked"
 	// ConditionPodsStuck is True while Pods that cannot stop are replaced under other names. Otherwise it is not set.
 	ConditionPodsStuck = "PodsStuck"
@@ -38,6 +39,8 @@ const (
 	ReasonGroupsCreating = "GroupsCreating"
 	// ReasonPodsNotReady: all Pods exist, but some are not Ready yet.
 	ReasonPodsNotReady = "PodsNotReady"
+	// ReasonNoPair: all Pods are Ready, but the prefill and the decode replicas have the weights of different revisions.
+	ReasonNoPair = "NoPair"
 	// ReasonGangPending: the scheduler cannot place a gang. The message is the scheduler's.
 	ReasonGangPending = "GangPending"
 	// ReasonQueueNotFound: the queue of the gangs does not exist.
@@ -141,6 +144,10 @@ const (
 	ReasonMaxSkewLimitReached = "MaxSkewLimitReached"
 	// ReasonOldVersionDependencyPresent: a role keeps its last old replica for the old replicas that depend on it.
 	ReasonOldVersionDependencyPresent = "OldVersionDependencyPresent"
+	// ReasonPartnerNotReady: prefill or decode waits for a Ready replica of the other role with the new weights.
+	ReasonPartnerNotReady = "PartnerNotReady"
+	// ReasonLastPartnerKept: prefill or decode keeps its last replica with the old weights for the old replicas of the other role.
+	ReasonLastPartnerKept = "LastPartnerKept"
 	// ReasonTargetReplicaNotReady: replicas with the new template are not Ready yet.
 	ReasonTargetReplicaNotReady = "TargetReplicaNotReady"
 )

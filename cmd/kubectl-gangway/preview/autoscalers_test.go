@@ -9,13 +9,13 @@ import (
 )
 
 // planManifests plans the change from one file of manifests to another.
-func planManifests(t *testing.T, existing, input string) result {
+func planManifests(t *testing.T, existing, input string, args ...string) result {
 	t.Helper()
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "existing.yaml"), []byte(existing), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	return plan(t.Context(), strings.NewReader(input), "-f", "-", "--from-dir", dir)
+	return plan(t.Context(), strings.NewReader(input), append(args, "-f", "-", "--from-dir", dir)...)
 }
 
 func manifestOf(apiVersion, kind, spec string) string {

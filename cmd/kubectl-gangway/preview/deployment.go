@@ -67,6 +67,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if result.unchecked && snapshot.PVC == nil { // Files rarely contain the claim.
 		snapshot.PVC = &corev1.PersistentVolumeClaim{Status: corev1.PersistentVolumeClaimStatus{Phase: corev1.ClaimBound}}
 	}
+	o.failsRequests = old != nil && failsRequests(admission.VLLMService(v, old, observed))
 	snapshot, pending := afterDownload(snapshot, p.now)
 	o.Deployment = deployment(snapshot, planAfterSurvey(snapshot, p.now))
 	o.Deployment.Download = pending

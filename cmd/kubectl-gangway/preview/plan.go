@@ -72,6 +72,8 @@ type Object struct {
 	Commands []EngineCommand `json:"commands,omitempty"`
 
 	steps []*step
+	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
+	failsRequests bool
 }
 
 func newObject(obj *unstructured.Unstructured) Object {
@@ -180,12 +182,13 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 			o.Warnings = append(o.Warnings, finding.String())
 		}
 	}
+	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups))
 	assumeClaim(&snapshot.Weights)
 	f, err := forecast.Run(forecast.Input{Snapshot: snapshot, Now: p.now})
 	if err != nil {
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
-	o.Forecast, o.steps = &f, steps(&f)
+	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

@@ -55,6 +55,9 @@ func (p *printer) object(o *Object) {
 	if o.Deployment != nil {
 		p.deployment(o)
 	}
+	if o.failsRequests {
+		p.line("Requests", p.style.Bad, "some can fail although Pods serve; see the warnings")
+	}
 	p.fields(o.Changes)
 	p.engineCommands(o.Commands)
 	for _, text := range o.Warnings {
@@ -161,7 +164,7 @@ func (p *printer) forecast(o *Object) {
 		}
 		p.line("Pods", nil, pods)
 		if changed > 0 {
-			p.unavailable(min(o.Serving, f.Desired), o.MinServing, "ServingGroup")
+			p.unavailable(o, f.Desired, "ServingGroup")
 			if f.MinServing > 0 && len(f.Recreated)+len(f.Restarted)+len(f.Deleted) > 0 {
 				p.line("Serving", nil, leastCapacity(f))
 			}
@@ -215,7 +218,8 @@ func whyOutdated(f *forecast.Forecast) string {
 }
 
 // unavailable prints how many of the available ServingGroups or Pods are unavailable at the same time.
-func (p *printer) unavailable(now, lowest int, what string) {
+func (p *printer) unavailable(o *Object, desired int, what string) {
+	now, lowest := min(o.Serving, desired), o.MinServing
 	switch {
 	case now == 0:
 	case lowest <= 0 && now == 1:
@@ -224,7 +228,7 @@ func (p *printer) unavailable(now, lowest int, what string) {
 		p.line("Unavailable", p.style.Bad, fmt.Sprintf("all %d %ss at the same time", now, what))
 	case lowest < now:
 		p.line("Unavailable", nil, fmt.Sprintf("at most %d of %d %ss at the same time", now-lowest, now, what))
-	default:
+	case !o.failsRequests:
 		p.line("Unavailable", nil, "none")
 	}
 }
@@ -266,7 +270,7 @@ func (p *printer) deployment(o *Object) {
 		}
 		p.line("Pods", nil, pods)
 		if d.Created+d.Recreated+d.Deleted > 0 {
-			p.unavailable(min(o.Serving, d.Desired), o.MinServing, "Pod")
+			p.unavailable(o, d.Desired, "Pod")
 		}
 	}
 	if d.Problem != "" {

@@ -4,9 +4,16 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
+	"k8s.io/apimachinery/pkg/api/meta"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // step is a row of the table: Pods that are created, deleted or recreated at the same time.
@@ -23,8 +30,8 @@ type step struct {
 }
 
 // steps returns the rows for a forecast. A Pod that is deleted in one step of the forecast and created in the next one
-// is in one row.
-func steps(f *forecast.Forecast) []*step {
+// is in one row. With inPairs, so is a prefill server that only waits for the drain of its decode servers.
+func steps(f *forecast.Forecast, inPairs bool) []*step {
 	var all []*step
 	for _, s := range f.Steps {
 		next := &step{groups: s.Groups, serving: s.Serving, waitsFor: s.WaitsFor}
@@ -45,7 +52,12 @@ func steps(f *forecast.Forecast) []*step {
 			}
 		}
 		if len(all) > 0 {
-			all[len(all)-1].recreate(next)
+			last := all[len(all)-1]
+			isStarting := len(next.created) > 0
+			last.recreate(next)
+			if inPairs && isStarting && len(next.created) == 0 && len(next.waitsFor) == 0 {
+				last.join(next)
+			}
 		}
 		if len(next.created)+len(next.deleted)+len(next.updated) > 0 {
 			all = append(all, next)
@@ -63,6 +75,23 @@ func (s *step) recreate(next *step) {
 	s.deleted = slices.DeleteFunc(s.deleted, func(name string) bool { return slices.Contains(next.created, name) })
 	next.created = nil
 	next.reasons = slices.DeleteFunc(next.reasons, func(reason string) bool { return reason == "Create" })
+}
+
+// join moves the deletions of the next step to this one, whose Pods are still starting then.
+func (s *step) join(next *step) {
+	if slices.ContainsFunc(next.groups, func(g string) bool { return !slices.Contains(s.groups, g) }) {
+		return
+	}
+	s.deleted, next.deleted = append(s.deleted, next.deleted...), nil
+	s.serving = min(s.serving, next.serving)
+}
+
+// rollsOutPairs reports whether the roles of a model with prefill and decode wait for each other in its rollout.
+func rollsOutPairs(s state.Snapshot, now time.Time) bool {
+	if prefilldecode.Of(s.ModelServing).Protocol == "" {
+		return false
+	}
+	return meta.FindStatusCondition(plan.Compute(s, now).Status.Conditions, workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked) != nil
 }
 
 // pods describes what happens to the Pods, as in "4 recreated, 2 deleted".

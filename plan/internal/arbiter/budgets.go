@@ -98,7 +98,7 @@ func roleBudget(o *Outcome, c *capacity, g *Group, role *target.Role) *budget.Bu
 		if o.DoesNotFit(r) {
 			continue
 		}
-		inUse := o.StaysLoaded(g, r.Replica)
+		inUse := o.StaysLoaded(g, r.Replica) && !c.isStranded(o, g, r)
 		counts := r.IsWhole(g.Gone) && !c.isUnreliable(r.Replica)
 		units = append(units, budget.Unit{Name: r.Key, InUse: inUse, Counts: counts})
 	}

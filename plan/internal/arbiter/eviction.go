@@ -38,6 +38,7 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 	if standInKeeps(m, g, minRoles, counted(before)) {
 		return len(lost) > 0, ""
 	}
+	lost = append(lost, strandedBy(m, g, before, after)...)
 	roles := map[string]*budget.Budget{}
 	for _, r := range lost {
 		if roles[r.Role] == nil {
@@ -48,10 +49,22 @@ func Evict(m *facts.Model, pod string, minGroups int, minRoles map[string]int) (
 		isAllowed := roles[r.Role].Take(r.ID)
 		if !isAllowed {
 			return false, refuse(roles[r.Role], r.ID, "role %s of ServingGroup %s would have %d Ready replicas, and roleMinAvailable is %d",
-				r.Role, g.Name, g.WholeReplicas(r.Role, counted(after)), minRoles[r.Role])
+				r.Role, g.Name, g.WholeReplicas(r.Role, counted(orAnyOf(after, lost))), minRoles[r.Role])
 		}
 	}
 	return len(lost) > 0, ""
+}
+
+// strandedBy returns the replicas that lose their last partner in a group that goes on serving. They are lost to their role too.
+func strandedBy(m *facts.Model, g *state.Group, before, after state.Gone) []*state.Replica {
+	if !m.View.IsServing(g, after) {
+		return nil
+	}
+	return slices.DeleteFunc(m.Unpaired(g, after), orAnyOf(after, m.Unpaired(g, before)))
+}
+
+func orAnyOf(gone state.Gone, others []*state.Replica) state.Gone {
+	return func(r *state.Replica) bool { return gone(r) || slices.Contains(others, r) }
 }
 
 func isTerminating(r *state.Replica) bool { return r.HasPods() && r.ActivePods == 0 }

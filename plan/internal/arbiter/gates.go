@@ -12,7 +12,7 @@ import (
 
 // gates decide on a proposal that can wait. The first one that is closed names the wait.
 var gates = []func(*gatekeeper, *Proposal) action.WaitReason{
-	weightsGate, queueGate, coordinationGate, poolGate, groupGate, proofGate,
+	weightsGate, queueGate, coordinationGate, pairGate, poolGate, groupGate, proofGate,
 }
 
 // gatekeeper has what the gates need during one plan. It keeps count of what the admitted proposals have used up.
@@ -66,6 +66,7 @@ func (k *gatekeeper) admit(p *Proposal) bool {
 	if b := k.budgets[u.Pool]; b != nil {
 		b.Take(u.Key)
 	}
+	k.takeStranded(p)
 	if progress := k.outcome.Progress(u.Pool); progress != nil && !k.outcome.DoesNotFit(r) {
 		k.outcome.progress[u.Pool] = progress.After(k.outcome.IsLoaded(r.Replica))
 	}
@@ -143,7 +144,8 @@ func (k *gatekeeper) isInUse(p *Proposal) bool {
 	if p.Replica == nil {
 		return k.inUse[p.Group]
 	}
-	return k.outcome.IsLoaded(p.Replica.Replica) || k.isDown && k.inUse[p.Group]
+	isOfUse := k.outcome.IsLoaded(p.Replica.Replica) && !k.isStranded(k.outcome, p.Group, p.Replica)
+	return isOfUse || k.isDown && k.inUse[p.Group]
 }
 
 // stopsGroup reports whether the deletion of a role replica draws on the budget of groups.
@@ -151,7 +153,7 @@ func (k *gatekeeper) stopsGroup(p *Proposal) bool {
 	if p.Replica == nil || !k.inUse[p.Group] {
 		return false
 	}
-	return k.isInUse(p) && !k.servesWithout(k.outcome, p.Group, p.Replica.Replica)
+	return k.isInUse(p) && (!k.servesWithout(k.outcome, p.Group, p.Replica.Replica) || k.isOnlyWayOn(p.Group, p.Replica))
 }
 
 // blocksRepair reports whether a broken group may hold the nodes or the quota that a model which is down needs to try the

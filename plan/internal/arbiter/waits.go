@@ -79,6 +79,8 @@ func (o *Outcome) Awaited(g *Group, u *target.Unit) []string {
 		return u.Pool.Progress.Missing
 	case action.WaitCallers:
 		return u.Pool.Progress.Callers
+	case WaitPartner, WaitLastPartner:
+		return []string{g.Split.Other(u.Pool).Role}
 	case action.WaitSkew:
 		return []string{u.Pool.Progress.Slowest}
 	case action.WaitRollout, action.WaitEscalation:
@@ -102,6 +104,8 @@ func (o *Outcome) ExhaustedBudgets() []string {
 				budgets["the weights"] = true
 			case action.WaitUnproven:
 				budgets["a proven revision"] = true
+			case WaitPartner, WaitLastPartner:
+				budgets["a pair of prefill and decode"] = true
 			case action.WaitSkew:
 				budgets["maxSkew"] = true
 			case action.WaitDependency, action.WaitCallers:

@@ -46,6 +46,18 @@ func (b *Budget) Allows(name string) bool {
 	return !wanted || !b.units[i].InUse || b.repair || b.leftWithout(i) >= b.minimum
 }
 
+// AllowsTogether reports whether several units may be disrupted at once.
+func (b *Budget) AllowsTogether(names []string) bool {
+	left, anyInUse := b.left, false
+	for _, name := range names {
+		if i, wanted := b.index[name]; wanted {
+			left -= b.left - b.leftWithout(i)
+			anyInUse = anyInUse || b.units[i].InUse
+		}
+	}
+	return !anyInUse || left >= b.minimum
+}
+
 // Take is like Allows. If the unit may be disrupted, it counts as disrupted from now on.
 func (b *Budget) Take(name string) bool {
 	allowed := b.Allows(name)

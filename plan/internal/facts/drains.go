@@ -85,8 +85,8 @@ func (m *Model) FindUnit(name UnitName) (*Observed, []*state.Replica) {
 	return g, slices.DeleteFunc(slices.Clone(g.Replicas), func(r *state.Replica) bool { return name.RoleID != "" && r.ID != name.RoleID })
 }
 
-// UncountedReplicas returns the role replicas that may serve, but count toward no minimum: fresh ones, and those whose
-// stand-in counts instead. Only one of the two will stay.
+// UncountedReplicas returns the role replicas that may serve, but count toward no minimum: fresh ones, those without
+// a partner in a group that works, and those whose stand-in counts instead, because only one of the two will stay.
 func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Replica]bool {
 	uncounted := map[*state.Replica]bool{}
 	for _, g := range m.View.Groups {
@@ -97,6 +97,13 @@ func (m *Model) UncountedReplicas(doomed map[*state.Replica]bool) map[*state.Rep
 		}
 	}
 	gone := func(r *state.Replica) bool { return doomed[r] || m.IsFresh(r) }
+	for _, g := range m.View.Groups {
+		if unpaired := m.Unpaired(g, gone); len(unpaired) > 0 && m.IsGroupLoaded(g, nil) {
+			for _, r := range unpaired {
+				uncounted[r] = true
+			}
+		}
+	}
 	for drained, standIn := range m.WaitingStandIns() {
 		if !m.unitServes(standIn, gone) {
 			continue

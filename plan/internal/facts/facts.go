@@ -16,6 +16,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/pairing"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
@@ -66,6 +67,9 @@ type Model struct {
 
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
+	// pairs and prefill are nil for a model without prefill and decode.
+	pairs   *pairing.Rule
+	prefill *state.View
 }
 
 // Read returns an error if the spec is invalid. memo may be nil.
@@ -97,6 +101,7 @@ func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Mode
 		recoveries:    map[string][]workloadv1alpha1.RecoveryStatus{}, memo: memo,
 	}
 	m.readWeights(&s)
+	m.readPairs()
 	m.Servers = servers.Read(s.Route.HTTPRoute, ms.UID)
 	if m.Servers != nil {
 		m.DrainLimit = drain.Limit(ms.Spec.GatewayRef)

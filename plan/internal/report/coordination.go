@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -20,15 +21,18 @@ type obstacle struct {
 
 var (
 	coordinationWaits = map[action.WaitReason]obstacle{
-		action.WaitDependency: {1, workloadv1alpha1.ReasonDependencyNotReady, "waits for a Ready replica with the new template of"},
-		action.WaitSkew:       {2, workloadv1alpha1.ReasonMaxSkewLimitReached, "has reached maxSkew, and waits for more Ready replicas with the new template of"},
-		action.WaitCallers:    {3, workloadv1alpha1.ReasonOldVersionDependencyPresent, "keeps its last old replica for the old replicas of"},
+		action.WaitDependency:   {1, workloadv1alpha1.ReasonDependencyNotReady, "waits for a Ready replica with the new template of"},
+		action.WaitSkew:         {2, workloadv1alpha1.ReasonMaxSkewLimitReached, "has reached maxSkew, and waits for more Ready replicas with the new template of"},
+		action.WaitCallers:      {3, workloadv1alpha1.ReasonOldVersionDependencyPresent, "keeps its last old replica for the old replicas of"},
+		arbiter.WaitPartner:     {4, workloadv1alpha1.ReasonPartnerNotReady, "waits for a Ready replica with the new weights of"},
+		arbiter.WaitLastPartner: {5, workloadv1alpha1.ReasonLastPartnerKept, "keeps its last replica with the old weights for the old replicas of"},
 	}
-	notReady   = obstacle{4, workloadv1alpha1.ReasonTargetReplicaNotReady, "has replicas with the new template that are not Ready"}
-	noObstacle = obstacle{rank: 5}
+	notReady   = obstacle{6, workloadv1alpha1.ReasonTargetReplicaNotReady, "has replicas with the new template that are not Ready"}
+	noObstacle = obstacle{rank: 7}
 )
 
-// coordinationCondition returns CoordinatedRoleRolloutBlocked; nil without a roleCoordination.
+// coordinationCondition returns CoordinatedRoleRolloutBlocked; nil without a roleCoordination, unless new weights
+// split prefill and decode.
 func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 	out := metav1.Condition{
 		Type: workloadv1alpha1.ConditionCoordinatedRoleRolloutBlocked, Status: metav1.ConditionFalse,
@@ -38,20 +42,20 @@ func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 		out.Reason, out.Message = workloadv1alpha1.ReasonInvalidSpec, "roles are updated independently: "+o.CoordinationErrors[0].Error()
 		return &out
 	}
-	if o.Coordination == nil {
+	if o.Coordination == nil && !slices.ContainsFunc(o.Groups, func(g *arbiter.Group) bool { return g.Split != nil }) {
 		return nil
 	}
 	first := noObstacle
 	for _, g := range o.Groups {
 		for _, role := range g.Roles {
 			p := o.Progress(&role.Pool)
-			if p == nil {
+			if p == nil && g.Split.Other(&role.Pool) == nil {
 				continue
 			}
 			if next := obstacleOf(o, g, role); next.rank < first.rank {
 				first, out.Status, out.Reason = next, metav1.ConditionTrue, next.reason
 				out.Message = fmt.Sprintf("ServingGroup %q: role %s %s", g.Name, role.Role, next.text)
-			} else if first == noObstacle && p.Old > 0 {
+			} else if first == noObstacle && hasOldReplicas(role, p) {
 				out.Reason = workloadv1alpha1.ReasonRollingUpdate
 			}
 		}
@@ -59,9 +63,17 @@ func coordinationCondition(o *arbiter.Outcome) *metav1.Condition {
 	return &out
 }
 
+// hasOldReplicas reports whether the rollout has steps left in a role. p is nil for a role that only a split coordinates.
+func hasOldReplicas(role *target.Role, p *target.Progress) bool {
+	if p != nil {
+		return p.Old > 0
+	}
+	return slices.ContainsFunc(role.Replicas, func(r *target.Replica) bool { return r.Due })
+}
+
 func obstacleOf(o *arbiter.Outcome, g *arbiter.Group, role *target.Role) obstacle {
 	first := noObstacle
-	if p := o.Progress(&role.Pool); p.Changed && p.Starting > 0 {
+	if p := o.Progress(&role.Pool); p != nil && p.Changed && p.Starting > 0 {
 		first = notReady
 	}
 	for _, r := range role.Replicas {

@@ -34,6 +34,7 @@ func Input(o *arbiter.Outcome, w *write.Writes, current *state.Revision) status.
 	}
 	for i, g := range o.Groups {
 		in.Groups[i] = describeGroup(o, g)
+		in.Groups[i].Serving = in.Groups[i].Serving && w.Selection.Reaches(g.Observed)
 		in.Groups[i].Creates = w.Groups[i].Creates
 	}
 	return in

@@ -26,6 +26,8 @@ type Progress struct {
 	Missing []string
 	// Callers are the roles whose old replicas depend on this role.
 	Callers []string
+	// waitsForPartners is true if the role cannot go on before prefill or decode, whichever is the other one, has.
+	waitsForPartners bool
 	// limit is how many replicas may have started their update, given maxSkew and the role that is Slowest.
 	limit   int
 	Slowest string
@@ -53,9 +55,10 @@ func (p Progress) After(wasLoaded bool) *Progress {
 	return &p
 }
 
-// holdsOthers reports whether the role counts for maxSkew. It does not while it only waits for its callers.
+// holdsOthers reports whether the role counts for maxSkew. It does not while it only waits for its callers or partners.
 func (p *Progress) holdsOthers() bool {
-	onlyWaits := p.Old == 1 && p.KeepsLastOld() && p.done() == p.started()
+	isKept := p.Old == 1 && p.KeepsLastOld() || p.waitsForPartners
+	onlyWaits := isKept && p.done() == p.started()
 	return p.Changed && p.done() < p.total && !onlyWaits
 }
 
@@ -81,6 +84,7 @@ func measure(in *input, g *Group, role *Role) *Progress {
 			p.count(r, in.ReplicaHealth(r.Replica), !version.SameTemplate(role.Role, r.target, in.Update))
 		}
 	}
+	p.waitsForPartners = p.Old > 0 && waitsForPartners(in.Model, g, role)
 	p.total = min(p.total, max(p.Old, role.Wanted-role.Limits.Partition))
 	p.Changed = p.runsOld || !version.SameTemplate(role.Role, previousRevision(in, g, role.Role), in.Update)
 	return p

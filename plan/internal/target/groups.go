@@ -130,6 +130,9 @@ func isReplaced(f *facts.Model, g *Group) bool {
 }
 
 func isAvailable(f *facts.Model, g *Group, gone state.Gone) bool {
+	if lacksPair := f.IsSplit(g.Observed) && !f.View.IsServing(g.Observed, gone); lacksPair {
+		return false
+	}
 	if g.target != nil {
 		return g.IsAvailable(g.target, func(role string) int { return wantedReplicas(f, g, role) }, gone)
 	}

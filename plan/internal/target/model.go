@@ -107,6 +107,8 @@ type Group struct {
 	OldGang, OldPods bool
 	// HalfReplaced: the rollout has begun to replace its role replicas, and must be able to finish.
 	HalfReplaced bool
+	// Split is nil unless the rollout changes the weights of its prefill or decode role.
+	Split *Split
 
 	layout *gang.Layout
 }

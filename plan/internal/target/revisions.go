@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// Which revision does a Pod get? A new Pod gets the target of its role replica, and only this file sets targets.
+// Which revision does a Pod get? A new Pod gets the target of its role replica, and only these rules set targets.
 //
 // With ServingGroupRollingUpdate the rules below apply to the group, and each of its role replicas gets the group's
 // revision. With RoleRollingUpdate they apply to each role replica. In order:
@@ -21,8 +21,9 @@ import (
 //  4. awaitDependencies: no role replica gets its new template before the roles that it depends on have theirs.
 //  5. limitUnprovenGroups, limitUnprovenReplicas: until the update revision has served, it reaches only
 //     maxUnavailable + maxSurge units. The others get the fallback, which fallback.go finds.
+//  6. keepPairs, in pairs.go: no prefill or decode replica gets weights with which it, or another one, would have no partner.
 //
-// Rules 3 to 5 only take the update revision away, and only from units without Pods.
+// Rules 3 to 6 only take the update revision away, and only from units without Pods.
 //
 // A unit that has lost all of its Pods has also lost their labels. For rule 1, the revision that it had (Origin.Own) then comes
 // from the record of its recovery, its terminating Pods or its PodGroup; see lastHash in facts/group.go, and replicaOrigin in

@@ -87,6 +87,7 @@ func roleSize(in *input, g *Group, role *Role) sizing {
 		}
 		units[i] = u
 	}
+	withPartners(in.Model, g, existing, units)
 	return decideSize(p, units)
 }
 

@@ -70,10 +70,14 @@ func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.Ordi
 		standIns = append(standIns, decideRoles(in, g)...)
 		strategy.markLeftovers(f, g)
 		prioritize(f, g, len(standIns) > 0)
+		g.Split = findSplit(in, g)
 		coordinate(in, g)
 		awaitDependencies(in, g)
 	}
 	limitUnprovenReplicas(in, &trial, groups)
+	for _, g := range groups {
+		keepPairs(in, &trial, g)
+	}
 
 	return &Model{
 		Model: f, Strategy: strategy, Groups: groups, Pool: pool, Trial: trial, Sleep: sleep, StandIns: standIns,

@@ -130,6 +130,9 @@ func usedRevisions(o *arbiter.Outcome, current *state.Revision) map[string]bool 
 		for _, p := range g.AllPods() {
 			used[o.Revisions.NameOf(p.Revision())] = true
 		}
+		for _, hash := range o.PairEvidence(g.Observed) {
+			used[o.Revisions.NameOf(hash)] = true
+		}
 	}
 	return used
 }

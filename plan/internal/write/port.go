@@ -2,52 +2,84 @@ package write
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/served"
 	"github.com/gangway-serving/gangway/plan/names"
-	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// routePort returns the port of the model's Service and HTTPRoute. That is the one of the spec as soon as one of the targets
+// A Service has one port, and while a rollout moves the engine to another, the Pods have two. Gangway's own Gateway calls
+// each Pod on its own port. Any other reaches only the Pods that have the port of the Service.
+
+// choosePort sets the port of the model's Service and HTTPRoute. That is the one of the spec as soon as one of the targets
 // has it. Until then it is that of the old Pods, because a download or a pause can hold the new ones back for days.
-func routePort(v *state.View, targets []*state.Replica) int32 {
-	port := v.Route.Backend.Port
-	if prefilldecode.Of(v.ModelServing).Protocol != "" {
-		return port // The Gateway knows a pair by this port, and calls each of its servers on that server's own.
+func (s *Selection) choosePort(o *arbiter.Outcome, targets []*state.Replica) {
+	ofSpec, isForeign := o.View.Route.Backend.Port, hasOtherGateway(o)
+	if prefilldecode.Of(o.ModelServing).Protocol != "" && !isForeign {
+		return // The Gateway knows a pair by the port of the spec.
 	}
+	byRevision, anyHasIt := map[string]int32{}, false
 	for _, r := range targets {
-		rev := v.Revisions.Get(r.Revision)
+		rev := o.Revisions.Get(r.Revision)
 		if rev == nil {
 			continue
 		}
-		role, _ := rev.Template.Role(r.Role)
-		port = portOfTemplate(&role.EntryTemplate.Spec, &v.Route)
-		if port == v.Route.Backend.Port {
-			break
+		if byRevision[r.Revision] == 0 {
+			byRevision[r.Revision] = portOf(o, rev, r.Role)
+		}
+		if !anyHasIt {
+			s.port = byRevision[r.Revision]
+			anyHasIt = s.port == ofSpec
 		}
 	}
-	return port
+	if isForeign && len(byRevision) > 1 {
+		s.reached = map[*state.Group]bool{}
+		for _, r := range targets {
+			port, isKnown := byRevision[r.Revision]
+			s.reached[r.Group] = s.reached[r.Group] || !isKnown || port == s.port
+		}
+	}
 }
 
-// portOfTemplate returns the port on which the entry Pods of some revision take requests.
-func portOfTemplate(pod *corev1.PodSpec, in *route.Input) int32 {
-	ofContainers := declaredPorts(pod.Containers)
-	all := slices.Concat(ofContainers, declaredPorts(pod.InitContainers))
-	hasPortsOfSpec := slices.Equal(ofContainers, in.Backend.ContainerPorts)
-	if hasPortsOfSpec || slices.Contains(all, in.Backend.Port) {
+// Reaches reports false for a group whose servers all have another port than the Gateway calls.
+func (s *Selection) Reaches(g *state.Group) bool {
+	isReached, isInDoubt := s.reached[g]
+	return isReached || !isInDoubt
+}
+
+// hasOtherGateway reports whether the Gateway is known not to be Gangway's own. The controller of that one can have any name,
+// but only it reports on servers.
+func hasOtherGateway(o *arbiter.Outcome) bool {
+	domain, _, _ := strings.Cut(names.GatewayController, "/")
+	controller := string(o.View.Route.ControllerName)
+	return controller != "" && !strings.HasPrefix(controller, domain+"/") && o.Servers == nil
+}
+
+// portOf returns the port on which the entry Pods of a revision take requests.
+func portOf(o *arbiter.Outcome, rev *state.Revision, role string) int32 {
+	in := &o.View.Route
+	own, newest := served.Entry(o.ModelServing, rev.Template, role), served.Entry(o.ModelServing, o.Update.Template, o.View.RequestRole)
+	declares := func(number int32) bool {
+		return own.DeclaresPort(func(p corev1.ContainerPort) bool { return p.ContainerPort == number })
+	}
+	hasPortsOfSpec := slices.Equal(declaredPorts(own.Template().Spec.Containers), in.Backend.ContainerPorts)
+	switch {
+	case hasPortsOfSpec && own.ListenPort() == newest.ListenPort(), declares(in.Backend.Port):
 		return in.Backend.Port
-	}
-	// A revision does not say which of its ports the gatewayRef had chosen, but the Service does.
-	if in.Service != nil && len(in.Service.Spec.Ports) > 0 && slices.Contains(all, in.Service.Spec.Ports[0].Port) {
+	case in.Service != nil && len(in.Service.Spec.Ports) > 0 && declares(in.Service.Spec.Ports[0].Port):
+		// A revision does not say which of its ports the gatewayRef had chosen, but the Service does.
 		return in.Service.Spec.Ports[0].Port
+	case rev == o.Update:
+		// An earlier release has ignored the plugin that gives the spec its port.
+		return own.RequestPort(names.DefaultPort, nil)
+	default:
+		return own.RequestPort(in.Backend.Port, newest)
 	}
-	if len(ofContainers) > 0 {
-		return ofContainers[0]
-	}
-	return names.DefaultPort
 }
 
 func declaredPorts(containers []corev1.Container) (numbers []int32) {

@@ -31,6 +31,8 @@ type Selection struct {
 	joining, renamed bool
 	// port is where the serving Pods get requests.
 	port int32
+	// reached says which groups have a server with that port; nil unless the Gateway reaches only those, and ports differ.
+	reached map[*state.Group]bool
 }
 
 // CountsByLabel reports whether an autoscaler must count the groups by names.LabelCounted.
@@ -79,7 +81,8 @@ func selectPods(o *arbiter.Outcome, earlier removals) Selection {
 		return s
 	}
 	targets := slices.DeleteFunc(o.RequestTargets(), func(r *state.Replica) bool { return isWaking(o, r) })
-	s.serving, s.port = make(map[*state.Pod]string, len(targets)), routePort(o.View, targets)
+	s.serving = make(map[*state.Pod]string, len(targets))
+	s.choosePort(o, targets)
 	s.renamed = slices.ContainsFunc(targets, func(r *state.Replica) bool { return r.Role != o.View.RequestRole })
 	vacant := map[string]bool{
 		names.EntryValue:      s.add(targets, names.EntryValue),
@@ -106,25 +109,26 @@ func (s *Selection) add(targets []*state.Replica, value string) bool {
 	return labeled == 0 && len(targets) > 0
 }
 
-// prefillTargets returns the whole prefill replicas of the groups whose decode servers get requests.
+// prefillTargets returns the whole prefill replicas that are partners of decode servers which get requests. decode is sorted
+// by group.
 func prefillTargets(o *arbiter.Outcome, decode []*state.Replica) (targets []*state.Replica) {
-	// The view follows this role through a rollout that renames it, as it does with the one that gets requests.
-	prefill := *o.View
-	prefill.RequestRole = prefilldecode.Of(o.ModelServing).PrefillRole
-	if prefill.RequestRole == "" {
+	if prefilldecode.Of(o.ModelServing).PrefillRole == "" {
 		return nil
 	}
-	for i, d := range decode {
-		if i > 0 && d.Group == decode[i-1].Group {
-			continue
+	for len(decode) > 0 {
+		g, n := o.Group(decode[0].Group.Ordinal), 1
+		for n < len(decode) && decode[n].Group == decode[0].Group {
+			n++
 		}
-		g := o.Group(d.Group.Ordinal)
-		for _, r := range d.Group.Replicas {
-			isPrefill := prefill.IsFront(r) && !o.View.IsFront(r)
-			if isPrefill && r.IsWhole(g.Gone) && !engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
+		for _, r := range g.Replicas {
+			if !o.IsPrefill(r) || !r.IsWhole(g.Gone) || engine.LacksSideChannel(o.ModelServing, &r.Entry().Spec) {
+				continue
+			}
+			if slices.ContainsFunc(decode[:n], func(d *state.Replica) bool { return o.WouldPair(r, nil, d, nil) }) {
 				targets = append(targets, r)
 			}
 		}
+		decode = decode[n:]
 	}
 	return targets
 }

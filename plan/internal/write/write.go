@@ -81,7 +81,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	add("unexpected", action.Stages(strays.deletes))
 	add("weights", action.Stages(o.Download.Actions))
 
-	routeInput := all.Selection.routeInput(o.View.Route)
+	routeInput := withOldNames(o, all.Selection.routeInput(o.View.Route))
 	routeInput.AwaitsWeights = o.Interim != nil
 	all.Route = route.Decide(routeInput)
 	add("route", all.Route.Stages)

@@ -1,0 +1,114 @@
+package arbiter
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/target"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// In a split group (see target/pairs.go), the replacement of the last old replica of a role also takes its partners out of
+// service, so it draws on the budget of their role too. With two prefill and four decode replicas that may lose one each:
+//
+//  1. prefill-1 and decode-3 are replaced. Neither counts toward its budget before both are whole.
+//  2. prefill-0 would strand three decode replicas, so it waits. decode-2 is replaced, and then decode-1.
+//  3. prefill-0 and decode-0 are replaced together.
+//
+// A role with a single replica and no surge cannot be replaced while its group serves. That step draws on the budget of
+// groups instead, and the replicas that it strands are replaced with it. So does the step that isOnlyWayOn finds.
+
+// WaitPartner holds back the replacement of a prefill or decode replica until the other role has one with the new weights.
+const WaitPartner action.WaitReason = "Partner"
+
+// WaitLastPartner keeps the last old replica of a role for the old replicas of the other role.
+const WaitLastPartner action.WaitReason = "LastPartner"
+
+// pairGate keeps prefill and decode in pairs while their weights change.
+func pairGate(k *gatekeeper, p *Proposal) action.WaitReason {
+	g, r := p.Group, p.Replica
+	if p.Verb != Replace || r == nil || g.Split.Other(r.Pool) == nil {
+		return ""
+	}
+	outlook := target.Outlook{Model: k.outcome.Model.Model, Split: g.Split, Trial: &k.outcome.Trial, IsReplaced: g.isReplaced}
+	hindrance, _ := outlook.Hindrance(r, k.outcome.Update)
+	switch {
+	case hindrance == target.NoPartner:
+		return WaitPartner
+	case hindrance == target.LastPartner, !k.stopsGroup(p) && k.strandsTooMany(g, r):
+		return WaitLastPartner
+	default:
+		// The budget of the role would name the new replica, which is Ready and only lacks its partner.
+		isIdle := func(peer *state.Replica) bool { return peer.Role == r.Role && k.outcome.IsUpdated(peer) }
+		return waitIf(poolGate(k, p) != "" && slices.ContainsFunc(k.outcome.Unpaired(g.Observed, nil), isIdle), WaitPartner)
+	}
+}
+
+// isReplaced reports whether this plan gives a role replica the update revision.
+func (g *Group) isReplaced(r *target.Replica) bool {
+	return g.Reason(r.Replica) == ReasonRollout || g.NewUpdate != nil && r.Update == g.NewUpdate
+}
+
+// strands returns the keys of the replicas whose last reliable partner is r.
+func (k *gatekeeper) strands(g *Group, r *target.Replica) (keys []string) {
+	o := k.outcome
+	if !o.StaysLoaded(g, r.Replica) {
+		return nil
+	}
+	remains := func(peer *state.Replica) bool {
+		return peer != r.Replica && peer.IsWhole(g.Gone) && !k.isUnreliable(peer)
+	}
+	for _, other := range g.Split.Other(r.Pool).Replicas {
+		if o.StaysLoaded(g, other.Replica) && o.ArePartners(r.Replica, other.Replica) && !o.HasPartner(other.Replica, remains) {
+			keys = append(keys, other.Key)
+		}
+	}
+	return keys
+}
+
+// strandsTooMany reports whether the budget of the other role cannot spare the replicas whose last partner is r.
+func (k *gatekeeper) strandsTooMany(g *Group, r *target.Replica) bool {
+	others := k.budgets[&g.Split.Other(r.Pool).Pool]
+	return others != nil && !others.AllowsTogether(k.strands(g, r))
+}
+
+// takeStranded lets an admitted proposal draw on the budget of the other role.
+func (k *gatekeeper) takeStranded(p *Proposal) {
+	if p.Replica == nil || p.Group.Split.Other(p.Replica.Pool) == nil {
+		return
+	}
+	if others := k.budgets[&p.Group.Split.Other(p.Replica.Pool).Pool]; others != nil {
+		for _, key := range k.strands(p.Group, p.Replica) {
+			others.Take(key)
+		}
+	}
+}
+
+// isOnlyWayOn reports whether a replica must strand too many, because the roles would otherwise wait for each other. That
+// happens if the weights change again during a rollout: the other role has spent its budget on a new replica, and each replica
+// that could become its partner is still the last one of older ones. The one with the fewest goes.
+func (k *gatekeeper) isOnlyWayOn(g *Group, r *target.Replica) bool {
+	o, other := k.outcome, g.Split.Other(r.Pool)
+	if other == nil || !k.strandsTooMany(g, r) {
+		return false
+	}
+	isIdle := func(x *target.Replica) bool {
+		return x.IsWhole(g.Gone) && o.IsUpdated(x.Replica) && !o.HasPartner(x.Replica, (*state.Replica).HasPods)
+	}
+	cost := len(k.strands(g, r))
+	isBetter := func(peer *target.Replica) bool {
+		getsUpdate := peer.Target() == o.Update || g.isReplaced(peer)
+		return getsUpdate && !peer.IsSpare() || peer.Due && !peer.IsSpare() && len(k.strands(g, peer)) < cost
+	}
+	return slices.ContainsFunc(other.Replicas, isIdle) && !slices.ContainsFunc(g.Split.Other(&other.Pool).Replicas, isBetter)
+}
+
+// isStranded reports whether an old replica has lost its last partner, and would not pair with a new one. It is of no use
+// then, so no budget protects it. In a model that is down, decode servers get requests even without a partner.
+func (c *capacity) isStranded(o *Outcome, g *Group, r *target.Replica) bool {
+	other := g.Split.Other(r.Pool)
+	if other == nil || c.isDown || o.WouldPair(r.Replica, nil, other.Replicas[0].Replica, o.Update) {
+		return false
+	}
+	return r.Due && !o.HasPartner(r.Replica, func(partner *state.Replica) bool { return o.StaysLoaded(g, partner) })
+}

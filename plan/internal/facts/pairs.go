@@ -1,0 +1,140 @@
+package facts
+
+import (
+	"iter"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/pairing"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// With prefill and decode, a replica of either role works only with a partner: a replica of the other role in its group
+// with which it is a pair. Package pairing has that rule. A group is split while some of its replicas are no pair, which
+// takes a rollout of roles that changes weights. In all other groups, nothing in this file has an effect.
+
+// readPairs prepares the questions about pairs, if the model has prefill and decode.
+func (m *Model) readPairs() {
+	role := prefilldecode.Of(m.ModelServing).PrefillRole
+	if role == "" {
+		return
+	}
+	// This view follows the prefill role through a rollout that renames it, as the other does with the decode role.
+	m.prefill = new(*m.View)
+	m.prefill.RequestRole = role
+	hashes := []string{m.Update.Hash}
+	for _, o := range m.History.Objects {
+		hashes = append(hashes, m.Revisions.HashOf(o.Name))
+	}
+	m.pairs = pairing.New(hashes, func(hash string) *pairing.Revision {
+		if rev := m.Revisions.Get(hash); rev != nil {
+			return served.ForPairing(m.ModelServing, rev.Template)
+		}
+		return nil
+	})
+}
+
+// IsPrefill reports whether a role replica is a prefill server.
+func (m *Model) IsPrefill(r *state.Replica) bool {
+	return m.prefill != nil && m.prefill.IsFront(r) && !m.View.IsFront(r)
+}
+
+// originOf returns the origin of a role replica once it has a revision or, with nil, as it is.
+func originOf(r *state.Replica, rev *state.Revision) pairing.Origin {
+	if rev == nil {
+		return pairing.Origin{Role: r.Role, Revision: r.Revision, RoleHash: r.RoleHash}
+	}
+	return pairing.Origin{Role: r.Role, Revision: rev.Hash, RoleHash: rev.Template.RoleHashes[r.Role]}
+}
+
+// WouldPair reports whether a prefill and a decode replica, in either order, are a pair once they have these revisions. Nil
+// stands for the revision that a replica has.
+func (m *Model) WouldPair(a *state.Replica, ofA *state.Revision, b *state.Replica, ofB *state.Revision) bool {
+	if m.View.IsFront(a) {
+		return m.pairs.Pairs(originOf(b, ofB), originOf(a, ofA))
+	}
+	return m.pairs.Pairs(originOf(a, ofA), originOf(b, ofB))
+}
+
+// areOpposite reports whether one of two role replicas is a prefill server, and the other a decode server.
+func (m *Model) areOpposite(a, b *state.Replica) bool {
+	return m.View.IsFront(a) && m.IsPrefill(b) || m.View.IsFront(b) && m.IsPrefill(a)
+}
+
+// ArePartners reports whether two role replicas of a group are a pair.
+func (m *Model) ArePartners(a, b *state.Replica) bool {
+	return m.areOpposite(a, b) && m.WouldPair(a, nil, b, nil)
+}
+
+// HasPartner reports whether a role replica has a partner that meets a condition.
+func (m *Model) HasPartner(r *state.Replica, is func(*state.Replica) bool) bool {
+	return slices.ContainsFunc(r.Group.Replicas, func(other *state.Replica) bool { return is(other) && m.ArePartners(r, other) })
+}
+
+// NeedsPairs reports whether a group cannot serve without a replica of both roles.
+func (m *Model) NeedsPairs(g *Observed) bool {
+	return m.prefill != nil && m.View.NeedsRole(g, m.Update, m.prefill.RequestRole) && m.View.NeedsRole(g, m.Update, m.View.RequestRole)
+}
+
+// IsSplit reports whether a group needs pairs, and has a prefill and a decode replica that are none.
+func (m *Model) IsSplit(g *Observed) bool {
+	if !g.Mixed || !m.NeedsPairs(g) {
+		return false
+	}
+	for prefill, decode := range m.combinations(g) {
+		if !m.pairs.Pairs(prefill, decode) {
+			return true
+		}
+	}
+	return false
+}
+
+// combinations returns the origins of the prefill replicas of a group with those of its decode replicas.
+func (m *Model) combinations(g *Observed) iter.Seq2[pairing.Origin, pairing.Origin] {
+	var prefill, decode []pairing.Origin
+	for _, r := range g.Replicas {
+		switch origin := originOf(r, nil); {
+		case r.ActivePods == 0, slices.Contains(prefill, origin), slices.Contains(decode, origin):
+		case m.View.IsFront(r):
+			decode = append(decode, origin)
+		case m.IsPrefill(r):
+			prefill = append(prefill, origin)
+		}
+	}
+	return func(yield func(prefill, decode pairing.Origin) bool) {
+		for _, p := range prefill {
+			for _, d := range decode {
+				if !yield(p, d) {
+					return
+				}
+			}
+		}
+	}
+}
+
+// Unpaired returns the whole prefill and decode replicas of a split group that have no whole partner without those that are gone.
+func (m *Model) Unpaired(g *Observed, gone state.Gone) (unpaired []*state.Replica) {
+	if !m.IsSplit(g) {
+		return nil
+	}
+	isWhole := func(r *state.Replica) bool { return r.IsWhole(gone) }
+	for _, r := range g.Replicas {
+		if needsPartner := m.View.IsFront(r) || m.IsPrefill(r); needsPartner && r.Available && !m.HasPartner(r, isWhole) {
+			unpaired = append(unpaired, r)
+		}
+	}
+	return unpaired
+}
+
+// PairEvidence returns the hashes of the revisions that show the pairs of a group to be pairs. They need not have Pods.
+func (m *Model) PairEvidence(g *Observed) (hashes []string) {
+	if m.pairs == nil || !g.Mixed {
+		return nil
+	}
+	for prefill, decode := range m.combinations(g) {
+		evidence := m.pairs.Evidence(prefill, decode)
+		hashes = append(hashes, evidence[:]...)
+	}
+	return hashes
+}

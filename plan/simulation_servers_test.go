@@ -1,0 +1,304 @@
+package plan_test
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// Whatever counts as serving can answer a request. Revisions differ in their weights, name and port here, and the checks
+// read these from the Pods, as an engine would. They use nothing of the planner. Both roles always get new weights together,
+// so a cache is of use to a decode server exactly if a prefill server with its weights has computed it.
+
+// weightsOf returns what a Pod loads; "" if nothing says so.
+func weightsOf(p *corev1.Pod) string {
+	if command := p.Spec.Containers[0].Command; len(command) > 2 && command[2] != "$(MODEL_PATH)" {
+		return command[2]
+	}
+	return modelPath(p)
+}
+
+// flagOf returns the value of a flag of the engine; "" for none.
+func flagOf(p *corev1.Pod, flag string) string {
+	for _, arg := range p.Spec.Containers[0].Args {
+		if value, found := strings.CutPrefix(arg, flag+"="); found {
+			return value
+		}
+	}
+	return ""
+}
+
+func sharesCache(a, b *corev1.Pod) bool {
+	return weightsOf(a) == weightsOf(b) || weightsOf(a) == "" || weightsOf(b) == ""
+}
+
+// lacksPartner reports whether an entry Pod needs a server of the other role, and can use none of those among the whole ones.
+func (sim *simulation) lacksPartner(ms *workloadv1alpha1.ModelServing, p *corev1.Pod, whole []*corev1.Pod) bool {
+	roles := prefilldecode.Of(ms)
+	other := map[string]string{roles.PrefillRole: roles.DecodeRole, roles.DecodeRole: roles.PrefillRole}[originalLabel(p, names.LabelRole)]
+	if other == "" || !sim.isNeeded(ms, other) {
+		return false
+	}
+	isCandidate := func(q *corev1.Pod) bool {
+		return groupOf(q) == groupOf(p) && originalLabel(q, names.LabelRole) == other
+	}
+	isPartner := func(q *corev1.Pod) bool { return isCandidate(q) && sharesCache(p, q) }
+	return slices.ContainsFunc(whole, isCandidate) && !slices.ContainsFunc(whole, isPartner)
+}
+
+// hasTwoWeights reports whether the Pods of a group of a model with prefill and decode differ in their weights, from each
+// other or from the spec.
+func hasTwoWeights(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod, group int) bool {
+	if prefilldecode.Of(ms).Protocol == "" {
+		return false
+	}
+	wanted := weightsOf(&corev1.Pod{Spec: ms.Spec.Template.Roles[0].EntryTemplate.Spec})
+	if w := ms.Spec.Weights; w != nil {
+		wanted = "/" + strings.ReplaceAll(w.Model, "/", "--") + "/"
+	}
+	return slices.ContainsFunc(all, func(p *corev1.Pod) bool {
+		differs := func(q *corev1.Pod) bool { return groupOf(q) == group && !sharesCache(p, q) }
+		return groupOf(p) == group && weightsOf(p) != "" && (!strings.Contains(weightsOf(p), wanted) || slices.ContainsFunc(all, differs))
+	})
+}
+
+// isStranded reports whether the role replica of a Pod is of no use because of its weights: no server of the other role
+// that stays has them.
+func (sim *simulation) isStranded(s *state.Snapshot, planned *workloadv1alpha1.ModelServingStatus, pod *corev1.Pod) bool {
+	roles := prefilldecode.Of(s.ModelServing)
+	other := map[string]string{roles.PrefillRole: roles.DecodeRole, roles.DecodeRole: roles.PrefillRole}[originalLabel(pod, names.LabelRole)]
+	if other == "" || !hasTwoWeights(s.ModelServing, s.Pods, groupOf(pod)) {
+		return false
+	}
+	entry := slices.IndexFunc(s.Pods, func(p *corev1.Pod) bool { return isEntry(p) && unitOf(p) == unitOf(pod) })
+	staying := sim.capacityOf(s.ModelServing, s.Pods, func(p *corev1.Pod) bool { return isStopping(planned, p) }).entries
+	return entry >= 0 && !slices.ContainsFunc(staying, func(p *corev1.Pod) bool {
+		return groupOf(p) == groupOf(pod) && originalLabel(p, names.LabelRole) == other && sharesCache(p, s.Pods[entry])
+	})
+}
+
+func hasSplitGroup(ms *workloadv1alpha1.ModelServing, all []*corev1.Pod) bool {
+	return prefilldecode.Of(ms).Protocol != "" && slices.ContainsFunc(all, func(p *corev1.Pod) bool { return isEntry(p) && hasTwoWeights(ms, all, groupOf(p)) })
+}
+
+// listen gives the cluster a Gateway with a controller. Its HTTPRoute is written at once, and has no cache.
+func (sim *simulation) listen(controller string) {
+	sim.controller = gatewayv1.GatewayController(controller)
+	sim.manager.trigger()
+}
+
+func (sim *simulation) observeGateway(s *state.Snapshot) {
+	if sim.controller == "" {
+		return
+	}
+	s.Route.Installed, s.Route.ControllerName, s.Route.HTTPRoute = true, sim.controller, sim.httpRoute
+	s.Route.Gateway = &gatewayv1.Gateway{Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType, Port: 80}}}}
+	s.Route.Gateway.Namespace, s.Route.Gateway.Name = namespace, "gateway"
+}
+
+func (sim *simulation) writeRoute(verb action.Verb, route *gatewayv1.HTTPRoute) {
+	sim.httpRoute = nil
+	if verb != action.Delete {
+		sim.httpRoute = route.DeepCopy()
+	}
+	sim.manager.trigger()
+}
+
+// isRouted reports whether the HTTPRoute takes requests for a name.
+func (sim *simulation) isRouted(name string) bool {
+	return slices.ContainsFunc(sim.httpRoute.Spec.Rules, func(r gatewayv1.HTTPRouteRule) bool {
+		return slices.ContainsFunc(r.Matches, func(m gatewayv1.HTTPRouteMatch) bool { return len(m.Headers) == 0 || m.Headers[0].Value == name })
+	})
+}
+
+// isReached reports whether the Gateway sends requests to the port on which a Pod listens. Only Gangway's own knows the Pod.
+func (sim *simulation) isReached(p *corev1.Pod) bool {
+	if sim.controller == "" || sim.controller == names.GatewayController || flagOf(p, "--port") == "" {
+		return true
+	}
+	service := sim.stores[services].objects[names.Service(modelServingName)].(*corev1.Service)
+	return flagOf(p, "--port") == strconv.Itoa(service.Spec.Ports[0].TargetPort.IntValue())
+}
+
+// reachedGroups returns how many of the serving groups have a server that the Gateway reaches.
+func (sim *simulation) reachedGroups(c capacity) (n int) {
+	for g := range c.serving {
+		isFrontOfGroup := func(p *corev1.Pod) bool { return groupOf(p) == g && sim.getsRequests(p) }
+		isReached := func(p *corev1.Pod) bool { return isFrontOfGroup(p) && sim.isReached(p) }
+		if !slices.ContainsFunc(c.entries, isFrontOfGroup) || slices.ContainsFunc(c.entries, isReached) {
+			n++
+		}
+	}
+	return n
+}
+
+// checkNamesAtRest checks that clients can ask each server that gets requests by its name, and that the HTTPRoute has no
+// name that neither the spec nor a Pod has.
+func (sim *simulation) checkNamesAtRest() {
+	if sim.httpRoute == nil {
+		return
+	}
+	served := map[string]bool{}
+	for _, p := range sim.ownedPods() {
+		name := flagOf(p, "--served-model-name")
+		served[name] = true
+		if name != "" && sim.getsRequests(p) && !sim.isRouted(name) && sim.routedSince[p.UID] {
+			sim.violate("name lost: Pod %s counts as serving, and the HTTPRoute no longer has its name %q", p.Name, name)
+		}
+	}
+	ms := sim.modelServing()
+	for _, name := range servedNames {
+		isWanted := ms.Spec.GatewayRef.Models == nil || slices.Contains(*ms.Spec.GatewayRef.Models, name)
+		if sim.isRouted(name) && !isWanted && !served[name] && sim.volume.has(ms.Spec.Weights) {
+			sim.violate("name kept: the HTTPRoute has %q, which no Pod serves", name)
+		}
+	}
+}
+
+// recordNames notes the Pods whose name the HTTPRoute has had while they existed. The default of a host owns no names.
+func (sim *simulation) recordNames() {
+	if isDefault := sim.httpRoute == nil || sim.isRouted("any"); isDefault {
+		clear(sim.routedSince)
+		return
+	}
+	for _, p := range sim.ownedPods() {
+		sim.routedSince[p.UID] = sim.routedSince[p.UID] || sim.isRouted(flagOf(p, "--served-model-name"))
+	}
+}
+
+// checkAnswers checks a plan against the Pods that it could see: its status counts no group that cannot answer, and its
+// rollout takes no more working servers from a group that goes on serving than their role allows.
+func (sim *simulation) checkAnswers(p *pass) {
+	ms, planned := p.snapshot.ModelServing, &p.plan.Status
+	if prefilldecode.Of(ms).Protocol == "" || planned.ObservedGeneration != ms.Generation || p.report != nil {
+		return
+	}
+	after := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool { return isStopping(planned, pod) })
+	for g := range after.whole {
+		if !hasTwoWeights(ms, p.snapshot.Pods, g) {
+			continue
+		}
+		if int(planned.ServingReplicas) > len(sim.capacityOf(ms, p.snapshot.Pods, noPod).serving) {
+			sim.violate("no pair: status.servingReplicas is %d, and fewer groups can answer", planned.ServingReplicas)
+		}
+		if after.serving[g] != "" && !hasRestarted(p.snapshot.Pods, g) && !sim.hasLackedRoom && countWeights(p.snapshot.Pods, g) < 3 {
+			sim.checkPairedBudget(p, g, after)
+		}
+	}
+}
+
+// countWeights returns how many different weights the Pods of a group have. With three, a role can have no replica to spare
+// for the newest, and the budget of groups applies instead.
+func countWeights(all []*corev1.Pod, group int) int {
+	seen := map[string]bool{}
+	for _, p := range all {
+		if groupOf(p) == group && isEntry(p) {
+			seen[weightsOf(p)] = true
+		}
+	}
+	return len(seen)
+}
+
+func (sim *simulation) checkPairedBudget(p *pass, g int, after capacity) {
+	ms := p.snapshot.ModelServing
+	before := sim.capacityOf(ms, p.snapshot.Pods, func(pod *corev1.Pod) bool {
+		reason := removalOf(&p.plan.Status, pod).Reason
+		return isStopping(&ms.Status, pod) || reason != "" && reason != "Rollout"
+	})
+	for _, pool := range sim.poolsOf(p) {
+		working := func(c capacity) (n int) {
+			for _, pod := range c.entries {
+				if groupOf(pod) == g && originalLabel(pod, names.LabelRole) == pool.role && !sim.lacksPartner(ms, pod, c.entries) {
+					n++
+				}
+			}
+			return n
+		}
+		if left := working(after); left < working(before) && left < pool.wanted-pool.unavailable {
+			sim.violate("partners lost: role %s of group %d keeps %d of %d working replicas, with maxUnavailable %d", pool.role, g, left, pool.wanted, pool.unavailable)
+		}
+	}
+}
+
+var servedNames = []string{"first", "second", "third"}
+
+// serversHeader draws a busy cluster whose edits change what the Pods serve. In most, role b is the prefill role of a.
+func (g *generator) serversHeader() string {
+	header := fmt.Sprintf("cluster type=%s replicas=%d roles=a:%s,b:%s route=30 method=%s recovery=%s minReady=%s", g.Pick("role", "role", "role", "group"),
+		1+g.IntN(3), g.Pick("1:0", "2:0", "4:0", "1:1"), g.Pick("1:0", "1:0", "2:0", "3:0", "2:1"),
+		g.Pick("Recreate", "InPlace"), g.Pick("RoleRecreate", "RoleRecreate", "None", "ServingGroupRecreate"), g.Pick("0", "0", "20"))
+	controller := names.GatewayController
+	if g.IntN(4) > 0 {
+		header += " prefill=b"
+	} else if g.IntN(2) == 0 {
+		controller = "example.com/other"
+	}
+	g.downloads = g.IntN(3) == 0
+	g.opening = []string{"listen " + controller, g.newWeights(), "set name first", "set port 8000", "run-now", "download", "run"}
+	for _, role := range []string{"a", "b"} {
+		if g.IntN(3) == 0 {
+			g.opening = append(g.opening, "set roleMaxSurge "+role+" 1", "set roleMaxUnavailable "+role+g.Pick(" 0", " 0", " 1"))
+		}
+	}
+	if g.IntN(4) == 0 {
+		g.opening = append(g.opening, "set coordination "+g.Pick("10%", "50%")+g.Pick("", " a b", " b a"))
+	}
+	return header
+}
+
+func (g *generator) newWeights() string {
+	if g.downloads {
+		return "set weights " + g.Pick("x", "y", "z")
+	}
+	return "set model " + g.Pick("x", "y", "z")
+}
+
+func (g *generator) serversStep(sim *simulation) string {
+	switch n := g.IntN(100); {
+	case len(g.opening) > 0 || n >= 45:
+		return g.busyStep(sim)
+	case n < 7:
+		return g.newWeights()
+	case n < 10:
+		return "set name " + g.Pick(servedNames...)
+	case n < 13:
+		return "set port " + g.Pick("8000", "8001", "8002")
+	case n < 15:
+		return "set rolePartition " + g.Pick("a ", "b ") + g.Pick("0", "1", "2")
+	case n < 16 && sim.gpus == 0:
+		return fmt.Sprint("gpus ", len(sim.ownedPods())+g.IntN(3))
+	case n < 22 && g.downloads:
+		return "download"
+	default:
+		return "rounds 2"
+	}
+}
+
+// TestSimulationWithOtherServers is TestSimulation with a user who changes the weights, the name and the port of a model.
+func TestSimulationWithOtherServers(t *testing.T) {
+	first, last := uint64(1), uint64(*seeds/10)
+	if testing.Short() {
+		last /= 5
+	}
+	if *seed != 0 {
+		first, last = *seed, *seed
+	}
+	for s := first; s <= last; s++ {
+		g := newGenerator(s)
+		if script, err := runSteps(g.serversHeader(), g.serversStep, 80); err != nil {
+			reportViolation(t, s, script, err)
+			return
+		}
+	}
+}

@@ -1,0 +1,107 @@
+package validating
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/pairing"
+	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/rollout"
+)
+
+// Gangway's own Gateway knows the names, the port and the weights of each Pod. Another Gateway, or a router, takes all Pods of a
+// model for equal, which they are not during a rollout that changes one of these.
+
+var (
+	warnOtherGatewayNames = newRule(Rule{
+		ID: "other-gateway-names", Effect: Warns, Field: "spec.gatewayRef",
+		Requirement: "old and new Pods have different names, and this Gateway sends a request to either, so that some get 404",
+		Example:     "a new --served-model-name behind a Gateway of Istio",
+		Fix:         "first roll out both names in --served-model-name, then move the route and the clients to the new one, and only then drop the old one",
+	})
+	warnOtherGatewayPort = newRule(Rule{
+		ID: "other-gateway-port", Effect: Warns, Field: "spec.gatewayRef",
+		Requirement: "old and new Pods have different ports, and this Gateway knows only one, so that requests can fail during the rollout",
+		Example:     "a new port behind a Gateway of Istio",
+		Fix:         "keep the port, or first create a copy of the model with the new one, wait until it is available, and then delete this one",
+	})
+	warnUnpairedWeights = newRule(Rule{
+		ID: "other-gateway-weights", Effect: Warns, Field: "spec.rolloutStrategy.type",
+		Requirement: "RoleRollingUpdate mixes old and new weights in a ServingGroup, and only Gangway's own data plane keeps such prefill and decode servers apart",
+		Example:     "new weights for prefill and decode behind a router or a Gateway of Istio",
+		Fix:         "first change the type to ServingGroupRollingUpdate, and then the weights",
+	})
+)
+
+// otherGatewayNameWarnings warns if clients ask for a name that either the old or the new Pods refuse. Without models it is
+// unknown what they ask for, and only an edit that both adds and drops a name leaves them no good choice.
+func otherGatewayNameWarnings(now, before offer) []Warning {
+	oldNames, newNames := before.names(), now.names()
+	added := slices.IndexFunc(now.asked(), func(name string) bool { return oldNames.Refuses(name) && !newNames.Refuses(name) })
+	dropped := slices.IndexFunc(before.asked(), func(name string) bool {
+		return newNames.Refuses(name) && !oldNames.Refuses(name) && now.routes(name)
+	})
+	isSafe := added < 0 && dropped < 0
+	if len(now.models) == 0 {
+		isSafe = added < 0 || dropped < 0
+	}
+	if isSafe {
+		return nil
+	}
+	return []Warning{warnOtherGatewayNames.warn(field.NewPath("spec", "gatewayRef"), "%s", warnOtherGatewayNames.Fix)}
+}
+
+// otherGatewayPortWarnings warns if the route moves to a port that the old Pods do not have. With Envoy as its data plane,
+// Gangway's own control plane still names the port of each Pod.
+func otherGatewayPortWarnings(now, before offer, s ClusterState) []Warning {
+	port := now.route.Backend.Port
+	oldPodsHaveIt := port == before.route.Backend.Port || before.server.RequestPort(port, now.server) == port
+	if oldPodsHaveIt || s.ControllerName == names.GatewayController {
+		return nil
+	}
+	return []Warning{warnOtherGatewayPort.warn(field.NewPath("spec", "gatewayRef"),
+		"keep port %d, or first create a copy of the model with port %d, wait until it is available, and then delete this one", before.route.Backend.Port, port)}
+}
+
+// unpairedWeightsWarnings warns if a rollout of roles leaves servers in a group that are no pair, and not Gangway pairs them.
+// Both objects have complete templates.
+func unpairedWeightsWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
+	isPairedByGangway := prefilldecode.Of(ms).Protocol != "" && !s.hasForeignDataPlane()
+	if isPairedByGangway || !rollout.IsRoleRollingUpdate(&ms.Spec) {
+		return nil
+	}
+	roles := handOverRoles(ms)
+	if len(roles) < 2 {
+		return nil
+	}
+	revisions := map[string]*pairing.Revision{
+		"old": {Model: engine.ModelOf(old), RoleHashes: revision.TemplateOf(old).RoleHashes},
+		"new": {Model: engine.ModelOf(ms), RoleHashes: revision.TemplateOf(ms).RoleHashes},
+	}
+	rule := pairing.New(nil, func(hash string) *pairing.Revision { return revisions[hash] })
+	origin := func(role, hash string) pairing.Origin {
+		return pairing.Origin{Role: role, Revision: hash, RoleHash: revisions[hash].RoleHashes[role]}
+	}
+	for _, a := range roles {
+		if slices.ContainsFunc(roles, func(b string) bool { return a != b && !rule.Pairs(origin(a, "old"), origin(b, "new")) }) {
+			return []Warning{warnUnpairedWeights.warn(field.NewPath("spec", "rolloutStrategy", "type"), "%s", warnUnpairedWeights.Fix)}
+		}
+	}
+	return nil
+}
+
+// handOverRoles returns the roles whose engines pass caches to each other.
+func handOverRoles(ms *workloadv1alpha1.ModelServing) (roles []string) {
+	model := engine.ModelOf(ms)
+	for i := range model.Roles {
+		if server := model.Entry(&model.Roles[i]); server.Phase != "" || server.Has("--kv-transfer-config", "--disaggregation-mode") {
+			roles = append(roles, server.Role)
+		}
+	}
+	return roles
+}

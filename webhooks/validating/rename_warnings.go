@@ -1,0 +1,40 @@
+package validating
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+var warnNameDropped = newRule(Rule{
+	ID: "rename-drops-name", Effect: Warns, Field: "spec.gatewayRef.aliases",
+	Requirement: "the edit renames the model, and clients that use its old name get 404, at the latest when the rollout ends",
+	Example:     "models: [qwen-2] becomes models: [qwen-3]",
+	Fix:         "list the new name first in models, and keep the old one in aliases",
+})
+
+// renameWarnings warns if an edit gives a model a new name, and drops one that its Pods serve. A name that is only withdrawn,
+// or that another object takes over, is no rename.
+func renameWarnings(now, before offer, s ClusterState) []Warning {
+	oldNames, newNames := before.names(), now.names()
+	// The engine can be renamed without its gatewayRef, whose names it then refuses.
+	candidates := slices.Concat(now.asked(), newNames.Base)
+	i := slices.IndexFunc(candidates, func(name string) bool {
+		return !newNames.Refuses(name) && (oldNames.Refuses(name) || len(before.models) > 0 && slices.Contains(now.models, name) && !before.routes(name))
+	})
+	if i < 0 {
+		return nil
+	}
+	for _, name := range before.asked() {
+		isAlias := len(now.models) > 0 && now.routes(name) && !slices.Contains(now.models, name)
+		stillAnswers := isAlias || now.routes(name) && !newNames.Refuses(name)
+		moves := slices.ContainsFunc(s.Claims, func(c route.Claim) bool { return slices.Contains(c.Models, name) })
+		if !oldNames.Refuses(name) && !stillAnswers && !moves {
+			return []Warning{warnNameDropped.warn(field.NewPath("spec", "gatewayRef", "aliases"),
+				"list %q first in models, and keep %q in aliases", clip(candidates[i]), clip(name))}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,71 @@
+package validating
+
+import (
+	"slices"
+
+	"k8s.io/utils/ptr"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// offer is what one version of a model of either kind offers to clients.
+type offer struct {
+	// route has the port, and the models and aliases of the gatewayRef.
+	route route.Input
+	// models are those without the aliases. Without any, the route takes requests for all names.
+	models []string
+	server *engine.Server
+}
+
+func (o offer) names() engine.Names { return o.server.NamesAt(o.route.Backend.Port) }
+
+// routes reports whether requests for a name reach the model.
+func (o offer) routes(name string) bool {
+	return len(o.models) == 0 || slices.Contains(o.route.Models, name)
+}
+
+// asked returns the names that clients are known to use for the servers: those of the gatewayRef, or else their own.
+func (o offer) asked() []string {
+	if len(o.models) > 0 {
+		return o.models
+	}
+	return o.names().Base
+}
+
+// modelServingEditWarnings warns of an edit after which old and new Pods serve different things.
+func modelServingEditWarnings(ms, old *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
+	ms, old = engineplugin.Expand(ms), engineplugin.Expand(old)
+	offerOf := func(ms *workloadv1alpha1.ModelServing) (o offer) {
+		if role, _ := findRole(ms, engine.RequestRole(ms)); role != nil && ms.Spec.GatewayRef != nil {
+			o = offer{route.ForModelServing(ms), ptr.Deref(ms.Spec.GatewayRef.Models, nil), engine.ModelOf(ms).Entry(role)}
+		}
+		return o
+	}
+	return append(editWarnings(offerOf(ms), offerOf(old), s), unpairedWeightsWarnings(ms, old, s)...)
+}
+
+// vllmServiceEditWarnings does the same for a VLLMService.
+func vllmServiceEditWarnings(v, old *aiinfrav1alpha1.VLLMService, s ClusterState) []Warning {
+	offerOf := func(v *aiinfrav1alpha1.VLLMService) (o offer) {
+		if ref := v.Spec.GatewayRef; ref != nil {
+			o = offer{route.ForVLLMService(v), ptr.Deref(ref.Models, nil), vllmServer(&v.Spec).Server}
+		}
+		return o
+	}
+	return editWarnings(offerOf(v), offerOf(old), s)
+}
+
+func editWarnings(now, before offer, s ClusterState) []Warning {
+	switch {
+	case now.server == nil || before.server == nil:
+		return nil
+	case s.hasForeignDataPlane():
+		return append(otherGatewayNameWarnings(now, before), otherGatewayPortWarnings(now, before, s)...)
+	default:
+		return renameWarnings(now, before, s)
+	}
+}
