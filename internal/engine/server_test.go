@@ -155,6 +155,29 @@ func TestWeights(t *testing.T) {
 	}
 }
 
+func TestWeightsOnAVolume(t *testing.T) {
+	const volumes = `[{name: claim, persistentVolumeClaim: {claimName: c}}, {name: image, image: {reference: "m:2"}},
+		{name: node, hostPath: {path: /data}}, {name: nfs, nfs: {server: s, path: /all}}, {name: empty, emptyDir: {}}]`
+	for mounts, want := range map[string]string{
+		`{name: claim, mountPath: /models/}`:                                   "claim:c/m",
+		`{name: claim, mountPath: /models/m, subPath: v2}`:                     "claim:c/v2",
+		`{name: image, mountPath: /models/m}, {name: nfs, mountPath: /models}`: "image:m:2/",
+		`{name: node, mountPath: /models}`:                                     "node:/data/m",
+		`{name: nfs, mountPath: /models}`:                                      "nfs:s/all/m",
+		`{name: empty, mountPath: /models}`:                                    "/models/m",
+		`{name: claim, mountPath: /model}`:                                     "/models/m",
+	} {
+		pod := &corev1.PodSpec{}
+		text := fmt.Sprintf(`{containers: [{command: [vllm, serve, /models/m], volumeMounts: [%s]}], volumes: %s}`, mounts, volumes)
+		if err := yaml.UnmarshalStrict([]byte(text), pod); err != nil {
+			t.Fatal(err)
+		}
+		if whole, reduced := Read(pod).Weights(), Read(new(Reduce(pod))).Weights(); whole != want || reduced != want {
+			t.Errorf("%s: got %q, and %q from a cache, want %q", mounts, whole, reduced, want)
+		}
+	}
+}
+
 func TestOldPodsKeepTheirPort(t *testing.T) {
 	vllm := func(port int, more string) string {
 		return fmt.Sprintf(`{command: [vllm, serve, m, --port=%d], ports: [%s{containerPort: %[1]d}]}`, port, more)
