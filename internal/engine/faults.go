@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -9,8 +10,38 @@ import (
 
 // This file has what admission needs to tell whether a command can start.
 
-// IsCertain reports whether the Arguments reach the engine as they are: through no script, and no entrypoint of an unknown image.
-func (s *Server) IsCertain() bool { return s.IsDirect() && !s.call.isAssumed }
+// IsCertain reports whether the Arguments reach the engine as they are: through no script, no wrapper, and no entrypoint of an
+// unknown image.
+func (s *Server) IsCertain() bool {
+	if !s.IsDirect() || s.call.isAssumed {
+		return false
+	}
+	words := slices.Concat(s.Command(), s.Container().Args)
+	if len(words) > len(waitForEntry) && slices.Equal(words[:len(waitForEntry)], waitForEntry) {
+		words = words[len(waitForEntry):]
+	}
+	return s.Engine.IsProgram(words[0]) || path.Base(words[0]) == "env"
+}
+
+// IsProgram reports whether a word is the engine's program, or the Python that runs its module.
+func (e *Engine) IsProgram(word string) bool {
+	name := path.Base(word)
+	return name == e.Name || strings.TrimRight(name, "0123456789.") == "python"
+}
+
+// RepeatsEntrypoint reports whether args begin with a program, although the image starts the engine, which takes that for its model.
+func (s *Server) RepeatsEntrypoint() bool {
+	c, e := s.Container(), s.Engine
+	if e == nil || e.isEntrypointOf == nil || !e.isEntrypointOf(c.Image) || len(c.Command) > 0 || len(c.Args) < 2 {
+		return false
+	}
+	return c.Args[0] == e.subcommand || !commandline.IsFlag(c.Args[0]) && (s.IsInScript() || e.argumentsStart(c.Args) > 0)
+}
+
+// LacksEntrypoint reports whether the container relies on an official image to start the engine, which that image does not do.
+func (s *Server) LacksEntrypoint() bool {
+	return s.call.isAssumed && s.Engine.isOfficialImage(s.Container().Image)
+}
 
 // LacksModel reports whether it is certain that nothing names a model.
 func (s *Server) LacksModel() bool {

@@ -111,6 +111,7 @@ func TestChecksOfTheCommandApplyToBothKinds(t *testing.T) {
 		{args: "-pp, '${SIZE}'", rule: "variable-not-replaced", cannotStart: true},
 		{args: "-pp=two", rule: "engine-flag-number", cannotStart: true},
 		{args: "--seed 1", rule: "arguments-in-one-string", cannotStart: true},
+		{args: "-O 3", rule: "arguments-in-one-string"},
 		{args: "--response-role, --a b", rule: "arguments-in-one-string"},
 		{args: "--dtype=bf16", rule: "engine-dtype", cannotStart: true},
 		{args: "--host=localhost", more: "readinessProbe: {}", rule: "engine-localhost"},
@@ -150,6 +151,53 @@ func TestSizesThatOnlyThisReleaseCountsAreWarnings(t *testing.T) {
 	} {
 		if got := rulesOf(validating.VLLMServiceUpdate(serviceOf(spec), qwen(), installed)); !slices.Equal(got, []string{"device-count"}) {
 			t.Errorf("%s: got %q", spec, got)
+		}
+	}
+}
+
+func TestEditsOfWhatStartsTheEngine(t *testing.T) {
+	const (
+		refused = "error edit-cannot-start"
+		plugin  = "plugins: [{name: sglang}], gatewayRef: null"
+		module  = "command: [python3, -m, sglang.launch_server, --host=0.0.0.0, --port=8000]"
+	)
+	vllm := func(container string) *workloadv1alpha1.ModelServing { return modelOf(officialImage, container, "") }
+	sglang := func(container, spec string) *workloadv1alpha1.ModelServing {
+		return modelOf("lmsysorg/sglang:v1.0.1", container, spec)
+	}
+	withWorker := func(args string) *workloadv1alpha1.ModelServing {
+		ms := modelOf(officialImage, "args: [m, -pp=2], resources: {limits: {nvidia.com/gpu: 1}}", withVLLM)
+		role := &ms.Spec.Template.Roles[0]
+		role.WorkerReplicas, role.WorkerTemplate = 1, role.EntryTemplate.DeepCopy()
+		role.WorkerTemplate.Spec.Containers[0].Args = strings.Fields(args)
+		return ms
+	}
+	runs := vllm("args: [m]")
+	for name, tc := range map[string]struct {
+		old, ms *workloadv1alpha1.ModelServing
+		want    string
+	}{
+		"vLLM's entrypoint twice":    {runs, vllm("args: [vllm, serve, m]"), refused},
+		"the same with the plugin":   {runs, modelOf(officialImage, "args: [vllm, serve, m]", withVLLM), refused},
+		"its subcommand twice":       {runs, vllm("args: [serve, m]"), refused},
+		"a shell as its model":       {runs, vllm("args: [sh, -c, vllm serve m]"), refused},
+		"an image without one":       {runs, modelOf("own/vllm", "args: [vllm, serve, m]", ""), ""},
+		"SGLang loses its plugin":    {sglang("args: [/model]", plugin), sglang("args: [/model]", "gatewayRef: null"), refused},
+		"SGLang loses its command":   {sglang(module+", args: [--model-path=m]", ""), sglang("args: [--model-path=m]", ""), refused},
+		"SGLang loses its model":     {sglang(module+", args: [--model-path=m]", ""), sglang(module, ""), refused},
+		"SGLang gets a program":      {sglang(module+", args: [--model-path=m]", ""), sglang("args: [/app/run]", ""), "engine-command"},
+		"an ignored plugin goes":     {ignoringPlugins(sglang("args: [/app/run]", plugin)), sglang("args: [/app/run]", "gatewayRef: null"), "engine-command"},
+		"a shell gets only Python":   {runs, vllm("command: [sh, -c], args: [python3, -m, vllm.entrypoints.openai.api_server, --model=m]"), refused},
+		"a wrapper may cope":         {runs, vllm("command: [/start.sh, vllm, serve, m, -r, $RANK]"), "variable-not-replaced"},
+		"the plugin's wait does not": {withWorker("m -pp=2"), withWorker("m -pp=2 --node-rank=$(LWS_WORKER_INDEX)"), refused},
+		"a policy sets those of LWS": {vllm("args: [m, -r=$(LWS_WORKER_INDEX)]"), vllm("args: [m, -n=$(LWS_GROUP_SIZE)]"), "variable-not-replaced"},
+		"a variable moves to envFrom": {
+			vllm("args: [m, -n=$(LWS_GROUP_SIZE)], env: [{name: LWS_GROUP_SIZE, value: '1'}]"),
+			vllm("args: [m, -n=$(LWS_GROUP_SIZE)], envFrom: [{configMapRef: {name: c}}]"), "variable-not-replaced",
+		},
+	} {
+		if got := strings.Join(rulesOf(editedModel(name, tc.old, tc.ms).validate()), ","); got != tc.want {
+			t.Errorf("%s: got %q, want %q", name, got, tc.want)
 		}
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -39,14 +38,9 @@ func addedFaults(servers, old []server) (added []startFault) {
 			isOld[identity{fault.Rule, fault.value}] = true
 		}
 	}
-	wasSet := func(name string) bool {
-		return slices.ContainsFunc(old, func(s server) bool {
-			return len(s.pod.Containers) > 0 && slices.ContainsFunc(s.pod.Containers[s.Index].Env, func(v corev1.EnvVar) bool { return v.Name == name })
-		})
-	}
 	for _, s := range servers {
 		for _, fault := range append(startFaults(s), joinedArgumentFaults(s)...) {
-			isCertain := fault.isCertain || fault.ifRemoved != "" && wasSet(fault.ifRemoved)
+			isCertain := fault.isCertain || fault.isShownBy != nil && slices.ContainsFunc(old, fault.isShownBy)
 			if isCertain && !isOld[identity{fault.Rule, fault.value}] && len(added) < maxErrors {
 				added = append(added, fault)
 			}
@@ -67,7 +61,9 @@ func joinedArgumentFaults(s server) (faults []startFault) {
 	offset := len(s.Arguments().Words) - len(words)
 	for i, word := range words {
 		isMisspelled := flagWithSpace.MatchString(word) || flagWithDash.MatchString(word)
-		if isMisspelled && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
+		// Python takes all that follows a flag of one letter for its value, so "-O 3" works.
+		isShortFlag := len(word) > 2 && word[0] == '-' && word[2] == ' '
+		if isMisspelled && !isShortFlag && len(faults) < maxErrors && offset+i >= 0 && s.IsNoValue(offset+i) {
 			warning := argumentWarnings([]string{word}, path)[0]
 			warning.Field = path.Index(i).String()
 			faults = append(faults, startFault{Warning: warning, value: word, isCertain: true})
@@ -94,7 +90,7 @@ func refuse(faults []startFault, cause string, errs field.ErrorList, warnings []
 // gives it a new revision. What is wrong with the command that the plugin makes is then new, although the old object has it too.
 func modelServingEdit(ms, old *workloadv1alpha1.ModelServing, errs field.ErrorList, warnings []Warning) (field.ErrorList, []Warning) {
 	running := old
-	if engineplugin.SourceOf(ms) != nil && engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
+	if engineplugin.SourceOf(old) != nil && changesRevision(ms, old) {
 		faults := pluginFaults(ms, warnings)
 		errs, warnings = refuse(faults, pluginTakesEffect, errs, warnings)
 		if ignoresPlugins(old) {

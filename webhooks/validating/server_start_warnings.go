@@ -58,8 +58,8 @@ type startFault struct {
 	// value is what is wrong. With the rule, it identifies the fault in the old and the new object.
 	value     string
 	isCertain bool
-	// ifRemoved is a variable. The fault is also certain if the old object has set it, because then nothing else does.
-	ifRemoved string
+	// isShownBy can be nil. It reports whether the server that an edit replaces makes the fault certain.
+	isShownBy func(old server) bool
 }
 
 func startFaults(s server) []startFault {
@@ -79,8 +79,13 @@ func unsetVariableFaults(s server) (faults []startFault) {
 				return
 			}
 			fault := startFault{Warning: warnUnsetVariable.warn(path, "nothing sets %s: %s", clip(name), variableFix(s, name)), value: name}
-			if isServer && slices.Contains(vital, name) {
-				fault.isCertain, fault.ifRemoved = commandline.IsOfLeaderWorkerSet(name) && len(c.EnvFrom) == 0, name
+			if commandline.IsOfLeaderWorkerSet(name) {
+				fault.value = "LWS_" // If a policy gives a model one of them, it gives it the others too.
+			}
+			if isServer && slices.Contains(vital, name) && len(c.EnvFrom) == 0 {
+				fault.isCertain = commandline.IsOfLeaderWorkerSet(name)
+				// If the old object had to set the variable, nothing else does.
+				fault.isShownBy = func(old server) bool { return old.sets(name) }
 			}
 			faults = append(faults, fault)
 		}
@@ -221,11 +226,24 @@ func commandFaults(s server) []startFault {
 	dropsArguments := hasShell && len(script) > 1 && !anyArgument.MatchString(script[0]) && (len(script) > 2 || commandline.IsFlag(script[1]))
 	switch {
 	case s.Engine != nil && dropsArguments:
-		return fault(script[0] == s.Engine.Name, "the shell drops %s: make them part of its script", flowList(script[1:]))
+		isBare := !strings.ContainsAny(script[0], " \t\n") && s.Engine.IsProgram(script[0])
+		return fault(isBare, "the shell drops %s: make them part of its script", flowList(script[1:]))
 	case s.LacksSubcommand():
 		return fault(len(s.Container().Command) > 0, `add "serve" after %q`, clip(words[0]))
+	case s.RepeatsEntrypoint():
+		return fault(engine.RunsVLLMServe(s.Container().Image, nil),
+			"the image starts vLLM, which takes %q for its model: begin args with the model, or move the program to command", clip(words[0]))
+	case s.LacksEntrypoint() && !s.hasPlugin:
+		faults := fault(false, "the image starts no server: set command to [%s, serve], or add the plugin %[1]s", s.Engine.Name)
+		// The first argument can also be a program, unless it is a flag or was the model.
+		faults[0].isShownBy = func(old server) bool {
+			return old.IsCertain() && (len(words) == 0 || commandline.IsFlag(words[0]) || s.WrittenModel() == old.WrittenModel())
+		}
+		return faults
 	case s.LacksModel() && s.Engine.NeedsModel && !s.hasPlugin:
-		return fault(false, "name a model, as the first argument or with %s", s.Engine.ModelFlag[0])
+		// A word between the flags may be the model, but the module takes none.
+		mayHaveModel := !s.IsModule() && slices.ContainsFunc(s.Arguments().Words, func(word string) bool { return !commandline.IsFlag(word) })
+		return fault(s.IsCertain() && !mayHaveModel, "name a model, as the first argument or with %s", s.Engine.ModelFlag[0])
 	default:
 		return nil
 	}

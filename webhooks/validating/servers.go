@@ -91,6 +91,11 @@ func (s server) pathOf(flag commandline.Flag) *field.Path {
 	return s.argsPath
 }
 
+// sets reports whether the server's container has a variable in env.
+func (s server) sets(name string) bool {
+	return len(s.pod.Containers) > 0 && slices.ContainsFunc(s.pod.Containers[s.Index].Env, func(v corev1.EnvVar) bool { return v.Name == name })
+}
+
 // hasSidecar reports whether another container runs beside the server, and so could pass requests on to it.
 func (s server) hasSidecar() bool {
 	return len(s.pod.Containers) > 1 || slices.ContainsFunc(s.pod.InitContainers, func(c corev1.Container) bool { return c.RestartPolicy != nil })
