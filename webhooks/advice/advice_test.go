@@ -35,10 +35,13 @@ type harm func(*world) error
 
 type ways map[string]string
 
+// then separates the steps of a way out. Each is rolled out before the next, and none may do the harm.
+const then = "\n---\n"
+
 func given(edits ...string) []string { return edits }
 
 var entries = slices.Concat(modelServingEntries, rolloutEntries, evictionEntries, podEntries, gatewayEntries, prefillEntries,
-	engineEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries)
+	engineEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries, editEntries)
 
 // withoutAdvice are the rules that find no fault in an object. They say that a check could not be made.
 var withoutAdvice = sets.New("gateway-unchecked", "pod-not-checked")
@@ -89,8 +92,12 @@ func TestAdviceMendsTheFault(t *testing.T) {
 				if !strings.Contains(message, words) {
 					t.Errorf("the message does not say %q: %s", words, message)
 				}
-				for _, fault := range e.faultsAfter(broken.edited(all[words]), before, e.stays[words] != "") {
-					t.Errorf("after %q, %s", words, fault)
+				mended, apply := broken, (*world).edited
+				for i, step := range strings.Split(all[words], then) {
+					mended, apply = apply(mended, step), (*world).updated
+					for _, fault := range e.faultsAfter(mended, before, e.stays[words] != "") {
+						t.Errorf("after step %d of %q, %s", i+1, words, fault)
+					}
 				}
 			}
 		})
