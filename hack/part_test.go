@@ -36,10 +36,11 @@ func selectionOf(t *testing.T, phase, part string) (s selection) {
 	}
 	shell := exec.Command("bash", "-c", "echo "+string(command[1]))
 	shell.Dir = ".."
-	if out, err = shell.Output(); err != nil {
+	arguments, err := shell.Output()
+	if err != nil {
 		t.Fatalf("%s: %v", shell, err)
 	}
-	for _, argument := range strings.Fields(string(out)) {
+	for _, argument := range strings.Fields(string(arguments)) {
 		switch name, value, _ := strings.Cut(argument, "="); {
 		case name == "-run":
 			s.run = regexp.MustCompile(value)
