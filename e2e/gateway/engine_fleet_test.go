@@ -124,10 +124,12 @@ func (f *fleet) client(t *testing.T) *chatClient { return f.clientOf(t, httpClie
 
 func (f *fleet) clientOf(t *testing.T, through *http.Client) *chatClient {
 	c := chatClientOf(t, through, f.address(), "llm")
-	// A busy server sends several tokens in one chunk. Each token of the random model is a word.
-	c.tokensIn = func(content string) int { return len(strings.Fields(content)) }
+	c.tokensIn = countWords
 	return c
 }
+
+// countWords counts the tokens of the random model. A busy server sends several in one chunk.
+func countWords(content string) int { return len(strings.Fields(content)) }
 
 // startStreams returns when all servers are streaming.
 func (f *fleet) startStreams(t *testing.T, c *chatClient) *streams {
