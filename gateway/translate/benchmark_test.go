@@ -6,13 +6,16 @@ import (
 	"slices"
 	"testing"
 
+	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
 	discoveryv1 "k8s.io/api/discovery/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/vllm"
 )
 
 // These benchmarks use only released names, so that hack/bench-release.sh can run them with the code of a release.
@@ -40,8 +43,19 @@ func BenchmarkOneNewRoute(b *testing.B) {
 }
 
 // BenchmarkOneChangedEndpointSlice takes an endpoint from a Service, and gives it back.
-func BenchmarkOneChangedEndpointSlice(b *testing.B) {
-	before := newCluster()
+func BenchmarkOneChangedEndpointSlice(b *testing.B) { changeEndpointSlice(b, newCluster()) }
+
+// BenchmarkFullTranslationOfModels also has to find out that no Pod differs from the spec of its model.
+func BenchmarkFullTranslationOfModels(b *testing.B) {
+	r := withModels(newCluster())
+	measure(b, func(int) { translate.New(options).Translate(r) })
+}
+
+func BenchmarkOneChangedEndpointSliceOfAModel(b *testing.B) {
+	changeEndpointSlice(b, withModels(newCluster()))
+}
+
+func changeEndpointSlice(b *testing.B, before *translate.Resources) {
 	after := *before
 	changed := before.EndpointSlices[services/2].DeepCopy()
 	changed.Endpoints = changed.Endpoints[1:]
@@ -84,6 +98,26 @@ func newCluster() *translate.Resources {
 	}
 	for i := range routes {
 		r.HTTPRoutes = append(r.HTTPRoutes, newRoute(i))
+	}
+	return r
+}
+
+// withModels gives each Service to a VLLMService, whose Pods are the endpoints.
+func withModels(r *translate.Resources) *translate.Resources {
+	for i, service := range r.Services {
+		v := &aiinfrav1alpha1.VLLMService{ObjectMeta: service.ObjectMeta, Spec: aiinfrav1alpha1.VLLMServiceSpec{
+			Image: "vllm/vllm-openai", ModelPath: "org/model", ModelName: service.Name, Port: 80,
+		}}
+		service.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(v, aiinfrav1alpha1.GroupVersion.WithKind(aiinfrav1alpha1.VLLMServiceKind))}
+		r.VLLMServices = append(r.VLLMServices, v)
+		template := vllm.Deployment(v).Spec.Template
+		template.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = "hash"
+		for j, e := range r.EndpointSlices[i].Endpoints {
+			r.Pods = append(r.Pods, &corev1.Pod{
+				ObjectMeta: metav1.ObjectMeta{Namespace: v.Namespace, Name: fmt.Sprint(v.Name, "-", j), Labels: template.Labels},
+				Spec:       template.Spec, Status: corev1.PodStatus{PodIPs: []corev1.PodIP{{IP: e.Addresses[0]}}},
+			})
+		}
 	}
 	return r
 }
