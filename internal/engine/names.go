@@ -27,8 +27,11 @@ type Names struct {
 }
 
 // Refuses reports whether the server is known to refuse a name.
-func (n Names) Refuses(name string) bool {
-	return n.IsComplete && !slices.Contains(n.Base, name) && !slices.Contains(n.Adapters, name)
+func (n Names) Refuses(name string) bool { return n.IsComplete && !n.Lists(name) }
+
+// Lists reports whether the flags of the server have a name.
+func (n Names) Lists(name string) bool {
+	return slices.Contains(n.Base, name) || slices.Contains(n.Adapters, name)
 }
 
 // Equal reports whether the same is known of two servers.

@@ -9,6 +9,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -74,6 +75,20 @@ func TestOldPodsKeepTheirName(t *testing.T) {
 
 	wrongName := afterEdit(func(s *v1alpha1.VLLMServiceSpec) { s.GatewayRef.Models = &[]string{"next"} })
 	expectRouted(t, "without a rename of the engine", wrongName, "next")
+}
+
+func TestOldPodsThatLoadAdaptersKeepTheirName(t *testing.T) {
+	loadsAdapters := func(edit func(*v1alpha1.VLLMServiceSpec)) Snapshot {
+		s := afterEdit(func(*v1alpha1.VLLMServiceSpec) {})
+		spec := &s.VLLMService.Spec
+		spec.ExtraArgs, spec.Env = []string{"--enable-lora"}, []corev1.EnvVar{{Name: engine.VLLMRuntimeAdapters, Value: "true"}}
+		s.Pods[0].Spec = Deployment(s.VLLMService).Spec.Template.Spec
+		edit(spec)
+		return settleRoute(s)
+	}
+	expectRouted(t, "after a rename", loadsAdapters(rename), "next", "qwen")
+	onlyAdapter := loadsAdapters(func(s *v1alpha1.VLLMServiceSpec) { s.GatewayRef.Models = &[]string{"sql"} })
+	expectRouted(t, "once only an adapter is offered", onlyAdapter, "sql")
 }
 
 func TestOldPodsKeepTheirPort(t *testing.T) {

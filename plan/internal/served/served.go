@@ -44,7 +44,13 @@ func KeepOldNames(in route.Input, held *workloadv1alpha1.HostStatus, read func()
 	kept := in
 	for _, name := range dropped {
 		servesItInstead := func(pod engine.Names) bool {
-			isNew := func(model string) bool { return pod.Refuses(model) && !newest.Refuses(model) }
+			isNew := func(model string) bool {
+				if pod.LoadsAdapters {
+					// Such a Pod can have any name, so only the flags show a rename.
+					return pod.Lists(name) && !pod.Lists(model) && newest.Lists(model)
+				}
+				return pod.Refuses(model) && !newest.Refuses(model)
+			}
 			return !pod.Refuses(name) && slices.ContainsFunc(in.Models, isNew)
 		}
 		if slices.ContainsFunc(pods, servesItInstead) {
