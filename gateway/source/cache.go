@@ -44,13 +44,13 @@ func strip(o any) (any, error) {
 		object.Status = workloadv1alpha1.ModelServingStatus{
 			Removals: object.Status.Removals, UpdateRevision: object.Status.UpdateRevision, CollisionCount: object.Status.CollisionCount,
 			InPlaceUpdates: object.Status.InPlaceUpdates, PluginsRecorded: object.Status.PluginsRecorded,
-			ObservedGeneration: object.Status.ObservedGeneration, Conditions: surveyQuestion(object.Status.Conditions),
+			ObservedGeneration: object.Status.ObservedGeneration, Host: object.Status.Host, Conditions: surveyQuestion(object.Status.Conditions),
 		}
 	case *aiinfrav1alpha1.VLLMService:
 		kept := models.ForNames(&object.Spec)
 		kept.Port, kept.Replicas, kept.GatewayRef = object.Spec.Port, object.Spec.Replicas, object.Spec.GatewayRef
 		object.Spec = kept
-		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Conditions: surveyQuestion(object.Status.Conditions)}
+		object.Status = aiinfrav1alpha1.VLLMServiceStatus{Host: object.Status.Host, Conditions: surveyQuestion(object.Status.Conditions)}
 	case *metav1.PartialObjectMetadata: // of a Secret or ConfigMap
 		object.Labels, object.Annotations, object.OwnerReferences = nil, nil, nil
 	}

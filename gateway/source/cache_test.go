@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/drain"
@@ -40,6 +41,19 @@ func TestACachedPodShowsItsDrainHook(t *testing.T) {
 		if _, err := strip(pod); err != nil || drain.HasHook(pod) != want {
 			t.Errorf("with %s, the cache has %+v, %v", name, pod.Spec, err)
 		}
+	}
+}
+
+func TestTheCacheKeepsTheNamesThatAModelHasOnItsHost(t *testing.T) {
+	ms, v := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}
+	ms.Status.Host, v.Status.Host = &workloadv1alpha1.HostStatus{Models: []string{"sql"}}, &aiinfrav1alpha1.HostStatus{Models: []string{"sql"}}
+	for _, o := range []any{ms, v} {
+		if _, err := strip(o); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if ms.Status.Host == nil || v.Status.Host == nil {
+		t.Errorf("the cache has the statuses %+v and %+v", ms.Status, v.Status)
 	}
 }
 

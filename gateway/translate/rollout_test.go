@@ -204,6 +204,40 @@ func TestPodsOfTwoPortsOnTheNetworkOfOneNode(t *testing.T) {
 	})
 }
 
+// offer gives the gatewayRef its models, and the status the names that the route has.
+func (r *rollout) offer(models, routed []string) {
+	if r.kind == aiinfrav1alpha1.VLLMServiceKind {
+		v := r.VLLMServices[0].DeepCopy()
+		v.Spec.GatewayRef.Models, v.Status.Host = &models, &aiinfrav1alpha1.HostStatus{Models: routed}
+		r.VLLMServices = []*aiinfrav1alpha1.VLLMService{v}
+		return
+	}
+	ms := r.ModelServings[0].DeepCopy()
+	ms.Spec.GatewayRef.Models, ms.Status.Host = &models, &workloadv1alpha1.HostStatus{Models: routed}
+	r.ModelServings = []*workloadv1alpha1.ModelServing{ms}
+}
+
+func TestOldPodsKeepTheAdapterForWhichAnAliasStood(t *testing.T) {
+	eachKindOfRollout(t, func(r *rollout) {
+		r.edit("base", 8000, "--enable-lora", "--lora-modules", "sql=/sql")
+		r.start()
+		r.edit("merged", 8000)
+		for when, c := range map[string]struct{ models, routed, want string }{
+			"before the manager has seen the edit":    {"merged", "sql chat", "sql"},
+			"while the route keeps the old name":      {"merged", "merged chat sql", "sql"},
+			"if the alias stood for the model itself": {"merged", "merged chat base sql", ""},
+			"if the adapter stays beside the model":   {"merged sql", "merged sql chat", ""},
+		} {
+			r.offer(strings.Fields(c.models), strings.Fields(c.routed))
+			for _, b := range r.translate().Backends {
+				if got := b.Balancing.Names.Revisions[0].StandIns["merged"]; got != c.want {
+					r.t.Errorf("%s, the old Pod of %s has the stand-in %q, want %q", when, b.Name, got, c.want)
+				}
+			}
+		}
+	})
+}
+
 func TestBackendsHaveNamesOnlyWhileRevisionsDiffer(t *testing.T) {
 	eachKindOfRollout(t, func(r *rollout) {
 		r.expectNames("without Pods")

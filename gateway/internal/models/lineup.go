@@ -8,6 +8,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -54,7 +55,11 @@ func LineupOfModelServing(ms *workloadv1alpha1.ModelServing, revisions []*appsv1
 		m.names, m.namesOfSpec = namesOf(own, m.port), namesOf(newest, portOfNewest)
 		members = append(members, m)
 	}
-	return lineupOf(members, port.Number)
+	l := lineupOf(members, port.Number)
+	if ref, host := ms.Spec.GatewayRef, ms.Status.Host; l.Names != nil && ref != nil && host != nil {
+		addStandIns(l.Names, ptr.Deref(ref.Models, nil), host.Models)
+	}
+	return l
 }
 
 // isAtRest reports whether all Pods are known to have the revision of the spec. It saves the decoding of the revisions.
@@ -88,7 +93,25 @@ func LineupOfVLLMService(v *aiinfrav1alpha1.VLLMService, pods []*corev1.Pod, por
 		m.pod = pod
 		members = append(members, m)
 	}
-	return lineupOf(members, port)
+	l := lineupOf(members, port)
+	if ref, host := v.Spec.GatewayRef, v.Status.Host; l.Names != nil && ref != nil && host != nil {
+		addStandIns(l.Names, ptr.Deref(ref.Models, nil), host.Models)
+	}
+	return l
+}
+
+// addStandIns finds the revisions at which the aliases stood for an adapter. models are those of the spec, and routed those of
+// status.host, which keeps a name that a rename has dropped while Pods serve it. If clients can also ask a revision for the model
+// itself, nothing says which of the two was the first.
+func addStandIns(all *balancing.Names, models, routed []string) {
+	for i := range all.Revisions {
+		r := &all.Revisions[i]
+		isBase := func(name string) bool { return slices.Contains(r.Models, name) }
+		isDroppedAdapter := func(name string) bool { return slices.Contains(r.Adapters, name) && !slices.Contains(models, name) }
+		if j := slices.IndexFunc(routed, isDroppedAdapter); j >= 0 && len(models) > 0 && !slices.ContainsFunc(routed, isBase) {
+			r.StandIns = map[string]string{models[0]: routed[j]}
+		}
+	}
 }
 
 // namesOfVLLMService returns those that the next Pod of a VLLMService gets. It reads only the fields of ForNames.

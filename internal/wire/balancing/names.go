@@ -13,6 +13,9 @@ type Revision struct {
 	// Models are the names of the model itself. The first one takes the place of an alias.
 	Models   []string `json:"models,omitempty"`
 	Adapters []string `json:"adapters,omitempty"`
+	// StandIns has the adapter that an alias used to stand for, by the name that it stands for now. It takes the place of such
+	// an alias, since the model itself would answer differently.
+	StandIns map[string]string `json:"standIns,omitempty"`
 	// Others says what the servers do with any other name.
 	Others OtherNames `json:"others,omitzero"`
 	// Servers are sorted, and have the form HOST:PORT.

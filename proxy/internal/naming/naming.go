@@ -8,6 +8,8 @@
 //	an alias of first or second      gets it as first    gets it as second
 //	an alias of sql                  is avoided          gets it as sql
 //	a name that no revision has      answers with 404    answers with 404
+//
+// If an alias stood for an adapter before the rollout, an old server gets it as that adapter.
 package naming
 
 import (
@@ -46,7 +48,8 @@ type Directory struct {
 
 // entry is what holds for one name.
 type entry struct {
-	servers *Subset
+	// servers get the name itself, and forAlias an alias of it.
+	servers, forAlias *Subset
 	// isModel says that the name is that of the model itself, so that any other name of the model means the same.
 	isModel bool
 }
@@ -68,6 +71,7 @@ func New(names *balancing.Names, isReady func(*Subset) bool) *Directory {
 	}
 	if slices.ContainsFunc(d.revisions, func(r balancing.Revision) bool { return r.Others != balancing.RefusesOthers }) {
 		d.unlisted.servers = d.without(func(r *balancing.Revision) bool { return r.Others == balancing.RefusesOthers }, isReady)
+		d.unlisted.forAlias = d.unlisted.servers
 	}
 	return d
 }
@@ -82,7 +86,12 @@ func (d *Directory) newEntry(name string, isReady func(*Subset) bool) entry {
 			return entry{servers: certain, isModel: true}
 		}
 	}
-	return entry{servers: d.without(func(r *balancing.Revision) bool { return refuses(r, name) }, isReady), isModel: !isAdapter}
+	e := entry{servers: d.without(func(r *balancing.Revision) bool { return refuses(r, name) }, isReady), isModel: !isAdapter}
+	// An alias of the model itself avoids no server, because each gets its own name.
+	if isAdapter {
+		e.forAlias = d.without(func(r *balancing.Revision) bool { return refuses(r, name) && r.StandIns[name] == "" }, isReady)
+	}
+	return e
 }
 
 // without returns the servers that are left without some revisions.
@@ -120,11 +129,11 @@ func (d *Directory) Servers(n Name) *Subset {
 		return nil
 	}
 	e, isListed := d.listed[n.Model]
-	switch {
-	case !isListed:
-		return d.unlisted.servers
-	case e.isModel && n.Alias != "":
-		return nil // Each server gets its own name.
+	if !isListed {
+		e = d.unlisted
+	}
+	if n.Alias != "" {
+		return e.forAlias
 	}
 	return e.servers
 }
@@ -132,12 +141,17 @@ func (d *Directory) Servers(n Name) *Subset {
 // Substitute returns the name that a server has for what an alias stands for, or "" if it needs no other. isCertain is false if
 // only the server's answer can show that it refuses the Model.
 func (d *Directory) Substitute(address string, n Name) (name string, isCertain bool) {
-	if d == nil || n.Alias == "" || !d.listed[n.Model].isModel {
+	if d == nil || n.Alias == "" {
 		return "", false
 	}
 	r := d.byAddress[address]
-	if r == nil || len(r.Models) == 0 || !mayRefuse(r, n.Model) {
+	switch {
+	case r == nil || !mayRefuse(r, n.Model):
 		return "", false
+	case r.StandIns[n.Model] != "":
+		return r.StandIns[n.Model], r.Others == balancing.RefusesOthers
+	case d.listed[n.Model].isModel && len(r.Models) > 0:
+		return r.Models[0], r.Others == balancing.RefusesOthers
 	}
-	return r.Models[0], r.Others == balancing.RefusesOthers
+	return "", false
 }

@@ -17,6 +17,13 @@ func TestWhoGetsARequestUnderWhichName(t *testing.T) {
 	mergesAdapter := []balancing.Revision{revision("old", balancing.RefusesOthers, "base", "sql"), revision("new", balancing.RefusesOthers, "sql", "")}
 	three := append([]balancing.Revision{revision("oldest", balancing.RefusesOthers, "zeroth", "")}, mergesAdapter...)
 	changesEngine := []balancing.Revision{revision("old", balancing.AcceptsOthers, "first", ""), revision("new", balancing.RefusesOthers, "second", "")}
+	replacesAdapter := func(by balancing.Revision) []balancing.Revision {
+		old := revision("old", balancing.RefusesOthers, "base", "sql")
+		old.StandIns = map[string]string{"sql2": "sql"}
+		return []balancing.Revision{old, by}
+	}
+	nextAdapter := replacesAdapter(revision("new", balancing.RefusesOthers, "base", "sql2 other"))
+	mergedAdapter := replacesAdapter(revision("new", balancing.RefusesOthers, "sql2", ""))
 	for name, c := range map[string]struct {
 		revisions    []balancing.Revision
 		model, alias string
@@ -36,6 +43,10 @@ func TestWhoGetsARequestUnderWhichName(t *testing.T) {
 		"an alias of a name of neither":       {renamed, "typo", "chat", "", "old new"},
 		"an alias of a new adapter":           {renamed, "sql", "chat", "", "new"},
 		"an alias of a former adapter":        {three, "sql", "chat", "", "old new"},
+		"an alias of the next adapter":        {nextAdapter, "sql2", "chat", "", "old=sql new"},
+		"the next adapter itself":             {nextAdapter, "sql2", "", "", "new"},
+		"an alias of another adapter":         {nextAdapter, "other", "chat", "", "new"},
+		"an alias of a merged adapter":        {mergedAdapter, "sql2", "chat", "", "old=sql new"},
 		"an adapter that a resolver may find": {gainsResolver, "sql", "", "", "new"},
 		"an alias of such an adapter":         {gainsResolver, "sql", "chat", "", "new"},
 		"an adapter of two resolvers":         {loadsAdapters, "sql", "chat", "", "old new"},
