@@ -130,8 +130,13 @@ func (o Origins) placeOf(pod *corev1.Pod) string {
 
 // Port returns the port on which an entry Pod takes the requests of a route with the port of the spec.
 func (o Origins) Port(pod *corev1.Pod, ofRoute int32) int32 {
+	server := o.server(pod)
+	showsPort := server.ListenPort() > 0 || server.DeclaresPort(func(corev1.ContainerPort) bool { return true })
+	if o.of(pod) == nil && !showsPort {
+		return ofRoute // Nothing says that the Pod differs from the spec.
+	}
 	newest := o.newest(cmp.Or(o.placeOf(pod), pod.Labels[names.LabelRole]))
-	own := o.server(pod).RequestPort(ofRoute, newest)
+	own := server.RequestPort(ofRoute, newest)
 	// A gatewayRef can name a port that its Pods do not declare. Only the servers of a pair are then called on another.
 	if own == newest.RequestPort(ofRoute, nil) && prefilldecode.Of(o.ms).Protocol == "" {
 		return ofRoute
