@@ -54,6 +54,7 @@ spec:
   modelPath: $PATH
   modelName: $NAME
   port: $PORT
+  engineArgs: {omit: [maxModelLen]}
   image: $IMAGE
   env: $ENV
   resources: {limits: {nvidia.com/gpu: 1}}
