@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"math"
+	"reflect"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -79,7 +80,16 @@ func (s *Server) RequestPort(ofRoute int32, newest *Server) int32 {
 	if i := slices.IndexFunc(ofNewest, hasNumber(wanted)); i >= 0 && len(own) == len(ofNewest) {
 		return own[i].ContainerPort // The edit has only changed numbers.
 	}
+	if len(own) == 0 && s.isStartedLike(newest) {
+		return wanted // The edit has only declared the port that the route already had.
+	}
 	return cmp.Or(s.firstPort(), DefaultPort)
+}
+
+// isStartedLike reports whether two servers have the same command line and variables.
+func (s *Server) isStartedLike(other *Server) bool {
+	a, b := s.Container(), other.Container()
+	return slices.Equal(a.Command, b.Command) && slices.Equal(a.Args, b.Args) && reflect.DeepEqual(a.Env, b.Env)
 }
 
 // portFor returns the port of the route if the Pod declares it or none, and otherwise its first one.

@@ -30,6 +30,20 @@ func TestPort(t *testing.T) {
 	}
 }
 
+func TestAnEditThatOnlyDeclaresThePortMovesNoRequest(t *testing.T) {
+	old := Read(&corev1.PodSpec{Containers: []corev1.Container{{Command: []string{"/start"}}}})
+	newest := func(args ...string) *Server {
+		ports := []corev1.ContainerPort{{ContainerPort: 9000}}
+		return Read(&corev1.PodSpec{Containers: []corev1.Container{{Command: []string{"/start"}, Args: args, Ports: ports}}})
+	}
+	if got := old.RequestPort(9000, newest()); got != 9000 {
+		t.Errorf("with the same command, old Pods get their requests on %d, want the route's 9000", got)
+	}
+	if got := old.RequestPort(9000, newest("--listen=:9000")); got != DefaultPort {
+		t.Errorf("with another command, old Pods get their requests on %d, want %d", got, DefaultPort)
+	}
+}
+
 func TestBootstrapPort(t *testing.T) {
 	const flag = "--disaggregation-bootstrap-port"
 	for _, tc := range []struct {
