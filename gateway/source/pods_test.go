@@ -17,6 +17,7 @@ import (
 )
 
 func TestOnePodChangesOneAssignment(t *testing.T) {
+	server.InstallInferencePools(t) // Before the start, so that the first translation waits for the pool.
 	f := newFixture(t, server)
 	toModel := func(group gatewayv1.Group, kind gatewayv1.Kind, name string) *gatewayv1.HTTPRoute {
 		r := route(name, "llm", name)
@@ -32,7 +33,6 @@ func TestOnePodChangesOneAssignment(t *testing.T) {
 	entry := pod("entry", map[string]string{names.LabelModelServing: "sample", names.LabelRole: "prefill", names.LabelEntry: names.EntryValue})
 	vllm := pod("vllm", map[string]string{names.LabelVLLMService: "vllm"})
 	member := pod("member", map[string]string{"app": "vllm"})
-	server.InstallInferencePools(t)
 	f.create(
 		class(), gateway("llm", http), entry, vllm, member, pod("other", nil),
 		poolWithLabel("app"), toModel(inferencev1.GroupName, "InferencePool", "pool"),

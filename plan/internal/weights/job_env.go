@@ -5,8 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 var (

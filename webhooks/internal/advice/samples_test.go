@@ -24,7 +24,7 @@ func (s sample) isModel() bool { return s.GetKind() == "ModelServing" || s.GetKi
 
 // readSamples returns the objects of all files that a new user applies. Those in config/samples/invalid are meant to fail.
 func readSamples(t *testing.T) (all []sample) {
-	root, files := os.DirFS("../.."), []string{"README.md"}
+	root, files := os.DirFS("../../.."), []string{"README.md"}
 	for _, folder := range []string{"config/samples", "hack/demo", "examples"} {
 		err := fs.WalkDir(root, folder, func(file string, _ fs.DirEntry, err error) error {
 			if name := filepath.Base(file); name == "node_modules" || file == "config/samples/invalid" {
