@@ -46,6 +46,7 @@ func (m Model) PlaceOf(role *workloadv1alpha1.Role, isWorker bool) Place {
 	place := Place{
 		Role: role.Name, Phase: m.Route.PhaseOf(role.Name), IsWorker: isWorker, Pods: 1 + max(0, int(role.WorkerReplicas)),
 		TakesRequests: !isWorker && role.Name == m.Route.requestRole(m.Roles), entry: &role.EntryTemplate,
+		hasNamedPort: m.Route.Port != 0,
 	}
 	for i := range m.Roles {
 		if phase := m.Route.PhaseOf(m.Roles[i].Name); phase != "" && place.Phase != "" && phase != place.Phase {

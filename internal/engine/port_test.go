@@ -30,17 +30,25 @@ func TestPort(t *testing.T) {
 	}
 }
 
-func TestAnEditThatOnlyDeclaresThePortMovesNoRequest(t *testing.T) {
-	old := Read(&corev1.PodSpec{Containers: []corev1.Container{{Command: []string{"/start"}}}})
-	newest := func(args ...string) *Server {
-		ports := []corev1.ContainerPort{{ContainerPort: 9000}}
-		return Read(&corev1.PodSpec{Containers: []corev1.Container{{Command: []string{"/start"}, Args: args, Ports: ports}}})
+func TestPortOfOldPodsThatDeclareNone(t *testing.T) {
+	entry := func(route Route, c corev1.Container) *Server {
+		c.Command = []string{"/start"}
+		role := workloadv1alpha1.Role{EntryTemplate: workloadv1alpha1.PodTemplateSpec{Spec: corev1.PodSpec{Containers: []corev1.Container{c}}}}
+		return Model{Route: route}.Entry(&role)
 	}
-	if got := old.RequestPort(9000, newest()); got != 9000 {
-		t.Errorf("with the same command, old Pods get their requests on %d, want the route's 9000", got)
-	}
-	if got := old.RequestPort(9000, newest("--listen=:9000")); got != DefaultPort {
-		t.Errorf("with another command, old Pods get their requests on %d, want %d", got, DefaultPort)
+	ports := []corev1.ContainerPort{{ContainerPort: 9000}}
+	for name, tc := range map[string]struct {
+		route  Route
+		newest corev1.Container
+		want   int32
+	}{
+		"the edit only declares the port that the route names": {Route{Port: 9000}, corev1.Container{Ports: ports}, 9000},
+		"it also changes the command":                          {Route{Port: 9000}, corev1.Container{Ports: ports, Args: []string{"--listen=:9000"}}, 8000},
+		"the route follows the declared port":                  {Route{}, corev1.Container{Ports: ports}, 8000},
+	} {
+		if got := entry(tc.route, corev1.Container{}).RequestPort(9000, entry(tc.route, tc.newest)); got != tc.want {
+			t.Errorf("%s: got %d, want %d", name, got, tc.want)
+		}
 	}
 }
 

@@ -43,6 +43,8 @@ type Place struct {
 	entry *workloadv1alpha1.PodTemplateSpec
 	// partner is that of the role with the other Phase, or nil.
 	partner *workloadv1alpha1.PodTemplateSpec
+	// hasNamedPort says that the route names its port, which otherwise follows the ports that the Pods declare.
+	hasNamedPort bool
 	// tweaks are the variables that a plugin adds to each container.
 	tweaks []corev1.EnvVar
 }
