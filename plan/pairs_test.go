@@ -118,6 +118,13 @@ func TestWhyNamesWhatAReplicaWaitsFor(t *testing.T) {
 	}
 }
 
+func TestWhyDoesNotCompareARevisionWithItself(t *testing.T) {
+	answer := answerOf(afterScript(t, splitScript("roles=a:1:1,b:1:0", surgeBoth+"gpus 4; set model y; run")))
+	if want := "only some of its role replicas have revision"; !strings.Contains(answer, want) {
+		t.Errorf("want %q in %s", want, answer)
+	}
+}
+
 func TestEvictionCountsThePartnersThatItStrands(t *testing.T) {
 	sim := afterScript(t, splitScript("roles=a:4:0,b:2:0", "set rolePartition a 3; set model y; run"))
 	s := sim.manager.snapshot(sim.modelServing())

@@ -216,6 +216,9 @@ func (x *explanation) group(g *plan.GroupState) *Finding {
 	case slices.ContainsFunc(g.Waits, func(w action.Wait) bool { return w.Reason == arbiter.WaitEviction && w.RoleID == "" }):
 		f.State = "added for a drain"
 		f.Why = append(f.Why, "an eviction was refused for the minimum, and the model has a maxSurge")
+	case g.Outdated && g.RevisionName == x.plan.Status.UpdateRevision:
+		f.State = "earlier revision"
+		f.Why = append(f.Why, fmt.Sprintf("only some of its role replicas have revision %s, which is that of the spec", g.RevisionName))
 	case g.Outdated:
 		f.State = "earlier revision"
 		f.Why = append(f.Why, fmt.Sprintf("it has revision %s, and that of the spec is %s", g.RevisionName, x.plan.Status.UpdateRevision))
