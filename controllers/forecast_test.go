@@ -31,7 +31,7 @@ import (
 )
 
 // TestForecastsComeTrue compares the forecasts of 200 random changes with what the controllers do. With -short and in
-// make test, there are ten.
+// make test-full, there are ten.
 func TestForecastsComeTrue(t *testing.T) {
 	t.Parallel()
 	const changes = 5
