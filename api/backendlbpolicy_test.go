@@ -38,7 +38,12 @@ func TestBackendLBPolicyValidation(t *testing.T) {
 		"healthCheck: {generate: false}":                                               "spec.healthCheck.path",
 		"healthCheck: {path: /, replaceAfter: 5m}":                                     "spec.healthCheck.generate",
 		"healthCheck: {generate: true, replaceAfter: 0s}":                              "positive duration",
-		"connection: {idleTimeout: 0s}":                                                "positive duration",
+		"keepAlive: {}":                 "",
+		"keepAlive: {interval: 1m30s}":  "",
+		"keepAlive: {interval: 30ms}":   "at least 100ms",
+		"keepAlive: {interval: '30'}":   "positive duration",
+		"keepAlive: {interval: 0s}":     "spec.keepAlive.interval",
+		"connection: {idleTimeout: 0s}": "positive duration",
 	} {
 		policy := read(t, "../config/samples/policies/backendlbpolicy.yaml")
 		policy.SetNamespace(namespace)

@@ -91,6 +91,22 @@ type BackendLBPolicySpec struct {
 	// Without it, they wait in the engine in the order of arrival. Since: Gangway 0.3.0.
 	// +optional
 	Queue *BackendQueue `json:"queue,omitempty"`
+
+	// KeepAlive sends an event without content to a client whose stream is silent, so that no load balancer ends the
+	// connection while the request waits. The first one commits the status 200, so a later refusal arrives as an error event.
+	// A request without a stream gets none. Since: Gangway 0.5.0.
+	// +optional
+	KeepAlive *StreamKeepAlive `json:"keepAlive,omitempty"`
+}
+
+// StreamKeepAlive says how often a silent stream of a model gets an event that clients ignore.
+type StreamKeepAlive struct {
+	// Interval is the silence after which a keep-alive is sent. Choose at most half of the shortest idle timeout between the
+	// clients and the Gateway.
+	// +optional
+	// +kubebuilder:default="30s"
+	// +kubebuilder:validation:XValidation:rule="!self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') || duration(self) >= duration('100ms')",message="must be at least 100ms: use half of your load balancer's idle timeout, such as 30s, or remove keepAlive to send none"
+	Interval PositiveDuration `json:"interval,omitempty"`
 }
 
 // BackendQueue limits the requests that run a model on each server, and lets the others wait.

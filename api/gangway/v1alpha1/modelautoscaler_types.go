@@ -63,8 +63,9 @@ type ModelAutoscalerSpec struct {
 	// +kubebuilder:validation:Minimum=1
 	MaxReplicas int32 `json:"maxReplicas"`
 
-	// TargetRequests is the number of open and waiting requests for each replica of the target. Without it, the target is
-	// three quarters of what a replica runs at once, which leaves a reserve for the time in which a new one loads.
+	// TargetRequests is the number of open and waiting sequences for each replica of the target. Most requests are one
+	// sequence; one with a list of prompts, or with n above 1, counts once for each answer. Without it, the target is three
+	// quarters of what a replica runs at once, which leaves a reserve for the time in which a new one loads.
 	// +optional
 	// +kubebuilder:example=24
 	// +kubebuilder:validation:Minimum=1
@@ -112,7 +113,7 @@ type ModelAutoscalerStatus struct {
 	// +optional
 	Requests int32 `json:"requests"`
 
-	// TargetRequests is the number of requests for each replica that the autoscaler works with: that of the spec, or its
+	// TargetRequests is the number of sequences for each replica that the autoscaler works with: that of the spec, or its
 	// default. It is not set until the size of a replica is known. Since: Gangway 0.4.0.
 	// +optional
 	TargetRequests int32 `json:"targetRequests,omitempty"`

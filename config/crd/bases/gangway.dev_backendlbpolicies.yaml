@@ -196,6 +196,30 @@ spec:
                     set it, or remove them'
                   rule: has(self.generate) && self.generate || !has(self.replaceAfter)
                     && !has(self.model) && !has(self.apiKeySecret)
+              keepAlive:
+                description: 'KeepAlive sends an event without content to a client
+                  whose stream is silent, so that no load balancer ends the connection
+                  while the request waits. The first one commits the status 200, so
+                  a later refusal arrives as an error event. A request without a stream
+                  gets none. Since: Gangway 0.5.0.'
+                properties:
+                  interval:
+                    default: 30s
+                    description: 'Interval is the silence after which a keep-alive
+                      is sent. Choose at most half of the shortest idle timeout between
+                      the clients and the Gateway. Default: 30s. Limits: up to 28
+                      characters.'
+                    maxLength: 28
+                    type: string
+                    x-kubernetes-validations:
+                    - message: 'must be at least 100ms: use half of your load balancer''s
+                        idle timeout, such as 30s, or remove keepAlive to send none'
+                      rule: '!self.matches(''^([0-9]{1,5}(h|m|s|ms)){1,4}$'') || duration(self)
+                        >= duration(''100ms'')'
+                    - message: must be a positive duration such as 500ms, 10s or 1h30m
+                      rule: self.matches('^([0-9]{1,5}(h|m|s|ms)){1,4}$') && duration(self)
+                        > duration('0s')
+                type: object
               loadBalancing:
                 description: LoadBalancing selects the server of a request.
                 properties:

@@ -154,11 +154,12 @@ spec:
                   message: must be gangway.dev/v1alpha1 for a RoleScalingAdapter
                   rule: self.kind != 'RoleScalingAdapter' || self.apiVersion == 'gangway.dev/v1alpha1'
               targetRequests:
-                description: 'TargetRequests is the number of open and waiting requests
-                  for each replica of the target. Without it, the target is three
-                  quarters of what a replica runs at once, which leaves a reserve
-                  for the time in which a new one loads. Limits: 1 or more. Example:
-                  24'
+                description: 'TargetRequests is the number of open and waiting sequences
+                  for each replica of the target. Most requests are one sequence;
+                  one with a list of prompts, or with n above 1, counts once for each
+                  answer. Without it, the target is three quarters of what a replica
+                  runs at once, which leaves a reserve for the time in which a new
+                  one loads. Limits: 1 or more. Example: 24'
                 example: 24
                 format: int32
                 minimum: 1
@@ -275,7 +276,7 @@ spec:
                 format: int32
                 type: integer
               targetRequests:
-                description: 'TargetRequests is the number of requests for each replica
+                description: 'TargetRequests is the number of sequences for each replica
                   that the autoscaler works with: that of the spec, or its default.
                   It is not set until the size of a replica is known. Since: Gangway
                   0.4.0.'
