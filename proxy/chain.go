@@ -92,13 +92,12 @@ func endOfChain(req *request.Request, attempt *request.Attempt, r *http.Request)
 	case attempt.ToModel():
 		// The drain of a server may have ended while the body arrived, or since the last retry.
 		attempt.UseLatestServers(req.Config)
-		attempt.Operation = req.Operation()
 		req.FollowAlias(attempt, r)
 		if err := req.NoteName(attempt, r); err != nil {
 			return nil, err
 		}
 	}
-	return attempt.RoundTrip(r)
+	return req.Send(attempt, r)
 }
 
 // responseOfRoute returns the redirect or the fixed response of a route without a backend.

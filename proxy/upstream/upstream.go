@@ -13,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -76,7 +77,7 @@ func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
 }
 
 // Attempts returns a transport for one request that is sent several times: to another server each time, until all had it.
-func (c *Cluster) Attempts() *Attempts { return &Attempts{inner: *c.inner.Attempts()} }
+func (c *Cluster) Attempts() *Attempts { return &Attempts{cluster: c.inner} }
 
 // Attempts sends one request several times.
 type Attempts struct {
@@ -91,21 +92,23 @@ type Attempts struct {
 	// Informational gets the responses with a status of 1xx while RoundTrip runs. Optional.
 	Informational func(status int, header http.Header)
 
-	inner upstream.Attempts
+	cluster  *upstream.Cluster
+	delivery upstream.Delivery
 }
 
 // MoveTo sends the further attempts to a later version of the Cluster.
-func (a *Attempts) MoveTo(c *Cluster) { a.inner.MoveTo(c.inner) }
+func (a *Attempts) MoveTo(c *Cluster) { a.cluster = c.inner }
 
 // Made returns the number of attempts so far, and the address of the server of the last one.
-func (a *Attempts) Made() (count int, last string) { return a.inner.Made() }
+func (a *Attempts) Made() (count int, last string) { return a.delivery.Sent() }
 
 // RoundTrip implements http.RoundTripper. The caller closes the body of the request.
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
-	a.inner.Preferred, a.inner.SessionServer, a.inner.Key = a.Preferred, a.SessionServer, a.Key
-	a.inner.Prompt, a.inner.Informational = a.Prompt, a.Informational
-	a.inner.Operation = new(inference.Of(r.Method, r.URL.EscapedPath()))
-	return a.inner.RoundTrip(r)
+	return a.delivery.Send(a.cluster, upstream.Request{
+		Operation: new(inference.Of(r.Method, r.URL.EscapedPath())),
+		Affinity:  queue.Affinity{Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt},
+		Preferred: a.Preferred, Informational: a.Informational,
+	}, r)
 }
 
 // Connection is a connection to a server. Until it is closed, it counts as an open request.

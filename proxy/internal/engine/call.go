@@ -1,4 +1,4 @@
-// Package engine follows the response of one attempt to call a model, where the status is not the whole truth.
+// Package engine follows the answer of one server to a call of a model, where the status is not the whole truth.
 //
 // An engine sends the status 200 of a stream before it has looked at the prompt, and reports a failure as an event. So a
 // stream has begun only with its first output. Until then its headers are held for a moment, and a failure becomes a
@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 )
 
-// Call is a request to a model, as the links of the data plane share it with its attempts.
+// Call is a request to a model, as the links of the data plane share it with those that send it.
 type Call struct {
 	inference.Operation
 	// Streams says that the request asks for a stream, and Background that the server goes on without its client. They are
@@ -28,12 +28,12 @@ type Call struct {
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.
 	Quarantine quarantine.Request
 
-	// Failure is the one that the last attempt has reported in an event, or nil.
+	// Failure is the one that the last Answer has reported in an event, or nil.
 	Failure *inference.Failure
-	// Begun says that an event of the last attempt can be read without waiting.
+	// Begun says that an event of the last Answer can be read without waiting.
 	Begun bool
 
-	// Corrected says that the next attempt is for the server of the last one, which has refused only the form of the request.
+	// Corrected says that the request goes back to its last server, which has refused only its form.
 	Corrected bool
 	// HeaderTimer limits the time until the headers of a response to HeaderTimeout. It rests while they are held. Optional.
 	HeaderTimer   *time.Timer

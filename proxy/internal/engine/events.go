@@ -11,7 +11,7 @@ import (
 )
 
 // look reads the next bytes of the response. last says that no others follow.
-func (a *Attempt) look(p []byte, last bool) {
+func (a *Answer) look(p []byte, last bool) {
 	if a.events && !a.started {
 		failed := a.start(p)
 		if failed {
@@ -35,7 +35,7 @@ func (a *Attempt) look(p []byte, last bool) {
 
 // start reads the first bytes of a stream, and reports whether they are a bare error. Servers that people write themselves
 // also send that, plain text or lines of JSON as a stream of events.
-func (a *Attempt) start(p []byte) (failed bool) {
+func (a *Answer) start(p []byte) (failed bool) {
 	p = bytes.TrimLeft(p, "\ufeff \t\r\n")
 	a.started = len(p) > 0
 	if sse.CanBegin(p) {
@@ -51,7 +51,7 @@ func (a *Attempt) start(p []byte) (failed bool) {
 const maxPing = 100
 
 // onlyTokens reports whether a text is whole events that need no closer look. Nearly every read of a stream is.
-func (a *Attempt) onlyTokens(p []byte) bool {
+func (a *Answer) onlyTokens(p []byte) bool {
 	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
 	isGenerating := a.output && a.call.Failure == nil
 	mayBeKeepAlive := len(p) <= maxPing || p[0] == ':'
@@ -59,7 +59,7 @@ func (a *Attempt) onlyTokens(p []byte) bool {
 }
 
 // split reads the events that p completes, and reports whether one of them is output.
-func (a *Attempt) split(p []byte, last bool) (output bool) {
+func (a *Answer) split(p []byte, last bool) (output bool) {
 	each := func(e sse.Event) error {
 		output = a.onlyTokens(e) || a.event(e) == inference.Output || output
 		return nil
@@ -75,7 +75,7 @@ func (a *Attempt) split(p []byte, last bool) (output bool) {
 	return output
 }
 
-func (a *Attempt) event(e sse.Event) inference.EventKind {
+func (a *Answer) event(e sse.Event) inference.EventKind {
 	if old := e.Field("error"); old != nil { // Older versions of llama.cpp have a field of their own.
 		return a.note("error", old)
 	}
@@ -84,12 +84,12 @@ func (a *Attempt) event(e sse.Event) inference.EventKind {
 
 // mayBeRefusal reports whether a failure can be that of a bad request, although it is called one of the server. SGLang ends a
 // stream of /v1/responses with the code server_error whatever the reason. The status 500 would make clients retry it.
-func (a *Attempt) mayBeRefusal(f *inference.Failure) bool {
+func (a *Answer) mayBeRefusal(f *inference.Failure) bool {
 	return a.call.Stores && a.opened && f.Code == "server_error" && f.Status == http.StatusInternalServerError
 }
 
 // note records what an event shows of the engine.
-func (a *Attempt) note(name string, data []byte) inference.EventKind {
+func (a *Answer) note(name string, data []byte) inference.EventKind {
 	c := a.call
 	if c.Failure != nil {
 		return inference.Failed

@@ -16,7 +16,7 @@ import (
 
 // hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
 // are held can a fallback take over.
-func (a *Attempt) hold(r *http.Response) (*http.Response, error) {
+func (a *Answer) hold(r *http.Response) (*http.Response, error) {
 	c := a.call
 	paused := c.HeaderTimer != nil && c.HeaderTimer.Stop()
 	if paused {
@@ -48,7 +48,7 @@ func (a *Attempt) hold(r *http.Response) (*http.Response, error) {
 
 // await holds the stream until the client is due something, an event reports a failure, or the time is up. It returns an error
 // if the stream ends before that.
-func (a *Attempt) await(timeUp <-chan time.Time) error {
+func (a *Answer) await(timeUp <-chan time.Time) error {
 	body := a.held
 	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
 		var data []byte
@@ -68,11 +68,11 @@ func (a *Attempt) await(timeUp <-chan time.Time) error {
 }
 
 // isDecided reports whether the held bytes show what the client gets: the stream, or an error in its place.
-func (a *Attempt) isDecided() bool { return a.due || a.failure != nil }
+func (a *Answer) isDecided() bool { return a.due || a.failure != nil }
 
 // Pending reports whether the stream of another server could still take the place of this one, although its headers have been
 // released. That holds while the client is due nothing but keep-alives, and only if each Read comes after Await.
-func (a *Attempt) Pending() bool {
+func (a *Answer) Pending() bool {
 	if a.held == nil || !a.events || a.call.Failure != nil {
 		return false
 	}
@@ -82,7 +82,7 @@ func (a *Attempt) Pending() bool {
 
 // Await returns when a Pending stream can be read without waiting. If it has failed instead, the result is an error, or the
 // Failure of the Call is set. Read then tells the client of that.
-func (a *Attempt) Await() error {
+func (a *Answer) Await() error {
 	if a.due && len(a.held.held) > 0 {
 		return nil
 	}

@@ -3,7 +3,6 @@ package provider
 import (
 	"cmp"
 	"context"
-	"crypto/tls"
 	"errors"
 	"io"
 	"math"
@@ -12,10 +11,10 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // maxWait is the longest time between two attempts.
@@ -74,8 +73,8 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	if len(c.data) > 0 {
 		r.Body, r.GetBody = content.Clone(), func() (io.ReadCloser, error) { return content.Clone(), nil }
 	}
-	span := c.Span.StartAttempt(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
-	attempt, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
+	span := c.Span.StartSend(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
+	answer, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
 	response, err := client.connections(time.Now()).RoundTrip(r)
 	watched.timer.Stop()
 	if err == nil {
@@ -84,7 +83,7 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 			engine.Decompress(response)
 		}
 	}
-	response, err = attempt.Follow(response, err, true)
+	response, err = answer.Follow(response, err, true)
 	span.Follow(response, err)
 	if err != nil {
 		cancel(err)
@@ -97,18 +96,14 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 // retryAfter returns whether another attempt follows the result of one, and when.
 func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time.Duration, again bool) {
 	failures := c.Attempts - c.corrections
-	if failures > c.client.Retries {
+	if failures > c.client.Retries || !resend.ByProvider(r, err) {
 		return 0, false
 	}
 	wait = c.client.Backoff << (failures - 1)
 	// Requests that failed together must not return together.
 	wait = min(wait+rand.N(wait/4+1), maxWait)
 	if err != nil {
-		_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
-		return wait, !untrusted && !errors.Is(err, egress.ErrRefused)
-	}
-	if r.StatusCode != http.StatusRequestTimeout && !Failed(r.StatusCode) {
-		return 0, false
+		return wait, true
 	}
 	asked := r.Header.Get("Retry-After")
 	if seconds, err := strconv.ParseFloat(asked, 64); err == nil && seconds > 0 {
@@ -117,11 +112,6 @@ func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time
 		wait = max(wait, date.Sub(now))
 	}
 	return wait, wait <= maxWait
-}
-
-// Failed reports whether a status says that the same request can succeed later or elsewhere.
-func Failed(status int) bool {
-	return status == http.StatusTooManyRequests || status >= http.StatusInternalServerError && status != http.StatusLoopDetected
 }
 
 // watchedBody limits the time of each read. The time that a slow client takes between them does not count.

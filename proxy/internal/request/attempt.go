@@ -6,45 +6,74 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/load"
+	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/usage"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // Attempt is one try of one backend. Within it, the request can go to several servers of that backend.
+//
+// Links note in it what they find out. Send, at the end of the chain, gives package upstream a copy of what that needs.
 type Attempt struct {
 	// Destination is nil if the data plane answers itself. Cluster is also nil if the backend does not exist.
 	Destination *routing.Destination
 	Cluster     *upstream.Cluster
-	// Attempts selects the servers and sends the request. Links set its fields.
-	upstream.Attempts
 	// GRPC says that both the client and the backend speak gRPC. The client's word is not enough: llama.cpp reads JSON
 	// whatever its type is said to be.
 	GRPC bool
-	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
-	HiddenUsage usage.Hidden
-	// ProviderHost and ProviderCalls are set if the backend is an AIService.
-	ProviderHost  string
-	ProviderCalls int
 	// Answer makes the response to a request that the data plane answers for a whole host.
 	Answer func() (*http.Response, error)
 
-	// parts is nil unless the request is sent in parts.
-	parts *partsSent
+	// Call is nil unless the request can run a model, and Pair unless that model has prefill and decode.
+	Call *engine.Call
+	Pair *pair.Request
+	// Weight is what the request counts for at a server.
+	load.Weight
+
+	// Affinity is what ties the request to a server, and Preferred are the addresses that an endpoint picker has named.
+	queue.Affinity
+	Preferred []string
+	// Ticket has the slot and the server that the queue has given the request. It is nil if the backend has no queue.
+	Ticket *queue.Ticket
+
+	// Decompress says that a link reads or edits the answer, and KeepID that the engine needs the X-Request-Id as it is.
+	Decompress, KeepID bool
+	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
+	HiddenUsage usage.Hidden
+
+	// ProviderHost and ProviderCalls are set if the backend is an AIService.
+	ProviderHost  string
+	ProviderCalls int
+
+	delivery upstream.Delivery
+	// parts is nil unless the request is sent in parts, and isPart says that this is one of them.
+	parts  *partsSent
+	isPart bool
 }
 
 func (a *Attempt) begin(req *Request, to *routing.Destination) {
 	a.Destination, a.Sequences = to, 1
-	a.Span, a.Informational = req.Span, req.Client.Inform
-	if cluster := req.Config.Clusters[to.Cluster]; cluster != nil {
-		a.use(cluster)
-		a.GRPC = req.Client.GRPC && cluster.HTTP2()
-	}
+	a.Cluster = req.Config.Clusters[to.Cluster]
+	a.GRPC = req.Client.GRPC && a.Cluster != nil && a.Cluster.HTTP2()
 }
 
-func (a *Attempt) use(cluster *upstream.Cluster) {
-	a.Cluster = cluster
-	a.MoveTo(cluster)
+// Send sends a request that has passed all links to the servers of its backend. A further call goes to other servers.
+func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
+	sent := upstream.Request{
+		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
+		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
+		Decompress: a.Decompress, KeepID: a.KeepID, Span: req.Span,
+	}
+	if a.ToModel() {
+		sent.Operation = req.Operation()
+	}
+	if !a.isPart { // The response to a list can have begun.
+		sent.Informational = req.Client.Inform
+	}
+	return a.delivery.Send(a.Cluster, sent, r)
 }
 
 // NewAttempt returns a further attempt. It takes from an earlier one what links have found out about the request, and nothing
@@ -90,8 +119,17 @@ func (a *Attempt) Sent() (times int, last string) {
 	if a.parts != nil {
 		return a.parts.sent()
 	}
-	return a.Made()
+	return a.delivery.Sent()
 }
+
+// Server returns the address of the last server of the backend that Send has given the request to, or "".
+func (a *Attempt) Server() string {
+	_, last := a.delivery.Sent()
+	return last
+}
+
+// Avoids reports whether the name of a request that was sent keeps it from the server with an ID.
+func (a *Attempt) Avoids(id uint64) bool { return a.delivery.Avoids(id) }
 
 // StreamFailure returns the error event of the response, or nil.
 func (a *Attempt) StreamFailure() *inference.Failure {
@@ -111,6 +149,6 @@ func (a *Attempt) NeedPlainResponse(r *http.Request) {
 // UseLatestServers gives an attempt that has waited the servers that its backend has now.
 func (a *Attempt) UseLatestServers(c *Config) {
 	if latest := c.Latest(); latest != c && a.Cluster != nil {
-		a.use(cmp.Or(latest.successorOf(a.Cluster), a.Cluster))
+		a.Cluster = cmp.Or(latest.successorOf(a.Cluster), a.Cluster)
 	}
 }

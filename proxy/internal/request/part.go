@@ -19,7 +19,7 @@ func (p *partsSent) sent() (times int, last string) {
 // NewPart returns an attempt that sends a part of what a whole one stands for. The earlier parts must have ended.
 func (req *Request) NewPart(whole *Attempt) *Attempt {
 	part := req.attemptLike(whole, whole.Destination)
-	part.Informational = nil // The response can have begun.
+	part.isPart = true
 	part.UseLatestServers(req.Config)
 	times, server := whole.Sent()
 	whole.parts = &partsSent{latest: part, times: times, server: server}

@@ -41,8 +41,8 @@ func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
 
 	earlier.Call.Failure = &inference.Failure{Status: http.StatusInternalServerError}
 	earlier.Call.Begun, earlier.Call.Corrected = true, true
-	earlier.Pinned, earlier.Preferred = "server", []string{"server"}
-	earlier.Key, earlier.SessionServer = 1, 2
+	earlier.Pinned, earlier.Preferred = 3, []string{"server"}
+	earlier.Key, earlier.Session = 1, 2
 	earlier.ProviderHost, earlier.ProviderCalls = "provider.example.com", 2
 	earlier.HiddenUsage = usage.HideAll
 

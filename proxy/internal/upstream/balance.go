@@ -1,42 +1,42 @@
 package upstream
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 // minWeight is that of a server at the beginning of its slow start.
 const minWeight = 0.1
 
-// pick leases the best server that the request has not tried yet.
-func (c *Cluster) pick(request *Attempts) (*lease, error) {
+// pick leases the best server that the request has not tried yet. first is the ID of one that goes before its equals, or 0.
+func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.isOverloaded() {
 		return nil, ErrOverloaded
 	}
-	candidates := c.candidates(c.serversFor(request), request.tried, now)
+	candidates := c.candidates(c.serversFor(d), d.tried, now)
 	if len(candidates) == 0 {
-		return nil, c.noServerFor(request)
+		return nil, c.noServerFor(d)
 	}
-	if len(request.suspects) > 0 {
+	if len(d.suspects) > 0 {
 		candidates = withoutFailing(candidates)
 	}
-	s := withID(candidates, cmp.Or(request.again, request.SessionServer))
+	s := withID(candidates, d.wanted(first))
 	if s == nil {
-		s = c.firstOf(request.Preferred, request.tried, now)
+		s = c.firstOf(d.request.Preferred, d.tried, now)
 	}
 	if s == nil {
-		discountOwnWork(request, candidates)
-		s = c.choose(c.balancer, request, candidates)
+		discountOwnWork(d, candidates)
+		s = c.choose(c.balancer, d.request.Affinity, candidates)
 	}
-	l := c.lease(s, request, now)
-	l.beginPrompt(request, now)
+	l := c.lease(s, d, now)
+	l.beginPrompt(d, now)
 	return l, nil
 }
 
@@ -47,7 +47,7 @@ func (c *Cluster) isOverloaded() bool {
 }
 
 // withoutFailing leaves out the servers that have just failed, unless all have. They fail at once and so look idle, but a request
-// that has failed at one of them has only one more attempt.
+// that has failed at one of them has only one more try.
 func withoutFailing(candidates []candidate) []candidate {
 	if !slices.ContainsFunc(candidates, func(s candidate) bool { return !s.failing }) {
 		return candidates
@@ -56,8 +56,8 @@ func withoutFailing(candidates []candidate) []candidate {
 }
 
 // choose asks a balancer, and gives its choice the next turn. The caller holds the mutex.
-func (c *Cluster) choose(b balancer, request *Attempts, candidates []candidate) *server {
-	chosen := b.choose(request, candidates)
+func (c *Cluster) choose(b balancer, a queue.Affinity, candidates []candidate) *server {
+	chosen := b.choose(a, candidates)
 	c.turns++
 	// A server with less weight sits out some rounds.
 	chosen.state.turn = c.turns + int64((1/chosen.weight-1)*float64(len(candidates)-1))
@@ -65,11 +65,11 @@ func (c *Cluster) choose(b balancer, request *Attempts, candidates []candidate) 
 }
 
 // lease notes a call to a server in the record of a request's work. The caller holds the mutex.
-func (c *Cluster) lease(s *server, request *Attempts, now time.Time) *lease {
+func (c *Cluster) lease(s *server, d *Delivery, now time.Time) *lease {
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
-	l.work = c.queuedWork(request)
+	l.work = c.queuedWork(d)
 	if l.work == nil {
-		l.ownWork = c.load.NewWork(request.Weight)
+		l.ownWork = c.load.NewWork(d.request.Weight)
 		l.work = &l.ownWork
 	}
 	l.work.BeginCall(s.state.load)
@@ -92,7 +92,7 @@ func withID(candidates []candidate, id uint64) *server {
 	return nil
 }
 
-// Continues reports whether the server of a session, see Attempts.SessionServer, is healthy and stays in the Cluster.
+// Continues reports whether the server of a session, see queue.Affinity, is healthy and stays in the Cluster.
 func (c *Cluster) Continues(sessionServer uint64) bool {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -101,23 +101,23 @@ func (c *Cluster) Continues(sessionServer uint64) bool {
 
 // hasAlternative reports whether a request has a healthy server left to try. The others may not suit a request for which an
 // endpoint picker has named some.
-func (c *Cluster) hasAlternative(request *Attempts) bool {
-	now, subset := time.Now(), c.serversFor(request)
+func (c *Cluster) hasAlternative(d *Delivery) bool {
+	now, subset := time.Now(), c.serversFor(d)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return slices.ContainsFunc(c.servers, func(s server) bool {
-		return s.state.avoidedFor(now) == healthy && subset.Has(s.Address) && !slices.Contains(request.tried, s.state) &&
-			(len(request.Preferred) == 0 || slices.Contains(request.Preferred, s.Address))
+		return s.state.avoidedFor(now) == healthy && subset.Has(s.Address) && !slices.Contains(d.tried, s.state) &&
+			(len(d.request.Preferred) == 0 || slices.Contains(d.request.Preferred, s.Address))
 	})
 }
 
 // hasTriedAll reports whether a request has no server left to try, whatever its health.
-func (c *Cluster) hasTriedAll(request *Attempts) bool {
-	subset := c.serversFor(request)
+func (c *Cluster) hasTriedAll(d *Delivery) bool {
+	subset := c.serversFor(d)
 	if subset == nil {
-		return len(request.tried) >= len(c.servers)
+		return len(d.tried) >= len(c.servers)
 	}
-	return !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) && !slices.Contains(request.tried, s.state) })
+	return !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) && !slices.Contains(d.tried, s.state) })
 }
 
 // firstOf returns the first healthy server with one of the addresses, else the first that is neither lost nor silent, or nil.

@@ -6,12 +6,13 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 // balancer is a type of load balancing. It outlives changes of the servers, and the mutex of its Cluster guards it.
 type balancer interface {
 	// choose returns one of the candidates, of which there is at least one. It must not keep the list.
-	choose(request *Attempts, candidates []candidate) *candidate
+	choose(a queue.Affinity, candidates []candidate) *candidate
 }
 
 // candidate is a server that the request has not tried, and that is as healthy as any such server.
@@ -52,7 +53,7 @@ func (c *Cluster) newBalancer() balancer {
 // leastRequest chooses the lowest load for the weight. Equal ones take turns.
 type leastRequest struct{}
 
-func (leastRequest) choose(_ *Attempts, candidates []candidate) *candidate {
+func (leastRequest) choose(_ queue.Affinity, candidates []candidate) *candidate {
 	best := &candidates[0]
 	for i := range candidates {
 		c := &candidates[i]
@@ -65,7 +66,7 @@ func (leastRequest) choose(_ *Attempts, candidates []candidate) *candidate {
 
 type roundRobin struct{}
 
-func (roundRobin) choose(_ *Attempts, candidates []candidate) *candidate {
+func (roundRobin) choose(_ queue.Affinity, candidates []candidate) *candidate {
 	best := &candidates[0]
 	for i := range candidates {
 		if candidates[i].state.turn < best.state.turn {
@@ -77,7 +78,7 @@ func (roundRobin) choose(_ *Attempts, candidates []candidate) *candidate {
 
 type random struct{}
 
-func (random) choose(_ *Attempts, candidates []candidate) *candidate {
+func (random) choose(_ queue.Affinity, candidates []candidate) *candidate {
 	for {
 		if c := &candidates[rand.N(len(candidates))]; rand.Float64() < c.weight {
 			return c
@@ -87,13 +88,13 @@ func (random) choose(_ *Attempts, candidates []candidate) *candidate {
 
 type consistentHash struct{}
 
-func (consistentHash) choose(request *Attempts, candidates []candidate) *candidate {
-	if request.Key == 0 {
-		return leastRequest{}.choose(request, candidates)
+func (consistentHash) choose(a queue.Affinity, candidates []candidate) *candidate {
+	if a.Key == 0 {
+		return leastRequest{}.choose(a, candidates)
 	}
 	best, highest := &candidates[0], uint64(0)
 	for i := range candidates {
-		if score := affinity.Score(request.Key, candidates[i].id); score > highest {
+		if score := affinity.Score(a.Key, candidates[i].id); score > highest {
 			best, highest = &candidates[i], score
 		}
 	}

@@ -9,13 +9,12 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // choice returns the server of a request that ends at once.
-func choice(c *Cluster, request *Attempts) string {
-	l, _ := c.pick(request)
+func choice(c *Cluster, request *Delivery) string {
+	l, _ := c.pick(request, 0)
 	l.release()
 	return l.Address
 }
@@ -24,7 +23,7 @@ func shareOf(c *Cluster, address string) float64 {
 	const requests = 20_000
 	n := 0.0
 	for range requests {
-		if choice(c, &Attempts{}) == address {
+		if choice(c, &Delivery{}) == address {
 			n++
 		}
 	}
@@ -35,7 +34,7 @@ func TestShareOfABusyServer(t *testing.T) {
 	// Requests without a key are not hashed.
 	for kind, want := range map[string]float64{balancing.RoundRobin: 0.25, balancing.Random: 0.25, balancing.LeastRequest: 0, balancing.ConsistentHash: 0} {
 		c := cluster(routing.Cluster{Balancing: balancing.Settings{Type: kind}}, nil, numbered(4)...)
-		busy, _ := c.pick(&Attempts{})
+		busy, _ := c.pick(&Delivery{}, 0)
 		if got := shareOf(c, busy.Address); got < want*0.9 || got > want*1.1 {
 			t.Errorf("%s: it gets %.3f of the requests, want %.2f", kind, got, want)
 		}
@@ -46,7 +45,7 @@ func TestANewServerTakesOnlyItsShareOfTheKeys(t *testing.T) {
 	settings := routing.Cluster{Balancing: balancing.Settings{Type: balancing.ConsistentHash}}
 	four, five, counts := cluster(settings, nil, numbered(4)...), cluster(settings, nil, numbered(5)...), map[string]int{}
 	for i := range 5000 {
-		request := &Attempts{Key: affinity.Hash(fmt.Sprint("user-", i))}
+		request := deliveryFor(fmt.Sprint("user-", i))
 		before, after := choice(four, request), choice(five, request)
 		counts[after]++
 		if before != after && after != "4" {
@@ -77,13 +76,13 @@ func TestSlowStart(t *testing.T) {
 
 func TestCircuitBreakerCountsRequestsAcrossChanges(t *testing.T) {
 	c := cluster(routing.Cluster{}, nil, numbered(1)...)
-	open, _ := c.pick(&Attempts{})
+	open, _ := c.pick(&Delivery{}, 0)
 	c = cluster(routing.Cluster{Balancing: balancing.Settings{MaxInflight: 1}}, c, numbered(2)[1])
 	if _, err := c.Connect(t.Context(), 1); !errors.Is(err, ErrOverloaded) {
 		t.Errorf("at the limit: %v", err)
 	}
 	open.release()
-	if _, err := c.pick(&Attempts{}); err != nil {
+	if _, err := c.pick(&Delivery{}, 0); err != nil {
 		t.Errorf("below the limit: %v", err)
 	}
 }
@@ -107,7 +106,7 @@ func TestOutlierSettings(t *testing.T) {
 		}
 		for _, wait := range []time.Duration{time.Hour, 59 * time.Second, time.Second} {
 			time.Sleep(wait)
-			if probed := choice(c, &Attempts{}) == "0"; probed == (wait == 59*time.Second) {
+			if probed := choice(c, &Delivery{}) == "0"; probed == (wait == 59*time.Second) {
 				t.Errorf("after another %s, the server is probed: %t", wait, probed)
 			}
 			shareOf(c, "0")
@@ -144,7 +143,7 @@ func TestHealthCheckThresholds(t *testing.T) {
 		if want := "0000011110001"; got != want {
 			t.Errorf("unhealthy after each check: %s, want %s", got, want)
 		}
-		if choice(c, &Attempts{}) != checked.Address {
+		if choice(c, &Delivery{}) != checked.Address {
 			t.Error("the last server gets no requests")
 		}
 		c = cluster(routing.Cluster{HTTP2: http2}, c, checked)

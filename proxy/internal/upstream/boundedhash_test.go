@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 const boundedHashType = "bounded hash"
@@ -23,7 +24,7 @@ type boundedHash struct {
 
 func newBoundedHash() *boundedHash { return &boundedHash{pastLoad: map[uint64]float64{}} }
 
-func (b *boundedHash) choose(request *Attempts, candidates []candidate) *candidate {
+func (b *boundedHash) choose(request queue.Affinity, candidates []candidate) *candidate {
 	const burst, loadWindow, warmUp, patience = 3, 512, 32, 64
 	if request.Prompt == nil {
 		return leastRequest{}.choose(request, candidates)

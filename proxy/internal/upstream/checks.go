@@ -132,5 +132,5 @@ func (c *Cluster) sendCheck(r *http.Request, s *server) (*http.Response, error) 
 		// llama.cpp has a thread wait on each open connection.
 		r.Header.Set("Connection", "close")
 	}
-	return c.Attempts().send(r, nil, s, http1.None)
+	return c.send(r, nil, s, http1.None, nil)
 }

@@ -215,8 +215,7 @@ func sameConnections(a, b routing.Cluster) bool {
 	return a == b
 }
 
-// RoundTrip sends a request. If no connection to a server can be opened, it tries the others. A request that was sent is
-// repeated only if that is harmless, and if the server closed a kept-alive connection without a response.
+// RoundTrip sends a request of which nothing is known but its message.
 func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
-	return c.Attempts().RoundTrip(r)
+	return new(Delivery).Send(c, Request{}, r)
 }

@@ -240,7 +240,5 @@ func TestACompleteBodyIsNotReadAgain(t *testing.T) {
 
 // roundTrip sends a request with its operation, as the proxy does.
 func roundTrip(c *Cluster, r *http.Request) (*http.Response, error) {
-	a := c.Attempts()
-	a.Operation = new(inference.Of(r.Method, r.URL.EscapedPath()))
-	return a.RoundTrip(r)
+	return new(Delivery).Send(c, Request{Operation: new(inference.Of(r.Method, r.URL.EscapedPath()))}, r)
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 // Connection is a connection to a server. Until it is closed, it counts as an open request.
@@ -30,10 +31,10 @@ func (c *Cluster) Connect(ctx context.Context, attempts int) (*Connection, error
 
 // ConnectClient is Connect with the address of the client, which is the key for consistent hashing.
 func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int) (*Connection, error) {
-	a := &Attempts{Key: affinity.Hash(client)}
+	d := deliveryFor(client)
 	errs := []error{ErrNoServer}
-	for len(a.tried) < attempts && ctx.Err() == nil {
-		l, err := c.pick(a)
+	for len(d.tried) < attempts && ctx.Err() == nil {
+		l, err := c.pick(d, 0)
 		if err != nil {
 			errs[0] = err
 			break
@@ -46,9 +47,14 @@ func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int
 		}
 		l.judge(ctx, nil, err)
 		l.release()
-		a.tried, errs = append(a.tried, l.state), append(errs, fmt.Errorf("%s: %w", l.Address, err))
+		d.tried, errs = append(d.tried, l.state), append(errs, fmt.Errorf("%s: %w", l.Address, err))
 	}
 	return nil, errors.Join(errs...)
+}
+
+// deliveryFor returns the Delivery of a connection, of which only the address of the client is known.
+func deliveryFor(client string) *Delivery {
+	return &Delivery{request: Request{Affinity: queue.Affinity{Key: affinity.Hash(client)}}}
 }
 
 // Session returns a socket for datagrams to a server.
@@ -56,7 +62,7 @@ func (c *Cluster) Session() (*Connection, error) { return c.ClientSession("") }
 
 // ClientSession is Session with the address of the client, which is the key for consistent hashing.
 func (c *Cluster) ClientSession(client string) (*Connection, error) {
-	l, err := c.pick(&Attempts{Key: affinity.Hash(client)})
+	l, err := c.pick(deliveryFor(client), 0)
 	if err != nil {
 		return nil, err
 	}

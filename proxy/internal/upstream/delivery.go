@@ -2,118 +2,99 @@ package upstream
 
 import (
 	"cmp"
-	"errors"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
-const (
-	// maxDetours limits the further servers that get a request that one has refused, as all servers of an overloaded model may.
-	maxDetours = 2
-	// maxFailures is the number of servers that may fail in a way that the request can have caused.
-	maxFailures = 2
-)
+// Delivery takes one request to the servers of a backend, and remembers those that have had it. So each further Send goes to
+// another server, until all had it. Its zero value is ready for use.
+type Delivery struct {
+	// cluster and request are those of the last Send.
+	cluster *Cluster
+	request Request
 
-// delivery takes a request from server to server, until one answers it or it may go no further.
-type delivery struct {
-	attempts *Attempts
-	sender   sender
-	request  *http.Request
-	// content is the body of the request, or nil.
-	content *body.Body
-	// call is nil unless the request is one to a model.
-	call   *engine.Call
-	repeat repetition
-
-	detours, failures int
+	// tried are the servers that are skipped, and triedPrefill the prefill servers that have failed the request.
+	tried, triedPrefill []*state
+	// count is how often the request was sent, and last the address of the server that got it last.
+	count    int
+	last     string
+	suspects suspects
 }
 
-func (d *delivery) run() (*http.Response, error) {
-	var noConnection error
-	for {
-		if err := d.checkQuarantine(); err != nil {
-			return nil, err
+// Sent returns how often the request was sent, and the address of the server that got it last.
+func (d *Delivery) Sent() (times int, last string) { return d.count, d.last }
+
+// Send returns the response of the first server that answers, or the failure of the last one that package resend allows. c can
+// be a later version of the Cluster of an earlier call. The caller closes the body of r.
+func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Response, error) {
+	d.cluster, d.request = c, request
+	content := body.Of(r)
+	round := round{
+		Delivery: d, sender: d.sender(), message: r, content: content,
+		rules: resend.RulesFor(r.Method, c.Model(), request.Operation, content),
+	}
+	corrected := d.takeBackRefusal()
+	switch {
+	case request.Pinned != 0:
+		d.skipAllButPinned()
+	case round.sender.hasTriedAll():
+		d.tried, d.triedPrefill = nil, nil
+	}
+	return round.run(cmp.Or(corrected, d.serverOfQueue()))
+}
+
+// sender returns the way in which the request is sent. A later version of the Cluster can have lost its prefill role.
+func (d *Delivery) sender() sender {
+	if d.request.Pair != nil && d.cluster.prefill != nil {
+		return pairSender{d}
+	}
+	return plainSender{d}
+}
+
+// serverOfQueue returns the ID of the server that the queue has chosen, or 0. That is only the first one, and never a pair.
+func (d *Delivery) serverOfQueue() uint64 {
+	if d.count > 0 || d.cluster.prefill != nil {
+		return 0
+	}
+	return d.request.Ticket.Server()
+}
+
+// takeBackRefusal returns the ID of the server that has refused only the form of a request which is now corrected, or 0. That
+// server no longer counts as tried.
+func (d *Delivery) takeBackRefusal() uint64 {
+	call := d.request.Call
+	if call == nil || !call.Corrected || len(d.tried) == 0 {
+		return 0
+	}
+	call.Corrected = false
+	d.tried = d.tried[:len(d.tried)-1]
+	return affinity.Hash(d.last)
+}
+
+// skipAllButPinned makes all other servers count as tried.
+func (d *Delivery) skipAllButPinned() {
+	d.tried = nil
+	for _, s := range d.cluster.servers {
+		if s.id != d.request.Pinned {
+			d.tried = append(d.tried, s.state)
 		}
-		l, err := d.attempts.leaseNext(d.sender)
-		if err != nil {
-			return nil, cmp.Or(noConnection, err)
-		}
-		r := d.attempt(l)
-		switch e := r.ending(); {
-		case d.request.Context().Err() != nil, d.content.Err() != nil:
-			return r.response, r.err
-		case e == answered:
-			return d.deliver(r), nil
-		case e == unsent && d.content.Repeatable():
-			noConnection = errors.Join(ErrNoServer, r.err)
-		default:
-			d.noteFailure(r, e)
-			movesOn := d.takeDetour(r.lease, e)
-			if !movesOn {
-				return r.response, r.err
-			}
-			if r.err == nil {
-				_ = r.response.Body.Close() // Nobody reads it.
-			}
-		}
 	}
 }
 
-// attempt makes one attempt, under an ID of its own.
-func (d *delivery) attempt(l *lease) result {
-	sent := d.attempts.withUniqueID(d.request)
-	r := d.sender.attempt(sent, d.content, l, d.repeat.harmless)
-	if r.err == nil && sent != d.request {
-		restoreID(r.response, sent, d.request)
-	}
-	return r
+// wanted returns the ID of the server that gets the request without a question to the balancer, or 0. first can be 0.
+func (d *Delivery) wanted(first uint64) uint64 {
+	return cmp.Or(first, d.request.Pinned, d.request.Session)
 }
 
-// takeDetour reports whether another server gets the request after an ending at the server of a lease.
-func (d *delivery) takeDetour(l *lease, e ending) bool {
-	if e.mayBeCausedByRequest() {
-		d.failures++
+// leaseNext leases a server, if possible the one with the ID first, and moves the request's slot there.
+func (d *Delivery) leaseNext(s sender, first uint64) (*lease, error) {
+	l, err := s.pick(first)
+	if err != nil {
+		return nil, err
 	}
-	withinLimits := d.detours < maxDetours && d.failures < maxFailures
-	mayRepeat := d.repeat.allows(e, l.cluster.role) && d.content.Repeatable()
-	if withinLimits && mayRepeat && d.sender.hasAlternative() {
-		d.detours++
-		return true
-	}
-	d.attempts.suspects.judgeWithoutAnswer(d.client())
-	return false
-}
-
-func (d *delivery) client() string {
-	if d.call == nil {
-		return ""
-	}
-	return d.call.Client
-}
-
-// runsEngine reports whether the request reaches an engine, and so can end it.
-func (d *delivery) runsEngine() bool { return d.repeat.model && d.call != nil && d.call.AwaitsEngine() }
-
-// noteFailure keeps what later attempts need to know of a failed one.
-func (d *delivery) noteFailure(r result, e ending) {
-	if d.repeat.model && e.isUnexplained() {
-		d.attempts.suspects.add(r.lease)
-	}
-	d.reportToQuarantine(r, e)
-}
-
-// deliver returns the response of the server that has answered.
-func (d *delivery) deliver(r result) *http.Response {
-	succeeds := r.response.StatusCode/100 == 2
-	if succeeds && d.runsEngine() && r.response.ContentLength < 0 {
-		r.response.Body = d.follow(r.lease, r.response.Body)
-		return r.response
-	}
-	d.attempts.suspects.blameExcept(r.lease)
-	if succeeds && d.runsEngine() {
-		d.call.Quarantine.Succeeded()
-	}
-	return r.response
+	d.request.Ticket.NoteCall(l.id)
+	return l, nil
 }

@@ -229,25 +229,24 @@ type served struct {
 }
 
 func (f *fleet) serve(p plane, client string, c prompted) (s served) {
-	arrived, a := time.Now(), p.Attempts()
+	arrived, a := time.Now(), &Delivery{cluster: p.Cluster}
 	if p.prefill != nil {
 		a = chatFor(f.t, p.Cluster, []byte("{}"))
 	}
-	a.Call, a.Prompt = &engine.Call{Streams: !f.setup.unstreamed}, nil
+	a.request.Call, a.request.Prompt = &engine.Call{Streams: !f.setup.unstreamed}, nil
 	if p.UsesPrompts() {
-		a.Prompt = c.prompt
+		a.request.Prompt = c.prompt
 	}
 	if f.setup.queued {
-		a.Ticket = p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: queue.Affinity{Prompt: a.Prompt}})
-		defer a.Ticket.Leave()
-		if !a.Ticket.Admitted() {
-			if err := a.Ticket.Wait(f.t.Context(), c.size); err != nil {
+		a.request.Ticket = p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: queue.Affinity{Prompt: a.request.Prompt}})
+		defer a.request.Ticket.Leave()
+		if !a.request.Ticket.Admitted() {
+			if err := a.request.Ticket.Wait(f.t.Context(), c.size); err != nil {
 				f.t.Error(err)
 			}
 		}
 	}
-	a.startAtSlot()
-	l, err := a.leaseNext(a.sender())
+	l, err := a.leaseNext(a.sender(), a.serverOfQueue())
 	if err != nil {
 		f.t.Error(err)
 		return s
@@ -264,7 +263,7 @@ func (f *fleet) serve(p plane, client string, c prompted) (s served) {
 		l.prefill.Worked()
 		l.prefill.release()
 	}
-	if a.Call.Streams {
+	if a.request.Call.Streams {
 		l.Worked()
 	}
 	time.Sleep(milliseconds(float64(c.Output) * prompts.DecodeMilliseconds))

@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
 )
 
@@ -132,11 +133,11 @@ type lease struct {
 	whileEjected, probe bool
 	// judged says that it has its verdict, and doubted that this is a failure for which the request can be to blame.
 	judged, doubted, released bool
-	// reported is answered unless the wording of an error shows another ending.
-	reported ending
-	// attempt and client are set only for a request to a model.
-	attempt *engine.Attempt
-	client  string
+	// reported is Answered unless the wording of an error shows another ending.
+	reported resend.Ending
+	// answer and client are set only for a request to a model.
+	answer *engine.Answer
+	client string
 	// awaitsEngine says that the request runs a model. heard is when it began or last had output, as that of the state.
 	awaitsEngine bool
 	heard        time.Duration

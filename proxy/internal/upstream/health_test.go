@@ -26,7 +26,7 @@ func simulate(c *Cluster, requests, sick int) map[string]int {
 	counts := map[string]int{}
 	var open sync.WaitGroup
 	for range requests {
-		l, _ := c.pick(&Attempts{})
+		l, _ := c.pick(&Delivery{}, 0)
 		counts[l.Address]++
 		open.Go(func() {
 			r := &http.Response{StatusCode: http.StatusInternalServerError, Body: http.NoBody, Request: &http.Request{}}
@@ -114,7 +114,7 @@ func TestEqualServersGetEqualSharesBesideDrainingOnes(t *testing.T) {
 	servers[0].Draining, servers[1].Draining = true, true
 	c, counts := cluster(routing.Cluster{}, nil, servers...), map[string]int{}
 	for range 400 {
-		l, _ := c.pick(&Attempts{})
+		l, _ := c.pick(&Delivery{}, 0)
 		counts[l.Address]++
 		l.release()
 	}

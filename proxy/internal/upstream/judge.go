@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 )
 
@@ -26,7 +27,7 @@ func (l *lease) judge(ctx context.Context, request *body.Body, err error) {
 		l.failed(unsent.fault())
 	case tcp.IsLost(err):
 		l.failed(lost)
-	case l.attempt.HasOutput():
+	case l.answer.HasOutput():
 		l.failed(failing)
 	default:
 		l.doubt()
@@ -46,16 +47,16 @@ func (l *lease) Stalled() {
 func (l *lease) Failed(f *inference.Failure) {
 	switch {
 	case f.EngineEnded():
-		l.reported = dead
+		l.reported = resend.Dead
 		l.failed(lost)
 	case f.Stopping():
-		l.reported = stopping
+		l.reported = resend.Stopping
 		l.failed(lost)
 	case f.Full():
-		l.reported, l.judged = full, true
+		l.reported, l.judged = resend.Full, true
 	case f.ByClient():
 		l.judged = true
-	case l.attempt.HasOutput():
+	case l.answer.HasOutput():
 		l.failed(failing)
 	default:
 		l.doubt()
@@ -76,7 +77,7 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	switch f := inference.ReadError(r.StatusCode, text); {
 	case f.EngineEnded() && f.ByClient():
 		// vLLM 0.10 answers embeddings and responses so. A chat template in a request can raise the same text.
-		r.StatusCode, l.reported = http.StatusInternalServerError, maybeDead
+		r.StatusCode, l.reported = http.StatusInternalServerError, resend.MaybeDead
 	case f.Full(), f.EngineEnded(), f.Stopping():
 		r.StatusCode = f.Status
 		l.Failed(f)
@@ -127,7 +128,7 @@ type responseBody struct {
 
 func (b *responseBody) Read(p []byte) (int, error) {
 	n, err := b.ReadCloser.Read(p)
-	if isFollowed := b.lease.attempt != nil; !isFollowed && n > 0 {
+	if isFollowed := b.lease.answer != nil; !isFollowed && n > 0 {
 		b.lease.notePromptComputed()
 	}
 	switch {

@@ -89,7 +89,7 @@ func testLostNode(t *testing.T, http2 bool, when string) {
 	}
 	c = cluster(settings, c, n.Server, serve(t, ok))
 	for range 10 {
-		if l, _ := c.pick(&Attempts{}); l.Address == n.Address {
+		if l, _ := c.pick(&Delivery{}, 0); l.Address == n.Address {
 			t.Fatal("the lost server gets another request")
 		}
 	}

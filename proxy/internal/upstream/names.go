@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // During a rollout, the servers of a model can differ in their names. Package naming has the rules, and this file applies them.
@@ -33,16 +34,16 @@ func (c *Cluster) isReadyWith(subset *naming.Subset) bool {
 }
 
 // serversFor returns the servers that can answer a request. One that is pinned has no choice.
-func (c *Cluster) serversFor(request *Attempts) *naming.Subset {
-	if request.Pinned != "" {
+func (c *Cluster) serversFor(d *Delivery) *naming.Subset {
+	if d.request.Pinned != 0 {
 		return nil
 	}
-	return c.names.Servers(request.Name)
+	return c.names.Servers(d.request.Name)
 }
 
 // noServerFor returns why a request has no candidate.
-func (c *Cluster) noServerFor(request *Attempts) error {
-	subset := c.serversFor(request)
+func (c *Cluster) noServerFor(d *Delivery) error {
+	subset := c.serversFor(d)
 	if len(c.servers) > 0 && !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) }) {
 		return ErrNoServerForName
 	}
@@ -50,39 +51,42 @@ func (c *Cluster) noServerFor(request *Attempts) error {
 }
 
 // Avoids reports whether the name of the request keeps it from the server with an ID.
-func (a *Attempts) Avoids(id uint64) bool {
-	subset := a.cluster.serversFor(a)
-	return subset != nil && slices.ContainsFunc(a.cluster.servers, func(s server) bool { return s.id == id && !subset.Has(s.Address) })
+func (d *Delivery) Avoids(id uint64) bool {
+	if d.cluster == nil {
+		return false // No server has got the request.
+	}
+	subset := d.cluster.serversFor(d)
+	return subset != nil && slices.ContainsFunc(d.cluster.servers, func(s server) bool { return s.id == id && !subset.Has(s.Address) })
 }
 
 // sendUnderOwnName is sendOrResend with the name that the server has for the alias of the request.
-func (a *Attempts) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
-	own, isCertain := a.cluster.names.Substitute(s.Address, a.Name)
+func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
+	own, isCertain := d.cluster.names.Substitute(s.Address, d.request.Name)
 	// A server with a role gets no second call, because a refusal ends the hand-over.
-	if own != "" && (isCertain || a.cluster.role != "") {
-		return a.sendAs(own, r, content, s, harmless)
+	if own != "" && (isCertain || d.cluster.role != "") {
+		return d.sendAs(own, r, content, s, harmless)
 	}
-	response, err := a.sendAs(a.Name.Model, r, content, s, harmless)
-	if own == "" || err != nil || response.StatusCode != http.StatusNotFound || !content.Repeatable() {
+	response, err := d.sendAs(d.request.Name.Model, r, content, s, harmless)
+	if own == "" || err != nil || !resend.UnderOwnName(response.StatusCode, content) {
 		return response, err
 	}
 	_ = response.Body.Close() // Nobody reads it.
-	return a.sendAs(own, r, content, s, harmless)
+	return d.sendAs(own, r, content, s, harmless)
 }
 
 // sendAs sends a copy of the request if it has an alias that is written as another name.
-func (a *Attempts) sendAs(name string, r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
-	if a.Name.Alias == "" || name == a.Name.Written {
-		return a.sendOrResend(r, content, s, harmless)
+func (d *Delivery) sendAs(name string, r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
+	if d.request.Name.Alias == "" || name == d.request.Name.Written {
+		return d.sendOrResend(r, content, s, harmless)
 	}
 	r = r.Clone(r.Context())
-	naming.RenameOutsideBody(r, a.Name.Written, name)
-	if data := renamedBody(r, content, a.Name.Written, name); data != nil {
+	naming.RenameOutsideBody(r, d.request.Name.Written, name)
+	if data := renamedBody(r, content, d.request.Name.Written, name); data != nil {
 		content = body.ConcatAnyway(content.Budget(), data)
 		defer content.Close()
 		r.Body, r.ContentLength = content, int64(len(data))
 	}
-	return a.sendOrResend(r, content, s, harmless)
+	return d.sendOrResend(r, content, s, harmless)
 }
 
 // renamedBody returns nil unless a body has the name. The link for aliases has loaded each body that can have it.

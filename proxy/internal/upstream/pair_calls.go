@@ -12,13 +12,14 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 )
 
 // pairCalls implements pair.Servers.
 type pairCalls struct {
-	// attempts belongs to the goroutine of the request, which makes the call to decode.
-	attempts *Attempts
+	// delivery belongs to the goroutine of the request, which makes the call to decode.
+	delivery *Delivery
 	cluster  *Cluster
 	request  *pair.Request
 	span     *spans.Request
@@ -33,18 +34,18 @@ type pairCalls struct {
 }
 
 // newPairCalls takes the lease of a decode server that has a prefill server.
-func newPairCalls(a *Attempts, r *http.Request, l *lease) *pairCalls {
+func newPairCalls(d *Delivery, r *http.Request, l *lease) *pairCalls {
 	p := &pairCalls{
-		attempts: a, cluster: a.cluster, request: a.Pair, span: a.Span, name: a.Name,
-		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(a.Call, r),
+		delivery: d, cluster: d.cluster, request: d.request.Pair, span: d.request.Span, name: d.request.Name,
+		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(d.request.Call, r),
 	}
-	p.decodeWitness.Store(l.witness(a.Call, r))
+	p.decodeWitness.Store(l.witness(d.request.Call, r))
 	return p
 }
 
-// detached returns the Attempts of a call that can outlive the request, and so must not use those of the request.
-func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Attempts {
-	return &Attempts{Call: call, Span: p.span, Pair: p.request, Name: p.name, Decompress: true, cluster: c}
+// detached returns the Delivery of a call that can outlive the request, and so must not use that of the request.
+func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Delivery {
+	return &Delivery{cluster: c, request: Request{Call: call, Span: p.span, Pair: p.request, Affinity: queue.Affinity{Name: p.name}, Decompress: true}}
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
@@ -61,35 +62,36 @@ func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response,
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
 	p.calledDecode = true
-	return p.callDecode(p.attempts, r, p.decode, func(l *lease) {
+	return p.callDecode(p.delivery, r, p.decode, func(l *lease) {
 		p.decode, l.output, l.heard = l, output, time.Since(l.state.created) // It is not to blame for the time of prefill.
-		p.decodeWitness.Store(l.witness(p.attempts.Call, r))
+		p.decodeWitness.Store(l.witness(p.delivery.request.Call, r))
 	})
 }
 
 func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
+	d := p.detached(p.cluster, call)
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
-	l := p.cluster.pickPartner(&Attempts{Name: p.name}, p.prefill.pool, []*state{p.decodeWitness.Load().state})
+	l := p.cluster.pickPartner(d, p.prefill.pool, []*state{p.decodeWitness.Load().state})
 	if l == nil {
-		l = p.cluster.pickPartner(&Attempts{Name: p.name}, p.prefill.pool, nil)
+		l = p.cluster.pickPartner(d, p.prefill.pool, nil)
 	}
 	if l == nil {
 		return nil, ErrNoServer
 	}
-	return p.callDecode(p.detached(p.cluster, call), r, l, func(*lease) {})
+	return p.callDecode(d, r, l, func(*lease) {})
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
 // A call that was sent is never resent: a server that has died since can have read the blocks, which are then those of others.
-func (p *pairCalls) callDecode(a *Attempts, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
+func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
-		a.Ticket.NoteCall(l.id)
-		response, err := a.tryInRole(r, body.Of(r), l, false)
+		d.request.Ticket.NoteCall(l.id)
+		response, err := d.tryInRole(r, body.Of(r), l, false)
 		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil {
 			return response, err
 		}
-		l = p.cluster.pickPartner(a, l.pool, a.tried)
+		l = p.cluster.pickPartner(d, l.pool, d.tried)
 		if l == nil {
 			return nil, err
 		}
@@ -107,6 +109,6 @@ func (p *pairCalls) GiveUp(ctx context.Context, role string) {
 func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.state.load) }
 
 // tryInRole is try with the metrics of the server's role.
-func (a *Attempts) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
-	return a.Pair.Series.Measure(r.Context(), a.Call, l.cluster.role, func() (*http.Response, error) { return a.try(r, content, l, harmless) })
+func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+	return d.request.Pair.Series.Measure(r.Context(), d.request.Call, l.cluster.role, func() (*http.Response, error) { return d.try(r, content, l, harmless) })
 }

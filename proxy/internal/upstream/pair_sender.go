@@ -8,39 +8,40 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
-// pairSender makes the attempts at a model with prefill and decode. An attempt goes to decode alone if the request does not suit
+// pairSender sends to a model with prefill and decode. A request goes to decode alone if it does not suit
 // a pair or finds none, provided that the engine can do without prefill.
-type pairSender struct{ *Attempts }
+type pairSender struct{ *Delivery }
 
 func (s pairSender) alone() plainSender { return plainSender(s) }
 
-func (s pairSender) pick() (*lease, error) {
-	if !s.Pair.WantsPair() {
-		return s.alone().pick()
+func (s pairSender) pick(first uint64) (*lease, error) {
+	if !s.request.Pair.WantsPair() {
+		return s.alone().pick(first)
 	}
-	l, err := s.cluster.pickPair(s.Attempts)
+	l, err := s.cluster.pickPair(s.Delivery, first)
 	if err == nil || errors.Is(err, ErrOverloaded) {
 		return l, err
 	}
-	if !s.Pair.NeedsPair() {
-		return s.alone().pick()
+	if !s.request.Pair.NeedsPair() {
+		return s.alone().pick(first)
 	}
 	if len(s.cluster.servers) > 0 {
-		s.Pair.NoPair()
+		s.request.Pair.NoPair()
 	}
 	return nil, err
 }
 
-func (s pairSender) attempt(r *http.Request, content *body.Body, l *lease, harmless bool) result {
+func (s pairSender) send(r *http.Request, content *body.Body, l *lease, harmless bool) result {
 	if l.prefill == nil {
-		s.Pair.NoPair()
+		s.request.Pair.NoPair()
 		response, err := s.tryInRole(r, content, l, harmless)
 		return result{lease: l, response: response, err: err}
 	}
 	outcome := s.tryPair(r, l)
-	if getItAtOnce := s.Pair.NeedsPair(); getItAtOnce {
+	if getItAtOnce := s.request.Pair.NeedsPair(); getItAtOnce {
 		outcome.partner = l.prefill
 		if outcome.lease.cluster.role == balancing.Prefill {
 			outcome.partner = l
@@ -51,10 +52,10 @@ func (s pairSender) attempt(r *http.Request, content *body.Body, l *lease, harml
 
 // tryPair lets the engine's protocol make its calls. Only the server whose result the client gets counts as tried.
 func (s pairSender) tryPair(r *http.Request, l *lease) result {
-	s.Decompress = true // The usage of prefill is written into the answer.
+	s.request.Decompress = true // The usage of prefill is written into the answer.
 	countBefore, triedBefore := s.count, len(s.tried)
-	calls := newPairCalls(s.Attempts, r, l)
-	sent := s.Pair.Send(r, pair.Pair{
+	calls := newPairCalls(s.Delivery, r, l)
+	sent := s.request.Pair.Send(r, pair.Pair{
 		Servers: calls, PrefillAddress: l.prefill.Address, BootstrapPort: l.prefill.bootstrapPort,
 		FirstToken: s.cluster.settings.Balancing.Timeouts.FirstToken,
 	})
@@ -70,7 +71,7 @@ func (s pairSender) tryPair(r *http.Request, l *lease) result {
 		return result{lease: calls.decode, response: sent.Response, err: sent.Err}
 	}
 	s.tried = s.tried[:triedBefore]
-	if sent.Err != nil || serverError(sent.Response) || l.prefill.reported == full {
+	if sent.Err != nil || serverError(sent.Response) || l.prefill.reported == resend.Full {
 		s.triedPrefill = append(s.triedPrefill, l.prefill.state)
 	}
 	if sent.Err != nil { // The call may go on in its goroutine, which owns the lease.
@@ -80,21 +81,20 @@ func (s pairSender) tryPair(r *http.Request, l *lease) result {
 }
 
 func (s pairSender) hasAlternative() bool {
-	if !s.Pair.NeedsPair() {
+	if !s.request.Pair.NeedsPair() {
 		return s.alone().hasAlternative()
 	}
-	_, isHealthy := s.cluster.hasPair(s.Attempts)
+	_, isHealthy := s.cluster.hasPair(s.Delivery)
 	return isHealthy
 }
 
 func (s pairSender) hasTriedAll() bool {
 	hasTriedAny := len(s.tried)+len(s.triedPrefill) > 0
-	if !s.Pair.NeedsPair() || !hasTriedAny {
+	if !s.request.Pair.NeedsPair() || !hasTriedAny {
 		return s.alone().hasTriedAll()
 	}
-	found, _ := s.cluster.hasPair(s.Attempts)
+	found, _ := s.cluster.hasPair(s.Delivery)
 	return !found
 }
 
-// canMoveStream is false because a pair.Request ends with the headers of its response.
-func (pairSender) canMoveStream() bool { return false }
+func (pairSender) isPaired() bool { return true }

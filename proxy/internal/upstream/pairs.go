@@ -1,7 +1,6 @@
 package upstream
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 	"time"
@@ -9,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -72,7 +72,7 @@ func (c *Cluster) countedAs() demand.Role {
 }
 
 // pickPair returns the lease of a decode server with that of its prefill server.
-func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
+func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -81,46 +81,45 @@ func (c *Cluster) pickPair(request *Attempts) (*lease, error) {
 	}
 	c.prefill.mu.Lock()
 	defer c.prefill.mu.Unlock()
-	prefill, decode := c.pairCandidates(request, now)
+	prefill, decode := c.pairCandidates(d, d.wanted(first), now)
 	if len(prefill) == 0 {
-		return nil, c.noServerFor(request)
+		return nil, c.noServerFor(d)
 	}
-	first := c.prefill.lease(c.prefill.choose(c.prefill.balancer, request, prefill), request, now)
-	first.beginPrompt(request, now)
-	decode = slices.DeleteFunc(decode, func(d candidate) bool { return d.pool != first.pool })
-	partner := withID(decode, request.Ticket.Server())
+	ofPrefill := c.prefill.lease(c.prefill.choose(c.prefill.balancer, d.request.Affinity, prefill), d, now)
+	ofPrefill.beginPrompt(d, now)
+	decode = slices.DeleteFunc(decode, func(s candidate) bool { return s.pool != ofPrefill.pool })
+	partner := withID(decode, d.request.Ticket.Server())
 	if partner == nil {
-		partner = c.choose(leastRequest{}, request, decode)
+		partner = c.choose(leastRequest{}, queue.Affinity{}, decode)
 	}
-	second := c.lease(partner, request, now)
-	second.prefill = first
-	return second, nil
+	l := c.lease(partner, d, now)
+	l.prefill = ofPrefill
+	return l, nil
 }
 
 // pairCandidates returns the best decode servers, and the best prefill servers that have a partner among them. The caller holds
 // both mutexes.
-func (c *Cluster) pairCandidates(request *Attempts, now time.Time) (prefill, decode []candidate) {
-	subset := c.serversFor(request)
-	for skipped := slices.Clip(request.tried); ; {
+func (c *Cluster) pairCandidates(d *Delivery, wanted uint64, now time.Time) (prefill, decode []candidate) {
+	subset := c.serversFor(d)
+	for skipped := slices.Clip(d.tried); ; {
 		decode = c.candidates(subset, skipped, now)
 		if len(decode) == 0 {
 			return nil, nil
 		}
-		discountOwnWork(request, decode)
-		session := cmp.Or(request.again, request.SessionServer)
-		if i := slices.IndexFunc(decode, func(d candidate) bool { return d.id == session }); i >= 0 {
+		discountOwnWork(d, decode)
+		if i := slices.IndexFunc(decode, func(s candidate) bool { return s.id == wanted }); i >= 0 {
 			decode = decode[i : i+1]
 		}
-		prefill = c.prefill.partnersOf(decode, subset, request.triedPrefill, now)
+		prefill = c.prefill.partnersOf(decode, subset, d.triedPrefill, now)
 		// Decode alone is better than a prefill server that fails, or that can exit before its cache is read.
-		switch needed := request.Pair.NeedsPair(); {
+		switch needed := d.request.Pair.NeedsPair(); {
 		case len(prefill) > 0 && (needed || prefill[0].rank(now) == 0):
 			return prefill, decode
 		case !needed:
 			return nil, nil
 		}
-		for _, d := range decode {
-			skipped = append(skipped, d.state)
+		for _, s := range decode {
+			skipped = append(skipped, s.state)
 		}
 	}
 }
@@ -155,19 +154,19 @@ func (c *Cluster) partnersOf(decode []candidate, among *naming.Subset, tried []*
 }
 
 // hasPair reports whether a request has an untried pair left, and whether both of its servers are healthy.
-func (c *Cluster) hasPair(request *Attempts) (found, isHealthy bool) {
+func (c *Cluster) hasPair(d *Delivery) (found, isHealthy bool) {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	c.prefill.mu.Lock()
 	defer c.prefill.mu.Unlock()
-	prefill, decode := c.pairCandidates(request, now)
+	prefill, decode := c.pairCandidates(d, d.wanted(0), now)
 	found = len(prefill) > 0
 	return found, found && prefill[0].state.avoidedFor(now) == healthy && decode[0].state.avoidedFor(now) == healthy
 }
 
 // pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
-func (c *Cluster) pickPartner(request *Attempts, pool int, tried []*state) *lease {
+func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*state) *lease {
 	now, skipped := time.Now(), slices.Clip(tried)
 	for _, s := range c.servers {
 		if s.pool != pool {
@@ -176,8 +175,8 @@ func (c *Cluster) pickPartner(request *Attempts, pool int, tried []*state) *leas
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if decode := c.candidates(c.serversFor(request), skipped, now); len(decode) > 0 {
-		return c.lease(c.choose(leastRequest{}, nil, decode), request, now)
+	if decode := c.candidates(c.serversFor(d), skipped, now); len(decode) > 0 {
+		return c.lease(c.choose(leastRequest{}, queue.Affinity{}, decode), d, now)
 	}
 	return nil
 }

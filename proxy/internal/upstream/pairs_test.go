@@ -33,20 +33,20 @@ func paired(protocol string, last *Cluster, names ...string) *Cluster {
 
 var pairSeries = pair.NewMetrics(promauto.With(nil)).Series("llm", "llm")
 
-// chatFor returns the Attempts of a chat.
-func chatFor(t testing.TB, c *Cluster, text []byte) *Attempts {
+// chatFor returns the Delivery of a chat.
+func chatFor(t testing.TB, c *Cluster, text []byte) *Delivery {
 	t.Helper()
 	p, err := payload.Scan(text, "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, c.Attempts()
+	call, a := &engine.Call{Operation: inference.Of(http.MethodPost, "/v1/chat/completions")}, &Delivery{cluster: c}
 	r := (&http.Request{Body: body.New(http.NoBody, 0, &body.Budget{})}).WithContext(t.Context())
-	a.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p)
+	a.request.Pair, err = (pair.Model{Settings: c.settings.Balancing.PrefillDecode, Series: pairSeries}).Begin(call, r, p)
 	if err != nil {
 		t.Fatal(err)
 	}
-	a.Prompt = prefix.Of(&call.Operation, nil, p)
+	a.request.Prompt = prefix.Of(&call.Operation, nil, p)
 	return a
 }
 
@@ -56,8 +56,8 @@ func picks(t *testing.T, c *Cluster, session string) map[string]int {
 	counts := map[string]int{}
 	for range 24 {
 		a := chatFor(t, c, []byte("{}"))
-		a.SessionServer = affinity.Hash(session)
-		switch l, err := a.sender().pick(); {
+		a.request.Session = affinity.Hash(session)
+		switch l, err := a.sender().pick(0); {
 		case err != nil:
 			counts["none"]++
 		case l.prefill == nil:
@@ -108,7 +108,7 @@ func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
 	for protocol, want := range map[string]string{balancing.VLLM: "da1", balancing.SGLang: "pa1+da1"} {
 		c := paired(protocol, nil, "pa1", "da1")
 		for range balancing.DefaultOutliers.Failures {
-			l, _ := chatFor(t, c, []byte("{}")).sender().pick()
+			l, _ := chatFor(t, c, []byte("{}")).sender().pick(0)
 			if l.prefill == nil {
 				t.Fatal("one client that gives up has ejected the server")
 			}

@@ -7,6 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 )
 
 // prefixAware chooses the server that is expected to give the first token soonest.
@@ -18,11 +19,11 @@ type prefixAware struct {
 	servers []prefix.Server
 }
 
-func (b *prefixAware) choose(request *Attempts, candidates []candidate) *candidate {
-	if request.Prompt == nil && b.picker == nil {
-		return leastRequest{}.choose(request, candidates)
+func (b *prefixAware) choose(a queue.Affinity, candidates []candidate) *candidate {
+	if a.Prompt == nil && b.picker == nil {
+		return leastRequest{}.choose(a, candidates)
 	}
-	return &candidates[b.readyPicker().Pick(request.Prompt, b.describe(candidates))]
+	return &candidates[b.readyPicker().Pick(a.Prompt, b.describe(candidates))]
 }
 
 func (b *prefixAware) readyPicker() *prefix.Picker {
@@ -47,7 +48,7 @@ func (b *prefixAware) describe(candidates []candidate) []prefix.Server {
 	return b.servers
 }
 
-// UsesPrompts reports whether Attempts.Prompt makes a difference with the present servers.
+// UsesPrompts reports whether the Prompt of a Request makes a difference with the present servers.
 func (c *Cluster) UsesPrompts() bool {
 	return c.IsPrefixAware() && (len(c.servers) > 1 || c.prefill != nil && len(c.prefill.servers) > 1)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -21,7 +22,7 @@ func TestTheReceiptOfABackgroundJobShowsNoSpeed(t *testing.T) {
 	}
 	for _, background := range []bool{false, true} {
 		withModel(t, 2, func(c *Cluster) {
-			l, _ := c.pick(&Attempts{Prompt: prefix.Of(&chat, nil, body), Call: &engine.Call{Background: background}})
+			l, _ := c.pick(&Delivery{request: Request{Affinity: queue.Affinity{Prompt: prefix.Of(&chat, nil, body)}, Call: &engine.Call{Background: background}}}, 0)
 			time.Sleep(time.Millisecond)
 			l.Worked()
 			l.release()
@@ -48,7 +49,7 @@ func BenchmarkPick(b *testing.B) {
 			c := cluster(routing.Cluster{Model: true}, nil, numbered(servers)...)
 			b.ReportAllocs()
 			for i := 0; b.Loop(); i++ {
-				l, _ := c.pick(&Attempts{Prompt: prefix.Of(chat, nil, bodies[i%len(bodies)])})
+				l, _ := c.pick(&Delivery{request: Request{Affinity: queue.Affinity{Prompt: prefix.Of(chat, nil, bodies[i%len(bodies)])}}}, 0)
 				l.Worked()
 				l.release()
 			}

@@ -15,16 +15,16 @@ import (
 // for its own calls, and hears it of those of its peers.
 
 // beginPrompt notes that the server has to compute the request's prompt, however it was chosen. The caller holds the mutex.
-func (l *lease) beginPrompt(request *Attempts, now time.Time) {
-	if request.Prompt == nil {
+func (l *lease) beginPrompt(d *Delivery, now time.Time) {
+	if d.request.Prompt == nil {
 		return
 	}
 	l.promptID = rand.Uint64() | 1
-	streamed := l.cluster.role == balancing.Prefill || request.Call != nil && request.Call.Streams
+	streamed := l.cluster.role == balancing.Prefill || d.request.Call != nil && d.request.Call.Streams
 	// A job in the background is acknowledged before its prompt is computed.
-	l.pastPrompt = !streamed && request.Call != nil && request.Call.Background
-	l.work.BeginPrompt(load.Prompt{ID: l.promptID, Uncached: l.state.history.Add(request.Prompt), Streamed: streamed}, now)
-	l.tellPeers(request.Prompt)
+	l.pastPrompt = !streamed && d.request.Call != nil && d.request.Call.Background
+	l.work.BeginPrompt(load.Prompt{ID: l.promptID, Uncached: l.state.history.Add(d.request.Prompt), Streamed: streamed}, now)
+	l.tellPeers(d.request.Prompt)
 }
 
 // endPrompt is for the first output of a call, or for its end without any. Later calls do nothing. The caller holds the mutex.

@@ -8,35 +8,36 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // lifeCheckTimeout is how long a server gets to say that its engine has died. A dead one says so at once.
 const lifeCheckTimeout = time.Second
 
 // checkQuarantine refuses a request that has ended too many servers.
-func (d *delivery) checkQuarantine() error {
+func (d *round) checkQuarantine() error {
 	if !d.runsEngine() {
 		return nil
 	}
-	return d.call.Quarantine.Check(d.request.Context())
+	return d.request.Call.Quarantine.Check(d.message.Context())
 }
 
-// reportToQuarantine names the servers that the request may have ended in an attempt.
-func (d *delivery) reportToQuarantine(r result, e ending) {
-	if !d.runsEngine() || !e.mayBeCausedByRequest() {
+// reportToQuarantine names the servers that the request may have ended.
+func (d *round) reportToQuarantine(r result, e resend.Ending) {
+	if !d.runsEngine() || !e.MayBeCausedByRequest() {
 		return
 	}
-	d.call.Quarantine.Failed(r.lease.failure(showsDeath(e, r.err)))
+	d.request.Call.Quarantine.Failed(r.lease.failure(showsDeath(e, r.err)))
 	if r.partner != nil {
-		d.call.Quarantine.Failed(r.partner.failure(false))
+		d.request.Call.Quarantine.Failed(r.partner.failure(false))
 	}
 }
 
 // showsDeath reports whether an ending leaves no doubt that the server has died.
-func showsDeath(e ending, err error) bool {
+func showsDeath(e resend.Ending, err error) bool {
 	_, refusesConnections := errors.AsType[*connectError](err)
 	mayHaveClosedAnIdleConnection := errors.Is(err, http1.ErrStale) && !refusesConnections
-	return e == dead || e == broken && !mayHaveClosedAnIdleConnection
+	return e == resend.Dead || e == resend.Broken && !mayHaveClosedAnIdleConnection
 }
 
 // failure returns the entry for the quarantine of a request that has failed at the server.
@@ -55,7 +56,7 @@ func (c *Cluster) hasDied(ctx context.Context, s *server) bool {
 	}
 	response, err := c.sendCheck(r, s)
 	if err != nil {
-		return ctx.Err() == nil && endingOfError(err) == unsent
+		return ctx.Err() == nil && endingOfError(err) == resend.Unsent
 	}
 	defer response.Body.Close()
 	return serverError(response)

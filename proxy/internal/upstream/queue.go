@@ -53,22 +53,22 @@ func (c queueServers) Choose(a queue.Affinity, offer func(id uint64) queue.Offer
 	if len(offered) == 0 {
 		return 0, false
 	}
-	return c.choose(b, &Attempts{Key: a.Key, Prompt: a.Prompt}, offered).id, byKey
+	return c.choose(b, a, offered).id, byKey
 }
 
 // queuedWork returns the record that the queue has made for a request, or nil. A call to prefill is work of its own.
-func (c *Cluster) queuedWork(request *Attempts) *load.Work {
-	if work := request.Ticket.Work(); work.BelongsTo(c.load) && c.countedAs() == demand.Main {
+func (c *Cluster) queuedWork(d *Delivery) *load.Work {
+	if work := d.request.Ticket.Work(); work.BelongsTo(c.load) && c.countedAs() == demand.Main {
 		return work
 	}
 	return nil
 }
 
 // discountOwnWork keeps a request from avoiding a server only because its own slots are there.
-func discountOwnWork(request *Attempts, candidates []candidate) {
+func discountOwnWork(d *Delivery, candidates []candidate) {
 	for i := range candidates {
-		if s := &candidates[i]; s.id == request.Ticket.Server() {
-			s.load -= float64(request.Ticket.Work().SequencesAt(s.state.load))
+		if s := &candidates[i]; s.id == d.request.Ticket.Server() {
+			s.load -= float64(d.request.Ticket.Work().SequencesAt(s.state.load))
 		}
 	}
 }

@@ -10,7 +10,7 @@ import (
 )
 
 // vLLM 0.10 makes X-Request-Id the ID of a request in its engine. It refuses an ID that is in use, and with prefill and decode it
-// crashes. Clients pass one ID to many calls, and so do retries and mirrors. So each attempt at a model gets a unique ID, which
+// crashes. Clients pass one ID to many calls, and so do retries and mirrors. So each call to a model gets a unique ID, which
 // begins with the one in the access log. The calls of a pair share theirs, because prefill frees its blocks by it.
 
 const (
@@ -20,17 +20,17 @@ const (
 )
 
 // replacedID returns the ID of a request, or "" if its server gets that ID unchanged.
-func (a *Attempts) replacedID(r *http.Request) string {
+func (d *Delivery) replacedID(r *http.Request) string {
 	ids := r.Header[idHeader]
-	if len(ids) == 0 || a.KeepID || !a.cluster.Model() {
+	if len(ids) == 0 || d.request.KeepID || !d.cluster.Model() {
 		return ""
 	}
 	return ids[0]
 }
 
-// withUniqueID returns the request for one attempt.
-func (a *Attempts) withUniqueID(r *http.Request) *http.Request {
-	id := a.replacedID(r)
+// withUniqueID returns the request for one server, or one pair.
+func (d *Delivery) withUniqueID(r *http.Request) *http.Request {
+	id := d.replacedID(r)
 	if id == "" {
 		return r
 	}
@@ -38,15 +38,15 @@ func (a *Attempts) withUniqueID(r *http.Request) *http.Request {
 }
 
 // withResendID returns the request for a server that has closed the connection, and may still run the first copy.
-func (a *Attempts) withResendID(r *http.Request) *http.Request {
-	id := a.replacedID(r)
-	if id == "" || a.cluster.role == balancing.Prefill {
+func (d *Delivery) withResendID(r *http.Request) *http.Request {
+	id := d.replacedID(r)
+	if id == "" || d.cluster.role == balancing.Prefill {
 		return r
 	}
 	return copyWithID(r, id+"-resent")
 }
 
-// copyWithID returns a copy, because an earlier attempt can still be sending the headers.
+// copyWithID returns a copy, because an earlier call can still be sending the headers.
 func copyWithID(r *http.Request, id string) *http.Request {
 	r = new(*r)
 	r.Header = maps.Clone(r.Header)
@@ -55,7 +55,7 @@ func copyWithID(r *http.Request, id string) *http.Request {
 	return r
 }
 
-// restoreID gives the client its own ID where the server has echoed that of the attempt.
+// restoreID gives the client its own ID where the server has echoed the unique one.
 func restoreID(response *http.Response, sent, original *http.Request) {
 	echoed := response.Header[idHeader]
 	for i, id := range echoed {

@@ -13,7 +13,7 @@ func TestARequestFromBeforeADrainAvoidsItsServer(t *testing.T) {
 		before := cluster(routing.Cluster{}, nil, stays, leaves)
 		cluster(routing.Cluster{}, before, next...)
 		for range 4 {
-			if l, err := before.pick(before.Attempts()); err != nil || l.Address != stays.Address {
+			if l, err := before.pick(&Delivery{}, 0); err != nil || l.Address != stays.Address {
 				t.Fatalf("%s: the request got %+v, %v", name, l, err)
 			}
 		}

@@ -36,7 +36,7 @@ func (l *lease) waitKind() waitKind {
 	switch {
 	case l.waits.outputs > 0:
 		return waitKind{awaits: nextToken}
-	case l.attempt.IsStream(): // The data plane need not have read the body that asked for it.
+	case l.answer.IsStream(): // The data plane need not have read the body that asked for it.
 		return waitKind{awaits: firstToken, size: l.waits.first.size}
 	}
 	return l.waits.first
@@ -75,7 +75,7 @@ func (l *lease) noteFirstOutput(waited time.Duration) {
 
 // measureGaps is for a complete answer. The caller holds the mutex.
 func (l *lease) measureGaps() {
-	if l.waits.outputs > 1 && l.attempt.IsStream() {
+	if l.waits.outputs > 1 && l.answer.IsStream() {
 		l.cluster.latencies.add(waitKind{awaits: nextToken}, l.waits.meanGap())
 	}
 }

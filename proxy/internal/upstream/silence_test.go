@@ -16,13 +16,13 @@ import (
 
 // ask leases a server for a request that runs the model: the one with the address, unless that is avoided.
 func ask(c *Cluster, address string) *lease {
-	a := &Attempts{}
+	a := &Delivery{}
 	for _, s := range c.servers {
 		if s.Address == address {
-			a.SessionServer = s.id
+			a.request.Session = s.id
 		}
 	}
-	l, _ := c.pick(a)
+	l, _ := c.pick(a, 0)
 	l.awaitsEngine = true
 	return l
 }
@@ -128,7 +128,7 @@ func TestAnEjectionWithoutATrialExpires(t *testing.T) {
 func TestAPickerDoesNotLeadToASilentServer(t *testing.T) {
 	withModel(t, 2, func(c *Cluster) {
 		giveUp(ask(c, "0"), time.Second)
-		if l, _ := c.pick(&Attempts{Preferred: []string{"0"}}); l.Address != "1" {
+		if l, _ := c.pick(&Delivery{request: Request{Preferred: []string{"0"}}}, 0); l.Address != "1" {
 			t.Error("the retry goes to the silent server")
 		}
 	})

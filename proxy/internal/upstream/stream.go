@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
@@ -23,23 +24,21 @@ type stream struct {
 	call  *engine.Call
 	lease *lease
 	// pending is nil unless the request can still move. It has its own reader of the body then.
-	pending *delivery
+	pending *round
 	// ended says that the quarantine has been told how the answer has ended.
 	ended bool
 }
 
-func (d *delivery) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
-	s := &stream{ReadCloser: answer, ctx: d.request.Context(), call: d.call, lease: l}
-	d.call.Quarantine.Identify()
-	// Only a harmless request moves: the server that the ID of a stored response names is settled with the headers.
-	canMove := d.repeat.harmless && d.sender.canMoveStream() && d.content != nil && d.content.Repeatable()
-	if !canMove || !l.attempt.Pending() {
-		d.attempts.suspects.blameExcept(l)
+func (d *round) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
+	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
+	d.request.Call.Quarantine.Identify()
+	if !d.rules.AfterHeaders(d.sender.isPaired(), d.content) || !l.answer.Pending() {
+		d.suspects.blameExcept(l)
 		return s
 	}
 	s.pending = new(*d)
 	s.pending.content = d.content.Clone()
-	d.call.Begun = false // An opening stays held, so the headers have to go out alone.
+	d.request.Call.Begun = false // An opening stays held, so the headers have to go out alone.
 	return s
 }
 
@@ -57,8 +56,8 @@ func (s *stream) Read(p []byte) (int, error) {
 // awaitStart waits for the next bytes of a pending stream, and moves the request if they are a failure.
 func (s *stream) awaitStart() {
 	d, l := s.pending, s.lease
-	err := l.attempt.Await()
-	if err == nil && l.attempt.Pending() {
+	err := l.answer.Await()
+	if err == nil && l.answer.Pending() {
 		return // It is a keep-alive.
 	}
 	defer s.stopPending()
@@ -66,33 +65,34 @@ func (s *stream) awaitStart() {
 	switch {
 	case s.ctx.Err() != nil:
 		return
-	case e == answered:
-		d.attempts.suspects.blameExcept(l)
+	case e == resend.Answered:
+		d.suspects.blameExcept(l)
 		return
 	case err != nil:
-		l.judge(l.attempt.Context(), d.content, err)
+		l.judge(l.answer.Context(), d.content, err)
 	}
 	s.ended = true
 	d.noteFailure(result{lease: l, err: err}, e)
-	movesOn := d.takeDetour(l, e)
-	if movesOn {
-		_ = s.ReadCloser.Close() // Nobody reads it.
-		d.attempts.Informational = nil
-		s.ReadCloser = s.continueWith(d.run())
+	if !d.goesOn(l, e) {
+		d.suspects.judgeWithoutAnswer(d.client())
+		return
 	}
+	_ = s.ReadCloser.Close() // Nobody reads it.
+	d.request.Informational = nil
+	s.ReadCloser = s.continueWith(d.run(0))
 }
 
-func endingOfStart(l *lease, failure *inference.Failure, err error) ending {
+func endingOfStart(l *lease, failure *inference.Failure, err error) resend.Ending {
 	switch {
 	case err != nil:
 		return endingOfError(err)
-	case failure == nil, failure.ByClient(), l.attempt.HasOutput():
-		return answered
+	case failure == nil, failure.ByClient(), l.answer.HasOutput():
+		return resend.Answered
 	}
 	return cmp.Or(l.reported, endingOfStatus(failure.Status))
 }
 
-// continueWith returns the events of the next attempt, or its failure as an event.
+// continueWith returns the events of the next server, or its failure as an event.
 func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	if err == nil && r.StatusCode/100 == 2 && sse.Is(r.Header) {
 		return r.Body

@@ -81,21 +81,20 @@ func newTransport(settings *routing.Cluster) *http.Transport {
 	return t
 }
 
-// send sends a request to a server. content is its body, or nil.
-func (a *Attempts) send(r *http.Request, content *body.Body, s *server, reuse http1.Reuse) (*http.Response, error) {
-	a.count, a.last = a.count+1, s.Address
-	attempt := &struct {
+// send sends a request to a server. content is its body. It can be nil, as can informational.
+func (c *Cluster) send(r *http.Request, content *body.Body, s *server, reuse http1.Reuse, informational func(int, http.Header)) (*http.Response, error) {
+	addressed := &struct {
 		request http.Request
 		url     url.URL
 	}{*r, *r.URL}
-	r = &attempt.request
-	r.URL = &attempt.url
+	r = &addressed.request
+	r.URL = &addressed.url
 	r.URL.Scheme, r.URL.Host = "http", s.Address
-	if a.cluster.settings.TLS != nil {
+	if c.settings.TLS != nil {
 		r.URL.Scheme = "https"
 	}
-	if a.cluster.HTTP2() {
-		return a.sendHTTP2(r, content)
+	if c.HTTP2() {
+		return c.sendHTTP2(r, content, informational)
 	}
 	conn, err := s.state.pool.Get(r.Context(), reuse)
 	if err != nil {
@@ -104,18 +103,17 @@ func (a *Attempts) send(r *http.Request, content *body.Body, s *server, reuse ht
 	if content != nil {
 		r.Body = content.Clone()
 	}
-	return conn.RoundTrip(r, a.Informational)
+	return conn.RoundTrip(r, informational)
 }
 
-func (a *Attempts) sendHTTP2(r *http.Request, content *body.Body) (*http.Response, error) {
+func (c *Cluster) sendHTTP2(r *http.Request, content *body.Body, informational func(int, http.Header)) (*http.Response, error) {
 	var (
 		reused atomic.Bool
 		// mu keeps the transport from calling informational after the return.
-		mu            sync.Mutex
-		informational = a.Informational
+		mu sync.Mutex
 	)
 	r = r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
-		GotConn:              func(c httptrace.GotConnInfo) { reused.Store(c.Reused) },
+		GotConn:              func(conn httptrace.GotConnInfo) { reused.Store(conn.Reused) },
 		GotFirstResponseByte: func() { reused.Store(false) },
 		Got1xxResponse: func(status int, h textproto.MIMEHeader) error {
 			mu.Lock()
@@ -140,7 +138,7 @@ func (a *Attempts) sendHTTP2(r *http.Request, content *body.Body) (*http.Respons
 			return clone, nil
 		}
 	}
-	response, err := a.cluster.transport.RoundTrip(r)
+	response, err := c.transport.RoundTrip(r)
 	mu.Lock()
 	informational = nil
 	mu.Unlock()

@@ -1,35 +1,35 @@
 package upstream
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // try sends a request to the server of a lease, marks that server as tried, and judges it. The lease ends with the response or
 // the error.
-func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
-	c, call := a.cluster, a.Call
-	a.tried = append(a.tried, l.state)
-	span := a.Span.StartAttempt(r.Context(), call, l.Address)
+func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
+	c, call := d.cluster, d.request.Call
+	d.tried = append(d.tried, l.state)
+	span := d.request.Span.StartSend(r.Context(), call, l.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
 	if call != nil {
 		l.awaitsEngine, l.client = c.Model() && call.AwaitsEngine(), call.Client
 		l.waits.first = c.waitKindOf(call, r)
-		l.attempt, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
+		l.answer, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 	}
 
-	response, err := a.sendUnderOwnName(r, content, l.server, harmless)
-	if err == nil && a.needsPlain(response) {
+	response, err := d.sendUnderOwnName(r, content, l.server, harmless)
+	if err == nil && d.needsPlain(response) {
 		engine.Decompress(response)
 	}
-	if l.attempt != nil {
-		response, err = l.attempt.Follow(response, err, c.Model())
+	if l.answer != nil {
+		response, err = l.answer.Follow(response, err, c.Model())
 	}
 	span.Follow(response, err)
 
@@ -46,25 +46,29 @@ func (a *Attempts) try(r *http.Request, content *body.Body, l *lease, harmless b
 }
 
 // needsPlain reports whether the data plane reads the body of a response.
-func (a *Attempts) needsPlain(r *http.Response) bool {
-	return a.Decompress || a.cluster.Model() && a.Call.ReadsEvents(r)
+func (d *Delivery) needsPlain(r *http.Response) bool {
+	return d.request.Decompress || d.cluster.Model() && d.request.Call.ReadsEvents(r)
 }
 
-// sendOrResend sends a harmless request again if the server closes a kept-alive connection without a response. It does so only
-// once, because the request may be what has ended the server.
-func (a *Attempts) sendOrResend(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
+// sendOrResend sends a harmless request again if the server closes a kept-alive connection without a response.
+func (d *Delivery) sendOrResend(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {
 	if !harmless {
-		return a.send(r, content, s, http1.Safe)
+		return d.sendOnce(r, content, s, http1.Safe)
 	}
-	response, err := a.send(r, content, s, http1.Any)
-	if !errors.Is(err, http1.ErrStale) || !content.Repeatable() {
+	response, err := d.sendOnce(r, content, s, http1.Any)
+	if !resend.OnNewConnection(err, content) {
 		return response, err
 	}
-	a.cluster.metrics.resends.Inc()
-	r = a.withResendID(r)
-	response, err = a.send(r, content, s, http1.None)
-	if a.cluster.Model() && endingOfError(err) == unsent { // The engine has died with the request open.
+	d.cluster.metrics.resends.Inc()
+	r = d.withResendID(r)
+	response, err = d.sendOnce(r, content, s, http1.None)
+	if d.cluster.Model() && endingOfError(err) == resend.Unsent { // The engine has died with the request open.
 		err = fmt.Errorf("%w, and then: %w", http1.ErrStale, err)
 	}
 	return response, err
+}
+
+func (d *Delivery) sendOnce(r *http.Request, content *body.Body, s *server, reuse http1.Reuse) (*http.Response, error) {
+	d.count, d.last = d.count+1, s.Address
+	return d.cluster.send(r, content, s, reuse, d.request.Informational)
 }

@@ -95,9 +95,8 @@ func TestARefusedRequestGoesOnlyToServersOfItsPicker(t *testing.T) {
 		http.StatusServiceUnavailable: {first.Address},
 		http.StatusOK:                 {first.Address, second.Address},
 	} {
-		a := cluster(routing.Cluster{Model: true}, nil, first, second).Attempts()
-		a.Preferred = picked
-		response, err := a.RoundTrip(httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/v1/models", http.NoBody))
+		a, c := &Delivery{}, cluster(routing.Cluster{Model: true}, nil, first, second)
+		response, err := a.Send(c, Request{Preferred: picked}, httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/v1/models", http.NoBody))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,11 +3,11 @@ package usage
 import (
 	"maps"
 	"net/http"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
@@ -71,10 +71,7 @@ func suspectsOption(r *http.Response, call *engine.Call, acceptedBefore bool) (_
 	} else if call.Failure != nil {
 		text = call.Failure.Message
 	}
-	named := strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage")
-	// Not every server says which member it refuses.
-	invalid := r.StatusCode == http.StatusBadRequest || r.StatusCode == http.StatusUnprocessableEntity
-	return r, named || invalid && !acceptedBefore
+	return r, resend.WithoutUsageOption(r.StatusCode, text, acceptedBefore)
 }
 
 func (b *Backends) knows(f fact, within time.Duration) bool {

@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // result is that of one attempt. It has a response or an error.
@@ -21,10 +22,10 @@ type result struct {
 // backendFailed reports whether the result is a failure that is not the fault of the request.
 func (r result) backendFailed() bool {
 	if r.err == nil {
-		return provider.Failed(r.response.StatusCode)
+		return resend.BackendFailed(r.response.StatusCode)
 	}
 	if e, ok := errors.AsType[*request.Error](r.err); ok {
-		return provider.Failed(e.Status)
+		return resend.BackendFailed(e.Status)
 	}
 	return !errors.Is(r.err, body.ErrTooLarge) && !errors.Is(r.err, body.ErrNoMemory)
 }

@@ -54,7 +54,7 @@ func New(providers *provider.Clients) link.Func {
 			if err != nil {
 				return nil, forClient(err)
 			}
-			call.Span, call.Decompress = attempt.Span, attempt.Decompress
+			call.Span, call.Decompress = req.Span, attempt.Decompress
 			call.Budget = req.Body.Budget
 			response, err := call.Do(r.Context())
 			attempt.ProviderHost = client.Host()

@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/modelmetrics"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -92,18 +93,16 @@ func (l *Link) start(req *request.Request, operation *inference.Operation, m *ro
 }
 
 func (l *Link) send(req *request.Request, operation *inference.Operation, cluster string, r *http.Request) (*http.Response, error) {
-	attempts := req.Config.Clusters[cluster].Attempts()
-	attempts.Operation = operation
+	to, delivery := req.Config.Clusters[cluster], &upstream.Delivery{}
 	settings := req.Config.Table.Clusters[cluster].Balancing.PrefillDecode
 	if settings == nil {
-		return attempts.RoundTrip(r)
+		return delivery.Send(to, upstream.Request{Operation: operation}, r)
 	}
 	series := l.metrics.Open(cluster, req.Route.Name)
 	defer series.Close()
-	attempts.Call = &engine.Call{Operation: *operation}
+	call := &engine.Call{Operation: *operation}
 	model := pair.Model{Settings: settings, Budget: req.Body.Budget, Series: series.Roles(), Go: req.Listener.Go}
-	return model.Mirror(attempts.Call, r, func(paired *pair.Request, r *http.Request) (*http.Response, error) {
-		attempts.Pair = paired
-		return attempts.RoundTrip(r)
+	return model.Mirror(call, r, func(paired *pair.Request, r *http.Request) (*http.Response, error) {
+		return delivery.Send(to, upstream.Request{Operation: operation, Call: call, Pair: paired}, r)
 	})
 }

@@ -73,8 +73,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 			call.End()
 			return nil, err
 		}
-		_, server := attempt.Made()
-		call.Report(r.Context(), server, response)
+		call.Report(r.Context(), attempt.Server(), response)
 		return response, nil
 	}
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/hold"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
@@ -101,10 +100,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 func describe(req *request.Request, attempt *request.Attempt) queue.Request {
 	return queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
-		Slot: attempt.RunsModel(),
-		Affinity: queue.Affinity{
-			Pinned: affinity.Hash(attempt.Pinned), Session: attempt.SessionServer, Key: attempt.Key, Name: attempt.Name, Prompt: attempt.Prompt,
-		},
+		Slot: attempt.RunsModel(), Affinity: attempt.Affinity,
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
 // Link repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.
@@ -27,9 +28,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		}
 		for retries := 0; ; retries++ {
 			response, err := next(req, attempt, r)
-			hasFailed := err != nil || policy.Repeats(response.StatusCode)
-			mayRepeat := retries < policy.Attempts && r.Context().Err() == nil && content.Repeatable()
-			if !hasFailed || !mayRepeat {
+			if r.Context().Err() != nil || !resend.ByRoute(policy, retries, response, err, content) {
 				return response, err
 			}
 			if err == nil {

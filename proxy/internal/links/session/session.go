@@ -19,13 +19,12 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		cluster, wanted := attempt.Cluster, sessions.Server(r, time.Now())
-		attempt.SessionServer = wanted
+		attempt.Session = wanted
 		response, err := next(req, attempt, r)
 		if err != nil {
 			return nil, err
 		}
-		_, address := attempt.Made()
-		answered := affinity.Hash(address)
+		answered := affinity.Hash(attempt.Server())
 		if hasMoved := answered != 0 && answered != wanted; hasMoved && (!cluster.Continues(wanted) || attempt.Avoids(wanted)) {
 			sessions.Start(response.Header, answered, req.Client.Scheme == "https", time.Now())
 		}

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
@@ -132,14 +133,13 @@ func (c *call) payload() (*payload.Request, error) {
 func (c *call) send() (*http.Response, server, error) {
 	response, err := c.next(c.req, c.req.Attempt, c.r)
 	answered := c.req.Attempt // It can be that of a fallback now.
-	_, address := answered.Made()
-	return response, server{answered.Destination, cmp.Or(c.providerURL(answered.Backend()), address)}, err
+	return response, server{answered.Destination, cmp.Or(c.providerURL(answered.Backend()), answered.Server())}, err
 }
 
 // sendTo passes the request on to one server, and to no other if that fails.
 func (c *call) sendTo(s server, kind link.Kind) (*http.Response, error) {
 	attempt := c.req.NewAttempt(c.req.Attempt, s.backend)
-	attempt.Pinned = s.address
+	attempt.Pinned = affinity.Hash(s.address)
 	c.req.Attempt = attempt
 	response, err := c.target.Rest(kind, s.backend)(c.req, attempt, c.r)
 	if errors.Is(err, upstream.ErrNoServer) && !errors.Is(err, upstream.ErrOverloaded) {

@@ -17,16 +17,17 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
 )
 
-// Attempt is the span of one attempt, from the choice of its server to the end of its response.
-type Attempt struct {
+// Send is the span of a request at one server, from the choice of that server to the end of its response. Traces and the access
+// log call that an attempt.
+type Send struct {
 	ctx  context.Context
 	span trace.Span
 	call *engine.Call
 }
 
-// StartAttempt begins the span of an attempt at HOST or HOST:PORT. The context and the call, which can be nil, later show how
-// the attempt has ended.
-func (s *Request) StartAttempt(ctx context.Context, call *engine.Call, address string) *Attempt {
+// StartSend begins the span of a request to HOST or HOST:PORT. The context and the call, which can be nil, later show how
+// it has ended.
+func (s *Request) StartSend(ctx context.Context, call *engine.Call, address string) *Send {
 	if s == nil {
 		return nil
 	}
@@ -37,58 +38,58 @@ func (s *Request) StartAttempt(ctx context.Context, call *engine.Call, address s
 		address = host
 	}
 	span.SetAttributes(semconv.ServerAddress(address))
-	return &Attempt{ctx, span, call}
+	return &Send{ctx, span, call}
 }
 
 // SetRole names the role of the server, if its model has prefill and decode.
-func (a *Attempt) SetRole(role string) {
-	if a != nil && role != "" {
-		a.span.SetAttributes(attribute.String("gangway.role", role))
+func (s *Send) SetRole(role string) {
+	if s != nil && role != "" {
+		s.span.SetAttributes(attribute.String("gangway.role", role))
 	}
 }
 
 // Propagate returns a request with which a server continues the trace.
-func (a *Attempt) Propagate(r *http.Request) *http.Request {
-	if a == nil {
+func (s *Send) Propagate(r *http.Request) *http.Request {
+	if s == nil {
 		return r
 	}
-	// An earlier attempt can still be sending the headers.
+	// An earlier call can still be sending the headers.
 	traced := *r
 	traced.Header = r.Header.Clone()
 	delete(traced.Header, "Tracestate")
-	propagation.TraceContext{}.Inject(a.ctx, propagation.HeaderCarrier(traced.Header))
+	propagation.TraceContext{}.Inject(s.ctx, propagation.HeaderCarrier(traced.Header))
 	return &traced
 }
 
 // Follow ends the span at an error, or when the response is closed.
-func (a *Attempt) Follow(r *http.Response, err error) {
-	if a == nil || !a.span.IsRecording() {
+func (s *Send) Follow(r *http.Response, err error) {
+	if s == nil || !s.span.IsRecording() {
 		return
 	}
 	if err != nil {
-		a.end(0, err)
+		s.end(0, err)
 		return
 	}
-	a.span.SetAttributes(semconv.HTTPResponseStatusCode(r.StatusCode))
+	s.span.SetAttributes(semconv.HTTPResponseStatusCode(r.StatusCode))
 	if r.StatusCode == http.StatusSwitchingProtocols {
-		a.end(r.StatusCode, nil)
+		s.end(r.StatusCode, nil)
 		return
 	}
-	r.Body = &responseBody{ReadCloser: r.Body, attempt: a, status: r.StatusCode}
+	r.Body = &responseBody{ReadCloser: r.Body, send: s, status: r.StatusCode}
 }
 
-func (a *Attempt) end(status int, err error) {
-	if kind := a.errorType(status, err); kind != "" {
-		a.span.SetAttributes(semconv.ErrorTypeKey.String(kind))
-		a.span.SetStatus(codes.Error, "")
+func (s *Send) end(status int, err error) {
+	if kind := s.errorType(status, err); kind != "" {
+		s.span.SetAttributes(semconv.ErrorTypeKey.String(kind))
+		s.span.SetStatus(codes.Error, "")
 	}
-	a.span.End()
+	s.span.End()
 }
 
-func (a *Attempt) errorType(status int, err error) string {
+func (s *Send) errorType(status int, err error) string {
 	_, silent := errors.AsType[*engine.TimeoutError](err)
 	network, _ := errors.AsType[*net.OpError](err)
-	switch ended := context.Cause(a.ctx); {
+	switch ended := context.Cause(s.ctx); {
 	case status >= http.StatusBadRequest:
 		return strconv.Itoa(status)
 	case err == nil, errors.Is(ended, context.Canceled): // Clients leave as soon as they have the last event.
@@ -105,9 +106,9 @@ func (a *Attempt) errorType(status int, err error) string {
 
 type responseBody struct {
 	io.ReadCloser
-	attempt *Attempt
-	status  int
-	err     error
+	send   *Send
+	status int
+	err    error
 }
 
 func (b *responseBody) Read(p []byte) (int, error) {
@@ -120,9 +121,9 @@ func (b *responseBody) Read(p []byte) (int, error) {
 
 func (b *responseBody) Close() error {
 	err := b.ReadCloser.Close()
-	if call := b.attempt.call; call != nil && call.Failure != nil {
+	if call := b.send.call; call != nil && call.Failure != nil {
 		b.status = call.Failure.Status
 	}
-	b.attempt.end(b.status, b.err)
+	b.send.end(b.status, b.err)
 	return err
 }

@@ -16,7 +16,7 @@ import (
 // ErrNoEvent says that a stream has ended before it began.
 var ErrNoEvent = errors.New("the stream has ended before its first event")
 
-// Interruption is the cause with which the data plane ends an attempt that says nothing about the health of its server.
+// Interruption is the cause with which the data plane ends a call that says nothing about the health of its server.
 type Interruption struct {
 	// Failure ends a stream that has begun. It is nil if nobody waits for that.
 	Failure *inference.Failure
@@ -42,8 +42,8 @@ type Observer interface {
 	Stalled()
 }
 
-// Attempt is one attempt of a Call. After Follow it is the body of its response.
-type Attempt struct {
+// Answer follows what one server answers to a Call. After Follow it is the body of that response.
+type Answer struct {
 	call *Call
 	ctx  context.Context
 	// observer can be nil.
@@ -70,10 +70,10 @@ type Attempt struct {
 	started, opened, output bool
 }
 
-// Begin starts an attempt. The caller sends the request that it returns, and passes the result to Follow.
-func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Attempt, *http.Request) {
+// Begin is called for each server that gets the request. The caller sends the request that it returns, and passes the result to Follow.
+func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (*Answer, *http.Request) {
 	c.Failure, c.Begun = nil, false
-	a := &Attempt{call: c, ctx: r.Context(), observer: o}
+	a := &Answer{call: c, ctx: r.Context(), observer: o}
 	// A timeout would not end work in the background, and take from its client the ID with which to cancel it.
 	if timeouts == (balancing.Timeouts{}) || c.Work == inference.NoWork || c.Background {
 		return a, r
@@ -95,7 +95,7 @@ func (c *Call) Begin(r *http.Request, timeouts balancing.Timeouts, o Observer) (
 }
 
 // Follow returns the result that takes the place of r and err. With hold, it waits a moment for a stream to begin.
-func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
+func (a *Answer) Follow(r *http.Response, err error, hold bool) (*http.Response, error) {
 	a.clock.stop()
 	if err != nil {
 		return nil, cmp.Or(context.Cause(a.ctx), err)
@@ -122,16 +122,16 @@ func (a *Attempt) Follow(r *http.Response, err error, hold bool) (*http.Response
 	return r, nil
 }
 
-// HasOutput reports whether an event has had output of the engine. The Attempt can be nil.
-func (a *Attempt) HasOutput() bool { return a != nil && a.output }
+// HasOutput reports whether an event has had output of the engine. The Answer can be nil.
+func (a *Answer) HasOutput() bool { return a != nil && a.output }
 
-// IsStream reports whether the server has responded with a stream of events. The Attempt can be nil.
-func (a *Attempt) IsStream() bool { return a != nil && a.events }
+// IsStream reports whether the server has responded with a stream of events. The Answer can be nil.
+func (a *Answer) IsStream() bool { return a != nil && a.events }
 
 // Context returns that of the request to the server, whose cause is a timeout that has expired.
-func (a *Attempt) Context() context.Context { return a.ctx }
+func (a *Answer) Context() context.Context { return a.ctx }
 
-func (a *Attempt) Read(p []byte) (int, error) {
+func (a *Answer) Read(p []byte) (int, error) {
 	a.clock.start()
 	n, err := a.source.Read(p)
 	a.clock.stop()
@@ -159,7 +159,7 @@ func (a *Attempt) Read(p []byte) (int, error) {
 	return n, err
 }
 
-func (a *Attempt) stall(timeout *TimeoutError) {
+func (a *Answer) stall(timeout *TimeoutError) {
 	if a.observer != nil {
 		a.observer.Stalled()
 	}
@@ -167,7 +167,7 @@ func (a *Attempt) stall(timeout *TimeoutError) {
 }
 
 // end ends the stream with an error event, which tells the client more than a closed connection.
-func (a *Attempt) end(f inference.Failure) {
+func (a *Answer) end(f inference.Failure) {
 	var event []byte
 	if a.call.Failure == nil {
 		a.call.Failure = &f
@@ -182,4 +182,4 @@ func (a *Attempt) end(f inference.Failure) {
 }
 
 // Close implements io.Closer.
-func (a *Attempt) Close() error { return a.source.Close() }
+func (a *Answer) Close() error { return a.source.Close() }

@@ -1,0 +1,102 @@
+package upstream
+
+import (
+	"cmp"
+	"errors"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
+)
+
+// round is one Send of a Delivery. It goes from server to server, until one answers or the rules allow no further one.
+type round struct {
+	*Delivery
+	sender  sender
+	message *http.Request
+	// content is the body of the message, or nil.
+	content *body.Body
+	rules   resend.Rules
+}
+
+// run begins at the server with the ID first, if that is not 0 and as healthy as any.
+func (d *round) run(first uint64) (*http.Response, error) {
+	var noConnection error
+	for ; ; first = 0 {
+		if err := d.checkQuarantine(); err != nil {
+			return nil, err
+		}
+		l, err := d.leaseNext(d.sender, first)
+		if err != nil {
+			return nil, cmp.Or(noConnection, err)
+		}
+		r := d.sendUnderUniqueID(l)
+		e := r.ending()
+		switch {
+		case d.message.Context().Err() != nil, d.content.Err() != nil:
+			return r.response, r.err
+		case e == resend.Answered:
+			return d.deliver(r), nil
+		}
+		d.noteFailure(r, e)
+		switch {
+		case !d.goesOn(r.lease, e):
+			d.suspects.judgeWithoutAnswer(d.client())
+			return r.response, r.err
+		case e == resend.Unsent:
+			noConnection = errors.Join(ErrNoServer, r.err)
+		case r.err == nil:
+			_ = r.response.Body.Close() // Nobody reads it.
+		}
+	}
+}
+
+func (d *round) sendUnderUniqueID(l *lease) result {
+	sent := d.withUniqueID(d.message)
+	r := d.sender.send(sent, d.content, l, d.rules.Harmless)
+	if r.err == nil && sent != d.message {
+		restoreID(r.response, sent, d.message)
+	}
+	return r
+}
+
+// goesOn reports whether another server gets the request after an ending at the server of a lease.
+func (d *round) goesOn(l *lease, e resend.Ending) bool {
+	return d.rules.ToAnotherServer(e, l.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
+}
+
+func (d *round) client() string {
+	if d.request.Call == nil {
+		return ""
+	}
+	return d.request.Call.Client
+}
+
+// runsEngine reports whether the request reaches an engine, and so can end it.
+func (d *round) runsEngine() bool {
+	call := d.request.Call
+	return d.rules.ToModel && call != nil && call.AwaitsEngine()
+}
+
+// noteFailure keeps what the way to further servers needs to know of a failure.
+func (d *round) noteFailure(r result, e resend.Ending) {
+	d.rules.Note(e)
+	if d.rules.ToModel && isUnexplained(e) {
+		d.suspects.add(r.lease)
+	}
+	d.reportToQuarantine(r, e)
+}
+
+// deliver returns the response of the server that has answered.
+func (d *round) deliver(r result) *http.Response {
+	succeeds := r.response.StatusCode/100 == 2
+	if succeeds && d.runsEngine() && r.response.ContentLength < 0 {
+		r.response.Body = d.follow(r.lease, r.response.Body)
+		return r.response
+	}
+	d.suspects.blameExcept(r.lease)
+	if succeeds && d.runsEngine() {
+		d.request.Call.Quarantine.Succeeded()
+	}
+	return r.response
+}
