@@ -30,8 +30,7 @@ func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autosc
 	case hasStoredDefault && !hasNews:
 		return goal{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
 	case replica.IsKnown():
-		// The last quarter takes what arrives while a new replica loads.
-		return goal{max(1, replica.Slots*3/4), "three quarters of " + describeReplica(replica), replica}
+		return goal{autoscale.DefaultTarget(replica), "three quarters of " + describeReplica(replica), replica}
 	default:
 		return goal{replica: replica}
 	}

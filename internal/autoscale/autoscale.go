@@ -33,6 +33,9 @@ type Policy struct {
 	Unusable int
 }
 
+// DefaultTarget returns the Target for replicas of a size. The last quarter takes what arrives while a new replica loads.
+func DefaultTarget(replica demand.Size) int { return max(1, replica.Slots*3/4) }
+
 // replicasFor applies the formula.
 func (p Policy) replicasFor(requests int) int { return (requests+p.Target-1)/p.Target + p.Unusable }
 

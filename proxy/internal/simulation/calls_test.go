@@ -2,6 +2,7 @@ package simulation
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"math/rand/v2"
 	"slices"
@@ -15,13 +16,40 @@ const firstBackoff = 500 * time.Millisecond
 type call struct {
 	*client
 	deployment *deployment
-	tokens     int
+	// random is its own, so that its retries do not change the other calls.
+	random *rand.Rand
+	// topic decides the text, and turn counts the earlier calls of its conversation.
+	topic        string
+	turn, tenant int
+	// tokens is the length of its answers. lengths replaces it for each prompt of a list, unless it is nil.
+	tokens  int
+	lengths []int
+	// stopsAfter is when a person stops it, or 0.
+	stopsAfter time.Duration
 
 	began time.Duration
 	tries int
 	// last is its latest request, and ended is when that got its result.
 	last  *request
 	ended time.Duration
+	// wasCut says that an engine has died or lost its connections while it had the call.
+	wasCut bool
+}
+
+// allTokens returns those of a complete answer.
+func (c *call) allTokens() (tokens int) {
+	if c.lengths == nil {
+		return c.sequences() * c.tokens
+	}
+	for _, length := range c.lengths {
+		tokens += c.choices() * length
+	}
+	return tokens
+}
+
+func (c *call) isOver(now time.Duration) bool {
+	mayRetry := c.tries <= c.Retries && c.stopsAfter == 0
+	return c.succeeded() || !mayRetry && c.hasBackedOff(now)
 }
 
 func (c *call) succeeded() bool { return c.last.result != nil && c.last.result.outcome == answered }
@@ -38,12 +66,18 @@ type caller struct {
 	random     *rand.Rand
 	// calls are all so far, and active those that are not over.
 	calls, active []*call
+	// toContinue are the calls that are over, and that a next one follows. arrivals counts those that AtRandom has begun.
+	toContinue []*call
+	arrivals   int
 }
 
 // due returns the calls that send a request now. end is that of the scenario.
 func (c *caller) due(now, end time.Duration) (due []*call) {
 	c.active = slices.DeleteFunc(c.active, func(call *call) bool {
-		return call.succeeded() || call.tries > c.Retries && call.hasBackedOff(now)
+		if call.isOver(now) && (c.RepeatsItself || call.turn+1 < c.Turns) {
+			c.toContinue = append(c.toContinue, call)
+		}
+		return call.isOver(now)
 	})
 	for _, call := range c.active {
 		if call.hasBackedOff(now) {
@@ -53,15 +87,54 @@ func (c *caller) due(now, end time.Duration) (due []*call) {
 	if now < c.From || now >= cmp.Or(c.Until, end) {
 		return due
 	}
-	scheduled := c.AtOnce + int(math.Ceil(c.PerSecond*(now-c.From).Seconds()))
+	scheduled := c.AtOnce + c.arrivalsUntil(now)
 	for len(c.calls) < scheduled || len(c.active) < c.Workers {
-		next := &call{client: c.client, deployment: c.deployment, began: now, tokens: c.Tokens + c.random.IntN(c.ExtraTokens+1)}
+		next := c.newCall(now)
 		c.calls, c.active, due = append(c.calls, next), append(c.active, next), append(due, next)
 	}
 	return due
 }
 
-func (c *caller) pickPlane() int {
+// arrivalsUntil returns the number of calls that PerSecond has caused. It must be called once in each step.
+func (c *caller) arrivalsUntil(now time.Duration) int {
+	if !c.AtRandom {
+		return int(math.Ceil(c.PerSecond * (now - c.From).Seconds()))
+	}
+	expected := c.PerSecond * step.Seconds()
+	for gaps := c.random.ExpFloat64(); gaps < expected; gaps += c.random.ExpFloat64() {
+		c.arrivals++
+	}
+	return c.arrivals
+}
+
+func (c *caller) newCall(now time.Duration) *call {
+	r := rand.New(rand.NewPCG(c.random.Uint64(), 0))
+	next := &call{
+		client: c.client, deployment: c.deployment, random: r, began: now,
+		topic: fmt.Sprintf("%08x", r.Uint32()), tenant: r.IntN(max(1, c.Tenants)), tokens: c.Tokens + r.IntN(c.ExtraTokens+1),
+	}
+	if r.Float64() < c.PopularShare {
+		next.topic, next.tokens = "everybody", c.Tokens+c.ExtraTokens/2
+	}
+	if r.Float64() < c.StopShare {
+		next.stopsAfter = 1 + time.Duration(r.Int64N(int64(c.StopWithin)))
+	}
+	for c.MedianTokens > 0 && len(next.lengths) < c.Prompts {
+		next.lengths = append(next.lengths, min(c.Tokens, int(math.Ceil(float64(c.MedianTokens)*math.Exp(r.NormFloat64())))))
+	}
+	if len(c.toContinue) > 0 {
+		last := c.toContinue[0]
+		c.toContinue, next.topic = c.toContinue[1:], last.topic
+		if c.RepeatsItself {
+			next.tokens = last.tokens
+		} else {
+			next.turn = last.turn + 1
+		}
+	}
+	return next
+}
+
+func (c *call) pickPlane() int {
 	if len(c.Planes) == 0 {
 		return 0
 	}

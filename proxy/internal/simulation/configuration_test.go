@@ -26,12 +26,12 @@ func (m *model) key() string { return demand.Key("ModelServing", m.Team, "llm") 
 func (m *model) backendName() string { return fmt.Sprint(m.key(), "/", enginePort) }
 
 // configuration returns that of a Gateway with a host for each model.
-func configuration(deployments []*deployment) *ir.Snapshot {
+func (w *world) configuration() *ir.Snapshot {
 	s := &ir.Snapshot{
 		Listeners: []ir.Listener{{Port: 80, Chains: []ir.Chain{{Table: "http"}}}},
 		Tables:    []ir.RouteTable{{Name: "http"}},
 	}
-	for _, d := range deployments {
+	for _, d := range w.deployments {
 		policy := d.tokenPolicy()
 		route := &ir.Route{
 			Name:     d.Team + "/llm/0/0",
@@ -40,18 +40,18 @@ func configuration(deployments []*deployment) *ir.Snapshot {
 			Filters:  []ir.FilterRef{{Name: policy.Name, Policy: policy.Policy}},
 		}
 		endpoints := ir.Endpoints{Backend: d.backendName()}
-		for _, e := range d.engines {
+		for _, e := range d.routed() {
 			endpoints.Addresses = append(endpoints.Addresses, ir.Endpoint{Address: e.ip, Port: enginePort})
 		}
 		s.Tables[0].Hosts = append(s.Tables[0].Hosts, ir.Host{Domain: d.host(), Routes: []*ir.Route{route}})
 		s.Filters = append(s.Filters, policy)
-		s.Backends = append(s.Backends, d.withSizing(d.backend()))
+		s.Backends = append(s.Backends, d.withSizing(d.backend(w.WithoutRules)))
 		s.Endpoints = append(s.Endpoints, endpoints)
 	}
 	return s
 }
 
-func (m *model) backend() ir.Backend {
+func (m *model) backend(withoutRules bool) ir.Backend {
 	settings := &balancing.Settings{Type: balancing.LeastRequest}
 	if m.PrefixAware {
 		settings.Type = balancing.PrefixAware
@@ -61,6 +61,10 @@ func (m *model) backend() ir.Backend {
 			RequestsPerServer: m.Slots, MaxWaiting: m.maxWaiting(), Timeout: m.queueTimeout(),
 			ReservedPercent: m.ReservedPercent, ReservedFor: reservedForPriority,
 		}
+	}
+	if withoutRules {
+		settings.Outliers = balancing.DefaultOutliers
+		settings.Outliers.MaxPercent = 0
 	}
 	if m.HealthCheck {
 		settings.HealthCheck = balancing.HealthCheck{
@@ -79,11 +83,13 @@ func (d *deployment) withSizing(b ir.Backend) ir.Backend {
 		return b
 	}
 	flags := map[string]demand.Size{}
-	for _, e := range d.engines {
-		flags[fmt.Sprint(e.ip, ":", enginePort)] = demand.Size{Slots: d.StatedSlots, Origin: demand.VLLMFlag}
+	for _, e := range d.routed() {
+		flags[fmt.Sprint(e.ip, ":", enginePort)] = d.flag()
 	}
 	b.Balancing.Sizing = &balancing.Sizing{Flags: flags}
-	b.Balancing.Queue.RequestsPerServer, b.Balancing.Queue.FollowsEngines = d.StatedSlots, true
+	if !d.NoQueue {
+		b.Balancing.Queue.RequestsPerServer, b.Balancing.Queue.FollowsEngines = d.StatedSlots, true
+	}
 	return b
 }
 

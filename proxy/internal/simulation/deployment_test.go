@@ -1,7 +1,6 @@
 package simulation
 
 import (
-	"fmt"
 	"slices"
 	"time"
 )
@@ -10,6 +9,10 @@ import (
 type deployment struct {
 	*model
 	engines []*engine
+	firstIP int
+	replicas
+	// lastRestart is when the last engine that has crashed is back.
+	lastRestart time.Duration
 	// requests are open, or have ended since the last check. arrivals have reached an engine since then.
 	requests []*request
 	arrivals []*job
@@ -21,9 +24,9 @@ type deployment struct {
 }
 
 func newDeployment(m *model, firstIP int) *deployment {
-	d := &deployment{model: m, spent: map[account]int{}}
-	for i := range m.Engines {
-		d.engines = append(d.engines, &engine{name: fmt.Sprint("engine ", i), ip: fmt.Sprint("192.0.2.", firstIP+i), slots: m.Slots})
+	d := &deployment{model: m, firstIP: firstIP, replicas: replicas{wanted: m.Engines}, spent: map[account]int{}}
+	for range m.Engines {
+		d.addEngine(0).isRouted = true
 	}
 	for _, f := range m.Freezes {
 		d.engines[f.Engine].freezes = append(d.engines[f.Engine].freezes, f)
@@ -32,12 +35,10 @@ func newDeployment(m *model, firstIP int) *deployment {
 }
 
 func (d *deployment) generate(now time.Duration) {
-	if now%(time.Second/2) == 0 {
-		d.story.noteState(now, d.engines, d.requests)
-	}
+	d.causeTroubles(now)
 	for _, e := range d.engines {
 		if !e.isFrozen(now) {
-			e.generate()
+			e.generate(now)
 		}
 	}
 }
@@ -94,7 +95,7 @@ func sequencesOn(engines []*engine) (sequences [planes][priorities]int) {
 	for _, e := range engines {
 		for _, j := range e.jobs {
 			if r := j.request; r != nil {
-				sequences[r.plane][r.Priority] += len(j.tokensLeft)
+				sequences[r.plane][r.Priority] += len(j.sequences)
 			}
 		}
 	}

@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"net/http"
@@ -27,6 +28,7 @@ type engineAPI struct {
 
 func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
+	case "/health":
 	case "/v1/models":
 		fmt.Fprint(w, `{"object":"list","data":[{"id":"llm","object":"model","owned_by":"vllm"}]}`)
 	case "/metrics":
@@ -38,15 +40,19 @@ func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// largeCache is the number of tokens by which an engine without CacheTokens shows the use of its cache.
+const largeCache = 1_000_000
+
 func (api engineAPI) writeMetrics(w io.Writer) {
-	sequences := 0
-	for _, j := range api.engine.jobs {
-		sequences += j.unfinished()
+	if api.world.WithoutRules {
+		return // As with --disable-log-stats, so nothing can be measured.
 	}
-	running := min(sequences, api.engine.slots)
-	fmt.Fprintln(w, "vllm:generation_tokens_total", api.engine.generatedTokens)
-	fmt.Fprintln(w, `vllm:num_requests_running{engine="0"}`, running)
-	fmt.Fprintln(w, `vllm:num_requests_waiting{engine="0"}`, sequences-running)
+	e := api.engine
+	fmt.Fprintln(w, `vllm:generation_tokens_total{engine="0"}`, e.generatedTokens)
+	fmt.Fprintln(w, `vllm:request_success_total{engine="0",finished_reason="stop"}`, e.answers)
+	fmt.Fprintln(w, `vllm:num_requests_running{engine="0"}`, e.shown.running)
+	fmt.Fprintln(w, `vllm:num_requests_waiting{engine="0"}`, e.shown.waiting)
+	fmt.Fprintln(w, `vllm:kv_cache_usage_perc{engine="0"}`, float64(e.shown.cacheTokens)/float64(cmp.Or(e.CacheTokens, largeCache)))
 }
 
 func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
@@ -59,18 +65,15 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	if body["logprobs"].Exists() {
 		a.logprobs = logprobs
 	}
-	prompts := body["prompt"].Array()
-	if a.chat {
-		prompts = body["messages"].Get("0.content").Array()
-	}
-	a.promptTokens = len(prompts) * len(prompts[0].Str) / bytesPerToken
-	a.texts = make([]string, len(prompts)*max(1, int(body["n"].Int())))
-
-	// A prompt begins with the number of its request. That of a health check has none.
-	firstWord, _, _ := strings.Cut(prompts[0].Str, " ")
-	number, _ := strconv.Atoi(firstWord)
-	j := api.world.receive(api.engine, number, len(a.texts))
+	// A health check has no number.
+	number, _ := strconv.Atoi(r.Header.Get(numberHeader))
+	j := api.world.receive(api.engine, number, body)
 	defer api.world.locked(func() { api.engine.abort(j) })
+	a.texts = make([]string, len(j.sequences))
+	for _, s := range j.sequences {
+		a.promptTokens += s.tokens()
+	}
+	a.promptTokens /= max(1, int(body["n"].Int()))
 
 	a.begin()
 	for {
@@ -104,11 +107,12 @@ func (a *answer) begin() {
 	}
 }
 
-func (a *answer) add(t token) {
-	a.outputTokens++
-	a.texts[t.sequence] += tokenText
+func (a *answer) add(t tokens) {
+	text := strings.Repeat(tokenText, t.count)
+	a.outputTokens += t.count
+	a.texts[t.sequence] += text
 	if a.stream {
-		a.event(document(a.choice(t.sequence, tokenText, t.last), "null"))
+		a.event(document(a.choice(t.sequence, text, t.last), "null"))
 	}
 }
 

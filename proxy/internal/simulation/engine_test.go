@@ -7,43 +7,78 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
-// engine schedules as vLLM and llama.cpp do. It accepts any amount of work, runs as many sequences as it has slots in their
+const (
+	// promptBudget is how many tokens of prompts an engine reads in one pass, as with vLLM's --max-num-batched-tokens.
+	promptBudget = 2048
+	// promptTokensPerStep is how many of them make a pass one step longer.
+	promptTokensPerStep = 512
+)
+
+// engine schedules as vLLM and llama.cpp do. It accepts any amount of work, runs as many sequences as it has room for in their
 // order of arrival, and knows no priorities. It generates whether or not anybody reads the answer.
 type engine struct {
+	*model
 	name, ip string
-	slots    int
+	listener *listener
 	freezes  []freeze
+	replica
 
 	// jobs are not finished, and in their order of arrival.
-	jobs            []*job
-	generatedTokens int
+	jobs []*job
+	// cached has the hashes of the prefixes that it has read.
+	cached map[uint64]bool
+	// inPass says that a pass of the model has begun. busyFor is the steps that it still takes, with the fraction that earlier
+	// passes have left.
+	inPass  bool
+	busyFor float64
+
+	generatedTokens, answers int
+	// shown changes only at the end of a pass, as the gauges of vLLM do.
+	shown, nextShown gauges
 }
+
+type gauges struct{ running, waiting, cacheTokens int }
 
 // job is one HTTP request at an engine: that of a client, a part of its list of prompts, or a health check.
 type job struct {
 	engine *engine
 	// request is nil for a health check.
-	request *request
-	// tokensLeft has an entry for each sequence.
-	tokensLeft []int
+	request   *request
+	sequences []*sequence
 	// output has room for all tokens, and is closed after the last.
-	output chan token
+	output chan tokens
 }
 
-type token struct {
-	sequence int
-	last     bool
+// sequence is one answer to one prompt.
+type sequence struct {
+	prompt
+	isAdmitted bool
+	// unread tokens are of the prompt. unsent ones are generated, and wait for the next event.
+	unread, generated, unsent int
 }
 
-func (j *job) unfinished() (sequences int) {
-	for _, left := range j.tokensLeft {
-		sequences += min(left, 1)
+// tokens are the next ones of a sequence.
+type tokens struct {
+	sequence, count int
+	last            bool
+}
+
+func (s *sequence) isFinished() bool { return s.generated == s.answerTokens }
+
+// room returns the tokens of the cache that it takes while it runs.
+func (s *sequence) room() int { return s.tokens() + s.answerTokens }
+
+func (j *job) isFinished() bool {
+	return !slices.ContainsFunc(j.sequences, func(s *sequence) bool { return !s.isFinished() })
+}
+
+func (e *engine) add(r *request, prompts []prompt) *job {
+	j, all := &job{engine: e, request: r}, 0
+	for _, p := range prompts {
+		j.sequences = append(j.sequences, &sequence{prompt: p})
+		all += p.answerTokens
 	}
-	return sequences
-}
-
-func (e *engine) add(r *request, sequences, tokens int) *job {
-	j := &job{engine: e, request: r, tokensLeft: slices.Repeat([]int{tokens}, sequences), output: make(chan token, sequences*tokens)}
+	j.output = make(chan tokens, all)
 	e.jobs = append(e.jobs, j)
 	return j
 }
@@ -52,24 +87,98 @@ func (e *engine) abort(j *job) {
 	e.jobs = slices.DeleteFunc(e.jobs, func(other *job) bool { return other == j })
 }
 
-// generate makes one step.
-func (e *engine) generate() {
-	free := e.slots
+// unfinished yields the sequences in their order of arrival.
+func (e *engine) unfinished(yield func(*sequence) bool) {
 	for _, j := range e.jobs {
-		for sequence, left := range j.tokensLeft {
-			if left == 0 || free == 0 {
+		for _, s := range j.sequences {
+			if !s.isFinished() && !yield(s) {
+				return
+			}
+		}
+	}
+}
+
+// generate makes one step.
+func (e *engine) generate(now time.Duration) {
+	if !e.inPass {
+		e.inPass = true
+		e.busyFor += 1 + float64(e.beginPass())/promptTokensPerStep
+	}
+	e.busyFor--
+	if e.busyFor < 1 {
+		e.inPass = false
+		e.endPass(now)
+	}
+}
+
+// beginPass admits the sequences that fit, and returns how many tokens of prompts it reads.
+func (e *engine) beginPass() (read int) {
+	var g gauges
+	for s := range e.unfinished {
+		if !s.isAdmitted {
+			cacheIsFull := e.CacheTokens > 0 && g.cacheTokens+s.room() > e.CacheTokens
+			if g.waiting > 0 || g.running == e.Slots || read == promptBudget || cacheIsFull {
+				g.waiting++
 				continue
 			}
-			free--
-			e.generatedTokens++
-			j.tokensLeft[sequence]--
-			j.output <- token{sequence: sequence, last: left == 1}
+			s.isAdmitted, s.unread = true, e.uncachedTokens(&s.prompt)
 		}
-		if j.unfinished() == 0 {
+		n := min(s.unread, promptBudget-read)
+		s.unread, read = s.unread-n, read+n
+		g.running++
+		g.cacheTokens += s.room()
+	}
+	e.nextShown = g
+	return read
+}
+
+// uncachedTokens returns those that the engine has to read of a prompt, which it then has in its cache.
+func (e *engine) uncachedTokens(p *prompt) int {
+	if !e.PromptsTakeTime {
+		return 0
+	}
+	uncached := p.tokens()
+	for _, prefix := range p.prefixes {
+		if e.cached[prefix.hash] {
+			uncached = p.tokens() - prefix.tokens
+		}
+		e.cached[prefix.hash] = true
+	}
+	return uncached
+}
+
+// endPass gives a token to each sequence whose prompt is read.
+func (e *engine) endPass(now time.Duration) {
+	e.shown = e.nextShown
+	for _, j := range e.jobs {
+		for i, s := range j.sequences {
+			if !s.isAdmitted || s.unread > 0 || s.isFinished() {
+				continue
+			}
+			e.generatedTokens++
+			s.generated++
+			s.unsent++
+			if s.generated == 1 || s.isFinished() || s.unsent >= e.StreamInterval {
+				j.output <- tokens{sequence: i, count: s.unsent, last: s.isFinished()}
+				s.unsent = 0
+			}
+			if s.isFinished() {
+				e.answers++
+			}
+			// vLLM does not show what has just finished. Where prompts take no time, the next sequence has its place at once.
+			if s.isFinished() && (e.PromptsTakeTime || e.shown.waiting == 0) {
+				e.shown.running--
+				e.shown.cacheTokens -= s.room()
+			}
+			if r := j.request; r != nil && r.firstToken == 0 {
+				r.firstToken = now
+			}
+		}
+		if j.isFinished() {
 			close(j.output)
 		}
 	}
-	e.jobs = slices.DeleteFunc(e.jobs, func(j *job) bool { return j.unfinished() == 0 })
+	e.jobs = slices.DeleteFunc(e.jobs, (*job).isFinished)
 }
 
 func (e *engine) isFrozen(now time.Duration) bool {
@@ -91,7 +200,7 @@ func (e *engine) isHealthy(now time.Duration) bool {
 func (e *engine) load(selected func(*request) bool) (sequences int) {
 	for _, j := range e.jobs {
 		if j.request != nil && selected(j.request) {
-			sequences += len(j.tokensLeft)
+			sequences += len(j.sequences)
 		}
 	}
 	return sequences

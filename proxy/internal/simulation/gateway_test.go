@@ -38,7 +38,7 @@ type controlPlane struct {
 	leases []demand.Plane
 }
 
-func startControlPlane(t *testing.T, n *network, models []*model) {
+func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane {
 	c := &controlPlane{models: models}
 	for plane := range planes {
 		c.leases = append(c.leases, demand.Plane{Name: planeName(plane), Report: demand.Report{}, CanReport: true})
@@ -47,6 +47,7 @@ func startControlPlane(t *testing.T, n *network, models []*model) {
 	exchange.Register(server, c.serve)
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(server.Stop)
+	return c
 }
 
 func (c *controlPlane) serve(_ context.Context, stream exchange.Stream) error {
@@ -82,8 +83,19 @@ func (c *controlPlane) advise(message *exchange.Message) demand.Advice {
 	return advice
 }
 
+func (c *controlPlane) total(m *model) demand.Total {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return demand.Sum(c.leases, m.backendName())
+}
+
+type dataPlane struct {
+	*proxy.Proxy
+	slotMetrics
+}
+
 // startDataPlane starts a real data plane that reports to the control plane.
-func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot) slotMetrics {
+func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot) dataPlane {
 	metrics := slotMetrics{prometheus.NewRegistry()}
 	p := proxy.New(proxy.Options{
 		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
@@ -97,10 +109,10 @@ func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir
 	}
 	connection := must(grpc.NewClient("passthrough:///"+controlPlaneAddress,
 		grpc.WithTransportCredentials(insecure.NewCredentials()),
-		grpc.WithContextDialer(func(_ context.Context, address string) (net.Conn, error) { return n.dial(address) })))
+		grpc.WithContextDialer(n.dial)))
 	t.Cleanup(func() { _ = connection.Close() })
 	go p.ReportLoad(t.Context(), connection, planeName(plane))
-	return metrics
+	return dataPlane{p, metrics}
 }
 
 const usedSlotsMetric = "gangway_proxy_queue_used_slots"

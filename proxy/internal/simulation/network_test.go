@@ -2,10 +2,12 @@ package simulation
 
 import (
 	"bytes"
+	"context"
 	"io"
 	"net"
 	"net/netip"
 	"os"
+	"slices"
 	"sync"
 	"syscall"
 	"time"
@@ -17,7 +19,7 @@ const socketBuffer = 64 << 10
 // network has the listeners by address. Unlike those of net.Pipe, its connections have buffers, as sockets do.
 type network struct{ listeners sync.Map }
 
-func (n *network) listen(address string) net.Listener {
+func (n *network) listen(address string) *listener {
 	l := &listener{
 		address:  net.TCPAddrFromAddrPort(netip.MustParseAddrPort(address)),
 		incoming: make(chan net.Conn),
@@ -27,12 +29,19 @@ func (n *network) listen(address string) net.Listener {
 	return l
 }
 
-func (n *network) dial(address string) (net.Conn, error) {
+func (n *network) dial(ctx context.Context, address string) (net.Conn, error) {
 	found, ok := n.listeners.Load(address)
 	if !ok {
 		return nil, syscall.EHOSTUNREACH
 	}
 	l, up, down := found.(*listener), newPipe(), newPipe()
+	switch l.admit(up, down) {
+	case refusing:
+		return nil, syscall.ECONNREFUSED
+	case unreachable:
+		<-ctx.Done()
+		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: ctx.Err()}
+	}
 	select {
 	case l.incoming <- &conn{in: up, out: down, address: l.address}:
 		return &conn{in: down, out: up, address: l.address}, nil
@@ -41,11 +50,54 @@ func (n *network) dial(address string) (net.Conn, error) {
 	}
 }
 
+type listenerState int
+
+const (
+	accepting listenerState = iota
+	refusing
+	// unreachable listeners answer no packet.
+	unreachable
+)
+
 type listener struct {
 	address  net.Addr
 	incoming chan net.Conn
 	closed   chan struct{}
 	closing  sync.Once
+
+	mu    sync.Mutex
+	state listenerState
+	// pipes are those of its connections.
+	pipes []*pipe
+}
+
+func (l *listener) admit(up, down *pipe) listenerState {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.state == accepting {
+		l.pipes = append(slices.DeleteFunc(l.pipes, (*pipe).isClosed), up, down)
+	}
+	return l.state
+}
+
+func (l *listener) setState(state listenerState) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.state = state
+	if state == unreachable {
+		for _, p := range l.pipes {
+			p.update(func() { p.losesBytes = true })
+		}
+	}
+}
+
+// cutConnections makes both ends of each fail with an error.
+func (l *listener) cutConnections(err error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, p := range l.pipes {
+		p.update(func() { p.err = &net.OpError{Op: "read", Net: "tcp", Err: err} })
+	}
 }
 
 func (l *listener) Addr() net.Addr { return l.address }
@@ -71,6 +123,15 @@ type pipe struct {
 	unread                      bytes.Buffer
 	readerClosed, writerClosed  bool
 	readDeadline, writeDeadline time.Time
+	// losesBytes says that nothing arrives any more, and err that the connection is cut.
+	losesBytes bool
+	err        error
+}
+
+func (p *pipe) isClosed() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.readerClosed && p.writerClosed
 }
 
 func newPipe() *pipe {
@@ -112,6 +173,9 @@ func (c *conn) Read(data []byte) (int, error) {
 			return 0, net.ErrClosed
 		case hasPassed(p.readDeadline):
 			return 0, os.ErrDeadlineExceeded
+		case p.err != nil:
+			return 0, p.err
+		case p.losesBytes:
 		case p.unread.Len() > 0:
 			p.changed.Broadcast()
 			return p.unread.Read(data)
@@ -131,6 +195,8 @@ func (c *conn) Write(data []byte) (written int, _ error) {
 		switch {
 		case p.writerClosed, p.readerClosed:
 			return written, syscall.EPIPE
+		case p.err != nil:
+			return written, p.err
 		case hasPassed(p.writeDeadline):
 			return written, os.ErrDeadlineExceeded
 		case n == 0:

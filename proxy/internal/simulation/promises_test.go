@@ -87,7 +87,7 @@ func (m *model) slotsHeld(selected func(*request) bool, engines ...*engine) (slo
 			if isBelowReserve(r) {
 				most = m.unreserved(1)
 			}
-			prompts := len(j.tokensLeft) / r.choices()
+			prompts := len(j.sequences) / r.choices()
 			slots += prompts * min(r.choices(), most)
 		}
 	}

@@ -3,6 +3,7 @@ package simulation
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -10,15 +11,14 @@ import (
 	"net"
 	"net/http"
 	"os"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/tidwall/gjson"
 )
 
 const (
-	bytesPerToken = 4
+	// numberHeader tells an engine which request it has got, since several can have the same body.
+	numberHeader = "X-Number"
 	// readSize is what a client reads at once, and a slow one in a step.
 	readSize = 2 << 10
 )
@@ -31,6 +31,8 @@ type request struct {
 	conn          net.Conn
 	// delivered is the number of its sequences that have reached an engine.
 	delivered int
+	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
+	reached, firstToken time.Duration
 	// result is nil while the request is open.
 	result *result
 }
@@ -65,8 +67,10 @@ type result struct {
 func (c *client) apiKey() string { return "sk-" + c.Name }
 
 func (r *request) message() (path string, body []byte) {
-	prompt := fmt.Sprint(r.number, " asks ", strings.Repeat("why ", r.PromptBytes/bytesPerToken))
-	fields := map[string]any{"model": "llm", "stream": r.Stream, "n": r.choices()}
+	fields := object{"model": "llm", "stream": r.Stream, "n": r.choices()}
+	if r.Tenants > 0 {
+		fields["cache_salt"] = fmt.Sprint("tenant-", r.tenant)
+	}
 	if !r.NoMaxTokens {
 		fields["max_tokens"] = r.tokens
 	}
@@ -74,23 +78,23 @@ func (r *request) message() (path string, body []byte) {
 		fields["logprobs"] = 1
 	}
 	if r.Prompts > 0 {
-		fields["prompt"] = slices.Repeat([]string{prompt}, r.Prompts)
+		fields["prompt"] = r.listOfPrompts()
 		return "/v1/completions", must(json.Marshal(fields))
 	}
-	fields["messages"] = []map[string]string{{"role": "user", "content": prompt}}
+	fields["messages"] = r.messages()
 	return "/v1/chat/completions", must(json.Marshal(fields))
 }
 
 // exchange sends the request and reads its answer.
 func (r *request) exchange() *result {
 	defer r.conn.Close()
-	if r.Timeout > 0 {
-		_ = r.conn.SetDeadline(time.Now().Add(r.Timeout))
+	if patience := cmp.Or(r.stopsAfter, r.Timeout); patience > 0 {
+		_ = r.conn.SetDeadline(time.Now().Add(patience))
 	}
 	path, body := r.message()
 	// A refusal can come before the whole request is sent, so only the response counts.
-	_, _ = fmt.Fprintf(r.conn, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n"+
-		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s", path, r.deployment.host(), r.apiKey(), len(body), body)
+	_, _ = fmt.Fprintf(r.conn, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n%s: %d\r\n"+
+		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s", path, r.deployment.host(), r.apiKey(), numberHeader, r.number, len(body), body)
 	response, err := http.ReadResponse(bufio.NewReader(r.conn), nil)
 	if err != nil {
 		return failure(err)
@@ -120,7 +124,7 @@ func (r *request) readAnswer(body io.Reader) *result {
 	if i := bytes.Index(text.Bytes(), []byte(`{"error"`)); i >= 0 {
 		return refusal(text.Bytes()[i:])
 	}
-	got, want := bytes.Count(text.Bytes(), []byte(tokenText)), r.sequences()*r.tokens
+	got, want := bytes.Count(text.Bytes(), []byte(tokenText)), r.allTokens()
 	if got != want {
 		return &result{outcome: broken, detail: fmt.Sprintf("%d tokens instead of %d", got, want)}
 	}

@@ -26,6 +26,9 @@ type scenario struct {
 	BodyBudget     int64
 	MaxConnections int
 	Models         []*model
+	// WithoutRules turns off the rules that adapt to trouble: the measured size, newest first, the quarantine, and the ejection
+	// of servers for which requests can be to blame.
+	WithoutRules bool
 }
 
 // model is the model of a team, with its policies and its clients.
@@ -37,6 +40,17 @@ type model struct {
 
 	// StatedSlots is the flag of engines whose caches hold only Slots. With it, the queue has no requestsPerServer.
 	StatedSlots int
+	// CacheTokens limits the prompts and answers that an engine runs at once. Default: only Slots do.
+	CacheTokens     int
+	PromptsTakeTime bool
+	// StreamInterval is how many tokens an event has, as with vLLM's flag. Fewer events make a long scenario quick.
+	StreamInterval int
+
+	// MaxReplicas gives the model an autoscaler, with Engines as its minimum. It needs StatedSlots.
+	MaxReplicas int
+	// These troubles come at the given times. Rollout replaces all engines, and a restart of the mesh resets their connections.
+	LosesNode, Rollout time.Duration
+	MeshRestarts       []time.Duration
 
 	NoQueue         bool
 	ReservedPercent int
@@ -77,20 +91,36 @@ type client struct {
 	// It begins AtOnce calls at the start, or PerSecond calls whatever happens, or has Workers that make one after the other.
 	AtOnce, Workers int
 	PerSecond       float64
+	// AtRandom makes PerSecond a mean, as with independent people.
+	AtRandom bool
 
 	// Prompts is the length of the list in a completion, or 0 for a chat. Choices is its n.
 	Prompts, Choices int
 	PromptBytes      int
+	// A chat has a system prompt of SystemBytes, and a conversation grows by PromptBytes in each of its Turns.
+	SystemBytes, Turns int
+	// PopularShare of the calls have the same body. Each call is for one of Tenants, which have their own cache_salt.
+	PopularShare float64
+	Tenants      int
+	SendsPhoto   bool
+	// RepeatsItself makes each of the Workers ask the same again and again.
+	RepeatsItself  bool
+	CrashesEngines bool
 	// An answer has Tokens tokens, and at random up to ExtraTokens more.
 	Tokens, ExtraTokens int
-	NoMaxTokens         bool
-	Stream              bool
+	// MedianTokens gives the answers to a list log-normal lengths, up to Tokens.
+	MedianTokens int
+	NoMaxTokens  bool
+	Stream       bool
 	// ReadsSlowly asks for large events, and reads them more slowly than the engine sends them.
 	ReadsSlowly bool
 
 	// Timeout is when it gives up a request. Default: never.
 	Timeout time.Duration
 	Retries int
+	// StopShare of the calls are stopped by a person, at a random time up to StopWithin. They are not retried.
+	StopShare  float64
+	StopWithin time.Duration
 }
 
 func (c *client) choices() int { return max(1, c.Choices) }

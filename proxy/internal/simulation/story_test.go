@@ -35,7 +35,7 @@ func (s *story) noteState(now time.Duration, engines []*engine, requests []*requ
 			name += " (frozen)"
 		}
 		for _, j := range e.jobs {
-			held.add(j.request, len(j.tokensLeft))
+			held.add(j.request, len(j.sequences))
 		}
 		places = append(places, fmt.Sprint(name, ": ", held))
 	}

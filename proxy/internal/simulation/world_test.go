@@ -6,21 +6,26 @@ import (
 	"math/rand/v2"
 	"net"
 	"net/http"
+	"slices"
 	"sync"
 	"testing"
 	"testing/synctest"
 	"time"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 )
 
 // world runs a scenario.
 type world struct {
 	*scenario
-	network network
-	metrics [planes]slotMetrics
-	callers []*caller
+	network      network
+	controlPlane *controlPlane
+	dataPlanes   [planes]dataPlane
+	callers      []*caller
 
 	// mu guards the following, with all engines and requests.
 	mu          sync.Mutex
@@ -30,32 +35,49 @@ type world struct {
 	requests map[int]*request
 }
 
-// run runs a scenario, and fails the test for each promise that the data planes break.
-func run(t *testing.T, s *scenario, seed uint64) *world {
+// simulate starts the world of a scenario, and lets play make its steps.
+func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *world)) *world {
 	t.Helper()
 	w := &world{scenario: s, requests: map[int]*request{}}
 	original := tcp.DialContext
-	defer func() { tcp.DialContext = original }()
-	tcp.DialContext = func(_ *net.Dialer, _ context.Context, _, address string) (net.Conn, error) {
-		return w.network.dial(address)
+	defer func() { tcp.DialContext, adaptive.Off = original, false }()
+	adaptive.Off = s.WithoutRules
+	tcp.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
+		ctx, cancel := context.WithTimeout(ctx, d.Timeout)
+		defer cancel()
+		return w.network.dial(ctx, address)
 	}
 	synctest.Test(t, func(t *testing.T) {
 		// The clock stops with the last cleanup, so let all that waits for a timer end first.
 		t.Cleanup(func() { time.Sleep(time.Minute) })
 		w.start(t, rand.New(rand.NewPCG(seed, 0)))
+		play(t, w)
+	})
+	return w
+}
+
+func (w *world) letClientsLeave() {
+	for _, r := range w.requests {
+		_ = r.conn.Close()
+	}
+	for range time.Second / step {
+		w.generate()
+	}
+}
+
+// run runs a scenario whose engines stay the same, and fails the test for each promise that the data planes break.
+func run(t *testing.T, s *scenario, seed uint64) *world {
+	t.Helper()
+	w := simulate(t, s, seed, func(t *testing.T, w *world) {
 		for w.now < s.Duration {
-			w.sendRequests()
+			w.sendRequests(t)
 			w.check()
+			w.noteState()
 			w.generate()
 			w.check()
 		}
 		// When all clients have left, all slots must be free.
-		for _, r := range w.requests {
-			_ = r.conn.Close()
-		}
-		for range time.Second / step {
-			w.generate()
-		}
+		w.letClientsLeave()
 		w.check()
 	})
 	for _, d := range w.deployments {
@@ -74,21 +96,50 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 		d := newDeployment(m, 10*i+1)
 		w.deployments = append(w.deployments, d)
 		for _, e := range d.engines {
-			server, l := &http.Server{Handler: engineAPI{w, e}}, w.network.listen(fmt.Sprint(e.ip, ":", enginePort))
-			go func() { _ = server.Serve(l) }()
-			t.Cleanup(func() { _ = server.Close() })
+			w.startEngine(t, e)
 		}
 		for _, c := range m.Clients {
 			w.callers = append(w.callers, &caller{client: c, deployment: d, random: rand.New(rand.NewPCG(random.Uint64(), 0))})
 		}
 	}
-	startControlPlane(t, &w.network, w.Models)
+	w.controlPlane = startControlPlane(t, &w.network, w.Models)
 	for plane := range planes {
-		w.metrics[plane] = startDataPlane(t, &w.network, plane, w.scenario, configuration(w.deployments))
+		w.dataPlanes[plane] = startDataPlane(t, &w.network, plane, w.scenario, w.configuration())
 		// Data planes do not report at the same moment.
 		time.Sleep(time.Duration(random.Int64N(int64(demand.Interval))))
 	}
 	time.Sleep(sharesMove)
+}
+
+func (w *world) startEngine(t *testing.T, e *engine) {
+	e.listener = w.network.listen(fmt.Sprint(e.ip, ":", enginePort))
+	server := &http.Server{Handler: engineAPI{w, e}}
+	go func() { _ = server.Serve(e.listener) }()
+	t.Cleanup(func() { _ = server.Close() })
+}
+
+// manage lets engines come and go, and tells the data planes. It is for each second.
+func (w *world) manage(t *testing.T) {
+	synctest.Wait()
+	hasChanged := false
+	w.locked(func() {
+		for _, d := range w.deployments {
+			before := d.routed()
+			d.autoscale(w.controlPlane.total(d.model))
+			for _, e := range d.manage(w.now) {
+				w.startEngine(t, e)
+			}
+			hasChanged = hasChanged || !slices.Equal(before, d.routed())
+		}
+	})
+	if !hasChanged {
+		return
+	}
+	for _, p := range w.dataPlanes {
+		if err := p.Apply(resources(w.configuration())); err != nil {
+			t.Fatal(err)
+		}
+	}
 }
 
 func (w *world) locked(f func()) {
@@ -97,17 +148,18 @@ func (w *world) locked(f func()) {
 	f()
 }
 
-func (w *world) sendRequests() {
+func (w *world) sendRequests(t *testing.T) {
 	for _, c := range w.callers {
 		for _, call := range c.due(w.now, w.Duration) {
-			w.send(call, c.pickPlane())
+			w.send(t, call)
 			synctest.Wait() // So the seed decides the order of arrival.
 		}
 	}
 }
 
-func (w *world) send(c *call, plane int) {
-	r := &request{call: c, number: len(w.requests) + 1, plane: plane, sent: w.now, conn: must(w.network.dial(planeAddress(plane)))}
+func (w *world) send(t *testing.T, c *call) {
+	plane := c.pickPlane()
+	r := &request{call: c, number: len(w.requests) + 1, plane: plane, sent: w.now, conn: must(w.network.dial(t.Context(), planeAddress(plane)))}
 	d := c.deployment
 	w.locked(func() {
 		c.tries++
@@ -125,18 +177,32 @@ func (w *world) send(c *call, plane int) {
 }
 
 // receive gives an engine some sequences of the request with this number.
-func (w *world) receive(e *engine, number, sequences int) *job {
+func (w *world) receive(e *engine, number int, body map[string]gjson.Result) *job {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	r := w.requests[number]
 	if r == nil {
-		return e.add(nil, sequences, 1)
+		return e.add(nil, readPrompts(body, 1))
 	}
-	j, d := e.add(r, sequences, r.tokens), r.deployment
-	r.delivered += sequences
+	j, d := e.add(r, readPrompts(body, r.tokens)), r.deployment
+	if r.delivered == 0 {
+		r.reached = w.now
+	}
+	r.delivered += len(j.sequences)
 	d.arrivals = append(d.arrivals, j)
-	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, e.name, sequences, r.sequences())
+	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, e.name, len(j.sequences), r.sequences())
 	return j
+}
+
+func (w *world) noteState() {
+	if w.now%(time.Second/2) != 0 {
+		return
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	for _, d := range w.deployments {
+		d.story.noteState(w.now, d.engines, d.requests)
+	}
 }
 
 // generate lets the time of one step pass.
@@ -155,8 +221,8 @@ func (w *world) generate() {
 func (w *world) check() {
 	synctest.Wait()
 	var usedSlots [planes]map[string]int
-	for plane, metrics := range w.metrics {
-		usedSlots[plane] = metrics.usedSlots()
+	for plane, p := range w.dataPlanes {
+		usedSlots[plane] = p.usedSlots()
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()

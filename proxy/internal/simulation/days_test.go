@@ -1,0 +1,107 @@
+package simulation
+
+import "time"
+
+// day is ordinary traffic. It may have a trouble, such as each cluster has now and then.
+type day struct {
+	name   string
+	length time.Duration
+	// model returns the model and its clients, without the trouble.
+	model func() *model
+	// trouble adds it to the model, and is over at troubleEnds. Such a day lasts until its traces have been looked for.
+	trouble     func(*model)
+	troubleEnds time.Duration
+	// needsReplicas says that the trouble is a load for which the rules are meant to add replicas.
+	needsReplicas bool
+	// hasOnlyLists says that the model is idle apart from one list at a time.
+	hasOnlyLists bool
+	// isMain says that it runs with -short too.
+	isMain bool
+}
+
+const troubleBegins = 20 * time.Second
+
+// onVLLM returns a model with `queue: {}`, whose engines run so many sequences at once.
+func onVLLM(engines, slots int, clients ...*client) *model {
+	return &model{
+		Engines: engines, Slots: slots, StatedSlots: slots, PromptsTakeTime: true, StreamInterval: 20, PrefixAware: true, Clients: clients,
+	}
+}
+
+// autoscaled lets a model grow from the engines that it has.
+func autoscaled(maxReplicas int, m *model) *model {
+	m.MaxReplicas = maxReplicas
+	return m
+}
+
+// chatUI serves many people with one API key. An answer takes about 5 seconds.
+func chatUI(perSecond float64) *client {
+	return &client{
+		Name: "chat", Planes: bothPlanes, PerSecond: perSecond, AtRandom: true, PromptBytes: 200, Tokens: 30, ExtraTokens: 40, Stream: true,
+		PopularShare: 0.3, StopShare: 0.05, StopWithin: 3 * time.Second,
+	}
+}
+
+// agents each work on a document of 2,000 tokens, for many turns.
+func agents(workers int) *client {
+	return &client{
+		Name: "agents", Planes: bothPlanes, Workers: workers, SystemBytes: 8000, PromptBytes: 200, Turns: 20, Tokens: 40, ExtraTokens: 60,
+		Stream: true, Retries: 2,
+	}
+}
+
+// classification reads documents of 2,000 tokens, and answers with one. An engine runs only one or two of them at once.
+func classification(workers int, from, until time.Duration) *client {
+	return &client{Name: "job", Planes: bothPlanes, From: from, Until: until, Workers: workers, PromptBytes: 8000, Tokens: 1}
+}
+
+// evaluation sends a list of prompts every 50 seconds.
+func evaluation(stream bool) *client {
+	return &client{Name: "evaluation", PerSecond: 0.02, Prompts: 128, PromptBytes: 40, Tokens: 128, MedianTokens: 20, Stream: stream}
+}
+
+func from(begin time.Duration, c *client) *client {
+	c.From = begin
+	return c
+}
+
+func withClient(c func() *client) func(*model) {
+	return func(m *model) { m.Clients = append(m.Clients, c()) }
+}
+
+// fullChat is a model for which everybody waits about 3 seconds.
+func fullChat(others ...*client) *model {
+	people := &client{Name: "chat", Planes: bothPlanes, Workers: 16, Tokens: 8, ExtraTokens: 4, Stream: true, PopularShare: 0.3}
+	return &model{Engines: 1, Slots: 4, QueueTimeout: 35 * time.Second, StreamInterval: 20, Clients: append(others, people)}
+}
+
+var days = []day{
+	{
+		name: "a chat UI", length: 2 * time.Minute,
+		model: func() *model { return autoscaled(8, onVLLM(2, 32, chatUI(6))) },
+	},
+	{
+		name: "agents", length: 3 * time.Minute,
+		model: func() *model { return autoscaled(8, onVLLM(2, 32, agents(40))) },
+	},
+	{
+		name: "an editor cancels most completions", length: 90 * time.Second,
+		model: func() *model {
+			editor := &client{
+				Name: "editor", Planes: bothPlanes, PerSecond: 8, AtRandom: true, PromptBytes: 400, Tokens: 8, ExtraTokens: 8, Stream: true,
+				StopShare: 0.8, StopWithin: 800 * time.Millisecond,
+			}
+			return autoscaled(8, onVLLM(2, 32, editor, chatUI(3)))
+		},
+	},
+	{
+		name: "an editor beside a full chat UI", length: 90 * time.Second,
+		model: func() *model {
+			return fullChat(&client{Name: "editor", Planes: bothPlanes, PerSecond: 2, Tokens: 5, Stream: true, StopShare: 0.8, StopWithin: 500 * time.Millisecond})
+		},
+	},
+}
+
+func standStill(m *model) {
+	m.Freezes = []freeze{{From: troubleBegins, Until: troubleBegins + 25*time.Second}}
+}

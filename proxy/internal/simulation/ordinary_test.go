@@ -1,0 +1,153 @@
+package simulation
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+var leastRuns = flag.Uint64("runs", 1, "the least number of seeds for each day of TestOrdinaryDays")
+
+const (
+	// These are the most that the rules may cost, as factors.
+	maxWaitCost, maxHoursCost, maxListCost = 1.05, 1.1, 1.2
+	// maxTrace is the factor by which sizes and replicas may differ from a day without trouble, healingTime after its end.
+	// They are compared for traceTime.
+	maxTrace               = 1.25
+	healingTime, traceTime = 2 * time.Minute, 30 * time.Second
+	// maxRuns limits how often a day is run. The data planes choose servers at random, so two runs of the same code can differ
+	// by more than the rules may cost. A day with such a difference gets more seeds, and is judged by all of them together.
+	maxRuns = 8
+)
+
+// TestOrdinaryDays shows that the rules for rare failures cost ordinary traffic almost nothing, and that trouble leaves no trace.
+func TestOrdinaryDays(t *testing.T) {
+	for _, d := range days {
+		if testing.Short() && !d.isMain {
+			continue
+		}
+		t.Run(d.name, func(t *testing.T) {
+			var all twins
+			var v verdict
+			for seed := uint64(1); seed <= max(maxRuns, *leastRuns); seed++ {
+				all.add(t, d, seed)
+				v = all.judge(d)
+				if len(v.faults) > 0 || len(v.excesses) == 0 && seed >= *leastRuns {
+					break
+				}
+			}
+			t.Logf("%d runs: %s", len(all.withRules), strings.Join(v.figures, "; "))
+			for _, text := range slices.Concat(v.faults, v.excesses) {
+				t.Error(text)
+			}
+		})
+	}
+}
+
+// runDay runs a scenario in which engines come and go.
+func runDay(t *testing.T, s *scenario, seed uint64) *world {
+	t.Helper()
+	s.Models[0].Team = "a"
+	return simulate(t, s, seed, func(t *testing.T, w *world) {
+		for w.now < s.Duration {
+			if w.now%time.Second == 0 {
+				w.manage(t)
+			}
+			w.sendRequests(t)
+			w.generate()
+		}
+		w.letClientsLeave()
+	})
+}
+
+// twins has the runs of a day, and those that differ from them in one thing.
+type twins struct{ withRules, withoutRules, withoutTrouble, withoutQueue runs }
+
+func (all *twins) add(t *testing.T, d day, seed uint64) {
+	t.Helper()
+	play := func(to *runs, change func(*scenario)) {
+		s := &scenario{Duration: cmp.Or(d.length, d.troubleEnds+healingTime+traceTime), Models: []*model{d.model()}}
+		if d.trouble != nil {
+			d.trouble(s.Models[0])
+		}
+		change(s)
+		*to = append(*to, runDay(t, s, seed))
+	}
+	play(&all.withRules, func(*scenario) {})
+	play(&all.withoutRules, func(s *scenario) { s.WithoutRules = true })
+	if d.trouble != nil {
+		play(&all.withoutTrouble, func(s *scenario) { s.Models[0] = d.model() })
+	}
+	if d.hasOnlyLists {
+		play(&all.withoutQueue, func(s *scenario) { s.Models[0].NoQueue = true })
+	}
+}
+
+// verdict has what is wrong with a day. A single run proves a fault, whereas an excess can be chance.
+type verdict struct{ figures, faults, excesses []string }
+
+// limit notes a figure beside that of a twin, and an excess if it is above most.
+func (v *verdict) limit(what string, got, twin, most float64) {
+	v.figures = append(v.figures, fmt.Sprintf("%s %.4g (twin %.4g)", what, got, twin))
+	if got > most {
+		v.excesses = append(v.excesses, fmt.Sprintf("%s: %.4g, against %.4g in the twin; want at most %.4g", what, got, twin, most))
+	}
+}
+
+// limitWaits compares the calls from some time on. The simulation cannot tell times apart that differ by less than a step.
+func (v *verdict) limitWaits(what string, got, twin runs, since time.Duration) {
+	waits, twinWaits := got.waits(since), twin.waits(since)
+	for _, name := range slices.Sorted(maps.Keys(twinWaits)) {
+		wait, twinWait := percentile95(waits[name]), percentile95(twinWaits[name])
+		v.limit(fmt.Sprint(what, " of ", name), wait.Seconds(), twinWait.Seconds(), max(maxWaitCost*twinWait.Seconds(), (twinWait+step).Seconds()))
+	}
+}
+
+func (all *twins) judge(d day) (v verdict) {
+	if failed := all.withRules.failures(); len(failed) > 0 {
+		v.faults = append(v.faults, fmt.Sprintf("%d calls fail, and %d without the rules; the last: %s",
+			len(failed), len(all.withoutRules.failures()), failed[len(failed)-1]))
+	}
+	v.limitWaits("waiting", all.withRules, all.withoutRules, 0)
+	hours := func(r runs) float64 { return r.mean(0, func(s scaling) int { return s.withGPU }) }
+	if got, twin := hours(all.withRules), hours(all.withoutRules); !d.needsReplicas {
+		v.limit("replicas", got, twin, maxHoursCost*twin)
+	} else if got <= twin {
+		v.faults = append(v.faults, "the job has got no further replica")
+	}
+	if d.hasOnlyLists {
+		got, twin := all.withRules.meanDuration(), all.withoutQueue.meanDuration()
+		v.limit("seconds of a list", got, twin, maxListCost*twin)
+	}
+	if d.trouble == nil {
+		v.expectOrder(all.withRules, 0)
+	} else {
+		v.expectNoTrace(all.withRules, all.withoutTrouble, d.troubleEnds+healingTime)
+	}
+	return v
+}
+
+func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
+	needed := func(s scaling) int { return s.needed }
+	twinNeeded := twin.mean(since, needed)
+	v.limit("needed replicas afterwards", got.mean(since, needed), twinNeeded, max(maxTrace*twinNeeded, twinNeeded+1))
+	slots := func(s scaling) int { return s.size.Slots }
+	if size, twinSize := got.mean(since, slots), twin.mean(since, slots); maxTrace*size < twinSize {
+		v.excesses = append(v.excesses, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
+	}
+	v.limitWaits("waiting afterwards", got, twin, since)
+	v.expectOrder(got, since)
+}
+
+func (v *verdict) expectOrder(got runs, since time.Duration) {
+	for _, w := range got {
+		if r := w.firstOvertaken(since); r != nil {
+			v.faults = append(v.faults, fmt.Sprintf("%v was sent at %v, and a later request of its client has gone first", r, r.sent))
+		}
+	}
+}

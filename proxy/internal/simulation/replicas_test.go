@@ -1,0 +1,99 @@
+package simulation
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/autoscale"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// These times are shorter than usual, so that a day of minutes has several changes of the replicas.
+const (
+	loadingTime    = 20 * time.Second
+	scaleDownDelay = 30 * time.Second
+)
+
+// replica is what Kubernetes knows of an engine.
+type replica struct {
+	created time.Duration
+	// isRouted says that the data planes have it. One that is leaving has its GPU until it has finished its requests.
+	isRouted, isLeaving bool
+}
+
+// replicas adds and removes the engines of a model, by the decisions of the real autoscaler.
+type replicas struct {
+	wanted, created int
+	memory          autoscale.Memory
+	// scaling has an entry for each second.
+	scaling []scaling
+}
+
+type scaling struct {
+	size demand.Size
+	// needed is what the load is taken to need at that moment, and withGPU are the engines that exist.
+	needed, wanted, withGPU int
+}
+
+func (d *deployment) routed() []*engine {
+	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isRouted })
+}
+
+func (d *deployment) staying() []*engine {
+	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isLeaving })
+}
+
+func (d *deployment) flag() demand.Size {
+	return demand.Size{Slots: d.StatedSlots, Origin: demand.VLLMFlag}
+}
+
+// autoscale does the work of the control plane for one second.
+func (d *deployment) autoscale(total demand.Total) {
+	s := scaling{withGPU: len(d.engines)}
+	if d.MaxReplicas > 0 {
+		s.size = demand.BetterSize(d.flag(), total.Sizes[demand.Main])
+		policy := autoscale.Policy{Min: d.Engines, Max: d.MaxReplicas, Target: autoscale.DefaultTarget(s.size), Delay: scaleDownDelay}
+		seen := autoscale.Observation{
+			Time: time.Now(), Requests: total.InSequences()[demand.Main], Complete: true, Replicas: d.wanted, Serving: len(d.routed()),
+		}
+		var decision autoscale.Decision
+		decision, d.memory = autoscale.Decide(policy, d.memory, seen)
+		d.wanted, s.needed = decision.Replicas, (seen.Demand()+policy.Target-1)/policy.Target
+	}
+	s.wanted = d.wanted
+	d.scaling = append(d.scaling, s)
+}
+
+// manage does the work of the manager for one second, and returns the engines to start.
+func (d *deployment) manage(now time.Duration) (added []*engine) {
+	isOld := func(e *engine) bool { return e.created < d.Rollout && d.Rollout <= now }
+	if staying := d.staying(); len(d.routed()) > d.wanted && isOld(staying[0]) {
+		staying[0].isLeaving = true
+	}
+	count, staying := d.wanted, d.staying()
+	if slices.ContainsFunc(staying, isOld) {
+		count++ // The rollout's maxSurge.
+	}
+	for _, e := range staying[min(count, len(staying)):] {
+		e.isLeaving = true
+	}
+	for range count - len(staying) {
+		added = append(added, d.addEngine(now))
+	}
+	d.engines = slices.DeleteFunc(d.engines, func(e *engine) bool { return e.isLeaving && !e.isRouted && len(e.jobs) == 0 })
+	for _, e := range d.engines {
+		e.isRouted = !e.isLeaving && (e.isRouted || now >= e.created+loadingTime)
+	}
+	return added
+}
+
+func (d *deployment) addEngine(now time.Duration) *engine {
+	e := &engine{
+		model: d.model, name: fmt.Sprint("engine ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
+		replica: replica{created: now}, cached: map[uint64]bool{},
+	}
+	d.created++
+	d.engines = append(d.engines, e)
+	return e
+}
