@@ -32,6 +32,8 @@ type exchange struct {
 	answer *readahead.Reader
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
+	// keptAlive says that it counts in the server's number of that name.
+	keptAlive bool
 }
 
 // ServeHTTP handles a request as its Route says.
@@ -82,6 +84,9 @@ func (e *exchange) end() {
 	e.out.setDeadline()
 	e.server.limits.conns.headers.charge(&e.charged, 0)
 	e.claims.close()
+	if e.keptAlive {
+		e.server.keptAlive.Add(-1)
+	}
 	e.server.limits.requests.Add(-1)
 	e.server.requests.Add(-1)
 }

@@ -60,6 +60,8 @@ type Options struct {
 
 	// reservationWait lets a test replace the default of tokenlimit.Capacity.ReservationWait.
 	reservationWait time.Duration
+	// lastRequestWait lets a test replace defaultLastRequestWait.
+	lastRequestWait time.Duration
 }
 
 // WithDefaults returns the Options with the default in each limit that is not set.

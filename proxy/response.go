@@ -60,6 +60,9 @@ func (e *exchange) writeHeader(r *http.Response) {
 	if early || e.conn.surplus.Load() || e.conn.closing.Load() || e.server.draining.Load() {
 		// With HTTP/2, net/http sends GOAWAY instead.
 		h.Set("Connection", "close")
+	} else if !e.out.http2 {
+		e.keptAlive = true
+		e.server.keptAlive.Add(1)
 	}
 	e.out.w.WriteHeader(r.StatusCode)
 }

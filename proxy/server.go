@@ -26,9 +26,6 @@ const (
 	reopenDelay = 5 * time.Second
 )
 
-// keepAliveTimeout is how long a connection without requests stays open after its listener was removed. Tests extend it.
-var keepAliveTimeout = 2 * time.Second
-
 // errDrained is why a connection or request was ended.
 var errDrained = &request.Error{Message: "the listener was closed, and the drain timeout has expired"}
 
@@ -46,6 +43,8 @@ type server struct {
 	connections atomic.Int64
 	// draining says that the server closes each connection after its next response.
 	draining atomic.Bool
+	// keptAlive is the number of open responses whose headers let an HTTP/1.1 client use its connection again.
+	keptAlive atomic.Int64
 	observation
 	options *Options
 	trust   request.Trust
@@ -117,32 +116,6 @@ func (s *server) tlsConfig(hello *tls.ClientHelloInfo) (*tls.Config, error) {
 		return chain.TLS, nil
 	}
 	return nil, fmt.Errorf("no certificate for server name %q", hello.ServerName)
-}
-
-// drain waits until all requests are complete, and ends them after the timeout.
-//
-// Shutdown closes the connections without requests, and would lose one that arrives at this moment. So clients get some
-// time to end their connections, which they do after the next response.
-func (s *server) drain(timeout time.Duration) {
-	ctx, cancel := context.WithTimeout(context.Background(), timeout)
-	defer cancel()
-	defer s.cancel()
-	awaitZero(&s.connections, time.Now().Add(min(timeout/2, keepAliveTimeout)))
-	context.AfterFunc(ctx, s.cancel)
-	if s.http.Shutdown(ctx) != nil {
-		s.cancel()
-		_ = s.http.Close() // All connections are closed, with or without an error.
-	}
-	// Shutdown does not wait for WebSockets and forwarded connections. What was ended needs a moment to be logged.
-	deadline, _ := ctx.Deadline()
-	awaitZero(&s.requests, deadline.Add(time.Second))
-}
-
-// awaitZero polls, because a sync.WaitGroup must not grow again while somebody waits for it.
-func awaitZero(n *atomic.Int64, deadline time.Time) {
-	for n.Load() > 0 && time.Now().Before(deadline) {
-		time.Sleep(10 * time.Millisecond)
-	}
 }
 
 // Context ends when the drain timeout has expired.
