@@ -10,7 +10,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -90,14 +89,7 @@ func (env *testEnv) scaleRole(ms *workloadv1alpha1.ModelServing, role string, re
 // withoutRoleScalingAdapters deletes the CRD, as in a cluster with the CRDs of an earlier version.
 func (env *testEnv) withoutRoleScalingAdapters() (install func()) {
 	env.Helper()
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: string(controllers.RoleScalingAdapters)}}
-	env.delete(crd)
-	gangwaytesting.Eventually(env, "deletion of the CRD", func(context.Context) error {
-		if err := env.client.Get(context.Background(), client.ObjectKeyFromObject(crd), crd); !apierrors.IsNotFound(err) {
-			return fmt.Errorf("it still exists: %w", err)
-		}
-		return nil
-	})
+	env.server.DeleteCRD(env, string(controllers.RoleScalingAdapters))
 	return func() {
 		env.Helper()
 		root, err := gangwaytesting.Root()

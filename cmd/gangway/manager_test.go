@@ -20,8 +20,6 @@ import (
 
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/client-go/rest"
 	certutil "k8s.io/client-go/util/cert"
@@ -303,15 +301,12 @@ func TestMissingCRDsAreNamed(t *testing.T) {
 	}
 	t.Cleanup(func() { server.InstallCRDFiles(t, filepath.Join(root, "config/crd/bases")) })
 	name := "vllmservices.aiinfra.example.com"
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
-	if err := server.Client.Delete(t.Context(), crd); err != nil {
-		t.Fatal(err)
-	}
+	server.DeleteCRD(t, name)
 	gangwaytesting.Eventually(t, "the API is no longer served", func(ctx context.Context) error {
 		if err := checkAPIs(ctx, server.Config); err == nil {
 			return errors.New("it is still served")
 		}
-		return gangwaytesting.Equal(true, apierrors.IsNotFound(server.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd)))
+		return nil
 	})
 	got := runWith(t, runManager, "--kubeconfig="+kubeconfig(t), "--log-level=error",
 		"--webhook-bind-address="+gangwaytesting.FreeAddress(t), "--health-probe-bind-address="+gangwaytesting.FreeAddress(t), "--metrics-bind-address="+gangwaytesting.FreeAddress(t))

@@ -12,7 +12,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus/testutil"
 	autoscalingv2 "k8s.io/api/autoscaling/v2"
 	corev1 "k8s.io/api/core/v1"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -381,8 +380,7 @@ func TestGrowsAsFarAsALimitAllows(t *testing.T) {
 func TestStartsWithoutTheCRD(t *testing.T) {
 	b := newBed(t)
 	b.load(30, 0, "")
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "modelautoscalers.gangway.dev"}}
-	b.must(server.Client.Delete(t.Context(), crd))
+	server.DeleteCRD(t, "modelautoscalers.gangway.dev")
 	options := ctrl.Options{Scheme: gangwaytesting.Scheme(), Metrics: metricsserver.Options{BindAddress: "0"}, Controller: config.Controller{SkipNameValidation: new(true)}}
 	gangwaytesting.Eventually(t, "the kind is not served", func(ctx context.Context) error {
 		fresh, err := client.New(server.Config, client.Options{Scheme: options.Scheme})

@@ -9,7 +9,6 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -42,9 +41,7 @@ func TestPolicyWhoseCRDAndSecretArriveLater(t *testing.T) {
 	if err := server.Client.Get(t.Context(), key, crd); err != nil {
 		t.Fatal(err)
 	}
-	gangwaytesting.Eventually(t, "the CRD is gone", func(ctx context.Context) error {
-		return gangwaytesting.Equal(true, apierrors.IsNotFound(server.Client.Delete(ctx, crd.DeepCopy())))
-	})
+	server.DeleteCRD(t, crd.Name)
 	f := newFixture(t, server)
 	f.create(class(), gateway("llm", http), route("a", "llm", "a"))
 	name, anyRoute := types.NamespacedName{Namespace: f.namespace, Name: "llm"}, func(*ir.Route) bool { return true }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -88,10 +87,7 @@ func TestEntriesOfOtherControllers(t *testing.T) {
 }
 
 func TestKindIsInstalledLater(t *testing.T) {
-	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "udproutes." + gatewayv1.GroupName}}
-	if err := shared.Client.Delete(t.Context(), crd); err != nil {
-		t.Fatal(err)
-	}
+	shared.DeleteCRD(t, "udproutes."+gatewayv1.GroupName)
 	served, err := discovery.NewDiscoveryClientForConfig(shared.Config)
 	if err != nil {
 		t.Fatal(err)

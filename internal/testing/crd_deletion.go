@@ -1,0 +1,48 @@
+package gangwaytesting
+
+import (
+	"context"
+	"fmt"
+	"testing"
+	"time"
+
+	"k8s.io/apiextensions-apiserver/pkg/apihelpers"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+)
+
+// stalledAfter is how long DeleteCRD waits for the API server to repeat a failed attempt.
+const stalledAfter = 5 * time.Second
+
+// DeleteCRD deletes a CRD with its objects, and waits until it is gone.
+//
+// The API server can forget such a deletion until its next resync, five minutes later. If its first attempt fails, as it does
+// while the cache of the kind is still being filled, the second can read the CRD as it was before the first. It then drops the
+// conflict and waits for the next change, among which it does not count its own. So DeleteCRD changes a CRD that stalls.
+func (s *APIServer) DeleteCRD(t testing.TB, name string) {
+	t.Helper()
+	crd := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: name}}
+	if err := s.Client.Delete(context.Background(), crd); err != nil {
+		t.Fatalf("delete the CRD %s: %v", name, err)
+	}
+	version, changedAt := "", time.Now()
+	Eventually(t, "the deletion of the CRD "+name, func(ctx context.Context) error {
+		if err := s.Client.Get(ctx, client.ObjectKeyFromObject(crd), crd); err != nil {
+			return client.IgnoreNotFound(err)
+		}
+		if crd.ResourceVersion != version {
+			version, changedAt = crd.ResourceVersion, time.Now()
+		}
+		terminating := apihelpers.FindCRDCondition(crd, apiextensionsv1.Terminating)
+		hasFailed := terminating != nil && terminating.Reason == "InstanceDeletionFailed"
+		if hasFailed && time.Since(changedAt) >= stalledAfter {
+			change := fmt.Appendf(nil, `{"metadata": {"annotations": {"stalled-at": %q}}}`, version)
+			if err := s.Client.Patch(ctx, crd, client.RawPatch(types.MergePatchType, change)); err != nil {
+				return client.IgnoreNotFound(err)
+			}
+		}
+		return fmt.Errorf("it still exists, with the condition %+v", terminating)
+	})
+}
