@@ -9,12 +9,8 @@ import (
 	"time"
 )
 
-const (
-	// maxIdleClients is for how many clients without requests the service is remembered.
-	maxIdleClients = 1024
-	// minNewestFirst is the least time for which a backlog is served newest first after its client has given up a request.
-	minNewestFirst = 30 * time.Second
-)
+// maxIdleClients is for how many clients without requests the service is remembered.
+const maxIdleClients = 1024
 
 type clientKey struct {
 	name     string
@@ -31,11 +27,7 @@ type client struct {
 	waiting  list.List
 	backlogs []*backlog
 	bytes    int64
-	// newestFirst reverses the order of its own requests. See noteGivingUp.
-	newestFirst      bool
-	newestFirstUntil time.Time
-	// steppedBack says that it has let others go ahead since it last got a slot. See stepBack.
-	steppedBack bool
+	impatience
 	rank
 }
 
@@ -65,30 +57,6 @@ func (c *client) Before(other *client) bool {
 func (c *client) reorder() {
 	for _, b := range c.backlogs {
 		heap.Fix(&b.line.backlogs, b.index)
-	}
-}
-
-// noteGivingUp follows a request that the client has given up after some time. Its oldest requests are then about to be
-// given up too. Serving those would waste the slots, and their retries would keep the queue long for ever. So its newest go
-// first until the backlog is gone.
-//
-// The backlog of a batch job is never gone, and one cancelled request must not starve its oldest. So the usual order also
-// returns when the remaining requests have proved to be far more patient.
-func (c *client) noteGivingUp(after time.Duration, now time.Time) {
-	c.stepBack(after)
-	c.newestFirst = c.waiting.Len() > 0
-	if until := now.Add(max(minNewestFirst, 2*after)); until.After(c.newestFirstUntil) {
-		c.newestFirstUntil = until
-	}
-}
-
-// stepBack is for a client that has given up its only request, and so has no newer one to go first. With many such clients,
-// their retries would keep the queue so long that the new requests are given up too. So the time of that request counts as
-// service, which lets new clients go ahead of the retry. It counts only once, or an impatient client would never be served.
-func (c *client) stepBack(after time.Duration) {
-	if c.isIdle() && !c.steppedBack {
-		c.service += after.Seconds()
-		c.steppedBack = true
 	}
 }
 
@@ -174,6 +142,9 @@ func (all *clients) addWaiting(t *Ticket) {
 func (all *clients) removeWaiting(t *Ticket) {
 	c := t.client
 	c.bytes -= t.size
+	if c.waiting.Len() == 1 || !c.isNewestFirst() {
+		c.patience = 0
+	}
 	if c.waiting.Len() > 1 {
 		c.waiting.Remove(t.inClient)
 		heap.Fix(&all.backlogged, c.index)
@@ -181,13 +152,11 @@ func (all *clients) removeWaiting(t *Ticket) {
 	}
 	heap.Remove(&all.backlogged, c.index)
 	c.waiting.Remove(t.inClient)
-	c.newestFirst = false
 }
 
-func (all *clients) start(c *client, slots int, now time.Time) {
+func (all *clients) start(c *client, slots int) {
 	c.slots += slots
 	c.steppedBack = false
-	c.newestFirst = c.newestFirst && now.Before(c.newestFirstUntil)
 	all.level[c.priority] = max(all.level[c.priority], c.service)
 	c.reorder()
 }

@@ -9,7 +9,7 @@ import (
 
 // before is the order in which requests are served.
 func (t *Ticket) before(other *Ticket) bool {
-	if t.client == other.client && t.client.newestFirst {
+	if t.client == other.client && t.client.isNewestFirst() {
 		return t.arrival > other.arrival
 	}
 	return cmp.Or(t.client.compare(other.client), cmp.Compare(t.arrival, other.arrival)) < 0
@@ -55,7 +55,7 @@ func (l *line) first() *Ticket {
 		return nil
 	}
 	b := l.backlogs[0]
-	if b.client.newestFirst {
+	if b.client.isNewestFirst() {
 		return ticketOf(b.tickets.Back())
 	}
 	return ticketOf(b.tickets.Front())

@@ -27,25 +27,6 @@ func (b *bed) sendAndGiveUp(client string) {
 	b.send(c)
 }
 
-func TestAClientThatGivesUpIsServedNewestFirstUntilItsBacklogIsGone(t *testing.T) {
-	simulate(t, oneSlot, 1, func(b *bed) {
-		b.sendNamed("impatient", "1234", second)
-		b.sendNamed("patient", "abc", second+1)
-		b.sendAndGiveUp("impatient")
-		time.Sleep(6*second + second/2)
-		b.sendNamed("impatient", "56", second)
-		b.expectOrder("1a4b3c256")
-	})
-}
-
-func TestOneCancelledRequestDoesNotReverseABacklogForEver(t *testing.T) {
-	simulate(t, oneSlot, 1, func(b *bed) {
-		b.sendNamed("batch", "123456", minNewestFirst*2/3)
-		b.sendAndGiveUp("batch")
-		b.expectOrder("165234")
-	})
-}
-
 func TestAClientThatGivesUpItsOnlyRequestStepsBackOnce(t *testing.T) {
 	simulate(t, oneSlot, 1, func(b *bed) {
 		b.sendNamed("first", "1", 10*second)
@@ -61,10 +42,13 @@ func TestAClientThatGivesUpItsOnlyRequestStepsBackOnce(t *testing.T) {
 	})
 }
 
+// offbeat keeps two events from having the same time, at which their order would differ from run to run.
+const offbeat = 7 * time.Nanosecond
+
 // callWithRetries does what the SDKs do.
 func (b *bed) callWithRetries(client string, timeout time.Duration) (succeeded bool) {
 	for attempt := range 3 {
-		c := of(client, 0, second)
+		c := of(client, 0, second+1000*offbeat)
 		c.leaves = timeout
 		b.run(&c, b.Enter("llm", c.Request))
 		if c.err == nil {
@@ -112,7 +96,7 @@ func TestOverloadEndsWithItsCause(t *testing.T) {
 							succeeded.Add(1)
 						}
 					})
-					time.Sleep(second / time.Duration(rate))
+					time.Sleep(second/time.Duration(rate) + offbeat)
 				}
 				return succeeded
 			}

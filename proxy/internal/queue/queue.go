@@ -206,7 +206,7 @@ func (q *queue) start(t *Ticket, s *server) {
 	needed := q.slots.neededBy(t)
 	t.state, t.since, t.slots = admitted, q.slots.now, needed.Count
 	t.work.Hold(needed, at)
-	q.clients.start(t.client, t.slots, t.since)
+	q.clients.start(t.client, t.slots)
 }
 
 // finish charges a client for the time that its request has used the slots that it has just freed.
@@ -229,8 +229,8 @@ func (q *queue) drop(t *Ticket) {
 func (q *queue) remove(t *Ticket) {
 	t.leaveLine()
 	t.chosen = nil
-	t.waited += time.Since(t.since)
 	t.alarm.Stop()
 	q.clients.removeWaiting(t)
+	t.waited += time.Since(t.since)
 	q.countWaiting(t, -1)
 }

@@ -42,9 +42,10 @@ type Ticket struct {
 	work    load.Work
 	client  *client
 	arrival uint64
-	// since is when it began to wait, or to run.
-	since time.Time
-	state state
+	// since is when it began to wait, or to run, and waited is the length of the waits that have ended.
+	since  time.Time
+	waited time.Duration
+	state  state
 	// atOnce and waking are the result of Enter.
 	atOnce, waking bool
 
@@ -66,9 +67,8 @@ type Ticket struct {
 type wait struct {
 	size  int64
 	model string
-	// waited is the length of the waits that have ended, and turn is when it began to wait for the chosen server.
-	waited time.Duration
-	turn   time.Time
+	// turn is when it began to wait for the chosen server.
+	turn time.Time
 	// woke is when the first server for its name came, if the model had others before.
 	woke time.Time
 
@@ -173,7 +173,7 @@ func (t *Ticket) leave() {
 		return
 	case t.state == waiting:
 		q.drop(t)
-		t.client.noteGivingUp(t.waited, time.Now())
+		t.client.noteGivingUp(t.waited)
 	case t.slots > 0:
 		ran := time.Since(t.since)
 		tooLate := t.wasAdmittedTooLate(ran)
@@ -181,7 +181,9 @@ func (t *Ticket) leave() {
 		q.nextParts.expectAfter(t)
 		q.finish(t, ran)
 		if tooLate {
-			t.client.noteGivingUp(t.waited+ran, time.Now())
+			t.client.noteGivingUp(t.waited + ran)
+		} else {
+			t.client.noteAnswer(t.waited)
 		}
 	}
 	t.state = left
