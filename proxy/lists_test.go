@@ -1,16 +1,19 @@
 package proxy
 
 import (
+	"bufio"
 	"context"
 	"fmt"
 	"io"
 	"net"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus"
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
@@ -24,6 +27,9 @@ import (
 // listEngine answers each prompt of a list with itself, in the form of vLLM. A prompt takes 10 tokens, and its answer one.
 // It fails for the prompt "fail", and hangs at "stall". Chats go to countingServer.
 type listEngine struct {
+	// late holds back the answer to a prompt with "late" until it is closed.
+	late chan struct{}
+
 	mu    sync.Mutex
 	lists []string
 }
@@ -42,11 +48,19 @@ func (e *listEngine) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	e.mu.Unlock()
 
 	var choices, events []string
-	for i, prompt := range prompts.Array() {
-		choices = append(choices, fmt.Sprintf(`{"index":%d,"text":%s}`, i, prompt.Raw))
-		events = append(events, eventOf(fmt.Sprintf(envelope, choices[i], "")))
+	for _, prompt := range prompts.Array() {
+		for range max(1, asked.Get("n").Int()) {
+			choice := fmt.Sprintf(`{"index":%d,"text":%s}`, len(choices), prompt.Raw)
+			choices, events = append(choices, choice), append(events, eventOf(fmt.Sprintf(envelope, choice, "")))
+		}
 	}
-	usage := fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d}`, 10*len(choices), len(choices))
+	usage := fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d}`, 10*len(prompts.Array()), len(choices))
+	if strings.Contains(prompts.Raw, "late") {
+		select {
+		case <-e.late:
+		case <-r.Context().Done():
+		}
+	}
 	if asked.Get("stream_options.include_usage").Bool() {
 		events = append(events, eventOf(fmt.Sprintf(envelope, "", usage)))
 	}
@@ -68,6 +82,16 @@ func (e *listEngine) expectLists(t *testing.T, want ...string) {
 		e.mu.Lock()
 		defer e.mu.Unlock()
 		return gangwaytesting.Equal(fmt.Sprint(want), fmt.Sprint(e.lists))
+	})
+}
+
+// awaitLists returns when the engine has got so many lists, in any order.
+func (e *listEngine) awaitLists(t *testing.T, n int) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the engine has got its lists", func(context.Context) error {
+		e.mu.Lock()
+		defer e.mu.Unlock()
+		return gangwaytesting.Equal(n, len(e.lists))
 	})
 }
 
@@ -95,7 +119,7 @@ func TestAListInPartsIsOneRequestForLimitsAndTheLog(t *testing.T) {
 		policy := tokenpolicy.Config{TokensPerHour: 1e6}
 		policy.MaxOpenRequests = 1
 		b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), policy, "alice"))
-		got := expectList(t, b.beginList(t, fmt.Sprint(`"prompt":["a","b","c","d","e"],"stream":`, stream), asAlice), `{"index":4,"text":"e"}`)
+		got := expectList(t, b.beginList(t, fmt.Sprint(`"prompt":["a","b","c","d","e"],"max_tokens":1,"stream":`, stream), asAlice), `{"index":4,"text":"e"}`)
 		engine.expectLists(t, `["a","b"]`, `["c","d"]`, `["e"]`)
 		if hasUsage := strings.Contains(got, "usage"); hasUsage == stream {
 			t.Errorf("only an answer that is no stream has a usage unasked; got %s", got)
@@ -104,6 +128,103 @@ func TestAListInPartsIsOneRequestForLimitsAndTheLog(t *testing.T) {
 			t.Errorf("the log has %+v", l)
 		}
 	}
+}
+
+func TestALongAnswerKeepsNoOtherPromptWaiting(t *testing.T) {
+	const prompts = 50
+	for _, tc := range []struct {
+		members string
+		n       int
+	}{
+		{`"stream":false`, 1},
+		{`"stream":false,"n":2`, 2},
+		{`"stream":false,"max_tokens":1,"n":2`, 2},
+		{`"stream":true`, 1},
+		{`"stream":true,"n":2`, 2},
+		{`"stream":true,"n":2,"best_of":2`, 2},
+	} {
+		engine := &listEngine{late: make(chan struct{})}
+		s := queued(snapshot(backend(t, engine), backend(t, engine)), twoSlots)
+		b := newObserved(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}, "alice"))
+		texts := []string{"late"}
+		for i := 1; i < prompts; i++ {
+			texts = append(texts, fmt.Sprint(i))
+		}
+		list := b.beginList(t, `"prompt":["`+strings.Join(texts, `","`)+`"],`+tc.members, asAlice)
+		engine.awaitLists(t, prompts)
+		close(engine.late)
+
+		var choices []string
+		for i := range prompts * tc.n {
+			choices = append(choices, fmt.Sprintf(`{"index":%d,"text":%q}`, i, texts[i/tc.n]))
+		}
+		if strings.Contains(tc.members, "false") {
+			choices = []string{strings.Join(choices, ",")}
+		}
+		expectList(t, list, choices...)
+		if l := b.logged(t, http.StatusOK, ""); l.InputTokens != 10*prompts || l.OutputTokens != int64(prompts*tc.n) || l.Attempts != prompts {
+			t.Errorf("%s: the log has %+v", tc.members, l)
+		}
+	}
+}
+
+func TestTheEventsOfAListDoNotWaitForEarlierPrompts(t *testing.T) {
+	b := newBed(t, queued(snapshot(backend(t, &listEngine{})), twoSlots))
+	answer := expectStatus(t, b.beginList(t, `"prompt":["stall","b","c"],"stream":true`), http.StatusOK)
+	awaitLine(t, bufio.NewReader(answer.Body), `{"index":2,"text":"c"}`)
+}
+
+func awaitLine(t *testing.T, events *bufio.Reader, text string) {
+	t.Helper()
+	for line := ""; !strings.Contains(line, text); {
+		var err error
+		if line, err = events.ReadString('\n'); err != nil {
+			t.Fatalf("no line has %s: %v", text, err)
+		}
+	}
+}
+
+func TestAListIsNotRefusedForItsOwnParts(t *testing.T) {
+	for name, change := range map[string]func(*balancing.Settings){
+		"timeout":    func(s *balancing.Settings) { s.Queue.Timeout = time.Millisecond },
+		"maxWaiting": func(s *balancing.Settings) { s.Queue.MaxWaiting = 0 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			engine := &listEngine{late: make(chan struct{})}
+			b := newBed(t, queued(snapshot(backend(t, engine)), change))
+			list := b.beginList(t, `"prompt":["late","b"]`)
+			gangwaytesting.Eventually(t, "the wait of the second part has ended", func(context.Context) error {
+				return gangwaytesting.Equal(uint64(2), b.queueWaits(t))
+			})
+			close(engine.late)
+			expectList(t, list, `{"index":0,"text":"late"},{"index":1,"text":"b"}`)
+		})
+	}
+}
+
+// queueWaits returns how many requests have passed the queue or left it.
+func (b *bed) queueWaits(t *testing.T) (n uint64) {
+	t.Helper()
+	registry := prometheus.NewRegistry()
+	registry.MustRegister(b.metrics.models.QueueWait)
+	families, err := registry.Gather()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, family := range families {
+		n += family.GetMetric()[0].GetHistogram().GetSampleCount()
+	}
+	return n
+}
+
+func TestAnotherClientGetsTheNextSlotOfAList(t *testing.T) {
+	engine := &listEngine{late: make(chan struct{})}
+	b := newBed(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), tokenpolicy.Config{}, "alice", "bob"))
+	b.beginList(t, `"prompt":["late","stall","stall","stall"]`, asAlice)
+	engine.awaitLists(t, 2)
+	chat := b.enqueue(t, 2, "{}", asBob)
+	close(engine.late)
+	expectStatus(t, chat, http.StatusOK)
 }
 
 func TestAListLeavesTheReserveFreeAndEndsWithItsClient(t *testing.T) {
@@ -152,7 +273,7 @@ func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
 	b := newObserved(t, addTokenPolicy(queued(snapshot(server)), tokenpolicy.Config{TokensPerHour: 1e6}, "alice", "bob"))
 	list := b.beginList(t, `"prompt":["a","b"]`, asAlice)
 	<-arrived
-	chat := b.enqueue(t, 1, endlessStream, asBob)
+	chat := b.enqueue(t, 2, endlessStream, asBob)
 	close(proceed)
 	expectStatus(t, chat, http.StatusOK)
 	b.awaitWaiting(t, 1)
@@ -165,10 +286,16 @@ func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
 }
 
 func TestAFallbackGetsAWholeListOrNothing(t *testing.T) {
-	b := newProviderBed(t, addProvider(t, queued(snapshot(backend(t, &listEngine{}))), echo))
+	engine := &listEngine{late: make(chan struct{})}
+	b := newProviderBed(t, addProvider(t, queued(snapshot(backend(t, engine))), echo))
 	expectList(t, b.beginList(t, `"prompt":["a","fail","c"]`), `"prompt":["a","fail","c"]`)
 	b.logged(t, http.StatusOK, "")
-	expectList(t, b.beginList(t, `"prompt":["a","fail","c"],"stream":true`), `"text"`, `data: {"error":`)
+	events := bufio.NewReader(expectStatus(t, b.beginList(t, `"prompt":["a","fail late","stall"],"stream":true`), http.StatusOK).Body)
+	awaitLine(t, events, `"text"`)
+	close(engine.late)
+	if rest, err := io.ReadAll(events); err != nil || strings.Count(string(rest), "data:") != 1 || !strings.Contains(string(rest), `data: {"error":`) {
+		t.Errorf("the stream ends with %s and the error %v", rest, err)
+	}
 	b.logged(t, http.StatusOK, "the stream has failed with status 500")
 }
 
@@ -176,8 +303,23 @@ func TestARetryRepeatsOnlyItsPart(t *testing.T) {
 	engine := &listEngine{}
 	s := queued(snapshot(backend(t, engine)))
 	s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 1, Statuses: []int{500}}
-	expectStatus(t, newBed(t, s).beginList(t, `"prompt":["a","fail","c"]`), http.StatusInternalServerError)
+	expectStatus(t, newBed(t, s).beginList(t, `"prompt":["a","fail"]`), http.StatusInternalServerError)
 	engine.expectLists(t, `["a"]`, `["fail"]`, `["fail"]`)
+}
+
+func TestAFailedPartEndsTheOthers(t *testing.T) {
+	engine := &listEngine{late: make(chan struct{})}
+	b := newBed(t, queued(snapshot(backend(t, engine)), twoSlots))
+	list := b.beginList(t, `"prompt":["stall","fail late","stall","d"]`)
+	engine.awaitLists(t, 2)
+	close(engine.late)
+	expectStatus(t, list, http.StatusInternalServerError)
+	b.awaitNoWork(t)
+	engine.mu.Lock()
+	defer engine.mu.Unlock()
+	if slices.Contains(engine.lists, `["d"]`) {
+		t.Errorf("the engine has got %s", engine.lists)
+	}
 }
 
 func TestAListWakesItsModelAndKeepsItsAlias(t *testing.T) {
@@ -190,8 +332,11 @@ func TestAListWakesItsModelAndKeepsItsAlias(t *testing.T) {
 	list := b.beginList(t, `"prompt":["a","b","c"],"stream":true`)
 	b.awaitWaiting(t, 1)
 	b.apply(t, model(backend(t, engine)))
-	expectList(t, list, `{"id":"cmpl-1","model":"chat","choices":[{"index":2,"text":"c"}]}`, doneEvent)
-	engine.expectLists(t, `["a"]`, `["b","c"]`)
+	got := expectList(t, list, `"model":"chat","choices":[{"index":2,"text":"c"}]}`, doneEvent)
+	if id, _, _ := strings.Cut(got, ","); strings.Count(got, id) != 3 {
+		t.Errorf("the events have different IDs: %s", got)
+	}
+	engine.awaitLists(t, 3)
 }
 
 func TestTheGoodPartsOfAListDoNotEndItsQuarantine(t *testing.T) {

@@ -78,6 +78,11 @@ func (w *Work) Finish() {
 	})
 }
 
+// DropLaterSequences is for a part of a list whose next part counts them now.
+func (w *Work) DropLaterSequences() {
+	w.update(func() { w.weight.LaterSequences = 0 })
+}
+
 // BeginCall notes that a server gets the request. The slots move to that server, even if it is full.
 func (w *Work) BeginCall(s *Server) {
 	w.update(func() {

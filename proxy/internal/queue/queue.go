@@ -29,6 +29,7 @@ type queue struct {
 	review  *time.Timer
 
 	nextParts nextParts
+	holders   holders
 
 	slots slots
 	// usable is the result of the last survey, and scratch the room for the next.
@@ -207,11 +208,14 @@ func (q *queue) start(t *Ticket, s *server) {
 	t.state, t.since, t.slots = admitted, q.slots.now, needed.Count
 	t.work.Hold(needed, at)
 	q.clients.start(t.client, t.slots)
+	q.nextParts.expectAfter(t)
+	q.holders.add(t)
 }
 
 // finish charges a client for the time that its request has used the slots that it has just freed.
 func (q *queue) finish(t *Ticket, used time.Duration) {
 	t.setMovedTo(0)
+	delete(q.holders, t)
 	q.clients.finish(t.client, t.slots, used)
 	q.clients.leave(t.client)
 	t.slots = 0

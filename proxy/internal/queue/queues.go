@@ -130,7 +130,7 @@ func (all *Queues) EnterLimit(limit Limit, r Request) *Ticket {
 		q.configure(changed)
 	}
 	q.Owner = limit.Owner
-	return q.enter(Request{Client: r.Client, Priority: r.Priority, Slot: true})
+	return q.enter(Request{Client: r.Client, Priority: r.Priority, Slot: true, Ended: r.Ended})
 }
 
 // Stop refuses the requests that wait, and those that would: the data plane is about to end.

@@ -142,9 +142,12 @@ func (t *Ticket) onAlarm() {
 	if t.state != waiting {
 		return
 	}
-	if time.Now().Before(t.deadline()) {
+	switch {
+	case time.Now().Before(t.deadline()):
 		t.setAlarm()
-	} else {
+	case t.queue.waitsForAbandonedWork(t):
+		t.alarm.Reset(reviewInterval)
+	default:
 		t.queue.refuse(t, TimedOut)
 	}
 }

@@ -22,6 +22,8 @@ type Request struct {
 	Affinity
 	// TextSize stands for the work that a cached prompt saves, in bytes.
 	TextSize int
+	// Ended is for a Limit. It is closed when the request has ended for its client.
+	Ended <-chan struct{}
 }
 
 type state uint8
@@ -197,15 +199,7 @@ func (t *Ticket) leave() {
 // wasAdmittedTooLate reports whether the client has given up a running request that spent much of its time in the queue. An
 // overload can last without anybody leaving the queue itself, if each request gets its slot just before its time is up.
 func (t *Ticket) wasAdmittedTooLate(ran time.Duration) bool {
-	if t.wait == nil || t.waited < ran/4 {
-		return false
-	}
-	select {
-	case <-t.cancelled:
-		return !t.work.Answered()
-	default:
-		return false
-	}
+	return t.wait != nil && t.waited >= ran/4 && isClosed(t.cancelled) && !t.work.Answered()
 }
 
 func (t *Ticket) isTiedTo(s *server) bool { return t.tied && t.chosen == s }

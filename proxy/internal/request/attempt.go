@@ -49,9 +49,8 @@ type Attempt struct {
 	ProviderCalls int
 
 	delivery upstream.Delivery
-	// parts is nil unless the request is sent in parts, and isPart says that this is one of them.
-	parts  *partsSent
-	isPart bool
+	// parts is nil unless the request is sent in parts.
+	parts *partsSent
 }
 
 func (a *Attempt) begin(req *Request, to *routing.Destination) {
@@ -65,13 +64,10 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 	sent := upstream.Request{
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
 		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
-		Decompress: a.Decompress, KeepID: a.KeepID, Span: req.Span,
+		Decompress: a.Decompress, KeepID: a.KeepID, Span: req.Span, Informational: req.Client.Inform,
 	}
 	if a.ToModel() {
 		sent.Operation = req.Operation()
-	}
-	if !a.isPart { // The response to a list can have begun.
-		sent.Informational = req.Client.Inform
 	}
 	return a.delivery.Send(a.Cluster, sent, r)
 }
@@ -79,13 +75,13 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 // NewAttempt returns a further attempt. It takes from an earlier one what links have found out about the request, and nothing
 // of what has happened to it. If the client gets its result, the caller makes it the Attempt of the Request.
 func (req *Request) NewAttempt(earlier *Attempt, to *routing.Destination) *Attempt {
-	a := req.attemptLike(earlier, to)
+	a := &Attempt{}
+	a.beginLike(req, earlier, to)
 	req.later = append(req.later, a)
 	return a
 }
 
-func (req *Request) attemptLike(earlier *Attempt, to *routing.Destination) *Attempt {
-	a := &Attempt{}
+func (a *Attempt) beginLike(req *Request, earlier *Attempt, to *routing.Destination) {
 	a.begin(req, to)
 	a.Decompress, a.Sequences, a.Name = earlier.Decompress, earlier.Sequences, earlier.Name
 	if c := earlier.Call; c != nil {
@@ -94,7 +90,6 @@ func (req *Request) attemptLike(earlier *Attempt, to *routing.Destination) *Atte
 			Client: c.Client, Quarantine: c.Quarantine,
 		}
 	}
-	return a
 }
 
 // Backend returns the name of the cluster, or "".
@@ -117,7 +112,7 @@ func (a *Attempt) Sent() (times int, last string) {
 		return a.ProviderCalls, a.ProviderHost
 	}
 	if a.parts != nil {
-		return a.parts.sent()
+		return a.parts.times, a.parts.server
 	}
 	return a.delivery.Sent()
 }

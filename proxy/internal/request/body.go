@@ -180,6 +180,12 @@ func (b *Body) SetPayload(r *http.Request, p *payload.Request) error {
 	return err
 }
 
+// SetEdited is SetPayload for an edit of the payload of another Request, whose memory the caller holds.
+func (b *Body) SetEdited(r *http.Request, p payload.Request, edit payload.Edit) error {
+	p.Concat = b.concat
+	return b.SetPayload(r, p.With(edit))
+}
+
 // Hold closes a body when the others are released.
 func (b *Body) Hold(content *body.Body) { b.versions = append(b.versions, version{content: content}) }
 
@@ -237,18 +243,6 @@ func (b *Body) Release() {
 		v.content.Close()
 	}
 	b.Received, b.versions, b.scanned = nil, nil, nil
-}
-
-// Scope returns a function that frees the versions that are made from now on. It is for a link that sends many bodies, or
-// sends one after the chain has returned.
-func (b *Body) Scope() (release func()) {
-	earlier, scanned := len(b.versions), b.scanned
-	return func() {
-		for _, v := range b.versions[earlier:] {
-			v.content.Close()
-		}
-		b.versions, b.scanned = slices.Delete(b.versions, earlier, len(b.versions)), scanned
-	}
 }
 
 // PeekPrompt is Body.Peek for the operations that have a prompt. The bodies of others need not be in memory.

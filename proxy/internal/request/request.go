@@ -3,7 +3,7 @@
 // A Request has the facts that hold wherever it is sent: its client, route, operation and body. An Attempt has what holds for
 // one backend, so a fallback makes a new Attempt and has nothing to undo. A link that refuses a request returns an Error.
 //
-// These values belong to the goroutine that serves the request.
+// These values belong to the goroutine that serves the request. Each part of a list of prompts has its own.
 package request
 
 import (
@@ -63,6 +63,9 @@ type Request struct {
 
 	responseHeaders http.Header
 	cleanups        []func()
+	// work is nil unless a link waits for its end. admitted is nil unless the request is a part of another.
+	work     *work
+	admitted func()
 }
 
 // Listener is where a request has arrived. Work that outlives the request belongs to it.

@@ -131,7 +131,7 @@ func (d *deployment) takeCensus(now time.Duration) {
 	d.history = append(d.history, c)
 }
 
-// runsAPart reports whether a list of prompts is being served. Like any other request, it uses one engine at a time.
+// runsAPart reports whether a list of prompts is being served.
 func (d *deployment) runsAPart(r *request) bool {
 	return r.delivered > 0 && d.load(func(other *request) bool { return other == r }) > 0
 }

@@ -13,37 +13,39 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
 
-// maxHeld is the size up to which an answer that is no stream stays in memory until its last part has succeeded.
-const maxHeld = 8 << 20
-
 var (
-	// errPartFailed says that the response to the current part has the status of an error.
+	// errPartFailed says that the response to a part has the status of an error.
 	errPartFailed = errors.New("the server has failed a part of the list of prompts")
 	errNotJoined  = &request.Error{
 		Status: http.StatusBadGateway, Code: "answer_not_joined",
 		Message: "the list of prompts ran in parts, and the answer to one is incomplete, too large or of an unknown form; try again, or send shorter lists",
 	}
+	errOtherForm = errNotJoined.Because(errors.New("it has another form than the first"))
 )
 
-// joiner writes the responses to the parts as one.
+// joiner writes the responses to the parts as one, in their order.
 type joiner interface {
 	// begin turns to the response to the next part.
-	begin(*http.Response) error
+	begin(*part)
 	// copySome writes a little more of that response, and reports whether it has ended.
 	copySome(out *bytes.Buffer) (ended bool, err error)
 	// finish writes what follows the last part.
 	finish(out *bytes.Buffer)
 }
 
-// answer is the body of the response to a whole list. Reading it sends the further parts, so they stop when the client leaves,
-// and cannot pile up for one that does not read.
+// answer is the body of the response to a whole list. Reading it sends the further parts.
+//
+// The events of streams go out as they come, as those of an engine do. All else is joined in the order of the parts.
 type answer struct {
 	parts *parts
-	// current is nil between parts.
-	current *part
+	// head has the status and the headers of the first response. It and joiner are nil until then. streams is the joiner, or nil.
+	head    *http.Response
 	joiner  joiner
+	streams *streamJoiner
 	indexes indexes
-	streams bool
+	// current is the part that the joiner reads, or nil. failed is the response of errPartFailed.
+	current *part
+	failed  *http.Response
 
 	// out has what the client gets next, and err follows that.
 	out bytes.Buffer
@@ -52,26 +54,31 @@ type answer struct {
 	held, parsed memory
 }
 
-// join sends the first part, and returns the response to the whole list.
-func join(all *parts) (*http.Response, error) {
+// join sends the first parts, and returns the response to the whole list.
+func join(all *parts) (response *http.Response, err error) {
 	budget := all.req.Body.Budget
 	a := &answer{parts: all, held: memory{budget: budget}, parsed: memory{budget: budget}}
-	if err := a.beginPart(); err != nil {
-		return a.failBeforeResponse(err)
-	}
-	first := a.current.response
-	response := &http.Response{StatusCode: first.StatusCode, Header: first.Header.Clone(), ContentLength: -1, Body: a}
-	for _, name := range [...]string{"Content-Length", "Content-Digest", "Content-Md5", "Etag"} {
-		delete(response.Header, name)
-	}
-	if a.streams {
-		return response, nil
+	defer func() {
+		if response == nil || response.Body != io.ReadCloser(a) {
+			a.Close()
+		}
+	}()
+	for a.head == nil && err == nil {
+		err = a.advance()
 	}
 	// Without a stream, only the status can report a failure. So the response waits for all parts, as that of an engine does.
-	if err := a.hold(); err != nil {
-		return a.failBeforeResponse(err)
+	if err == nil && a.streams == nil {
+		err = a.hold()
 	}
-	if errors.Is(a.err, io.EOF) {
+	switch {
+	case errors.Is(err, errPartFailed):
+		return a.failed, nil
+	case err != nil:
+		return nil, err
+	}
+	response = a.head
+	response.ContentLength, response.Body = -1, a
+	if a.streams == nil && errors.Is(a.err, io.EOF) {
 		response.ContentLength = int64(a.out.Len())
 		response.Header.Set("Content-Length", strconv.Itoa(a.out.Len()))
 	}
@@ -80,72 +87,109 @@ func join(all *parts) (*http.Response, error) {
 
 // hold joins parts until the answer is complete, or has no more memory.
 func (a *answer) hold() error {
-	limit := min(maxHeld, a.held.budget.Total/16)
 	for hasMemory := true; hasMemory && a.err == nil; {
 		if err := a.advance(); err != nil {
 			return err
 		}
-		hasMemory = a.held.growTo(int64(a.out.Cap())) == nil && int64(a.out.Len()) < limit
+		hasMemory = a.held.growTo(int64(a.out.Cap())) == nil && int64(a.out.Len()) < heldLimit(a.held.budget)
 	}
 	return nil
-}
-
-// failBeforeResponse makes the failure of a part that of the list.
-func (a *answer) failBeforeResponse(err error) (*http.Response, error) {
-	defer a.Close()
-	if !errors.Is(err, errPartFailed) {
-		return nil, err
-	}
-	failed := a.current
-	a.current = nil // The caller closes its response.
-	return failed.response, nil
-}
-
-func (a *answer) beginPart() (err error) {
-	a.current, err = a.parts.sendNext()
-	if err != nil {
-		return err
-	}
-	if !a.current.succeeds() {
-		return errPartFailed
-	}
-	if a.joiner == nil {
-		a.chooseJoiner()
-	}
-	a.indexes.beginPart(a.current.prompts)
-	return a.joiner.begin(a.current.response)
-}
-
-func (a *answer) chooseJoiner() {
-	a.streams = sse.Is(a.current.response.Header)
-	if a.streams {
-		a.joiner = &streamJoiner{indexes: &a.indexes}
-	} else {
-		a.joiner = &documentJoiner{indexes: &a.indexes, memory: &a.parsed}
-	}
 }
 
 // advance takes one step, which can add to out.
 func (a *answer) advance() error {
-	if a.current == nil {
-		return a.beginPart()
-	}
-	partHasEnded, err := a.joiner.copySome(&a.out)
-	failure := a.current.attempt.StreamFailure()
-	a.parts.whole.Call.Failure = failure
+	all := a.parts
 	switch {
-	case !partHasEnded && err == nil:
+	case a.current != nil:
+		return a.copySome()
+	case all.areJoined():
+		a.finish()
 		return nil
-	case failure != nil && a.streams:
-		a.err = io.EOF // The error event of the part ends the stream.
-	case err != nil:
-		return err
-	case a.parts.left == 0:
-		a.joiner.finish(&a.out)
-		a.err = io.EOF
+	case len(all.open) > 0 && all.open[0].response != nil:
+		a.current = all.open[0]
+		a.indexes.beginPart(a.current.prompts)
+		a.joiner.begin(a.current)
+		return nil
 	}
-	a.endPart()
+	n, err := all.await()
+	if err != nil {
+		return err
+	}
+	return a.take(n)
+}
+
+// take handles the news of a part.
+func (a *answer) take(n news) error {
+	p, call := n.part, a.parts.whole.Call
+	if n.failure != nil && p.response == nil {
+		call.Failure = n.failure
+		a.parts.endAllBut(p) // Its error event is the last that the client gets.
+	}
+	switch {
+	case n.kind == began:
+		call.Begun = call.Begun || n.begun
+		p.stream.indexes = &indexes{first: p.from.first * a.parts.list.perPrompt}
+		return a.noteHead(n.response)
+	case n.kind == streamed:
+		return a.streams.copyBytes(&a.out, &p.stream, n.data)
+	case p.stream.indexes != nil:
+		return a.endPart(p, a.streams.endPart(&a.out, &p.stream, n.err))
+	case n.err != nil:
+		return n.err
+	case !succeeds(n.response):
+		call.Failure = n.failure
+		a.failed = a.parts.detach(p)
+		return errPartFailed
+	}
+	return a.noteHead(n.response)
+}
+
+// noteHead lets the first response decide the form of the answer.
+func (a *answer) noteHead(r *http.Response) error {
+	isStream := sse.Is(r.Header)
+	switch {
+	case a.head != nil && isStream != (a.streams != nil):
+		return errOtherForm
+	case a.head != nil:
+		return nil
+	case isStream:
+		a.streams = &streamJoiner{indexes: &a.indexes}
+		a.joiner = a.streams
+	default:
+		a.joiner = &documentJoiner{indexes: &a.indexes, memory: &a.parsed}
+	}
+	a.head = &http.Response{StatusCode: r.StatusCode, Header: r.Header.Clone()}
+	for _, name := range [...]string{"Content-Length", "Content-Digest", "Content-Md5", "Etag"} {
+		delete(a.head.Header, name)
+	}
 	return nil
+}
+
+func (a *answer) copySome() error {
+	p := a.current
+	partHasEnded, err := a.joiner.copySome(&a.out)
+	if !partHasEnded && err == nil {
+		return nil
+	}
+	a.current, a.parts.whole.Call.Failure = nil, p.attempt.StreamFailure()
+	return a.endPart(p, err)
+}
+
+// endPart follows the last bytes of a part. err says what was wrong with them.
+func (a *answer) endPart(p *part, err error) error {
+	a.parts.end(p)
+	if a.parts.whole.Call.Failure != nil && a.streams != nil {
+		a.parts.close()
+		a.err = io.EOF // The error event of the part ends the stream.
+		return nil
+	}
+	return err
+}
+
+func (a *answer) finish() {
+	a.joiner.finish(&a.out)
+	a.parts.whole.Call.Quarantine.Succeeded()
+	a.err = io.EOF
 }
 
 func (a *answer) Read(p []byte) (int, error) {
@@ -167,38 +211,35 @@ func (a *answer) Read(p []byte) (int, error) {
 
 // failInResponse ends an answer that has begun. A stream gets an error event, which tells more than a closed connection.
 func (a *answer) failInResponse(err error) {
-	defer a.endPart()
+	a.parts.close()
+	failure := a.closeFailed()
 	requestHasEnded := a.parts.message.Context().Err() != nil
-	if !a.streams || requestHasEnded {
+	if a.streams == nil || requestHasEnded {
 		// The error can wrap io.EOF, which would pass for the end of a complete answer.
 		a.err = errors.New(err.Error())
 		return
 	}
+	if failure == nil {
+		failure = a.parts.req.FailStream(err)
+	}
 	call := a.parts.whole.Call
-	call.Failure = a.describe(err)
-	a.out.Write(call.Dialect.ErrorEvent(*call.Failure))
+	call.Failure = failure
+	a.out.Write(call.Dialect.ErrorEvent(*failure))
 	a.err = io.EOF
 }
 
-func (a *answer) describe(err error) *inference.Failure {
-	if !errors.Is(err, errPartFailed) {
-		return a.parts.req.FailStream(err)
+// closeFailed returns what the response of a failed part says, or nil if there is none.
+func (a *answer) closeFailed() *inference.Failure {
+	if a.failed == nil {
+		return nil
 	}
-	text, response := engine.Refusal(a.current.response)
-	a.current.response = response
+	text, response := engine.Refusal(a.failed)
+	_ = response.Body.Close() // Nobody reads the rest.
 	return inference.ReadError(response.StatusCode, text)
 }
 
-func (a *answer) endPart() {
-	if a.current != nil {
-		a.current.end()
-		a.current = nil
-	}
-}
-
 func (a *answer) Close() error {
-	a.endPart()
-	a.parts.release()
+	a.parts.close()
 	a.held.release()
 	a.parsed.release()
 	return nil

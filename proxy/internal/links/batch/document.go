@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"errors"
 	"io"
-	"net/http"
 
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
@@ -31,10 +30,7 @@ type documentJoiner struct {
 	usage     usageSum
 }
 
-func (j *documentJoiner) begin(r *http.Response) error {
-	j.parser = newParser(r.Body, j.memory)
-	return nil
-}
+func (j *documentJoiner) begin(p *part) { j.parser = newParser(p.response.Body, j.memory) }
 
 func (j *documentJoiner) copySome(out *bytes.Buffer) (ended bool, err error) {
 	kind, value, err := j.parser.next()
@@ -67,7 +63,7 @@ func (j *documentJoiner) addEnvelope(object []byte) {
 func (j *documentJoiner) writeAnswer(out *bytes.Buffer, answer []byte, isChoice bool) error {
 	switch {
 	case j.answers > 0 && isChoice != j.inChoices:
-		return errNotJoined.Because(errors.New("it has another form than the first"))
+		return errOtherForm
 	case j.answers > 0:
 		out.WriteByte(',')
 	case isChoice:

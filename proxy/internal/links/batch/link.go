@@ -3,9 +3,9 @@
 // An engine starts a sequence for each answer to each prompt, and serves sequences in their order of arrival. So a list of a
 // thousand prompts would pass the queue of the data plane as one request, and then keep all others waiting in the engine.
 //
-// The parts run one after another. Each passes the later links with an attempt of its own: it waits for its slots, selects a
-// server, and is retried alone. The earlier links and the client see one request and one answer. So the list is charged
-// once, and a fallback gets all of it or nothing.
+// The parts run at the same time, on any servers, and only the next one waits in the queue. Each passes the later links as a
+// request of its own: it waits for its slots, selects a server, and is retried alone. The earlier links and the client see one
+// request and one answer. So the list is charged once, and a fallback gets all of it or nothing.
 package batch
 
 import (
@@ -50,10 +50,10 @@ func New(queues Queues) link.Func {
 				return next(req, attempt, r)
 			}
 			room := func() queue.Room { return queues.Room(attempt.Backend(), req.Client.Accounts.Priority()) }
-			if fits(sequences, room()) || !req.Operation().CanSplit(p) {
+			if !t.IsQueued() || fits(sequences, room()) || !req.Operation().CanSplit(p) {
 				return next(req, attempt, r)
 			}
-			return join(newParts(req, attempt, r, p, room, next))
+			return join(newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), room), next))
 		}
 	}
 }

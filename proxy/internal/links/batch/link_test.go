@@ -2,6 +2,7 @@ package batch
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -9,6 +10,7 @@ import (
 	"net/http/httptest"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"testing/iotest"
 
@@ -26,7 +28,11 @@ const budget = 64 << 10
 
 var errBusy = &request.Error{Status: http.StatusTooManyRequests, Code: "queue_timeout", Message: "busy"}
 
-// bed runs the link before a script.
+type listener struct{ sync.WaitGroup }
+
+func (*listener) Context() context.Context { return context.Background() }
+
+// bed runs the link before a script. That has no queue to admit a part, so each is sent when the last has ended.
 type bed struct {
 	room queue.Room
 	// script has the response to each part, and the last one repeats. "busy" is a refusal of the queue, and "400 " a status.
@@ -64,13 +70,15 @@ func (b *bed) respond(_ *request.Request, attempt *request.Attempt, r *http.Requ
 func (b *bed) ask(t *testing.T, path, text string) (status int, answer string, err error) {
 	t.Helper()
 	memory := &body.Budget{Each: budget / 2, Total: budget}
+	var background listener
 	t.Cleanup(func() {
+		background.Wait()
 		if memory.Used() != 0 {
 			t.Errorf("%d bytes are still in use", memory.Used())
 		}
 	})
 	r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, path, strings.NewReader(text))
-	req := &request.Request{Config: &request.Config{Table: &routing.Table{}}, Usage: &request.Usage{}}
+	req := &request.Request{Listener: &background, Config: &request.Config{Table: &routing.Table{}}, Usage: &request.Usage{}}
 	req.Config.Latest = func() *request.Config { return req.Config }
 	req.Begin(r)
 	req.SetTarget(r.Method, path)
@@ -80,7 +88,9 @@ func (b *bed) ask(t *testing.T, path, text string) (status int, answer string, e
 	attempt.Sequences = 1
 	attempt.Call = &engine.Call{Operation: *req.Operation()}
 
-	response, err := New(b)(link.Target{Config: req.Config, Destination: attempt.Destination}, b.respond)(req, attempt, r)
+	target := link.Target{Kind: link.Balanced, Config: req.Config, Destination: attempt.Destination, Cluster: &routing.Cluster{}}
+	target.Cluster.Balancing.Queue.RequestsPerServer = b.room.Most
+	response, err := New(b)(target, b.respond)(req, attempt, r)
 	req.Body.Release()
 	if err != nil {
 		return 0, "", err
@@ -110,10 +120,12 @@ func TestWeightsAndParts(t *testing.T) {
 		"embeddings":          {twoSlots, "/v1/embeddings", `{"input":["a","b","c"]}`, `=1+0`},
 		"no JSON":             {twoSlots, "", `{`, `=1+0`},
 		"a list that fits":    {queue.Room{Most: 2}, "", `{"prompt":["a","b"]}`, `["a","b"]=2+0`},
-		"a heavy list":        {twoSlots, "", `{"prompt":[ [1] , [2,3] , [4] ]}`, `[[1] , [2,3]]=2+1 [[4]]=1+0`},
+		"a heavy list":        {twoSlots, "", `{"prompt":[ [1] , [2,3] , [4] ]}`, `[[1]]=1+2 [[2,3]]=1+1 [[4]]=1+0`},
+		"short answers":       {twoSlots, "", `{"max_tokens":0,"prompt":[ [1] , [2,3] , [4] ]}`, `[[1] , [2,3]]=2+1 [[4]]=1+0`},
+		"answers without end": {twoSlots, "", `{"max_tokens":-1,"prompt":["a","b","c"]}`, `["a"]=1+2 ["b"]=1+1 ["c"]=1+0`},
 		"heavy prompts":       {twoSlots, "", `{"prompt":["a","b"],"n":3}`, `["a"]=3+3 ["b"]=3+0`},
-		"few slots are free":  {queue.Room{Most: 3, Free: 1}, "", `{"prompt":["a","b"],"n":2}`, `["a"]=2+2 ["b"]=2+0`},
-		"no slot is free":     {queue.Room{Most: 8}, "", `{"prompt":[` + strings.Repeat(`"",`, 8) + `""]}`, `["",""]=2+7 ["",""]=2+5 ["",""]=2+3 ["",""]=2+1 [""]=1+0`},
+		"few slots are free":  {queue.Room{Most: 3, Free: 1}, "", `{"max_tokens":1,"prompt":["a","b"],"n":2}`, `["a"]=2+2 ["b"]=2+0`},
+		"no slot is free":     {queue.Room{Most: 8}, "", `{"max_tokens":1,"prompt":[` + strings.Repeat(`"",`, 8) + `""]}`, `["",""]=2+7 ["",""]=2+5 ["",""]=2+3 ["",""]=2+1 [""]=1+0`},
 		"it cannot be joined": {twoSlots, "", `{"prompt":["a","b","c"],"rid":"x"}`, `["a","b","c"]=3+0`},
 	} {
 		b := &bed{room: c.room, script: []string{oneChoice}}
@@ -150,12 +162,22 @@ func TestTwoPartsGetOneAnswer(t *testing.T) {
 			events(`{"choices":[{"index":0}],"usage":{"total_tokens":2}}`), "",
 			events(`{"choices":[{"index":0}],"usage":{"total_tokens":2}}`, `{"choices":[{"index":1}],"usage":{"total_tokens":2}}`),
 		},
-		"a stream without choices and blank lines": {`data: {"index":0}`, ": ping\n" + `data:{"index":0}`, events(`{"index":0}`) + ": ping\n" + events(`{"index":1}`)},
+		"a stream without choices and blank lines": {`data: {"index":0}`, `data:{"index":0}`, events(`{"index":0}`, `{"index":1}`)},
 	} {
-		_, got, err := withOneSlot(c.first, cmp.Or(c.second, c.first)).ask(t, completions, `{"prompt":["a","b"]}`)
-		if got != c.want || err != nil {
-			t.Errorf("%s: error %v\n got %q\nwant %q", name, err, got, c.want)
+		// With best_of, only the answers show how many each prompt gets.
+		for _, list := range []string{`{"prompt":["a","b"],"best_of":3}`, fmt.Sprintf(`{"prompt":["a","b"],"n":%d}`, 1+strings.Count(c.first, `"index":1`))} {
+			_, got, err := withOneSlot(c.first, cmp.Or(c.second, c.first)).ask(t, completions, list)
+			if got != c.want || err != nil {
+				t.Errorf("%s, for %s: error %v\n got %q\nwant %q", name, list, err, got, c.want)
+			}
 		}
+	}
+}
+
+func TestACommentNeedsNoBlankLineToPass(t *testing.T) {
+	_, got, err := withOneSlot(`data: {"index":0}`, ": ping\n"+`data:{"index":0}`).ask(t, completions, `{"prompt":["a","b"]}`)
+	if want := events(`{"index":0}`) + ": ping\n" + events(`{"index":1}`); got != want || err != nil {
+		t.Errorf("got %q with the error %v, want %q", got, err, want)
 	}
 }
 
@@ -192,11 +214,13 @@ func TestAFailedPartEndsAStreamWithOneErrorEvent(t *testing.T) {
 		events(oneChoice):         errNotJoined.Code,
 		oneChoice:                 errNotJoined.Code,
 	} {
-		b := withOneSlot(events(oneChoice, doneData), second)
-		_, got, err := b.ask(t, completions, threePrompts)
-		last := got[strings.LastIndex(got, "data: "):]
-		if err != nil || !strings.Contains(last, want) || strings.Count(got, `{"error"`) != 1 || len(b.sent) != 2 {
-			t.Errorf("%q: got %q with the error %v, after %s", second, got, err, b.sent)
+		for _, list := range []string{threePrompts, `{"prompt":["a","b","c"],"best_of":2}`} {
+			b := withOneSlot(events(oneChoice, doneData), second)
+			_, got, err := b.ask(t, completions, list)
+			last := got[strings.LastIndex(got, "data: "):]
+			if err != nil || !strings.Contains(last, want) || strings.Count(got, `{"error"`) != 1 || len(b.sent) != 2 {
+				t.Errorf("%q for %s: got %q with the error %v, after %s", second, list, got, err, b.sent)
+			}
 		}
 	}
 }

@@ -9,8 +9,8 @@ import (
 
 // indexes numbers the answers to all parts in one row. An engine begins at 0 in each part.
 //
-// The request does not say how many answers a prompt gets, because engines differ in which of n, n_cmpl and best_of they obey.
-// So a part begins after the highest index that has been seen.
+// A request does not always say how many answers a prompt gets. So a part that is joined in its order begins after the highest
+// index that has been seen.
 type indexes struct{ first, next int64 }
 
 func (x *indexes) beginPart(prompts int64) {

@@ -6,129 +6,222 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
-// parts cuts a list of prompts into requests, and sends them.
+// parts sends the parts of a list, and follows them. It belongs to the goroutine that reads the answer, so the parts stop when the
+// client leaves, and cannot pile up for one that does not read.
 type parts struct {
 	req *request.Request
 	// whole is the attempt that the earlier links know, and message their request with the whole list.
 	whole   *request.Attempt
 	message *http.Request
-	room    func() queue.Room
 	next    link.Handler
+	list    *list
+	shelf   shelf
 
-	// content keeps the payload in memory after the chain has returned.
-	content *body.Body
-	payload *payload.Request
-	member  payload.Member
-	// unsent has the prompts that no part has had yet. They are left in number, and each starts perPrompt sequences.
-	unsent          payload.List
-	left, perPrompt int64
-	// started is when the first part went to its server, or zero.
-	started time.Time
+	news   chan news
+	closed chan struct{}
+	// open are the parts that have not been joined, in their order. running counts those that have slots, and waiting is the
+	// one that has none yet, or nil.
+	open    []*part
+	running int
+	waiting *part
+	// latest is the ticket of the last part that was admitted. started says that there is such a part.
+	latest  *queue.Ticket
+	started bool
+	// isSetBack says that no part is sent until one has ended.
+	isSetBack bool
 }
 
-// part is a request with some of the prompts, whose response has begun.
+// part is a request with some of the prompts.
 type part struct {
-	prompts  int64
-	attempt  *request.Attempt
+	// from is the rest of the list before the part was taken from it.
+	from    rest
+	prompts int64
+	// isEarly says that it was sent while others ran.
+	isEarly bool
+	// attempt belongs to the sender until the part has ended.
+	attempt *request.Attempt
+	cancel  context.CancelFunc
+	kept    keeping
+	// counted is how many times the whole attempt knows it to have been sent.
+	counted int
+	// response is set when it has ended with one that is left to read.
 	response *http.Response
-	cancel   context.CancelFunc
+	stream   stream
+	// isOver says that it is no longer open.
+	isOver bool
 }
 
-func newParts(req *request.Request, whole *request.Attempt, r *http.Request, p *payload.Request, room func() queue.Room, next link.Handler) *parts {
+func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *list, next link.Handler) *parts {
 	whole.NeedPlainResponse(r)
-	whole.Call.Quarantine.Identify() // This takes the body of the client, which later parts no longer have.
-	o := req.Operation()
-	member, _ := o.BatchMember(p)
-	return &parts{
-		req: req, whole: whole, message: r, room: room, next: next,
-		content: body.Of(r).Clone(), payload: p, member: member,
-		unsent: p.List(member), left: o.Prompts(p), perPrompt: o.SequencesPerPrompt(p),
+	whole.Call.Quarantine.Identify() // This takes the body of the client, which the parts do not have.
+	all := &parts{req: req, whole: whole, message: r, next: next, list: l, news: make(chan news), closed: make(chan struct{})}
+	all.shelf.budget = req.Body.Budget
+	return all
+}
+
+func (all *parts) areJoined() bool { return len(all.open) == 0 && all.list.rest.count == 0 }
+
+// await sends the next part if it is time for that, and returns the next news of any part.
+func (all *parts) await() (news, error) {
+	for {
+		if err := context.Cause(all.message.Context()); err != nil {
+			return news{}, err
+		}
+		all.sendNext()
+		n := all.receive()
+		if n.kind == panicked {
+			panic(n.err) // Here net/http logs it, and it ends only this request.
+		}
+		if n.part.isOver {
+			n.discard()
+			continue
+		}
+		all.report(n)
+		if isOwn := all.follow(n); !isOwn {
+			return n, nil
+		}
 	}
 }
 
-// nextSize returns the number of prompts for the next part.
-//
-// A part takes the slots that are free now. If it always waited for all slots of a server, one long chat would leave the others
-// idle. If none are free, it waits for a quarter: with less, a list would crawl on a busy model.
-func (all *parts) nextSize() int64 {
-	room := all.room()
-	slots := room.Free
-	switch {
-	case room.Most == 0: // The queue has been removed.
-		return all.left
-	case slots == 0:
-		slots = room.Most / 4
+func (all *parts) receive() news {
+	if all.running == 0 {
+		defer all.req.PauseTimeout()()
 	}
-	return min(max(1, int64(min(slots, maxWeight))/all.perPrompt), all.left)
+	return <-all.news
 }
 
-// sendNext sends the next part, unless the request has ended.
-func (all *parts) sendNext() (*part, error) {
-	if err := context.Cause(all.message.Context()); err != nil {
-		return nil, err
-	}
-	p := &part{prompts: all.nextSize(), attempt: all.req.NewPart(all.whole)}
-	all.left -= p.prompts
-	p.attempt.Sequences = weight(p.prompts * all.perPrompt)
-	p.attempt.LaterSequences = min(weight(all.left*all.perPrompt), maxWeight-p.attempt.Sequences)
-	p.attempt.Call.Quarantine.Partial = all.left > 0
-
-	// Links derive contexts that they never cancel. Those of a long list would pile up in that of the request.
-	ctx, cancel := context.WithCancel(all.message.Context())
-	response, err := all.send(ctx, p)
-	if err != nil {
-		cancel()
-		return nil, err
-	}
-	p.response, p.cancel = response, cancel
-	return p, nil
-}
-
-func (all *parts) send(ctx context.Context, p *part) (*http.Response, error) {
-	bodies := &all.req.Body
-	release := bodies.Scope()
-	defer release()
-	bodies.Hold(all.content.Clone()) // A part that waits counts with the memory of its list.
-	// Other requests have freed their body when their response begins. A list still has it, and so can be evicted.
-	bodies.Budget.Claim().SetState(pool.Busy)
-
-	r := all.message.Clone(ctx)
-	prompts := slices.Concat([]byte("["), all.unsent.Take(int(p.prompts)), []byte("]"))
-	if err := bodies.SetPayload(r, all.payload.With(payload.Edit{Member: all.member, Value: prompts})); err != nil {
-		return nil, err
-	}
-	response, err := all.next(all.req, p.attempt, r)
-	all.report(p)
-	return response, err
-}
-
-// report tells the earlier links what the start of a part means for the whole list.
-func (all *parts) report(p *part) {
-	all.whole.Call.Failure, all.whole.Call.Begun = p.attempt.Call.Failure, p.attempt.Call.Begun
-	usage := all.req.Usage
-	if all.started.IsZero() {
-		all.started = usage.Sent
+func (all *parts) sendNext() {
+	isHeldBack := all.running > 0 && all.isSetBack || len(all.open) > 0 && all.shelf.isFull()
+	if all.waiting != nil || all.list.rest.count == 0 || isHeldBack {
 		return
 	}
-	// An engine has worked since the first part, so the list is not free if its client leaves while a later part waits.
-	usage.Sent, usage.Abandoned = all.started, false
+	p := &part{from: all.list.rest, prompts: all.list.nextSize(all.running > 0), isEarly: all.running > 0}
+	if p.prompts == 0 {
+		return
+	}
+	whole, prompts := all.list.payload, all.list.take(p.prompts)
+	// Links derive contexts that they never cancel. Those of a long list would pile up in that of the request.
+	ctx, cancel := context.WithCancel(all.message.Context())
+	s := &sender{part: p, list: all.message.Context(), passesOn: all.list.isCertain, news: all.news, closed: all.closed}
+	s.req = all.newRequest(p, s.tellAdmitted)
+	p.attempt, p.cancel = s.req.Attempt, cancel
+	p.kept.begin(&all.shelf, all.list.repeated)
+	all.open, all.waiting = append(all.open, p), p
+	all.latest.HandOnRest()
+	r := all.message.Clone(ctx)
+	all.req.Go(func() { s.run(r, whole, prompts, all.next) })
 }
 
-// release frees the list. No part may be sent after that.
-func (all *parts) release() { all.content.Close() }
+func (all *parts) newRequest(p *part, admitted func()) *request.Request {
+	req := all.req.NewPart(all.whole, admitted)
+	attempt, l := req.Attempt, all.list
+	attempt.Sequences = weight(p.prompts * l.perPrompt)
+	attempt.LaterSequences = min(weight(l.rest.count*l.perPrompt), maxWeight-attempt.Sequences)
+	attempt.Call.Quarantine.Partial = true
+	if !all.started {
+		// The first part reserves the tokens of all. That uses the request of the list, which does nothing but wait meanwhile.
+		req.Usage.Limits = all.req.Usage.Limits
+	}
+	req.Body.Hold(l.content.Clone()) // A part that waits counts with the memory of its list.
+	// Other requests have freed their body when their response begins. A list still has it, and so can be evicted.
+	req.Body.Budget.Claim().SetState(pool.Busy)
+	return req
+}
 
-// end frees the slots of a part, and stops its engine if that still works.
-func (p *part) end() {
-	_ = p.response.Body.Close() // Nobody reads any more.
+// report tells the earlier links what some news means for the whole list.
+func (all *parts) report(n news) {
+	req, p := all.req, n.part
+	if n.kind == admitted {
+		n.times = 1 // If the list ends early, this is the last that it hears of the part.
+	}
+	all.whole.NoteParts(n.times-p.counted, n.server)
+	p.counted = n.times
+	if n.kind == began || n.kind == ended {
+		req.Log.Record = n.pair
+	}
+	if p == all.waiting && !p.isEarly {
+		req.Log.QueueDuration += n.queueDuration
+	}
+	// Once an engine has worked on a part, the list is not free if its client leaves while a later one waits.
+	if !all.started {
+		req.Usage.Sent, req.Usage.Abandoned = time.Now(), n.abandoned
+	}
+}
+
+// follow notes what a part does, and reports whether that is of no concern to the answer.
+func (all *parts) follow(n news) (isOwn bool) {
+	p, wasWaiting := n.part, n.part == all.waiting
+	switch {
+	case n.kind == admitted:
+		all.waiting, all.latest, all.started = nil, n.ticket, true
+		all.running++
+		if all.list.rest.count == 0 {
+			all.list.release()
+		}
+		return true
+	case n.kind != ended:
+		return false
+	}
+	p.response = n.response
+	if !wasWaiting {
+		all.running--
+		all.isSetBack = false
+		return false
+	}
+	all.waiting = nil
+	if n.err == nil || !p.isEarly {
+		return false
+	}
+	// It may have lacked only the slots or the memory that the other parts have.
+	all.list.rest, all.isSetBack = p.from, true
+	all.end(p)
+	return true
+}
+
+// end frees what a part has, and stops its engine if that still works.
+func (all *parts) end(p *part) {
+	if p.response != nil {
+		_ = p.response.Body.Close() // Nobody reads any more.
+	}
 	p.cancel()
+	all.detach(p)
 }
 
-func (p *part) succeeds() bool { return p.response.StatusCode/100 == 2 }
+// detach forgets a part, and leaves its response to the caller.
+func (all *parts) detach(p *part) *http.Response {
+	p.kept.end()
+	p.isOver = true
+	if i := slices.Index(all.open, p); i >= 0 {
+		all.open = slices.Delete(all.open, i, i+1)
+	}
+	return p.response
+}
+
+// endAllBut ends the other parts, and sends no further one. The part can be nil.
+func (all *parts) endAllBut(kept *part) {
+	// The one that waits is first, or it would get the slots of the others.
+	for _, p := range slices.Backward(slices.Clone(all.open)) {
+		if p != kept {
+			all.end(p)
+		}
+	}
+	all.list.rest.count = 0
+}
+
+// close ends all parts. It does not wait for them, because a call to prefill or decode can go on for long.
+func (all *parts) close() {
+	select {
+	case <-all.closed:
+		return
+	default:
+	}
+	close(all.closed)
+	all.endAllBut(nil)
+	all.list.release()
+}

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/tidwall/gjson"
+	"github.com/tidwall/sjson"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
@@ -40,6 +41,13 @@ func expectJoinedTwice(t *testing.T, e recorded.Engine, c recorded.Call, o *infe
 	member, _ := o.BatchMember(p)
 	list, sequences := p.Raw(member), o.Sequences(p)
 	twice := p.With(payload.Edit{Member: member, Value: slices.Concat(list[:len(list)-1], []byte(","), list[1:])})
+	for _, limit := range o.Limits { // Only a list of short answers has parts with several prompts.
+		one := "1"
+		if limit.Inner != "" {
+			one, _ = sjson.Set(string(twice.Raw(limit.Member)), limit.Inner, 1)
+		}
+		twice = twice.With(payload.Edit{Member: limit.Member, Value: []byte(one)})
+	}
 	b := &bed{room: queue.Room{Most: int(sequences), Free: int(sequences)}, script: []string{c.Answer.Body}}
 	_, got, err := b.ask(t, c.Path, string(twice.Data))
 	if err != nil || len(b.sent) != 2 || strings.Count(got, doneData) != strings.Count(c.Answer.Body, doneData) {

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net/http"
 
 	"github.com/tidwall/gjson"
 	"github.com/tidwall/sjson"
@@ -20,66 +19,84 @@ const doneData = "[DONE]"
 // vLLM and SGLang end a stream with an event that has the usage and no choices. These events are summed. A usage beside a
 // choice, as llama.cpp sends it, is that of this one answer, and stays.
 type streamJoiner struct {
+	// indexes are those of the parts that are joined in their order.
 	indexes *indexes
 	// identity has the members that all events take from the first one.
 	identity map[string]string
 	usage    usageSum
-	// usageEvent is the data of the last event that had only the usage, and endsWithDone says that a part has sent [DONE].
-	usageEvent   []byte
-	endsWithDone bool
+	// usageEvent is the data of the last event that had only the usage.
+	usageEvent []byte
+	// endsWithDone says that a part has sent [DONE], and lacksDone that one has ended without.
+	endsWithDone, lacksDone bool
 
-	// These are for the current part.
-	source    io.Reader
-	buffer    [4 << 10]byte
-	splitter  sse.Splitter
-	partUsage []byte
-	partDone  bool
+	// current is the part that copySome reads.
+	current *part
+	buffer  [4 << 10]byte
 }
 
-func (j *streamJoiner) begin(r *http.Response) error {
-	if !sse.Is(r.Header) {
-		return errNotJoined.Because(errors.New("it is no stream"))
-	}
-	j.source, j.splitter, j.partUsage, j.partDone = r.Body, sse.Splitter{}, nil, false
-	return nil
+// stream is what a streamJoiner knows of one part.
+type stream struct {
+	indexes  *indexes
+	splitter sse.Splitter
+	usage    []byte
+	isDone   bool
 }
+
+func (j *streamJoiner) begin(p *part) { j.current, p.stream.indexes = p, j.indexes }
 
 func (j *streamJoiner) copySome(out *bytes.Buffer) (ended bool, err error) {
-	n, readErr := j.source.Read(j.buffer[:])
-	err = j.splitter.Split(j.buffer[:n], func(e sse.Event) error {
-		j.copyEvent(out, e)
-		return nil
-	})
-	switch {
-	case err != nil:
-		return false, errNotJoined.Because(err)
-	case errors.Is(readErr, io.EOF):
-		return true, j.endPart(out)
-	case readErr != nil:
-		return false, errNotJoined.Because(readErr)
-	case sse.OnlyComments(j.splitter.Rest()): // A comment that keeps the connection open can lack its blank line.
-		out.Write(j.splitter.Rest())
-		j.splitter = sse.Splitter{}
+	s := &j.current.stream
+	n, readErr := j.current.response.Body.Read(j.buffer[:])
+	if err := j.copyBytes(out, s, j.buffer[:n]); err != nil || readErr == nil {
+		return false, err
 	}
-	return false, nil
+	return true, j.endPart(out, s, unlessEOF(readErr))
 }
 
-func (j *streamJoiner) endPart(out *bytes.Buffer) error {
-	// The last event can lack its blank line too.
-	if rest := bytes.TrimSpace(j.splitter.Rest()); len(rest) > 0 {
-		j.copyEvent(out, append(rest, "\n\n"...))
+func (j *streamJoiner) copyBytes(out *bytes.Buffer, s *stream, data []byte) error {
+	err := s.splitter.Split(data, func(e sse.Event) error {
+		j.copyEvent(out, s, e)
+		return nil
+	})
+	if err != nil {
+		return errNotJoined.Because(err)
 	}
-	if j.endsWithDone && !j.partDone {
-		return errNotJoined.Because(errors.New("it has ended without " + doneData))
+	// A comment that keeps the connection open can lack its blank line.
+	if sse.OnlyComments(s.splitter.Rest()) {
+		out.Write(s.splitter.Rest())
+		s.splitter = sse.Splitter{}
 	}
-	j.usage.add(j.partUsage)
 	return nil
 }
 
-func (j *streamJoiner) copyEvent(out *bytes.Buffer, e sse.Event) {
+// endPart follows the last bytes of a part. readErr is nil if they are complete.
+func (j *streamJoiner) endPart(out *bytes.Buffer, s *stream, readErr error) error {
+	if readErr != nil {
+		return errNotJoined.Because(readErr)
+	}
+	// The last event can lack its blank line too.
+	if rest := bytes.TrimSpace(s.splitter.Rest()); len(rest) > 0 {
+		j.copyEvent(out, s, append(rest, "\n\n"...))
+	}
+	j.lacksDone = j.lacksDone || !s.isDone
+	if j.endsWithDone && j.lacksDone {
+		return errNotJoined.Because(errors.New("it has ended without " + doneData))
+	}
+	j.usage.add(s.usage)
+	return nil
+}
+
+func unlessEOF(err error) error {
+	if errors.Is(err, io.EOF) {
+		return nil
+	}
+	return err
+}
+
+func (j *streamJoiner) copyEvent(out *bytes.Buffer, s *stream, e sse.Event) {
 	data := e.Data()
 	if string(data) == doneData {
-		j.partDone, j.endsWithDone = true, true
+		s.isDone, j.endsWithDone = true, true
 		return
 	}
 	event := gjson.ParseBytes(data)
@@ -89,13 +106,13 @@ func (j *streamJoiner) copyEvent(out *bytes.Buffer, e sse.Event) {
 		out.Write(e)
 	case choices > 0:
 		for i := range choices {
-			data = j.indexes.shift(data, fmt.Sprintf("choices.%d.index", i))
+			data = s.indexes.shift(data, fmt.Sprintf("choices.%d.index", i))
 		}
 		writeEvent(out, j.identify(data))
 	case event.Get("index").Exists(): // The own APIs of SGLang and llama.cpp have no choices.
-		writeEvent(out, j.indexes.shift(data, "index"))
+		writeEvent(out, s.indexes.shift(data, "index"))
 	case usage.IsObject():
-		j.partUsage, j.usageEvent = []byte(usage.Raw), j.identify(bytes.Clone(data))
+		s.usage, j.usageEvent = []byte(usage.Raw), j.identify(bytes.Clone(data))
 	default:
 		out.Write(e)
 	}

@@ -47,16 +47,21 @@ func mayUseModel(req *request.Request, r *http.Request) bool {
 	return req.Operation().Work != inference.NoWork || req.Client.MayUpgrade && request.IsWebSocket(r.Header)
 }
 
-// admit returns when the request is within the limit of an account, and counts it there until its end.
+// admit returns when the request is within the limit of an account, and counts it there until the engines are done with it.
 func admit(queues *queue.Queues, a account.Account, req *request.Request, attempt *request.Attempt, r *http.Request) error {
-	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: a.MaxOpen(), Timeout: graceTime}
+	// A client can also replace a waiting request before the data plane has seen it leave.
+	limit := balancing.Queue{RequestsPerServer: a.MaxOpen(), MaxWaiting: 2 * a.MaxOpen(), Timeout: graceTime}
 	if a.OnLimit == tokenpolicy.Queue {
 		limit.MaxWaiting, limit.Timeout = int(a.QueueLength), time.Duration(a.QueueSeconds)*time.Second
 	}
 	key := a.Counter(attempt.Backend(), attempt.ToModel(), req.Body.Scanned())
 	counter := queue.Limit{Name: key.Owner + "\n" + key.Part, Queue: limit, Owner: pool.OwnerOf(attempt.Backend())}
-	ticket := queues.EnterLimit(counter, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority()})
-	req.AtEnd(ticket.Leave)
+	ticket := queues.EnterLimit(counter, queue.Request{Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Ended: req.Context.Done()})
+	if a.OnLimit == tokenpolicy.Warn {
+		req.AtEnd(ticket.Leave) // Abandoned work is no reason to refuse a request, and so none to warn.
+	} else {
+		req.AfterWork(ticket.Leave)
+	}
 	switch {
 	case ticket.Admitted():
 		return nil

@@ -30,7 +30,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		if err != nil {
 			return nil, err
 		}
-		model := pair.Model{Settings: settings, Budget: req.Body.Budget, Series: req.Usage.Series.Roles(), Go: req.Listener.Go}
+		model := pair.Model{Settings: settings, Budget: req.Body.Budget, Series: req.Usage.Series.Roles(), Go: req.Go}
 		paired, err := model.Begin(attempt.Call, r, p)
 		if refusal, refused := errors.AsType[*pair.Refusal](err); refused {
 			return nil, &request.Error{Status: refusal.Status, Code: refusal.Code, Message: refusal.Message}

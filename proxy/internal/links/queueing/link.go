@@ -92,6 +92,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if err := l.reserveTokens(req, attempt, r); err != nil {
 			return nil, err
 		}
+		req.NoteAdmitted()
 		attempt.UseLatestServers(req.Config)
 		return next(req, attempt, r)
 	}
