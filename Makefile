@@ -90,6 +90,7 @@ unit-short: need-redis need-python ## Test all packages that need no API server,
 unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
 	$(GOTEST) -run='^TestSimulation$$' ./plan
+	$(GOTEST) -run='OrdinaryDays|Size' ./proxy/internal/simulation
 	promtool test rules config/*/rules_test.yaml
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.

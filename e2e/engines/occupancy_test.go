@@ -57,10 +57,19 @@ func TestOccupancy(t *testing.T) {
 		}
 		for what, load := range map[string]struct{ promptTokens, running int }{"its slots are full": {4, 3}, "its cache is full": {400, 2}} {
 			var calls []*call
+			before := s.read(t, signal)
 			for number := range 7 {
 				calls = append(calls, s.begin(t, recorded.Request{API: "completions"}, realengine.UncachedCompletion(number, load.promptTokens, 100)))
 			}
 			await(what, load.running, len(calls)-load.running)
+			gangwaytesting.Eventually(t, "its counters show the work", func(context.Context) error {
+				// Only generated tokens can make the output more than the number of calls.
+				got := s.read(t, signal)
+				if !got.CountsOutput || got.Input <= before.Input || got.Output <= before.Output+float64(len(calls)) {
+					return fmt.Errorf("got %+v after %+v", got, before)
+				}
+				return nil
+			})
 			for _, c := range calls {
 				c.leave()
 			}

@@ -2,6 +2,7 @@ package autoscaler
 
 import (
 	"fmt"
+	"strings"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/autoscale"
@@ -20,20 +21,28 @@ type goal struct {
 }
 
 // goalOf keeps the default that the status has while there is no news of the size. A missing data plane could be the one
-// that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known.
+// that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known. But a model that
+// sleeps has no traffic that a measurement could hold for, and must not wake with the replicas of its last job.
 func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) goal {
 	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
 	hasNews := replica.Slots > 0 && seen.Complete && seen.Serving > 0
+	storedIsMeasured := strings.HasSuffix(a.Status.TargetRequestsSource, demand.Measured.Describe())
 	switch {
 	case a.Spec.TargetRequests > 0:
 		return goal{int(a.Spec.TargetRequests), fromSpec, replica}
+	case storedIsMeasured && seen.Asleep:
+		return defaultGoal(demand.Guess)
 	case hasStoredDefault && !hasNews:
 		return goal{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
 	case replica.IsKnown():
-		return goal{autoscale.DefaultTarget(replica), "three quarters of " + describeReplica(replica), replica}
+		return defaultGoal(replica)
 	default:
 		return goal{replica: replica}
 	}
+}
+
+func defaultGoal(replica demand.Size) goal {
+	return goal{autoscale.DefaultTarget(replica), "three quarters of " + describeReplica(replica), replica}
 }
 
 func describeReplica(size demand.Size) string {

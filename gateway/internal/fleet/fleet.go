@@ -137,7 +137,7 @@ func (v *View) Advise(ctx context.Context, message *exchange.Message) (demand.Re
 			if routed.hasQueue {
 				a = demand.Advise(planes, node[0]+"/"+node[2], key)
 			}
-			a.Measured = measuredSlots(planes, key)
+			a.SetMeasured(planes, key)
 		}
 		a.Draining, a.ForeignPorts, a.SurveyAsked = m.draining, m.foreignPorts, m.surveyAsked
 		asksAboutPods := len(m.draining) > 0 || !m.surveyAsked.IsZero()

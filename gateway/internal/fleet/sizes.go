@@ -24,18 +24,6 @@ func (v *View) ServerSize(ctx context.Context, target string) (demand.Size, erro
 	return x.models[key].serverSize(demand.Sum(reports(planes), key).Sizes), err
 }
 
-// measuredSlots returns demand.BackendAdvice.Measured.
-func measuredSlots(planes []demand.Plane, model string) (slots [demand.Roles]int) {
-	for _, p := range planes {
-		for role, size := range p.Report[model].Sizes {
-			if size.Origin == demand.Measured {
-				slots[role] = max(slots[role], size.Slots)
-			}
-		}
-	}
-	return slots
-}
-
 // routedRole returns the name of the role that gets the requests. The Pods of a VLLMService have none.
 func (m *model) routedRole() string {
 	if m.serving == nil {

@@ -4,6 +4,7 @@ package occupancy
 
 import (
 	"bytes"
+	"math"
 	"strconv"
 
 	"github.com/tidwall/gjson"
@@ -18,9 +19,19 @@ type Reading struct {
 	Running int
 	// Waiting counts the sequences that wait for room, not those that wait for a transfer or an adapter.
 	Waiting int
-	// Cache is how much of the cache is in use, with 1 for all that one rank has. It does not show whether the engine is
-	// full, since one long prompt can wait beside a cache that is half empty.
+	// Cache is the share of the cache that is in use. It does not show whether the engine is full, since one long prompt can wait
+	// beside a cache that is half empty.
 	Cache float64
+	// Input counts the tokens of prompts that were not in the cache. Output counts those that the engine has generated, or its
+	// requests if they get none, as with embeddings. CountsOutput says that the engine shows it.
+	Input, Output float64
+	CountsOutput  bool
+}
+
+// StandsStillSince reports whether the engine has requests, and has done nothing for them since an earlier Reading. A frozen
+// engine goes on answering with the numbers of its last step. One that reads a long prompt has no output, but takes cache.
+func (r Reading) StandsStillSince(earlier Reading) bool {
+	return r.Running+r.Waiting > 0 && r.CountsOutput && r.Output == earlier.Output && r.Cache == earlier.Cache
 }
 
 // Signal is where one kind of engine shows its Reading.
@@ -48,7 +59,8 @@ const (
 // readVLLM looks only at the few lines that it needs. A parser of the format would build hundreds of histogram buckets, for
 // each server in each second.
 func readVLLM(metrics []byte) Reading {
-	var ranks, running, waiting, cache float64
+	var ranks, running, waiting, cache, input, tokens, answers float64
+	countsOutput := false
 	for line := range bytes.Lines(metrics) {
 		name, labels, _ := bytes.Cut(line, []byte("{"))
 		switch string(name) {
@@ -63,10 +75,21 @@ func readVLLM(metrics []byte) Reading {
 			}
 		case "vllm:kv_cache_usage_perc":
 			cache += valueOf(line)
+		case "vllm:prompt_tokens_total":
+			input += valueOf(line)
+		case "vllm:prompt_tokens_cached_total":
+			input -= valueOf(line)
+		case "vllm:generation_tokens_total":
+			tokens, countsOutput = tokens+valueOf(line), true
+		case "vllm:request_success_total":
+			answers += valueOf(line)
 		}
 	}
 	size := demand.Size{Slots: count(ranks * vllmDefault), Origin: demand.VLLMDefault}
-	return Reading{Size: size, Running: count(running), Waiting: count(waiting), Cache: cache}
+	return Reading{
+		Size: size, Running: count(running), Waiting: count(waiting), Cache: amount(cache / max(1, ranks)),
+		Input: amount(input), Output: amount(max(tokens, answers)), CountsOutput: countsOutput,
+	}
 }
 
 func valueOf(sample []byte) float64 {
@@ -89,7 +112,11 @@ func readSGLang(body []byte) Reading {
 		Size:    demand.Size{Slots: count(sum("max_running_requests")), Origin: demand.Reported},
 		Running: count(sum("num_running_reqs") + receiving),
 		Waiting: count(sum("num_waiting_reqs") - receiving - unpaired),
-		Cache:   sum("token_usage"),
+		Cache:   amount(sum("token_usage") / float64(max(1, len(ranks)))),
+		Input:   amount(sum("total_prefill_uncached_tokens")),
+		// The last of the moments is the sum of the tokens, without the first of each answer.
+		Output:       amount(sum("decode_moments.5") + sum("total_prefill_steps")),
+		CountsOutput: gjson.GetBytes(body, "loads.0.total_prefill_steps").Exists(),
 	}
 }
 
@@ -97,10 +124,13 @@ func readLlamaCpp(body []byte) Reading {
 	return Reading{Size: demand.Size{Slots: count(gjson.GetBytes(body, "total_slots").Float()), Origin: demand.Reported}}
 }
 
-// count makes a number of sequences of whatever a server has sent.
-func count(value float64) int {
+// amount makes a finite number from 0 on of whatever a server has sent.
+func amount(value float64) float64 {
 	if value > 0 {
-		return int(min(value, demand.MaxSlots))
+		return min(value, math.MaxInt64)
 	}
 	return 0
 }
+
+// count makes a number of sequences of it.
+func count(value float64) int { return int(min(amount(value), demand.MaxSlots)) }

@@ -20,6 +20,8 @@ type BackendAdvice struct {
 	Others []int `json:"others,omitempty"`
 	// Measured has the mean slots that data planes have measured on the servers of each role, or 0. A new one begins with them.
 	Measured [Roles]int `json:"measured,omitzero"`
+	// MeasuredWith has the Traffic of these sizes.
+	MeasuredWith [Roles]Traffic `json:"measuredWith,omitzero"`
 	// Draining has the IP addresses of the Pods that are being drained, by the key of the drain.
 	Draining map[string][]string `json:"draining,omitempty"`
 	// ForeignPorts has, by the same key, the ports at these addresses that belong to other Pods, as with the network of the host.
@@ -57,6 +59,22 @@ func Advise(planes []Plane, own, model string) BackendAdvice {
 		return BackendAdvice{Others: advice.Others}
 	}
 	return advice
+}
+
+// SetMeasured passes on the largest sizes that data planes report as measured.
+func (a *BackendAdvice) SetMeasured(planes []Plane, model string) {
+	for _, p := range planes {
+		for role, size := range p.Report[model].Sizes {
+			if size.Origin == Measured && size.Slots > a.Measured[role] {
+				a.Measured[role], a.MeasuredWith[role] = size.Slots, size.Traffic
+			}
+		}
+	}
+}
+
+// MeasuredSize returns what SetMeasured has passed on. It is not known if that was nothing.
+func (a *BackendAdvice) MeasuredSize(role Role) Size {
+	return Size{Slots: a.Measured[role], Origin: Measured, Traffic: a.MeasuredWith[role]}
 }
 
 // HasPeers reports whether the slots are divided by the claims of several data planes.

@@ -64,6 +64,9 @@ type Load struct {
 	Claims []Claim `json:"claims,omitzero"`
 	// Sizes has the mean size of a server of each role. It is zero if the data plane knows no more than the flags say.
 	Sizes [Roles]Size `json:"sizes,omitzero"`
+	// SizesAreCurrent says that the data plane has held its Sizes against the present traffic. It is set only while some data
+	// plane reports a measured size. Those of 0.4.0 never set it, and report a measurement long after its traffic has ended.
+	SizesAreCurrent bool `json:"sizesAreCurrent,omitempty"`
 	// Draining has the open requests and unread hand-overs of the Pods that are being drained, by the key of the drain. Zero
 	// confirms that a Pod gets no more. A Pod that has none now, but could get some, is left out.
 	Draining map[string]int `json:"draining,omitempty"`
@@ -77,7 +80,8 @@ type Load struct {
 // IsZero reports whether there is nothing to report.
 func (l *Load) IsZero() bool {
 	namesServers := len(l.Draining)+len(l.Hung) > 0 || l.Survey != nil
-	return l.InSequences() == [Roles]Requests{} && l.Sizes == [Roles]Size{} && len(l.Claims) == 0 && !namesServers
+	tellsSizes := l.Sizes != [Roles]Size{} || l.SizesAreCurrent
+	return l.InSequences() == [Roles]Requests{} && !tellsSizes && len(l.Claims) == 0 && !namesServers
 }
 
 // InSequences returns the requests, each counted with the sequences that it starts.

@@ -14,6 +14,16 @@ type Size struct {
 	Origin Origin `json:"origin,omitempty"`
 	// IsMean says that it stands for servers of different sizes.
 	IsMean bool `json:"mean,omitempty"`
+	// Traffic is what a measured size holds for. Without it, the size holds as far as the use of the cache bears it out: the
+	// cache was the limit, or the data plane is of 0.4.0.
+	Traffic Traffic `json:"traffic,omitzero"`
+}
+
+// Traffic describes the sequences that a server runs.
+type Traffic struct {
+	// Pace is the tokens that one gets in a second, and Prompt the tokens of prompts that are read for each of these.
+	Pace   float64 `json:"pace,omitempty"`
+	Prompt float64 `json:"prompt,omitempty"`
 }
 
 // IsKnown reports whether the Size is more than a guess.

@@ -16,8 +16,8 @@ func TestMeanSize(t *testing.T) {
 		"no server":             {nil, Size{}},
 		"only a guess":          {[]Size{{}, Guess}, Guess},
 		"a guess beside a flag": {[]Size{Guess, sized(8, VLLMFlag), {}}, sized(8, VLLMFlag)},
-		"two revisions":         {[]Size{sized(8, VLLMFlag), sized(32, VLLMFlag)}, Size{20, VLLMFlag, true}},
-		"one full server":       {[]Size{sized(8, VLLMFlag), sized(4, Measured)}, Size{6, Measured, true}},
+		"two revisions":         {[]Size{sized(8, VLLMFlag), sized(32, VLLMFlag)}, Size{Slots: 20, Origin: VLLMFlag, IsMean: true}},
+		"one full server":       {[]Size{sized(8, VLLMFlag), sized(4, Measured)}, Size{Slots: 6, Origin: Measured, IsMean: true}},
 	} {
 		if got := MeanSize(tc.servers); got != tc.want {
 			t.Errorf("%s: got %+v, want %+v", name, got, tc.want)
@@ -32,6 +32,27 @@ func TestTheSumOfLoadsHasTheBestInformedSize(t *testing.T) {
 	}
 	if got := Add(loads).Sizes[Main]; got != sized(5, Measured) {
 		t.Errorf("got %+v, want the 5 that were measured", got)
+	}
+}
+
+func TestACurrentAccountReplacesWhatEarlierReleasesHaveMeasured(t *testing.T) {
+	old := Load{Sizes: [Roles]Size{Main: sized(2, Measured)}}
+	for _, current := range []Size{{}, sized(256, VLLMDefault), sized(9, Measured)} {
+		l := Load{Sizes: [Roles]Size{Main: current}, SizesAreCurrent: true}
+		if got := Add([]Load{old, l, old}).Sizes[Main]; got != current || l.IsZero() {
+			t.Errorf("got %+v, want %+v", got, current)
+		}
+	}
+}
+
+func TestTheAdviceHasAMeasuredSizeWithItsTraffic(t *testing.T) {
+	want := Size{Slots: 4, Origin: Measured, Traffic: Traffic{Pace: 2, Prompt: 2000}}
+	var a BackendAdvice
+	for _, size := range []Size{sized(64, Reported), want, sized(3, Measured)} {
+		a.SetMeasured([]Plane{{Report: Report{"llm": {Sizes: [Roles]Size{Prefill: size}}}}}, "llm")
+	}
+	if got := a.MeasuredSize(Prefill); got != want || a.MeasuredSize(Main).IsKnown() {
+		t.Errorf("got %+v, want %+v only for prefill", a, want)
 	}
 }
 

@@ -63,14 +63,17 @@ func Sum(planes []Plane, model string) Total {
 
 // Add returns the sum of loads. A drain has ended only if it has in all of them; a server hangs if it does in one.
 func Add(loads []Load) Load {
-	var sum Load
+	sum := Load{SizesAreCurrent: slices.ContainsFunc(loads, func(l Load) bool { return l.SizesAreCurrent })}
 	var sequences [Roles]Requests
 	left, answers := map[string]int{}, map[string]int{}
 	for _, l := range loads {
 		for role := range Roles {
 			sum.Requests[role].add(l.Requests[role])
 			sequences[role].add(l.InSequences()[role])
-			sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
+			mayBeOutdated := l.Sizes[role].Origin == Measured && !l.SizesAreCurrent
+			if !mayBeOutdated || !sum.SizesAreCurrent {
+				sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
+			}
 		}
 		if l.Claims != nil {
 			sum.Claims = append(slices.Clone(l.Claims), sum.Claims...)

@@ -99,11 +99,11 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 	l := demand.Load{
 		Requests: b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p),
 		Claims:   b.sampleClaims(p),
-		Sizes:    b.sizes.sample(),
 		Draining: b.sampleDrains(inherited),
 		Survey:   b.survey.Load(),
 		Hung:     slices.Sorted(maps.Keys(b.hung)),
 	}
+	l.Sizes, l.SizesAreCurrent = b.sizes.sample(b.advice.Load().BackendAdvice)
 	l.SetSequences(b.sampleRoles(&b.main().sequences, &prefill.sequences, b.turnedAway.sequences, p))
 	return l
 }

@@ -26,11 +26,11 @@ type sizes struct {
 
 type serverSize struct {
 	slots   int
-	lasting demand.Size
+	size demand.Size
 }
 
 // SetSize gives a server the slots that a queue may fill, and the size to report.
-func (b *Backend) SetSize(s *Server, slots int, lasting demand.Size) {
+func (b *Backend) SetSize(s *Server, slots int, size demand.Size) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.sizes.byServer == nil {
@@ -39,7 +39,7 @@ func (b *Backend) SetSize(s *Server, slots int, lasting demand.Size) {
 	if b.sizes.byServer[s].slots != slots {
 		b.sizes.changes.Add(1)
 	}
-	b.sizes.byServer[s] = serverSize{slots, lasting}
+	b.sizes.byServer[s] = serverSize{slots, size}
 }
 
 // ForgetSize undoes SetSize.
@@ -59,13 +59,15 @@ func (b *Backend) SlotsOf(s *Server) int {
 // SizeChanges returns a number that grows whenever SetSize changes the slots of a server.
 func (b *Backend) SizeChanges() uint64 { return b.sizes.changes.Load() }
 
-// InheritedSlots returns those that other data planes have measured on such a server while this one is new, and else 0.
-func (b *Backend) InheritedSlots(s *Server) int {
-	if time.Since(b.sizes.since) > inheritTime {
-		return 0
+// InheritedSize returns what other data planes have measured on such a server while this one is new, and else zero.
+func (b *Backend) InheritedSize(s *Server) demand.Size {
+	if b.sizes.isNew() {
+		return b.advice.Load().MeasuredSize(s.role)
 	}
-	return b.advice.Load().Measured[s.role]
+	return demand.Size{}
 }
+
+func (all *sizes) isNew() bool { return time.Since(all.since) <= inheritTime }
 
 // HasDemand reports whether this data plane has work at a server, or any data plane claims slots.
 func (b *Backend) HasDemand() bool {
@@ -87,17 +89,19 @@ func (b *Backend) WantsMoreOf(s *Server) bool {
 	return s.Slots() > 0 && 2*s.Slots() >= part
 }
 
-// sample returns demand.Load.Sizes.
-func (all *sizes) sample() (reported [demand.Roles]demand.Size) {
+// sample returns demand.Load.Sizes and SizesAreCurrent.
+func (all *sizes) sample(advice *demand.BackendAdvice) (reported [demand.Roles]demand.Size, areCurrent bool) {
 	var byRole [demand.Roles][]demand.Size
-	for s, size := range all.byServer {
-		byRole[s.role] = append(byRole[s.role], size.lasting)
+	for s, of := range all.byServer {
+		byRole[s.role] = append(byRole[s.role], of.size)
 	}
+	someAreMeasured := false
 	for role, servers := range byRole {
 		mean := all.smoothers[role].Add(demand.MeanSize(servers))
 		if !mean.Origin.IsFlag() { // The control plane knows the flags, and room in a Lease is scarce.
 			reported[role] = mean
 		}
+		someAreMeasured = someAreMeasured || mean.Origin == demand.Measured || advice.Measured[role] > 0
 	}
-	return reported
+	return reported, someAreMeasured && len(all.byServer) > 0 && !all.isNew()
 }

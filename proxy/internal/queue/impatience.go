@@ -1,6 +1,10 @@
 package queue
 
-import "time"
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
+)
 
 // When clients time out and retry, their oldest requests are about to be given up. Serving those wastes the slots, and the
 // retries keep the queue long for ever. So while a client gives up most of its long waits, its newest requests go first.
@@ -46,7 +50,7 @@ func (c *client) noteGivingUp(after time.Duration) {
 		return
 	}
 	c.giveUps, c.answers = min(c.giveUps+1, 2*giveUpsToReverse), 0
-	if c.waiting.Len() > 0 && c.giveUps >= giveUpsToReverse {
+	if c.waiting.Len() > 0 && c.giveUps >= giveUpsToReverse && !adaptive.Off {
 		c.patience = after
 	}
 }

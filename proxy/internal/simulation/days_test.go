@@ -19,7 +19,7 @@ type day struct {
 	isMain bool
 }
 
-const troubleBegins = 20 * time.Second
+const troubleBegins, jobEnds = 20 * time.Second, 90 * time.Second
 
 // onVLLM returns a model with `queue: {}`, whose engines run so many sequences at once.
 func onVLLM(engines, slots int, clients ...*client) *model {
@@ -45,7 +45,7 @@ func chatUI(perSecond float64) *client {
 // agents each work on a document of 2,000 tokens, for many turns.
 func agents(workers int) *client {
 	return &client{
-		Name: "agents", Planes: bothPlanes, Workers: workers, SystemBytes: 8000, PromptBytes: 200, Turns: 20, Tokens: 40, ExtraTokens: 60,
+		Name: "agents", Planes: bothPlanes, Workers: workers, SystemBytes: 8000, PromptBytes: 200, Turns: 20, Tokens: 20, ExtraTokens: 40,
 		Stream: true, Retries: 2,
 	}
 }
@@ -81,6 +81,12 @@ var days = []day{
 		model: func() *model { return autoscaled(8, onVLLM(2, 32, chatUI(6))) },
 	},
 	{
+		name: "people press Stop in a full chat UI", length: 90 * time.Second, isMain: true,
+		model: func() *model {
+			return fullChat(&client{Name: "chat", Planes: bothPlanes, From: 3 * time.Second, PerSecond: 0.2, Tokens: 10, Stream: true, StopShare: 1, StopWithin: 3 * time.Second})
+		},
+	},
+	{
 		name: "agents", length: 3 * time.Minute,
 		model: func() *model { return autoscaled(8, onVLLM(2, 32, agents(40))) },
 	},
@@ -99,6 +105,79 @@ var days = []day{
 		model: func() *model {
 			return fullChat(&client{Name: "editor", Planes: bothPlanes, PerSecond: 2, Tokens: 5, Stream: true, StopShare: 0.8, StopWithin: 500 * time.Millisecond})
 		},
+	},
+	{
+		name: "a large batch, and then agents", length: 4 * time.Minute,
+		model: func() *model {
+			return autoscaled(4, onVLLM(1, 32, classification(100, 0, time.Minute), from(75*time.Second, agents(20))))
+		},
+	},
+	{
+		name: "a small batch, and then agents", troubleEnds: jobEnds, needsReplicas: true,
+		model:   func() *model { return autoscaled(16, onVLLM(1, 64, from(jobEnds, agents(24)))) },
+		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
+	},
+	{
+		name: "a batch beside a chat UI of a higher priority", troubleEnds: jobEnds, needsReplicas: true,
+		model: func() *model {
+			chat := chatUI(4)
+			chat.Priority = 1
+			return autoscaled(8, onVLLM(1, 64, chat))
+		},
+		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
+	},
+	{
+		name: "a batch, and then a quiet night", troubleEnds: jobEnds, needsReplicas: true,
+		model:   func() *model { return autoscaled(8, onVLLM(1, 64, from(jobEnds+healingTime, agents(40)))) },
+		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
+	},
+	{
+		name: "lists", length: 150 * time.Second, hasOnlyLists: true, isMain: true,
+		model: func() *model { return onVLLM(1, 32, evaluation(false)) },
+	},
+	{
+		name: "streamed lists", length: 150 * time.Second, hasOnlyLists: true,
+		model: func() *model { return onVLLM(2, 32, evaluation(true)) },
+	},
+	{
+		name: "lists beside a chat UI", length: 150 * time.Second,
+		model: func() *model { return onVLLM(2, 32, evaluation(false), chatUI(3)) },
+	},
+	{
+		name: "photos", length: 2 * time.Minute,
+		model: func() *model {
+			album := chatUI(2)
+			album.Name, album.SendsPhoto, album.PopularShare = "album", true, 0
+			return autoscaled(8, onVLLM(2, 32, album, chatUI(2)))
+		},
+	},
+	{
+		name: "tenants with a cache_salt", length: 2 * time.Minute,
+		model: func() *model {
+			tenants := chatUI(4)
+			tenants.SystemBytes, tenants.Tenants = 4000, 12
+			return autoscaled(8, onVLLM(2, 32, tenants))
+		},
+	},
+	{
+		name: "a node is lost", troubleEnds: troubleBegins + nodeTimeout + loadingTime,
+		model:   func() *model { return autoscaled(8, onVLLM(3, 32, chatUI(4))) },
+		trouble: func(m *model) { m.LosesNode = troubleBegins },
+	},
+	{
+		name: "a rollout", troubleEnds: troubleBegins + 2*loadingTime + 2*time.Second,
+		model:   func() *model { return autoscaled(8, onVLLM(2, 32, agents(24), chatUI(1))) },
+		trouble: func(m *model) { m.Rollout = troubleBegins },
+	},
+	{
+		name: "an engine stands still", troubleEnds: troubleBegins + 25*time.Second,
+		model:   func() *model { return autoscaled(8, onVLLM(2, 32, chatUI(4))) },
+		trouble: standStill,
+	},
+	{
+		name: "the only engine stands still while agents begin", troubleEnds: troubleBegins + 25*time.Second,
+		model:   func() *model { return autoscaled(8, onVLLM(1, 64, from(troubleBegins-step, agents(24)))) },
+		trouble: standStill,
 	},
 }
 

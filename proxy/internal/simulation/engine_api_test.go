@@ -49,7 +49,7 @@ func (api engineAPI) writeMetrics(w io.Writer) {
 	}
 	e := api.engine
 	fmt.Fprintln(w, `vllm:generation_tokens_total{engine="0"}`, e.generatedTokens)
-	fmt.Fprintln(w, `vllm:request_success_total{engine="0",finished_reason="stop"}`, e.answers)
+	fmt.Fprintln(w, `vllm:prompt_tokens_total{engine="0"}`, e.readTokens)
 	fmt.Fprintln(w, `vllm:num_requests_running{engine="0"}`, e.shown.running)
 	fmt.Fprintln(w, `vllm:num_requests_waiting{engine="0"}`, e.shown.waiting)
 	fmt.Fprintln(w, `vllm:kv_cache_usage_perc{engine="0"}`, float64(e.shown.cacheTokens)/float64(cmp.Or(e.CacheTokens, largeCache)))

@@ -32,7 +32,7 @@ type engine struct {
 	inPass  bool
 	busyFor float64
 
-	generatedTokens, answers int
+	readTokens, generatedTokens int
 	// shown changes only at the end of a pass, as the gauges of vLLM do.
 	shown, nextShown gauges
 }
@@ -128,7 +128,7 @@ func (e *engine) beginPass() (read int) {
 		g.running++
 		g.cacheTokens += s.room()
 	}
-	e.nextShown = g
+	e.nextShown, e.readTokens = g, e.readTokens+read
 	return read
 }
 
@@ -161,9 +161,6 @@ func (e *engine) endPass(now time.Duration) {
 			if s.generated == 1 || s.isFinished() || s.unsent >= e.StreamInterval {
 				j.output <- tokens{sequence: i, count: s.unsent, last: s.isFinished()}
 				s.unsent = 0
-			}
-			if s.isFinished() {
-				e.answers++
 			}
 			// vLLM does not show what has just finished. Where prompts take no time, the next sequence has its place at once.
 			if s.isFinished() && (e.PromptsTakeTime || e.shown.waiting == 0) {

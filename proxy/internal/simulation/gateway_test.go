@@ -43,6 +43,12 @@ func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane 
 	for plane := range planes {
 		c.leases = append(c.leases, demand.Plane{Name: planeName(plane), Report: demand.Report{}, CanReport: true})
 	}
+	for _, m := range models {
+		if m.OldSize > 0 {
+			load := demand.Load{Sizes: [demand.Roles]demand.Size{demand.Main: {Slots: m.OldSize, Origin: demand.Measured}}}
+			c.leases = append(c.leases, demand.Plane{Name: "gateway/old", Report: demand.Report{m.backendName(): load}, CanReport: true})
+		}
+	}
 	server, l := grpc.NewServer(), n.listen(controlPlaneAddress)
 	exchange.Register(server, c.serve)
 	go func() { _ = server.Serve(l) }()
@@ -78,7 +84,12 @@ func (c *controlPlane) advise(message *exchange.Message) demand.Advice {
 	defer c.mu.Unlock()
 	advice := demand.Advice{}
 	for _, m := range c.models {
-		advice[m.backendName()] = demand.Advise(c.leases, message.Node, m.backendName())
+		var a demand.BackendAdvice
+		if !m.NoQueue {
+			a = demand.Advise(c.leases, message.Node, m.backendName())
+		}
+		a.SetMeasured(c.leases, m.backendName())
+		advice[m.backendName()] = a
 	}
 	return advice
 }

@@ -22,7 +22,7 @@ const (
 	healingTime, traceTime = 2 * time.Minute, 30 * time.Second
 	// maxRuns limits how often a day is run. The data planes choose servers at random, so two runs of the same code can differ
 	// by more than the rules may cost. A day with such a difference gets more seeds, and is judged by all of them together.
-	maxRuns = 8
+	maxRuns = 6
 )
 
 // TestOrdinaryDays shows that the rules for rare failures cost ordinary traffic almost nothing, and that trouble leaves no trace.

@@ -44,8 +44,8 @@ func (d *deployment) staying() []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isLeaving })
 }
 
-func (d *deployment) flag() demand.Size {
-	return demand.Size{Slots: d.StatedSlots, Origin: demand.VLLMFlag}
+func (m *model) flag() demand.Size {
+	return demand.Size{Slots: m.StatedSlots, Origin: demand.VLLMFlag}
 }
 
 // autoscale does the work of the control plane for one second.

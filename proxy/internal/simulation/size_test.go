@@ -3,6 +3,8 @@ package simulation
 import (
 	"testing"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // The flood fits into the stated slots, so without a measured size the chat would wait behind all of it, for 12 seconds.
@@ -19,4 +21,71 @@ func TestEnginesWithFullCachesStayFairAndBusy(t *testing.T) {
 			}
 		}
 	})
+}
+
+// scale runs a model with an autoscaler, and returns its history.
+func scale(t *testing.T, duration time.Duration, m *model) []scaling {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("minutes of traffic take seconds; make unit-go runs it")
+	}
+	return runDay(t, &scenario{Duration: duration, Models: []*model{m}}, 1).deployments[0].scaling
+}
+
+// These jobs fill an engine long before its stated size. Once they have their replicas, nothing waits in the engines any more.
+func TestTheSizeOfAJobHoldsWhileItRuns(t *testing.T) {
+	const duration, settled = 4 * time.Minute, 30
+	for name, tc := range map[string]struct {
+		job                client
+		cacheTokens, least int
+		noQueue            bool
+	}{
+		"long prompts and no answers":    {job: client{Workers: 6, PromptBytes: 8000, Tokens: 1}, least: 3},
+		"long prompts and short answers": {job: client{Workers: 30, PromptBytes: 8000, Tokens: 10}, least: 3},
+		"prompts of several passes":      {job: client{Workers: 6, PromptBytes: 60_000, Tokens: 1}, least: 3},
+		"independent clients":            {job: client{PerSecond: 4, AtRandom: true, PromptBytes: 8000, Tokens: 10}, least: 3},
+		"a full cache":                   {job: client{Workers: 30, PromptBytes: 2000, Tokens: 100}, cacheTokens: 6000, least: 4},
+		"no queue":                       {job: client{Workers: 30, PromptBytes: 8000, Tokens: 10}, noQueue: true, least: 3},
+	} {
+		t.Run(name, func(t *testing.T) {
+			tc.job.Name, tc.job.Planes = "job", bothPlanes
+			m := autoscaled(8, onVLLM(1, 64, &tc.job))
+			m.CacheTokens, m.NoQueue = tc.cacheTokens, tc.noQueue
+			history := scale(t, duration, m)
+			for second, s := range history[settled:] {
+				if s.size.Origin != demand.Measured {
+					t.Fatalf("after %d s, the size is %+v", settled+second, s.size)
+				}
+			}
+			if got := history[len(history)-1].wanted; got < tc.least {
+				t.Errorf("the job has %d replicas, want at least %d", got, tc.least)
+			}
+		})
+	}
+}
+
+func TestTheSizeFollowsLoadsThatAlternate(t *testing.T) {
+	const phase = 50
+	during := func(number time.Duration, c *client) *client {
+		c.From, c.Until = number*phase*time.Second, (number+1)*phase*time.Second
+		return c
+	}
+	m := autoscaled(2, onVLLM(1, 64))
+	m.Clients = []*client{during(0, classification(8, 0, 0)), during(1, agents(24)), during(2, classification(8, 0, 0)), during(3, chatUI(0.5))}
+	history := scale(t, 4*phase*time.Second, m)
+	for number, isJob := range []bool{true, false, true, false} {
+		if size := history[(number+1)*phase-1].size; isJob && size.Slots > 2 || !isJob && size != m.flag() {
+			t.Errorf("phase %d ends with the size %+v", number, size)
+		}
+	}
+}
+
+func TestASizeOfAnEarlierReleaseEndsBesideNewDataPlanes(t *testing.T) {
+	for name, clients := range map[string][]*client{"agents": {agents(24)}, "no traffic": nil} {
+		m := autoscaled(2, onVLLM(1, 64, clients...))
+		m.OldSize = 2
+		if history := scale(t, 70*time.Second, m); history[len(history)-1].size != m.flag() {
+			t.Errorf("with %s, the size is %+v", name, history[len(history)-1].size)
+		}
+	}
 }

@@ -49,7 +49,7 @@ func (e *engine) crash() {
 	e.listener.setState(refusing)
 	time.AfterFunc(restartTime, func() { e.listener.setState(accepting) })
 	e.cutConnections(syscall.ECONNRESET)
-	e.generatedTokens, e.answers = 0, 0
+	e.readTokens, e.generatedTokens = 0, 0
 	clear(e.cached)
 }
 

@@ -30,23 +30,26 @@ type Server interface {
 	HasDemand() bool
 	// WantsMore reports whether the queue has a use for more slots than the server has.
 	WantsMore() bool
-	// InheritedSlots returns what the predecessors of this data plane have measured, or 0.
-	InheritedSlots() int
-	// Resize gets the Estimate once in each interval.
-	Resize(Estimate)
+	// Inherited returns what the predecessors of this data plane have measured, or zero.
+	Inherited() demand.Size
+	// Resize gets the slots and the size once in each interval.
+	Resize(slots int, size demand.Size)
 }
 
 // Watch keeps the Estimate of a server up to date, until ctx is done.
-func Watch(ctx context.Context, server Server, initial Estimate) {
-	w := &watcher{server: server, estimate: initial}
+func Watch(ctx context.Context, server Server, e *Estimate) {
+	w := &watcher{server: server, estimate: e}
 	for ctx.Err() == nil {
-		if w.isDue() {
-			w.update(ctx)
-		}
+		e.group.noteServer()
+		hasReading := w.isDue() && w.update(ctx)
 		if w.showsRequests() {
-			w.estimate.inherit(server.InheritedSlots())
+			e.group.inherit(server.Inherited())
 		}
-		server.Resize(w.estimate)
+		// A broken server keeps its size, or the autoscaler would take it for a large one and remove replicas.
+		if !hasReading && !w.seemsBroken {
+			e.addIdle()
+		}
+		server.Resize(e.Slots(), e.Size())
 		select {
 		case <-ctx.Done():
 		case <-time.After(interval):
@@ -56,7 +59,7 @@ func Watch(ctx context.Context, server Server, initial Estimate) {
 
 type watcher struct {
 	server   Server
-	estimate Estimate
+	estimate *Estimate
 	// signal is the one that the server has answered last time, or nil.
 	signal *occupancy.Signal
 	last   occupancy.Reading
@@ -74,7 +77,8 @@ func (w *watcher) isDue() bool {
 	return w.showsRequests() && mayHaveRequests || time.Since(w.asked) >= w.pause
 }
 
-func (w *watcher) update(ctx context.Context) {
+// update asks the server, and reports whether that has given a reading.
+func (w *watcher) update(ctx context.Context) bool {
 	hadSignal := w.signal != nil
 	w.signal, w.last = w.read(ctx)
 	w.asked = time.Now()
@@ -86,14 +90,12 @@ func (w *watcher) update(ctx context.Context) {
 		w.pause = interval
 	default:
 		w.pause = min(max(interval, 2*w.pause), restInterval)
-		// On a server that works without a signal, a measured size could never grow again. A broken server keeps its size,
-		// or the autoscaler would take it for a large one and remove replicas.
 		worksWithoutSignal := w.pause == restInterval && !w.seemsBroken
 		if worksWithoutSignal || !w.estimate.stated.IsKnown() {
-			w.estimate = NewEstimate(w.estimate.flag, nil)
 			w.estimate.state(demand.Guess)
 		}
 	}
+	return w.signal != nil
 }
 
 // read asks at the path of the last signal, or else at all paths. The signal is nil if the server answers none.

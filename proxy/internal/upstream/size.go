@@ -62,7 +62,7 @@ func (c *Cluster) startSizeWatches() {
 		ctx, stop := context.WithCancel(context.Background())
 		w := &sizeWatch{checkedServer{asker, &s}, c.settings.Balancing.Sizing.Flags[s.Address], stop}
 		s.state.sizeWatch = w
-		estimate := sizing.NewEstimate(w.flag, c.siblings[w.flag])
+		estimate := c.siblings.NewEstimate(w.flag)
 		c.load.SetSize(s.state.load, estimate.Slots(), estimate.Size())
 		go sizing.Watch(ctx, w, estimate)
 	}
@@ -72,14 +72,13 @@ func (w *sizeWatch) HasDemand() bool { return w.cluster.load.HasDemand() }
 
 func (w *sizeWatch) WantsMore() bool { return w.cluster.load.WantsMoreOf(w.state.load) }
 
-func (w *sizeWatch) InheritedSlots() int { return w.cluster.load.InheritedSlots(w.state.load) }
+func (w *sizeWatch) Inherited() demand.Size { return w.cluster.load.InheritedSize(w.state.load) }
 
-func (w *sizeWatch) Resize(estimate sizing.Estimate) {
+func (w *sizeWatch) Resize(slots int, size demand.Size) {
 	w.cluster.mu.Lock()
 	defer w.cluster.mu.Unlock()
 	if w.state.sizeWatch != w {
 		return // It was stopped during its reading.
 	}
-	w.cluster.load.SetSize(w.state.load, estimate.Slots(), estimate.Size())
-	w.cluster.siblings.Note(estimate)
+	w.cluster.load.SetSize(w.state.load, slots, size)
 }

@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"slices"
 	"testing"
-	"testing/synctest"
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
@@ -54,7 +53,7 @@ func TestAQueueFollowsTheSizesOfItsServers(t *testing.T) {
 // measuredAtTen is a vLLM of which other data planes have found that it is full with 10 requests.
 type measuredAtTen struct{ *sizeWatch }
 
-func (measuredAtTen) InheritedSlots() int { return 10 }
+func (measuredAtTen) Inherited() demand.Size { return demand.Size{Slots: 10, Origin: demand.Measured} }
 
 func (measuredAtTen) Send(*http.Request) (*http.Response, error) {
 	w := httptest.NewRecorder()
@@ -83,12 +82,13 @@ func TestANewServerBeginsWithWhatWasMeasuredForItsFlag(t *testing.T) {
 			}
 			defer func() { Clusters(&routing.Table{}, clusters, nil) }()
 
-			full, other := add(256), add(flagOfOther)
-			synctest.Test(t, func(t *testing.T) {
-				go sizing.Watch(t.Context(), measuredAtTen{full}, sizing.NewEstimate(full.flag, nil))
-				synctest.Wait()
+			full := add(256)
+			add(flagOfOther)
+			estimate := clusters["llm"].siblings.NewEstimate(full.flag)
+			go sizing.Watch(t.Context(), measuredAtTen{full}, estimate)
+			gangwaytesting.Eventually(t, "the size is inherited", func(context.Context) error {
+				return gangwaytesting.Equal(10, clusters["llm"].siblings.NewEstimate(full.flag).Slots())
 			})
-			other.Resize(sizing.NewEstimate(other.flag, nil))
 			added := add(256)
 			if got := added.cluster.load.SlotsOf(added.state.load); got != 10 {
 				t.Errorf("the new server has %d slots, want 10", got)

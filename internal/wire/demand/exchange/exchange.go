@@ -44,7 +44,7 @@ func (m *Message) Validate() error {
 			numbers = append(numbers, float64(c.Slots))
 		}
 		for _, size := range l.Sizes {
-			numbers = append(numbers, float64(size.Slots))
+			numbers = append(numbers, float64(size.Slots), size.Traffic.Pace, size.Traffic.Prompt)
 		}
 		for _, n := range l.Draining {
 			numbers = append(numbers, float64(n))

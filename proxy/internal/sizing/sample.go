@@ -1,0 +1,71 @@
+package sizing
+
+import (
+	"math"
+
+	"github.com/gangway-serving/gangway/internal/inference/occupancy"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// sample is a sum of readings.
+type sample struct {
+	// withWork counts the readings with sequences or output, and withWaiting those in which requests waited.
+	readings, withWork, withWaiting int
+	slots, running                  int
+	// worked is running, but at least 1 for a reading with output: a request that ends within one step never shows as running.
+	worked               int
+	cache, input, output float64
+}
+
+func sampleOf(r, previous occupancy.Reading, slots int) sample {
+	s := sample{readings: 1, slots: slots, running: r.Running, worked: r.Running, cache: r.Cache}
+	// A counter begins at 0 again when its engine restarts.
+	s.input, s.output = max(0, r.Input-previous.Input), max(0, r.Output-previous.Output)
+	if r.Waiting > 0 {
+		s.withWaiting = 1
+	}
+	if s.output > 0 {
+		s.worked = max(1, s.worked)
+	}
+	s.withWork = min(1, s.worked)
+	return s
+}
+
+func sum(samples ...sample) (all sample) {
+	for _, s := range samples {
+		all.readings += s.readings
+		all.withWork += s.withWork
+		all.withWaiting += s.withWaiting
+		all.slots += s.slots
+		all.running += s.running
+		all.worked += s.worked
+		all.input += s.input
+		all.output += s.output
+		all.cache += s.cache
+	}
+	return all
+}
+
+// isFull reports whether requests waited in most servers. If they wait only in a few, the others have room for them.
+func (s sample) isFull() bool { return 2*s.withWaiting > s.readings }
+
+func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }
+
+func (s sample) meanSlots() int { return s.slots / s.readings }
+
+// meanRunning and meanOutput are those of a server that works, so that a quiet time does not hide what follows it.
+func (s sample) meanRunning() float64 { return float64(s.running) / float64(max(1, s.withWork)) }
+
+func (s sample) meanOutput() float64 { return s.output / float64(max(1, s.withWork)) }
+
+func (s sample) traffic() demand.Traffic {
+	return demand.Traffic{Pace: ratio(s.output, float64(s.worked)), Prompt: ratio(s.input, s.output)}
+}
+
+// ratio returns a number that is short and valid in a report, whatever an engine has sent.
+func ratio(a, b float64) float64 {
+	if b == 0 {
+		return 0
+	}
+	return math.Round(100*min(a/b, demand.MaxSlots)) / 100
+}
