@@ -69,7 +69,7 @@ func (c *chatClient) stream(ctx context.Context, prompt string, tokens int, rece
 		received(cmp.Or(response.Header.Get(modelserver.ServedByHeader), answer.Current().Model))
 		for _, choice := range answer.Current().Choices {
 			got += c.tokensIn(choice.Delta.Content)
-			reason = cmp.Or(choice.FinishReason, reason) // llama.cpp's timings can follow in a chunk of their own.
+			reason = choice.FinishReason
 		}
 	}
 	if err := answer.Err(); err != nil {

@@ -34,12 +34,23 @@ type events struct {
 // lastEvents end the streams that have no [DONE].
 var lastEvents = map[string]bool{"message_stop": true, "response.completed": true, "response.incomplete": true}
 
-// read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
-func (s *events) read(e sse.Event, r *report) (final bool) {
+// eventKind tells apart the events that stream_options changes.
+type eventKind int
+
+const (
+	otherEvent eventKind = iota
+	// finishEvent has the finish reason of a chat, and an empty delta.
+	finishEvent
+	// usageEvent is the one that the option adds: it has the usage, and no choices.
+	usageEvent
+)
+
+// read adds the counts of an event to the report.
+func (s *events) read(e sse.Event, r *report) eventKind {
 	if size, unseen := s.text(e); size > 0 {
 		s.add(1, size)
 		if !hasCounts(unseen) {
-			return false
+			return otherEvent
 		}
 	} else if bytes.Contains(e, []byte(`"token_ids":[`)) {
 		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream tokens without their text.
@@ -48,7 +59,7 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	data := e.Data()
 	if string(data) == "[DONE]" {
 		s.done = true
-		return false
+		return otherEvent
 	}
 	event := gjson.ParseBytes(data)
 	s.done = s.done || lastEvents[event.Get("type").Str]
@@ -57,17 +68,28 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
 		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports each answer alone.
 	}
-	usage, choices, before := false, false, r.Output
+	usage, choices, finishes, before := false, false, false, r.Output
 	event.ForEach(func(name, value gjson.Result) bool {
 		usage = usage || name.Str == "usage" && value.IsObject()
 		choices = choices || name.Str == "choices" && value.Get("0").Exists() || name.Str == "error"
+		finishes = finishes || name.Str == "choices" && isBareFinish(value)
 		r.member(name.Str, value)
 		return true
 	})
 	if r.Output != before || usage && !choices && r.hasOutput {
 		s.count, s.size = 0, 0
 	}
-	return usage && !choices
+	switch {
+	case usage && !choices:
+		return usageEvent
+	case finishes:
+		return finishEvent
+	}
+	return otherEvent
+}
+
+func isBareFinish(choices gjson.Result) bool {
+	return strings.Contains(choices.Raw, "{}") && choices.Get("0.delta").Raw == "{}" && choices.Get("0.finish_reason").Str != ""
 }
 
 // readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.

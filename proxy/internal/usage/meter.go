@@ -54,6 +54,8 @@ type meter struct {
 	hidden Hidden
 	out    *bytes.Buffer
 	err    error
+	// finish is a finishEvent that waits for the next event, which can have its timings.
+	finish sse.Event
 	// backlog says that the last read of the source filled its buffer.
 	backlog bool
 }
@@ -129,6 +131,9 @@ func (m *meter) split(p []byte, last bool) {
 		m.event(m.splitter.Rest())
 		m.splitter = sse.Splitter{}
 	}
+	if last {
+		m.releaseFinish()
+	}
 }
 
 // outputSoFar includes the text since the server's last count.
@@ -140,15 +145,34 @@ func (m *meter) outputSoFar() int64 {
 }
 
 func (m *meter) event(e sse.Event) {
-	final := m.events.read(e, &m.report)
+	kind := m.events.read(e, &m.report)
 	switch {
 	case m.hidden == HideNothing:
 		return
-	case final:
-		e = withoutUsage(e)
+	case kind == usageEvent:
+		m.pass(withTimings(m.finish, e))
+		m.finish = nil
+		return
 	case m.hidden == HideAll:
 		e = withoutContinuousUsage(e)
 	}
+	if m.finish != nil {
+		m.releaseFinish()
+	}
+	if kind == finishEvent {
+		m.finish = bytes.Clone(e)
+	} else {
+		m.pass(e)
+	}
+}
+
+func (m *meter) releaseFinish() {
+	m.pass(m.finish)
+	m.finish = nil
+}
+
+// pass gives an event to the client.
+func (m *meter) pass(e sse.Event) {
 	if len(e) == 0 {
 		return
 	}

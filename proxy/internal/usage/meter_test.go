@@ -131,15 +131,29 @@ func TestOnlyTheUsageIsHidden(t *testing.T) {
 	}
 }
 
-func TestWhatComesWithTheUsageIsKept(t *testing.T) {
-	const timings = `"timings":{"predicted_n":5}`
-	for sent, want := range map[string]string{
-		`{"id":"a","created":1,"choices":[],` + counts + `,"prompt_token_ids":null}`: "",
-		`{"choices":[],"id":"a",` + counts + "," + timings + "}":                     data(`{"choices":[{"index":0,"delta":{},"finish_reason":null}],"id":"a",` + timings + "}"),
-		`{"object":"text_completion",` + timings + "," + counts + "}":                data(`{"choices":[{"index":0,"text":"","finish_reason":null}],"object":"text_completion",` + timings + "}"),
+func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
+	const (
+		timings  = `"timings":{"predicted_n":5}`
+		first    = `{"choices":[{"finish_reason":"length","index":0,"delta":{}}],"id":"a"`
+		second   = `{"choices":[{"finish_reason":"tool_calls","index":1,"delta":{}}],"id":"a"`
+		withText = `{"choices":[{"delta":{"content":"a"},"finish_reason":"length"}]}`
+		added    = `{"choices":[],"id":"a",` + counts
+	)
+	for name, tc := range map[string]struct{ sent, want string }{
+		"llama.cpp": {data(token, first+"}", added+","+timings+"}", "[DONE]"), data(token, first+","+timings+"}", "[DONE]")},
+		"two answers of llama.cpp": {
+			data(second+"}", added+","+timings+"}", token, first+"}", added+","+timings+"}"), data(second+","+timings+"}", token, first+","+timings+"}"),
+		},
+		"vLLM":                     {data(withText, added+`,"prompt_token_ids":null,"metrics":{"queue_time_ms":1}}`, "[DONE]"), data(withText, "[DONE]")},
+		"two answers of OpenAI":    {data(first+"}", token, second+"}", added+"}", "[DONE]"), data(first+"}", token, second+"}", "[DONE]")},
+		"timings without a finish": {data(withText, added+","+timings+"}"), data(withText, `{"choices":[],"id":"a",`+timings+"}")},
+		"the finish is last":       {data(added+"}", first+"}"), data(first + "}")},
+		"an error after it":        {data(added+"}", first+"}", `{"error":"x"}`), data(first+"}", `{"error":"x"}`)},
 	} {
-		if out, got := pass(t, data(sent), true, true, 50); out != want || got.Total() != 15 {
-			t.Errorf("%s: %v; the client got %q", sent, got, out)
+		for _, size := range []int{1, 50, 32 << 10} {
+			if out, got := pass(t, tc.sent, true, true, size); out != tc.want || got.Total() != 15 {
+				t.Errorf("%s in parts of %d: %v; the client got %q", name, size, got, out)
+			}
 		}
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"strings"
 
 	"github.com/tidwall/gjson"
 
@@ -62,37 +61,34 @@ func withoutContinuousUsage(e sse.Event) sse.Event {
 	if sentAnyway || !event.Get("usage").IsObject() {
 		return e
 	}
-	rest := []byte("data: {")
-	for name, value := range event.ForEach {
-		if name.Str != "usage" {
-			rest = fmt.Appendf(rest, "%s:%s,", name.Raw, strings.ReplaceAll(value.Raw, "\n", ""))
-		}
-	}
-	return append(bytes.TrimSuffix(rest, []byte(",")), "}\n\n"...)
+	return rewritten(event, "usage", "")
 }
 
-// envelope has the members that say nothing which earlier chunks did not.
-var envelope = map[string]bool{
-	"id": true, "object": true, "created": true, "model": true, "system_fingerprint": true, "service_tier": true, "obfuscation": true,
-	"request_id": true, "output_mode": true,
-}
-
-// withoutUsage returns the rest of the event that AskForUsage has added, or nil if that has no news. llama.cpp moves its
-// timings there. The rest gets an empty choice: a client that has not asked for this event expects one in each.
-func withoutUsage(e sse.Event) sse.Event {
-	event := gjson.ParseBytes(e.Data())
-	rest, news := []byte(`data: {"choices":[{"index":0,"delta":{},"finish_reason":null}]`), false
-	if event.Get("object").Str == "text_completion" {
-		rest = []byte(`data: {"choices":[{"index":0,"text":"","finish_reason":null}]`)
-	}
+// rewritten returns an event without one of its members, and with the text of another one at its end.
+func rewritten(event gjson.Result, without, with string) sse.Event {
+	text := []byte("data: {")
 	for name, value := range event.ForEach {
-		if name.Str != "usage" && name.Str != "choices" {
-			rest = fmt.Appendf(rest, ",%s:%s", name.Raw, strings.ReplaceAll(value.Raw, "\n", ""))
-			news = news || !envelope[name.Str] && value.Type != gjson.Null
+		if name.Str != without {
+			text = fmt.Appendf(text, "%s:%s,", name.Raw, value.Raw)
 		}
 	}
-	if !news {
-		return nil
+	text = bytes.TrimSuffix(append(text, with...), []byte(","))
+	return append(bytes.ReplaceAll(text, []byte("\n"), nil), "}\n\n"...)
+}
+
+// withTimings returns what a client gets of the event that AskForUsage has added, and of the finish before it, which can be nil.
+// Without the option there is no such event, and llama.cpp has its timings in the finish. So they go back there.
+//
+// No choice is made up for them: OpenAI's SDK for Go takes the finish reason from the last choice, and other clients act on
+// each one that has a reason.
+func withTimings(finish, added sse.Event) sse.Event {
+	event := gjson.ParseBytes(added.Data())
+	switch timings := event.Get("timings"); {
+	case !timings.Exists():
+		return finish
+	case finish == nil:
+		return rewritten(event, "usage", "")
+	default:
+		return rewritten(gjson.ParseBytes(finish.Data()), "timings", `"timings":`+timings.Raw)
 	}
-	return append(rest, "}\n\n"...)
 }
