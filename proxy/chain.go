@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/links/gate"
 	"github.com/gangway-serving/gangway/proxy/internal/links/hashkey"
 	"github.com/gangway-serving/gangway/proxy/internal/links/hosted"
+	"github.com/gangway-serving/gangway/proxy/internal/links/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/links/metering"
 	"github.com/gangway-serving/gangway/proxy/internal/links/mirror"
 	"github.com/gangway-serving/gangway/proxy/internal/links/openlimit"
@@ -56,6 +57,7 @@ func (p *Proxy) newChain() link.Chain {
 
 		// What does it cost, and has the client room for it?
 		{Link: metering.New(models, quarantine.NewList(o.Registry)), For: link.Forwarded},
+		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.
 		{Link: openlimit.New(queues), For: link.Forwarded},
 		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
 		{Link: link.Func(timeout.Link), For: link.Forwarded, Filter: filter.Timeout},

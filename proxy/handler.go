@@ -7,6 +7,7 @@ import (
 	"golang.org/x/net/http/httpguts"
 
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -30,6 +31,8 @@ type exchange struct {
 	// body is that of the response. answer takes its place once it may be read ahead, and is nil until then.
 	body   responseBody
 	answer *readahead.Reader
+	// keepAlives is nil unless the request gets any. It then has the only access to out.
+	keepAlives *keepalive.Sender
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
 	// keptAlive says that it counts in the server's number of that name.
@@ -69,14 +72,16 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	req.Listener, req.Config = s, c.Config
 	req.Span = s.tracer.Start(r)
 	req.Begin(r)
+	req.Client.Connection = e
 	// net/http answers Expect itself.
 	if r.ProtoAtLeast(1, 1) && r.Header["Expect"] == nil {
-		req.Client.Inform = e.out.inform
+		req.Client.Inform = e.inform
 	}
 	return e
 }
 
 func (e *exchange) end() {
+	e.stopKeepAlives()
 	_ = e.upload.Stop() // If its error has ended the request, Cause has reported it.
 	e.req.End()
 	e.server.observe(&e.req, e.out.w)

@@ -23,8 +23,7 @@ func (e *exchange) respond(r *http.Response) error {
 	if r.StatusCode == http.StatusSwitchingProtocols {
 		return e.switchProtocols(r)
 	}
-	e.writeHeader(r)
-	if err := e.copyBody(r); err != nil {
+	if err := e.sendHeaderAndBody(r); err != nil {
 		return err
 	}
 	if len(r.Trailer) == 0 {
@@ -40,6 +39,14 @@ func (e *exchange) respond(r *http.Response) error {
 		h[http.TrailerPrefix+name] = values
 	}
 	return nil
+}
+
+func (e *exchange) sendHeaderAndBody(r *http.Response) error {
+	if e.keepAlives != nil {
+		return e.respondWithKeepAlives(r)
+	}
+	e.writeHeader(r)
+	return e.copyBody(r)
 }
 
 func (e *exchange) writeHeader(r *http.Response) {
@@ -80,7 +87,7 @@ func (e *exchange) copyBody(r *http.Response) (err error) {
 		small := make([]byte, smallBuffer)
 		// The first event can take long. One that has come goes out together with the headers.
 		call := e.req.Attempt.Call
-		err = e.out.write(nil, call == nil || !call.Begun)
+		err = e.write(nil, call == nil || !call.Begun)
 		for err == nil {
 			var n int
 			n, err = e.copyPart(r, small)
@@ -119,7 +126,7 @@ func (e *exchange) copyPart(r *http.Response, buffer []byte) (int, error) {
 			e.allowReadingAhead()
 		}
 		// net/http sends the last part together with the end of the response.
-		if err := e.out.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
+		if err := e.write(buffer[:n], !complete && e.req.Log.Bytes != r.ContentLength); err != nil {
 			return n, err
 		}
 	}

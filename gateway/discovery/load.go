@@ -71,6 +71,7 @@ func (d *dataPlane) announce() {
 
 // setLoad keeps a state for the loadLifetime.
 func (d *dataPlane) setLoad(state demand.Stored) {
+	state.SendsKeepAlives = d.sendsKeepAlives
 	d.observe(func() {
 		d.load = state
 		if d.loadExpiry == nil {

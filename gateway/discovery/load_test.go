@@ -5,12 +5,16 @@ import (
 	"net"
 	"slices"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	corev3 "github.com/envoyproxy/go-control-plane/envoy/config/core/v3"
+	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/peer"
 	"google.golang.org/grpc/status"
 
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
@@ -90,4 +94,21 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 		}
 		expect(t, "the reports", j.read(), "failure=ReadOnly", "failure=StoreError", "failure=")
 	})
+}
+
+// keepAliveJournal notes in each Report whether the data plane sends keep-alives.
+type keepAliveJournal struct{ loadJournal }
+
+func (j *keepAliveJournal) Report(r Report) { j.add("%t", r.Load.SendsKeepAlives) }
+
+func TestTheFirstReportSaysWhetherADataPlaneSendsKeepAlives(t *testing.T) {
+	for want, features := range map[string][]string{"false": nil, "true": {balancing.KeepAliveFeature}} {
+		synctest.Test(t, func(t *testing.T) {
+			f, j := newFixture(t), &keepAliveJournal{}
+			f.Observer = j
+			f.delta(9).requests <- &discoveryv3.DeltaDiscoveryRequest{Node: &corev3.Node{Id: node.GetId(), ClientFeatures: features}, TypeUrl: clusters}
+			synctest.Wait()
+			expect(t, "a new connection", slices.Compact(j.read()), want)
+		})
+	}
 }

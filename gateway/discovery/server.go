@@ -11,6 +11,7 @@ package discovery
 import (
 	"context"
 	"errors"
+	"slices"
 	"sync"
 	"time"
 
@@ -22,6 +23,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/xds/report"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -131,6 +133,8 @@ type dataPlane struct {
 	gateway string
 	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
 	bootstrapOnly bool
+	// sendsKeepAlives says that the data plane has announced that feature.
+	sendsKeepAlives bool
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -157,6 +161,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 		return err
 	}
 	d.node, d.gateway = first.node, gateway.String()
+	d.sendsKeepAlives = slices.Contains(first.features, balancing.KeepAliveFeature)
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it

@@ -82,7 +82,7 @@ func write(lease *coordinationv1.Lease, r discovery.Report, connected bool, repl
 	text, err := json.Marshal(stored{r, load})
 	if len(text) > maxSize {
 		// The API server would refuse it. The last report would then count for ever, and no model could wake.
-		text, err = json.Marshal(stored{r, demand.Stored{CanReport: true, TooLarge: true, StoreFailure: load.StoreFailure}})
+		text, err = json.Marshal(stored{r, demand.Stored{CanReport: true, TooLarge: true, StoreFailure: load.StoreFailure, SendsKeepAlives: load.SendsKeepAlives}})
 	}
 	if err != nil {
 		return err

@@ -81,6 +81,10 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 		if err != nil {
 			return reconcile.Result{}, err
 		}
+		recheckKeepAlives, err := w.addMissingKeepAlives(ctx, o, ours)
+		if err != nil {
+			return reconcile.Result{}, err
+		}
 		current := entriesOf(o)
 		next := w.mergeEntries(current, ours, kind.limit)
 		if !equality.Semantic.DeepEqual(current, next) {
@@ -89,7 +93,7 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots)}, nil
+		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots, recheckKeepAlives)}, nil
 	}
 }
 

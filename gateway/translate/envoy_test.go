@@ -36,7 +36,8 @@ func TestStatusSaysWhatEnvoyCannotDo(t *testing.T) {
 		"queue: {requestsPerServer: 1}":                          "does not support spec.queue",
 		"loadBalancing: {type: Random, slowStart: {window: 1m}}": "does not support spec.loadBalancing.slowStart",
 		"sessionPersistence: {absoluteTimeout: 1h}":              "does not support spec.sessionPersistence.absoluteTimeout",
-		"sessionPersistence: {}":                                 sessions.OnEnvoy,
+		"keepAlive: {}":          "is accepted. spec.keepAlive has no effect",
+		"sessionPersistence: {}": sessions.OnEnvoy,
 	} {
 		r, p := largeCluster(1, 1), &gangwayv1alpha1.BackendLBPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: "demo"}}
 		if err := yaml.UnmarshalStrict([]byte(spec), &p.Spec); err != nil {

@@ -38,6 +38,7 @@ metadata: {name: coder}
 spec:
   targetRefs: [{group: aiinfra.example.com, kind: VLLMService, name: coder}]
   queue: {}
+  keepAlive: {interval: 30s}
   healthCheck: {generate: true, replaceAfter: 5m}
 ---
 apiVersion: gangway.dev/v1alpha1

@@ -30,3 +30,6 @@ const (
 	// SharedLimitsNote is in the message of Accepted of a TokenPolicy that uses a store, unless it has StoreUnavailable.
 	SharedLimitsNote = "Limits hold for all data planes together while the rateLimitStore is available."
 )
+
+// NoKeepAliveOnEnvoyNote is a part of the message of Accepted of a BackendLBPolicy.
+const NoKeepAliveOnEnvoyNote = "spec.keepAlive has no effect, because the Gateway runs Envoy; remove it, or set the parameter proxy to gangway"

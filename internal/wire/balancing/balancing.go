@@ -30,6 +30,9 @@ const ResponsesFilter = "stored-responses"
 // CheckKeyFilter is the name of the filter whose secret is the API key for health checks.
 const CheckKeyFilter = "health-check-key"
 
+// KeepAliveFeature is the client feature of xDS by which a data plane announces that it obeys Settings.KeepAlive.
+const KeepAliveFeature = "gangway.dev/keep-alive"
+
 // Settings say how the servers of a backend are used. A zero field has the default, or turns its feature off.
 type Settings struct {
 	Type       string        `json:"type,omitzero"`
@@ -43,6 +46,8 @@ type Settings struct {
 	Outliers    Outliers    `json:"outliers,omitzero"`
 	Timeouts    Timeouts    `json:"timeouts,omitzero"`
 	Queue       Queue       `json:"queue,omitzero"`
+	// KeepAlive is the silence after which a stream gets a keep-alive. Data planes before 0.5.0 ignore it.
+	KeepAlive time.Duration `json:"keepAlive,omitzero"`
 
 	ConnectTimeout time.Duration `json:"connectTimeout,omitzero"`
 	IdleTimeout    time.Duration `json:"idleTimeout,omitzero"`

@@ -26,6 +26,7 @@ func (r *Record) AppendLine(to []byte) []byte {
 	l = l.optionalSeconds("timeToFirstByte", r.FirstByte)
 	l = l.optionalSeconds("queueDuration", r.QueueDuration)
 	l = l.name("bytes").int(r.Bytes)
+	l = l.optionalInt("keepAlives", r.KeepAlives)
 	l = l.optionalInt("received", r.Received)
 	l = l.optionalText("route", r.Route)
 	l = l.optionalText("cluster", r.Cluster)

@@ -32,6 +32,8 @@ type Record struct {
 	QueueDuration float64 `json:"queueDuration,omitempty"`
 	// Bytes is the size of the body of the response, or of all data for the client.
 	Bytes int64 `json:"bytes"`
+	// KeepAlives is their number, and Bytes does not have them. After one, the client has the status 200 whatever Status says.
+	KeepAlives int64 `json:"keepAlives,omitempty"`
 	// Received is the size of all data of the client of a connection.
 	Received int64  `json:"received,omitempty"`
 	Route    string `json:"route,omitempty"`

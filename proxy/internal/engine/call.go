@@ -23,6 +23,8 @@ type Call struct {
 	Streams, Background bool
 	// MaxTokens is the limit for the answer, or 0 if none is known.
 	MaxTokens int64
+	// HoldsUntilOutput says that the client gets keep-alives, so the headers of a stream can be held for as long as it takes.
+	HoldsUntilOutput bool
 	// Client tells its sender from others.
 	Client string
 	// Quarantine has the servers that have failed the request, also in earlier tries of its client.

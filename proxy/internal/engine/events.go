@@ -106,6 +106,7 @@ func (a *Answer) note(name string, data []byte) inference.EventKind {
 		if !gjson.GetBytes(data, "error").Exists() {
 			a.failure = c.Dialect.Error(*failure, "")
 		}
+	case kind == inference.KeepAlive && c.HoldsUntilOutput:
 	default:
 		// The client of a job in the background needs the ID in its opening at once, to be able to cancel it.
 		a.due = kind != inference.Opening || c.Background

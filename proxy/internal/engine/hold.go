@@ -23,7 +23,7 @@ func (a *Answer) hold(r *http.Response) (*http.Response, error) {
 		defer c.HeaderTimer.Reset(c.HeaderTimeout)
 	}
 	var timeUp <-chan time.Time
-	if a.first == nil {
+	if a.first == nil && !c.HoldsUntilOutput {
 		timer := time.NewTimer(holdTime)
 		defer timer.Stop()
 		timeUp = timer.C

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/account"
+	"github.com/gangway-serving/gangway/proxy/internal/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/spans"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -82,9 +83,16 @@ type Claims interface {
 	Assign(pool.Owner) error
 }
 
+// Connection leads to the client.
+type Connection interface {
+	// KeepAlive starts the keep-alives of the request, which last until the end of its response. Only the first call counts.
+	KeepAlive(keepalive.Plan)
+}
+
 // Client is the sender of a request.
 type Client struct {
 	Origin
+	Connection Connection
 	Accounts account.Accounts
 	// GRPC, JSON and Anthropic say which errors it understands.
 	GRPC, JSON, Anthropic bool

@@ -2,6 +2,8 @@
 package backendlb
 
 import (
+	"strings"
+
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -11,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/sessions"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -33,6 +36,7 @@ func (c change) Apply(b policy.Backend) policy.Backend {
 	own := c.settings
 	if b.Protocol == ir.TCP || b.Protocol == ir.UDP {
 		own.HealthCheck, own.Session, own.Queue = balancing.HealthCheck{}, balancing.Session{}, balancing.Queue{}
+		own.KeepAlive = 0
 	} else if c.session != nil {
 		own.Session, _ = sessions.Read(c.session, c.owner, b.Name) // It is valid.
 	}
@@ -56,9 +60,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway t
 				"The Gateway runs Envoy, which does not support "+field+"; remove it, or set the parameter proxy to gangway")
 			return result
 		}
-		if p.Spec.SessionPersistence != nil {
-			result.Note = sessions.OnEnvoy
-		}
+		result.Note = describeOnEnvoy(&p.Spec)
 	}
 	if h := p.Spec.HealthCheck; h != nil && h.APIKeySecret != "" {
 		result.Filters, result.Unresolved = checkKey(c, p.Namespace, h.APIKeySecret)
@@ -68,6 +70,18 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.BackendLBPolicy, gateway t
 	}
 	result.OnBackend = change{settings, p.Spec.SessionPersistence, p.UID}
 	return result
+}
+
+// describeOnEnvoy says which fields Envoy serves only in part or not at all, or returns "". The rest of such a policy applies.
+func describeOnEnvoy(spec *gangwayv1alpha1.BackendLBPolicySpec) string {
+	var notes []string
+	if spec.SessionPersistence != nil {
+		notes = append(notes, sessions.OnEnvoy)
+	}
+	if spec.KeepAlive != nil {
+		notes = append(notes, conditions.NoKeepAliveOnEnvoyNote)
+	}
+	return strings.Join(notes, ". ")
 }
 
 // beyondEnvoy returns a field that Envoy has no configuration for, or "".

@@ -2,6 +2,7 @@ package backendlb
 
 import (
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/types"
 
@@ -13,13 +14,16 @@ import (
 )
 
 func TestEachBackendGetsTheSettingsThatItCanUse(t *testing.T) {
-	p := clustertest.Parse(t, clustertest.Gangway("BackendLBPolicy", "a", "sessionPersistence: {}, queue: {}, circuitBreaker: {maxInflightRequests: 3}")).Policies[0]
+	p := clustertest.Parse(t, clustertest.Gangway("BackendLBPolicy", "a", "sessionPersistence: {}, queue: {}, keepAlive: {}, circuitBreaker: {maxInflightRequests: 3}")).Policies[0]
 	change := Kind.Translate(cluster.New(), p, types.NamespacedName{}).OnBackend
 	settingsFor := func(name string, protocol ir.Protocol) *balancing.Settings {
 		return change.Apply(policy.Backend{Backend: ir.Backend{Name: name, Protocol: protocol}}).Balancing
 	}
 	if a, b := settingsFor("a", ir.HTTP1), settingsFor("b", ir.HTTP1); a.Session.Name == b.Session.Name || !a.Queue.FollowsEngines {
 		t.Errorf("two backends have %+v and %+v, want a queue and a cookie for each", a, b)
+	}
+	if got := settingsFor("a", ir.H2C).KeepAlive; got != 30*time.Second {
+		t.Errorf("the interval of keep-alives is %s", got)
 	}
 	if got := settingsFor("a", ir.TCP); *got != (balancing.Settings{MaxInflight: 3}) {
 		t.Errorf("a backend for connections has %+v, want only the limit", got)

@@ -49,6 +49,9 @@ func settingsOf(spec *gangwayv1alpha1.BackendLBPolicySpec) balancing.Settings {
 	if t := spec.Timeouts; t != nil {
 		s.Timeouts = balancing.Timeouts{FirstToken: durationOr(t.FirstToken, 0), BetweenTokens: durationOr(t.BetweenTokens, 0)}
 	}
+	if k := spec.KeepAlive; k != nil {
+		s.KeepAlive = durationOr(k.Interval, 30*time.Second)
+	}
 	if q := spec.Queue; q != nil {
 		s.Queue = balancing.Queue{
 			RequestsPerServer: cmp.Or(int(q.RequestsPerServer), demand.Guess.Slots), FollowsEngines: q.RequestsPerServer == 0,

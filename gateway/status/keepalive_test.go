@@ -1,0 +1,57 @@
+package status_test
+
+import (
+	"context"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	"sigs.k8s.io/yaml"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+func TestPolicyNamesADataPlaneThatSendsNoKeepAlives(t *testing.T) {
+	t.Parallel()
+	b, policy, route := newBed(t), &gangwayv1alpha1.BackendLBPolicy{}, &gatewayv1.HTTPRoute{}
+	b.gateway()
+	b.dataPlane()
+	for text, into := range map[string]any{
+		`{targetRefs: [{group: "", kind: Service, name: chat}], keepAlive: {}}`:                        &policy.Spec,
+		`{parentRefs: [{name: llm}], rules: [{backendRefs: [{kind: Service, name: chat, port: 80}]}]}`: &route.Spec,
+	} {
+		if err := yaml.UnmarshalStrict([]byte(text), into); err != nil {
+			t.Fatal(err)
+		}
+	}
+	policy.Namespace, policy.Name, route.Namespace, route.Name = b.ns, "chat", b.ns, "chat"
+	b.create(policy)
+	b.create(route)
+	service := &corev1.Service{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "chat"}, Spec: corev1.ServiceSpec{Ports: []corev1.ServicePort{{Port: 80}}}}
+	expect := func(proxy string, sendsKeepAlives bool, note string) {
+		t.Helper()
+		b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: demand.Stored{SendsKeepAlives: sendsKeepAlives}})
+		r := b.read()
+		r.Policies, r.Services = []metav1.Object{policy.DeepCopy()}, []*corev1.Service{service}
+		r.Parameters = map[types.NamespacedName]map[string]string{{Namespace: b.ns, Name: "llm"}: {"proxy": proxy}}
+		b.translate(r)
+		gangwaytesting.Eventually(t, "the policy is accepted"+note, func(context.Context) error {
+			b.get(policy)
+			var message string
+			for _, ancestor := range policy.Status.Ancestors {
+				message = meta.FindStatusCondition(ancestor.Conditions, "Accepted").Message
+			}
+			return gangwaytesting.Equal("The BackendLBPolicy is accepted"+note, message)
+		})
+	}
+	expect("gangway", false, ". spec.keepAlive has no effect in the data plane pod-0, which is older than 0.5.0; upgrade it")
+	expect("envoy", false, ". "+conditions.NoKeepAliveOnEnvoyNote)
+	expect("gangway", true, "")
+}

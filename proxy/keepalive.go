@@ -1,0 +1,103 @@
+package proxy
+
+import (
+	"cmp"
+	"io"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/keepalive"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+)
+
+var (
+	errNoStream = &request.Error{
+		Status: http.StatusBadGateway, Code: "no_stream", Message: "the request asks for a stream, and the backend has responded with something else",
+	}
+	errPageRefused = &request.Error{
+		Status: http.StatusForbidden, Code: "origin_not_allowed",
+		Message: "the backend does not let web pages of this origin read its response; allow the origin there, or give the route a CORS filter",
+	}
+)
+
+// maxLateError is how much of the body of an error is read to make an event of it.
+const maxLateError = 64 << 10
+
+// KeepAlive implements request.Connection.
+func (e *exchange) KeepAlive(plan keepalive.Plan) {
+	if e.keepAlives == nil {
+		e.keepAlives = keepalive.Start(plan, e)
+	}
+}
+
+// SendHeader implements keepalive.Client.
+func (e *exchange) SendHeader(r *http.Response) { e.writeHeader(r) }
+
+// Send implements keepalive.Client.
+func (e *exchange) Send(p []byte, flush bool) error { return e.out.write(p, flush) }
+
+// write sends a part of the body of the response.
+func (e *exchange) write(p []byte, flush bool) error {
+	if e.keepAlives != nil {
+		return e.keepAlives.Send(p, flush)
+	}
+	return e.out.write(p, flush)
+}
+
+// inform sends an informational response, unless it is too late for that.
+func (e *exchange) inform(status int, h http.Header) {
+	if e.keepAlives != nil {
+		e.keepAlives.BeforeHeader(func() { e.out.inform(status, h) })
+	} else {
+		e.out.inform(status, h)
+	}
+}
+
+func (e *exchange) stopKeepAlives() {
+	if e.keepAlives != nil {
+		e.req.Log.KeepAlives = e.keepAlives.Stop()
+	}
+}
+
+// respondWithKeepAlives sends the headers and the body of a response. If a keep-alive has committed the status 200 before, any
+// response but a stream becomes an error event. Metrics and the access log have the status that the event stands for.
+func (e *exchange) respondWithKeepAlives(r *http.Response) error {
+	defer e.stopKeepAlives()
+	if inTime := e.keepAlives.SendHeader(r); inTime {
+		return e.copyBody(r)
+	}
+	if failure := e.lateFailure(r); failure != nil {
+		event := e.keepAlives.Form.Failure(e.req.Operation(), *failure)
+		e.req.Log.Bytes = int64(len(event))
+		return e.write(event, true)
+	}
+	r.Header, r.Request, r.ContentLength = nil, nil, -1 // A stream would keep the first two for long.
+	return e.copyBody(r)
+}
+
+// lateFailure returns nil for a response that can continue the stream which keep-alives have begun.
+func (e *exchange) lateFailure(r *http.Response) *inference.Failure {
+	page, allowed := e.keepAlives.Page, r.Header.Get("Access-Control-Allow-Origin")
+	switch {
+	case page != "" && !e.req.Replied && allowed != "*" && allowed != page:
+		return e.withhold(errPageRefused)
+	case r.StatusCode >= http.StatusBadRequest:
+		text, _ := io.ReadAll(io.LimitReader(&e.body, maxLateError)) // Without it, the status still says enough.
+		return inference.ReadError(r.StatusCode, cmp.Or(strings.TrimSpace(string(text)), http.StatusText(r.StatusCode)))
+	case !e.keepAlives.Form.Fits(r):
+		return e.withhold(errNoStream)
+	}
+	return nil
+}
+
+// withhold records that the client gets an error in place of a response, and so does not pay for that.
+func (e *exchange) withhold(reason *request.Error) *inference.Failure {
+	req := &e.req
+	failure := req.FailStream(reason)
+	req.Replied, req.Log.Status = true, failure.Status
+	if call := req.Attempt.Call; call != nil {
+		call.Failure = failure
+	}
+	return failure
+}
