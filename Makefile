@@ -149,7 +149,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute need-python ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/node_modules/.package-lock.json
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks
 	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-download
@@ -157,11 +157,12 @@ e2e-download: need-linux hub-clients ## Test the download of weights with an old
 	$(GOTEST) -count=1 -parallel=4 -v ./e2e/download
 
 .PHONY: e2e-engines
-e2e-engines: need-root vllm llama-server need-iproute ## Test what Gangway believes of vLLM and llama.cpp: their routes, failures and flags; requires root
+e2e-engines: need-root need-sdks llama-server need-iproute need-nginx ## Test what Gangway believes of vLLM, llama.cpp and their clients: routes, failures, flags and keep-alives; requires root
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/codex/node_modules/.package-lock.json
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=vllm,llama.cpp
 
 .PHONY: e2e-sglang
-e2e-sglang: need-root sglang programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
+e2e-sglang: need-root sglang need-sdks programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=sglang
 	$(GOTEST) -count=1 -timeout=60m -v ./e2e/gateway -run=^TestSGLang
 
@@ -336,7 +337,7 @@ docs: $(SITE)/node_modules/.package-lock.json ## Build the documentation's websi
 docs-serve: $(SITE)/node_modules/.package-lock.json ## Serve the documentation's website on localhost, and reload it after changes
 	@$(SITE)/node_modules/.bin/vitepress dev docs
 
-$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks): %/node_modules/.package-lock.json: %/package-lock.json
+$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks e2e/sdks/codex): %/node_modules/.package-lock.json: %/package-lock.json
 	@hack/need.sh npm nodejs npm
 	@npm --prefix=$* ci --prefer-offline --no-audit
 
@@ -509,6 +510,14 @@ need-root:
 
 need-npm:
 	@hack/need.sh npm nodejs npm
+
+# The SDKs for Python are in the environment of vLLM.
+.PHONY: need-sdks
+need-sdks: vllm e2e/sdks/node_modules/.package-lock.json
+
+.PHONY: need-nginx
+need-nginx:
+	@PATH="$$PATH:/usr/sbin" hack/need.sh nginx nginx
 
 need-chromium:
 	@hack/need.sh chromium chromium

@@ -27,7 +27,7 @@ updates:
     update-types: ["version-update:semver-minor"]
 
 - package-ecosystem: npm
-  directories: [/docs/.vitepress, /e2e/sdks, /examples/wasm]
+  directories: [/docs/.vitepress, /e2e/sdks, /e2e/sdks/codex, /examples/wasm]
   schedule: {interval: monthly}
   groups:
     npm: {patterns: ["*"]}

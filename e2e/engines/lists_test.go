@@ -3,7 +3,6 @@ package engines
 import (
 	"bytes"
 	"io"
-	"net"
 	"net/http"
 	"net/http/httptest"
 	"net/http/httputil"
@@ -16,13 +15,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/tidwall/gjson"
 
-	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/xds"
-	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy"
-	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // The lists have three prompts, so that with two slots the last part has only one. Their answers do not depend on chance.
@@ -129,47 +123,8 @@ func behindTwoSlots(t *testing.T, s *server) (dataPlane *server, requests *atomi
 		},
 	})
 	t.Cleanup(counter.Close)
-	at := counter.Listener.Addr().(*net.TCPAddr)
 
-	route := &ir.Route{Name: "all", Match: ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}}, Backends: []ir.WeightedBackend{{Backend: modelName, Weight: 1}}}
-	settings := &balancing.Settings{Queue: balancing.Queue{RequestsPerServer: 2, MaxWaiting: 1, Timeout: time.Hour}}
-	built, err := xds.Build(&ir.Snapshot{
-		Listeners: []ir.Listener{{Port: 80, Chains: []ir.Chain{{Table: "http"}}}},
-		Tables:    []ir.RouteTable{{Name: "http", Hosts: []ir.Host{{Domain: "*", Routes: []*ir.Route{route}}}}},
-		Backends:  []ir.Backend{{Name: modelName, Protocol: ir.HTTP1, Model: true, Balancing: settings}},
-		Endpoints: []ir.Endpoints{{Backend: modelName, Addresses: []ir.Endpoint{{Address: at.IP.String(), Port: int32(at.Port)}}}},
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	var resources routing.Resources
-	collect(t, built, &resources.Listeners)
-	collect(t, built, &resources.Routes)
-	collect(t, built, &resources.VirtualHosts)
-	collect(t, built, &resources.Clusters)
-	collect(t, built, &resources.Endpoints)
-
-	address := gangwaytesting.FreeAddress(t)
-	p := proxy.New(proxy.Options{Listen: func(string) (net.Listener, error) { return net.Listen("tcp", address) }})
-	t.Cleanup(p.Close)
-	if err := p.Apply(&resources); err != nil {
-		t.Fatal(err)
-	}
-	return &server{url: "http://" + address}, requests
-}
-
-// collect decodes the resources of one type.
-func collect[Resource any](t *testing.T, from *xds.Resources, into *[]Resource) {
-	t.Helper()
-	for _, set := range from.Sets {
-		for _, encoded := range set.Resources {
-			decoded, err := encoded.GetResource().UnmarshalNew()
-			if err != nil {
-				t.Fatal(err)
-			}
-			if resource, ok := decoded.(Resource); ok {
-				*into = append(*into, resource)
-			}
-		}
-	}
+	config := configurationFor(t, &server{url: counter.URL})
+	config.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 2, MaxWaiting: 1, Timeout: time.Hour}
+	return startDataPlane(t, config).server, requests
 }

@@ -4,51 +4,60 @@ import (
 	"encoding/json"
 	"net"
 	"net/http"
-	"os"
-	"os/exec"
-	"path/filepath"
 	"strconv"
 	"strings"
 	"testing"
 
+	"github.com/gangway-serving/gangway/e2e/internal/sdks"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// sdkResult is what a program in e2e/sdks has read from one call.
+// sdkResult is what must be the same for each server of a fleet, whatever it has cached.
 type sdkResult struct {
 	Text                      string
-	InputTokens, OutputTokens int
+	InputTokens, OutputTokens int64
 	// Error is the class of the SDK's exception.
 	Error  string
 	Status int
 }
 
-func (f *fleet) servesThePythonSDKs(t *testing.T) {
-	f.servesSDKs(t, filepath.Join(root, "e2e/vllm/run.sh"), "python3", "calls.py")
-}
+func (f *fleet) servesThePythonSDKs(t *testing.T) { f.servesSDKs(t, sdks.Python) }
 
 func (f *fleet) servesTheJavaScriptSDKs(t *testing.T) {
 	gangwaytesting.Variant(t)
-	if _, err := os.Stat(filepath.Join(root, "e2e/sdks/node_modules")); err != nil {
-		t.Fatalf("%v; `make e2e-vllm` installs the SDKs", err)
+	f.servesSDKs(t, sdks.JavaScript)
+}
+
+// sdkCalls returns a call with and without a stream for each API, and those that name an absent model.
+func sdkCalls(address, host string) map[string]sdks.Call {
+	const conversation = `{"model":"llm","messages":[{"role":"user","content":"hello"}],"max_tokens":4`
+	calls := map[string]sdks.Call{}
+	add := func(name, api, members, onlyInStream string) {
+		calls[name] = sdks.Call{Address: address, Host: host, API: api, Body: json.RawMessage(members + "}")}
+		calls[name+", streamed"] = sdks.Call{Address: address, Host: host, API: api, Body: json.RawMessage(members + onlyInStream + "}"), Stream: true}
 	}
-	f.servesSDKs(t, "node", "calls.js")
+	const withUsage = `,"stream_options":{"include_usage":true}`
+	add("chat", sdks.Chat, conversation, withUsage)
+	add("completion", sdks.Completions, `{"model":"llm","prompt":"hello","max_tokens":4`, withUsage)
+	add("response", sdks.Responses, `{"model":"llm","input":"hello","max_output_tokens":4`, "")
+	add("message", sdks.Messages, conversation, "")
+	add("refused chat", sdks.Chat, strings.Replace(conversation, "llm", "absent", 1), withUsage)
+	add("refused message", sdks.Messages, strings.Replace(conversation, "llm", "absent", 1), "")
+	return calls
 }
 
 // servesSDKs checks that the official SDKs read through the Gateway what they read from a server.
-func (f *fleet) servesSDKs(t *testing.T, program ...string) {
-	call := func(ip string, port int) (results map[string]sdkResult) {
-		var errs strings.Builder
-		cmd := exec.CommandContext(t.Context(), program[0], program[1:]...)
-		cmd.Args = append(cmd.Args, net.JoinHostPort(ip, strconv.Itoa(port)), hostOf(f.GetNamespace(), "llm"))
-		cmd.Dir, cmd.Env, cmd.Stderr = filepath.Join(root, "e2e/sdks"), append(os.Environ(), "no_proxy=*"), &errs
-		out, err := cmd.Output()
+func (f *fleet) servesSDKs(t *testing.T, language sdks.Language) {
+	call := func(ip string, port int) map[string]sdkResult {
+		all, err := language.Run(t.Context(), sdkCalls(net.JoinHostPort(ip, strconv.Itoa(port)), hostOf(f.GetNamespace(), "llm")))
 		if err != nil {
-			t.Fatalf("%s: %v\n%s", cmd, err, &errs)
+			t.Fatal(err)
 		}
-		if err := json.Unmarshal(out, &results); err != nil {
-			t.Fatalf("%s prints %s: %v", cmd, out, err)
+		results := map[string]sdkResult{}
+		for name, r := range all {
+			input, output := r.Tokens()
+			results[name] = sdkResult{r.Texts()[0] + r.Details, input, output, r.Error, r.Status}
 		}
 		return results
 	}

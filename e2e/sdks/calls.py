@@ -1,125 +1,92 @@
-"""calls.py ADDRESS HOST: calls the model llm with the SDKs of OpenAI and Anthropic, and prints the results as JSON.
+"""Makes calls with the SDKs of OpenAI and Anthropic. It reads them as JSON, and prints their results.
 
-calls.js makes the same calls.
+The package e2e/internal/sdks runs it, and describes both formats.
 """
 
 import json
+import ssl
 import sys
-from collections.abc import Callable
-from typing import TypedDict
+from concurrent.futures import ThreadPoolExecutor
+from typing import Any, TypedDict
 
 import anthropic
 import openai
 
-MODEL, PROMPT, TOKENS = "llm", "hello", 4
+
+class Call(TypedDict):
+    address: str
+    host: str
+    api: str
+    body: dict[str, Any]
+    stream: bool
+    noHelper: bool
 
 
 class Result(TypedDict, total=False):
-    text: str
-    inputTokens: int
-    outputTokens: int
+    whole: object
+    events: list[object]
     error: str
+    details: str
     status: int
 
 
-def answer(text: str | None, input_tokens: int, output_tokens: int) -> Result:
-    return {"text": text or "", "inputTokens": input_tokens, "outputTokens": output_tokens}
+# Each client would load the certificates of the machine, which takes longer than its call.
+NO_TLS = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
 
 
-def counted(text: str | None, usage: openai.types.CompletionUsage | None) -> Result:
-    assert usage
-    return answer(text, usage.prompt_tokens, usage.completion_tokens)
+def dump(value: Any) -> object:  # noqa: ANN401 (The SDKs have their own base classes.)
+    return value.model_dump(mode="json", exclude_unset=True, warnings=False) if value else None
 
 
-def chat(model: str = MODEL) -> Result:
-    r = gpt.chat.completions.create(model=model, messages=[{"role": "user", "content": PROMPT}], max_tokens=TOKENS)
-    return counted(r.choices[0].message.content, r.usage)
+def options(call: Call) -> dict[str, Any]:
+    return {"api_key": "none", "max_retries": 0, "default_headers": {"Host": call["host"] or call["address"]}}
 
 
-def streamed_chat(model: str = MODEL) -> Result:
-    chunks = list(
-        gpt.chat.completions.create(
-            model=model,
-            messages=[{"role": "user", "content": PROMPT}],
-            max_tokens=TOKENS,
-            stream=True,
-            stream_options={"include_usage": True},
-        )
-    )
-    return counted("".join(c.delta.content or "" for chunk in chunks for c in chunk.choices), chunks[-1].usage)
+def ask_openai(call: Call, events: list[object]) -> object:
+    client = openai.DefaultHttpxClient(verify=NO_TLS)
+    gpt = openai.OpenAI(base_url=f"http://{call['address']}/v1", http_client=client, **options(call))
+    body = call["body"]
+    apis: dict[str, Any] = {"chat": gpt.chat.completions, "completions": gpt.completions, "responses": gpt.responses}
+    api = apis[call["api"]]
+    if not call["stream"]:
+        return api.create(**body)
+    if call["noHelper"] or api is gpt.completions:
+        events.extend(dump(event) for event in api.create(stream=True, **body))
+        return None
+    with api.stream(**body) as stream:
+        read = list(stream)
+    if api is gpt.responses:
+        events.extend(dump(event) for event in read)
+        return read[-1].response  # get_final_response refuses an answer that was cut, as get_final_completion does.
+    events.extend(dump(event.chunk) for event in read if event.type == "chunk")
+    return stream.current_completion_snapshot
 
 
-def completion() -> Result:
-    r = gpt.completions.create(model=MODEL, prompt=PROMPT, max_tokens=TOKENS)
-    return counted(r.choices[0].text, r.usage)
+def ask_anthropic(call: Call, events: list[object]) -> object:
+    client = anthropic.DefaultHttpxClient(verify=NO_TLS)
+    claude = anthropic.Anthropic(base_url=f"http://{call['address']}", http_client=client, **options(call))
+    rest = dict(call["body"])
+    required = {name: rest.pop(name) for name in ("model", "messages", "max_tokens")}
+    if not call["stream"]:
+        return claude.messages.create(**required, extra_body=rest)
+    with claude.messages.stream(**required, extra_body=rest) as stream:
+        # The helper adds events of its own, such as "text".
+        events.extend(dump(event) for event in stream if event.type.startswith(("message_", "content_block_")))
+        return stream.get_final_message()
 
 
-def streamed_completion() -> Result:
-    chunks = list(
-        gpt.completions.create(
-            model=MODEL, prompt=PROMPT, max_tokens=TOKENS, stream=True, stream_options={"include_usage": True}
-        )
-    )
-    return counted("".join(c.text for chunk in chunks for c in chunk.choices), chunks[-1].usage)
-
-
-def response() -> Result:
-    r = gpt.responses.create(model=MODEL, input=PROMPT, max_output_tokens=TOKENS)
-    assert r.usage
-    return answer(r.output_text, r.usage.input_tokens, r.usage.output_tokens)
-
-
-def streamed_response() -> Result:
-    text, usage = "", None
-    with gpt.responses.stream(model=MODEL, input=PROMPT, max_output_tokens=TOKENS) as events:
-        for event in events:
-            if event.type == "response.output_text.delta":
-                text += event.delta
-            elif event.type == "response.completed" or event.type == "response.incomplete":
-                usage = event.response.usage
-    assert usage
-    return answer(text, usage.input_tokens, usage.output_tokens)
-
-
-def of_message(m: anthropic.types.Message) -> Result:
-    text = "".join(block.text for block in m.content if block.type == "text")
-    return answer(text, m.usage.input_tokens, m.usage.output_tokens)
-
-
-def message(model: str = MODEL) -> Result:
-    m = claude.messages.create(model=model, messages=[{"role": "user", "content": PROMPT}], max_tokens=TOKENS)
-    return of_message(m)
-
-
-def streamed_message(model: str = MODEL) -> Result:
-    with claude.messages.stream(model=model, messages=[{"role": "user", "content": PROMPT}], max_tokens=TOKENS) as s:
-        return of_message(s.get_final_message())
-
-
-def refusal(call: Callable[[str], Result]) -> Result:
+def result(call: Call) -> Result:
+    events: list[object] = []
     try:
-        return call("absent")
-    except (openai.APIStatusError, anthropic.APIStatusError) as e:
-        # Anthropic's SDK puts the header Request-Id into e.message, and only the Gateway sends one.
-        return {"error": type(e).__name__, "status": e.status_code, "text": json.dumps(e.body)}
+        ask = ask_anthropic if call["api"] == "messages" else ask_openai
+        return {"whole": dump(ask(call, events)), "events": events}
+    except Exception as e:
+        # Anthropic's SDK puts the header Request-Id into the message, and only the Gateway sends one.
+        body = getattr(e, "body", None)
+        details = json.dumps(body) if body else str(e)
+        return {"events": events, "error": type(e).__name__, "details": details, "status": getattr(e, "status_code", 0)}
 
 
-address, host = sys.argv[1:]
-headers = {"Host": host}
-gpt = openai.OpenAI(base_url=f"http://{address}/v1", api_key="none", max_retries=0, default_headers=headers)
-claude = anthropic.Anthropic(base_url=f"http://{address}", api_key="none", max_retries=0, default_headers=headers)
-results = {
-    "chat": chat(),
-    "chat, streamed": streamed_chat(),
-    "completion": completion(),
-    "completion, streamed": streamed_completion(),
-    "response": response(),
-    "response, streamed": streamed_response(),
-    "message": message(),
-    "message, streamed": streamed_message(),
-    "refused chat": refusal(chat),
-    "refused chat, streamed": refusal(streamed_chat),
-    "refused message": refusal(message),
-    "refused message, streamed": refusal(streamed_message),
-}
-json.dump(results, sys.stdout)
+calls: dict[str, Call] = json.load(sys.stdin)
+with ThreadPoolExecutor(len(calls)) as pool:
+    json.dump(dict(zip(calls, pool.map(result, calls.values()), strict=True)), sys.stdout)

@@ -15,6 +15,7 @@ var prerequisites = map[string]struct{ packages, target string }{
 	"gcc":             {"gcc libc6-dev", "need-gcc"},
 	"git":             {"git", "need-git"},
 	"ip":              {"iproute2", "need-iproute"},
+	"nginx":           {"nginx", "need-nginx"},
 	"npm":             {"nodejs npm", "need-npm"},
 	"prometheus":      {"prometheus", "need-prometheus"},
 	"python3":         {"python3", "need-python"},

@@ -75,7 +75,7 @@ var tests = []phase{
 	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server"}},
 	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
 	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
-	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip"}, needsVLLM: true},
+	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
 	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, needsVLLM: true},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
