@@ -34,23 +34,12 @@ type events struct {
 // lastEvents end the streams that have no [DONE].
 var lastEvents = map[string]bool{"message_stop": true, "response.completed": true, "response.incomplete": true}
 
-// eventKind tells apart the events that stream_options changes.
-type eventKind int
-
-const (
-	otherEvent eventKind = iota
-	// finishEvent has the finish reason of a chat, and an empty delta.
-	finishEvent
-	// usageEvent is the one that the option adds: it has the usage, and no choices.
-	usageEvent
-)
-
-// read adds the counts of an event to the report.
-func (s *events) read(e sse.Event, r *report) eventKind {
+// read reports whether an event is the one that stream_options adds: it has the usage, and no choices.
+func (s *events) read(e sse.Event, r *report) (final bool) {
 	if size, unseen := s.text(e); size > 0 {
 		s.add(1, size)
 		if !hasCounts(unseen) {
-			return otherEvent
+			return false
 		}
 	} else if bytes.Contains(e, []byte(`"token_ids":[`)) {
 		s.add(gjson.GetBytes(e.Data(), "choices.0.token_ids.#").Int(), 0) // vLLM can stream tokens without their text.
@@ -59,7 +48,7 @@ func (s *events) read(e sse.Event, r *report) eventKind {
 	data := e.Data()
 	if string(data) == "[DONE]" {
 		s.done = true
-		return otherEvent
+		return false
 	}
 	event := gjson.ParseBytes(data)
 	s.done = s.done || lastEvents[event.Get("type").Str]
@@ -68,28 +57,23 @@ func (s *events) read(e sse.Event, r *report) eventKind {
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
 		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports each answer alone.
 	}
-	usage, choices, finishes, before := false, false, false, r.Output
+	usage, choices, before := false, false, r.Output
 	event.ForEach(func(name, value gjson.Result) bool {
 		usage = usage || name.Str == "usage" && value.IsObject()
 		choices = choices || name.Str == "choices" && value.Get("0").Exists() || name.Str == "error"
-		finishes = finishes || name.Str == "choices" && isBareFinish(value)
 		r.member(name.Str, value)
 		return true
 	})
 	if r.Output != before || usage && !choices && r.hasOutput {
 		s.count, s.size = 0, 0
 	}
-	switch {
-	case usage && !choices:
-		return usageEvent
-	case finishes:
-		return finishEvent
-	}
-	return otherEvent
+	return usage && !choices
 }
 
-func isBareFinish(choices gjson.Result) bool {
-	return strings.Contains(choices.Raw, "{}") && choices.Get("0.delta").Raw == "{}" && choices.Get("0.finish_reason").Str != ""
+// finishesChat reports whether the event that was read last has the finish reason of a chat. After text, it searches only the rest.
+func (s *events) finishesChat(e sse.Event) bool {
+	// A search is faster if its first letter is rare.
+	return bytes.Contains(e[s.offset:], []byte(`h_reason":"`)) && bytes.Contains(e, []byte(`"delta":`))
 }
 
 // readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.

@@ -54,7 +54,8 @@ type meter struct {
 	hidden Hidden
 	out    *bytes.Buffer
 	err    error
-	// finish is a finishEvent that waits for the next event, which can have its timings.
+	// finish is the last chunk of a choice of a chat. It waits for the next event, which can have some of its members. That of a
+	// completion does not wait: in a list of prompts, the next event can be far off.
 	finish sse.Event
 	// backlog says that the last read of the source filled its buffer.
 	backlog bool
@@ -145,21 +146,22 @@ func (m *meter) outputSoFar() int64 {
 }
 
 func (m *meter) event(e sse.Event) {
-	kind := m.events.read(e, &m.report)
+	final := m.events.read(e, &m.report)
 	switch {
 	case m.hidden == HideNothing:
 		return
-	case kind == usageEvent:
-		m.pass(withTimings(m.finish, e))
+	case final:
+		m.pass(withoutUsage(m.finish, e))
 		m.finish = nil
 		return
-	case m.hidden == HideAll:
-		e = withoutContinuousUsage(e)
-	}
-	if m.finish != nil {
+	case m.finish != nil:
 		m.releaseFinish()
 	}
-	if kind == finishEvent {
+	finishes := m.events.finishesChat(e)
+	if m.hidden == HideAll {
+		e = withoutContinuousUsage(e)
+	}
+	if finishes {
 		m.finish = bytes.Clone(e)
 	} else {
 		m.pass(e)

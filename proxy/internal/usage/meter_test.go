@@ -136,7 +136,9 @@ func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
 		timings  = `"timings":{"predicted_n":5}`
 		first    = `{"choices":[{"finish_reason":"length","index":0,"delta":{}}],"id":"a"`
 		second   = `{"choices":[{"finish_reason":"tool_calls","index":1,"delta":{}}],"id":"a"`
-		withText = `{"choices":[{"delta":{"content":"a"},"finish_reason":"length"}]}`
+		withText = `{"choices":[{"delta":{"content":"a"},"finish_reason":"length"}]`
+		stamp    = `"system_fingerprint":"vllm"`
+		text     = `{"choices":[{"text":"a","finish_reason":"length"}]}`
 		added    = `{"choices":[],"id":"a",` + counts
 	)
 	for name, tc := range map[string]struct{ sent, want string }{
@@ -144,9 +146,10 @@ func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
 		"two answers of llama.cpp": {
 			data(second+"}", added+","+timings+"}", token, first+"}", added+","+timings+"}"), data(second+","+timings+"}", token, first+","+timings+"}"),
 		},
-		"vLLM":                     {data(withText, added+`,"prompt_token_ids":null,"metrics":{"queue_time_ms":1}}`, "[DONE]"), data(withText, "[DONE]")},
+		"vLLM":                     {data(token, withText+"}", added+","+stamp+`,"metrics":{"queue_time_ms":1}}`), data(token, withText+","+stamp+"}")},
+		"a completion":             {data(text, added+","+stamp+"}", "[DONE]"), data(text, "[DONE]")},
 		"two answers of OpenAI":    {data(first+"}", token, second+"}", added+"}", "[DONE]"), data(first+"}", token, second+"}", "[DONE]")},
-		"timings without a finish": {data(withText, added+","+timings+"}"), data(withText, `{"choices":[],"id":"a",`+timings+"}")},
+		"timings without a finish": {data(token, added+","+timings+"}"), data(token, `{"choices":[],"id":"a",`+timings+"}")},
 		"the finish is last":       {data(added+"}", first+"}"), data(first + "}")},
 		"an error after it":        {data(added+"}", first+"}", `{"error":"x"}`), data(first+"}", `{"error":"x"}`)},
 	} {

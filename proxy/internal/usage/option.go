@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"github.com/tidwall/gjson"
+	"github.com/tidwall/sjson"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
@@ -61,34 +62,44 @@ func withoutContinuousUsage(e sse.Event) sse.Event {
 	if sentAnyway || !event.Get("usage").IsObject() {
 		return e
 	}
-	return rewritten(event, "usage", "")
+	return without(event, "usage")
 }
 
-// rewritten returns an event without one of its members, and with the text of another one at its end.
-func rewritten(event gjson.Result, without, with string) sse.Event {
-	text := []byte("data: {")
-	for name, value := range event.ForEach {
-		if name.Str != without {
-			text = fmt.Appendf(text, "%s:%s,", name.Raw, value.Raw)
-		}
-	}
-	text = bytes.TrimSuffix(append(text, with...), []byte(","))
-	return append(bytes.ReplaceAll(text, []byte("\n"), nil), "}\n\n"...)
-}
-
-// withTimings returns what a client gets of the event that AskForUsage has added, and of the finish before it, which can be nil.
-// Without the option there is no such event, and llama.cpp has its timings in the finish. So they go back there.
+// withoutUsage returns what a client gets of the event that AskForUsage has added, and of the finish before it, which can be nil.
+// Without the option there is no such event. llama.cpp then has its timings in the finish, and vLLM its fingerprint, so they go
+// back there.
 //
 // No choice is made up for them: OpenAI's SDK for Go takes the finish reason from the last choice, and other clients act on
 // each one that has a reason.
-func withTimings(finish, added sse.Event) sse.Event {
+func withoutUsage(finish, added sse.Event) sse.Event {
 	event := gjson.ParseBytes(added.Data())
-	switch timings := event.Get("timings"); {
-	case !timings.Exists():
-		return finish
-	case finish == nil:
-		return rewritten(event, "usage", "")
-	default:
-		return rewritten(gjson.ParseBytes(finish.Data()), "timings", `"timings":`+timings.Raw)
+	if finish == nil && event.Get("timings").Exists() {
+		return without(event, "usage")
 	}
+	for _, name := range [...]string{"timings", "system_fingerprint"} {
+		moved := event.Get(name)
+		if moved.Type == gjson.Null || finish == nil || gjson.GetBytes(finish.Data(), name).Raw == moved.Raw {
+			continue
+		}
+		if data, err := sjson.SetRawBytes(finish.Data(), name, []byte(moved.Raw)); err == nil {
+			finish = eventWith(data)
+		}
+	}
+	return finish
+}
+
+// without returns an event without one of its members.
+func without(event gjson.Result, member string) sse.Event {
+	data := []byte("{")
+	for name, value := range event.ForEach {
+		if name.Str != member {
+			data = fmt.Appendf(data, "%s:%s,", name.Raw, value.Raw)
+		}
+	}
+	return eventWith(append(bytes.TrimSuffix(data, []byte(",")), '}'))
+}
+
+// eventWith returns an event with JSON in one line.
+func eventWith(data []byte) sse.Event {
+	return fmt.Appendf(nil, "data: %s\n\n", bytes.ReplaceAll(data, []byte("\n"), nil))
 }
