@@ -92,7 +92,8 @@ func (s *keptStream) expect(text string) {
 	s.t.Helper()
 	for read := ""; !strings.HasSuffix(read, text+s.keepAlive+s.keepAlive); {
 		c, err := s.body.ReadByte()
-		if read += string(c); err != nil || len(strings.ReplaceAll(read, s.keepAlive, "")) > len(text)+len(s.keepAlive) {
+		read += string(c)
+		if err != nil || len(strings.ReplaceAll(read, s.keepAlive, "")) > len(text)+len(s.keepAlive) {
 			s.t.Fatalf("read %q with the error %v, want %q and keep-alives", read, err, text)
 		}
 	}
