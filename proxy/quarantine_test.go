@@ -4,6 +4,7 @@ import (
 	"net/http"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
@@ -147,5 +148,48 @@ func TestASuccessClearsARequestOfEarlierDeaths(t *testing.T) {
 		if _, got := b.ask(t, "alice", "", streamedChat); got != answered {
 			t.Fatalf("the client got %q", got)
 		}
+	}
+}
+
+func TestStreamsThatAreCutAtHealthyServersAreNotQuarantined(t *testing.T) {
+	var cuts atomic.Bool
+	cuts.Store(true)
+	b := newFleet(t, 3, func(w http.ResponseWriter, c fleetCall) {
+		if c.Method == http.MethodPost && cuts.Load() {
+			inTurn(streaming(tokenEvent), closing)(w, c.Request)
+		}
+		streaming(answered)(w, c.Request)
+	})
+	for range 4 {
+		if r, _ := b.ask(t, "alice", "", streamedChat); r.StatusCode != http.StatusOK {
+			t.Fatalf("got status %d", r.StatusCode)
+		}
+	}
+	cuts.Store(false)
+	if _, got := b.ask(t, "alice", "", streamedChat); got != answered {
+		t.Errorf("the client got %q", got)
+	}
+}
+
+// The two servers of an SGLang pair get a request at the same time, so it can end both.
+func TestAPairThatDiesCountsOnce(t *testing.T) {
+	b := newRoles(t, newBootstrap(t), "pa1 da1 pb1 db1 pc1 dc1")
+	var deadGroups sync.Map
+	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
+		if c.request.Method == http.MethodPost {
+			deadGroups.Store(c.Group, true)
+		}
+		if _, isDead := deadGroups.Load(c.Group); isDead {
+			answerWith(http.StatusInternalServerError, engineError)(w, c.request)
+		}
+		return true
+	})
+	b.expectChat(t, http.StatusInternalServerError, poison)
+	dead := 0
+	for range deadGroups.Range {
+		dead++
+	}
+	if dead != 2 {
+		t.Errorf("%d pairs have got the request before its client got an error, want 2", dead)
 	}
 }

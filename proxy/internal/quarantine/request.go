@@ -20,6 +20,8 @@ type Request struct {
 	// content is nil once key is known.
 	content *body.Body
 	key     uint64
+	// isRepeat and onTrial are what the last Check has found.
+	isRepeat, onTrial bool
 }
 
 // Track returns the Request with a body as its client has sent it, which can be nil.
@@ -45,33 +47,39 @@ func (r *Request) Identify() bool {
 	return true
 }
 
-// Check returns ErrRefused if no further server may get the request.
-func (r *Request) Check(ctx context.Context) error {
-	if r.list == nil || r.list.isEmpty() {
-		return nil
+// Check is called before each server gets the request. It returns ErrRefused if none may, and the Trial of a suspect.
+func (r *Request) Check(ctx context.Context) (trial Trial, err error) {
+	r.isRepeat, r.onTrial = false, false
+	if r.list.isEmpty() {
+		return Trial{}, nil
 	}
 	if r.content != nil {
 		r.content.TryLoad()
 	}
-	if r.Identify() && r.list.isQuarantined(ctx, r.key) {
-		return ErrRefused
+	if !r.Identify() {
+		return Trial{}, nil
 	}
-	return nil
-}
-
-// Failed notes that a server has failed the request.
-func (r *Request) Failed(f Failure) {
-	if r.Identify() {
-		r.list.add(r.key, f)
-	}
-}
-
-// Succeeded forgets the failures of the request, and ends its quarantine: a server has survived it.
-func (r *Request) Succeeded() {
+	r.isRepeat, trial, err = r.list.check(ctx, r.key, maphash.String(r.list.seed, r.identity.Client)|1)
+	r.onTrial = trial != Trial{}
 	if r.Partial {
-		return
+		trial.Copy = 0
 	}
-	if r.list != nil && !r.list.isEmpty() && r.Identify() {
+	return trial, err
+}
+
+// HasFailed reports whether anything is held against the request.
+func (r *Request) HasFailed() bool { return !r.list.isEmpty() && r.Identify() && r.list.has(r.key) }
+
+// Failed notes that a server, or the two of a pair, have failed the request.
+func (r *Request) Failed(failures ...Failure) {
+	if len(failures) > 0 && r.Identify() {
+		r.list.add(r, failures)
+	}
+}
+
+// Succeeded clears the request, and ends its quarantine: a server has survived it.
+func (r *Request) Succeeded() {
+	if !r.Partial && !r.list.isEmpty() && r.Identify() {
 		r.list.forget(r.key)
 	}
 }

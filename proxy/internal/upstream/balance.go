@@ -73,6 +73,7 @@ func (c *Cluster) lease(s *server, d *Delivery, now time.Time) *lease {
 		l.work = &l.ownWork
 	}
 	l.work.BeginCall(s.state.load)
+	s.state.callLog.begin(l, d.trial)
 	if s.state.owed != nil {
 		s.state.owed[l] = now
 	}

@@ -53,6 +53,9 @@ type shared struct {
 	// questions has an element for each open request of Ask.
 	questions chan struct{}
 
+	// placingTrial is held before mu, while a suspect of the quarantine gets its server.
+	placingTrial sync.Mutex
+
 	// mu also guards the states of the servers.
 	mu sync.Mutex
 	// latest and outliers are the servers and the settings of the latest version.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
@@ -22,6 +23,8 @@ type Delivery struct {
 	count    int
 	last     string
 	suspects suspects
+	// trial is zero unless the quarantine suspects the request.
+	trial quarantine.Trial
 }
 
 // Sent returns how often the request was sent, and the address of the server that got it last.

@@ -85,6 +85,8 @@ type state struct {
 	// verdict is that of healthCheck.generate. Only with that check, owed has the start of each request without output.
 	verdict tokencheck.Verdict
 	owed    map[*lease]time.Time
+
+	callLog callLog
 }
 
 func newState(pool *http1.Pool, work *load.Server, since time.Time) *state {
@@ -123,6 +125,8 @@ type lease struct {
 	// work is the record in which the call counts: that of the request's ticket, or else ownWork.
 	work    *load.Work
 	ownWork load.Work
+	// number is its place among the calls to the server, and lastBeforeEnd that of the latest one when it was released.
+	number, lastBeforeEnd uint64
 	// complete says that the whole answer has arrived.
 	complete bool
 	// promptID is that of its prompt until the server is done with it, or 0. The mutex guards it.
@@ -232,6 +236,7 @@ func (l *lease) release() {
 	}
 	l.released = true
 	delete(l.state.owed, l)
+	l.state.callLog.end(l)
 	l.endPrompt(false)
 	if l.complete && l.awaitsEngine {
 		l.work.MeasureAnswer()

@@ -51,7 +51,7 @@ func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Delivery {
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
 func (l *lease) witness(call *engine.Call, r *http.Request) *lease {
 	return &lease{
-		server: l.server, cluster: l.cluster,
+		server: l.server, cluster: l.cluster, number: l.number, released: true,
 		awaitsEngine: true, heard: time.Since(l.state.created), waits: waits{first: l.cluster.waitKindOf(call, r)},
 	}
 }

@@ -69,5 +69,6 @@ func (c *Cluster) hear(n peers.Notice) {
 	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
+	s.callLog.peerAfter = s.callLog.calls.Last
 	c.load.BeginPromptOfPeer(s.load, n.ID, s.history.Add(n.Prompt))
 }

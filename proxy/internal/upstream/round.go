@@ -1,7 +1,6 @@
 package upstream
 
 import (
-	"cmp"
 	"errors"
 	"net/http"
 
@@ -23,12 +22,12 @@ type round struct {
 func (d *round) run(first uint64) (*http.Response, error) {
 	var noConnection error
 	for ; ; first = 0 {
-		if err := d.checkQuarantine(); err != nil {
+		l, err := d.admit(first)
+		switch {
+		case noConnection != nil && errors.Is(err, ErrNoServer):
+			return nil, noConnection
+		case err != nil:
 			return nil, err
-		}
-		l, err := d.leaseNext(d.sender, first)
-		if err != nil {
-			return nil, cmp.Or(noConnection, err)
 		}
 		r := d.sendUnderUniqueID(l)
 		e := r.ending()
@@ -84,19 +83,19 @@ func (d *round) noteFailure(r result, e resend.Ending) {
 	if d.rules.ToModel && isUnexplained(e) {
 		d.suspects.add(r.lease)
 	}
-	d.reportToQuarantine(r, e)
+	if d.runsEngine() && e.MayBeCausedByRequest() {
+		reportToQuarantine(&d.request.Call.Quarantine, r.lease, r.partner, e == resend.Dead)
+	}
 }
 
 // deliver returns the response of the server that has answered.
 func (d *round) deliver(r result) *http.Response {
-	succeeds := r.response.StatusCode/100 == 2
-	if succeeds && d.runsEngine() && r.response.ContentLength < 0 {
+	// An answer with a length is complete at its server. It is followed only if its end can clear the request.
+	succeeds := d.runsEngine() && r.response.StatusCode/100 == 2
+	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.HasFailed()) {
 		r.response.Body = d.follow(r.lease, r.response.Body)
-		return r.response
-	}
-	d.suspects.blameExcept(r.lease)
-	if succeeds && d.runsEngine() {
-		d.request.Call.Quarantine.Succeeded()
+	} else {
+		d.suspects.blameExcept(r.lease)
 	}
 	return r.response
 }

@@ -71,6 +71,7 @@ func (l *lease) noteFirstOutput(waited time.Duration) {
 	defer l.cluster.mu.Unlock()
 	l.cluster.latencies.add(l.waitKind(), waited)
 	delete(l.state.owed, l)
+	l.state.callLog.noteWork(l.number)
 }
 
 // measureGaps is for a complete answer. The caller holds the mutex.

@@ -116,12 +116,12 @@ func (s *stream) end(err error) {
 	switch failure := s.call.Failure; {
 	case s.ctx.Err() != nil:
 	case failure != nil && !failure.ByClient() && !failure.Full():
-		s.call.Quarantine.Failed(s.lease.failure(failure.EngineEnded()))
+		reportToQuarantine(&s.call.Quarantine, s.lease, nil, failure.EngineEnded())
 	case failure != nil:
 	case errors.Is(err, io.EOF):
 		s.call.Quarantine.Succeeded()
 	default:
-		s.call.Quarantine.Failed(s.lease.failure(true))
+		reportToQuarantine(&s.call.Quarantine, s.lease, nil, false)
 	}
 }
 

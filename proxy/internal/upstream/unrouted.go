@@ -47,6 +47,7 @@ func (c *Cluster) startSlowly(next []server, since time.Time) {
 	for _, s := range c.unrouted {
 		if isRouted[s.Address] {
 			s.state.since = since
+			s.state.callLog.noteWork(s.state.callLog.calls.Last + 1) // It is Ready again, so it is no longer dead.
 		}
 	}
 }
