@@ -93,8 +93,8 @@ groups:
     labels:
       severity: warning
     annotations:
-      summary: Two servers behind Gateway {{ $labels.namespace }}/{{ $labels.gateway }} have died with the same request open
-      description: The request may be what ends them. It is refused for 5 minutes, and can end two more after that.
+      summary: Two or three servers behind Gateway {{ $labels.namespace }}/{{ $labels.gateway }} have died with the same request open
+      description: The request may be what ends them. It is refused for 5 minutes, and can end as many again after that.
   - alert: GangwayEngineSilent
     expr: max by (namespace, gateway, backend, server) (gangway_proxy_upstream_generate_check{result=~"silent|hung"})
     for: 10m

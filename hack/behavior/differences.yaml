@@ -25,3 +25,7 @@
     - 'sglang: objects: Pod split-*: spec: containers: sglang: env: adds {"name":"SGLANG_MOONCAKE_MAX_TRANSFER_BATCH_INDICES","value":"64"}'
     - 'sglang: objects: Pod split-*: labels: modelserving.volcano.sh/role-template-hash: was *'
     - 'sglang: objects: Pod* split-*: labels: modelserving.volcano.sh/revision: was "544dc7f7cb", is *'
+- release: 0.5.0
+  reason: A request that was not alone on its servers is refused only after a third has died. Only the words of the alert change.
+  differences:
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: GangwayRequestCrashesEngines: annotations: *'

@@ -34,3 +34,8 @@ var noRoom = regexp.MustCompile(`(?i)queue|\bfull\b|busy|overload|capacity|backl
 // fullSGLang is how SGLang says at /v1/responses that it has no room. There, each failure has the status 400, or in a stream
 // the code server_error.
 var fullSGLang = regexp.MustCompile(`^(503: )?(The request queue is full|The request is aborted by a higher priority request|Request waiting timeout reached)\.$`)
+
+// Aborted reports whether the failure is an abort, as SGLang ends a stream of /v1/responses with it.
+func (f *Failure) Aborted() bool {
+	return f.Message == "Aborted" || f.Message == "Generation aborted" || f.Message == "Abort in waiting queue"
+}

@@ -38,6 +38,8 @@ type Observer interface {
 	Worked()
 	// Failed is called for the first event with an error.
 	Failed(*inference.Failure)
+	// Aborted is called once if the engine has aborted the answer. It reports whether a client may have asked for that.
+	Aborted() (byClient bool)
 	// Stalled is called if a timeout ends a stream that has begun.
 	Stalled()
 }
@@ -68,6 +70,9 @@ type Answer struct {
 	// started says that its first bytes have come, opened that an event other than a keep-alive has, and output that its first
 	// token has.
 	started, opened, output bool
+	// aborted says that the engine has aborted it. finder looks for that in an answer without events.
+	aborted bool
+	finder  inference.AbortFinder
 }
 
 // Begin is called for each server that gets the request. The caller sends the request that it returns, and passes the result to Follow.

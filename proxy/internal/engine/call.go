@@ -34,6 +34,9 @@ type Call struct {
 	Failure *inference.Failure
 	// Begun says that an event of the last Answer can be read without waiting.
 	Begun bool
+	// Whole is the Call of the list of which this one is a part, or nil.
+	Whole       *Call
+	abortStatus int32
 
 	// Corrected says that the request goes back to its last server, which has refused only its form.
 	Corrected bool
@@ -60,6 +63,8 @@ func ErrorType(status int) string {
 	switch {
 	case status == http.StatusTooManyRequests:
 		return "429"
+	case status == AbortedByClient:
+		return "499"
 	case status >= http.StatusInternalServerError:
 		return "5xx"
 	case status >= http.StatusBadRequest:

@@ -21,6 +21,8 @@ func (a *Answer) look(p []byte, last bool) {
 	hasOutput := len(p) > 0
 	if a.events {
 		hasOutput = a.onlyTokens(p) || a.split(p, last)
+	} else if a.finder.Find(&a.call.Operation, p) {
+		a.noteAbort()
 	}
 	if !hasOutput {
 		return
@@ -55,7 +57,7 @@ func (a *Answer) onlyTokens(p []byte) bool {
 	whole := len(a.splitter.Rest()) == 0 && bytes.HasSuffix(p, []byte("\n\n"))
 	isGenerating := a.output && a.call.Failure == nil
 	mayBeKeepAlive := len(p) <= maxPing || p[0] == ':'
-	return isGenerating && whole && !mayBeKeepAlive && !inference.MayFail(p)
+	return isGenerating && whole && !mayBeKeepAlive && !inference.MayFail(p) && !a.call.MayShowAbort(p)
 }
 
 // split reads the events that p completes, and reports whether one of them is output.
@@ -98,6 +100,9 @@ func (a *Answer) note(name string, data []byte) inference.EventKind {
 	c.Failure = failure
 	if failure != nil && a.observer != nil {
 		a.observer.Failed(failure)
+	}
+	if failure == nil && c.ShowsAbort(data) {
+		a.noteAbort()
 	}
 	switch {
 	case a.due:

@@ -1,6 +1,7 @@
 package pair
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -90,10 +91,7 @@ func (s *Series) Measure(ctx context.Context, call *engine.Call, role string, se
 	default:
 		answer, status := response.Body, response.StatusCode
 		response.Body = &closer{answer, sync.OnceValue(func() error {
-			if call.Failure != nil {
-				status = call.Failure.Status
-			}
-			end(engine.ErrorType(status))
+			end(engine.ErrorType(cmp.Or(call.FailureStatus(), status)))
 			return answer.Close()
 		})}
 	}

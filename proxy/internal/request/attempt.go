@@ -41,6 +41,8 @@ type Attempt struct {
 
 	// Decompress says that a link reads or edits the answer, and KeepID that the engine needs the X-Request-Id as it is.
 	Decompress, KeepID bool
+	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
+	HasOwnID bool
 	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
 	HiddenUsage usage.Hidden
 
@@ -64,7 +66,8 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 	sent := upstream.Request{
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
 		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
-		Decompress: a.Decompress, KeepID: a.KeepID, Span: req.Span, Informational: req.Client.Inform,
+		Decompress: a.Decompress, KeepID: a.KeepID, HasOwnID: a.HasOwnID,
+		Span: req.Span, Informational: req.Client.Inform,
 	}
 	if a.ToModel() {
 		sent.Operation = req.Operation()

@@ -120,10 +120,10 @@ func (req *Request) Respond(r *http.Response) {
 // ErrorIncomplete is the ErrorType of a response that has begun well and was cut.
 const ErrorIncomplete = "incomplete"
 
-// CountedStatus returns the status for metrics and traces, in which a stream with an error event is no success.
+// CountedStatus returns the status for metrics and traces, in which an error event or an abort is no success.
 func (req *Request) CountedStatus() int {
-	if failure := req.Attempt.StreamFailure(); failure != nil && !req.Replied {
-		return failure.Status
+	if status := req.Attempt.Call.FailureStatus(); status != 0 && !req.Replied {
+		return status
 	}
 	return req.Log.Status
 }

@@ -1,6 +1,7 @@
 package spans
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -121,9 +122,6 @@ func (b *responseBody) Read(p []byte) (int, error) {
 
 func (b *responseBody) Close() error {
 	err := b.ReadCloser.Close()
-	if call := b.send.call; call != nil && call.Failure != nil {
-		b.status = call.Failure.Status
-	}
-	b.send.end(b.status, b.err)
+	b.send.end(cmp.Or(b.send.call.FailureStatus(), b.status), b.err)
 	return err
 }

@@ -67,6 +67,7 @@ func (c *Cluster) choose(b balancer, a queue.Affinity, candidates []candidate) *
 // lease notes a call to a server in the record of a request's work. The caller holds the mutex.
 func (c *Cluster) lease(s *server, d *Delivery, now time.Time) *lease {
 	l := &lease{server: s, cluster: c, whileEjected: s.state.ejectedFor != healthy, heard: now.Sub(s.state.created)}
+	l.hasOwnID, l.abortCallsBefore = d.request.HasOwnID, c.abortCalls.Load()
 	l.work = c.queuedWork(d)
 	if l.work == nil {
 		l.ownWork = c.load.NewWork(d.request.Weight)

@@ -50,6 +50,8 @@ type shared struct {
 	filter atomic.Pointer[routing.Filter]
 	// checkProven is tokencheck.Check.Proven.
 	checkProven atomic.Bool
+	// abortCalls counts the requests that have asked a server to abort other answers.
+	abortCalls atomic.Uint32
 	// questions has an element for each open request of Ask.
 	questions chan struct{}
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
@@ -34,6 +35,9 @@ func (d *Delivery) Sent() (times int, last string) { return d.count, d.last }
 // be a later version of the Cluster of an earlier call. The caller closes the body of r.
 func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Response, error) {
 	d.cluster, d.request = c, request
+	if c.Model() && inference.AsksToAbort(r.URL.Path) {
+		c.noteAbortCall()
+	}
 	content := body.Of(r)
 	round := round{
 		Delivery: d, sender: d.sender(), message: r, content: content,

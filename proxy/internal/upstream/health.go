@@ -137,6 +137,9 @@ type lease struct {
 	whileEjected, probe bool
 	// judged says that it has its verdict, and doubted that this is a failure for which the request can be to blame.
 	judged, doubted, released bool
+	// hasOwnID is that of the Request, and abortCallsBefore the abortCalls of the Cluster when the call began.
+	hasOwnID         bool
+	abortCallsBefore uint32
 	// reported is Answered unless the wording of an error shows another ending.
 	reported resend.Ending
 	// answer and client are set only for a request to a model.

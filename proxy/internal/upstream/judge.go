@@ -54,12 +54,35 @@ func (l *lease) Failed(f *inference.Failure) {
 		l.failed(lost)
 	case f.Full():
 		l.reported, l.judged = resend.Full, true
-	case f.ByClient():
+	case f.ByClient(), f.Aborted() && l.mayBeAbortedByClient():
 		l.judged = true
 	case l.answer.HasOutput():
 		l.failed(failing)
 	default:
 		l.doubt()
+	}
+}
+
+// Aborted implements engine.Observer.
+func (l *lease) Aborted() (byClient bool) {
+	if l.mayBeAbortedByClient() {
+		l.judged = true
+		return true
+	}
+	l.failed(failing)
+	return false
+}
+
+// mayBeAbortedByClient reports whether a client has asked the backend for an abort since the call began, or may have done so
+// through another data plane. The answer does not say who has aborted it.
+func (l *lease) mayBeAbortedByClient() bool {
+	return l.hasOwnID || l.cluster.abortCalls.Load() != l.abortCallsBefore
+}
+
+// noteAbortCall is for a request that asks an engine to abort other answers.
+func (c *Cluster) noteAbortCall() {
+	for ; c != nil; c = c.prefill {
+		c.abortCalls.Add(1)
 	}
 }
 

@@ -35,6 +35,8 @@ type Request struct {
 	Decompress bool
 	// KeepID says that an engine needs the X-Request-Id as it is. Otherwise each engine gets a unique one.
 	KeepID bool
+	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
+	HasOwnID bool
 	// Span gets a child each time that the request is sent.
 	Span *spans.Request
 	// Informational gets the responses with a status of 1xx while Send runs.

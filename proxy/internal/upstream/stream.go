@@ -117,7 +117,9 @@ func (s *stream) end(err error) {
 	case s.ctx.Err() != nil:
 	case failure != nil && !failure.ByClient() && !failure.Full():
 		reportToQuarantine(&s.call.Quarantine, s.lease, nil, failure.EngineEnded())
-	case failure != nil:
+	case s.call.AbortStatus() == engine.AbortedByServer:
+		reportToQuarantine(&s.call.Quarantine, s.lease, nil, false)
+	case s.call.FailureStatus() != 0:
 	case errors.Is(err, io.EOF):
 		s.call.Quarantine.Succeeded()
 	default:

@@ -188,7 +188,9 @@ func (a *answer) endPart(p *part, err error) error {
 
 func (a *answer) finish() {
 	a.joiner.finish(&a.out)
-	a.parts.whole.Call.Quarantine.Succeeded()
+	if call := a.parts.whole.Call; call.AbortStatus() == 0 {
+		call.Quarantine.Succeeded()
+	}
 	a.err = io.EOF
 }
 

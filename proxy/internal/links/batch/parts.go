@@ -123,7 +123,7 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 	attempt, l := req.Attempt, all.list
 	attempt.Sequences = weight(p.prompts * l.perPrompt)
 	attempt.LaterSequences = min(weight(l.rest.count*l.perPrompt), maxWeight-attempt.Sequences)
-	attempt.Call.Quarantine.Partial = true
+	attempt.Call.Quarantine.Partial, attempt.Call.Whole = true, all.whole.Call
 	if !all.started {
 		// The first part reserves the tokens of all. That uses the request of the list, which does nothing but wait meanwhile.
 		req.Usage.Limits = all.req.Usage.Limits

@@ -95,8 +95,14 @@ func (m *meter) end() {
 	}
 	m.Series.ObserveDuration(req.ErrorType(), req.Log.Age())
 	m.Series.Close()
-	if failure := req.Attempt.StreamFailure(); failure != nil && !req.Replied {
+	switch failure, abort := req.Attempt.StreamFailure(), req.Attempt.Call.AbortStatus(); {
+	case req.Replied:
+	case failure != nil:
 		// The message is not logged, since it can quote the prompt.
 		req.Err = fmt.Errorf("the stream has failed with status %d (%.64s)", failure.Status, failure.Code)
+	case abort == engine.AbortedByServer:
+		req.Err = errors.New("the engine has aborted the answer")
+	case abort == engine.AbortedByClient:
+		req.Err = errors.New("the answer was aborted for a client")
 	}
 }

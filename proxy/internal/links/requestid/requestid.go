@@ -49,6 +49,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if p == nil || p.Form {
 			return next(req, attempt, r)
 		}
+		attempt.HasOwnID = p.Text(payload.RID) != "" || p.Text(payload.RequestID) != "" || bytes.HasPrefix(p.Raw(payload.RID), []byte("["))
 		switch {
 		case mayBeOfRouter && isHalfOfPair(req.Log.RequestID, p):
 			attempt.KeepID = true
