@@ -73,6 +73,15 @@ func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	return newConn(p, socket), nil
 }
 
+// Probe opens a connection and closes it again.
+func (p *Pool) Probe(ctx context.Context) error {
+	socket, err := p.dial(ctx)
+	if err == nil {
+		_ = socket.Close() // It was not used.
+	}
+	return err
+}
+
 // CloseIdle closes the connections without a request.
 func (p *Pool) CloseIdle() {
 	p.mu.Lock()

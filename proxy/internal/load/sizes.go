@@ -25,8 +25,8 @@ type sizes struct {
 }
 
 type serverSize struct {
-	slots   int
-	size demand.Size
+	slots int
+	size  demand.Size
 }
 
 // SetSize gives a server the slots that a queue may fill, and the size to report.

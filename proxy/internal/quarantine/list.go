@@ -47,7 +47,8 @@ func (l *List) isEmpty() bool {
 	return expires == nil || time.Now().After(*expires)
 }
 
-// add asks the servers at once, because they can be back before the request is.
+// add asks the servers at once, because they can be back before the request is. A single error is mostly that of a bad
+// request, and is not worth a thorough question, which can make an engine work.
 func (l *List) add(request *Request, failures []Failure) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
@@ -57,18 +58,25 @@ func (l *List) add(request *Request, failures []Failure) {
 		r = &record{key: request.key}
 		l.records[r.key] = r
 	}
-	l.keep(r, now.Add(dyingTime))
+	r.expires = now.Add(Duration)
+	l.expires.Store(new(r.expires))
 	l.sendings++
 	for _, reported := range failures {
 		f := &failure{Failure: reported, record: r, at: now, sending: l.sendings, isRepeat: request.isRepeat, onTrial: request.onTrial}
 		r.addDoubt(f)
-		l.ask(f)
+		l.ask(f, f.WasCut && !f.SaysDead)
+	}
+	for _, f := range r.doubtsThatMatter(now) {
+		if !f.SaysDead {
+			l.ask(f, true)
+		}
 	}
 }
 
-// check returns whether a request has failed before, and its Trial. client is the group of its client's suspects.
-func (l *List) check(ctx context.Context, key, client uint64) (hasFailed bool, _ Trial, _ error) {
-	for _, answered := range l.askAgain(key) {
+// check returns whether a request has failed before, and its Trial.
+func (l *List) check(ctx context.Context, request *Request) (hasFailed bool, _ Trial, _ error) {
+	key := request.key
+	for _, answered := range l.askAgain(request) {
 		select {
 		case <-answered:
 		case <-ctx.Done():
@@ -82,33 +90,40 @@ func (l *List) check(ctx context.Context, key, client uint64) (hasFailed bool, _
 		return r != nil, Trial{}, nil
 	case r.isQuarantined():
 		return true, Trial{}, ErrRefused
-	case r.deaths[0].death.newest == key:
+	case r.cameLast():
 		return true, Trial{Group: key, Copy: key}, nil
 	}
-	return true, Trial{Group: client, Copy: key}, nil
+	return true, Trial{Group: maphash.String(l.seed, request.identity.Client) | 1, Copy: key}, nil
 }
 
-func (l *List) askAgain(key uint64) (answers []<-chan struct{}) {
+// askAgain returns the questions that have to be answered before a request is sent again.
+func (l *List) askAgain(request *Request) (answers []<-chan struct{}) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	r := l.find(key)
+	r := l.find(request.key)
 	if r == nil || r.isQuarantined() {
 		return nil
 	}
-	for _, f := range r.openQuestions(time.Now()) {
-		answers = append(answers, l.ask(f))
+	for _, f := range r.doubtsThatMatter(time.Now()) {
+		answers = append(answers, l.ask(f, !f.SaysDead))
+	}
+	for _, f := range r.deaths {
+		// By the time of a client's retry a dead server can be back, and die again.
+		if f.death.lasts() && !request.wasChecked {
+			answers = append(answers, l.ask(f, true))
+		}
 	}
 	return answers
 }
 
 // ask returns a channel that is closed when the server of a failure has been asked. A server gets one question at a time, however
 // many requests it fails. The caller holds the mutex.
-func (l *List) ask(f *failure) <-chan struct{} {
+func (l *List) ask(f *failure, thorough bool) <-chan struct{} {
 	s := f.Server
 	if s.next == nil {
 		s.next = &question{answered: make(chan struct{})}
 	}
-	s.next.failures = append(s.next.failures, f)
+	s.next.failures, s.next.thorough = append(s.next.failures, f), s.next.thorough || thorough
 	if !s.asking {
 		s.asking = true
 		go l.askAll(s)
@@ -123,9 +138,10 @@ func (l *List) askAll(s *Server) {
 		q := s.next
 		s.next = nil
 		l.mu.Unlock()
-		health, lastCall := q.failures[0].Ask()
+		health, lastCall := q.failures[0].Ask(q.thorough)
 		l.mu.Lock()
 		for _, f := range q.failures {
+			f.wasAsked = f.wasAsked || q.thorough
 			l.decide(f, health)
 		}
 		s.note(health, lastCall)
@@ -149,20 +165,9 @@ func (l *List) decide(f *failure, health Health) {
 		return
 	}
 	r.addDeath(f)
-	l.keep(r, f.at.Add(Duration))
 	if r.isQuarantined() && !r.counted {
 		r.counted = true
 		l.quarantined.Inc()
-	}
-}
-
-// keep lets a record last at least until a time. The caller holds the mutex.
-func (l *List) keep(r *record, until time.Time) {
-	if until.After(r.expires) {
-		r.expires = until
-	}
-	if last := l.expires.Load(); last == nil || until.After(*last) {
-		l.expires.Store(&until)
 	}
 }
 

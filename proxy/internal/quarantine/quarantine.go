@@ -17,7 +17,7 @@ import (
 )
 
 const (
-	// Duration is how long the deaths of a request are remembered after the last one.
+	// Duration is how long the failures of a request are remembered after the last one.
 	Duration = 5 * time.Minute
 	// suspicious is the number of deaths that make a request a suspect.
 	suspicious = 2
@@ -31,7 +31,7 @@ var ErrRefused = errors.New("several servers have died with this request open")
 // Trial says with which other suspects a suspect may share a server. It is zero for a request that is no suspect.
 type Trial struct {
 	// Group is equal for the suspects that may. That is their client: one at a time, hundreds of suspects would wait for as long
-	// as a quarantine lasts. Only the request that came last to its first dead server has a group of its own, since an engine
+	// as a quarantine lasts. Only the request that came last to a server before it died has a group of its own, since an engine
 	// that a request crashes mostly does so at once.
 	Group uint64
 	// Copy is equal for the calls that must, because each of them could end a server. It is 0 for the parts of a list.
@@ -49,6 +49,10 @@ type record struct {
 }
 
 func (r *record) isSuspect() bool { return len(r.deaths) >= suspicious }
+
+func (r *record) cameLast() bool {
+	return slices.ContainsFunc(r.deaths, func(f *failure) bool { return f.death.newest == r.key })
+}
 
 func (r *record) isQuarantined() bool {
 	// Copies that were open at the same time prove nothing: a popular question is open on all servers of a node that fails.
@@ -82,19 +86,12 @@ func (r *record) addDeath(f *failure) {
 	r.deaths = append(r.deaths, f)
 }
 
-// openQuestions returns the failures whose servers have to be asked before the request is sent again.
-//
-// An engine that dies can answer with an ordinary error and look healthy for a moment, which matters once it could make the request
-// a suspect. And a dead server that is back can die again.
-func (r *record) openQuestions(now time.Time) (questions []*failure) {
-	r.doubts = slices.DeleteFunc(r.doubts, func(f *failure) bool { return now.Sub(f.at) >= dyingTime })
-	if len(r.deaths)+len(r.doubts) >= suspicious {
-		questions = slices.Clone(r.doubts)
+// doubtsThatMatter returns the doubts if they could make the request a suspect. An engine that dies can answer with an ordinary
+// error and look healthy for a moment, so one answer does not settle them.
+func (r *record) doubtsThatMatter(now time.Time) []*failure {
+	r.doubts = slices.DeleteFunc(r.doubts, func(f *failure) bool { return f.wasAsked && now.Sub(f.at) >= dyingTime })
+	if len(r.deaths)+len(r.doubts) < suspicious {
+		return nil
 	}
-	for _, f := range r.deaths {
-		if f.death.lasts() {
-			questions = append(questions, f)
-		}
-	}
-	return questions
+	return r.doubts
 }

@@ -46,8 +46,11 @@ func (m *machine) send(t *testing.T, l *List, text string) call {
 
 func (c call) failure() Failure {
 	m := c.at
-	f := Failure{Server: &m.server, Call: c.number, Calls: m.calls, Ask: func() (Health, uint64) {
+	f := Failure{Server: &m.server, Call: c.number, Calls: m.calls, WasCut: true, Ask: func(thorough bool) (Health, uint64) {
 		m.asked++
+		if !thorough && m.health != Gone {
+			return Unknown, m.calls.Last
+		}
 		return m.health, m.calls.Last
 	}}
 	m.calls.Open--
@@ -214,6 +217,20 @@ func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
 	}
 }
 
+func TestAnErrorIsLookedIntoAtTheNextOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		l := NewList(nil)
+		for range 2 {
+			time.Sleep(time.Minute)
+			c := (&machine{health: Dead}).send(t, l, "a")
+			f := c.failure()
+			f.WasCut = false
+			c.request.Failed(f)
+		}
+		expect(t, l, "a", refused)
+	})
+}
+
 func TestWhichSuspectsShareAServer(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := NewList(nil)
@@ -242,9 +259,9 @@ func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 			c := m.send(t, l, fmt.Sprint(i))
 			f := c.failure()
 			ask := f.Ask
-			f.Ask = func() (Health, uint64) {
+			f.Ask = func(thorough bool) (Health, uint64) {
 				time.Sleep(time.Second)
-				return ask()
+				return ask(thorough)
 			}
 			c.request.Failed(f)
 		}

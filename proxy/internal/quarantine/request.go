@@ -20,8 +20,8 @@ type Request struct {
 	// content is nil once key is known.
 	content *body.Body
 	key     uint64
-	// isRepeat and onTrial are what the last Check has found.
-	isRepeat, onTrial bool
+	// wasChecked says that there has been a Check, and isRepeat and onTrial are what the last one has found.
+	wasChecked, isRepeat, onTrial bool
 }
 
 // Track returns the Request with a body as its client has sent it, which can be nil.
@@ -49,6 +49,7 @@ func (r *Request) Identify() bool {
 
 // Check is called before each server gets the request. It returns ErrRefused if none may, and the Trial of a suspect.
 func (r *Request) Check(ctx context.Context) (trial Trial, err error) {
+	defer func() { r.wasChecked = true }()
 	r.isRepeat, r.onTrial = false, false
 	if r.list.isEmpty() {
 		return Trial{}, nil
@@ -59,7 +60,7 @@ func (r *Request) Check(ctx context.Context) (trial Trial, err error) {
 	if !r.Identify() {
 		return Trial{}, nil
 	}
-	r.isRepeat, trial, err = r.list.check(ctx, r.key, maphash.String(r.list.seed, r.identity.Client)|1)
+	r.isRepeat, trial, err = r.list.check(ctx, r)
 	r.onTrial = trial != Trial{}
 	if r.Partial {
 		trial.Copy = 0

@@ -32,10 +32,12 @@ type Failure struct {
 	// Call is the number of the failed call, and Calls are those of the server when it ended, including itself.
 	Call  uint64
 	Calls Calls
-	// SaysDead is set if the engine has reported its death in the answer.
-	SaysDead bool
-	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time.
-	Ask func() (Health, uint64)
+	// SaysDead is set if the engine has reported its death in the answer. WasCut is set if the client has got a part of an answer
+	// or a broken connection, and neither an error in its place nor the answer of another server.
+	SaysDead, WasCut bool
+	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time. Unless it is thorough, it
+	// only opens a connection, which shows whether the server is Gone.
+	Ask func(thorough bool) (Health, uint64)
 }
 
 // failure is a Failure in the record of its request.
@@ -47,6 +49,8 @@ type failure struct {
 	sending uint64
 	// isRepeat says that the request was sent after an earlier failure, and onTrial that it was a suspect then.
 	isRepeat, onTrial bool
+	// wasAsked says that the server has got a thorough question since.
+	wasAsked bool
 	// death is nil unless the server has been found to have died with this call open.
 	death *death
 }
@@ -87,6 +91,7 @@ type Server struct {
 // question is one about the health of a server, for all the failures since the last one was asked.
 type question struct {
 	failures []*failure
+	thorough bool
 	answered chan struct{}
 }
 

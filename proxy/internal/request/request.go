@@ -93,7 +93,7 @@ type Connection interface {
 type Client struct {
 	Origin
 	Connection Connection
-	Accounts account.Accounts
+	Accounts   account.Accounts
 	// GRPC, JSON and Anthropic say which errors it understands.
 	GRPC, JSON, Anthropic bool
 	// MayUpgrade says that its listener allows WebSockets.

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/tcp"
 )
 
@@ -127,63 +128,82 @@ func (c *Cluster) barredFor(trial quarantine.Trial) (barred []*state) {
 	return barred
 }
 
-// reportToQuarantine names the server that the request may have ended, and the other one of its pair, which can be nil.
-func reportToQuarantine(request *quarantine.Request, l, partner *lease, saysDead bool) {
-	failures := l.appendFailure(nil, saysDead)
-	if partner != nil {
-		failures = partner.appendFailure(failures, false)
+// reportToQuarantine names the server that the request may have ended before any output, and the other one of its pair.
+func (d *round) reportToQuarantine(r result, e resend.Ending, goesOn bool) {
+	if !d.runsEngine() || !e.MayBeCausedByRequest() {
+		return
 	}
-	request.Failed(failures...)
+	wasCut := e == resend.Broken && !goesOn
+	failures := r.lease.asFailure(quarantine.Failure{SaysDead: e == resend.Dead, WasCut: wasCut})
+	if r.partner != nil {
+		failures = append(failures, r.partner.asFailure(quarantine.Failure{WasCut: wasCut})...)
+	}
+	d.request.Call.Quarantine.Failed(failures...)
 }
 
-// appendFailure leaves out a server that has left its backend, as in a rollout: its end is no work of a request.
-func (l *lease) appendFailure(failures []quarantine.Failure, saysDead bool) []quarantine.Failure {
+// asFailure adds to f what is known of the call. It returns nothing for a server that has left its backend, as in a rollout: its
+// end is no work of a request.
+func (l *lease) asFailure(f quarantine.Failure) []quarantine.Failure {
 	c, s := l.cluster, l.server
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if s.state.retired {
-		return failures
+		return nil
 	}
 	log := &s.state.callLog
-	calls := log.calls
-	calls.Last = cmp.Or(l.lastBeforeEnd, calls.Last)
+	f.Server, f.Call, f.Calls = &log.deaths, l.number, log.calls
+	f.Calls.Last = cmp.Or(l.lastBeforeEnd, f.Calls.Last)
 	if l.released {
-		calls.Open++
+		f.Calls.Open++
 	}
 	if hadCallOfPeer := log.peerAfter >= l.number; hadCallOfPeer {
-		calls.Open++
+		f.Calls.Open++
 	}
-	return append(failures, quarantine.Failure{Server: &log.deaths, Call: l.number, Calls: calls, SaysDead: saysDead, Ask: func() (quarantine.Health, uint64) {
-		health := c.askHealth(s)
+	f.Ask = func(thorough bool) (quarantine.Health, uint64) {
+		health := c.askHealth(s, thorough)
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		return health, log.calls.Last
-	}})
+	}
+	return []quarantine.Failure{f}
 }
 
-// askHealth asks the path at which vLLM, SGLang and llama.cpp say that their engine is dead, or loads after a restart. A server
-// without that path shows with its 404 that it is alive.
-func (c *Cluster) askHealth(s *server) quarantine.Health {
+// askHealth implements quarantine.Failure.Ask.
+func (c *Cluster) askHealth(s *server, thorough bool) quarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
-	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.Address+"/health", nil) //nolint:gocritic // The transports take nil for no body.
-	if err != nil {
-		return quarantine.Unknown
+	health, err := quarantine.Unknown, error(nil)
+	if thorough {
+		health, err = c.readHealth(ctx, s)
+	} else {
+		err = s.state.pool.Probe(ctx)
 	}
-	response, err := c.sendCheck(r, s)
 	_, acceptsNoConnection := errors.AsType[*connectError](err)
 	switch {
 	case err == nil:
+		return health
 	case ctx.Err() != nil, os.IsTimeout(err), tcp.IsLost(err):
 		return quarantine.Unknown
 	case acceptsNoConnection:
 		return quarantine.Gone
-	default: // A mesh accepts the connections for a server that is gone, and then closes them.
-		return quarantine.Dead
+	}
+	return quarantine.Dead // A mesh accepts the connections for a server that is gone, and then closes them.
+}
+
+// readHealth asks the path at which vLLM, SGLang and llama.cpp say that their engine is dead, or loads after a restart. A server
+// without that path shows with its 404 that it is alive.
+func (c *Cluster) readHealth(ctx context.Context, s *server) (quarantine.Health, error) {
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+s.Address+"/health", nil) //nolint:gocritic // The transports take nil for no body.
+	if err != nil {
+		return quarantine.Unknown, nil
+	}
+	response, err := c.sendCheck(r, s)
+	if err != nil {
+		return quarantine.Unknown, err
 	}
 	defer response.Body.Close()
 	if serverError(response) {
-		return quarantine.Dead
+		return quarantine.Dead, nil
 	}
-	return quarantine.Alive
+	return quarantine.Alive, nil
 }

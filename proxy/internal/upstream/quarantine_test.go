@@ -38,7 +38,7 @@ func randomFragile(t *testing.T, random *rand.Rand) *fragile {
 func (f *fragile) askInnocently(random *rand.Rand, clients ...string) map[*question]*error {
 	results := map[*question]*error{}
 	for i := range random.IntN(4) * 10 {
-		q := &question{client: clients[random.IntN(len(clients))], text: fmt.Sprint(i), streams: random.IntN(2) == 0, takes: time.Second + upTo(random, 4*time.Second)}
+		q := &question{client: clients[random.IntN(len(clients))], text: fmt.Sprint(i), streams: random.IntN(2) == 0, takes: time.Second + upTo(random, 2*time.Second)}
 		results[q] = f.insist(q, upTo(random, 3*time.Second), random)
 	}
 	return results
@@ -196,13 +196,13 @@ func (f *fragile) sendAtOnce(questions ...*question) (slowest time.Duration, _ e
 }
 
 func TestHowLongSuspectsWaitForEachOther(t *testing.T) {
-	const takes = 10 * time.Second
+	const takes = 5 * time.Second
 	for name, c := range map[string]struct {
-		clients int
-		want    time.Duration
+		clients     int
+		least, most time.Duration
 	}{
-		"those of one client only for the newest": {1, 2 * takes},
-		"those of many clients not for ever":      {40, maxTrialWait + takes},
+		"those of one client only for the last at each death": {1, 2 * takes, 3 * takes},
+		"those of many clients not for ever":                  {40, maxTrialWait + takes, maxTrialWait + takes},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var questions []*question
@@ -210,8 +210,9 @@ func TestHowLongSuspectsWaitForEachOther(t *testing.T) {
 				questions = append(questions, &question{client: fmt.Sprint(i % c.clients), text: fmt.Sprint(i), takes: takes})
 			}
 			took, err := withSuspects(t, 1, questions...).sendAtOnce(questions...)
-			if err != nil || took.Round(time.Second) != c.want {
-				t.Errorf("%s: the answers take %s with the error %v, want %s", name, took, err, c.want)
+			took = took.Round(time.Second)
+			if err != nil || took < c.least || took > c.most {
+				t.Errorf("%s: the answers take %s with the error %v, want %s to %s", name, took, err, c.least, c.most)
 			}
 		})
 	}

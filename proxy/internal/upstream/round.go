@@ -37,10 +37,9 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		case e == resend.Answered:
 			return d.deliver(r), nil
 		}
-		d.noteFailure(r, e)
+		goesOn := d.handleFailure(r, e)
 		switch {
-		case !d.goesOn(r.lease, e):
-			d.suspects.judgeWithoutAnswer(d.client())
+		case !goesOn:
 			return r.response, r.err
 		case e == resend.Unsent:
 			noConnection = errors.Join(ErrNoServer, r.err)
@@ -59,11 +58,6 @@ func (d *round) sendUnderUniqueID(l *lease) result {
 	return r
 }
 
-// goesOn reports whether another server gets the request after an ending at the server of a lease.
-func (d *round) goesOn(l *lease, e resend.Ending) bool {
-	return d.rules.ToAnotherServer(e, l.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
-}
-
 func (d *round) client() string {
 	if d.request.Call == nil {
 		return ""
@@ -77,15 +71,19 @@ func (d *round) runsEngine() bool {
 	return d.rules.ToModel && call != nil && call.AwaitsEngine()
 }
 
-// noteFailure keeps what the way to further servers needs to know of a failure.
-func (d *round) noteFailure(r result, e resend.Ending) {
+// handleFailure notes a failure for the health of its server and for the quarantine, and reports whether another server gets the
+// request.
+func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
+	goesOn = d.rules.ToAnotherServer(e, r.lease.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
+	d.reportToQuarantine(r, e, goesOn)
 	if d.rules.ToModel && isUnexplained(e) {
 		d.suspects.add(r.lease)
 	}
-	if d.runsEngine() && e.MayBeCausedByRequest() {
-		reportToQuarantine(&d.request.Call.Quarantine, r.lease, r.partner, e == resend.Dead)
+	if !goesOn {
+		d.suspects.judgeWithoutAnswer(d.client())
 	}
+	return goesOn
 }
 
 // deliver returns the response of the server that has answered.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/resend"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
 )
@@ -72,9 +73,8 @@ func (s *stream) awaitStart() {
 		l.judge(l.answer.Context(), d.content, err)
 	}
 	s.ended = true
-	d.noteFailure(result{lease: l, err: err}, e)
-	if !d.goesOn(l, e) {
-		d.suspects.judgeWithoutAnswer(d.client())
+	goesOn := d.handleFailure(result{lease: l, err: err}, e)
+	if !goesOn {
 		return
 	}
 	_ = s.ReadCloser.Close() // Nobody reads it.
@@ -116,15 +116,19 @@ func (s *stream) end(err error) {
 	switch failure := s.call.Failure; {
 	case s.ctx.Err() != nil:
 	case failure != nil && !failure.ByClient() && !failure.Full():
-		reportToQuarantine(&s.call.Quarantine, s.lease, nil, failure.EngineEnded())
+		s.reportToQuarantine(failure.EngineEnded())
 	case s.call.AbortStatus() == engine.AbortedByServer:
-		reportToQuarantine(&s.call.Quarantine, s.lease, nil, false)
+		s.reportToQuarantine(false)
 	case s.call.FailureStatus() != 0:
 	case errors.Is(err, io.EOF):
 		s.call.Quarantine.Succeeded()
 	default:
-		reportToQuarantine(&s.call.Quarantine, s.lease, nil, false)
+		s.reportToQuarantine(false)
 	}
+}
+
+func (s *stream) reportToQuarantine(saysDead bool) {
+	s.call.Quarantine.Failed(s.lease.asFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true})...)
 }
 
 func (s *stream) stopPending() {
