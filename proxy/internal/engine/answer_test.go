@@ -40,6 +40,8 @@ func (n *notes) Worked()                     { n.add("worked") }
 func (n *notes) Failed(f *inference.Failure) { n.add(fmt.Sprint(f.Status)) }
 func (n *notes) Stalled()                    { n.add("stalled") }
 
+func (*notes) Aborted() (byClient bool) { return false }
+
 // serve returns a stream with the texts, pauses and errors of a script. Like a transport, it ends with its context.
 func serve(ctx context.Context, script []any) *http.Response {
 	body, w := io.Pipe()
