@@ -61,7 +61,9 @@ func (c *client) noteAnswer(waited time.Duration) {
 		c.giveUps = max(0, c.giveUps-1)
 	}
 	c.answers++
-	if c.answers >= answersToRestore {
+	// A short backlog would have been served by now. Its oldest requests would be given up only because of the order, and so keep
+	// it reversed.
+	if c.answers >= min(answersToRestore, c.waiting.Len()) {
 		c.patience = 0
 	}
 }

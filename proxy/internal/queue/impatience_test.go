@@ -52,9 +52,10 @@ func TestTheUsualOrderReturns(t *testing.T) {
 		runs    time.Duration
 		want    string
 	}{
-		"when the backlog is gone":               {"ABC", second, "0CBAxyz"},
-		"when no more requests are given up":     {"ABC" + many, second / 10, "0" + many + "ABCxyz"},
-		"when a request has proved its patience": {"ABCDE", 6 * second, "0EDABCxyz"},
+		"when the backlog is gone":                 {"ABC", second, "0CBAxyz"},
+		"when no more requests are given up":       {"ABC" + many + many, second / 10, "0" + many + "ABC" + many + "xyz"},
+		"when as many were answered as still wait": {"ABC" + many, second / 10, "0" + many[:18] + "ABC" + many[18:] + "xyz"},
+		"when a request has proved its patience":   {"ABCDE", 6 * second, "0EDABCxyz"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			simulate(t, oneSlot, 1, func(b *bed) {
