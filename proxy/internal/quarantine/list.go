@@ -10,6 +10,8 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 )
 
 // maxRecords limits the memory that failing requests can occupy.
@@ -44,7 +46,7 @@ func (l *List) isEmpty() bool {
 		return true
 	}
 	expires := l.expires.Load()
-	return expires == nil || time.Now().After(*expires)
+	return adaptive.Off || expires == nil || time.Now().After(*expires)
 }
 
 // add asks the servers at once, because they can be back before the request is. A single error is mostly that of a bad

@@ -8,7 +8,7 @@ type day struct {
 	length time.Duration
 	// model returns the model and its clients, without the trouble.
 	model func() *model
-	// trouble adds it to the model, and is over at troubleEnds. Such a day lasts until its traces have been looked for.
+	// trouble adds it to the model, and is over at troubleEnds. By default, such a day ends when its traces have been looked for.
 	trouble     func(*model)
 	troubleEnds time.Duration
 	// needsReplicas says that the trouble is a load for which the rules are meant to add replicas.
@@ -101,9 +101,9 @@ var days = []day{
 		},
 	},
 	{
-		name: "an editor beside a full chat UI", length: 90 * time.Second,
+		name: "an editor beside a full chat UI", length: 3 * time.Minute,
 		model: func() *model {
-			return fullChat(&client{Name: "editor", Planes: bothPlanes, PerSecond: 2, Tokens: 5, Stream: true, StopShare: 0.8, StopWithin: 500 * time.Millisecond})
+			return fullChat(&client{Name: "editor", Planes: bothPlanes, PerSecond: 2, Tokens: 3, Stream: true, StopShare: 0.6, StopWithin: 500 * time.Millisecond})
 		},
 	},
 	{
@@ -113,7 +113,7 @@ var days = []day{
 		},
 	},
 	{
-		name: "a small batch, and then agents", troubleEnds: jobEnds, needsReplicas: true,
+		name: "a small batch, and then agents", length: 6 * time.Minute, troubleEnds: jobEnds, needsReplicas: true,
 		model:   func() *model { return autoscaled(16, onVLLM(1, 64, from(jobEnds, agents(24)))) },
 		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
 	},
@@ -170,6 +170,26 @@ var days = []day{
 		trouble: func(m *model) { m.Rollout = troubleBegins },
 	},
 	{
+		name: "a mesh resets connections", troubleEnds: troubleBegins + 10*time.Second,
+		model: func() *model {
+			m := autoscaled(8, onVLLM(3, 32, chatUI(4)))
+			m.PrefixAware = false
+			return m
+		},
+		trouble: func(m *model) { m.MeshRestarts = []time.Duration{troubleBegins, troubleBegins + 10*time.Second} },
+	},
+	{
+		name: "a request crashes two engines", troubleEnds: troubleBegins + 2*restartTime, isMain: true,
+		model: func() *model {
+			m := onVLLM(2, 64, &client{Name: "survey", Planes: bothPlanes, Workers: 24, RepeatsItself: true, Tokens: 50, ExtraTokens: 20})
+			m.PrefixAware = false
+			return m
+		},
+		trouble: withClient(func() *client {
+			return &client{Name: "crasher", From: troubleBegins, AtOnce: 1, Tokens: 50, CrashesEngines: true}
+		}),
+	},
+	{
 		name: "an engine stands still", troubleEnds: troubleBegins + 25*time.Second,
 		model:   func() *model { return autoscaled(8, onVLLM(2, 32, chatUI(4))) },
 		trouble: standStill,
@@ -177,6 +197,15 @@ var days = []day{
 	{
 		name: "the only engine stands still while agents begin", troubleEnds: troubleBegins + 25*time.Second,
 		model:   func() *model { return autoscaled(8, onVLLM(1, 64, from(troubleBegins-step, agents(24)))) },
+		trouble: standStill,
+	},
+	{
+		name: "a full engine stands still until people give up", length: 5 * time.Minute, troubleEnds: troubleBegins + 25*time.Second,
+		model: func() *model {
+			m := fullChat()
+			m.Clients[0].Timeout, m.Clients[0].Retries = 15*time.Second, 2
+			return m
+		},
 		trouble: standStill,
 	},
 }

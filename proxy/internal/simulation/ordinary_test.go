@@ -22,7 +22,7 @@ const (
 	healingTime, traceTime = 2 * time.Minute, 30 * time.Second
 	// maxRuns limits how often a day is run. The data planes choose servers at random, so two runs of the same code can differ
 	// by more than the rules may cost. A day with such a difference gets more seeds, and is judged by all of them together.
-	maxRuns = 6
+	maxRuns = 10
 )
 
 // TestOrdinaryDays shows that the rules for rare failures cost ordinary traffic almost nothing, and that trouble leaves no trace.
@@ -114,7 +114,7 @@ func (all *twins) judge(d day) (v verdict) {
 			len(failed), len(all.withoutRules.failures()), failed[len(failed)-1]))
 	}
 	v.limitWaits("waiting", all.withRules, all.withoutRules, 0)
-	hours := func(r runs) float64 { return r.mean(0, func(s scaling) int { return s.withGPU }) }
+	hours := func(r runs) float64 { return r.mean(0, r[0].Duration, func(s scaling) int { return s.withGPU }) }
 	if got, twin := hours(all.withRules), hours(all.withoutRules); !d.needsReplicas {
 		v.limit("replicas", got, twin, maxHoursCost*twin)
 	} else if got <= twin {
@@ -134,10 +134,10 @@ func (all *twins) judge(d day) (v verdict) {
 
 func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
 	needed := func(s scaling) int { return s.needed }
-	twinNeeded := twin.mean(since, needed)
-	v.limit("needed replicas afterwards", got.mean(since, needed), twinNeeded, max(maxTrace*twinNeeded, twinNeeded+1))
+	twinNeeded := twin.mean(since, since+traceTime, needed)
+	v.limit("needed replicas afterwards", got.mean(since, since+traceTime, needed), twinNeeded, max(maxTrace*twinNeeded, twinNeeded+1))
 	slots := func(s scaling) int { return s.size.Slots }
-	if size, twinSize := got.mean(since, slots), twin.mean(since, slots); maxTrace*size < twinSize {
+	if size, twinSize := got.mean(since, since+traceTime, slots), twin.mean(since, since+traceTime, slots); maxTrace*size < twinSize {
 		v.excesses = append(v.excesses, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
 	}
 	v.limitWaits("waiting afterwards", got, twin, since)

@@ -65,11 +65,11 @@ func (all runs) failures() (failed []string) {
 	return failed
 }
 
-// mean returns that of a number over the seconds from some time on.
-func (all runs) mean(since time.Duration, of func(scaling) int) float64 {
+// mean returns that of a number over the seconds between two times.
+func (all runs) mean(from, until time.Duration, of func(scaling) int) float64 {
 	sum, count := 0, 0
 	for _, w := range all {
-		for _, s := range w.deployments[0].scaling[since/time.Second:] {
+		for _, s := range w.deployments[0].scaling[from/time.Second : until/time.Second] {
 			sum, count = sum+of(s), count+1
 		}
 	}
