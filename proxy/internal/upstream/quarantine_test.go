@@ -179,7 +179,9 @@ func withSuspects(t *testing.T, servers int, questions ...*question) *fragile {
 				f.kill(e, exited)
 			}
 		})
-		f.sendAtOnce(questions...)
+		if _, err := f.sendAtOnce(questions...); err == nil {
+			t.Fatal("the deaths have failed no request")
+		}
 		time.Sleep(maxEjection)
 	}
 	return f
