@@ -19,9 +19,6 @@ const Header = "X-Gateway-Model-Name"
 
 const listPath = "/v1/models"
 
-// maxName is the longest value that an HTTPRoute can match.
-const maxName = 4096
-
 // Outcome is what happens to a request that gets to no model by its name.
 type Outcome int
 
@@ -109,7 +106,7 @@ func Name(r *http.Request, body *payload.Request) string {
 // Select prepares a request to be matched with a model. It returns false, and removes the Header, if no route can match the name.
 func Select(r *http.Request, name string) bool {
 	delete(r.Header, Header)
-	if name == "" || len(name) > maxName || !httpguts.ValidHeaderFieldValue(name) {
+	if name == "" || len(name) > payload.MaxModel || !httpguts.ValidHeaderFieldValue(name) {
 		return false
 	}
 	r.Header[Header] = []string{name}

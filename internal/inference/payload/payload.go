@@ -18,6 +18,9 @@ import (
 	"github.com/tidwall/gjson"
 )
 
+// MaxModel is the length of the longest name that a route can match.
+const MaxModel = 4096
+
 // MaxDepth is how deep objects and arrays can be nested.
 const MaxDepth = 256
 
@@ -114,7 +117,7 @@ type Request struct {
 	Data []byte
 	// Form says that Data is multipart/form-data, whose values are plain text.
 	Form bool
-	// Model is empty if the member is absent or not a string.
+	// Model is empty if the member is absent or not a string. It outlives the Data, so it is cut when it is longer than MaxModel.
 	Model string
 	// Ambiguous names a member that occurs twice or in another case. The last one in lower case counts, as for most servers.
 	Ambiguous string
@@ -144,8 +147,16 @@ func Scan(data []byte, contentType string) (*Request, error) {
 	if err != nil {
 		return nil, err
 	}
-	r.Model = r.Text(Model)
+	r.Model = r.model()
 	return r, nil
+}
+
+func (r *Request) model() string {
+	name := r.Text(Model)
+	if len(name) > MaxModel {
+		return name[:MaxModel] + "..."
+	}
+	return name
 }
 
 // record notes the value of a key, if that is a Member.
@@ -271,7 +282,7 @@ func (r *Request) With(edits ...Edit) *Request {
 	for _, edit := range edits {
 		edited.apply(edit)
 	}
-	edited.Model = edited.Text(Model)
+	edited.Model = edited.model()
 	return &edited
 }
 

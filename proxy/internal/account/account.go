@@ -39,13 +39,13 @@ func (a Account) Counter(cluster string, isModel bool, p *payload.Request) quota
 		key := quota.Key{Owner: a.Name + ":" + modelCounter(cluster)}
 		// The server of one model may answer to any name, so there a client could invent names to get new counters.
 		if p != nil && !isModel {
-			key.Part = p.Model
+			key.Part = quota.PartOf(p.Text(payload.Model))
 		}
 		return key
 	}
 	key := quota.Key{Owner: a.Name + ":" + a.Issuer + ":" + a.Client}
 	if a.Scope == tokenpolicy.ScopeUser && p != nil {
-		key.Part = cmp.Or(p.Text(payload.SafetyIdentifier), p.Text(payload.User))
+		key.Part = quota.PartOf(cmp.Or(p.Text(payload.SafetyIdentifier), p.Text(payload.User)))
 	}
 	return key
 }

@@ -71,7 +71,7 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	watched.timer = time.AfterFunc(watched.timeout, func() { cancel(ErrTimeout) })
 	r := &http.Request{Method: c.method, URL: c.url(), Header: c.header, ContentLength: int64(len(c.data))}
 	if len(c.data) > 0 {
-		r.Body, r.GetBody = content.Clone(), func() (io.ReadCloser, error) { return content.Clone(), nil }
+		r.Body, r.GetBody = &sentOnce{content: content.Clone()}, func() (io.ReadCloser, error) { return &sentOnce{content: content.Clone()}, nil }
 	}
 	span := c.Span.StartSend(ctx, c.call, client.Host()) // A provider does not learn the IDs of a trace.
 	answer, r := c.call.Begin(r.WithContext(ctx), balancing.Timeouts{}, nil)
@@ -92,6 +92,26 @@ func (c *Call) attempt(ctx context.Context, content *body.Body) (*http.Response,
 	code = strconv.Itoa(response.StatusCode)
 	return response, nil
 }
+
+// sentOnce frees a body when it has been read. With HTTP/2, net/http would close it only after the whole answer.
+type sentOnce struct {
+	content *body.Body
+	ended   bool
+}
+
+func (s *sentOnce) Read(p []byte) (int, error) {
+	if s.ended {
+		return 0, io.EOF
+	}
+	n, err := s.content.Read(p)
+	if errors.Is(err, io.EOF) {
+		s.ended = true
+		s.content.Close()
+	}
+	return n, err
+}
+
+func (s *sentOnce) Close() error { return s.content.Close() }
 
 // retryAfter returns whether another attempt follows the result of one, and when.
 func (c *Call) retryAfter(r *http.Response, err error, now time.Time) (wait time.Duration, again bool) {

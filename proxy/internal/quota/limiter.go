@@ -21,8 +21,17 @@ import (
 type Key struct {
 	// Owner comes from the configuration.
 	Owner string
-	// Part comes from a request, so that a client can invent any number. It can be empty.
+	// Part is PartOf a text in a request, so that a client can invent any number. It can be empty.
 	Part string
+}
+
+// PartOf returns the Part for a text of any size. Stores have it in their keys, so it must stay the same in each release.
+func PartOf(text string) string {
+	if text == "" {
+		return ""
+	}
+	sum := sha256.Sum256([]byte(text))
+	return hex.EncodeToString(sum[:16])
 }
 
 const (
@@ -148,13 +157,11 @@ func (l *Limiter) newReservation(r Request) *Reservation {
 	return &Reservation{limiter: l, key: r.Key, limits: r.Limits}
 }
 
-// bounded returns the key of an existing counter, whose size does not depend on the client.
+// bounded returns the key of an existing counter, which is that of the owner if there are too many.
 func (l *Limiter) bounded(k Key) Key {
 	if k.Part == "" {
 		return k
 	}
-	sum := sha256.Sum256([]byte(k.Part))
-	k.Part = hex.EncodeToString(sum[:16])
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.counters[k] == nil && (len(l.counters) >= maxCounters || l.parts[k.Owner] >= maxParts) {

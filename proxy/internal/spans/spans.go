@@ -49,13 +49,24 @@ func (t *Tracer) Start(r *http.Request) *Request {
 	if t == nil {
 		return nil
 	}
-	s := &Request{tracer: t.tracer, parent: propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))}
+	s := &Request{tracer: t.tracer, parent: parentOf(r)}
 	name, start := methodName(r.Method), time.Now()
 	s.span = sync.OnceValue(func() trace.Span {
 		_, span := t.tracer.Start(s.parent, name, trace.WithSpanKind(trace.SpanKindServer), trace.WithTimestamp(start))
 		return span
 	})
 	return s
+}
+
+// parentOf returns the trace of a client. Its state is a copy, because a span would keep the whole header in memory.
+func parentOf(r *http.Request) context.Context {
+	ctx := propagation.TraceContext{}.Extract(r.Context(), propagation.HeaderCarrier(r.Header))
+	parent := trace.SpanContextFromContext(ctx)
+	if parent.TraceState().Len() == 0 {
+		return ctx
+	}
+	state, _ := trace.ParseTraceState(parent.TraceState().String()) // It has been parsed before.
+	return trace.ContextWithRemoteSpanContext(ctx, parent.WithTraceState(state))
 }
 
 // IgnoreClient puts a span that has not been used yet into a new trace, which only the ratio samples. The ratio is computed
@@ -70,7 +81,7 @@ func (s *Request) IgnoreClient() {
 func methodName(method string) string {
 	switch method {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
-		return method
+		return strings.Clone(method) // It is a part of the line with the path and the query.
 	}
 	return "HTTP"
 }

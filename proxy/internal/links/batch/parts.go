@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/queue"
@@ -161,6 +162,7 @@ func (all *parts) follow(n news) (isOwn bool) {
 	case n.kind == admitted:
 		all.waiting, all.latest, all.started = nil, n.ticket, true
 		all.running++
+		p.from.prompts = payload.List{} // It would keep the whole list in memory.
 		if all.list.rest.count == 0 {
 			all.list.release()
 		}

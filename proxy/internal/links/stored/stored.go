@@ -82,7 +82,7 @@ func (t *ids) create(c *call) (*http.Response, error) {
 	}
 	previous := previousID(p)
 	if !isSealed(previous) {
-		if previous != "" {
+		if canSeal(previous) {
 			t.known[previous] = previous // The client finds it in the answer as it has sent it.
 		}
 		response, at, err := c.send()
