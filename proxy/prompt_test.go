@@ -3,6 +3,8 @@ package proxy
 import (
 	"fmt"
 	"io"
+	"net"
+	"net/http"
 	"strings"
 	"testing"
 
@@ -79,5 +81,29 @@ func TestTheSessionOfAnAgentStaysOnItsServer(t *testing.T) {
 	}
 	if len(subagents) == 1 {
 		t.Error("all subagents of a session are on one server")
+	}
+}
+
+func TestARequestThatWaitsAtOneServerIsPickedByItsPromptAmongLaterOnes(t *testing.T) {
+	var servers []ir.Endpoint
+	for _, e := range hostOfModels(t, "a", "b", "c", "d").Endpoints {
+		servers = append(servers, e.Addresses...)
+	}
+	answerOf := func(c net.Conn) string {
+		answer, err := io.ReadAll(expectStatus(t, c, http.StatusOK).Body)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(answer)
+	}
+	for i := range 4 {
+		chat := fmt.Sprintf(`{"model":"llm","messages":[{"role":"user","content":"%d%s"}]}`, i, strings.Repeat("a", 1000))
+		b := newBed(t, queued(countingSnapshot(t)))
+		b.occupy(t)
+		waiting := b.enqueue(t, 1, chat)
+		b.apply(t, queued(snapshot(servers...)))
+		if got, want := answerOf(waiting), answerOf(newBed(t, queued(snapshot(servers...))).begin(t, "80", chatText(chat))); got != want {
+			t.Errorf("after its wait %s, but otherwise %s", got, want)
+		}
 	}
 }

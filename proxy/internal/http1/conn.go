@@ -135,7 +135,11 @@ func (x *call) writeAtOnce(r *http.Request) {
 	buffer := buffers.Get().(*bytes.Buffer)
 	defer buffers.Put(buffer)
 	buffer.Reset()
-	err := r.Write(buffer)
+	var err error
+	if isUsual := writeUsual(buffer, r); !isUsual {
+		buffer.Reset()
+		err = r.Write(buffer)
+	}
 	if err == nil {
 		_, err = x.Write(buffer.Bytes())
 	}

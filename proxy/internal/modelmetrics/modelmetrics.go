@@ -42,6 +42,8 @@ type Series struct {
 	input, output, cached prometheus.Observer
 	perToken, successes   prometheus.Observer
 	requests              prometheus.Gauge
+	// queueWaits has an Observer for each priority.
+	queueWaits sync.Map
 	// The mutex of the Metrics guards open and lastEnd.
 	open    int
 	lastEnd time.Time
@@ -141,7 +143,11 @@ func (s *Series) ObserveDuration(errorType string, seconds float64) {
 
 // ObserveQueueWait records the time of a request in the queue.
 func (s *Series) ObserveQueueWait(priority int, waited time.Duration) {
-	s.all.QueueWait.WithLabelValues(s.model, s.route, strconv.Itoa(priority)).Observe(waited.Seconds())
+	waits, found := s.queueWaits.Load(priority)
+	if !found {
+		waits, _ = s.queueWaits.LoadOrStore(priority, s.all.QueueWait.WithLabelValues(s.model, s.route, strconv.Itoa(priority)))
+	}
+	waits.(prometheus.Observer).Observe(waited.Seconds())
 }
 
 // ObserveTokens records the tokens of an answer, as far as they are known. firstToken is zero without a stream.

@@ -38,7 +38,7 @@ const (
 // Ticket is the place of a request in a queue, and then its slots. Leave can be called from any goroutine. The other methods
 // are for the goroutine of the request.
 type Ticket struct {
-	// The TextSize and the Name of the Request can be changed before Wait.
+	// The TextSize, the Prompt and the Name of the Request can be changed before Wait.
 	Request
 	queue   *queue
 	work    load.Work

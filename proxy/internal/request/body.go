@@ -12,6 +12,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
 const codeUnreadable = "unreadable_body"
@@ -243,6 +244,18 @@ func (b *Body) Release() {
 		v.content.Close()
 	}
 	b.Received, b.versions, b.scanned = nil, nil, nil
+}
+
+// ReadPrompt tells an attempt how its request asks to be answered, and with hashes also what prefix-aware picking needs.
+func (req *Request) ReadPrompt(attempt *Attempt, r *http.Request, hashes bool) error {
+	p, err := req.PeekPrompt(r)
+	if p != nil && attempt.Call != nil {
+		attempt.Call.ReadBody(p)
+	}
+	if p != nil && hashes {
+		attempt.Prompt = prefix.Of(req.Operation(), r.Header, p)
+	}
+	return err
 }
 
 // PeekPrompt is Body.Peek for the operations that have a prompt. The bodies of others need not be in memory.

@@ -1,9 +1,9 @@
 package tcp
 
 import (
-	"errors"
 	"net"
 	"time"
+	"unsafe"
 
 	"golang.org/x/sys/unix"
 )
@@ -48,8 +48,11 @@ func Quiet(conn *net.TCPConn) bool {
 	if err != nil {
 		return false
 	}
-	return raw.Control(func(fd uintptr) {
-		var b [1]byte
-		_, err = unix.Read(int(fd), b[:])
-	}) == nil && errors.Is(err, unix.EAGAIN)
+	var errno unix.Errno
+	err = raw.Control(func(fd uintptr) {
+		// As with Direct, the scheduler is not told of a call that never blocks.
+		var b byte
+		_, _, errno = unix.RawSyscall6(unix.SYS_RECVFROM, fd, uintptr(unsafe.Pointer(&b)), 1, unix.MSG_DONTWAIT, 0, 0)
+	})
+	return err == nil && errno == unix.EAGAIN
 }

@@ -8,34 +8,24 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
 // Link neither changes nor refuses a request that it cannot read.
 func Link(t link.Target, next link.Handler) link.Handler {
 	picksServer := t.Destination.Picker == nil && t.Kind == link.Balanced
-	mayWait := t.IsQueued()
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// One server or none leaves no choice, but there can be more when a request that waits has its turn.
-		mayHaveChoice := attempt.Cluster.UsesPrompts() || mayWait && attempt.Cluster.IsPrefixAware()
-		needsPrefix := picksServer && mayHaveChoice
+		// One server or none leaves no choice. There can be more at the turn of a request that waits, so the queue reads its prompt.
+		needsPrefix := picksServer && attempt.Cluster.UsesPrompts()
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
 		mayEject := attempt.Cluster.CanEjectSilent() && isLoaded(body.Of(r))
-		needsMode := attempt.Call != nil && (needsPrefix || hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
+		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())
 		if !needsPrefix && !needsMode {
 			return next(req, attempt, r)
 		}
-		p, err := req.PeekPrompt(r)
-		if err != nil {
+		if err := req.ReadPrompt(attempt, r, needsPrefix); err != nil {
 			return nil, err
-		}
-		if p != nil && needsMode {
-			attempt.Call.ReadBody(p)
-		}
-		if p != nil && needsPrefix {
-			attempt.Prompt = prefix.Of(req.Operation(), r.Header, p)
 		}
 		return next(req, attempt, r)
 	}

@@ -155,6 +155,14 @@ func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http
 		}
 		ticket.Name = attempt.Name
 	}
+	// There can be a choice of servers at its turn, also if there is none now.
+	isPicked := attempt.Destination.Picker != nil || attempt.Pinned != 0
+	if attempt.Prompt == nil && attempt.Cluster.IsPrefixAware() && !isPicked {
+		if err := req.ReadPrompt(attempt, r, true); err != nil {
+			return err
+		}
+		ticket.Prompt = attempt.Prompt
+	}
 	defer req.Waiting(reason)()
 	defer req.PauseTimeout()()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
