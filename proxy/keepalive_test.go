@@ -122,8 +122,9 @@ func (s *keptStream) expectRest(want string) {
 func TestKeepAlivesBeforeTheHeadersAndBeforeAndBetweenTokens(t *testing.T) {
 	bothVersions(t, func(t *testing.T, version func(*http.Protocols, bool)) {
 		p := make(pause)
+		afterPause := func(h http.HandlerFunc) http.HandlerFunc { return inTurn(p.serve, h) }
 		early := func(w http.ResponseWriter, _ *http.Request) { w.WriteHeader(http.StatusEarlyHints) }
-		s := lateModel(t, p, inTurn(early, streaming(), p.serve, streaming(tokenEvent), p.serve, streaming(answered)))
+		s := lateModel(t, p, inTurn(early, streaming(), afterPause(streaming(tokenEvent)), afterPause(streaming(answered))))
 		b := newObserved(t, addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e6}))
 		stream := openKept(t, b.client(t, version), chatPath, streamedChat, keepAliveComment)
 		p <- struct{}{}
@@ -214,7 +215,7 @@ func TestAResponseThatIsNoStreamAfterAKeepAlive(t *testing.T) {
 	}{
 		"a bad request":    {answerWith(400, clientError), 400, "BadRequestError", "too long", ""},
 		"compressed":       {compressed, 400, "BadRequestError", "too long", ""},
-		"plain text":       {answerWith(503, "two\n\nlines\n"), 503, "", `two\n\nlines`, ""},
+		"plain text":       {answerWith(503, "two\n\nlines\n"), 503, "", "two\n\nlines", ""},
 		"no text":          {answerWith(404, ""), 404, "", "Not Found", ""},
 		"a failed stream":  {streaming(eventOf(engineError)), 500, "InternalServerError", "it broke", "the stream has failed"},
 		"no response":      {closing, 502, "no_response", request.ErrNoResponse.Message, "127.0.0.1"},
@@ -230,7 +231,7 @@ func TestAResponseThatIsNoStreamAfterAKeepAlive(t *testing.T) {
 			stream := openKept(t, b.client(t), chatPath, streamedChat, keepAliveComment, "Accept-Encoding: gzip")
 			close(p)
 			kind := map[bool]string{true: "server_error", false: "invalid_request_error"}[tc.status >= 500]
-			stream.expectRest(eventOf(fmt.Sprintf(`{"error":{"code":"%s","message":"%s","type":"%s"}}`, tc.code, tc.message, kind)))
+			stream.expectRest(eventOf(fmt.Sprintf(`{"error":{"code":%q,"message":%q,"type":%q}}`, tc.code, tc.message, kind)))
 			if r := b.logged(t, tc.status, tc.logged); r.InputTokens+r.OutputTokens > 0 {
 				t.Errorf("the client has paid: %+v", r)
 			}
@@ -289,8 +290,11 @@ func TestTheHeadersOfTheFirstKeepAlive(t *testing.T) {
 func TestWithoutACORSFilterTheEngineStillDecidesWhatAPageReads(t *testing.T) {
 	const page = "https://app.example"
 	for _, tc := range []struct{ origin, allowed, want string }{
-		{page, "*", answered}, {page, page, answered}, {"http://llm:80", "", answered},
-		{page, "", "origin_not_allowed"}, {page, "https://other.example", "origin_not_allowed"},
+		{page, "*", answered},
+		{page, page, answered},
+		{"http://llm:80", "", answered},
+		{page, "", "origin_not_allowed"},
+		{page, "https://other.example", "origin_not_allowed"},
 	} {
 		p := make(pause)
 		b := newBed(t, lateModel(t, p, answerWith(200, answered, "Content-Type", "text/event-stream", "Access-Control-Allow-Origin", tc.allowed)))

@@ -194,7 +194,9 @@ func replaying(t *testing.T, afterFirstToken bool, pause time.Duration) *server 
 	}
 	return serve(t, func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.Copy(io.Discard, r.Body)
-		i := slices.IndexFunc(all, func(c recorded.Call) bool { return c.Path == r.URL.Path && strings.Contains(c.Request, `"stream":true`) })
+		i := slices.IndexFunc(all, func(c recorded.Call) bool {
+			return c.Path == r.URL.Path && strings.Contains(c.Request, `"stream":true`)
+		})
 		if i < 0 {
 			http.NotFound(w, r)
 			return
