@@ -178,7 +178,8 @@ func awaitLine(t *testing.T, events *bufio.Reader, text string) {
 	t.Helper()
 	for line := ""; !strings.Contains(line, text); {
 		var err error
-		if line, err = events.ReadString('\n'); err != nil {
+		line, err = events.ReadString('\n')
+		if err != nil {
 			t.Fatalf("no line has %s: %v", text, err)
 		}
 	}
