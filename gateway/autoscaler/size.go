@@ -22,17 +22,21 @@ type goal struct {
 
 // goalOf keeps the default that the status has while there is no news of the size. A missing data plane could be the one
 // that has measured it. While no replica serves, as when the model sleeps or wakes, only flags are known. But a model that
-// sleeps has no traffic that a measurement could hold for, and must not wake with the replicas of its last job.
+// sleeps has no traffic that a measurement could hold for, and must not wake with the replicas of its last job. So it
+// has a guess, until the flags of its new Pods are known.
 func goalOf(a *gangwayv1alpha1.ModelAutoscaler, replica demand.Size, seen autoscale.Observation) goal {
 	hasStoredDefault := a.Status.TargetRequests > 0 && a.Status.TargetRequestsSource != fromSpec
+	storedIs := func(o demand.Origin) bool { return strings.HasSuffix(a.Status.TargetRequestsSource, o.Describe()) }
 	hasNews := replica.Slots > 0 && seen.Complete && seen.Serving > 0
-	storedIsMeasured := strings.HasSuffix(a.Status.TargetRequestsSource, demand.Measured.Describe())
+	improvesOnGuess := storedIs(demand.Assumed) && replica.IsKnown()
+	// A measurement above the guess has found a large GPU, which the model will have again.
+	mayBeOfJob := storedIs(demand.Measured) && int(a.Status.TargetRequests) < autoscale.DefaultTarget(demand.Guess)
 	switch {
 	case a.Spec.TargetRequests > 0:
 		return goal{int(a.Spec.TargetRequests), fromSpec, replica}
-	case storedIsMeasured && seen.Asleep:
+	case mayBeOfJob && seen.Asleep:
 		return defaultGoal(demand.Guess)
-	case hasStoredDefault && !hasNews:
+	case hasStoredDefault && !hasNews && !improvesOnGuess:
 		return goal{int(a.Status.TargetRequests), a.Status.TargetRequestsSource, replica}
 	case replica.IsKnown():
 		return defaultGoal(replica)

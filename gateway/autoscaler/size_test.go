@@ -66,10 +66,24 @@ func TestAModelDoesNotWakeWithTheTargetOfItsLastJob(t *testing.T) {
 	flag := demand.Size{Slots: 64, Origin: demand.VLLMFlag}
 	b.loadOnSize(0, 24, flag)
 	b.expect("a", 60, 1, "ReplicasLoading")
+	b.expectTarget(48, "three quarters of the 64 slots of a replica, from --max-num-seqs")
 	b.patch(modelServing, "status: {servingReplicas: 1}")
 	b.loadOnSize(24, 0, flag)
 	b.expect("a", 10, 1, "Scaled")
 	b.expectTarget(48, "three quarters of the 64 slots of a replica, from --max-num-seqs")
+}
+
+func TestAModelThatSleepsKeepsTheTargetOfALargeGPU(t *testing.T) {
+	b := newBed(t)
+	b.create(autoscaler("a"), "spec: {maxReplicas: 8, scaleTargetRef: "+modelServing+"}")
+	b.loadOnSize(1, 0, demand.Size{Slots: 1024, Origin: demand.Measured})
+	b.expect("a", 10, 1, "Scaled")
+
+	b.patch(modelServing, "status: {servingReplicas: 0}")
+	b.patch(modelServing, condition("Asleep", "True", "Idle"))
+	b.loadOnSize(0, 0, demand.Size{})
+	b.expect("a", 10, 1, "Asleep")
+	b.expectTarget(768, "three quarters of the 1024 slots of a replica, as measured under load")
 }
 
 func TestAGuessedSizeOnlyKeepsTheLimits(t *testing.T) {
