@@ -118,6 +118,11 @@ var days = []day{
 		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
 	},
 	{
+		name: "a batch, and at once a chat UI", troubleEnds: jobEnds, needsReplicas: true,
+		model:   func() *model { return autoscaled(8, onVLLM(1, 64, from(jobEnds, chatUI(4)))) },
+		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
+	},
+	{
 		name: "a batch beside a chat UI of a higher priority", troubleEnds: jobEnds, needsReplicas: true,
 		model: func() *model {
 			chat := chatUI(4)

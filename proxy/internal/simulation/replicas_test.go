@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -53,7 +54,8 @@ func (d *deployment) autoscale(total demand.Total) {
 	s := scaling{withGPU: len(d.engines)}
 	if d.MaxReplicas > 0 {
 		s.size = demand.BetterSize(d.flag(), total.Sizes[demand.Main])
-		policy := autoscale.Policy{Min: d.Engines, Max: d.MaxReplicas, Target: autoscale.DefaultTarget(s.size), Delay: scaleDownDelay}
+		delay := cmp.Or(d.ScaleDownDelay, scaleDownDelay)
+		policy := autoscale.Policy{Min: d.Engines, Max: d.MaxReplicas, Target: autoscale.DefaultTarget(s.size), Delay: delay}
 		seen := autoscale.Observation{
 			Time: time.Now(), Requests: total.InSequences()[demand.Main], Complete: true, Replicas: d.wanted, Serving: len(d.routed()),
 		}

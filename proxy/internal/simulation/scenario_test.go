@@ -48,6 +48,8 @@ type model struct {
 
 	// MaxReplicas gives the model an autoscaler, with Engines as its minimum. It needs StatedSlots.
 	MaxReplicas int
+	// ScaleDownDelay replaces the short one of the simulation.
+	ScaleDownDelay time.Duration
 	// OldSize is the measured size that a third data plane, of 0.4.0 and without requests, goes on reporting.
 	OldSize int
 	// These troubles come at the given times. Rollout replaces all engines, and a restart of the mesh resets their connections.

@@ -1,6 +1,7 @@
 package simulation
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -61,6 +62,32 @@ func TestTheSizeOfAJobHoldsWhileItRuns(t *testing.T) {
 				t.Errorf("the job has %d replicas, want at least %d", got, tc.least)
 			}
 		})
+	}
+}
+
+// Independent clients have few requests open once the replicas keep up, so only the peaks within the delay hold those. The delay
+// is the default of the API here. With the short one of the simulation, the replicas swing with or without a measured size.
+func TestAJobOfIndependentClientsKeepsItsReplicas(t *testing.T) {
+	const settled, least = 60, 3 // The job keeps two engines busy all the time.
+	m := autoscaled(4, onVLLM(1, 64, &client{Name: "job", Planes: bothPlanes, PerSecond: 4, AtRandom: true, PromptBytes: 8000, Tokens: 1}))
+	m.ScaleDownDelay = 5 * time.Minute
+	for second, s := range scale(t, 10*time.Minute, m)[settled:] {
+		if s.wanted < least {
+			t.Fatalf("after %d s, the job has %d replicas, want at least %d", settled+second, s.wanted, least)
+		}
+	}
+}
+
+// With the same priority, the chat would get no more slots than the job, which are far too few for its long answers.
+func TestAHigherPriorityPassesAJobThatIsBoundByPrefill(t *testing.T) {
+	const settled = 20 * time.Second
+	chat := from(settled, chatUI(1))
+	chat.Priority = 1
+	m := onVLLM(1, 64, chat, classification(12, 0, 0))
+	waits := runs{runDay(t, &scenario{Duration: 2 * time.Minute, Models: []*model{m}}, 1)}.waits(0)[chat.Name]
+	// With the stated slots, each request would wait in the engine behind all 12 prompts of the job, for almost 6 seconds.
+	if median := slices.Sorted(slices.Values(waits))[len(waits)/2]; median > 3*time.Second {
+		t.Errorf("half of the chat's requests wait for %v or longer", median)
 	}
 }
 

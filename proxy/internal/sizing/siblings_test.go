@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference/occupancy"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
@@ -52,6 +53,25 @@ func TestThePaceTellsTrafficApartIfAnEngineCountsNoPrompts(t *testing.T) {
 		s.do(30, second{running: 1, cache: 0.002, output: 40})
 		s.expect(t, 64, flag64)
 	})
+}
+
+func TestTheSizeOfAJobEndsIfAnEngineCountsNoTokens(t *testing.T) {
+	for name, next := range map[string]second{"other traffic": {running: 2, cache: 0.004}, "no traffic": {}} {
+		t.Run(name, func(t *testing.T) {
+			withServer(t, flag64, func(t *testing.T, s *server) {
+				do := func(seconds int, did second) {
+					for range seconds {
+						s.add(occupancy.Reading{Size: vllmDefault, Running: did.running, Waiting: did.waiting, Cache: did.cache}, false)
+						time.Sleep(time.Second)
+					}
+				}
+				do(20, second{running: 2, waiting: 10, cache: 0.004})
+				s.expect(t, 2, measured(2))
+				do(2*calmSeconds, next)
+				s.expect(t, 64, flag64)
+			})
+		})
+	}
 }
 
 func TestTheSizeOfAFullCacheHoldsOnlyWhileItsPromptsDo(t *testing.T) {
