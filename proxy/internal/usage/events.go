@@ -73,7 +73,9 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 // finishesChat reports whether the event that was read last has the finish reason of a chat. After text, it searches only the rest.
 func (s *events) finishesChat(e sse.Event) bool {
 	// A search is faster if its first letter is rare.
-	return bytes.Contains(e[s.offset:], []byte(`h_reason":"`)) && bytes.Contains(e, []byte(`"delta":`))
+	_, reason, found := bytes.Cut(e[s.offset:], []byte(`h_reason":"`))
+	isEmpty := bytes.HasPrefix(reason, []byte(`"`)) // Some servers send that with each token, in the place of null.
+	return found && !isEmpty && bytes.Contains(e, []byte(`"delta":`))
 }
 
 // readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.

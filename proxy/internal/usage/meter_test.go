@@ -131,6 +131,16 @@ func TestOnlyTheUsageIsHidden(t *testing.T) {
 	}
 }
 
+func TestATokenWithAnEmptyFinishReasonIsNotHeld(t *testing.T) {
+	first := data(`{"choices":[{"delta":{"content":"a"},"finish_reason":""}]}`)
+	rest := strings.NewReader(data(token))
+	body, _ := metered(io.MultiReader(strings.NewReader(first), rest), true, true)
+	got := make([]byte, 1<<10)
+	if n, err := body.Read(got); err != nil || string(got[:n]) != first || rest.Len() == 0 {
+		t.Errorf("got %q and the error %v, want the first token before the next is read", got[:n], err)
+	}
+}
+
 func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
 	const (
 		timings  = `"timings":{"predicted_n":5}`
