@@ -142,7 +142,7 @@ func TestKeepAlivesBeforeTheHeadersAndBeforeAndBetweenTokens(t *testing.T) {
 }
 
 func TestKeepAlivesWhileARequestWaitsInTheDataPlane(t *testing.T) {
-	oneOpen := tokenpolicy.Config{}
+	oneOpen := tokenpolicy.Config{OnLimit: tokenpolicy.Queue, QueueLength: 1, QueueSeconds: 3600}
 	oneOpen.MaxOpenRequests = 1
 	for name, s := range map[string]*ir.Snapshot{
 		"for a slot":          queued(countingSnapshot(t)),
