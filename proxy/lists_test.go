@@ -286,6 +286,20 @@ func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
 	engine.expectLists(t, `["a"]`)
 }
 
+func TestAListIsFreeIfItsClientLeavesWhileItWaitsForTokens(t *testing.T) {
+	engine := &listEngine{}
+	b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), tokenpolicy.Config{TokensPerHour: 50}, "alice"))
+	b.occupy(t, asAlice)
+	list := b.beginList(t, `"prompt":["a","b","c"]`, asAlice)
+	b.awaitHeld(t, 1)
+
+	_ = list.Close()
+	if l := b.logged(t, statusDisconnected, request.ErrDisconnected.Message); l.InputTokens+l.OutputTokens > 0 {
+		t.Errorf("the client has paid: %+v", l)
+	}
+	engine.expectLists(t)
+}
+
 func TestAFallbackGetsAWholeListOrNothing(t *testing.T) {
 	engine := &listEngine{late: make(chan struct{})}
 	b := newProviderBed(t, addProvider(t, queued(snapshot(backend(t, engine))), echo))
@@ -348,6 +362,22 @@ func TestTheGoodPartsOfAListDoNotEndItsQuarantine(t *testing.T) {
 	}
 	expectStatus(t, b.beginList(t, list, asAlice), http.StatusUnprocessableEntity)
 	b.expectDead(t, 2)
+}
+
+func TestAListThatHasFailedBeginsWithOnePart(t *testing.T) {
+	const list = `"prompt":["fail late","stall","stall"]`
+	engine := &listEngine{late: make(chan struct{})}
+	b := newObserved(t, queued(snapshot(backend(t, engine)), twoSlots))
+	first := b.beginList(t, list)
+	engine.awaitLists(t, 2)
+	close(engine.late)
+	expectStatus(t, first, http.StatusInternalServerError)
+	b.logged(t, http.StatusInternalServerError, "")
+
+	expectStatus(t, b.beginList(t, list), http.StatusInternalServerError)
+	if l := b.logged(t, http.StatusInternalServerError, ""); l.Attempts != 1 {
+		t.Errorf("%d parts were sent, want 1", l.Attempts)
+	}
 }
 
 func TestEachPartOfAListGetsPrefillAndDecode(t *testing.T) {

@@ -63,6 +63,8 @@ func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *
 	whole.Call.Quarantine.Identify() // This takes the body of the client, which the parts do not have.
 	all := &parts{req: req, whole: whole, message: r, next: next, list: l, news: make(chan news), closed: make(chan struct{})}
 	all.shelf.budget = req.Body.Budget
+	// What has made the list fail before can be in each of its parts, which would end all servers at once.
+	all.isSetBack = whole.Call.Quarantine.HasFailed()
 	return all
 }
 
@@ -151,7 +153,8 @@ func (all *parts) report(n news) {
 	}
 	// Once an engine has worked on a part, the list is not free if its client leaves while a later one waits.
 	if !all.started {
-		req.Usage.Sent, req.Usage.Abandoned = time.Now(), n.abandoned
+		// A wait for tokens is noted in the request of the list, and one for slots in that of the part.
+		req.Usage.Sent, req.Usage.Abandoned = time.Now(), req.Usage.Abandoned || n.abandoned
 	}
 }
 
