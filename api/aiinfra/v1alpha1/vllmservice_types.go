@@ -90,7 +90,7 @@ type VLLMServiceSpec struct {
 	// +optional
 	Storage Storage `json:"storage,omitzero"`
 
-	// Weights are downloaded from Hugging Face once, before any Pod that needs them is created. vLLM serves them in
+	// Weights are downloaded from Hugging Face at one commit, to a claim, to each node or to each Pod. vLLM serves them in
 	// place of modelPath.
 	// Since: Gangway 0.4.0.
 	// +optional

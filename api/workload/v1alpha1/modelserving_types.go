@@ -64,7 +64,7 @@ type ModelServingSpec struct {
 	// Template describes one ServingGroup.
 	Template ServingGroup `json:"template"`
 
-	// Weights are downloaded from Hugging Face once, before any Pod that needs them is created. Containers find them in
+	// Weights are downloaded from Hugging Face at one commit, to a claim, to each node or to each Pod. Containers find them in
 	// the folder $(MODEL_PATH).
 	// Since: Gangway 0.4.0.
 	// +optional
