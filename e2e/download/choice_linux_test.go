@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/download"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
 
@@ -58,6 +59,52 @@ func TestChoiceOfFiles(t *testing.T) {
 			j.start().publishes(commit, filesNamed(c.taken))
 		})
 	}
+}
+
+func TestTheFilesFollowTheFormatOfTheEngine(t *testing.T) {
+	t.Parallel()
+	const (
+		shards       = " model-1.safetensors model.safetensors.index.json"
+		consolidated = " consolidated.safetensors consolidated.safetensors.index.json params.json"
+		devstral     = "config.json tekken.json"
+		small        = devstral + " tokenizer_config.json chat_template.jinja"
+	)
+	for name, c := range map[string]struct {
+		asked, want          download.Format
+		include, taken, left string
+	}{
+		"Mistral's flags":              {asked: download.Mistral, want: download.Mistral, taken: small + consolidated, left: shards},
+		"only Mistral's tokenizer":     {asked: download.Auto, want: download.Mistral, taken: devstral + consolidated, left: shards},
+		"both tokenizers":              {asked: download.Auto, taken: small + shards, left: consolidated},
+		"one copy is the usual one":    {asked: download.Mistral, taken: devstral + consolidated},
+		"no copy in Mistral's format":  {asked: download.Mistral, taken: small + shards},
+		"include overrides the engine": {asked: download.Mistral, include: "model*", taken: shards, left: small + consolidated},
+	} {
+		t.Run(name, func(t *testing.T) {
+			j := newJob(t)
+			j.Format, j.Include = c.asked, strings.Fields(c.include)
+			commit := j.hub.Push(model, filesNamed(c.taken+" "+c.left))
+			must(t, gangwaytesting.Equal(c.want, j.start().publishes(commit, filesNamed(c.taken)).Format))
+
+			// The commit and the format of the report find the files again without the hub.
+			j.hub.Close()
+			j.Revision, j.Format = commit, c.want
+			must(t, gangwaytesting.Equal(c.want, j.start().publishes(commit, filesNamed(c.taken)).Format))
+		})
+	}
+}
+
+func TestMistralsCopyLeavesTheUsualOneAlone(t *testing.T) {
+	j := newJob(t)
+	j.Revision = j.hub.Push(model, filesNamed("tekken.json model.safetensors consolidated.safetensors params.json"))
+	usual := filesNamed("tekken.json model.safetensors")
+	j.start().publishes(j.Revision, usual)
+	vllm := j
+	vllm.Format = download.Auto
+	vllm.start().publishes(j.Revision, filesNamed("tekken.json consolidated.safetensors params.json"))
+	j.start().publishes(j.Revision, usual)
+	j.wantDownloads(weightsFile, 1)
+	j.wantDownloads("tekken.json", 1)
 }
 
 func TestNothingIsFetchedWithoutAClearChoice(t *testing.T) {

@@ -204,7 +204,8 @@ func (p pod) publishes(commit string, want hubtest.Files) download.Report {
 	t.Helper()
 	report := p.ends(0, "")
 	must(t, gangwaytesting.Equal(commit, report.Commit))
-	got := hubtest.ReadFiles(t, p.folder(commit))
+	folder := filepath.Join(p.volume, download.Request{Model: p.Model, Revision: commit, Include: p.Include, Format: report.Format}.Path())
+	got := hubtest.ReadFiles(t, folder)
 	must(t, gangwaytesting.Equal(slices.Sorted(maps.Keys(want)), slices.Sorted(maps.Keys(got))))
 	var total int64
 	for name, content := range want {
@@ -212,7 +213,7 @@ func (p pod) publishes(commit string, want hubtest.Files) download.Report {
 		if !bytes.Equal(content, got[name]) {
 			t.Errorf("%s has the wrong content", name)
 		}
-		if mode := stat(t, p.folder(commit), name).Mode(); mode != 0o644 {
+		if mode := stat(t, folder, name).Mode(); mode != 0o644 {
 			t.Errorf("%s has the mode %s", name, mode)
 		}
 	}

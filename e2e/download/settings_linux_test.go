@@ -32,6 +32,28 @@ func TestATokenUnderItsEarlierName(t *testing.T) {
 	})
 }
 
+func TestATokenInAMountedFile(t *testing.T) {
+	j := newJob(t)
+	commit := j.hub.Push(model, smallModel("1"))
+	j.hub.MakePrivate(model, token)
+	file := filepath.Join(t.TempDir(), "token")
+	must(t, os.WriteFile(file, []byte(token+"\n"), 0o644))
+	j.env = []string{"HF_TOKEN_PATH=" + file}
+	j.start().publishes(commit, smallModel("1"))
+}
+
+// The hub of the tests lacks Xet, so this asks the real library which buffers it would take.
+func TestXetsBuffersAreBounded(t *testing.T) {
+	withEachClient(t, func(t *testing.T, j job) {
+		modules := t.TempDir()
+		must(t, os.WriteFile(filepath.Join(modules, "huggingface_hub.py"), []byte(`import hf_xet
+config = hf_xet.XetConfig()
+raise RuntimeError([config.get("reconstruction.download_buffer_" + name) for name in ("size", "perfile_size", "limit")])`), 0o644))
+		j.env = []string{"PYTHONPATH=" + modules, "HF_XET_HIGH_PERFORMANCE=1"}
+		j.start().fails(1, "DownloadFailed", "[256000000, 64000000, 512000000]")
+	})
+}
+
 func TestBadInputNeverReachesTheHub(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ model, revision, variable, reason, words string }{

@@ -164,7 +164,7 @@ func TestAnUnfitVolumeIsFoundBeforeTheDownload(t *testing.T) {
 	for options, want := range map[string]struct{ reason, words string }{
 		"size=8m":  {"VolumeFull", "need 24.0 MiB more, and the volume has"},
 		"ro":       {"VolumeNotWritable", "Read-only file system"},
-		"mode=755": {"VolumeNotWritable", "fsGroup"},
+		"mode=755": {"VolumeNotWritable", "fsGroup in the securityContext of the Pods. Many NFS and CephFS volumes ignore that: run chown 54321"},
 	} {
 		t.Run(options, func(t *testing.T) {
 			j := newJob(t)

@@ -1,22 +1,18 @@
 // Package download has the script that downloads a model from Hugging Face to a volume, and all that its callers
 // must know: its command line, where it puts the files, and how to read what it reports.
 //
-// The script runs in the user's image, with the client library of that image. download.py explains how it works.
+// The script runs in the user's image, with the client library of that image. Its modules are in the folder script.
 package download
 
 import (
 	"cmp"
 	"crypto/sha256"
-	_ "embed" // For the script.
 	"encoding/json"
 	"fmt"
 	"path"
 	"slices"
 	"strings"
 )
-
-//go:embed download.py
-var script string
 
 // ExitNeedsUser is the exit code of a download that will fail again until someone corrects a name, a token or the
 // volume. After any other failure, a later attempt may succeed.
@@ -26,6 +22,35 @@ const ExitNeedsUser = 3
 // user write to it.
 const CacheFolder = "caches"
 
+// Task says what the script does.
+type Task string
+
+const (
+	// ToClaim downloads to a volume of its own.
+	ToClaim Task = ""
+	// ToNode downloads to a folder of the node, and leaves 15% of that disk free.
+	ToNode Task = "ToNode"
+	// ToPod downloads to a folder of the Pod.
+	ToPod Task = "ToPod"
+	// Resolve reports the commit and the size of the files, and checks that they may be read. It needs no volume.
+	Resolve Task = "Resolve"
+)
+
+// Format chooses between the two copies of the weights that Mistral's repositories have. Request.Include overrides it.
+type Format string
+
+const (
+	// Usual takes the copy in the format of Hugging Face, if there is one.
+	Usual Format = ""
+	// Mistral takes Mistral's own copy, if there is one.
+	Mistral Format = "Mistral"
+	// Auto is Mistral for a repository that has only Mistral's tokenizer, and otherwise Usual.
+	Auto Format = "Auto"
+)
+
+// mistralSuffix ends the name of a folder with Mistral's copy.
+const mistralSuffix = "-mistral"
+
 // Request says which files to download.
 type Request struct {
 	// Model is the name of a repository, such as Qwen/Qwen3-8B.
@@ -34,21 +59,34 @@ type Request struct {
 	Revision string
 	// Include has patterns for the names of the files. Without any, the script takes one format of the weights.
 	Include []string
+	Format  Format
+	Task    Task
+}
+
+// Path returns the folder of a request whose Revision and Format are those of a Complete report.
+func (r Request) Path() string {
+	if r.Format == Mistral {
+		return Path(r.Model, r.Revision+mistralSuffix, nil)
+	}
+	return Path(r.Model, r.Revision, r.Include)
 }
 
 // Command returns the command of a container that has the root of the volume at mountPath.
 func Command(mountPath string, request Request) []string {
 	// Strings always have a JSON form.
 	argument, _ := json.Marshal(map[string]any{
-		"model":         request.Model,
-		"revision":      cmp.Or(request.Revision, "main"),
-		"include":       append([]string{}, request.Include...),
-		"model_folder":  modelFolder(request.Model),
-		"folder_suffix": folderSuffix(request.Include),
-		"cache_folder":  CacheFolder,
+		"model":          request.Model,
+		"revision":       cmp.Or(request.Revision, "main"),
+		"include":        append([]string{}, request.Include...),
+		"format":         request.Format,
+		"task":           request.Task,
+		"mistral_suffix": mistralSuffix,
+		"model_folder":   modelFolder(request.Model),
+		"folder_suffix":  folderSuffix(request.Include),
+		"cache_folder":   CacheFolder,
 	})
 	// The kubelet would replace $(HF_TOKEN) in a name with the token. JSON can spell the dollar sign without one.
-	return []string{"python3", "-c", script, mountPath, strings.ReplaceAll(string(argument), "$", `\u0024`)}
+	return []string{"python3", "-c", script(), mountPath, strings.ReplaceAll(string(argument), "$", `\u0024`)}
 }
 
 // Path returns the folder of a finished download, relative to the root of the volume. Pods and volumes outlive an

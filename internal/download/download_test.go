@@ -2,6 +2,8 @@ package download
 
 import (
 	"encoding/json"
+	"io/fs"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -24,6 +26,25 @@ func TestTheKubeletFindsNothingToExpand(t *testing.T) {
 	}
 }
 
+// The modules share one namespace in the script, where a second definition would silently replace the first.
+func TestTheScriptDefinesEachNameOfTheModulesOnce(t *testing.T) {
+	files, err := fs.Glob(modules, "script/*.py")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("the modules are %v: %v", files, err)
+	}
+	for _, file := range files {
+		module, err := modules.ReadFile(file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, definition := range regexp.MustCompile(`(?m)^(def \w+\(|class \w+[(:]|\w+ = )`).FindAllString(string(module), -1) {
+			if count := strings.Count(script(), "\n"+definition); count != 1 {
+				t.Errorf("the script has %q of %s %d times", definition, file, count)
+			}
+		}
+	}
+}
+
 // Users' volumes have these paths.
 func TestPathsNeverChange(t *testing.T) {
 	for include, suffix := range map[string]string{
@@ -36,6 +57,9 @@ func TestPathsNeverChange(t *testing.T) {
 		if got := Path("Qwen/Qwen3-8B", commit, strings.Fields(include)); got != want {
 			t.Errorf("include %q: got %s, want %s", include, got, want)
 		}
+	}
+	if got := (Request{Model: "org/m", Revision: commit, Format: Mistral}).Path(); got != "weights/org--m/"+commit+"-mistral" {
+		t.Errorf("Mistral's copy is in %s", got)
 	}
 }
 
@@ -53,6 +77,7 @@ func TestLastReport(t *testing.T) {
 		"a failure's commit":   {text: `{"reason": "Stalled", "commit": "main"}`},
 		"complete and failed":  {text: `{"complete": true, "reason": "Stalled"}`},
 		"a sentence as reason": {text: `{"reason": "It failed"}`},
+		"an unknown format":    {text: `{"complete": true, "commit": "` + commit + `", "format": "../other"}`},
 		"more than all":        {text: `{"commit": "` + commit + `", "bytes": 3, "total": 2}`},
 		"too long":             {text: `{"reason": "Stalled", "message": "` + strings.Repeat("x", maxReportBytes) + `"}`},
 	} {

@@ -20,6 +20,8 @@ var (
 type Report struct {
 	// Commit is what the revision was resolved to. It is empty if the download failed before that.
 	Commit string `json:"commit"`
+	// Format is Mistral in a Complete report whose files are another copy than the usual one, and otherwise Usual.
+	Format Format `json:"format,omitempty"`
 	// Bytes is how much of Total is on the volume.
 	Bytes int64 `json:"bytes"`
 	Total int64 `json:"total"`
@@ -27,7 +29,8 @@ type Report struct {
 	Complete bool `json:"complete"`
 	// Reason is the kind of a failure, in the form of a condition's reason. docs/weights.md lists them.
 	Reason string `json:"reason"`
-	// Message has the cause of a failure and the way out. In a Complete report it is a warning.
+	// Message has the cause of a failure and the way out. In a Complete report it is a warning, and in
+	// one of progress it says what the download waits for.
 	Message string `json:"message"`
 	// RetryAfterSeconds is how long the hub asked to be left alone.
 	RetryAfterSeconds int `json:"retryAfterSeconds"`
@@ -57,6 +60,9 @@ func LastReport(text string) (Report, bool) {
 // a status.
 func (r Report) isValid() bool {
 	if r.Bytes < 0 || r.Bytes > r.Total || r.RetryAfterSeconds < 0 {
+		return false
+	}
+	if r.Format != Usual && r.Format != Mistral {
 		return false
 	}
 	if r.Reason == "" {

@@ -1,0 +1,68 @@
+"""What a download is asked for, and how it can fail."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable
+from typing import NamedTuple
+
+COMMIT = re.compile(r"[0-9a-f]{40}")
+MODEL = re.compile(r"(\w[\w.-]{0,95}/)?\w[\w.-]{0,95}", re.ASCII)
+
+
+class Request(NamedTuple):
+    """Request in download.go explains the fields."""
+
+    model: str
+    revision: str
+    include: list[str]
+    task: str
+    format: str
+    model_folder: str
+    folder_suffix: str
+    mistral_suffix: str
+    cache_folder: str
+
+
+class File(NamedTuple):
+    path: str
+    size: int
+    # The SHA-256 of a large file, Git's SHA-1 of a small one, or empty if the hub gives neither.
+    checksum: str
+
+
+class DownloadError(Exception):
+    """A failure that a later attempt may not have."""
+
+    exit_code = 1
+
+    def __init__(self, reason: str, message: str, retry_after: int = 0) -> None:
+        super().__init__(message)
+        self.reason = reason
+        self.retry_after = retry_after
+
+
+class NeedsUserError(DownloadError):
+    """A failure that lasts until someone corrects a name, a token or the volume."""
+
+    exit_code = 3
+
+
+def check_names(request: Request) -> None:
+    """Admission checks these too, but it can be turned off."""
+    if not MODEL.fullmatch(request.model) or re.search(r"--|\.\.|[.-](/|\Z)|\.git\Z", request.model):
+        raise NeedsUserError("InvalidName", f"weights.model must be a name like Qwen/Qwen3-8B, not {request.model!r}")
+    if not stays_in_folder(request.revision):
+        raise NeedsUserError(
+            "InvalidName", f"weights.revision must be a branch, a tag or a commit, not {request.revision!r}"
+        )
+
+
+def stays_in_folder(path: str) -> bool:
+    return "\0" not in path and all(part not in ("", ".", "..") for part in path.split("/"))
+
+
+def listing(names: Iterable[str], limit: int = 10) -> str:
+    names = list(names)
+    rest = f" and {len(names) - limit} more" if len(names) > limit else ""
+    return (", ".join(names[:limit]) or "nothing") + rest
