@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -99,11 +100,14 @@ func (d *downloads) List(ctx context.Context, list client.ObjectList, opts ...cl
 	return d.reader().List(ctx, list, opts...)
 }
 
-// LogTail returns the end of the log of a running download. It repeats its answer for a while, because each new progress
+// LogTail returns the end of the log of a running download, in the Pod of a Job or a model. It repeats its answer for a while, because each new progress
 // is a write of the status, which starts another pass. The log has only the progress, so an error is not passed on.
 func (d *downloads) LogTail(ctx context.Context, pod *corev1.Pod) string {
 	isRunning := func(c corev1.ContainerStatus) bool { return c.Name == weightsjob.Container && c.State.Running != nil }
-	if !slices.ContainsFunc(pod.Status.ContainerStatuses, isRunning) {
+	container := weightsjob.Container
+	if weightsfetch.IsRunning(pod) {
+		container = weightsfetch.Container
+	} else if !slices.ContainsFunc(pod.Status.ContainerStatuses, isRunning) {
 		return ""
 	}
 	if tail, found := d.logs.Get(pod.UID); found {
@@ -111,7 +115,7 @@ func (d *downloads) LogTail(ctx context.Context, pod *corev1.Pod) string {
 	}
 	ctx, cancel := context.WithTimeout(ctx, logTimeout)
 	defer cancel()
-	options := &corev1.PodLogOptions{Container: weightsjob.Container, TailLines: new(int64(10)), LimitBytes: new(int64(64 << 10))}
+	options := &corev1.PodLogOptions{Container: container, TailLines: new(int64(10)), LimitBytes: new(int64(64 << 10))}
 	tail, err := d.pods.Pods(pod.Namespace).GetLogs(pod.Name, options).DoRaw(ctx)
 	if err != nil {
 		ctrl.LoggerFrom(ctx).V(1).Info("The progress of a download cannot be read", "pod", pod.Name, "error", err)

@@ -47,10 +47,6 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 			return fail(err)
 		}
 	}
-	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, v, v.Spec.Weights, v.Status.Weights)
-	if err != nil {
-		return fail(err)
-	}
 	var pods corev1.PodList
 	err = g.Pods.List(ctx, &pods, client.InNamespace(v.Namespace),
 		client.MatchingLabels{names.LabelVLLMService: v.Name}, client.UnsafeDisableDeepCopy)
@@ -58,6 +54,10 @@ func (g *VLLMServices) Snapshot(ctx context.Context, v *aiinfrav1alpha1.VLLMServ
 		return fail(err)
 	}
 	s.Pods = pointers(pods.Items)
+	s.Weights, err = weightsReader{cache: g.Cache, live: g.Live, downloads: g.Downloads}.read(ctx, v, v.Spec.Weights, v.Status.Weights, s.Pods)
+	if err != nil {
+		return fail(err)
+	}
 	s.Nodes, err = readNodes(ctx, g.Cache, g.Live, s.Pods, nil)
 	if err != nil {
 		return fail(err)

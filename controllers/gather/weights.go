@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -12,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
@@ -25,12 +27,17 @@ type weightsReader struct{ cache, live, downloads client.Reader }
 
 // read costs nothing for a model that never had weights. A missing permission is no error, because the model must
 // still scale and recover.
-func (r weightsReader) read(ctx context.Context, model client.Object, spec *workloadv1alpha1.WeightsSpec, records []workloadv1alpha1.WeightsStatus) (weightsjob.Observed, error) {
+func (r weightsReader) read(ctx context.Context, model client.Object, spec *workloadv1alpha1.WeightsSpec, records []workloadv1alpha1.WeightsStatus, pods []*corev1.Pod) (weightsjob.Observed, error) {
 	if spec == nil && len(records) == 0 {
 		return weightsjob.Observed{}, nil
 	}
-	o, err := readJob(ctx, cmp.Or(r.downloads, r.live), model)
-	if err == nil && spec != nil {
+	from := cmp.Or(r.downloads, r.live)
+	hasHostPath := func(r workloadv1alpha1.WeightsStatus) bool { return r.HostPath != "" }
+	o, err := readJobs(ctx, from, model, slices.ContainsFunc(records, hasHostPath))
+	if logs, ok := from.(logReader); ok && err == nil {
+		readLogs(ctx, logs, &o, pods)
+	}
+	if err == nil && spec != nil && spec.ClaimName != "" {
 		key := client.ObjectKey{Namespace: model.GetNamespace(), Name: spec.ClaimName}
 		o.Claim, err = observed(ctx, r.cache, nil, key, &corev1.PersistentVolumeClaim{})
 	}
@@ -40,26 +47,60 @@ func (r weightsReader) read(ctx context.Context, model client.Object, spec *work
 	return o, err
 }
 
-func readJob(ctx context.Context, from client.Reader, model client.Object) (weightsjob.Observed, error) {
-	key := client.ObjectKey{Namespace: model.GetNamespace(), Name: weightsjob.Name(model)}
-	job, err := observed(ctx, from, nil, key, &batchv1.Job{})
-	if job == nil || !metav1.IsControlledBy(job, model) {
-		return weightsjob.Observed{}, err
+// readJobs returns the model's own Job and, if it may have any, those of its nodes, each with its Pod.
+func readJobs(ctx context.Context, from client.Reader, model client.Object, withNodes bool) (o weightsjob.Observed, err error) {
+	ofModel := []client.ListOption{client.InNamespace(model.GetNamespace()), client.MatchingLabels{weightsjob.Label: model.GetName()}}
+	var jobs batchv1.JobList
+	if withNodes {
+		err = from.List(ctx, &jobs, ofModel...)
+	} else {
+		jobs.Items = make([]batchv1.Job, 1)
+		err = from.Get(ctx, client.ObjectKey{Namespace: model.GetNamespace(), Name: weightsjob.Name(model)}, &jobs.Items[0])
 	}
-	o := weightsjob.Observed{Job: job}
+	if client.IgnoreNotFound(err) != nil {
+		return o, fmt.Errorf("read the Jobs that download the weights: %w", err)
+	}
+	owned := slices.DeleteFunc(pointers(jobs.Items), func(job *batchv1.Job) bool { return !metav1.IsControlledBy(job, model) })
+	if len(owned) == 0 {
+		return o, nil
+	}
 	var pods corev1.PodList
-	err = from.List(ctx, &pods, client.InNamespace(key.Namespace), client.MatchingLabels{weightsjob.Label: model.GetName()})
-	if err != nil {
-		return o, fmt.Errorf("list the Pods of Job %q: %w", key.Name, err)
+	if err := from.List(ctx, &pods, ofModel...); err != nil {
+		return o, fmt.Errorf("list the Pods that download the weights: %w", err)
 	}
-	for _, pod := range pointers(pods.Items) {
-		isNewest := o.JobPod == nil || o.JobPod.CreationTimestamp.Before(&pod.CreationTimestamp)
-		if isNewest && metav1.IsControlledBy(pod, job) {
-			o.JobPod = pod
+	slices.SortFunc(owned, func(a, b *batchv1.Job) int { return cmp.Compare(a.Name, b.Name) })
+	for _, job := range owned {
+		if pod := newestPodOf(job, pointers(pods.Items)); job.Name == weightsjob.Name(model) {
+			o.Job, o.JobPod = job, pod
+		} else {
+			o.NodeJobs = append(o.NodeJobs, weightsjob.Observed{Job: job, JobPod: pod})
 		}
 	}
-	if logs, ok := from.(logReader); ok && o.JobPod != nil {
+	return o, nil
+}
+
+func newestPodOf(job *batchv1.Job, pods []*corev1.Pod) (newest *corev1.Pod) {
+	for _, pod := range pods {
+		isNewest := newest == nil || newest.CreationTimestamp.Before(&pod.CreationTimestamp)
+		if isNewest && metav1.IsControlledBy(pod, job) {
+			newest = pod
+		}
+	}
+	return newest
+}
+
+// readLogs asks for one log of each kind, because each kubelet that does not answer delays the pass.
+func readLogs(ctx context.Context, logs logReader, o *weightsjob.Observed, pods []*corev1.Pod) {
+	if o.JobPod != nil {
 		o.Log = logs.LogTail(ctx, o.JobPod)
 	}
-	return o, nil
+	isRunning := func(node weightsjob.Observed) bool {
+		return node.JobPod != nil && node.JobPod.Status.Phase == corev1.PodRunning
+	}
+	if i := slices.IndexFunc(o.NodeJobs, isRunning); i >= 0 {
+		o.NodeJobs[i].Log = logs.LogTail(ctx, o.NodeJobs[i].JobPod)
+	}
+	if pod := weightsfetch.FirstRunning(pods); pod != nil {
+		o.PodLog = logs.LogTail(ctx, pod)
+	}
 }

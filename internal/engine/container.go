@@ -64,6 +64,14 @@ func LikeliestPod(pods []*corev1.PodSpec) *corev1.PodSpec {
 	})
 }
 
+// MayLoadWeights reports whether anything in a Pod shows a use for the weights: an engine, GPUs, or a mention of their folder.
+func MayLoadWeights(pod *corev1.PodSpec) bool {
+	isFromModelPath := func(v corev1.EnvVar) bool { return strings.Contains(v.Value, weightsmount.EnvModelPath) }
+	return slices.ContainsFunc(slices.Concat(pod.Containers, pod.InitContainers), func(c corev1.Container) bool {
+		return likelihood(&c) > 0 || engineOf(&c) != nil || slices.ContainsFunc(c.Env, isFromModelPath)
+	})
+}
+
 // likelihood tells any engine, also an unknown one, from routers and sidecars: by its GPUs, or else by its use of the weights.
 func likelihood(c *corev1.Container) int {
 	switch {

@@ -11,7 +11,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 )
@@ -68,9 +67,7 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 		Spec: *template.Spec.DeepCopy(),
 	}
 	applyPlugins(ms, t, pod, id)
-	if t.Weights != nil {
-		weightsmount.Mount(&pod.Spec, t.Weights, t.Commit)
-	}
+	addWeights(ms.Namespace, t, pod, id)
 	for _, key := range append(names.ReservedLabels(), names.LabelServing, names.LabelCounted) {
 		delete(pod.Labels, key)
 	}

@@ -294,7 +294,10 @@ func (x *explanation) problem(g *plan.GroupState) string {
 	switch g.Problem.Reason {
 	case workloadv1alpha1.ReasonPodsNotReady:
 	case workloadv1alpha1.ReasonWeightsPending, workloadv1alpha1.ReasonWeightsFailed:
-		return "the weights are not on their volume yet" // Another finding has the cause.
+		if !meta.IsStatusConditionTrue(x.plan.Status.Conditions, workloadv1alpha1.ConditionWeightsReady) {
+			return "the weights are not on their volume yet" // Another finding has the cause.
+		}
+		return g.Problem.Message
 	case workloadv1alpha1.ReasonGroupsCreating:
 		return "some of its Pods do not exist yet" // The message names the group.
 	default:

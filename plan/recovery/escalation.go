@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -51,5 +52,9 @@ func (d *decision) deadlineOf(r *Replica) time.Time {
 			waited = max(waited, c.LastTransitionTime.Sub(rec.LastRecoveryTime.Time))
 		}
 	}
-	return rec.ProgressingSince.Add(d.Deadline + waited)
+	start := rec.ProgressingSince.Add(waited)
+	for _, p := range r.Pods {
+		start = weightsfetch.AfterDownload(p.Pod, start, d.Now)
+	}
+	return start.Add(d.Deadline)
 }

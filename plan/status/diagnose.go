@@ -13,6 +13,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/internal/ended"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -51,12 +52,15 @@ var checks = []check{
 	eachPod(podFailed),
 	eachPod(imagePull),
 	eachPod(configError),
+	eachPod(downloadFailed),
 	eachPod(initFailed),
 	eachPod(crashLooping),
 	(*diagnoser).stuckTerminating,
 	recovering,
 	terminating,
 	creating,
+	(*diagnoser).downloadProgress,
+	eachPod(downloading),
 	eachPod(notReady),
 	(*diagnoser).noPair,
 }
@@ -146,6 +150,9 @@ func waitingFor(p *state.Pod, reasons []string, reason string) *problem {
 }
 
 func initFailed(p *state.Pod) *problem {
+	if weightsfetch.IsRunning(p.Pod) {
+		return nil // It tries again, and no other init container has run yet.
+	}
 	return crashed(p, p.Status.InitContainerStatuses, "init container", workloadv1alpha1.ReasonInitContainerFailed)
 }
 

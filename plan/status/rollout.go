@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 )
 
 // rolloutState is how a rollout stands.
@@ -136,8 +137,8 @@ func (in *Input) hasNewRevision() bool {
 	return in.ModelServing.Status.UpdateRevision != in.Update.Name && in.ModelServing.Status.UpdateRevision != in.Update.Hash
 }
 
-// lastProgress returns the last time at which a Pod was deleted or updated, or a Pod of the update revision was created
-// or became Ready, but not a time before start.
+// lastProgress returns the last time at which a Pod was deleted or updated, or a Pod of the update revision was created,
+// downloaded weights or became Ready, but not a time before start.
 func (in *Input) lastProgress(start time.Time) time.Time {
 	last := start
 	progress := func(t time.Time) {
@@ -157,7 +158,7 @@ func (in *Input) lastProgress(start time.Time) time.Time {
 				if p.Revision() != in.Update.Hash {
 					continue
 				}
-				progress(p.CreationTimestamp.Time)
+				progress(weightsfetch.AfterDownload(p.Pod, p.CreationTimestamp.Time, in.Now))
 				if p.Ready {
 					progress(p.ReadySince())
 				}

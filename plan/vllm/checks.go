@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -189,10 +190,14 @@ func checkAvailable(s Snapshot, deployment result) result {
 		return passed(v1alpha1.ReasonReplicasReady, message)
 	}
 	reason, details, transient := diagnosePods(s)
+	isDownloading := reason == workloadv1alpha1.ReasonWeightsPending
+	if isDownloading {
+		details = weights.WithProgress(details, s.download.Condition)
+	}
 	if details != "" {
 		message += "; " + details
 	}
-	if reason == "" || transient {
+	if reason == "" || transient && !isDownloading {
 		reason = v1alpha1.ReasonReplicasNotReady
 	}
 	return pending(reason, message)

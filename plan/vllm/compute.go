@@ -104,7 +104,7 @@ func deploymentActions(s Snapshot) []action.Action {
 		return nil
 	case current == nil:
 		d := newDeployment(s.VLLMService, newestDefaults(s))
-		annotateCommit(d, s)
+		recordWeights(d, s)
 		return []action.Action{{Verb: action.Create, Object: d, Reason: reasonCreate}}
 	case !s.Route.Owner.Owns(current) || current.DeletionTimestamp != nil:
 		return nil

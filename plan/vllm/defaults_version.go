@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -104,7 +105,7 @@ func hasTemplate(d *appsv1.Deployment, v *v1alpha1.VLLMService, version defaults
 }
 
 func templateHash(v *v1alpha1.VLLMService, version defaultsVersion) string {
-	parts := []any{podLabels(v), podSpec(v, version)}
+	parts := []any{podLabels(v), weightsfetch.WithoutScript(podSpec(v, version))}
 	if len(v.Spec.PodAnnotations) > 0 {
 		parts = append(parts, v.Spec.PodAnnotations)
 	}

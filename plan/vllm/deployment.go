@@ -52,7 +52,7 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		updated.Spec.Replicas = new(s.replicas())
 	} else {
 		setDeployment(updated, s.VLLMService, defaultsFor(s))
-		annotateCommit(updated, s)
+		recordWeights(updated, s)
 	}
 	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
 }

@@ -8,6 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/utils/ptr"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 )
 
@@ -17,6 +18,7 @@ import (
 
 // equalPods compares two specs. Volumes and init containers have too many defaults to set, so these are ignored.
 func equalPods(a, b corev1.PodSpec) bool {
+	a, b = weightsfetch.WithoutScript(a), weightsfetch.WithoutScript(b)
 	for _, s := range []*corev1.PodSpec{&a, &b} {
 		parts := (&corev1.PodSpec{Volumes: s.Volumes, InitContainers: s.InitContainers}).DeepCopy()
 		poddefaults.Remove(parts)

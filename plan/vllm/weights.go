@@ -2,6 +2,7 @@ package vllm
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -14,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -35,11 +37,14 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		in.Spec = s.VLLMService.Spec.Weights
 		in.Spec.Model = cmp.Or(in.Spec.Model, v.Spec.ModelPath)
 		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, latestDefaults)}
-		in.KnownCommit = deployedCommit(s)
+		in.KnownCommit, in.Pods = deployedCommit(s), s.Pods
+	}
+	if in.KnownCommit != "" {
+		in.KnownBytes = weights.RecordedBytes(s.Deployment)
 	}
 	s.download = weights.Decide(in)
 	if s.download.Commit != "" {
-		mountWeights(&s.VLLMService.Spec, s.download.Commit)
+		mountWeights(s.VLLMService, &s.download)
 	}
 	if s.awaitsWeights() && s.ownsDeployment() {
 		s.Route.AwaitsWeights = true
@@ -58,17 +63,25 @@ func (s Snapshot) awaitsWeights() bool {
 	return s.download.Commit == "" || risksServers
 }
 
-func mountWeights(s *v1alpha1.VLLMServiceSpec, commit string) {
+func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
+	s := &v.Spec
+	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit}
 	// spec.storage may name the same claim, so Mount must see its volume. addVolumes adds that one to the spec later.
 	storage := storageVolumes(s)
 	pod := corev1.PodSpec{
 		Volumes: slices.Concat(storage, s.Volumes), InitContainers: s.InitContainers, SecurityContext: s.PodSecurityContext,
-		Containers: []corev1.Container{{Env: s.Env, VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext}},
+		Containers: []corev1.Container{{
+			Image: s.Image, Env: s.Env, EnvFrom: s.EnvFrom, Resources: defaultResources(*s.Resources.DeepCopy()),
+			VolumeMounts: s.VolumeMounts, SecurityContext: s.SecurityContext,
+		}},
 	}
-	weightsmount.Mount(&pod, s.Weights, commit)
+	weightsfetch.Give(&pod, files, s.Image)
+	if s.Weights.ClaimName == "" && s.Weights.HostPath == "" {
+		weightsfetch.RequestRoom(&pod, decided.Bytes)
+	}
 	s.Volumes, s.InitContainers = pod.Volumes[len(storage):], pod.InitContainers
 	s.Env, s.VolumeMounts = pod.Containers[0].Env, pod.Containers[0].VolumeMounts
-	s.ModelPath = weightsmount.ModelPath(s.Weights, commit)
+	s.ModelPath = files.ModelPath()
 }
 
 // deployedCommit returns the commit of the Deployment, if that has the weights of the spec.
@@ -83,7 +96,15 @@ func deployedCommit(s Snapshot) string {
 	return commit
 }
 
-func annotateCommit(d *appsv1.Deployment, s Snapshot) {
+// slowDownload is the rate in bytes per second for which the progress deadline of a Deployment allows. Its controller
+// takes a Pod that downloads for one that makes no progress.
+const slowDownload = 10e6
+
+// recordWeights adds what follows from the download to a Deployment that has all else.
+func recordWeights(d *appsv1.Deployment, s Snapshot) {
+	deadline := int64(*d.Spec.ProgressDeadlineSeconds) + s.download.Bytes/slowDownload
+	d.Spec.ProgressDeadlineSeconds = new(int32(min(deadline, math.MaxInt32)))
+	weights.RecordBytes(&d.ObjectMeta, s.download.Bytes)
 	delete(d.Annotations, annotationWeights)
 	if spec := s.VLLMService.Spec.Weights; spec != nil {
 		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationWeights, weights.SourceHash(spec)+"/"+s.download.Commit)

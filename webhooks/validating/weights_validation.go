@@ -77,7 +77,7 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 			errs = append(errs, ruleWeightsInclude.invalid(weightsPath.Child("include").Index(i), shown, "%s", patternFix(shown)))
 		}
 	}
-	if !isObjectName(w.ClaimName) {
+	if w.ClaimName != "" && !isObjectName(w.ClaimName) {
 		errs = append(errs, ruleClaimName.invalid(weightsPath.Child("claimName"), withoutCredentials(w.ClaimName), "%s", ruleClaimName.Fix))
 	}
 	if w.SecretName != "" && !isObjectName(w.SecretName) {

@@ -1,6 +1,7 @@
 package change
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -12,8 +13,8 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 )
 
-// restoreWeights sets the weights of a revision, if they differ. It keeps the Secret and the image of the download, which
-// no revision stores.
+// restoreWeights sets the weights of a revision, if they differ. It keeps what no revision stores: jobPod and, with a
+// claim, the Secret and the image of the download.
 func restoreWeights(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, stored *workloadv1alpha1.WeightsSpec) error {
 	if equality.Semantic.DeepEqual(revision.TemplateOf(ms).Weights, stored) {
 		return nil
@@ -24,7 +25,10 @@ func restoreWeights(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstruc
 	}
 	restored := *stored
 	if now := ms.Spec.Weights; now != nil {
-		restored.SecretName, restored.Image = now.SecretName, now.Image
+		restored.JobPod = now.JobPod
+		if stored.ClaimName != "" {
+			restored.SecretName, restored.Image = now.SecretName, now.Image
+		}
 	}
 	values, err := runtime.DefaultUnstructuredConverter.ToUnstructured(&restored)
 	if err != nil {
@@ -43,12 +47,17 @@ func (c *changes) compareWeights(from, to *workloadv1alpha1.WeightsSpec) {
 	default:
 		compare := func(field, was, is string) {
 			if was != is {
-				c.add(fmt.Sprintf("weights.%s %s -> %s", field, was, is), "")
+				c.add(fmt.Sprintf("weights.%s %s -> %s", field, cmp.Or(was, "none"), cmp.Or(is, "none")), "")
 			}
 		}
 		compare("model", from.Model, to.Model)
 		compare("revision", from.Revision, to.Revision)
 		compare("claimName", from.ClaimName, to.ClaimName)
+		compare("hostPath", from.HostPath, to.HostPath)
+		if from.ClaimName == "" && to.ClaimName == "" {
+			compare("secretName", from.SecretName, to.SecretName)
+			compare("image", from.Image, to.Image)
+		}
 		compare("include", "["+strings.Join(from.Include, ", ")+"]", "["+strings.Join(to.Include, ", ")+"]")
 	}
 }

@@ -5,6 +5,7 @@ package observe
 import (
 	"context"
 	"fmt"
+	"reflect"
 
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/utils/ptr"
@@ -130,7 +131,7 @@ func (o *Observer) Missing() []string { return o.missing.messages }
 
 // noteDownload lets the planner rely on the status of the model where the user may not read its download.
 func (o *Observer) noteDownload(download *weightsjob.Observed) {
-	if *download == (weightsjob.Observed{}) {
+	if reflect.ValueOf(*download).IsZero() {
 		return
 	}
 	download.ByUser = true

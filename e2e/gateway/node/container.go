@@ -101,7 +101,7 @@ func (c *container) changeImage(pod *corev1.Pod) {
 func (c *container) run() {
 	defer close(c.ended)
 	c.logError(c.pod, c.claim(c.pod))
-	if c.initialize() {
+	if c.initialize() && !c.evictIfOverLimit() {
 		c.runWithRestarts()
 	}
 	for _, each := range c.withInitContainers() {

@@ -15,13 +15,16 @@
 //   - Optionally, traefik runs as a process on 127.0.0.1 and implements Gateways, too.
 //
 // Unlike a kubelet, it runs no sidecars and only the first container of a Pod, and:
-//   - Jobs have the network of this machine, so they can download models. Other Pods reach only the cluster.
+//   - Jobs and the init container of the weights have the network of this machine, so they can download models. Other
+//     containers reach only the cluster.
 //   - It reads variables only for the first start, and runs no hook but preStop: a sleep, python3, or a real engine's command.
 //   - It ends that hook early if a second deletion lowers the grace period.
 //   - It probes every 200 ms until a probe passes. Those over HTTPS always pass, and commands run only beside a real engine.
 //   - It restarts a container after one second, or after ten if it fails again before it is Ready.
 //   - It enforces only CPU limits below one core, and only once the Pod has been Ready.
-//   - Its logs include the output before restarts, and a hostPath is a directory of this machine.
+//   - Its logs include the output before restarts.
+//   - A hostPath is a directory of this machine, unless it has the type DirectoryOrCreate: each node has its own of those.
+//   - It compares emptyDirs with the limit of ephemeral storage only once, after the init containers.
 //
 // A Pod with the annotation test.gangway.dev/behavior is left to kwok.
 //

@@ -12,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -34,11 +35,16 @@ func isJob(pod *corev1.Pod) bool {
 	return !isServer && len(pod.Spec.Containers[0].Command) > 0
 }
 
+// hasMachineNetwork reports whether a container can reach what this machine can, such as Hugging Face.
+func (c *container) hasMachineNetwork() bool {
+	return isJob(c.pod) || c.isInit && c.pod.Spec.Containers[0].Name == weightsfetch.Container
+}
+
 // engineForCommands returns the installation that has the programs of a Pod's image, whatever its tag, or nil.
 func engineForCommands(pod *corev1.Pod) *realengine.Engine {
 	repository, _ := splitImage(pod)
 	switch path.Base(repository) {
-	case "vllm-openai", "vllm-ray":
+	case "vllm-openai", "vllm-openai-cpu", "vllm-ray":
 		return realengine.VLLM
 	case "sglang":
 		return realengine.SGLang

@@ -59,10 +59,9 @@ func (c *container) volumeMounts() (mounts []mount, err error) {
 func (c *container) directoryOf(volume corev1.Volume) (string, error) {
 	switch {
 	case volume.HostPath != nil:
-		return volume.HostPath.Path, nil
+		return c.directoryOfHostPath(volume.HostPath)
 	case volume.EmptyDir != nil:
-		dir := filepath.Join(c.podDir(), ".volumes", volume.Name)
-		return dir, errors.Join(os.MkdirAll(dir, 0o755), os.Chmod(dir, 0o777))
+		return c.directoryOfEmptyDir(volume.Name)
 	case volume.PersistentVolumeClaim != nil:
 		return c.directoryOfClaim(volume.PersistentVolumeClaim)
 	}

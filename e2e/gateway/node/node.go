@@ -128,7 +128,8 @@ func Start(ctx context.Context, o Options) (n *Node, err error) {
 	if err != nil {
 		return n, fmt.Errorf("provide volumes: %w", err)
 	}
-	if n.pods, err = runPods(ctx, k8s, o); err != nil {
+	n.pods, err = runPods(ctx, k8s, n.storage, o)
+	if err != nil {
 		return n, err
 	}
 	if n.server, err = serve(ctx, n.pods); err != nil {

@@ -69,7 +69,7 @@ func (c *container) startIn(engine *realengine.Engine) (*process, error) {
 		return nil, err
 	}
 	env := append([]string{"HOME=/root", "GLOO_SOCKET_IFNAME=eth0"}, engine.Env...)
-	if isJob(c.pod) {
+	if c.hasMachineNetwork() {
 		networkEnv, err := c.copyNetworkSettings()
 		if err != nil {
 			return nil, fmt.Errorf("copy the network settings of this machine: %w", err)

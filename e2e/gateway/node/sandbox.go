@@ -55,7 +55,7 @@ func (c *container) execWith(attributes syscall.SysProcAttr, imageEnv, command [
 	command = slices.Concat([]string{
 		"unshare", "--uts", "sh", "-c", `printf %s "$0" >/proc/sys/kernel/hostname && exec "$@"`, c.pod.Name, "env", "-i",
 	}, c.environment(imageEnv), command)
-	if !isJob(c.pod) {
+	if !c.hasMachineNetwork() {
 		if err := c.addNetwork(); err != nil {
 			return nil, err
 		}

@@ -10,6 +10,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -40,7 +41,9 @@ type storage struct {
 	out      io.Writer
 	cancel   context.CancelFunc
 	shutdown func()
-	// sizes are those of the mounted volumes, by their names. Only the informer uses them, which calls sequentially.
+
+	mu sync.Mutex
+	// sizes are those of the mounted volumes, by their names.
 	sizes map[string]int64
 }
 
@@ -135,6 +138,8 @@ func (s *storage) volumeFor(claim *corev1.PersistentVolumeClaim) *corev1.Persist
 }
 
 func (s *storage) remove(ctx context.Context, name string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.sizes[name] == 0 {
 		return nil
 	}
@@ -144,6 +149,8 @@ func (s *storage) remove(ctx context.Context, name string) error {
 
 // mount creates the file system of a volume, or changes its size.
 func (s *storage) mount(name string, size int64) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
 	if s.sizes[name] == size {
 		return nil
 	}
@@ -166,7 +173,11 @@ func (s *storage) unmount(name string) error {
 	return os.Remove(dir)
 }
 
+// unmountAll also empties the disks of the nodes.
 func (s *storage) unmountAll() error {
+	if err := os.RemoveAll(filepath.Join(filepath.Dir(s.dir), disksDir)); err != nil {
+		return err
+	}
 	volumes, err := os.ReadDir(s.dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -24,9 +24,15 @@ const (
 
 // Name returns the name of a model's Job. All attempts have this name, so a stale cache cannot cause a second Job.
 // The UID separates the two kinds of models, and a model from an earlier one of its name.
-func Name(model metav1.Object) string {
-	sum := sha256.Sum256([]byte(model.GetUID()))
+func Name(model metav1.Object) string { return NameOnNode(model, "") }
+
+// NameOnNode returns the name of the Job that fills the folder of one node, or Name for "".
+func NameOnNode(model metav1.Object, node string) string {
+	sum := sha256.Sum256([]byte(string(model.GetUID()) + node))
 	suffix := fmt.Sprintf("-weights-%x", sum[:3])
+	if node != "" {
+		suffix = fmt.Sprintf("-weights-%x", sum[:6]) // Thousands of nodes need different names.
+	}
 	name := model.GetName()
 	name = name[:min(len(name), validation.DNS1123LabelMaxLength-len(suffix))]
 	return strings.TrimRight(name, ".-") + suffix
@@ -41,6 +47,10 @@ type Observed struct {
 	Claim *corev1.PersistentVolumeClaim
 	// Log is the end of the log of JobPod while it runs, if that could be read.
 	Log string
+	// NodeJobs have the Job, JobPod and Log of each download to one node.
+	NodeJobs []Observed
+	// PodLog is the end of the log of the init container in the Pod that weightsfetch.FirstRunning returns.
+	PodLog string
 	// Forbidden is the API server's message if the reader may not see these objects.
 	Forbidden string
 	// ByUser is true if the reader is kubectl gangway, whose permissions say nothing about those of the manager.

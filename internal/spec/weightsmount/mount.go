@@ -21,16 +21,16 @@ func ModelPath(spec *workloadv1alpha1.WeightsSpec, commit string) string {
 	return path.Join(ClaimPath, download.Path(spec.Model, commit, spec.Include))
 }
 
-// Mount gives a Pod the weights at a commit. It keeps the variables and mounts that the Pod has.
-func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit string) {
-	claim := AddClaim(pod, spec.ClaimName)
+// Mount gives a Pod the volume of the weights. It keeps the variables and mounts that the Pod has.
+func Mount(pod *corev1.PodSpec, weights Files) {
+	volume := weights.AddVolume(pod)
 	AddVolume(pod, corev1.Volume{Name: ScratchVolume, VolumeSource: corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}}})
-	files := corev1.VolumeMount{Name: claim.Name, MountPath: ClaimPath, ReadOnly: true}
-	caches := corev1.VolumeMount{Name: claim.Name, MountPath: CachesPath, SubPath: download.CacheFolder}
-	if claim.PersistentVolumeClaim.ReadOnly {
+	files := corev1.VolumeMount{Name: volume.Name, MountPath: ClaimPath, ReadOnly: true}
+	caches := corev1.VolumeMount{Name: volume.Name, MountPath: CachesPath, SubPath: download.CacheFolder}
+	if claim := volume.PersistentVolumeClaim; claim != nil && claim.ReadOnly {
 		caches.Name = ScratchVolume
 	}
-	modelPath := corev1.EnvVar{Name: EnvModelPath, Value: ModelPath(spec, commit)}
+	modelPath := corev1.EnvVar{Name: EnvModelPath, Value: weights.ModelPath()}
 
 	// Init containers stay online, because they often fetch something else from the hub, such as an adapter.
 	for i := range pod.InitContainers {
@@ -40,7 +40,7 @@ func Mount(pod *corev1.PodSpec, spec *workloadv1alpha1.WeightsSpec, commit strin
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		AddMounts(c, files, caches, corev1.VolumeMount{Name: ScratchVolume, MountPath: ScratchPath})
-		cache := cacheFolder(pod, c, spec.Model)
+		cache := cacheFolder(pod, c, weights.Spec.Model)
 		prependEnv(c, modelPath,
 			corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"},
 			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
@@ -63,20 +63,6 @@ func cacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string 
 		return fmt.Sprintf("%s--%d", folder, *user)
 	}
 	return folder
-}
-
-// AddClaim reuses a volume of the claim, because the kubelet may never start a Pod that names one claim twice.
-func AddClaim(pod *corev1.PodSpec, name string) corev1.Volume {
-	for i := range pod.Volumes {
-		if claim := pod.Volumes[i].PersistentVolumeClaim; claim != nil && claim.ClaimName == name {
-			return pod.Volumes[i]
-		}
-	}
-	volume := corev1.Volume{Name: ClaimVolume, VolumeSource: corev1.VolumeSource{
-		PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: name},
-	}}
-	pod.Volumes = append(pod.Volumes, volume)
-	return volume
 }
 
 // AddVolume adds one whose name the Pod does not use yet.

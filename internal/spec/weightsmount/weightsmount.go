@@ -6,14 +6,14 @@ package weightsmount
 const EnvModelPath = "MODEL_PATH"
 
 const (
-	// ClaimVolume is the volume of weights.claimName, unless the Pod has one for that claim already.
+	// ClaimVolume is the volume of the weights in any place, unless the Pod has one for their claim already.
 	ClaimVolume = "gangway-weights"
 	// ScratchVolume is an emptyDir.
 	ScratchVolume = "gangway-scratch"
 
-	// ClaimPath has the root of the claim. Only the download can write to it.
+	// ClaimPath has the root of that volume. Only the download can write to it.
 	ClaimPath = "/gangway/volume"
-	// CachesPath has the folder of the claim that engines compile to.
+	// CachesPath has the folder of that volume which engines compile to.
 	CachesPath = "/gangway/caches"
 	// ScratchPath has ScratchVolume.
 	ScratchPath = "/gangway/scratch"

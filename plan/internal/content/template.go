@@ -10,6 +10,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -48,6 +49,7 @@ func removeAssigned(spec, like *corev1.PodSpec, group string) {
 		spec.Hostname, spec.Subdomain = "", "" // They are those of the plugin headless-service.
 	}
 	spec.Priority, spec.PreemptionPolicy, spec.Overhead, spec.EphemeralContainers = nil, nil, nil, nil
+	weightsfetch.RemovePreference(spec)
 	const tokenVolume = "kube-api-access-"
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return strings.HasPrefix(v.Name, tokenVolume) })
 	eachContainer(spec, func(c *corev1.Container) {

@@ -67,6 +67,8 @@ type Model struct {
 
 	recoveries map[string][]workloadv1alpha1.RecoveryStatus
 	memo       *Memo
+	// busyNodes is nil until hasPodOn needs it.
+	busyNodes map[string]bool
 	// pairs and prefill are nil for a model without prefill and decode.
 	pairs   *pairing.Rule
 	prefill *state.View

@@ -49,7 +49,7 @@ func (m *Model) isLoading(r *state.Replica) bool {
 			return false
 		default:
 			since := slices.MaxFunc([]time.Time{p.CreationTimestamp.Time, p.ReadySince()}, time.Time.Compare)
-			return m.Clock.IsBefore(since.Add(m.Deadline))
+			return m.Clock.IsBefore(m.DeadlineFor(p, since))
 		}
 	})
 }

@@ -131,5 +131,5 @@ func isMarkedUnready(p *state.Pod) bool {
 // IsFirstStart reports whether a Pod that is not Ready is new, and so may still become Ready.
 func (m *Model) IsFirstStart(p *state.Pod) bool {
 	hasRun := p.HasBeenReady() || HasRestarted(p.Status.ContainerStatuses)
-	return !hasRun && m.Clock.IsBefore(p.CreationTimestamp.Add(m.Deadline))
+	return !hasRun && m.Clock.IsBefore(m.DeadlineFor(p, p.CreationTimestamp.Time))
 }

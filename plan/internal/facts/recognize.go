@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
@@ -105,7 +106,7 @@ func (m *Model) fit(r *state.Replica, rev *state.Revision) (values int) {
 func essentialPod(r *state.Replica, p *state.Pod, rev *state.Revision) *corev1.Pod {
 	t := rev.Template
 	t.Plugins = slices.DeleteFunc(slices.Clone(t.Plugins), func(p workloadv1alpha1.PluginSpec) bool { return p.Name != plugins.PodTweaks })
-	pod := children.Pod(&workloadv1alpha1.ModelServing{}, t, "", children.PodID{Role: r.Role, Index: p.Index})
+	pod := children.Pod(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: p.Namespace}}, t, "", children.PodID{Role: r.Role, Index: p.Index})
 	maps.DeleteFunc(pod.Labels, func(key, _ string) bool { return slices.Contains(names.ReservedLabels(), key) })
 	maps.DeleteFunc(pod.Annotations, func(key, _ string) bool { return slices.Contains(names.ReservedAnnotations(), key) })
 	pod.Spec.Hostname, pod.Spec.Subdomain = "", ""

@@ -1,6 +1,7 @@
 package facts
 
 import (
+	"slices"
 	"time"
 
 	appsv1 "k8s.io/api/apps/v1"
@@ -8,7 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -39,7 +40,12 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 		Records: ms.Status.Weights, Conditions: ms.Status.Conditions, Faults: faults, Now: now,
 	}
 	if in.Spec != nil {
-		in.OwnerRef, in.Pod, in.KnownCommit = names.OwnerReference(ms), engineTemplate(update), recordedCommit(update, s.Revisions)
+		in.OwnerRef, in.Pod = names.OwnerReference(ms), &corev1.PodTemplateSpec{Spec: *weightsfetch.EnginePod(update.Roles)}
+		in.KnownCommit, in.KnownBytes = recordedCommit(update, s.Revisions)
+	}
+	if in.Spec != nil && in.Spec.ClaimName == "" {
+		idle := weightsfetch.RolesWithoutFiles(update.Roles)
+		in.Pods = slices.DeleteFunc(slices.Clone(s.Pods), func(p *corev1.Pod) bool { return slices.Contains(idle, p.Labels[names.LabelRole]) })
 	}
 	return weights.Decide(in)
 }
@@ -58,34 +64,64 @@ func (m *Model) readWeights(s *state.Snapshot) {
 	}
 }
 
-// engineTemplate returns the template from which the download takes its image and its nodes. The first role is often a
-// router, whose image has no client for the hub, and which runs on other nodes than the engines.
-func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
-	var pods []*corev1.PodSpec
-	for i := range t.Roles {
-		pods = append(pods, &t.Roles[i].EntryTemplate.Spec)
-		if worker := t.Roles[i].WorkerTemplate; worker != nil {
-			pods = append(pods, &worker.Spec)
-		}
-	}
-	return &corev1.PodTemplateSpec{Spec: *engine.LikeliestPod(pods)}
-}
-
 // recordedCommit returns the commit of a template, or of a stored revision with the same weights. They must agree, because
 // a role whose template is equal in both keeps its Pods, and so does an update in place.
-func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) string {
+func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) (commit string, bytes int64) {
 	if update.Commit != "" {
-		return update.Commit
+		return update.Commit, recordedBytes(update.Hash, stored)
 	}
-	commit, newest := "", int64(-1)
+	newest := int64(-1)
 	for _, o := range stored {
 		t, err := revision.Decode(o)
 		hasSameWeights := err == nil && t.Commit != "" && equality.Semantic.DeepEqual(t.Weights, update.Weights)
 		if hasSameWeights && o.Revision > newest {
-			commit, newest = t.Commit, o.Revision
+			commit, bytes, newest = t.Commit, weights.RecordedBytes(o), o.Revision
 		}
 	}
-	return commit
+	return commit, bytes
+}
+
+// recordedBytes returns the size of the weights of the revision with a hash, or 0.
+func recordedBytes(hash string, stored []*appsv1.ControllerRevision) int64 {
+	i := slices.IndexFunc(stored, func(o *appsv1.ControllerRevision) bool { return o.Labels[names.LabelRevision] == hash })
+	if i < 0 {
+		return 0
+	}
+	return weights.RecordedBytes(stored[i])
+}
+
+// PlaceNearWeights adds to a new Pod of a revision what the scheduler must know of its download: the room that it takes, or
+// the nodes on which it needs none. Neither is known when the revision is made, so they are no part of it.
+func (m *Model) PlaceNearWeights(pod *corev1.Pod, rev *state.Revision) {
+	source := rev.Template.Weights
+	switch {
+	case source == nil || source.ClaimName != "" || weightsfetch.Of(&pod.Spec) == nil:
+	case source.HostPath != "":
+		weightsfetch.PreferNodes(&pod.Spec, weights.PreferredNodes(m.Download.Records, source, m.hasPodOn))
+	case rev == m.Update:
+		weightsfetch.RequestRoom(&pod.Spec, m.Download.Bytes)
+	default:
+		weightsfetch.RequestRoom(&pod.Spec, recordedBytes(rev.Hash, m.History.Objects))
+	}
+}
+
+func (m *Model) hasPodOn(node string) bool {
+	if m.busyNodes == nil {
+		m.busyNodes = map[string]bool{}
+		for _, g := range m.View.Groups {
+			for _, r := range g.Replicas {
+				for _, p := range r.Pods {
+					m.busyNodes[p.Spec.NodeName] = m.busyNodes[p.Spec.NodeName] || !p.IsTerminating()
+				}
+			}
+		}
+	}
+	return m.busyNodes[node]
+}
+
+// DeadlineFor returns when a Pod that has been starting since some time has missed the progress deadline.
+func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
+	return weightsfetch.AfterDownload(p.Pod, since, m.Clock.Now).Add(m.Deadline)
 }
 
 // recordCommit gives the update revision its commit. The stage write stores the changed object.
@@ -93,6 +129,7 @@ func (m *Model) recordCommit(commit string) {
 	m.Update.Template.Commit = commit
 	m.History.Update = m.History.Update.DeepCopy()
 	metav1.SetMetaDataAnnotation(&m.History.Update.ObjectMeta, names.AnnotationWeightsCommit, commit)
+	weights.RecordBytes(&m.History.Update.ObjectMeta, m.Download.Bytes)
 }
 
 func (m *Model) newestWithWeights() (newest *state.Revision) {

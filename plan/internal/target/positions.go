@@ -129,7 +129,7 @@ func (c poolCluster) NodeToLeave(ordinal int, recorded string) string {
 func (c poolCluster) CanStart(ordinal int) bool {
 	_, replicas := c.FindUnit(c.pool.unit(c.Model, ordinal))
 	isLate := func(p *state.Pod) bool {
-		return p.IsTerminating() || !c.Clock.IsBefore(p.CreationTimestamp.Add(c.Deadline))
+		return p.IsTerminating() || !c.Clock.IsBefore(c.DeadlineFor(p, p.CreationTimestamp.Time))
 	}
 	isBlocked := func(r *state.Replica) bool { return r.Removing || c.WaitsForNodes(r) }
 	return !facts.HasPod(replicas, isLate) && !slices.ContainsFunc(replicas, isBlocked)

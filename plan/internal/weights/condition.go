@@ -19,6 +19,7 @@ import (
 // Reasons of WeightsReady. The script adds its own, such as ModelNotFound.
 const (
 	ReasonDownloaded     = "Downloaded"
+	ReasonResolved       = "Resolved"
 	ReasonDownloading    = "Downloading"
 	reasonClaimNotFound  = "ClaimNotFound"
 	ReasonJobCannotStart = "JobCannotStart"
@@ -28,14 +29,16 @@ const (
 // maxMessageBytes is the limit of an Event's message.
 const maxMessageBytes = 1024
 
-func isProblem(reason string) bool { return reason != ReasonDownloaded && reason != ReasonDownloading }
+func isReady(reason string) bool { return reason == ReasonDownloaded || reason == ReasonResolved }
+
+func isProblem(reason string) bool { return !isReady(reason) && reason != ReasonDownloading }
 
 // describe returns the reason and the message of WeightsReady.
 func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
 	last := lastCondition(in)
 	isRetrying := record.Failures > 0 && (a.phase == starting || a.phase == running) && refusalOfJob(in.Faults) == ""
 	switch {
-	case in.Claim == nil && in.Forbidden == "":
+	case isClaimMissing(in) && in.Forbidden == "":
 		return reasonClaimNotFound, fmt.Sprintf("PersistentVolumeClaim %q does not exist in namespace %q; create it, or correct weights.claimName",
 			record.ClaimName, in.Owner.GetNamespace())
 	case isClaimDeleted(in):
@@ -67,7 +70,7 @@ func hasFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, last metav1.Co
 
 // describeJob is for missing weights about which the script has reported nothing.
 func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (reason, message string) {
-	job, last := weightsjob.Name(in.Owner), lastCondition(in)
+	job, last := in.jobName(), lastCondition(in)
 	downloads, refusal := describeDownload(in, record), refusalOfJob(in.Faults)
 	switch {
 	case in.ByUser && in.Job == nil && (in.Forbidden != "" || last.Reason == ReasonJobCannotStart):
@@ -90,12 +93,21 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 }
 
 func describeDownload(in *Input, record *workloadv1alpha1.WeightsStatus) string {
-	return fmt.Sprintf("Job %q downloads %s to claim %q", weightsjob.Name(in.Owner), record.Model, record.ClaimName)
+	switch node := in.node; {
+	case in.onlyResolves():
+		return fmt.Sprintf("Job %q resolves the commit of %s and checks the access", in.jobName(), record.Model)
+	case node.name != "":
+		return fmt.Sprintf("%d of the model's %d nodes have the files; Job %q downloads %s to node %q", node.done, node.total, in.jobName(), record.Model, node.name)
+	}
+	return fmt.Sprintf("Job %q downloads %s to claim %q", in.jobName(), record.Model, record.ClaimName)
 }
 
 func withRetry(in *Input, cause string) string {
+	if in.node.name != "" {
+		cause = fmt.Sprintf("on node %q: %s", in.node.name, cause)
+	}
 	return fmt.Sprintf("%s. Gangway tries again; to do so now, run kubectl delete job -n %s %s",
-		strings.TrimRight(cause, ". "), in.Owner.GetNamespace(), weightsjob.Name(in.Owner))
+		strings.TrimRight(cause, ". "), in.Owner.GetNamespace(), in.jobName())
 }
 
 func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, lastMessage string) string {
@@ -143,7 +155,7 @@ func newCondition(in *Input, reason, message string) (*metav1.Condition, []actio
 		Type: workloadv1alpha1.ConditionWeightsReady, Status: metav1.ConditionFalse, Reason: reason, Message: shorten(message),
 		ObservedGeneration: in.Owner.GetGeneration(), LastTransitionTime: metav1.NewTime(in.Now).Rfc3339Copy(),
 	}
-	if reason == ReasonDownloaded {
+	if isReady(reason) {
 		c.Status = metav1.ConditionTrue
 	}
 	if old := meta.FindStatusCondition(in.Conditions, c.Type); old != nil && old.Status == c.Status {

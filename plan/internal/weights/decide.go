@@ -5,6 +5,9 @@
 //
 // The finished Job stays. If it is missing, as after a rollback or a restore from a backup, a new one runs for the pinned
 // commit. That Job holds no Pod back, and calls the hub only if the files are gone.
+//
+// Without a claim, that Job only resolves the commit and checks the access, and none follows it. The init container of
+// package weightsfetch downloads the files. nodes.go says how nodes get them before a rollout.
 package weights
 
 import (
@@ -44,18 +47,26 @@ type Input struct {
 	Pod *corev1.PodTemplateSpec
 	// KnownCommit is the commit that Pods already get for Spec, if any. It outlives the status, and overrides it.
 	KnownCommit string
+	// KnownBytes is the size that was recorded with KnownCommit, if any.
+	KnownBytes int64
+	// Pods are those of the model that load weights. Only a model without a claim needs them.
+	Pods []*corev1.Pod
 	// Records and Conditions are those of the observed status.
 	Records    []workloadv1alpha1.WeightsStatus
 	Conditions []metav1.Condition
 	// Faults are the writes of this pass that have failed, once they are known.
 	Faults []action.Fault
 	Now    time.Time
+
+	node jobNode
 }
 
 // Output is the decision.
 type Output struct {
 	// Commit is the one that Pods get. While it is empty, no Pod with these weights may be created.
 	Commit string
+	// Bytes is the size of the files, if Pods or nodes download them.
+	Bytes int64
 	// Condition is WeightsReady; nil for a model without weights.
 	Condition *metav1.Condition
 	// Failed is true if Condition reports a problem, and not a download on its way.
@@ -76,34 +87,68 @@ func Decide(in Input) Output {
 	}
 	record, earlier := splitRecords(in.Records, in.Spec)
 	record.Commit = cmp.Or(in.KnownCommit, record.Commit)
+	record.Bytes = cmp.Or(in.KnownBytes, record.Bytes)
 
 	var out Output
-	var current attempt
-	switch {
-	case in.Forbidden != "":
-		out.RequeueAt = in.Now.Add(time.Minute)
-	case in.Job == nil:
-		out.Actions, out.RequeueAt = createJob(&in, &record)
-	case in.Job.DeletionTimestamp != nil || in.Job.Annotations[annotationSource] != SourceHash(in.Spec) || isClaimDeleted(&in) || isClaimReplaced(&in):
-		out.Actions = deleteJob(in.Job)
-	default:
-		current = readAttempt(in.Observed, record.Commit != "", in.Now)
-		recordAttempt(&record, in.Job, &current)
-		out.Actions, out.RequeueAt = followJob(&in, &current, record.Failures)
-	}
-	out.Commit = record.Commit
+	reason, message := advance(&in, &record, &out)
+	out.Commit, out.Bytes = record.Commit, record.Bytes
 	out.Records = append([]workloadv1alpha1.WeightsStatus{record}, earlier...)
-	reason, message := describe(&in, &record, &current)
+	for i := range out.Records {
+		noteNodes(&out.Records[i], in.Owner.GetNamespace(), in.Pods)
+	}
 	out.Condition, out.Events = newCondition(&in, reason, message)
 	out.Failed = isProblem(reason)
 	return out
 }
 
+// advance takes the next step towards a commit that Pods can get, and returns the reason and the message of WeightsReady.
+func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (reason, message string) {
+	if !isResolved(record) {
+		current := runJob(in, record, out)
+		if !isResolved(record) {
+			out.add(deleteNodeJobs(in, nil), time.Time{})
+			return describe(in, record, &current)
+		}
+	} else if in.Job != nil && in.Job.Annotations[annotationSource] != SourceHash(in.Spec) {
+		out.add(deleteJob(in.Job), time.Time{})
+	}
+	if record.Commit != "" {
+		record.PendingCommit = ""
+		out.add(deleteNodeJobs(in, nil), time.Time{})
+	} else if node := fillNodes(in, record, out); node.reason != "" {
+		return node.reason, node.message
+	}
+	return ReasonResolved, describeResolved(in, record, out)
+}
+
+// isResolved reports whether the model's Job has done its part for weights without a claim. With a claim it never has,
+// because files can vanish from there.
+func isResolved(record *workloadv1alpha1.WeightsStatus) bool {
+	return record.ClaimName == "" && cmp.Or(record.Commit, record.PendingCommit) != ""
+}
+
+// runJob creates, follows or replaces one Job, and notes in the record what that has come to.
+func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (current attempt) {
+	switch {
+	case in.Forbidden != "":
+		out.add(nil, in.Now.Add(time.Minute))
+	case in.Job == nil:
+		out.add(createJob(in, record))
+	case in.Job.DeletionTimestamp != nil || in.Job.Annotations[annotationSource] != SourceHash(in.Spec) || isClaimDeleted(in) || isClaimReplaced(in):
+		out.add(deleteJob(in.Job), time.Time{})
+	default:
+		current = readAttempt(in.Observed, cmp.Or(record.Commit, record.PendingCommit) != "", in.Now)
+		recordAttempt(record, in.Job, &current)
+		out.add(followJob(in, &current, record.Failures))
+	}
+	return current
+}
+
 // cleanUp deletes the Job of a model that no longer has weights. The commits stay, for a rollback.
 func cleanUp(in *Input) Output {
-	if in.Job != nil {
+	if in.Job != nil || len(in.NodeJobs) > 0 {
 		// Only a model with weights or records is searched for a Job.
-		return Output{Records: in.Records, Actions: deleteJob(in.Job)}
+		return Output{Records: in.Records, Actions: append(deleteJob(in.Job), deleteNodeJobs(in, nil)...)}
 	}
 	isIncomplete := func(r workloadv1alpha1.WeightsStatus) bool { return r.Commit == "" }
 	return Output{Records: slices.DeleteFunc(slices.Clone(in.Records), isIncomplete)}
@@ -112,8 +157,12 @@ func cleanUp(in *Input) Output {
 func recordAttempt(record *workloadv1alpha1.WeightsStatus, job *batchv1.Job, a *attempt) {
 	record.LastJobTime = job.CreationTimestamp.DeepCopy()
 	if a.phase == succeeded {
-		record.Commit = cmp.Or(record.Commit, a.report.Commit)
 		record.Failures = 0
+		if record.ClaimName != "" {
+			record.Commit = cmp.Or(record.Commit, a.report.Commit)
+		} else {
+			record.PendingCommit, record.Bytes = a.report.Commit, a.report.Total
+		}
 	}
 	if a.phase == failed {
 		before, _ := strconv.ParseUint(job.Annotations[annotationFailures], 10, 30) // An edited annotation counts as 0.
@@ -123,7 +172,7 @@ func recordAttempt(record *workloadv1alpha1.WeightsStatus, job *batchv1.Job, a *
 
 // createJob does not wait for the claim to be bound: most storage classes bind a claim only for its first Pod.
 func createJob(in *Input, record *workloadv1alpha1.WeightsStatus) (actions []action.Action, requeueAt time.Time) {
-	if in.Claim == nil || isClaimDeleted(in) {
+	if isClaimMissing(in) || isClaimDeleted(in) {
 		return nil, time.Time{}
 	}
 	if last := record.LastJobTime; last != nil && in.Now.Sub(last.Time) < minJobInterval {
@@ -157,11 +206,13 @@ func followJob(in *Input, a *attempt, failures int32) (actions []action.Action, 
 }
 
 func deleteJob(job *batchv1.Job) []action.Action {
-	if job.DeletionTimestamp != nil {
+	if job == nil || job.DeletionTimestamp != nil {
 		return nil
 	}
 	return []action.Action{{Verb: action.Delete, Object: job, Reason: reasonAction, Optional: true}}
 }
+
+func isClaimMissing(in *Input) bool { return in.Spec.ClaimName != "" && in.Claim == nil }
 
 // isClaimDeleted reports whether the claim only waits for its Pods to go. No new Pod can mount it, and even the finished Pod
 // of the Job would keep it for ever.

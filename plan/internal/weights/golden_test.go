@@ -36,7 +36,7 @@ func wantGolden(t *testing.T, file string, value any) {
 // A change of this golden file would restart models at an upgrade.
 func TestWhatPodsGet(t *testing.T) {
 	m := newModel(t)
-	weightsmount.Mount(&m.Pod.Spec, m.Spec, first)
+	weightsmount.Mount(&m.Pod.Spec, weightsmount.Files{Spec: m.Spec, Commit: first})
 	wantGolden(t, "testdata/mounted.yaml", m.Pod)
 }
 

@@ -3,6 +3,7 @@ package weights
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strconv"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -13,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -31,12 +33,16 @@ const (
 func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 	pod := jobPod(in)
 	settings := hash(pod)
-	revision := cmp.Or(record.Commit, commitOnAnyClaim(in.Records, in.Spec), record.Revision)
-	pod.Containers[0].Command = download.Command(weightsmount.ClaimPath, download.Request{Model: record.Model, Revision: revision, Include: record.Include})
+	revision := cmp.Or(record.Commit, record.PendingCommit, commitInAnyPlace(in.Records, in.Spec), record.Revision)
+	request := filesOf(record, in.Owner.GetNamespace(), revision).Request()
+	if in.onlyResolves() {
+		request.Task = download.Resolve
+	}
+	pod.Containers[0].Command = download.Command(weightsmount.ClaimPath, request)
 	return &batchv1.Job{
 		TypeMeta: metav1.TypeMeta{APIVersion: batchv1.SchemeGroupVersion.String(), Kind: "Job"},
 		ObjectMeta: metav1.ObjectMeta{
-			Namespace: in.Owner.GetNamespace(), Name: weightsjob.Name(in.Owner),
+			Namespace: in.Owner.GetNamespace(), Name: in.jobName(),
 			OwnerReferences: []metav1.OwnerReference{in.OwnerRef},
 			Labels:          map[string]string{weightsjob.Label: in.Owner.GetName(), names.LabelManagedBy: names.ManagedByGangway},
 			Annotations: map[string]string{
@@ -78,7 +84,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	if c.Image == server.Image {
 		c.ImagePullPolicy = server.ImagePullPolicy
 	}
-	c.Env, c.EnvFrom = jobEnv(server, in.Spec.SecretName)
+	c.Env, c.EnvFrom = weightsfetch.Env(server, in.Spec.SecretName)
 	pod := corev1.PodSpec{
 		Containers:                   []corev1.Container{c},
 		RestartPolicy:                corev1.RestartPolicyNever,
@@ -106,9 +112,27 @@ func jobPod(in *Input) corev1.PodSpec {
 			Key: string(device), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule,
 		})
 	}
-	weightsmount.AddClaim(&pod, in.Spec.ClaimName)
-	addCertificates(&pod, from, server)
+	addJobVolume(in, &pod)
+	for _, mount := range weightsfetch.CertificateMounts(from, server) {
+		i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+		weightsmount.AddVolume(&pod, from.Volumes[i])
+		weightsmount.AddMounts(&pod.Containers[0], mount)
+	}
+	if in.node.name != "" {
+		pinToNode(&pod, in.node.name)
+	}
 	return pod
+}
+
+// onlyResolves reports whether the Job leaves the download to Pods and nodes.
+func (in *Input) onlyResolves() bool { return in.Spec.ClaimName == "" && in.node.name == "" }
+
+func addJobVolume(in *Input, pod *corev1.PodSpec) {
+	spec := *in.Spec
+	if in.onlyResolves() {
+		spec.HostPath = "" // It would leave a folder on a node that may never run the model.
+	}
+	weightsmount.Files{Spec: &spec, Namespace: in.Owner.GetNamespace()}.AddVolume(pod)
 }
 
 // nearServers prefers a node on which the model runs. That node has the engine's image, and is the only one that can

@@ -6,31 +6,64 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"slices"
+	"strconv"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // historyLimit is the number of earlier downloads in a status. A Deployment keeps as many ReplicaSets.
 const historyLimit = 10
 
-// Source returns the fields that say which files are on which volume, in a canonical form; nil for nil. The Secret and
-// the image only say how the files get there.
+// annotationBytes has Output.Bytes on a ControllerRevision or a Deployment, beside the commit.
+const annotationBytes = "gangway.dev/weights-bytes"
+
+// RecordedBytes returns the value of annotationBytes, or 0.
+func RecordedBytes(o metav1.Object) int64 {
+	bytes, err := strconv.ParseUint(o.GetAnnotations()[annotationBytes], 10, 50)
+	if err != nil {
+		return 0
+	}
+	return int64(bytes)
+}
+
+// RecordBytes sets annotationBytes, or removes it for 0.
+func RecordBytes(o *metav1.ObjectMeta, bytes int64) {
+	delete(o.Annotations, annotationBytes)
+	if bytes > 0 {
+		metav1.SetMetaDataAnnotation(o, annotationBytes, strconv.FormatInt(bytes, 10))
+	}
+}
+
+// Source returns the fields that say which files are in which place, in a canonical form; nil for nil. With a claim, the
+// Secret and the image only say how the files get there. Without one they are a part of each Pod, so a change of them is
+// checked and rolled out like one of the files.
 func Source(spec *workloadv1alpha1.WeightsSpec) *workloadv1alpha1.WeightsSpec {
 	if spec == nil {
 		return nil
 	}
-	return &workloadv1alpha1.WeightsSpec{
+	source := &workloadv1alpha1.WeightsSpec{
 		Model:     spec.Model,
 		Revision:  cmp.Or(spec.Revision, "main"),
 		ClaimName: spec.ClaimName,
 		Include:   slices.Compact(slices.Sorted(slices.Values(spec.Include))),
 	}
+	if spec.ClaimName == "" {
+		source.HostPath, source.SecretName, source.Image = spec.HostPath, spec.SecretName, spec.Image
+	}
+	return source
 }
 
 // SourceHash identifies a Source in annotations, so its result must never change.
 func SourceHash(spec *workloadv1alpha1.WeightsSpec) string {
 	s := Source(spec)
-	return hash(append([]string{s.Model, s.Revision, s.ClaimName}, s.Include...))
+	parts := []string{s.Model, s.Revision, s.ClaimName}
+	if s.ClaimName == "" {
+		parts = append(parts, s.HostPath, s.SecretName, s.Image)
+	}
+	return hash(append(parts, s.Include...))
 }
 
 func hash(value any) string {
@@ -42,7 +75,10 @@ func hash(value any) string {
 // splitRecords returns the record of a spec, which may be new, and those of the other complete downloads.
 func splitRecords(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
 	s := Source(spec)
-	own = workloadv1alpha1.WeightsStatus{Model: s.Model, Revision: s.Revision, ClaimName: s.ClaimName, Include: s.Include}
+	own = workloadv1alpha1.WeightsStatus{
+		Model: s.Model, Revision: s.Revision, Include: s.Include,
+		ClaimName: s.ClaimName, HostPath: s.HostPath, SecretName: s.SecretName, Image: s.Image,
+	}
 	for _, r := range records {
 		switch {
 		case isRecordOf(&r, s):
@@ -56,16 +92,22 @@ func splitRecords(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alph
 }
 
 func isRecordOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {
-	return hasFilesOf(r, source) && r.ClaimName == source.ClaimName
+	hasSamePlace := r.ClaimName == source.ClaimName && r.HostPath == source.HostPath
+	return hasFilesOf(r, source) && hasSamePlace && r.SecretName == source.SecretName && r.Image == source.Image
+}
+
+func filesOf(r *workloadv1alpha1.WeightsStatus, namespace, commit string) weightsmount.Files {
+	spec := &workloadv1alpha1.WeightsSpec{Model: r.Model, Include: r.Include, ClaimName: r.ClaimName, HostPath: r.HostPath}
+	return weightsmount.Files{Spec: spec, Namespace: namespace, Commit: commit}
 }
 
 func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {
 	return r.Model == source.Model && r.Revision == source.Revision && slices.Equal(r.Include, source.Include)
 }
 
-// commitOnAnyClaim returns the commit of the newest download of a spec's files, or "". Whoever moves a model to another
-// claim wants the same model there, also if its branch has moved.
-func commitOnAnyClaim(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
+// commitInAnyPlace returns the commit of the newest download of a spec's files, or "". Whoever moves a model to another
+// place wants the same model there, also if its branch has moved.
+func commitInAnyPlace(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) string {
 	source := Source(spec)
 	for i := range records {
 		if r := &records[i]; r.Commit != "" && hasFilesOf(r, source) {

@@ -154,7 +154,7 @@ func (s *Selection) keepPredecessors(d *drainer, vacant map[string]bool) {
 // group serves, but here the Gateway holds them. After the progress deadline, a wrong probe is the likelier cause.
 func isWaking(o *arbiter.Outcome, r *state.Replica) bool {
 	held, p := o.Sleep != nil && o.Sleep.Reason != workloadv1alpha1.ReasonNoDemandReports, r.Entry()
-	return held && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(p.CreationTimestamp.Add(o.Deadline))
+	return held && !o.Group(r.Group.Ordinal).Serving && !hasLabel(p, names.LabelServing) && o.Clock.IsBefore(o.DeadlineFor(p, p.CreationTimestamp.Time))
 }
 
 // routeInput lets the Service of the route select the label. An existing Service does so only once the Pods have it.

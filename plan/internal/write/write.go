@@ -229,6 +229,7 @@ func (w *writer) createPods(r *target.Replica) {
 		id := children.PodID{Group: w.g.Ordinal, Role: r.Role, Replica: r.Ordinal, Index: n}
 		pod := children.Pod(w.o.ModelServing, r.Target().Template, r.Target().Hash, id)
 		w.o.Join(w.g.Group, r, pod)
+		w.o.PlaceNearWeights(pod, r.Target())
 		setLabel(pod, names.LabelServing, w.servesAlone(r.Replica, r.Target()))
 		w.pods[r.Priority] = append(w.pods[r.Priority], action.Action{Verb: action.Create, Object: pod, Reason: reasonCreate})
 		w.Creates++

@@ -10,6 +10,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/children"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -23,7 +24,7 @@ var someCommit = strings.Repeat("0", 40)
 func OfRole(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role, index int) *corev1.Pod {
 	template := revision.Template{
 		SchedulerName: ms.Spec.SchedulerName,
-		Roles:         []workloadv1alpha1.Role{*role},
+		Roles:         append([]workloadv1alpha1.Role{*role}, ms.Spec.Template.Roles...), // The others say which role needs the weights.
 		Plugins:       plugins.Effective(ms.Spec.Plugins),
 		Weights:       ms.Spec.Weights,
 		Commit:        someCommit,
@@ -42,6 +43,6 @@ func OfVLLMService(written *aiinfrav1alpha1.VLLMService) *corev1.PodSpec {
 	weights.Model = cmp.Or(weights.Model, s.ModelPath)
 	v.Spec.ModelPath = weightsmount.ModelPath(&weights, someCommit)
 	pod := &vllm.Deployment(v).Spec.Template.Spec
-	weightsmount.Mount(pod, &weights, someCommit)
+	weightsfetch.Give(pod, weightsmount.Files{Spec: &weights, Namespace: v.Namespace, Commit: someCommit}, s.Image)
 	return pod
 }

@@ -49,7 +49,7 @@ spec:
         - -c
         - SCRIPT
         - /gangway/volume
-        - '{"cache_folder":"caches","folder_suffix":"-0c32bc936926","include":["*.bin","*.json"],"model":"Qwen/Qwen3-8B","model_folder":"weights/Qwen--Qwen3-8B","revision":"main"}'
+        - '{"cache_folder":"caches","folder_suffix":"-0c32bc936926","format":"","include":["*.bin","*.json"],"mistral_suffix":"-mistral","model":"Qwen/Qwen3-8B","model_folder":"weights/Qwen--Qwen3-8B","revision":"main","task":""}'
         env:
         - name: PASSWORD
           valueFrom:

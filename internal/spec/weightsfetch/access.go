@@ -1,4 +1,4 @@
-package weights
+package weightsfetch
 
 import (
 	"path"
@@ -6,8 +6,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-
-	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 var (
@@ -15,8 +13,8 @@ var (
 	certificateVariables = []string{"SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}
 )
 
-// jobEnv returns the variables by which the engine would have reached the hub, and those of the Secret.
-func jobEnv(engine *corev1.Container, secretName string) (env []corev1.EnvVar, from []corev1.EnvFromSource) {
+// Env returns the variables of a download: those by which the engine would have reached the hub, and those of the Secret.
+func Env(engine *corev1.Container, secretName string) (env []corev1.EnvVar, from []corev1.EnvFromSource) {
 	// Backwards, because a value can refer to earlier variables, such as the password of a proxy.
 	for _, v := range slices.Backward(engine.Env) {
 		isReferenced := slices.ContainsFunc(env, func(later corev1.EnvVar) bool { return strings.Contains(later.Value, "$("+v.Name+")") })
@@ -44,15 +42,15 @@ func configuresClient(name string) bool {
 	return isForHub || slices.Contains(proxyVariables, strings.ToUpper(name)) || slices.Contains(certificateVariables, name)
 }
 
-// addCertificates gives the Job's Pod those volumes of the engine that have the authorities of a proxy or mirror.
-func addCertificates(job, from *corev1.PodSpec, engine *corev1.Container) {
+// CertificateMounts returns those mounts of the engine that have the authorities of a proxy or mirror.
+func CertificateMounts(pod *corev1.PodSpec, engine *corev1.Container) (mounts []corev1.VolumeMount) {
 	for _, mount := range engine.VolumeMounts {
-		i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
-		if i >= 0 && isConfiguration(&from.Volumes[i]) && hasCertificates(mount.MountPath, engine.Env) {
-			weightsmount.AddVolume(job, from.Volumes[i])
-			weightsmount.AddMounts(&job.Containers[0], mount)
+		i := slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+		if i >= 0 && isConfiguration(&pod.Volumes[i]) && hasCertificates(mount.MountPath, engine.Env) {
+			mounts = append(mounts, mount)
 		}
 	}
+	return mounts
 }
 
 // isConfiguration reports whether a volume has the same content in any Pod, and can be mounted beside the engine.

@@ -1,0 +1,42 @@
+package weightsfetch
+
+import (
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+)
+
+// EnginePod returns the template from which a download takes its image and its nodes. The first role is often a router,
+// whose image has no client for the hub, and which runs on other nodes than the engines.
+func EnginePod(roles []workloadv1alpha1.Role) *corev1.PodSpec {
+	var pods []*corev1.PodSpec
+	for i := range roles {
+		pods = append(pods, podsOf(&roles[i])...)
+	}
+	return engine.LikeliestPod(pods)
+}
+
+// RolesWithoutFiles returns the names of the roles that would download the weights in vain, such as a router beside the
+// engines. If no role shows that it loads them, each one might.
+func RolesWithoutFiles(roles []workloadv1alpha1.Role) (names []string) {
+	for i := range roles {
+		if !slices.ContainsFunc(podsOf(&roles[i]), engine.MayLoadWeights) {
+			names = append(names, roles[i].Name)
+		}
+	}
+	if len(names) == len(roles) {
+		return nil
+	}
+	return names
+}
+
+func podsOf(role *workloadv1alpha1.Role) []*corev1.PodSpec {
+	pods := []*corev1.PodSpec{&role.EntryTemplate.Spec}
+	if role.WorkerTemplate != nil {
+		pods = append(pods, &role.WorkerTemplate.Spec)
+	}
+	return pods
+}

@@ -1,0 +1,74 @@
+package weightsfetch
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
+
+// RequestRoom makes a Pod that has the init container request room for files of that size on the disk of its node.
+//
+// Kubernetes takes the larger of an init container's resources and the sum of the containers' for the Pod. So the init
+// container asks for that sum too. The kubelet evicts a Pod whose emptyDirs exceed its limit, so that grows as well.
+func RequestRoom(pod *corev1.PodSpec, bytes int64) {
+	fetch := Of(pod)
+	if fetch == nil || bytes <= 0 {
+		return
+	}
+	const name, mebibyte = corev1.ResourceEphemeralStorage, 1 << 20
+	var request, limit int64
+	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
+		ownLimit := c.Resources.Limits[name]
+		ownRequest, isSet := c.Resources.Requests[name]
+		if !isSet {
+			ownRequest = ownLimit // The default of the API server.
+		}
+		request += ownRequest.Value()
+		limit += ownLimit.Value()
+	}
+	withFiles := func(others int64) resource.Quantity {
+		return *resource.NewQuantity((others+bytes+mebibyte-1)/mebibyte*mebibyte, resource.BinarySI)
+	}
+	fetch.Resources.Requests = with(fetch.Resources.Requests, name, withFiles(request))
+	if limit > 0 {
+		fetch.Resources.Limits = with(fetch.Resources.Limits, name, withFiles(max(limit, request)))
+	}
+}
+
+// preferenceWeight is the lowest, so that the user's own preferences of nodes come first. The scheduler scales the sums,
+// so without those the weight makes no difference.
+const preferenceWeight = 1
+
+// PreferNodes makes a Pod prefer some nodes. Each needs a term of its own, because a selector of fields takes one value.
+func PreferNodes(pod *corev1.PodSpec, nodes []string) {
+	for _, node := range nodes {
+		pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
+		pod.Affinity.NodeAffinity = cmp.Or(pod.Affinity.NodeAffinity, &corev1.NodeAffinity{})
+		terms := &pod.Affinity.NodeAffinity.PreferredDuringSchedulingIgnoredDuringExecution
+		isNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
+		*terms = append(*terms, corev1.PreferredSchedulingTerm{
+			Weight: preferenceWeight, Preference: corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{isNode}},
+		})
+	}
+}
+
+// RemovePreference takes back PreferNodes, for a Pod that becomes a template.
+func RemovePreference(pod *corev1.PodSpec) {
+	if Of(pod) == nil || pod.Affinity == nil || pod.Affinity.NodeAffinity == nil {
+		return
+	}
+	nodes := pod.Affinity.NodeAffinity
+	terms := slices.DeleteFunc(nodes.PreferredDuringSchedulingIgnoredDuringExecution, func(t corev1.PreferredSchedulingTerm) bool {
+		return t.Weight == preferenceWeight && len(t.Preference.MatchFields) == 1 && len(t.Preference.MatchExpressions) == 0
+	})
+	nodes.PreferredDuringSchedulingIgnoredDuringExecution = terms
+	if len(terms) == 0 && nodes.RequiredDuringSchedulingIgnoredDuringExecution == nil {
+		pod.Affinity.NodeAffinity = nil
+	}
+	if *pod.Affinity == (corev1.Affinity{}) {
+		pod.Affinity = nil
+	}
+}

@@ -1,0 +1,59 @@
+package weightsfetch
+
+import (
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// retryProvesItself is how long a further attempt must run until it counts as a download that is under way. One that
+// finds the disk still full ends within seconds, and must not hold off a deadline again and again.
+const retryProvesItself = time.Minute
+
+// Status returns that of the init container, or nil.
+func Status(pod *corev1.Pod) *corev1.ContainerStatus {
+	for i := range pod.Status.InitContainerStatuses {
+		if c := &pod.Status.InitContainerStatuses[i]; c.Name == Container {
+			return c
+		}
+	}
+	return nil
+}
+
+// IsRunning reports whether a Pod downloads its weights, or tries again to.
+func IsRunning(pod *corev1.Pod) bool {
+	c := Status(pod)
+	return c != nil && c.State.Running != nil && pod.DeletionTimestamp == nil
+}
+
+// FirstRunning returns the Pod whose progress stands for that of all, or nil. Each log that is read is a request to a kubelet.
+func FirstRunning(pods []*corev1.Pod) (first *corev1.Pod) {
+	for _, pod := range pods {
+		if IsRunning(pod) && (first == nil || pod.Name < first.Name) {
+			first = pod
+		}
+	}
+	return first
+}
+
+// HasFiles reports whether the init container of a Pod has succeeded.
+func HasFiles(pod *corev1.Pod) bool {
+	c := Status(pod)
+	return c != nil && c.State.Terminated != nil && c.State.Terminated.ExitCode == 0
+}
+
+// AfterDownload returns when a deadline for a Pod begins that would otherwise begin at start. A download can take longer than any
+// deadline for loading, and a new Pod would begin it again. It needs no deadline, since the script ends when nothing arrives.
+func AfterDownload(pod *corev1.Pod, start, now time.Time) time.Time {
+	var end time.Time
+	switch c := Status(pod); {
+	case HasFiles(pod):
+		end = c.State.Terminated.FinishedAt.Time
+	case IsRunning(pod) && (c.RestartCount == 0 || now.Sub(c.State.Running.StartedAt.Time) >= retryProvesItself):
+		end = now
+	}
+	if end.After(start) {
+		return end
+	}
+	return start
+}

@@ -1,0 +1,92 @@
+// Package weightsfetch has the init container that downloads the weights of a Pod without a claim: what it is, and what its
+// status says. It runs the script of the Job, for a commit that the Job has resolved.
+package weightsfetch
+
+import (
+	"cmp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// The template of a Deployment has this container, so nothing but its command may change with an upgrade of Gangway. A
+// golden file pins it.
+
+// Container is the name of the init container.
+const Container = "gangway-weights"
+
+// Give gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
+// engine itself, such as a router that needs the tokenizer.
+func Give(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) {
+	if files.Spec.ClaimName == "" {
+		// It comes first, because the other init containers get MODEL_PATH too.
+		pod.InitContainers = slices.Concat([]corev1.Container{newContainer(pod, files, engineImage)}, pod.InitContainers)
+	}
+	weightsmount.Mount(pod, files)
+}
+
+func newContainer(pod *corev1.PodSpec, files weightsmount.Files, engineImage string) corev1.Container {
+	server := engine.Read(pod)
+	own := server.Container().DeepCopy()
+	if server.Engine != nil {
+		engineImage = own.Image
+	}
+	c := corev1.Container{
+		Name:    Container,
+		Image:   cmp.Or(files.Spec.Image, engineImage, own.Image),
+		Command: download.Command(weightsmount.ClaimPath, files.Request()),
+		// These cost nothing, since the engine does not run yet. They keep the Pod's class of service, and pass the same
+		// quotas and LimitRanges.
+		Resources:                corev1.ResourceRequirements{Requests: cpuAndMemory(own.Resources.Requests), Limits: cpuAndMemory(own.Resources.Limits)},
+		SecurityContext:          own.SecurityContext,
+		VolumeMounts:             []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}},
+		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
+	}
+	if c.Image == own.Image {
+		c.ImagePullPolicy = own.ImagePullPolicy
+	}
+	c.Env, c.EnvFrom = Env(own, files.Spec.SecretName)
+	weightsmount.AddMounts(&c, CertificateMounts(pod, own)...)
+	return c
+}
+
+func cpuAndMemory(all corev1.ResourceList) (kept corev1.ResourceList) {
+	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
+		if quantity, isSet := all[name]; isSet {
+			kept = with(kept, name, quantity)
+		}
+	}
+	return kept
+}
+
+func with(list corev1.ResourceList, name corev1.ResourceName, quantity resource.Quantity) corev1.ResourceList {
+	if list == nil {
+		list = corev1.ResourceList{}
+	}
+	list[name] = quantity
+	return list
+}
+
+// Of returns the init container of a Pod, or nil.
+func Of(pod *corev1.PodSpec) *corev1.Container {
+	i := slices.IndexFunc(pod.InitContainers, func(c corev1.Container) bool { return c.Name == Container })
+	if i < 0 {
+		return nil
+	}
+	return &pod.InitContainers[i]
+}
+
+// WithoutScript returns a Pod for comparisons that must survive an upgrade of Gangway. Nothing is lost, because MODEL_PATH
+// also says which files the command fetches.
+func WithoutScript(pod corev1.PodSpec) corev1.PodSpec {
+	if Of(&pod) != nil {
+		pod.InitContainers = slices.Clone(pod.InitContainers)
+		Of(&pod).Command = nil
+	}
+	return pod
+}

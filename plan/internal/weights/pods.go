@@ -1,0 +1,83 @@
+package weights
+
+import (
+	"fmt"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+)
+
+// Without a claim, a Pod downloads what it lacks. That is a part of its start: WeightsReady stays True, since one Pod on a
+// full disk must hold back no other, and the condition Ready reports the Pod.
+
+// describeResolved returns the message of WeightsReady once Pods can get the commit.
+func describeResolved(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) string {
+	place := "each Pod"
+	if record.HostPath != "" {
+		place = fmt.Sprintf("%s of each node", record.HostPath)
+	}
+	message := fmt.Sprintf("%s is downloaded to %s, at commit %s", record.Model, place, record.Commit)
+	pod := weightsfetch.FirstRunning(in.Pods)
+	if pod == nil {
+		return message
+	}
+	out.add(nil, in.Now.Add(weightsjob.ProgressInterval))
+	if report, _ := download.LastReport(in.PodLog); report.Reason == "" && report.Total > 0 {
+		return fmt.Sprintf("%s; %s: %s", message, PodDownloads(pod), progress(&report))
+	}
+	// A log that cannot be read does not take the percentage back.
+	last := lastCondition(in)
+	if known := WithProgress(PodDownloads(pod), &last); known != PodDownloads(pod) {
+		return message + "; " + known
+	}
+	return message
+}
+
+// PodDownloads describes a Pod whose init container runs.
+func PodDownloads(pod *corev1.Pod) string {
+	return fmt.Sprintf("Pod %q downloads the weights", pod.Name)
+}
+
+// WithProgress adds the progress to the result of PodDownloads, if WeightsReady, which may be nil, has it.
+func WithProgress(downloads string, weightsReady *metav1.Condition) string {
+	if weightsReady == nil {
+		return downloads
+	}
+	if _, progress, found := strings.Cut(weightsReady.Message, downloads+": "); found {
+		return downloads + ": " + progress
+	}
+	return downloads
+}
+
+// PodFailure returns why the init container of a Pod has failed, with the way out; "" if it has not, or runs again.
+func PodFailure(pod *corev1.Pod) string {
+	c := weightsfetch.Status(pod)
+	if c == nil || c.State.Running != nil {
+		return ""
+	}
+	exit := exitlog.Last(c)
+	if exit == nil || exit.ExitCode == 0 {
+		return ""
+	}
+	return shorten(fmt.Sprintf("Pod %q cannot download the weights on node %q: %s", pod.Name, pod.Spec.NodeName, causeOf(pod, exit)))
+}
+
+func causeOf(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) string {
+	if report, _ := download.LastReport(exit.Message); report.Reason != "" {
+		return report.Reason + ": " + report.Message
+	}
+	switch exit.Reason {
+	case "OOMKilled":
+		return "it ran out of memory; raise the engine's memory limit"
+	case "StartError", "ContainerCannotRun":
+		return exitlog.Describe(exit) + "; " + adviceImage
+	}
+	return fmt.Sprintf("%s; see kubectl logs -n %s %s -c %s", exitlog.Describe(exit), pod.Namespace, pod.Name, weightsfetch.Container)
+}

@@ -1,0 +1,72 @@
+package weights
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// The status remembers which nodes have the files under hostPath, so that no node needs a label. If it is wrong, a Pod
+// only has to download.
+
+const (
+	// maxKnownNodes limits the size of a status. A model that runs on more nodes keeps those.
+	maxKnownNodes = 100
+	// maxPreferredNodes limits the size of a Pod.
+	maxPreferredNodes = 32
+)
+
+// noteNodes adds the nodes on which Pods have got the files of a record, and forgets the oldest of the others.
+func noteNodes(record *workloadv1alpha1.WeightsStatus, namespace string, pods []*corev1.Pod) {
+	if record.HostPath == "" || record.Commit == "" {
+		return
+	}
+	files := filesOf(record, namespace, record.Commit)
+	modelPath, folder := corev1.EnvVar{Name: weightsmount.EnvModelPath, Value: files.ModelPath()}, files.NodeFolder()
+	isFolder := func(v corev1.Volume) bool { return v.HostPath != nil && v.HostPath.Path == folder }
+	inUse := map[string]bool{}
+	for _, pod := range pods {
+		fetch := weightsfetch.Of(&pod.Spec)
+		if fetch != nil && weightsfetch.HasFiles(pod) && slices.Contains(fetch.Env, modelPath) && slices.ContainsFunc(pod.Spec.Volumes, isFolder) {
+			inUse[pod.Spec.NodeName] = true
+		}
+	}
+	var known []string
+	spare := max(maxKnownNodes-len(inUse), maxPreferredNodes)
+	for _, node := range record.Nodes {
+		switch {
+		case inUse[node]:
+			delete(inUse, node)
+		case spare == 0:
+			continue
+		default:
+			spare--
+		}
+		known = append(known, node)
+	}
+	record.Nodes = slices.Concat(slices.Sorted(maps.Keys(inUse)), known)
+}
+
+// PreferredNodes returns nodes that have the weights of a revision. Those without a Pod of the model come first, because
+// their GPUs are likelier to be free.
+func PreferredNodes(records []workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec, isBusy func(node string) bool) []string {
+	i := slices.IndexFunc(records, func(r workloadv1alpha1.WeightsStatus) bool { return isRecordOf(&r, source) })
+	if i < 0 {
+		return nil
+	}
+	var idle, busy []string
+	for _, node := range records[i].Nodes {
+		if isBusy(node) {
+			busy = append(busy, node)
+		} else {
+			idle = append(idle, node)
+		}
+	}
+	nodes := slices.Concat(idle, busy)
+	return nodes[:min(len(nodes), maxPreferredNodes)]
+}
