@@ -261,7 +261,7 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 .PHONY: bench-weights
 bench-weights: need-root vllm programs build need-iproute ## The time from a download to the first Pod, and vLLM's start with its compile cache on the volume; requires root
 	@hack/need.sh g++ g++
-	go test -vet=off -run='^$$' -bench=WeightsFirstPod -benchtime=9x ./e2e/gateway
+	go test -vet=off -run='^$$' -bench='WeightsFirstPod|WeightsStartOnANode' -benchtime=9x ./e2e/gateway
 	go test -vet=off -run='^$$' -bench=WeightsSecondStart -benchtime=1x -timeout=30m ./e2e/gateway
 
 .PHONY: bench-autoscaling bench-picking bench-first-token bench-queue bin/random.gguf

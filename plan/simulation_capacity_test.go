@@ -120,6 +120,8 @@ func (sim *simulation) expect(f []string) {
 	case "condition":
 		if c := meta.FindStatusCondition(st.Conditions, f[2]); c != nil && c.Reason == f[3] {
 			got = 1
+		} else if c != nil {
+			sim.log("%s has the reason %s: %s", c.Type, c.Reason, c.Message)
 		}
 	case "events":
 		for _, e := range sim.events {

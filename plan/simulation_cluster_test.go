@@ -50,6 +50,7 @@ type simulation struct {
 	lastRequest map[types.UID]time.Time
 	gateway     ownGateway
 	volume      volume
+	disks       disks
 	// controller is that of the Gateway; "" for a cluster without one. httpRoute is nil for none.
 	controller gatewayv1.GatewayController
 	httpRoute  *gatewayv1.HTTPRoute

@@ -97,6 +97,7 @@ func (sim *simulation) repair() {
 	clear(sim.sickPods)
 	sim.endCanary()
 	sim.endDownloads(true)
+	sim.endFetches(true)
 	sim.collectGarbage()
 	if len(sim.damaged) > 0 {
 		sim.repairRevisions(sim.updateHash())

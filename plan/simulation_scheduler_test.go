@@ -92,7 +92,9 @@ func (sim *simulation) bind(pod *corev1.Pod) {
 			p.Waiting("ImagePullBackOff", "Back-off pulling image")
 			return
 		}
-		p.Starting(sim.timestamp().Time)
+		if !sim.startFetch(p) {
+			p.Starting(sim.timestamp().Time)
+		}
 	})
 }
 

@@ -60,10 +60,11 @@ import (
 //	set paused BOOL, set recovery POLICY, set grace S, set role NAME REPLICAS WORKERS, set norole NAME,
 //	set route DRAINSECONDS, set prefill ROLE, set method InPlace|Recreate, set updateDeadline S, set roleMaxSurge ROLE V,
 //	set coordination MAXSKEW [ROLE DEPENDENCY], set plugin NAME, set minReady S
-//	set weights NAME|none, expect jobs N
+//	set weights NAME|NAME@pod|NAME@node|none, expect jobs N
 //	set model|name|port VALUE   the flags of all roles change, and with the name also gatewayRef.models
 //	listen CONTROLLER           the cluster gets a Gateway
 //	download, download-fails    the Jobs that run end
+//	slow-fetch, fetch, fetch-fails  the downloads of Pods last until they are ended
 //	lose-status                 another client empties the status
 //	freeze POD                  after "gateway": its engine hangs, and the data planes report that
 //	drain, uncordon, stick, end: see standInStep
@@ -107,6 +108,10 @@ func (sim *simulation) step(line string) {
 		}
 	case "download", "download-fails":
 		sim.endDownloads(f[0] == "download")
+	case "slow-fetch":
+		sim.disks.areSlow = true
+	case "fetch", "fetch-fails":
+		sim.endFetches(f[0] == "fetch")
 	case "lose-status":
 		updateObject(sim, sim.modelServing(), func(ms *workloadv1alpha1.ModelServing) { ms.Status = workloadv1alpha1.ModelServingStatus{} })
 	case "listen":

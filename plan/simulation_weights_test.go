@@ -15,6 +15,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -22,8 +23,10 @@ import (
 
 // volume is what the simulation knows of weights. Its hub is the worst case: each branch has moved before each download.
 type volume struct {
-	// folders are the complete downloads.
+	// folders are those that Pods may get, each as PLACE:FOLDER.
 	folders []string
+	// commits is how many Jobs have succeeded.
+	commits int
 	// jobs is how many Jobs were created.
 	jobs int
 	// reports has the termination messages of the Jobs that have ended.
@@ -31,7 +34,9 @@ type volume struct {
 }
 
 func (v *volume) has(w *workloadv1alpha1.WeightsSpec) bool {
-	return w == nil || slices.ContainsFunc(v.folders, func(f string) bool { return strings.Contains(f, strings.ReplaceAll(w.Model, "/", "--")) })
+	return w == nil || slices.ContainsFunc(v.folders, func(f string) bool {
+		return strings.HasPrefix(f, string(placeOf(w))+":") && strings.Contains(f, strings.ReplaceAll(w.Model, "/", "--"))
+	})
 }
 
 // endDownloads ends the Jobs that run. Without this step, a download takes for ever.
@@ -44,11 +49,17 @@ func (sim *simulation) endDownloads(succeed bool) {
 		request := requestOf(job)
 		report := download.Report{Reason: "ModelNotFound", Message: "the hub has no such model"}
 		if succeed {
-			report = download.Report{Complete: true, Commit: request.Revision}
+			report = download.Report{Complete: true, Commit: request.Revision, Bytes: simulatedBytes, Total: simulatedBytes}
+			sim.volume.commits++
 			if !download.IsCommit(report.Commit) {
-				report.Commit = fmt.Sprintf("%040x", 1+len(sim.volume.folders))
+				report.Commit = fmt.Sprintf("%040x", sim.volume.commits)
 			}
-			sim.volume.folders = append(sim.volume.folders, download.Path(request.Model, report.Commit, request.Include))
+			switch folder := download.Path(request.Model, report.Commit, request.Include); request.Task {
+			case download.ToClaim:
+				sim.volume.folders = append(sim.volume.folders, ":"+folder)
+			case download.ToNode:
+				sim.disks.folders = append(sim.disks.folders, job.Spec.Template.Spec.NodeName+"/"+folder)
+			}
 		}
 		sim.endJob(job, report)
 		sim.manager.trigger()
@@ -79,12 +90,20 @@ func (sim *simulation) observeWeights(s *state.Snapshot) {
 	if s.ModelServing.Spec.Weights == nil && len(s.ModelServing.Status.Weights) == 0 {
 		return
 	}
-	s.Weights.Claim = &corev1.PersistentVolumeClaim{}
-	job, exists := sim.stores[jobs].objects[weightsjob.Name(s.ModelServing)].(*batchv1.Job)
-	if exists {
-		s.Weights.Job, s.Weights.JobPod = job, &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
+	if w := s.ModelServing.Spec.Weights; w != nil && w.ClaimName != "" {
+		s.Weights.Claim = &corev1.PersistentVolumeClaim{}
+	}
+	for _, o := range sim.stores[jobs].list() {
+		job := o.(*batchv1.Job)
+		pod := &corev1.Pod{Status: corev1.PodStatus{ContainerStatuses: []corev1.ContainerStatus{
 			{Name: weightsjob.Container, State: corev1.ContainerState{Terminated: sim.volume.reports[job.UID]}},
 		}}}
+		switch {
+		case job.Name == weightsjob.Name(s.ModelServing):
+			s.Weights.Job, s.Weights.JobPod = job, pod
+		case controlledBy(job, s.ModelServing.UID):
+			s.Weights.NodeJobs = append(s.Weights.NodeJobs, weightsjob.Observed{Job: job, JobPod: pod})
+		}
 	}
 }
 
@@ -107,8 +126,9 @@ func (sim *simulation) checkWeights(o action.Object) {
 	if !isPod || t.Weights == nil {
 		return
 	}
+	sim.checkPlace(pod, t.Weights)
 	path := modelPath(pod)
-	if !slices.ContainsFunc(sim.volume.folders, func(f string) bool { return strings.HasSuffix(path, f) }) {
+	if !slices.Contains(sim.volume.folders, string(placeOf(t.Weights))+":"+strings.TrimPrefix(path, weightsmount.ClaimPath+"/")) {
 		sim.violate("wrong path: Pod %s gets %q, and the volume has %v", pod.Name, path, sim.volume.folders)
 	}
 	for _, other := range sim.ownedPods() {
@@ -120,6 +140,7 @@ func (sim *simulation) checkWeights(o action.Object) {
 
 // checkWeightsGate checks that a plan takes no step of a rollout whose weights are not on the volume.
 func (sim *simulation) checkWeightsGate(p *pass) {
+	sim.checkRelease(p)
 	ms, planned := p.snapshot.ModelServing, &p.plan.Status
 	if sim.volume.has(ms.Spec.Weights) || planned.ObservedGeneration != ms.Generation {
 		return

@@ -125,8 +125,14 @@ func ChangeSpec(ms *workloadv1alpha1.ModelServing, f ...string) {
 		ms.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: f[1], Config: &apiextensionsv1.JSON{Raw: []byte(`{"env":[{"name":"LEVEL","value":"1"}]}`)}}}
 	case "weights":
 		ms.Spec.Weights = nil
-		if f[1] != "none" {
-			ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/" + f[1], ClaimName: "models"}
+		switch model, place, _ := strings.Cut("org/"+f[1], "@"); {
+		case f[1] == "none":
+		case place == "pod":
+			ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: model}
+		case place == "node":
+			ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: model, HostPath: "/mnt/models"}
+		default:
+			ms.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: model, ClaimName: "models"}
 		}
 	case "model", "name", "port":
 		changeEngines(ms, f[0], f[1])

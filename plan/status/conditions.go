@@ -19,11 +19,14 @@ import (
 func (r *report) setConditions() {
 	r.st.Conditions = slices.Clone(r.old.Conditions)
 	found := r.diagnose(r.Groups)
+	update := r.updateInProgress()
 	// During a rollout the transient problems are those of the rollout itself.
 	if found != nil && found.transient && r.rollout.rolling {
+		if found.reason == workloadv1alpha1.ReasonWeightsPending {
+			update.Message += "; " + found.message // It can take hours.
+		}
 		found = nil
 	}
-	update := r.updateInProgress()
 	r.set(update)
 	r.set(r.available(found))
 	r.set(r.progressing(found, update))

@@ -13,6 +13,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -106,5 +107,32 @@ func TestWeightsShareTheReadOnlyVolumeOfStorage(t *testing.T) {
 	}
 	if diff := cmp.Diff(want, pod.Containers[0].VolumeMounts[:2]); diff != "" {
 		t.Errorf("mounts (-want +got):\n%s", diff)
+	}
+}
+
+// inPodSnapshot returns a VLLMService whose Deployment downloads 16 GiB in each Pod.
+func inPodSnapshot() Snapshot {
+	s := readySnapshot()
+	s.VLLMService.Spec.Weights = &workloadv1alpha1.WeightsSpec{Model: "org/model"}
+	s.VLLMService.Status.Weights = []workloadv1alpha1.WeightsStatus{{Model: "org/model", Revision: "main", Commit: strings.Repeat("a", 40), Bytes: 16 << 30}}
+	s.Deployment, _ = deploymentUpdate(withWeights(s, nil, now))
+	return s
+}
+
+func TestPodsThatDownloadGetRoomAndTime(t *testing.T) {
+	d := inPodSnapshot().Deployment
+	room := weightsfetch.Of(&d.Spec.Template.Spec).Resources.Requests.StorageEphemeral().String()
+	moreTime := *d.Spec.ProgressDeadlineSeconds - *downloadedSnapshot().Deployment.Spec.ProgressDeadlineSeconds
+	if room != "16Gi" || moreTime != 1717 {
+		t.Errorf("the Pods request %s, and have %d s more", room, moreTime)
+	}
+}
+
+func TestNeitherAnotherScriptNorALostStatusRestartsPodsThatDownload(t *testing.T) {
+	s := inPodSnapshot()
+	weightsfetch.Of(&s.Deployment.Spec.Template.Spec).Command[2] = "the script of an earlier release"
+	s.VLLMService.Status.Weights = nil
+	if got := writes(Compute(s, now)); got != nil {
+		t.Errorf("got the writes %v", got)
 	}
 }

@@ -52,6 +52,8 @@ func weightsMessages() []messageCase {
 	}
 	for _, weights := range []string{
 		"revision: main~1, claimName: My Claim, secretName: hf_token, image: Python 3",
+		"hostPath: /mnt/models", `claimName: "", hostPath: /mnt/../etc`, `claimName: "", hostPath: models`, `claimName: "", hostPath: /var/lib/`,
+		`claimName: "", hostPath: //etc/kubernetes`,
 		`include: [../config.json, ./config.json, "*.{json,safetensors}"]`,
 	} {
 		cases = append(cases, created("weights: "+weights, servingWithWeights(weights, "")))
@@ -74,6 +76,13 @@ func weightsMessages() []messageCase {
 	} {
 		cases = append(cases, createdVLLM("weights with "+spec, usingWeights(spec)))
 	}
+	cases = append(cases, created("weights in the Pod with a container of their name", servingWithWeights(`claimName: ""`, "name: gangway-weights")))
+	cases = append(cases, messageCase{"weights on the nodes under Pod Security", func() (field.ErrorList, []validating.Warning) {
+		rejection := `violates PodSecurity "baseline:latest": hostPath volumes (volume "gangway-weights")`
+		return validating.ModelServing(servingWithWeights(`claimName: "", hostPath: /mnt/models`, ""), validating.ClusterState{
+			Volcano: validating.Present, PodTemplates: []validating.PodTemplateResult{{Paths: []string{"spec.template.roles[0].entryTemplate"}, Rejection: rejection}},
+		})
+	}})
 	cases = append(cases, claimMessage("missing", qwen(), nil))
 	for _, claim := range []string{
 		"spec: {accessModes: [ReadOnlyMany]}", "spec: {accessModes: [ReadWriteOnce]}", "spec: {accessModes: [ReadWriteOncePod]}",

@@ -6,6 +6,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
@@ -16,6 +17,12 @@ var (
 		Requirement: "the volume of the weights has this name",
 		Example:     "weights with an emptyDir named " + weightsmount.ClaimVolume,
 		Fix:         "rename your volume",
+	})
+	ruleWeightsContainer = newRule(Rule{
+		ID: "weights-container", Effect: Rejects, Field: "*.initContainers[].name, *Template.spec.containers[].name",
+		Requirement: "without a claim, the init container that downloads the weights has this name",
+		Example:     "weights with an init container named " + weightsfetch.Container,
+		Fix:         "rename your container",
 	})
 	ruleWeightsMount = newRule(Rule{
 		ID: "weights-mount", Effect: Rejects, Field: "spec.storage.mountPath, *.volumeMounts[].mountPath",
@@ -35,12 +42,16 @@ func validateWeightsInPod(pod *corev1.PodSpec, claimName string, path *field.Pat
 	if i := slices.IndexFunc(pod.Volumes, takesName); i >= 0 {
 		errs = append(errs, ruleWeightsVolume.invalid(path.Child("volumes").Index(i).Child("name"), pod.Volumes[i].Name, "%s", ruleWeightsVolume.Fix))
 	}
-	for i := range limited(len(pod.InitContainers), &errs) {
-		errs = append(errs, validateMountsBesideWeights(pod.InitContainers[i].VolumeMounts, path.Child("initContainers").Index(i))...)
+	check := func(containers []corev1.Container, path *field.Path) {
+		for i := range limited(len(containers), &errs) {
+			if claimName == "" && containers[i].Name == weightsfetch.Container {
+				errs = append(errs, ruleWeightsContainer.invalid(path.Index(i).Child("name"), containers[i].Name, "%s", ruleWeightsContainer.Fix))
+			}
+			errs = append(errs, validateMountsBesideWeights(containers[i].VolumeMounts, path.Index(i))...)
+		}
 	}
-	for i := range limited(len(pod.Containers), &errs) {
-		errs = append(errs, validateMountsBesideWeights(pod.Containers[i].VolumeMounts, path.Child("containers").Index(i))...)
-	}
+	check(pod.InitContainers, path.Child("initContainers"))
+	check(pod.Containers, path.Child("containers"))
 	return errs
 }
 

@@ -37,7 +37,7 @@ func modelServingWeightsWarnings(ms *workloadv1alpha1.ModelServing, s ClusterSta
 	if ms.Spec.Weights == nil {
 		return nil
 	}
-	warnings := slices.Concat(s.WeightsClaim, patternWarnings(ms.Spec.Weights))
+	warnings := slices.Concat(s.WeightsClaim, podSecurityWarnings(ms.Spec.Weights, s.PodTemplates), patternWarnings(ms.Spec.Weights))
 	for path, pod := range podSpecs(ms) {
 		for i := 0; i < len(pod.Containers) && len(warnings) < maxErrors; i++ {
 			c, at := &pod.Containers[i], path.Child("containers").Index(i)
@@ -87,7 +87,7 @@ func vllmServiceWeightsWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, state Cluste
 		return nil
 	}
 	w, engine := withDefaultModel(s), &corev1.Container{Args: s.ExtraArgs, Env: s.Env}
-	warnings := slices.Concat(state.WeightsClaim, patternWarnings(w), weightsCommandWarnings(w, engine, spec.Child("extraArgs")))
+	warnings := slices.Concat(state.WeightsClaim, podSecurityWarnings(w, state.PodTemplates), patternWarnings(w), weightsCommandWarnings(w, engine, spec.Child("extraArgs")))
 	if s.ModelPath != w.Model && s.ModelPath != "$(MODEL_PATH)" && isHubName(w.Model) {
 		warnings = append(warnings, warnModelPathIgnored.warn(spec.Child("modelPath"), "%s", warnModelPathIgnored.Fix))
 	}

@@ -77,9 +77,7 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 			errs = append(errs, ruleWeightsInclude.invalid(weightsPath.Child("include").Index(i), shown, "%s", patternFix(shown)))
 		}
 	}
-	if w.ClaimName != "" && !isObjectName(w.ClaimName) {
-		errs = append(errs, ruleClaimName.invalid(weightsPath.Child("claimName"), withoutCredentials(w.ClaimName), "%s", ruleClaimName.Fix))
-	}
+	errs = append(errs, validateWeightsPlace(w)...)
 	if w.SecretName != "" && !isObjectName(w.SecretName) {
 		// The value is never shown, because the token of a mirror can have any form.
 		errs = append(errs, ruleWeightsSecret.invalid(weightsPath.Child("secretName"), field.OmitValueType{}, "%s", tokenFix))

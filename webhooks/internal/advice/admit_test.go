@@ -28,6 +28,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
+	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -141,6 +142,9 @@ func (w *world) clusterState(model client.Object) validating.ClusterState {
 // podTemplateResult asks the API server about the entry template of the first role.
 func (w *world) podTemplateResult(ms *workloadv1alpha1.ModelServing) validating.PodTemplateResult {
 	name, spec := metav1.ObjectMeta{Namespace: namespace, Name: "dry-run"}, ms.Spec.Template.Roles[0].EntryTemplate.Spec
+	if ms.Spec.Weights != nil {
+		spec = firstpod.OfRole(ms, &ms.Spec.Template.Roles[0], 0).Spec
+	}
 	pod := w.dryRun(&corev1.Pod{ObjectMeta: name, Spec: spec})
 	result := validating.PodTemplateResult{Paths: []string{"spec.template.roles[0].entryTemplate"}, Warnings: pod.warnings}
 	template := w.dryRun(&corev1.PodTemplate{ObjectMeta: name, Template: corev1.PodTemplateSpec{Spec: spec}})

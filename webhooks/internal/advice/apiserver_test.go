@@ -89,6 +89,7 @@ func asStored(t *testing.T, written map[string]any, key string) *unstructured.Un
 var dryRunClient = sync.OnceValues(func() (client.Client, error) {
 	for _, obj := range []client.Object{
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: namespace}},
+		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: baselineNamespace, Labels: map[string]string{"pod-security.kubernetes.io/enforce": "baseline"}}},
 		&schedulingv1.PriorityClass{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 1000},
 	} {
 		if err := apiServer.Client.Create(context.Background(), obj); err != nil {
@@ -128,6 +129,9 @@ func (w *world) dryRun(obj client.Object) *dryRunResult {
 	result.stored.SetCreationTimestamp(metav1.Time{})
 	if obj.GetNamespace() != "" {
 		result.stored.SetNamespace(namespace)
+	}
+	if _, isPod := obj.(*corev1.Pod); isPod && w.settings().EnforcesBaseline {
+		result.stored.SetNamespace(baselineNamespace)
 	}
 	text, _ := json.Marshal(result.stored) // It is an object of an API.
 	key := fmt.Sprintf("%T%s", obj, text)

@@ -10,6 +10,8 @@ import (
 
 	"github.com/distribution/reference"
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 )
 
 // hub has the files of each model, which are the same in its revisions main and v1.
@@ -65,7 +67,7 @@ func (w *world) checkFiles(p *process) error {
 	return err
 }
 
-// cannotLoad finds files on a claim or in an image volume, but not in the image of an engine.
+// cannotLoad finds files on a claim, in an image volume or where the Pod downloads them, but not in the image of an engine.
 func (w *world) cannotLoad(p *process, source string) error {
 	switch scheme, _, isURL := strings.Cut(source, "://"); {
 	case isURL && scheme == "s3":
@@ -85,7 +87,9 @@ func (w *world) cannotLoad(p *process, source string) error {
 		}
 	}
 	hasFiles := func(v corev1.Volume) bool {
-		return v.Name == innermost.Name && (v.PersistentVolumeClaim != nil || v.Image != nil)
+		fetch := weightsfetch.Of(&p.pod.Spec)
+		isDownloadedTo := fetch != nil && fetch.VolumeMounts[0].Name == v.Name
+		return v.Name == innermost.Name && (v.PersistentVolumeClaim != nil || v.Image != nil || isDownloadedTo)
 	}
 	if !slices.ContainsFunc(p.pod.Spec.Volumes, hasFiles) {
 		return fmt.Errorf("there are no files in %s", source)

@@ -1,8 +1,12 @@
 package advice
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
+
+	corev1 "k8s.io/api/core/v1"
 )
 
 var weightsEntries = []entry{
@@ -46,6 +50,27 @@ var weightsEntries = []entry{
 		},
 	},
 	{
+		rule: "weights-place", given: given(modelServing, weights, `spec.weights.hostPath: /mnt/models`), harm: ignoresHostPath, because: "no folder of the node",
+		advice: ways{`remove claimName`: `spec.weights.claimName: null`, `or hostPath`: `spec.weights.hostPath: null`},
+	},
+	{
+		rule: "weights-host-path", given: given(modelServing, weights, weightsOnNodes, `spec.weights.hostPath: /mnt/../etc`), harm: doesNotRun, because: "must not contain '..'",
+		advice: ways{`use for example /mnt/models`: `spec.weights.hostPath: /mnt/models`, `/var/lib/gangway`: `spec.weights.hostPath: /var/lib/gangway`},
+	},
+	{
+		rule: "weights-pod-security", given: given(modelServing, weights, weightsOnNodes, dryRunsOn, `cluster.enforcesBaseline: true`), harm: doesNotRun, because: "PodSecurity",
+		advice: ways{
+			`remove hostPath`:       `spec.weights.hostPath: null`,
+			`use claimName instead`: `spec.weights.hostPath: null, spec.weights.claimName: models`,
+			`label the namespace`:   `cluster.enforcesBaseline: false`,
+		},
+	},
+	{
+		rule: "weights-container", given: given(modelServing, weights, `spec.weights.claimName: null, pod.initContainers: [{name: gangway-weights, image: busybox}]`),
+		harm: doesNotRun, because: "Duplicate value",
+		advice: ways{`rename your container`: `pod.initContainers.0.name: prepare`},
+	},
+	{
 		rule: "weights-volume", given: given(modelServing, weights, `pod.volumes: [{name: gangway-weights, emptyDir: {}}]`), harm: doesNotRun, because: "gangway-weights",
 		advice: ways{`rename your volume`: `pod.volumes.0.name: scratch`},
 	},
@@ -82,6 +107,15 @@ var weightsEntries = []entry{
 		advice: ways{`name the model only in modelPath, and remove weights.model`: `spec.weights.model: null`},
 	},
 }
+
+const weightsOnNodes = `spec.weights.claimName: null, spec.weights.hostPath: /mnt/models`
+
+var ignoresHostPath = inEachPod(func(w *world, pod *corev1.Pod) error {
+	if w.value("spec.weights.hostPath") != nil && !slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.HostPath != nil }) {
+		return errors.New("the Pod has no folder of the node")
+	}
+	return nil
+})
 
 func downloadsOtherRevision(revision string) harm {
 	return func(w *world) error {

@@ -47,6 +47,8 @@ type settings struct {
 	IgnoredPlugins bool
 	// DryRuns lets admission ask the API server about the first Pod template, which takes time.
 	DryRuns bool
+	// EnforcesBaseline gives the namespace that Pod Security Standard.
+	EnforcesBaseline bool
 	// GatewayReadsBodies and ClientsSendHeader are how a Gateway of another implementation can learn the model of a request.
 	GatewayReadsBodies, ClientsSendHeader bool
 	// Variables are what containers get from a ConfigMap or a Secret, and ConfigFile are the flags in a file for --config.
@@ -56,6 +58,8 @@ type settings struct {
 
 const (
 	namespace = "team"
+	// baselineNamespace stands for it in the API server, for EnforcesBaseline.
+	baselineNamespace = "team-baseline"
 
 	emptyCluster = `
 		cluster: {volcanoActions: "enqueue, allocate, preempt, backfill", volcanoPlugins: [priority, gang, network-topology-aware]},

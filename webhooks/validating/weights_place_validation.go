@@ -1,0 +1,78 @@
+package validating
+
+import (
+	"path"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+var (
+	ruleWeightsPlace = newRule(Rule{
+		ID: "weights-place", Effect: Rejects, Field: "spec.weights.hostPath",
+		Requirement: "the files are either on a claim or on the nodes",
+		Example:     "claimName: models with hostPath: /mnt/models",
+		Fix:         "remove claimName or hostPath",
+	})
+	ruleWeightsHostPath = newRule(Rule{
+		ID: "weights-host-path", Effect: Rejects, Field: "spec.weights.hostPath",
+		Requirement: `must be an absolute path without ".." or ":", of a folder that is only for models`,
+		Example:     "hostPath: /mnt/../etc, or /var",
+		Fix:         "use for example /mnt/models or /var/lib/gangway",
+	})
+	warnWeightsPodSecurity = newRule(Rule{
+		ID: "weights-pod-security", Effect: Warns, Field: "spec.weights.hostPath",
+		Requirement: "the Pod Security Standard of the namespace forbids hostPath volumes, so no Pod with these weights can be created",
+		Example:     "hostPath in a namespace that enforces baseline or restricted",
+		Fix:         "remove hostPath, use claimName instead, or label the namespace with pod-security.kubernetes.io/enforce=privileged",
+	})
+)
+
+var (
+	// systemParents have folders of the system in them. A Pod mounts the folder that has the name of its namespace, and a
+	// namespace can be named "etc" or "kubelet".
+	systemParents = []string{"/", "/dev", "/home", "/opt", "/root", "/run", "/usr", "/usr/local", "/var", "/var/lib", "/var/lib/kubelet", "/var/log", "/var/run"}
+	systemTrees   = []string{"/bin", "/boot", "/etc", "/lib", "/proc", "/sbin", "/sys", "/usr/bin", "/usr/lib", "/usr/sbin", "/var/lib/kubelet/pods"}
+
+	notInHostPath = regexp.MustCompile(`[\p{C}:\\]|/\.\.(/|$)|^[^/]|\s$`)
+)
+
+// validateWeightsPlace checks where the files go.
+func validateWeightsPlace(w *workloadv1alpha1.WeightsSpec) (errs field.ErrorList) {
+	if w.ClaimName != "" && !isObjectName(w.ClaimName) {
+		errs = append(errs, ruleClaimName.invalid(weightsPath.Child("claimName"), withoutCredentials(w.ClaimName), "%s", ruleClaimName.Fix))
+	}
+	at, shown := weightsPath.Child("hostPath"), withoutCredentials(w.HostPath)
+	switch {
+	case w.HostPath == "":
+	case w.ClaimName != "":
+		errs = append(errs, ruleWeightsPlace.invalid(at, shown, "%s", ruleWeightsPlace.Fix))
+	case notInHostPath.MatchString(w.HostPath) || isSystemFolder(w.HostPath):
+		errs = append(errs, ruleWeightsHostPath.invalid(at, shown, "%s", ruleWeightsHostPath.Fix))
+	}
+	return errs
+}
+
+func isSystemFolder(folder string) bool {
+	hasFolder := func(tree string) bool { return isBelow(tree, folder) }
+	return slices.Contains(systemParents, path.Clean(folder)) || slices.ContainsFunc(systemTrees, hasFolder)
+}
+
+// podSecurityWarnings names the field for a rejection that speaks only of a volume that the user never wrote. The API server
+// is asked, and not the namespace's label, because a cluster can have a default and exemptions.
+func podSecurityWarnings(w *workloadv1alpha1.WeightsSpec, results []PodTemplateResult) []Warning {
+	forbidsVolume := func(r PodTemplateResult) bool {
+		return strings.Contains(r.Rejection, "violates PodSecurity") && strings.Contains(r.Rejection, strconv.Quote(weightsmount.ClaimVolume)) &&
+			strings.Contains(r.Rejection, "hostPath")
+	}
+	if w.HostPath == "" || !slices.ContainsFunc(results, forbidsVolume) {
+		return nil
+	}
+	return []Warning{warnWeightsPodSecurity.warn(weightsPath.Child("hostPath"), "%s", warnWeightsPodSecurity.Fix)}
+}
