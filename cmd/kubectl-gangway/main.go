@@ -16,13 +16,14 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/change"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gateway"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/status"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/why"
 	"github.com/gangway-serving/gangway/internal/command"
 )
 
-const long = `Show what Gangway does with your models, and why, and change them.
+const long = `Serve models, show what Gangway does with them and why, and change them.
 
 Objects are named as in kubectl: ms/NAME is a ModelServing, and vllm/NAME is a VLLMService. The flags of kubectl for the
 cluster are accepted too; kubectl options prints them.`
@@ -56,6 +57,7 @@ func newCommand(o *cli.Options) *cobra.Command {
 	cmd.SetErr(o.ErrOut)
 	o.AddFlags(cmd)
 	cmd.AddCommand(
+		serve.NewCommand(o),
 		status.NewCommand(o),
 		why.NewCommand(o),
 		preview.NewCommand(o),

@@ -7,6 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/internal/gateway/implementations"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -34,13 +35,6 @@ var (
 // gatewayDuration is the format of the Gateway API.
 var gatewayDuration = regexp.MustCompile(`^(\d{1,5}(h|m|s|ms)){1,4}$`)
 
-// keepsEnvoyTimeout has the controllers that leave the timeout of a route at the default of Envoy.
-var keepsEnvoyTimeout = map[gatewayv1.GatewayController]bool{
-	"gateway.envoyproxy.io/gatewayclass-controller": true,
-	"kgateway.dev/kgateway":                         true,
-	"projectcontour.io/gateway-controller":          true,
-}
-
 func validateTimeouts(t *gatewayv1.HTTPRouteTimeouts, path *field.Path) (errs field.ErrorList) {
 	if t == nil {
 		return nil
@@ -62,7 +56,7 @@ func validateTimeouts(t *gatewayv1.HTTPRouteTimeouts, path *field.Path) (errs fi
 }
 
 func timeoutWarnings(in route.Input, s ClusterState, path *field.Path) []Warning {
-	if !keepsEnvoyTimeout[s.ControllerName] || in.Timeouts != nil && in.Timeouts.Request != nil {
+	if !implementations.KeepsEnvoyTimeout(s.ControllerName) || in.Timeouts != nil && in.Timeouts.Request != nil {
 		return nil
 	}
 	return []Warning{warnDefaultTimeout.warn(path.Child("timeouts", "request"), "%s", warnDefaultTimeout.Fix)}

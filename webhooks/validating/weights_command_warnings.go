@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
@@ -90,7 +91,7 @@ func remoteModel(command commandline.Command, downloaded string, isOffline bool)
 }
 
 // isRepository requires an owner, because a single word is more often a mode or a folder.
-func isRepository(text string) bool { return strings.Contains(text, "/") && isHubName(text) }
+func isRepository(text string) bool { return strings.Contains(text, "/") && download.IsHubName(text) }
 
 func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Command, path *field.Path) []Warning {
 	var warnings []Warning

@@ -9,6 +9,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
+	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
 )
 
@@ -22,7 +23,6 @@ var ruleWeightsModel = newRule(Rule{
 const hubNameForm = "use OWNER/NAME: each has at most 96 letters, digits, '_', '-' and '.', with no '-' or '.' at its ends and no '--' or '..'"
 
 var (
-	hubName = regexp.MustCompile(`^(\w([-.\w]{0,94}\w)?/)?\w([-.\w]{0,94}\w)?$`)
 	// hubAddress matches what precedes the name in a URL of the hub or of a mirror, and in the spellings of other tools.
 	hubAddress = regexp.MustCompile(`(?i)^(hf://(models/)?|https?://[^/]+/|([^/@]+@|www\.)?(huggingface|hf)\.co[/:])`)
 	// registryAddress matches the start of an image: a scheme, or a host with a dot or a port before two more parts or a tag.
@@ -31,18 +31,13 @@ var (
 	objectStorage = regexp.MustCompile(`(?i)^(s3|gs|az)://`)
 )
 
-// isHubName has the rules of validate_repo_id in Hugging Face's client. Such a name cannot leave its folder on the volume.
-func isHubName(name string) bool {
-	return hubName.MatchString(name) && !strings.Contains(name, "--") && !strings.Contains(name, "..") && !strings.HasSuffix(name, ".git")
-}
-
 func validateWeightsModel(model string, path *field.Path) field.ErrorList {
 	switch {
 	case model == "":
 		return field.ErrorList{ruleWeightsModel.required(path, "add it")}
 	case hubToken.MatchString(model):
 		return field.ErrorList{ruleWeightsModel.invalid(path, field.OmitValueType{}, "%s", tokenFix)}
-	case isHubName(model):
+	case download.IsHubName(model):
 		return nil
 	}
 	shown := withoutCredentials(model)
@@ -111,7 +106,7 @@ func referenceFix(reference string) string {
 		return "name a model, and not a dataset or a Space"
 	}
 	parts := referenceParts(reference)
-	if !isHubName(parts["name"]) {
+	if !download.IsHubName(parts["name"]) {
 		return hubNameForm
 	}
 	fix := fmt.Sprintf("use %q", parts["name"])

@@ -10,6 +10,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
@@ -88,7 +89,7 @@ func vllmServiceWeightsWarnings(s *aiinfrav1alpha1.VLLMServiceSpec, state Cluste
 	}
 	w, engine := withDefaultModel(s), &corev1.Container{Args: s.ExtraArgs, Env: s.Env}
 	warnings := slices.Concat(state.WeightsClaim, podSecurityWarnings(w, state.PodTemplates), patternWarnings(w), weightsCommandWarnings(w, engine, spec.Child("extraArgs")))
-	if s.ModelPath != w.Model && s.ModelPath != "$(MODEL_PATH)" && isHubName(w.Model) {
+	if s.ModelPath != w.Model && s.ModelPath != "$(MODEL_PATH)" && download.IsHubName(w.Model) {
 		warnings = append(warnings, warnModelPathIgnored.warn(spec.Child("modelPath"), "%s", warnModelPathIgnored.Fix))
 	}
 	return warnings

@@ -1,0 +1,165 @@
+package serve
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
+)
+
+// apply writes nothing until it knows that the model is accepted.
+func (r *runner) apply(ctx context.Context, d decision) error {
+	secret, err := r.secretToWrite(ctx, d.Choices)
+	if err != nil {
+		return err
+	}
+	before, after, err := r.writeModel(ctx, d, client.NewDryRunClient(r.client))
+	if err != nil {
+		return err
+	}
+	name, outcome := cli.ModelServing.Argument(d.Name), "created"
+	var changes []fields.Change
+	if before != nil {
+		changes, outcome = fields.Compare("spec", specOf(before), specOf(after)), "unchanged"
+	}
+	if len(changes) > 0 && !r.overwrite {
+		return fmt.Errorf("%s exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
+	}
+
+	r.printChoices(d.Choices)
+	r.printNotes(d.Notes)
+	if len(changes) > 0 {
+		outcome = "configured"
+		if err := r.printPlan(ctx, before, after); err != nil {
+			return err
+		}
+	}
+	if secret != nil {
+		if err := createOrUpdate(ctx, r.client, secret); err != nil {
+			return fmt.Errorf("write the Secret %q: %w", secret.Name, err)
+		}
+		fmt.Fprintf(r.Out, "secret/%s has your token\n", secret.Name)
+	}
+	if before == nil {
+		err = r.client.Create(ctx, withManifest(d.object, d), strict)
+	} else if len(changes) > 0 {
+		_, _, err = r.writeModel(ctx, d, r.client)
+	}
+	if err != nil {
+		return fmt.Errorf("write %s: %w", name, err)
+	}
+	fmt.Fprintln(r.Out, name, outcome)
+	return nil
+}
+
+// strict keeps an earlier release of Gangway from dropping a field in silence.
+const strict = client.FieldValidation(metav1.FieldValidationStrict)
+
+// writeModel creates the model, or replaces its whole spec. A merge would leave parts of another model in it. before is nil for
+// a new one.
+func (r *runner) writeModel(ctx context.Context, d decision, c client.Client) (before, after *workloadv1alpha1.ModelServing, err error) {
+	// Each write of the status causes a conflict.
+	err = retry.RetryOnConflict(retry.DefaultBackoff, func() error {
+		before = &workloadv1alpha1.ModelServing{}
+		switch err := c.Get(ctx, client.ObjectKeyFromObject(d.object), before); {
+		case apierrors.IsNotFound(err):
+			before, after = nil, withManifest(d.object, d)
+			return c.Create(ctx, after, strict)
+		case err != nil:
+			return err
+		case before.DeletionTimestamp != nil:
+			return fmt.Errorf("%s is being deleted: wait until it is gone, or add --name", cli.ModelServing.Argument(d.Name))
+		}
+		after = withManifest(before, d)
+		return c.Update(ctx, after, strict)
+	})
+	return before, after, err
+}
+
+// withManifest returns a copy of a model with the spec of the manifest. It has kubectl's record of that, so that a later
+// kubectl apply of an edited manifest also removes fields.
+func withManifest(ms *workloadv1alpha1.ModelServing, d decision) *workloadv1alpha1.ModelServing {
+	result := ms.DeepCopy()
+	result.Spec = *d.object.Spec.DeepCopy()
+	if d.Replicas == nil {
+		result.Spec.Replicas = ms.Spec.Replicas // An autoscaler or the user has set them.
+	}
+	record, _ := yaml.YAMLToJSON(d.manifest) // The object was read from it.
+	metav1.SetMetaDataAnnotation(&result.ObjectMeta, corev1.LastAppliedConfigAnnotation, string(record)+"\n")
+	return result
+}
+
+func createOrUpdate(ctx context.Context, c client.Client, obj client.Object) error {
+	if obj.GetResourceVersion() == "" {
+		return c.Create(ctx, obj)
+	}
+	return c.Update(ctx, obj)
+}
+
+func specOf(ms *workloadv1alpha1.ModelServing) map[string]any {
+	spec, _ := runtime.DefaultUnstructuredConverter.ToUnstructured(&ms.Spec) // It came from JSON.
+	return spec
+}
+
+func describe(changes []fields.Change) string {
+	var paths []string
+	for _, change := range changes {
+		paths = append(paths, change.Field)
+	}
+	return cli.Shorten(paths, 3)
+}
+
+// printPlan runs kubectl gangway plan.
+func (r *runner) printPlan(ctx context.Context, before, after *workloadv1alpha1.ModelServing) error {
+	input, err := json.Marshal(map[string]any{
+		"apiVersion": workloadv1alpha1.GroupVersion.String(), "kind": workloadv1alpha1.ModelServingKind,
+		"metadata": metav1.ObjectMeta{Namespace: after.Namespace, Name: after.Name, Labels: after.Labels},
+		"spec":     withRemovals(specOf(after), specOf(before)),
+	})
+	if err != nil {
+		return fmt.Errorf("encode the model: %w", err)
+	}
+	options := *r.Options
+	options.In = bytes.NewReader(input)
+	err = runCommand(ctx, preview.NewCommand(&options), "--filename=-")
+	if _, isChange := errors.AsType[cli.ExitCode](err); isChange {
+		return nil
+	}
+	return err
+}
+
+// withRemovals sets the members that only the earlier value has to null, with which kubectl apply removes them.
+func withRemovals(value, earlier map[string]any) map[string]any {
+	for key := range earlier {
+		inner, isObject := value[key].(map[string]any)
+		earlierInner, _ := earlier[key].(map[string]any)
+		if isObject {
+			withRemovals(inner, earlierInner)
+		} else if _, exists := value[key]; !exists {
+			value[key] = nil
+		}
+	}
+	return value
+}
+
+// runCommand runs another command of the plugin.
+func runCommand(ctx context.Context, cmd *cobra.Command, args ...string) error {
+	cmd.SilenceErrors, cmd.SilenceUsage = true, true
+	cmd.SetArgs(args)
+	return cmd.ExecuteContext(ctx)
+}

@@ -1,0 +1,186 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+const qwen = "Qwen/Qwen3-8B"
+
+// model waits until the ModelServing for qwen exists.
+func (w *world) model() *workloadv1alpha1.ModelServing {
+	w.Helper()
+	ms := &workloadv1alpha1.ModelServing{}
+	gangwaytesting.Eventually(w, "the model exists", func(ctx context.Context) error {
+		return server.Client.Get(ctx, client.ObjectKey{Namespace: w.namespace, Name: "qwen3-8b"}, ms)
+	})
+	return ms
+}
+
+// report writes conditions, each as TYPE/REASON/MESSAGE. Only the reason AllGroupsAvailable is True.
+func (w *world) report(conditions ...string) {
+	w.Helper()
+	ms := w.model()
+	ms.Status.ObservedGeneration, ms.Status.Address, ms.Status.Conditions = ms.Generation, "http://"+ms.Spec.GatewayRef.Host, nil
+	for _, text := range conditions {
+		parts := strings.SplitN(text, "/", 3)
+		c := metav1.Condition{Type: parts[0], Status: metav1.ConditionFalse, Reason: parts[1], Message: parts[2]}
+		if c.Reason == workloadv1alpha1.ReasonAllGroupsAvailable {
+			c.Status = metav1.ConditionTrue
+		}
+		meta.SetStatusCondition(&ms.Status.Conditions, c)
+	}
+	w.must(server.Client.Status().Update(w.Context(), ms))
+}
+
+func (c *call) await(text string) {
+	c.Helper()
+	gangwaytesting.Eventually(c, "the output has "+text, func(context.Context) error {
+		if !strings.Contains(c.stdout.String(), text) {
+			return errors.New(c.stdout.String() + c.stderr.String())
+		}
+		return nil
+	})
+}
+
+func TestServeFollowsTheModelUntilItAnswers(t *testing.T) {
+	w := newWorld(t)
+	c := w.start(t.Context(), qwen)
+	w.report("Ready/WeightsPending/45% of \x1b[31m16 GB")
+	c.await("Downloading  45% of  [31m16 GB\n")
+	w.report("Ready/WeightsFailed/the hub is down", "WeightsReady/HubUnavailable/the hub is down")
+	c.await("the hub is down\n")
+	w.report("Ready/AllGroupsAvailable/1 of 1")
+	c.succeeds("ms/qwen3-8b created\n", "hermes for tools, qwen3 for reasoning",
+		"kubectl port-forward service/llm-gangway 8080:80 -n "+w.namespace,
+		"curl http://llm."+w.namespace+".internal/v1/chat/completions --retry 3 --retry-connrefused --connect-to ::localhost:8080",
+	).lacks("API_KEY")
+}
+
+func TestWaitingEnds(t *testing.T) {
+	w := newWorld(t)
+	ctx, interrupt := context.WithCancel(t.Context())
+	c := w.start(ctx, qwen)
+	c.await("Waiting")
+	version := w.model().ResourceVersion
+	interrupt()
+	c.endsWith(130, "stays as it is", "kubectl gangway status ms/qwen3-8b --watch -n "+w.namespace, "kubectl delete ms/qwen3-8b")
+	w.must(gangwaytesting.Equal(version, w.model().ResourceVersion))
+
+	w.serve(qwen, "--timeout=1ns").fails("Gangway has not processed the model yet")
+	for _, conditions := range [][]string{
+		{"Ready/CrashLooping/the cause"},
+		{"Ready/WeightsFailed/the cause", "WeightsReady/ModelGated/the cause"},
+		{"Ready/RouteNotReady/the cause", "RouteReady/HostConflict/the cause"},
+	} {
+		w.report(conditions...)
+		w.serve(qwen).fails("is not Ready: the cause", "kubectl gangway why ms/qwen3-8b")
+	}
+
+	w.report("Ready/PodsNotReady/loads")
+	c = w.start(t.Context(), qwen)
+	c.await("Loading")
+	w.must(server.Client.Delete(t.Context(), w.model()))
+	c.fails("was deleted")
+}
+
+func TestSecondRun(t *testing.T) {
+	w := newWorld(t)
+	w.serve(qwen, "--wait=false").succeeds("created", "To follow it")
+	patch := func(spec string) {
+		w.must(server.Client.Patch(t.Context(), w.model(), client.RawPatch(types.MergePatchType, []byte(`{"spec": `+spec+`}`))))
+	}
+	patch(`{"replicas": 3}`)
+	version := w.model().ResourceVersion
+	w.serve(qwen, "--wait=false").succeeds("ms/qwen3-8b unchanged")
+	w.serve(qwen, "--wait=false", "--context-length=8192").fails("differs in spec.template.roles[server]", "--overwrite")
+	w.must(gangwaytesting.Equal(version, w.model().ResourceVersion))
+
+	patch(`{"gatewayRef": {"aliases": ["chat"]}}`)
+	w.serve(qwen, "--wait=false", "--context-length=8192", "--overwrite").succeeds("--max-model-len=8192", "spec.gatewayRef.aliases", "ms/qwen3-8b configured")
+	ms := w.model()
+	if ms.Spec.GatewayRef.Aliases != nil || *ms.Spec.Replicas != 3 || engineOf(ms).Args[0] != "--max-model-len=8192" {
+		t.Errorf("want the new spec with 3 replicas, got %+v", ms.Spec)
+	}
+}
+
+func TestTokenIsStoredOnlyOnRequest(t *testing.T) {
+	const llama = "meta-llama/Llama-3.1-8B-Instruct"
+	w := newWorld(t)
+	t.Setenv("HF_TOKEN", token)
+	stored := func() string {
+		var secrets corev1.SecretList
+		w.must(server.Client.List(t.Context(), &secrets, client.InNamespace(w.namespace)))
+		text := ""
+		for _, s := range secrets.Items {
+			text += fmt.Sprintf("%s %s", s.Name, s.Data)
+		}
+		return text
+	}
+	w.serve(llama, "--wait=false").fails("add --store-token, or run kubectl create secret generic hugging-face")
+	w.serve(llama, "--store-token", "--dry-run").succeeds("secretName: hugging-face")
+	w.must(gangwaytesting.Equal("", stored()))
+
+	w.serve(llama, "--wait=false", "--store-token").succeeds("secret/hugging-face has your token", "created")
+	w.must(gangwaytesting.Equal(fmt.Sprintf("hugging-face map[HF_ENDPOINT:%s HF_TOKEN:%s]", w.hubURL, token), stored()))
+	w.serve(llama, "--wait=false", "--store-token").succeeds("unchanged").lacks("has your token")
+	w.serve(llama, "--wait=false").succeeds("unchanged")
+
+	t.Setenv("HF_TOKEN", "another-token")
+	w.serve(llama, "--dry-run").fails("accept its terms")
+	w.serve(qwen, "--wait=false", "--store-token").fails("has other credentials")
+
+	t.Setenv("HF_ENDPOINT", strings.Replace(w.hubURL, "//", "//user:secret-word@", 1))
+	w.serve(qwen, "--dry-run").succeeds(`--from-literal=HF_ENDPOINT="$HF_ENDPOINT"`, "secretName:").lacks("secret-word", "name: HF_ENDPOINT")
+}
+
+func TestPublicGatewayNeedsKeys(t *testing.T) {
+	w := newWorld(t)
+	w.create(`
+apiVersion: v1
+kind: Service
+metadata: {name: public, labels: {gateway.networking.k8s.io/gateway-name: llm}}
+spec: {type: LoadBalancer, ports: [{port: 80}]}`)
+	w.serve(qwen).fails("its Service has the type LoadBalancer", "--allow-unauthenticated")
+	w.serve(qwen, "--dry-run", "--allow-unauthenticated").succeeds("as you have allowed")
+	w.create(`
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {name: clients}
+spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}], apiKeys: {secret: api-keys}}`)
+	c := w.start(t.Context(), qwen)
+	w.report("Ready/AllGroupsAvailable/1 of 1")
+	c.succeeds("Secret "+w.namespace+"/api-keys", `-H "Authorization: Bearer $API_KEY"`)
+}
+
+func TestUserOfOneNamespace(t *testing.T) {
+	w := newWorld(t)
+	w.create(`
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: team}
+rules: [{apiGroups: ["*"], resources: [modelservings, gateways, services], verbs: ["*"]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: team}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: team}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: jane}]`)
+	gangwaytesting.Eventually(t, "the role is in effect", func(context.Context) error {
+		return gangwaytesting.Equal(0, w.serve(qwen, "--as=jane", "--cpu", "--dry-run").code)
+	})
+	w.serve(qwen, "--as=jane").fails("you may not list the nodes", "--gpu-memory=80Gi")
+	w.serve(qwen, "--as=jane", "--gpu-memory=80GB", "--wait=false").succeeds("1 GPU with 80 GiB", "assumes nodes with", "created")
+}

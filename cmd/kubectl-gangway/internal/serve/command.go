@@ -1,0 +1,207 @@
+// Package serve implements kubectl gangway serve, which turns the name of a model into a ModelServing that answers.
+//
+// It reads the hub and the cluster once, chooses without further reads, writes the manifest, applies it, and follows its
+// status. No controller knows of this command: all that it decides is in the manifest.
+package serve
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+const long = `Serve a model from Hugging Face, and print a request that it answers.
+
+The command reads the model's metadata, and the GPUs, Gateways and schedulers of the cluster. From these it writes an
+ordinary ModelServing: the number of GPUs, the parsers for tools and reasoning, the image and the route. Each choice has a
+flag, and the arguments after -- go to the engine.
+
+MODEL is OWNER/NAME, or the URL of its page. HF_TOKEN and HF_ENDPOINT work as with Hugging Face's own tools.`
+
+const examples = `  kubectl gangway serve Qwen/Qwen3-8B
+
+  # Print the manifest, with the reason for each choice
+  kubectl gangway serve Qwen/Qwen3-8B --dry-run > qwen.yaml
+
+  # Without a GPU
+  kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu
+
+  # Keep the weights on the nodes, and give the engine a flag
+  kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8`
+
+// runner runs the command once.
+type runner struct {
+	*cli.Options
+	wish                                manifest.Wish
+	task, revision                      string
+	dryRun, overwrite, storeToken, wait bool
+	timeout                             time.Duration
+
+	hub    *hub.Hub
+	client client.Client
+}
+
+// NewCommand returns the command.
+func NewCommand(o *cli.Options) *cobra.Command {
+	r := &runner{Options: o}
+	cmd := &cobra.Command{
+		Use:     "serve MODEL [flags] [-- ENGINE_FLAGS]",
+		Short:   "Serve a model from Hugging Face",
+		Long:    long,
+		Example: examples,
+		Args: func(cmd *cobra.Command, args []string) error {
+			own, _ := splitAtDash(cmd, args)
+			return cli.Arguments(1, "MODEL")(cmd, own)
+		},
+		ValidArgsFunction: cobra.NoFileCompletions,
+	}
+	readFlags := r.addFlags(cmd)
+	cmd.RunE = func(cmd *cobra.Command, args []string) error {
+		_, r.wish.EngineArgs = splitAtDash(cmd, args)
+		if err := readFlags(); err != nil {
+			return err
+		}
+		return r.run(cmd.Context(), args[0])
+	}
+	return cmd
+}
+
+func splitAtDash(cmd *cobra.Command, args []string) (own, ofEngine []string) {
+	if dash := cmd.ArgsLenAtDash(); dash >= 0 {
+		return args[:dash], args[dash:]
+	}
+	return args, nil
+}
+
+func (r *runner) run(ctx context.Context, argument string) error {
+	d, err := r.decide(ctx, argument)
+	if ctx.Err() != nil {
+		fmt.Fprintln(r.ErrOut, "Interrupted. Nothing was changed.")
+		return interrupted
+	}
+	if err != nil {
+		return err
+	}
+	if r.dryRun {
+		r.printNotes(d.Notes)
+		_, err := r.Out.Write(d.manifest)
+		return err
+	}
+	if err := r.apply(ctx, d); err != nil {
+		return err
+	}
+	if !r.wait {
+		fmt.Fprintln(r.Out, r.howToGoOn(d.object))
+		return nil
+	}
+	ready, err := r.follow(ctx, d.object)
+	if err != nil {
+		return err
+	}
+	r.printRequest(ctx, d.Choices, ready.Status.Address)
+	return nil
+}
+
+// decision is what serve wants the cluster to have.
+type decision struct {
+	*manifest.Choices
+	manifest []byte
+	// object is read from the manifest.
+	object *workloadv1alpha1.ModelServing
+}
+
+// decide changes nothing.
+func (r *runner) decide(ctx context.Context, argument string) (decision, error) {
+	m, err := r.readModel(ctx, argument)
+	if err != nil {
+		return decision{}, err
+	}
+	cluster, err := r.readCluster(ctx)
+	if err != nil {
+		return decision{}, err
+	}
+	return r.choose(m, cluster)
+}
+
+// choose reads nothing.
+func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, error) {
+	wish, err := r.withAccess(m)
+	if err != nil {
+		return decision{}, err
+	}
+	d := decision{object: &workloadv1alpha1.ModelServing{}}
+	d.Choices, err = manifest.Choose(m, cluster, wish)
+	if err != nil {
+		return decision{}, err
+	}
+	if r.dryRun && d.Secret != "" {
+		d.Notes = append(d.Notes, "the download needs a Secret: "+r.secretCommand(d.Choices))
+	}
+	d.manifest, err = d.YAML()
+	if err != nil {
+		return decision{}, err
+	}
+	if err := yaml.UnmarshalStrict(d.manifest, d.object); err != nil {
+		return decision{}, fmt.Errorf("read the manifest: %w", err)
+	}
+	// Admission's own rules judge the names and paths in the flags, also for a dry run of a user who may only read.
+	if errs, _ := admission.ModelServing(d.object, nil, route.Input{}, cluster.HasVolcano); len(errs) > 0 {
+		return decision{}, fmt.Errorf("the flags give an invalid model: %s", manifest.Printable(errs.ToAggregate().Error()))
+	}
+	return d, nil
+}
+
+func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model, err error) {
+	r.hub, err = hub.FromEnvironment()
+	if err != nil {
+		return nil, err
+	}
+	name, err := r.hub.ParseName(argument)
+	if err != nil {
+		return nil, err
+	}
+	name.Revision = cmp.Or(r.revision, name.Revision)
+	repository, err := r.hub.Read(ctx, name)
+	if err != nil {
+		return nil, err
+	}
+	return model.Describe(repository, model.Task(r.task))
+}
+
+func (r *runner) printNotes(notes []string) {
+	for _, note := range notes {
+		fmt.Fprintln(r.ErrOut, "note:", manifest.Printable(note))
+	}
+}
+
+// kubectl returns a command line that reaches the same cluster and a namespace.
+func (r *runner) kubectl(namespace string, args ...string) string {
+	words := append([]string{"kubectl"}, args...)
+	if own, isFlag, _ := r.Config.ToRawKubeConfigLoader().Namespace(); isFlag || namespace != own {
+		words = append(words, "-n", namespace)
+	}
+	if path := *r.Config.KubeConfig; path != "" {
+		words = append(words, "--kubeconfig="+path)
+	}
+	if name := *r.Config.Context; name != "" {
+		words = append(words, "--context="+name)
+	}
+	for i, word := range words {
+		words[i] = shellWord(word)
+	}
+	return strings.Join(words, " ")
+}

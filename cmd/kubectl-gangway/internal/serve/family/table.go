@@ -1,0 +1,213 @@
+package family
+
+// What several rows share.
+var (
+	deepSeekV3 = ofType("deepseek_v3", "deepseek_v32")
+	kimi       = either(has("<|tool_calls_section_begin|>"), ofType("kimi_k2*"))
+	mistral    = either(has("[TOOL_CALLS]"), mistralTokenizer)
+	// xmlCalls are written as <function=NAME><parameter=KEY>, and jsonCalls as JSON in <tool_call>.
+	xmlCalls  = has("<function=", "<parameter=")
+	jsonCalls = either(all(has("<tool_call>"), not(has("<arg_key>"))), all(noTemplate, ofType("qwen2", "qwen3*")))
+)
+
+// Table has the parsers of the makers' recipes and of the engines' documentation. The first row that includes a model counts,
+// so a special case stands before the general one.
+var Table = []Family{
+	{
+		Name: "gpt-oss", includes: ofType("gpt_oss"),
+		VLLM: Parsers{Tools: "openai"}, SGLang: Parsers{"gpt-oss", "gpt-oss"}, // vLLM selects its reasoning parser itself.
+		Note: "gpt-oss fetches its vocabulary from openaipublic.blob.core.windows.net at each start; without access to that, " +
+			"mount a copy and set TIKTOKEN_ENCODINGS_BASE",
+	},
+
+	{
+		Name: "Kimi K3", includes: ofType("kimi_k3*"),
+		VLLM: Parsers{"kimi_k3", "kimi_k3"}, SGLang: Parsers{"kimi_k3", "kimi_k3"},
+	},
+	{
+		Name: "Kimi K2 with thinking", includes: all(kimi, either(has("<think>"), named("thinking"), ofType("kimi_k25"))),
+		VLLM: Parsers{"kimi_k2", "kimi_k2"}, SGLang: Parsers{"kimi_k2", "kimi_k2"},
+	},
+	{
+		Name: "Kimi K2", includes: kimi,
+		VLLM: Parsers{Tools: "kimi_k2"}, SGLang: Parsers{Tools: "kimi_k2"},
+	},
+
+	{
+		Name: "DeepSeek V4.1", includes: ofType("deepseek_v41*"),
+		VLLM: Parsers{"deepseek_v41", "deepseek_v41"}, SGLang: Parsers{"deepseekv41", "deepseek-v41"},
+	},
+	{
+		Name: "DeepSeek V4", includes: ofType("deepseek_v4*"),
+		VLLM: Parsers{"deepseek_v4", "deepseek_v4"}, SGLang: Parsers{"deepseekv4", "deepseek-v4"},
+	},
+	{
+		// V3.2-Exp has the same type, and the template of V3.1.
+		Name: "DeepSeek V3.2", includes: all(ofType("deepseek_v32"), not(has("<｜tool▁sep｜>")), not(named("-exp"))),
+		VLLM: Parsers{"deepseek_v32", "deepseek_v3"}, SGLang: Parsers{"deepseekv32", "deepseek-v3"},
+	},
+	{
+		// Earlier versions have no switch for thinking, and put the arguments of a call into a block of code.
+		Name: "DeepSeek V3.1", includes: all(deepSeekV3, either(all(has("thinking"), not(has("```json"))), named("v3.1", "v3.2"))),
+		VLLM: Parsers{"deepseek_v31", "deepseek_v3"}, SGLang: Parsers{"deepseekv31", "deepseek-v3"},
+		VLLMTemplate: "tool_chat_template_deepseekv31.jinja",
+	},
+	{
+		Name: "DeepSeek R1", includes: all(deepSeekV3, either(has("<｜Assistant｜>", "</think>"), named("r1"))),
+		VLLM: Parsers{"deepseek_v3", "deepseek_r1"}, SGLang: Parsers{"deepseekv3", "deepseek-r1"},
+		VLLMTemplate: "tool_chat_template_deepseekr1.jinja",
+	},
+	{
+		Name: "DeepSeek V3", includes: all(deepSeekV3, either(has("<｜tool▁sep｜>"), named("deepseek"))),
+		VLLM: Parsers{Tools: "deepseek_v3"}, SGLang: Parsers{Tools: "deepseekv3"},
+		VLLMTemplate: "tool_chat_template_deepseekv3.jinja",
+	},
+	{
+		// They have the architecture of Qwen or Llama. Their template never shows the tools to the model.
+		Name: "the distills of DeepSeek R1", includes: either(has("<｜Assistant｜>", "</think>"), named("r1-distill", "r1-0528-qwen")),
+		VLLM: Parsers{Reasoning: "deepseek_r1"}, SGLang: Parsers{Reasoning: "deepseek-r1"},
+	},
+
+	{
+		Name: "MiniMax M3", includes: either(has("<mm:think>"), ofType("minimax_m3*")),
+		VLLM: Parsers{"minimax_m3", "minimax_m3"}, SGLang: Parsers{"minimax-m3", "minimax-m3"},
+	},
+	{
+		Name: "MiniMax M2", includes: either(has("<minimax:tool_call>"), ofType("minimax_m2")),
+		VLLM: Parsers{"minimax_m2", "minimax_m2_append_think"}, SGLang: Parsers{"minimax-m2", "minimax-append-think"},
+	},
+
+	{
+		// Unlike GLM-4.5, it writes no line breaks in a call.
+		Name:     "GLM-4.7 and GLM-5",
+		includes: either(has("[gMASK]", "'<tool_call>' + tc.name"), ofType("glm4_moe_lite", "glm_moe_dsa", "glm5*"), all(ofType("glm*"), named("glm-4.7"))),
+		VLLM:     Parsers{"glm47", "glm45"}, SGLang: Parsers{"glm47", "glm45"},
+	},
+	{
+		Name: "GLM-4.5", includes: either(has("[gMASK]", "<arg_key>"), ofType("glm4_moe", "glm4v_moe")),
+		VLLM: Parsers{"glm45", "glm45"}, SGLang: Parsers{"glm", "glm45"},
+	},
+
+	{
+		// The first Magistral has no tokens for thinking, and vLLM's parser does not start without them.
+		Name: "Mistral with reasoning", includes: all(mistralTokenizer, either(has("[THINK]"), named("magistral", "reasoning")), not(named("2506"))),
+		VLLM: Parsers{"mistral", "mistral"}, SGLang: Parsers{"mistral", "mistral"},
+	},
+	{
+		Name: "Mistral", includes: mistral,
+		VLLM: Parsers{Tools: "mistral"}, SGLang: Parsers{Tools: "mistral"},
+	},
+
+	{
+		Name: "Gemma 4", includes: ofType("gemma4*"),
+		VLLM: Parsers{"gemma4", "gemma4"}, SGLang: Parsers{"gemma4", "gemma4"},
+	},
+	{
+		Name: "FunctionGemma", includes: has("<start_function_call>"),
+		VLLM: Parsers{Tools: "functiongemma"}, VLLMTemplate: "tool_chat_template_functiongemma.jinja",
+	},
+	{
+		Name: "Seed-OSS", includes: either(has("<seed:tool_call>"), ofType("seed_oss")),
+		VLLM: Parsers{"seed_oss", "seed_oss"},
+	},
+	{
+		Name: "Step 3.5", includes: ofType("step3p5*", "step3p7*"),
+		VLLM: Parsers{"step3p5", "step3p5"}, SGLang: Parsers{"step3p5", "step3p5"},
+	},
+	{
+		Name: "Hunyuan A13B", includes: ofType("hunyuan_v1_moe"),
+		VLLM: Parsers{"hunyuan_a13b", "hunyuan_a13b"},
+	},
+	{
+		Name: "ERNIE 4.5 with thinking", includes: all(ofType("ernie4_5*"), has("<tool_call>", "<think>")),
+		VLLM: Parsers{"ernie45", "ernie45"},
+	},
+	{
+		Name: "LongCat", includes: has("<longcat_tool_call>"),
+		VLLM: Parsers{Tools: "longcat"},
+	},
+	{
+		Name: "Olmo 3 Think", includes: all(ofType("olmo3"), either(alwaysThinks, named("think"))),
+		VLLM: Parsers{"olmo3", "olmo3"},
+	},
+	{
+		Name: "Olmo 3", includes: ofType("olmo3"),
+		VLLM: Parsers{Tools: "olmo3"},
+	},
+	{
+		Name: "LFM2", includes: either(has("<|tool_call_start|>"), ofType("lfm2*")),
+		VLLM: Parsers{Tools: "lfm2"}, SGLang: Parsers{Tools: "lfm2"},
+	},
+	{
+		Name: "Apertus", includes: ofType("apertus"),
+		VLLM: Parsers{Tools: "apertus"}, SGLang: Parsers{Tools: "apertus2509"}, VLLMTemplate: "tool_chat_template_apertus.jinja",
+	},
+	{
+		Name: "InternLM 2", includes: ofType("internlm2"),
+		VLLM: Parsers{Tools: "internlm"}, VLLMTemplate: "tool_chat_template_internlm2_tool.jinja",
+	},
+	{
+		Name: "Phi-4-mini", includes: all(ofType("phi*"), has("<|tool|>")),
+		VLLM: Parsers{Tools: "phi4_mini_json"}, VLLMTemplate: "tool_chat_template_phi4_mini.jinja",
+	},
+
+	{
+		Name: "Granite with thinking", includes: all(xmlCalls, has("truncate_history_thinking", "defer_loading")),
+		VLLM:   Parsers{"granite_toolcall_parser", "granite_thinking_parser"},
+		SGLang: Parsers{"granite_toolcall_parser", "granite_thinking_parser"},
+	},
+	{
+		Name: "Nemotron 3", includes: all(xmlCalls, either(has("truncate_history_thinking"), ofType("nemotron*"))),
+		VLLM: Parsers{"qwen3_coder", "nemotron_v3"}, SGLang: Parsers{"qwen3_coder", "nemotron_3"},
+	},
+	{
+		Name: "Qwen4", includes: ofType("qwen4*"),
+		VLLM: Parsers{"qwen4", "qwen4"}, SGLang: Parsers{"qwen4", "qwen4"},
+	},
+	{
+		Name: "Qwen3.5", includes: either(all(xmlCalls, either(has("enable_thinking"), alwaysThinks)), all(noTemplate, ofType("qwen3_5*"))),
+		VLLM: Parsers{"qwen3_coder", "qwen3"}, SGLang: Parsers{"qwen3_coder", "qwen3"},
+	},
+	{
+		Name: "Qwen3-Coder", includes: either(xmlCalls, all(noTemplate, ofType("qwen3*"), named("coder"))),
+		VLLM: Parsers{Tools: "qwen3_coder"}, SGLang: Parsers{Tools: "qwen3_coder"},
+	},
+
+	{
+		Name: "Granite 4", includes: all(ofType("granite*"), jsonCalls),
+		VLLM: Parsers{Tools: "granite4"}, SGLang: Parsers{Tools: "hermes"},
+	},
+	{
+		Name: "Granite 3", includes: all(ofType("granite*"), has("tools")),
+		VLLM: Parsers{Tools: "granite"},
+	},
+	{
+		Name: "Qwen3 Thinking and QwQ", includes: all(jsonCalls, either(alwaysThinks, all(named("thinking", "qwq"), not(has("enable_thinking"))))),
+		VLLM: Parsers{"hermes", "deepseek_r1"}, SGLang: Parsers{"qwen", "deepseek-r1"},
+	},
+	{
+		Name: "Qwen3", includes: all(jsonCalls, either(has("enable_thinking"), all(noTemplate, ofType("qwen3*"), not(named("instruct"))))),
+		VLLM: Parsers{"hermes", "qwen3"}, SGLang: Parsers{"qwen", "qwen3"},
+	},
+	{
+		// They must not get the parser qwen3, which would take a whole answer without </think> for reasoning.
+		Name: "Qwen Instruct and Hermes", includes: jsonCalls,
+		VLLM: Parsers{Tools: "hermes"}, SGLang: Parsers{Tools: "qwen"},
+	},
+
+	{
+		Name: "Llama 4", includes: ofType("llama4*"),
+		VLLM: Parsers{Tools: "llama4_pythonic"}, SGLang: Parsers{Tools: "pythonic"},
+		VLLMTemplate: "tool_chat_template_llama4_pythonic.jinja",
+	},
+	{
+		Name:     "Llama 3.1 to 3.3",
+		includes: either(has("<|start_header_id|>", "ipython"), has("<|python_tag|>"), all(noTemplate, named("llama-3.1", "llama-3.2", "llama-3.3"))),
+		VLLM:     Parsers{Tools: "llama3_json"}, SGLang: Parsers{Tools: "llama3"},
+	},
+
+	{
+		Name: "models that always think", includes: alwaysThinks,
+		VLLM: Parsers{Reasoning: "deepseek_r1"}, SGLang: Parsers{Reasoning: "deepseek-r1"},
+	},
+}

@@ -1,0 +1,113 @@
+package serve
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/validation"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine"
+)
+
+// addFlags returns a function that completes and checks the wish, once the flags are parsed.
+func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
+	flags, w := cmd.Flags(), &r.wish
+	flags.SortFlags = false
+
+	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the manifest, and change nothing.")
+	flags.BoolVar(&r.overwrite, "overwrite", false, "Replace a model or a Secret of the same name that differs, and show the plan.")
+	flags.BoolVar(&r.wait, "wait", true, "Wait until the model is Ready.")
+	flags.DurationVar(&r.timeout, "timeout", 0, "How long to wait. Default: no limit.")
+
+	flags.StringVar(&w.Name, "name", "", "Name of the ModelServing. Default: from the model.")
+	flags.StringVar(&w.ServedName, "served-name", "", "The model in requests. Default: its name on the hub.")
+	flags.StringVar(&r.revision, "revision", "", "A branch, tag or commit of the model. Default: main.")
+	replicas := flags.Int32("replicas", 1, "Number of copies. A model that exists keeps its own.")
+	cli.AddChoiceFlag(cmd, &r.task, "task", "", "One of "+strings.Join(model.Tasks, ", ")+". Default: from the model's card.", model.Tasks...)
+
+	w.Engine = engine.VLLM.Name
+	cli.AddChoiceFlag(cmd, &w.Engine, "engine", "", "vllm or sglang.", engine.VLLM.Name, engine.SGLang.Name)
+	flags.StringVar(&w.Image, "image", "", "Image of the engine. Default: the official one for the GPUs.")
+	flags.StringVar(&w.ToolParser, "tool-parser", "", "The engine's parser for tool calls, or none. Default: that of the model's family.")
+	flags.StringVar(&w.ReasoningParser, "reasoning-parser", "", "The engine's parser for reasoning, or none. Default: that of the model's family.")
+	flags.IntVar(&w.Size.Context, "context-length", 0, "Tokens in the longest request. Default: what fits.")
+
+	flags.BoolVar(&w.CPU, "cpu", false, "Run vLLM without a GPU.")
+	flags.IntVar(&w.Size.GPUs, "gpus", 0, "GPUs of one replica, on all of its nodes. Default: the fewest that fit.")
+	flags.IntVar(&w.Size.Nodes, "nodes", 0, "Nodes of one replica. Default: the fewest that fit.")
+	memory := flags.String("gpu-memory", "", "Memory of one GPU, such as 80Gi. Default: from the labels of the nodes.")
+	var vendor string
+	cli.AddChoiceFlag(cmd, &vendor, "gpu-vendor", "", "nvidia or amd. Default: what the nodes have.", "nvidia", "amd")
+	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only the nodes with these labels, as KEY=VALUE.")
+	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of further taints that the Pods tolerate.")
+	flags.StringToStringVar(&w.Requests, "requests", nil, "Requests of each Pod, such as cpu=4,memory=32Gi.")
+	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if the cluster has it.")
+
+	flags.StringVar(&w.Claim, "claim", "", "Download the weights once, to this PersistentVolumeClaim. Default: into each Pod.")
+	flags.StringVar(&w.HostPath, "host-path", "", "Download the weights once for each node, to this folder.")
+	flags.StringVar(&w.Secret, "secret", "", "The Secret with HF_TOKEN. Default: "+defaultSecret+", if the model needs a token.")
+	flags.BoolVar(&r.storeToken, "store-token", false, "Write your token for the hub into that Secret.")
+
+	flags.StringVar(&w.Route.Gateway, "gateway", "", "NAME or NAMESPACE/NAME of the Gateway. Default: the only one, or that of the namespace's models.")
+	flags.StringVar(&w.Route.Listener, "listener", "", "Listener of the Gateway. Default: one that asks for API keys.")
+	flags.StringVar(&w.Route.Host, "host", "", "Host name of the model. Default: that of the namespace's models.")
+	flags.BoolVar(&w.Route.AllowUnauthenticated, "allow-unauthenticated", false, "Serve without API keys also if the Gateway can be reached from outside the cluster.")
+
+	return func() (err error) {
+		if flags.Changed("replicas") {
+			w.Replicas = replicas
+		}
+		w.Hardware.Resource = map[string]corev1.ResourceName{"nvidia": sizing.NVIDIA, "amd": sizing.AMD}[vendor]
+		if *memory != "" {
+			w.Hardware.GPUMemory, err = sizing.ParseMemory(*memory)
+			if err != nil {
+				return fmt.Errorf("--gpu-memory=%+q is invalid: %w", *memory, err)
+			}
+		}
+		for _, name := range []string{"gpus", "nodes", "context-length"} {
+			if n, _ := flags.GetInt(name); flags.Changed(name) && n < 1 {
+				return fmt.Errorf("--%s=%d is invalid: use a positive number, or leave it out", name, n)
+			}
+		}
+		return r.checkFlags()
+	}
+}
+
+// checkFlags leaves to admission what that checks without an API server.
+func (r *runner) checkFlags() error {
+	w := &r.wish
+	switch {
+	case w.Claim != "" && w.HostPath != "":
+		return errors.New("--claim and --host-path are two places for the weights: use one")
+	case w.CPU && (w.Size.GPUs > 0 || w.Size.Nodes > 0 || w.Hardware.GPUMemory > 0 || w.Hardware.Resource != ""):
+		return errors.New("--cpu runs one Pod without GPUs: remove it, or --gpus, --nodes, --gpu-memory and --gpu-vendor")
+	case w.CPU && w.Engine != engine.VLLM.Name:
+		return errors.New("--cpu works only with vLLM: remove it, or --engine")
+	case len(w.EngineArgs) > 0 && !strings.HasPrefix(w.EngineArgs[0], "-"):
+		return fmt.Errorf("%+.100q is no flag: after --, write only flags of the engine, such as --kv-cache-dtype=fp8", w.EngineArgs[0])
+	}
+	if _, err := labels.ValidatedSelectorFromSet(w.Hardware.NodeSelector); err != nil {
+		return fmt.Errorf("--node-selector=%+q is invalid: use labels of nodes, such as pool=h100", labels.Set(w.Hardware.NodeSelector).String())
+	}
+	for _, key := range w.Hardware.Tolerated {
+		if len(validation.IsQualifiedName(key)) > 0 {
+			return fmt.Errorf("--tolerate=%+q is invalid: use only the key of a taint, such as dedicated", key)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(w.Requests)) {
+		if _, err := resource.ParseQuantity(w.Requests[name]); err != nil || !slices.Contains([]string{"cpu", "memory", "ephemeral-storage"}, name) {
+			return fmt.Errorf("--requests=%+q is invalid: use quantities of cpu, memory or ephemeral-storage, such as cpu=4,memory=32Gi", name+"="+w.Requests[name])
+		}
+	}
+	return nil
+}

@@ -1,0 +1,167 @@
+package serve
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/internal/command"
+)
+
+// interrupted is the exit code of a shell's command after Ctrl-C.
+const interrupted = cli.ExitCode(130)
+
+// follow shows the progress of a model, and returns it once it is Ready. It asks once a second: a start takes minutes, and
+// unlike a watch, that needs no care when the API server restarts.
+func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServing) (*workloadv1alpha1.ModelServing, error) {
+	name := cli.ModelServing.Argument(object.Name)
+	p := &progress{out: r.Out, columns: command.Columns(r.Out), start: r.Clock.Now()}
+	defer p.endLine()
+	ticker := time.NewTicker(time.Second)
+	defer ticker.Stop()
+	for {
+		ms := &workloadv1alpha1.ModelServing{}
+		err := r.client.Get(ctx, client.ObjectKeyFromObject(object), ms)
+		s := stepOf(ms)
+		switch {
+		case ctx.Err() != nil:
+			p.endLine()
+			fmt.Fprintf(r.ErrOut, "Interrupted. %s stays as it is.\n%s\n", name, r.howToGoOn(object))
+			return nil, interrupted
+		case apierrors.IsNotFound(err), ms.DeletionTimestamp != nil:
+			return nil, fmt.Errorf("%s was deleted before it was Ready", name)
+		case apierrors.IsForbidden(err), apierrors.IsUnauthorized(err):
+			return nil, fmt.Errorf("follow %s: %w", name, err)
+		case err != nil:
+			s = step{stage: "Waiting", message: "the API server does not answer"}
+		case s.isReady:
+			p.show(r.Clock.Now(), s)
+			return ms, nil
+		}
+		if s.needsUser || r.timeout > 0 && r.Clock.Since(p.start) > r.timeout {
+			return nil, fmt.Errorf("%s is not Ready: %s; it stays as it is, and this says more: %s",
+				name, manifest.Printable(s.message), r.kubectl(object.Namespace, "gangway", "why", name))
+		}
+		p.show(r.Clock.Now(), s)
+		select {
+		case <-ctx.Done():
+		case <-ticker.C:
+		}
+	}
+}
+
+func (r *runner) howToGoOn(ms *workloadv1alpha1.ModelServing) string {
+	name := cli.ModelServing.Argument(ms.Name)
+	return fmt.Sprintf("To follow it: %s\nTo delete it: %s",
+		r.kubectl(ms.Namespace, "gangway", "status", name, "--watch"), r.kubectl(ms.Namespace, "delete", name))
+}
+
+// step is how far a model has come.
+type step struct {
+	stage, message string
+	isReady        bool
+	// needsUser says that waiting will not help.
+	needsUser bool
+}
+
+// stages have a word for the usual reasons of the condition Ready. Other reasons stand for themselves.
+var stages = map[string]string{
+	workloadv1alpha1.ReasonWeightsPending: "Downloading",
+	workloadv1alpha1.ReasonGroupsCreating: "Scheduling",
+	workloadv1alpha1.ReasonGangPending:    "Scheduling",
+	workloadv1alpha1.ReasonUnschedulable:  "Scheduling",
+	workloadv1alpha1.ReasonPodsNotReady:   "Loading",
+	workloadv1alpha1.ReasonRollingUpdate:  "Updating",
+	workloadv1alpha1.ReasonRouteNotReady:  "Routing",
+}
+
+// The reasons that only a user can end: of the conditions Ready, WeightsReady and RouteReady.
+var (
+	lastingFaults = []string{workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled}
+	weightsFaults = []string{
+		"ModelNotFound", "RevisionNotFound", "ModelGated", "AccessDenied", "InvalidSecret", "NoWeights", "ClaimNotFound",
+		"VolumeFull", "VolumeNotWritable", "ClientMissing",
+	}
+	routeFaults = []string{workloadv1alpha1.ReasonHostConflict, workloadv1alpha1.ReasonRouteShadowed, workloadv1alpha1.ReasonClosedByPolicy}
+)
+
+func stepOf(ms *workloadv1alpha1.ModelServing) step {
+	conditions := ms.Status.Conditions
+	ready := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionReady)
+	if ready == nil || ms.Status.ObservedGeneration != ms.Generation {
+		return step{stage: "Waiting", message: "Gangway has not processed the model yet"}
+	}
+	s := step{stage: ready.Reason, message: ready.Message}
+	if ready.Status == metav1.ConditionTrue {
+		s.stage, s.isReady = "Ready", true
+		return s
+	}
+	if stage, has := stages[ready.Reason]; has {
+		s.stage = stage
+	}
+	hasReason := func(conditionType string, reasons []string) bool {
+		c := meta.FindStatusCondition(conditions, conditionType)
+		return c != nil && slices.Contains(reasons, c.Reason)
+	}
+	switch ready.Reason {
+	case workloadv1alpha1.ReasonCrashLooping:
+		// In a rollout, it can be the Pods that are being replaced.
+		s.needsUser = !meta.IsStatusConditionTrue(conditions, workloadv1alpha1.ConditionUpdateInProgress)
+	case workloadv1alpha1.ReasonWeightsFailed:
+		s.needsUser = hasReason(workloadv1alpha1.ConditionWeightsReady, weightsFaults)
+	case workloadv1alpha1.ReasonRouteNotReady:
+		s.needsUser = hasReason(workloadv1alpha1.ConditionRouteReady, routeFaults)
+	default:
+		s.needsUser = slices.Contains(lastingFaults, ready.Reason)
+	}
+	return s
+}
+
+// progress prints a line for each change. On a terminal, the lines of one stage replace each other.
+type progress struct {
+	out io.Writer
+	// columns is 0 without a terminal.
+	columns int
+	start   time.Time
+	last    step
+	// isOpen says that the last line has no line break yet.
+	isOpen bool
+}
+
+func (p *progress) show(now time.Time, s step) {
+	line := []rune(manifest.Printable(fmt.Sprintf("%6s  %-11s  %s", duration.HumanDuration(now.Sub(p.start)), s.stage, s.message)))
+	isNew := s != p.last
+	if s.stage != p.last.stage {
+		p.endLine()
+	}
+	p.last = s
+	if p.isOpen && (isNew || len(line) < p.columns) {
+		fmt.Fprint(p.out, "\r\x1b[K")
+		p.isOpen = false
+	}
+	switch {
+	case len(line) < p.columns:
+		fmt.Fprint(p.out, string(line))
+		p.isOpen = true
+	case isNew: // A line that wraps cannot be replaced, and its end often has the cause.
+		fmt.Fprintln(p.out, string(line))
+	}
+}
+
+func (p *progress) endLine() {
+	if p.isOpen {
+		fmt.Fprintln(p.out)
+	}
+	p.isOpen = false
+}

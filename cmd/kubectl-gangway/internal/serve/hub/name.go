@@ -1,0 +1,74 @@
+package hub
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/download"
+)
+
+// Name is a model on the hub.
+type Name struct {
+	// Model is the name of its repository, such as Qwen/Qwen3-8B.
+	Model string
+	// Revision is a branch, a tag or a commit; empty for main.
+	Revision string
+}
+
+var (
+	publicHosts = []string{"huggingface.co", "www.huggingface.co", "hf.co"}
+	tokenForm   = regexp.MustCompile(`\bhf_[A-Za-z0-9]{30,}`)
+)
+
+// ParseName reads OWNER/NAME, OWNER/NAME@REVISION, or the URL of a model's page on the public hub or on this one.
+func (h *Hub) ParseName(text string) (Name, error) {
+	text = strings.TrimSpace(text)
+	if tokenForm.MatchString(text) {
+		return Name{}, errors.New("the name of the model contains a token: put the token into HF_TOKEN, and use a name such as Qwen/Qwen3-8B")
+	}
+	text = strings.TrimPrefix(strings.TrimPrefix(text, "hf://models/"), "hf://")
+	if host, _, _ := strings.Cut(text, "/"); slices.Contains(publicHosts, host) {
+		text = "https://" + text
+	}
+	var name Name
+	name.Model, name.Revision, _ = strings.Cut(text, "@")
+	if strings.Contains(text, "://") {
+		var err error
+		name, err = h.parseURL(text)
+		if err != nil {
+			return Name{}, err
+		}
+	}
+	if !download.IsHubName(name.Model) {
+		return Name{}, fmt.Errorf("%+.100q is no name of a model: use OWNER/NAME as on Hugging Face, such as Qwen/Qwen3-8B", name.Model)
+	}
+	return name, nil
+}
+
+// parseURL repeats no part of the URL in an error, because it can have a password.
+func (h *Hub) parseURL(text string) (Name, error) {
+	page, err := url.Parse(text)
+	if err != nil || page.Host != h.endpoint.Host && !slices.Contains(publicHosts, page.Host) {
+		return Name{}, fmt.Errorf("the URL is no page of %s: use a name such as Qwen/Qwen3-8B, and set HF_ENDPOINT for a mirror", h.Endpoint())
+	}
+	path := page.EscapedPath()
+	if page.Host == h.endpoint.Host {
+		path = strings.TrimPrefix(path, h.endpoint.EscapedPath())
+	}
+	parts := strings.Split(strings.Trim(path, "/"), "/")
+	if slices.Contains([]string{"datasets", "spaces", "collections"}, parts[0]) {
+		return Name{}, fmt.Errorf("the URL is one of the hub's %s: use the page of a model, or a name such as Qwen/Qwen3-8B", parts[0])
+	}
+	name := Name{Model: strings.TrimSuffix(strings.Join(parts[:min(2, len(parts))], "/"), ".git")}
+	if len(parts) >= 4 && slices.Contains([]string{"tree", "blob", "resolve", "commit"}, parts[2]) {
+		name.Revision, _ = url.PathUnescape(parts[3]) // url.Parse has checked the escapes.
+	}
+	return name, nil
+}
+
+func (n Name) revision() string { return cmp.Or(n.Revision, "main") }

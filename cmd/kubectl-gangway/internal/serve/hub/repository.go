@@ -1,0 +1,183 @@
+package hub
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"regexp"
+
+	"github.com/tidwall/gjson"
+)
+
+// Repository is what the hub says about one commit of a model.
+type Repository struct {
+	Name
+	Commit string
+	// Info is the hub's summary, with the tags of the model's card.
+	Info gjson.Result
+	// Files has the sizes of the files by their paths. A size is 0 if the hub does not state it.
+	Files map[string]int64
+	// Config is config.json, or else Mistral's params.json, or else an adapter's adapter_config.json.
+	Config gjson.Result
+	// ChatTemplate has the text of all chat templates.
+	ChatTemplate string
+	// NeedsToken says that the model is gated or private.
+	NeedsToken bool
+	// IsLocked says that only Info and Files could be read, because the user has no token.
+	IsLocked bool
+}
+
+// Has reports whether the repository has a file.
+func (r *Repository) Has(file string) bool {
+	_, has := r.Files[file]
+	return has
+}
+
+// maxPages ends a list of files that never ends. The hub has 1,000 files on a page.
+const maxPages = 100
+
+var (
+	commitForm = regexp.MustCompile(`^[0-9a-f]{40}$`)
+	// pythonNumber matches the numbers that Python writes and JSON does not have. Models with Mamba layers use them.
+	pythonNumber = regexp.MustCompile(`([:,\[]\s*)(-?Infinity|NaN)\b`)
+
+	errNotAHub = errors.New("it does not answer as Hugging Face does")
+)
+
+// Read asks for the summary, the configuration, and the chat template unless the summary has it. A mirror whose summary
+// has no sizes is also asked for its list of files.
+func (h *Hub) Read(ctx context.Context, name Name) (*Repository, error) {
+	ctx, cancel := context.WithTimeout(ctx, h.Timeout)
+	defer cancel()
+	r := &Repository{Name: name, Files: map[string]int64{}}
+	for _, read := range []func(context.Context, *Repository) error{h.readInfo, h.readSizes, h.readConfig, h.readTemplate} {
+		err := read(ctx, r)
+		refused, _ := errors.AsType[refusal](err)
+		if refused.isDenial() && r.Commit != "" && h.Credentials() == nil {
+			r.NeedsToken, r.IsLocked = true, true
+		} else if err != nil {
+			return nil, h.explain(r, err)
+		}
+	}
+	return r, nil
+}
+
+func (h *Hub) readInfo(ctx context.Context, r *Repository) (err error) {
+	r.Info, _, err = h.getJSON(ctx, "/api/models/"+r.Model+"/revision/"+url.PathEscape(r.revision()), "blobs=true")
+	if err != nil {
+		return err
+	}
+	r.Commit = r.Info.Get("sha").Str
+	if !commitForm.MatchString(r.Commit) {
+		return errNotAHub
+	}
+	gated := r.Info.Get("gated") // It is false, "auto" or "manual".
+	r.NeedsToken = gated.Str != "" || gated.Bool() || r.Info.Get("private").Bool()
+	for _, file := range r.Info.Get("siblings").Array() {
+		r.Files[file.Get("rfilename").Str] = file.Get("size").Int()
+	}
+	r.ChatTemplate = r.Info.Get("config.chat_template_jinja").Str + templates(r.Info.Get("config.tokenizer_config.chat_template"))
+	return nil
+}
+
+func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
+	if r.Info.Get("siblings.0.size").Exists() {
+		return nil
+	}
+	query := ""
+	for range maxPages {
+		page, next, err := h.getJSON(ctx, "/api/models/"+r.Model+"/tree/"+r.Commit, query)
+		if refused, _ := errors.AsType[refusal](err); refused.status == http.StatusNotFound && len(r.Files) > 0 {
+			return nil // The summary also counts the parameters.
+		}
+		if err != nil {
+			return err
+		}
+		for _, file := range page.Array() {
+			r.Files[file.Get("path").Str] = file.Get("size").Int()
+		}
+		if next == "" {
+			return nil
+		}
+		query = next
+	}
+	return errNotAHub
+}
+
+func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
+	for _, file := range []string{"config.json", "params.json", "adapter_config.json"} {
+		if r.Has(file) {
+			r.Config, _, err = h.getJSON(ctx, r.pathOf(file), "")
+			return err
+		}
+	}
+	return nil
+}
+
+func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
+	if r.ChatTemplate != "" || r.IsLocked {
+		return nil
+	}
+	if r.Has("chat_template.jinja") {
+		text, _, err := h.get(ctx, r.pathOf("chat_template.jinja"), "")
+		r.ChatTemplate = string(text)
+		return err
+	}
+	for _, file := range []string{"chat_template.json", "tokenizer_config.json"} {
+		if r.Has(file) {
+			config, _, err := h.getJSON(ctx, r.pathOf(file), "")
+			r.ChatTemplate = templates(config.Get("chat_template"))
+			return err
+		}
+	}
+	return nil
+}
+
+// templates returns the text of a template, or of a list of templates with names.
+func templates(value gjson.Result) string {
+	text := value.Str
+	for _, named := range value.Get("#.template").Array() {
+		text += named.Str
+	}
+	return text
+}
+
+func (r *Repository) pathOf(file string) string {
+	return "/" + r.Model + "/resolve/" + r.Commit + "/" + file
+}
+
+func (h *Hub) getJSON(ctx context.Context, path, query string) (_ gjson.Result, nextQuery string, err error) {
+	body, nextQuery, err := h.get(ctx, path, query)
+	if err != nil {
+		return gjson.Result{}, "", err
+	}
+	if !json.Valid(body) {
+		body = pythonNumber.ReplaceAll(body, []byte("${1}null"))
+	}
+	if !json.Valid(body) { // Unlike gjson, this limits the depth.
+		return gjson.Result{}, "", errors.New("an answer is not JSON")
+	}
+	return gjson.ParseBytes(body), nextQuery, nil
+}
+
+// explain returns an error with the way out.
+func (h *Hub) explain(r *Repository, err error) error {
+	refused, _ := errors.AsType[refusal](err)
+	isFound := r.Commit != ""
+	switch {
+	case refused.code == "RevisionNotFound":
+		return fmt.Errorf("%s has no branch, tag or commit %+.100q: correct the revision, or leave it out", r.Model, r.revision())
+	case refused.isDenial() && isFound:
+		return fmt.Errorf("your token may not read %s: accept its terms at %s/%[1]s, and set HF_TOKEN to a token of that account", r.Model, h.Endpoint())
+	case refused.status == http.StatusUnauthorized && h.Credentials() != nil:
+		return fmt.Errorf("%s does not accept your credentials: correct HF_TOKEN or the password in HF_ENDPOINT, or remove them", h.Endpoint())
+	case refused.isDenial(), refused.status == http.StatusNotFound && !isFound:
+		return fmt.Errorf("%s has no model %s that you may read: correct the name, or set HF_TOKEN if the model is private", h.Endpoint(), r.Model)
+	case refused.status == http.StatusTooManyRequests:
+		return fmt.Errorf("%s limits your requests: try again in some minutes, or set HF_TOKEN", h.Endpoint())
+	}
+	return fmt.Errorf("cannot read %s from %s: %w; try again, or set HF_ENDPOINT to a mirror", r.Model, h.Endpoint(), err)
+}

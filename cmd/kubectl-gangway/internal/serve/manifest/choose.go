@@ -1,0 +1,281 @@
+// Package manifest makes all choices for a model, and writes them as a ModelServing with a comment for each. It reads
+// nothing: what it knows of the hub and of the cluster is in its input.
+package manifest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"path"
+	"regexp"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/gateway/implementations"
+	"github.com/gangway-serving/gangway/internal/naming"
+)
+
+// Wish has the user's flags. What is zero is chosen.
+type Wish struct {
+	Name, ServedName string
+	Replicas         *int32
+	Engine, Image    string
+	// EngineArgs go to the engine as they are. They replace the flags that would be chosen.
+	EngineArgs []string
+	// ToolParser and ReasoningParser can also be "none".
+	ToolParser, ReasoningParser string
+
+	CPU       bool
+	Size      sizing.Wish
+	Hardware  sizing.Hardware
+	Requests  map[string]string
+	Scheduler string
+
+	Claim, HostPath, Secret string
+	// Endpoint is that of a mirror, if the manifest may show it.
+	Endpoint string
+
+	Route listener.Wish
+}
+
+// Cluster is what the choices depend on.
+type Cluster struct {
+	listener.Cluster
+	Nodes []corev1.Node
+	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
+	HasVolcano, HasKubernetesGangs bool
+}
+
+// Choices are the Wish with all gaps filled.
+type Choices struct {
+	Wish
+	Model     *model.Model
+	Namespace string
+	Listener  listener.Choice
+	// Layout is zero on the CPU.
+	Layout sizing.Layout
+	Flags  []Flags
+	// Notes are what the user must know: each guess, and each thing that will not work.
+	Notes []string
+
+	// These explain choices.
+	SizeReason, SchedulerReason, WeightsReason string
+	// Tools and Reasoning are the parsers in effect.
+	Tools, Reasoning string
+	// CacheGiB is the size of the cache on the CPU.
+	CacheGiB int
+	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.
+	HasGang, HasSurge bool
+
+	// written has the EngineArgs.
+	written *engine.Server
+}
+
+// Choose returns the choices, or why the model cannot be served.
+func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
+	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace}
+	c.written = engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
+		Name: c.Engine, Command: []string{c.Engine, "serve", m.Model}, Args: c.EngineArgs,
+	}}})
+	c.Name = cmp.Or(c.Name, objectName(m.Model))
+	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, m.Model)
+	size := c.chooseGPUs
+	if c.CPU {
+		size = c.chooseCPU
+	}
+	if err := size(cluster.Nodes); err != nil {
+		return nil, err
+	}
+	if err := c.chooseImage(); err != nil {
+		return nil, err
+	}
+	var err error
+	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)
+	if err != nil {
+		return nil, err
+	}
+	c.chooseScheduler(cluster)
+	c.explainWeights()
+	c.chooseFlags()
+	return c, nil
+}
+
+func (c *Choices) note(format string, args ...any) {
+	c.Notes = append(c.Notes, fmt.Sprintf(format, args...))
+}
+
+func (c *Choices) isVLLM() bool { return c.Engine == engine.VLLM.Name }
+
+func (c *Choices) writtenValue(flag string) string {
+	value, _ := c.written.Value(flag)
+	return value
+}
+
+// maxNameLength leaves room for what the names of Pods add.
+const maxNameLength = 45
+
+var notInName = regexp.MustCompile(`[^a-z0-9]+`)
+
+// objectName turns Qwen/Qwen2.5-7B into qwen2-5-7b. A long name keeps its end too, which tells the variants of a model apart.
+func objectName(repository string) string {
+	name := strings.Trim(notInName.ReplaceAllString(strings.ToLower(path.Base(repository)), "-"), "-")
+	// A Service named vllm would set VLLM_PORT in the Pods of its namespace.
+	if name == "" || name[0] <= '9' || name == engine.VLLM.Name {
+		name = strings.TrimSuffix("model-"+name, "-")
+	}
+	if len(name) > maxNameLength {
+		const end = 15
+		name = strings.TrimRight(name[:maxNameLength-end-1], "-") + "-" + strings.TrimLeft(name[len(name)-end:], "-")
+	}
+	return name
+}
+
+// agentContext is the least with which coding agents work well.
+const agentContext = 32768
+
+func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
+	pools, err := sizing.Pools(nodes, c.Hardware)
+	if err != nil {
+		return err
+	}
+	size := c.Size
+	size.Context = c.context()
+	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
+		ranks, _ := sizes.Product()
+		size.GPUs = cmp.Or(size.GPUs, ranks)
+	}
+	m := c.Model
+	l, err := sizing.Fit(m, pools, size)
+	if err != nil {
+		return err
+	}
+	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
+	c.HasSurge = !l.Pool.IsAssumed && l.HasRoomForSurge(c.replicas())
+	c.addRequests(l.GPUs/l.Nodes, 6*l.GPUs/l.Nodes)
+
+	if l.Pool.IsAssumed {
+		c.note("no node with GPUs is known, so this assumes nodes with up to %d x %s; --gpu-vendor, --gpus and --nodes change that", l.Pool.GPUsPerNode, l.Pool.Resource)
+	}
+	switch tokens := l.Context(m); {
+	case !l.Holds(m, cmp.Or(size.Context, 1)):
+		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))
+	case m.IsLocked:
+		c.note("without a token, only the size of the files is known, so the number of GPUs is a guess; set HF_TOKEN, or --gpus")
+	case !m.Shape.IsKnown():
+		c.note("the configuration states no layers and heads, so the number of GPUs is a guess; --gpus changes it")
+	case m.Task == model.Chat && size.Context == 0 && tokens < min(agentContext, m.Shape.Context):
+		c.note("the GPUs have room for a context of about %d tokens; if your clients need more, as coding agents do, add --context-length=%d",
+			tokens/1000*1000, min(agentContext, m.Shape.Context))
+	}
+	return nil
+}
+
+func (c *Choices) chooseCPU(nodes []corev1.Node) error {
+	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, c.context())
+	if err != nil {
+		return err
+	}
+	c.CacheGiB, c.HasSurge = cpu.CacheGiB, true
+	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
+	c.addRequests(1, cpu.TotalGiB)
+	return nil
+}
+
+// context returns the number of tokens that the user has fixed, or 0.
+func (c *Choices) context() int {
+	return cmp.Or(commandline.Number(c.writtenValue(c.contextFlag())), c.Size.Context)
+}
+
+func (c *Choices) replicas() int {
+	if c.Replicas == nil {
+		return 1
+	}
+	return int(*c.Replicas)
+}
+
+func (c *Choices) addRequests(cpus, memoryGiB int) {
+	requests := map[string]string{"cpu": fmt.Sprint(cpus), "memory": fmt.Sprintf("%dGi", memoryGiB)}
+	for name, quantity := range c.Requests {
+		requests[name] = quantity
+	}
+	c.Requests = requests
+}
+
+// The images are those of the versions whose flags and parsers are tested.
+const (
+	vllmVersion = "v0.36.0"
+	sglangImage = "lmsysorg/sglang:v1.0.1"
+)
+
+func (c *Choices) chooseImage() error {
+	isNVIDIA := c.Layout.Pool.Resource == sizing.NVIDIA
+	switch {
+	case c.Image != "":
+	case !c.isVLLM() && !isNVIDIA:
+		return errors.New("SGLang has a separate image for each generation of AMD's GPUs: name yours with --image, or leave out --engine")
+	case !c.isVLLM():
+		c.Image = sglangImage
+	case c.CPU:
+		c.Image = "vllm/vllm-openai-cpu:" + vllmVersion
+	case isNVIDIA:
+		c.Image = "vllm/vllm-openai:" + vllmVersion
+	default:
+		c.Image = "vllm/vllm-openai-rocm:" + vllmVersion
+	}
+	return nil
+}
+
+func (c *Choices) chooseScheduler(cluster Cluster) {
+	switch {
+	case c.Scheduler != "":
+	case cluster.HasVolcano:
+		c.Scheduler, c.SchedulerReason = naming.SchedulerVolcano, "The cluster has Volcano."
+	default:
+		c.Scheduler, c.SchedulerReason = corev1.DefaultSchedulerName, "The cluster has no Volcano."
+	}
+	if c.Layout.Nodes <= 1 || c.Scheduler != corev1.DefaultSchedulerName {
+		return
+	}
+	c.HasGang = cluster.HasKubernetesGangs
+	if !c.HasGang {
+		c.note("the %d Pods are scheduled one by one, so some can hold GPUs while the others wait; Volcano would start all or none", c.Layout.Nodes)
+	}
+}
+
+// costlyDownload is the size from which users should know what a download into each Pod costs.
+const costlyDownload = 20e9
+
+func (c *Choices) explainWeights() {
+	size := sizing.Size(c.Model.FileBytes)
+	switch {
+	case c.Claim != "":
+		c.WeightsReason = size + ", downloaded once to the claim " + c.Claim
+	case c.HostPath != "":
+		c.WeightsReason = size + ", downloaded once for each node"
+	default:
+		c.WeightsReason = size + ", downloaded into each Pod"
+		if c.Model.FileBytes > costlyDownload {
+			c.note("each new Pod downloads %s to its node's disk, and holds its GPUs meanwhile (%.0f minutes at 100 MB/s); "+
+				"--claim or --host-path keeps the files", size, c.Model.FileBytes/100e6/60)
+		}
+	}
+}
+
+// Paths returns the prefixes that clients need. Clients of rerankers follow Jina's or Cohere's API, which have their own.
+func (c *Choices) Paths() []string {
+	if c.Model.Task == model.Reranking && c.isVLLM() {
+		return []string{"/v1", "/rerank", "/v2/rerank"}
+	}
+	return []string{"/v1"}
+}
+
+// NeedsTimeout reports whether the Gateway would cut long answers by default.
+func (c *Choices) NeedsTimeout() bool {
+	return implementations.KeepsEnvoyTimeout(c.Listener.Gateway.Controller)
+}

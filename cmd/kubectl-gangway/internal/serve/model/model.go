@@ -1,0 +1,144 @@
+// Package model turns the metadata of a repository into the facts that decide how it is served.
+//
+// Metadata is the text of strangers. The facts are numbers within limits and identifiers, so they are safe to print. The
+// one exception is the chat template, which is only searched.
+package model
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+	"github.com/gangway-serving/gangway/internal/download"
+)
+
+// Model is what the metadata says about a model.
+type Model struct {
+	hub.Name
+	Commit string
+	Task   Task
+	// Types are the values of model_type: that of the model, and that of the language model in it.
+	Types []string
+	// Architecture is its class in Transformers, such as Qwen3ForCausalLM.
+	Architecture string
+	// ChatTemplate is empty if the model has none, or if it could not be read.
+	ChatTemplate string
+	Shape        Shape
+
+	// FileBytes is the size of one copy of the weights, and MemoryBytes what they take once they are loaded.
+	FileBytes, MemoryBytes float64
+	// HasMistralTokenizer and HasMistralWeights say which parts of Mistral's own format the repository has.
+	HasMistralTokenizer, HasMistralWeights bool
+	// HasOwnCode says that the configuration names Python code of the repository.
+	HasOwnCode bool
+	// NeedsToken and IsLocked are those of the repository.
+	NeedsToken, IsLocked bool
+}
+
+var identifier = regexp.MustCompile(`^\w[-.\w]{0,63}$`)
+
+// name returns a value if it is an identifier, and "" otherwise.
+func name(value gjson.Result) string { return identifier.FindString(value.Str) }
+
+// Describe returns the facts, or why the engines cannot serve the repository. task overrides that of the metadata.
+func Describe(r *hub.Repository, task Task) (*Model, error) {
+	if err := checkFormat(r); err != nil {
+		return nil, err
+	}
+	config := r.Config
+	if r.IsLocked {
+		config = r.Info.Get("config") // The summary repeats the architecture, but no sizes.
+	}
+	m := &Model{
+		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
+		Architecture:        name(config.Get("architectures.0")),
+		Shape:               shapeOf(config),
+		FileBytes:           weightBytes(r),
+		HasMistralTokenizer: hasFile(r, "tekken.json") || hasFile(r, "tokenizer.model.v*"),
+		HasMistralWeights:   hasFile(r, mistralWeights) && r.Has("params.json"),
+		HasOwnCode:          config.Get("auto_map").Exists(),
+	}
+	for _, part := range []gjson.Result{config, languageModel(config)} {
+		if t := name(part.Get("model_type")); t != "" && !slices.Contains(m.Types, t) {
+			m.Types = append(m.Types, t)
+		}
+	}
+	if m.FileBytes == 0 {
+		return nil, fmt.Errorf("%s has no weights in the formats safetensors or PyTorch at its top: use a repository that has", r.Model)
+	}
+	m.MemoryBytes = m.FileBytes
+	if isFloat32(r) {
+		m.MemoryBytes /= 2 // The engines load such weights with 16 bits.
+	}
+	m.Task = cmp.Or(task, taskOf(r, m))
+	if m.Task == "" {
+		return nil, fmt.Errorf("%s is no model for chat, completion, embedding, reranking or transcription (its card says %s, and its "+
+			"architecture is %s): if the engine can serve it all the same, add --task",
+			r.Model, cmp.Or(name(r.Info.Get("pipeline_tag")), "nothing"), cmp.Or(m.Architecture, "unknown"))
+	}
+	return m, nil
+}
+
+// checkFormat refuses the repositories that hold something else than a whole model for the engines.
+func checkFormat(r *hub.Repository) error {
+	hasConfig := r.Has("config.json") || r.Has("params.json")
+	switch {
+	case r.Has("adapter_config.json") && (!hasConfig || weightBytes(r) == 0):
+		return fmt.Errorf("%s is a LoRA adapter: serve %s, and add the adapter to that with the engine's flags", r.Model, baseModel(r))
+	case weightBytes(r) == 0 && (hasFile(r, "*.gguf") || hasTag(r, "gguf")):
+		return fmt.Errorf("%s has only GGUF files, which are for llama.cpp: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
+	case r.Info.Get("library_name").Str == "mlx":
+		return fmt.Errorf("%s is in the format of Apple's MLX: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
+	case !hasConfig:
+		return fmt.Errorf("%s has neither config.json nor params.json at its top, so the engines cannot load it: use a model for Transformers", r.Model)
+	}
+	return nil
+}
+
+// baseModel returns the name of the model from which a repository was made, or words for it.
+func baseModel(r *hub.Repository) string {
+	card := r.Info.Get("cardData.base_model")
+	for _, base := range []gjson.Result{r.Config.Get("base_model_name_or_path"), card, card.Get("0")} {
+		if download.IsHubName(base.Str) {
+			return base.Str
+		}
+	}
+	return "its base model"
+}
+
+func hasTag(r *hub.Repository, tag string) bool {
+	return slices.ContainsFunc(r.Info.Get("tags").Array(), func(t gjson.Result) bool { return t.Str == tag })
+}
+
+func hasFile(r *hub.Repository, pattern string) bool {
+	for file := range r.Files {
+		if matches(pattern, file) {
+			return true
+		}
+	}
+	return false
+}
+
+func matches(pattern, file string) bool {
+	isMatch, _ := path.Match(pattern, file) // The patterns are constants.
+	return isMatch
+}
+
+// IsNamed reports whether the name of the repository contains one of some words in lower case.
+func (m *Model) IsNamed(words ...string) bool {
+	own := strings.ToLower(path.Base(m.Model))
+	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(own, word) })
+}
+
+// IsOfType reports whether one of its Types matches one of some patterns, such as qwen3*.
+func (m *Model) IsOfType(patterns ...string) bool {
+	return slices.ContainsFunc(patterns, func(pattern string) bool {
+		return slices.ContainsFunc(m.Types, func(t string) bool { return matches(pattern, t) })
+	})
+}

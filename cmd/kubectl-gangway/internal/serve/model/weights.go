@@ -1,0 +1,63 @@
+package model
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+)
+
+const mistralWeights = "consolidated*.safetensors"
+
+// copies sort the files at the top of a repository into copies of the weights. A file belongs to the first that it matches.
+// The copy with the lowest rank is the one that counts.
+var copies = []struct {
+	files *regexp.Regexp
+	rank  int
+}{
+	{regexp.MustCompile(`^consolidated.*\.safetensors$`), 1},
+	{regexp.MustCompile(`\.(fp32|fp16|bf16)[-.].*safetensors$`), 2},
+	{regexp.MustCompile(`\.safetensors$`), 0},
+	{regexp.MustCompile(`^pytorch_model(-.*)?\.bin$`), 3},
+	{regexp.MustCompile(`^(model|consolidated).*\.pth?$`), 4},
+}
+
+// weightBytes returns the size of one copy of the weights, or 0 if there are none.
+func weightBytes(r *hub.Repository) float64 {
+	sizes := make([]float64, len(copies))
+	for file, size := range r.Files {
+		if strings.Contains(file, "/") || strings.HasPrefix(file, "adapter_model.") {
+			continue
+		}
+		for _, c := range copies {
+			if c.files.MatchString(file) {
+				sizes[c.rank] += float64(max(size, 0))
+				break
+			}
+		}
+	}
+	for _, size := range sizes {
+		if size > 0 {
+			return size
+		}
+	}
+	return parameterBytes(r)
+}
+
+var bytesOfType = map[string]float64{"F64": 8, "I64": 8, "F32": 4, "I32": 4, "U32": 4, "F16": 2, "BF16": 2, "I16": 2}
+
+// parameterBytes is for a mirror that states no sizes. It is too high for weights of 4 bits, which the hub counts unpacked.
+func parameterBytes(r *hub.Repository) (total float64) {
+	for dataType, count := range r.Info.Get("safetensors.parameters").Map() {
+		total += float64(max(count.Int(), 0)) * max(bytesOfType[dataType], 1)
+	}
+	return total
+}
+
+func isFloat32(r *hub.Repository) bool {
+	if counted := r.Info.Get("safetensors"); counted.Exists() {
+		return counted.Get("parameters.F32").Float() > 0.9*counted.Get("total").Float()
+	}
+	isDeclared := r.Config.Get("torch_dtype").Str == "float32" || r.Config.Get("dtype").Str == "float32"
+	return isDeclared && !r.Config.Get("quantization_config").Exists()
+}

@@ -1,0 +1,120 @@
+package serve
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"net"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+)
+
+// printChoices prints the main ones. The manifest has all.
+func (r *runner) printChoices(c *manifest.Choices) {
+	row := func(label, format string, args ...any) {
+		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", manifest.Printable(fmt.Sprintf(format, args...)))
+	}
+	row("Model", "%s, for %s", c.Model.Model, c.Model.Task)
+	row("Weights", "%s", c.WeightsReason)
+	switch l := c.Layout; {
+	case c.CPU:
+		row("Engine", "%s on the CPU, with %s of memory", c.Image, c.Requests["memory"])
+	case l.Nodes > 1:
+		row("Engine", "%s on %d nodes, each with %d x %s", c.Image, l.Nodes, c.GPUsOfPod(), sizing.Size(l.Pool.Memory))
+	default:
+		row("Engine", "%s on %s with %s", c.Image, sizing.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
+	}
+	if c.Model.Task == model.Chat {
+		row("Parsers", "%s for tools, %s for reasoning", c.Tools, c.Reasoning)
+	}
+	keys := "without API keys"
+	if c.Listener.Guard != nil {
+		keys = "with API keys"
+	}
+	row("Gateway", "%s, listener %s, %s", c.Listener.Gateway.Name, c.Listener.Listener.Name, keys)
+}
+
+// forwardedPort is the local end of a forwarded port.
+const forwardedPort = "8080"
+
+// printRequest prints commands that get an answer on this machine. No DNS server needs to know the host.
+func (r *runner) printRequest(ctx context.Context, c *manifest.Choices, address string) {
+	address = strings.Replace(address, "*", "llm", 1)
+	fmt.Fprintf(r.Out, "\nThe model %s answers at %s/v1.", c.ServedName, address)
+	if guard := c.Listener.Guard; guard != nil {
+		fmt.Fprintf(r.Out, " Set API_KEY to a key from the Secret %s/%s.", guard.Namespace, guard.Spec.APIKeys.Secret)
+	}
+	fmt.Fprint(r.Out, " Try it:\n\n")
+
+	g, port := c.Listener.Gateway, strconv.Itoa(int(c.Listener.Listener.Port))
+	// A data plane learns of a new server a moment after the status, so curl may have to try again.
+	options, target := "--retry 3", addressOf(g, port)
+	if len(g.Services) > 0 && !isReachable(ctx, target) {
+		fmt.Fprintf(r.Out, "  %s >/dev/null &\n", r.kubectl(g.Namespace, "port-forward", "service/"+g.Services[0].Name, forwardedPort+":"+port))
+		options, target = options+" --retry-connrefused", net.JoinHostPort("localhost", forwardedPort)
+	}
+	if target != "" {
+		options += " --connect-to " + shellWord("::"+target)
+	}
+	if c.Listener.Guard != nil {
+		options += ` -H "Authorization: Bearer $API_KEY"`
+	}
+	path, body := exampleRequest(c.Model.Task, c.ServedName)
+	fmt.Fprintf(r.Out, "  curl %s %s \\\n    %s\n", shellWord(address+path), options, body)
+}
+
+// addressOf returns "" for a Gateway without an address.
+func addressOf(g *listener.Gateway, port string) string {
+	if len(g.Status.Addresses) == 0 {
+		return ""
+	}
+	return net.JoinHostPort(g.Status.Addresses[0].Value, port)
+}
+
+// isReachable tells whether this machine needs a forwarded port, as it usually does for a ClusterIP.
+func isReachable(ctx context.Context, address string) bool {
+	if address == "" {
+		return false
+	}
+	connection, err := (&net.Dialer{Timeout: 2 * time.Second}).DialContext(ctx, "tcp", address)
+	if err == nil {
+		connection.Close()
+	}
+	return err == nil
+}
+
+// exampleRequest returns a path, and the arguments of curl for the body.
+func exampleRequest(task model.Task, name string) (path, body string) {
+	var members string
+	switch task {
+	case model.Transcription:
+		return "/v1/audio/transcriptions", "--form-string " + shellWord("model="+name) + " -F file=@speech.wav"
+	case model.Embedding:
+		path, members = "/v1/embeddings", `"input": "What is a gangway?"`
+	case model.Reranking:
+		path, members = "/v1/rerank", `"query": "What is a gangway?", "documents": ["A kind of fruit.", "A gangway is a bridge to a ship."]`
+	case model.Completion:
+		path, members = "/v1/completions", `"prompt": "A gangway is", "max_tokens": 30`
+	case model.Chat:
+		path, members = "/v1/chat/completions", `"messages": [{"role": "user", "content": "Say hello."}]`
+	}
+	quoted, _ := json.Marshal(name) // A string always has a JSON form.
+	return path, "-H 'Content-Type: application/json' \\\n    -d " + shellWord(fmt.Sprintf(`{"model": %s, %s}`, quoted, members))
+}
+
+var plainWord = regexp.MustCompile(`^[-\w./:=@]+$`)
+
+// shellWord returns a text as one word of a shell.
+func shellWord(text string) string {
+	if plainWord.MatchString(text) {
+		return text
+	}
+	return "'" + strings.ReplaceAll(manifest.Printable(text), "'", `'\''`) + "'"
+}

@@ -1,0 +1,81 @@
+package serve
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+)
+
+const (
+	defaultSecret = "hugging-face"
+	tokenKey      = "HF_TOKEN"
+	endpointKey   = "HF_ENDPOINT"
+)
+
+// withAccess returns the wish with what the download needs to reach the model.
+func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
+	wish := r.wish
+	if r.storeToken && r.hub.Credentials() == nil {
+		return wish, errors.New("--store-token has no token to store: set HF_TOKEN, or run hf auth login")
+	}
+	if m.NeedsToken || r.hub.HasPassword() || r.storeToken {
+		wish.Secret = cmp.Or(wish.Secret, defaultSecret)
+	}
+	if r.hub.IsMirror() && !r.hub.HasPassword() { // With a password, the endpoint belongs in the Secret.
+		wish.Endpoint = r.hub.Endpoint()
+	}
+	return wish, nil
+}
+
+// secretCommand names the user's variable, and never its value.
+func (r *runner) secretCommand(c *manifest.Choices) string {
+	key := tokenKey
+	if r.hub.HasPassword() {
+		key = endpointKey
+	}
+	return fmt.Sprintf(`%s --from-literal=%s="$%[2]s"`, r.kubectl(c.Namespace, "create", "secret", "generic", c.Secret), key)
+}
+
+// secretToWrite returns the Secret that --store-token asks for, or nil if the cluster has what the download needs.
+func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev1.Secret, error) {
+	if c.Secret == "" {
+		return nil, nil
+	}
+	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Secret}}
+	err := r.client.Get(ctx, client.ObjectKeyFromObject(secret), secret)
+	isMissing := apierrors.IsNotFound(err)
+	switch {
+	case !r.storeToken && isMissing:
+		return nil, fmt.Errorf("the download of %s needs your access to the hub in the Secret %q: add --store-token, or run %s", c.Model.Model, c.Secret, r.secretCommand(c))
+	case !r.storeToken:
+		return nil, ifAllowed("the Secret", err)
+	case err != nil && !isMissing:
+		return nil, fmt.Errorf("read the Secret %q: %w", c.Secret, err)
+	}
+	// Both keys are replaced together, so that the token never goes to the endpoint of an earlier one.
+	data := r.hub.Credentials()
+	for key, value := range secret.Data {
+		if key != tokenKey && key != endpointKey {
+			data[key] = value
+		}
+	}
+	if maps.EqualFunc(secret.Data, data, bytes.Equal) {
+		return nil, nil
+	}
+	if !isMissing && !r.overwrite {
+		return nil, fmt.Errorf("the Secret %q has other credentials, which other models may use: leave out --store-token, name another with --secret, or add --overwrite", c.Secret)
+	}
+	secret.Data = data
+	return secret, nil
+}
