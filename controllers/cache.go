@@ -100,8 +100,8 @@ func keepTaintsAndReadiness(obj any) (any, error) {
 	return kept, nil
 }
 
-// keepPhaseAndTimes drops the fields of a PersistentVolumeClaim that do not show whether it is bound, is being deleted, or is
-// newer than a download to it.
+// keepPhaseAndTimes drops the fields of a PersistentVolumeClaim that do not show whether it is bound and why not, is being
+// deleted, or is newer than a download to it.
 func keepPhaseAndTimes(obj any) (any, error) {
 	pvc, ok := obj.(*corev1.PersistentVolumeClaim)
 	if !ok {
@@ -111,6 +111,9 @@ func keepPhaseAndTimes(obj any) (any, error) {
 	kept.Namespace, kept.Name, kept.UID, kept.ResourceVersion = pvc.Namespace, pvc.Name, pvc.UID, pvc.ResourceVersion
 	kept.CreationTimestamp, kept.DeletionTimestamp = pvc.CreationTimestamp, pvc.DeletionTimestamp
 	kept.Status.Phase = pvc.Status.Phase
+	if pvc.Status.Phase == corev1.ClaimPending {
+		kept.Spec.AccessModes, kept.Spec.StorageClassName, kept.Spec.VolumeName = pvc.Spec.AccessModes, pvc.Spec.StorageClassName, pvc.Spec.VolumeName
+	}
 	return kept, nil
 }
 

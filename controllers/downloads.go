@@ -8,6 +8,7 @@ import (
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 	utilcache "k8s.io/apimachinery/pkg/util/cache"
 	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	ctrl "sigs.k8s.io/controller-runtime"
@@ -24,6 +25,7 @@ import (
 
 // +kubebuilder:rbac:groups=batch,resources=jobs,verbs=get;list;watch;create;update;delete
 // +kubebuilder:rbac:groups="",resources=pods/log,verbs=get
+// +kubebuilder:rbac:groups="",resources=events,verbs=list
 
 // logTimeout is how long a kubelet that does not answer can delay a pass.
 const logTimeout = time.Second
@@ -34,6 +36,7 @@ const logTimeout = time.Second
 type downloads struct {
 	cache, live client.Reader
 	informers   []cache.Informer
+	quotas      cache.Informer
 	pods        corev1client.PodsGetter
 	// logs has the ends of logs, by the UID of the Pod.
 	logs *utilcache.Expiring
@@ -42,6 +45,7 @@ type downloads struct {
 func newDownloads(ctx context.Context, mgr ctrl.Manager, namespaces []string) (*downloads, error) {
 	objects, err := addCache(mgr, namespaces, cache.Options{
 		DefaultLabelSelector: gather.HasLabel(weightsjob.Label), DefaultTransform: dropScript,
+		ByObject: map[client.Object]cache.ByObject{&corev1.ResourceQuota{}: {Label: labels.Everything()}},
 	})
 	if err != nil {
 		return nil, err
@@ -57,6 +61,9 @@ func newDownloads(ctx context.Context, mgr ctrl.Manager, namespaces []string) (*
 			return nil, fmt.Errorf("watch the %T of downloads: %w", kind, err)
 		}
 		d.informers = append(d.informers, informer)
+	}
+	if d.quotas, err = objects.GetInformer(ctx, &corev1.ResourceQuota{}, cache.BlockUntilSynced(false)); err != nil {
+		return nil, fmt.Errorf("watch the quotas for downloads: %w", err)
 	}
 	return d, nil
 }
@@ -79,6 +86,7 @@ func (d *downloads) watch(b *builder.Builder) {
 	for _, informer := range d.informers {
 		b.WatchesRawSource(&source.Informer{Informer: informer, Handler: handler.EnqueueRequestsFromMapFunc(namedByLabel(weightsjob.Label))})
 	}
+	b.WatchesRawSource(&source.Informer{Informer: d.quotas, Handler: handler.EnqueueRequestsFromMapFunc(d.modelsInFullQuota)})
 }
 
 func (d *downloads) reader() client.Reader {

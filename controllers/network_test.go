@@ -99,7 +99,7 @@ func (n *network) admit(req *http.Request) bool {
 		default:
 		}
 	}
-	if req.Method == http.MethodGet || strings.Contains(req.URL.Path, "/events") {
+	if req.Method == http.MethodGet || strings.Contains(req.URL.Path, "/events") || req.URL.Query().Has("dryRun") {
 		return true
 	}
 	n.written = append(n.written, req.Method+" "+req.URL.Path)

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -120,7 +121,7 @@ func (sim *simulation) checkContent(p *corev1.Pod) {
 	want := children.Pod(ms, t.Template, "", children.PodID{Group: g, Role: role, Replica: replica, Index: index}).Spec.Containers[0]
 	got := p.Spec.Containers[0]
 	got.Env = slices.DeleteFunc(slices.Clone(got.Env), func(v corev1.EnvVar) bool { return v.Name == engine.EnvSideChannelHost })
-	if got.Image != want.Image || !slices.Equal(got.Env, want.Env) {
+	if got.Image != want.Image || !equality.Semantic.DeepEqual(got.Env, want.Env) {
 		sim.violate("after convergence, Pod %s has %s and %v instead of %s and %v", p.Name, got.Image, got.Env, want.Image, want.Env)
 	}
 }

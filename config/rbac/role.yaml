@@ -17,6 +17,12 @@ rules:
 - apiGroups:
   - ""
   resources:
+  - events
+  verbs:
+  - list
+- apiGroups:
+  - ""
+  resources:
   - namespaces
   - nodes
   verbs:
@@ -27,6 +33,7 @@ rules:
   - ""
   resources:
   - persistentvolumeclaims
+  - resourcequotas
   verbs:
   - list
   - watch

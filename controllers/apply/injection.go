@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/util/cache"
@@ -46,6 +47,9 @@ func (w *Writer) InjectPods() { w.skips = cache.NewExpiring() }
 
 // send creates an object, and stores the response of the API server in it.
 func (r *run) send(ctx context.Context, obj client.Object) error {
+	if job, isJob := obj.(*batchv1.Job); isJob {
+		*job = *r.admittedForm(ctx, job)
+	}
 	pod, isPod := obj.(*corev1.Pod)
 	if !isPod || r.skips == nil {
 		return r.Client.Create(ctx, obj)

@@ -44,6 +44,9 @@ func (r weightsReader) read(ctx context.Context, model client.Object, spec *work
 	if apierrors.IsForbidden(err) {
 		return weightsjob.Observed{Forbidden: err.Error()}, nil
 	}
+	if err == nil && spec != nil {
+		r.addCluster(ctx, &o)
+	}
 	return o, err
 }
 

@@ -42,6 +42,8 @@ type Format string
 const (
 	// Usual takes the copy in the format of Hugging Face, if there is one.
 	Usual Format = ""
+	// HuggingFace is Usual, by the name that a status shows.
+	HuggingFace Format = "HuggingFace"
 	// Mistral takes Mistral's own copy, if there is one.
 	Mistral Format = "Mistral"
 	// Auto is Mistral for a repository that has only Mistral's tokenizer, and otherwise Usual.

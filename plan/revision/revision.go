@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -36,6 +37,8 @@ type Template struct {
 	// Commit is that of the Weights on the volume, and "" until they are there. It is not part of the hash, because only
 	// the download finds it out. TemplateOf does not set it.
 	Commit string
+	// Choice says which of the commit's files Pods get. It is set with the Commit.
+	Choice weightsmount.Choice
 	// Hash is in the name of the ControllerRevision and in the labels of its Pods. TemplateOf does not
 	// set it.
 	Hash string
@@ -149,7 +152,7 @@ func Decode(rev *appsv1.ControllerRevision) (Template, error) {
 	}
 	t.Weights = weights.Source(d.Weights)
 	if commit := rev.Annotations[names.AnnotationWeightsCommit]; t.Weights != nil && download.IsCommit(commit) {
-		t.Commit = commit
+		t.Commit, t.Choice = commit, weightsmount.RecordedChoice(rev)
 	}
 	t.RoleHashes = roleHashes(t)
 	return t, nil

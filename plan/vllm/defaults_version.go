@@ -34,6 +34,7 @@ const (
 	// defaultsOpenRequests delays SIGTERM while vLLM has open requests. Only some models get it; see newestDefaults.
 	defaultsOpenRequests
 	// defaultsEngine is defaultsExitLog with the report of cached tokens, and with time for data-parallel ranks to start.
+	// With weights, each node has its own compile caches, and adapters can name the model as the hub does.
 	defaultsEngine
 	// defaultsEngineOpenRequests is defaultsEngine with the delay of defaultsOpenRequests.
 	defaultsEngineOpenRequests

@@ -14,6 +14,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/compilecache"
+	"github.com/gangway-serving/gangway/internal/spec/loranames"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -123,7 +125,7 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		c := &s.TopologySpreadConstraints[i]
 		c.LabelSelector = cmp.Or(c.LabelSelector, &metav1.LabelSelector{MatchLabels: selector(v)})
 	}
-	return corev1.PodSpec{
+	pod := corev1.PodSpec{
 		InitContainers:     s.InitContainers,
 		Containers:         []corev1.Container{container(v, s, end, version)},
 		Volumes:            s.Volumes,
@@ -148,6 +150,12 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		TopologySpreadConstraints:     s.TopologySpreadConstraints,
 		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
 	}
+	if version >= defaultsEngine && s.Weights != nil {
+		compilecache.SeparateNodes(&pod, s.Weights.Model)
+		loranames.AcceptBoth(&pod, s.Weights.Model)
+		loranames.KeepNameOfHub(&pod, s.Weights.Model)
+	}
+	return pod
 }
 
 func container(v *aiinfrav1alpha1.VLLMService, s *aiinfrav1alpha1.VLLMServiceSpec, end termination, version defaultsVersion) corev1.Container {

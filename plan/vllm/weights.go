@@ -37,10 +37,12 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		in.Spec = s.VLLMService.Spec.Weights
 		in.Spec.Model = cmp.Or(in.Spec.Model, v.Spec.ModelPath)
 		in.Pod = &corev1.PodTemplateSpec{Spec: podSpec(v, latestDefaults)}
+		in.Pod.Labels, in.Pod.Annotations = v.Spec.Labels, v.Spec.PodAnnotations
 		in.KnownCommit, in.Pods = deployedCommit(s), s.Pods
 	}
 	if in.KnownCommit != "" {
-		in.KnownBytes = weights.RecordedBytes(s.Deployment)
+		in.KnownBytes, in.KnownChoice = weights.RecordedBytes(s.Deployment), weightsmount.RecordedChoice(s.Deployment)
+		in.IsKnownForPod = in.KnownChoice == weightsmount.Choice{} && keepsReleasedPods(s, in.KnownCommit)
 	}
 	s.download = weights.Decide(in)
 	if s.download.Commit != "" {
@@ -51,6 +53,13 @@ func withWeights(s Snapshot, faults []action.Fault, now time.Time) Snapshot {
 		s.Route.Backend.Port = cmp.Or(portOfPod(&s.Deployment.Spec.Template.Spec), s.Route.Backend.Port)
 	}
 	return s
+}
+
+// keepsReleasedPods reports whether the Deployment has a template of Gangway 0.4.0 that the user has not changed since.
+func keepsReleasedPods(s Snapshot, commit string) bool {
+	s.VLLMService = s.VLLMService.DeepCopy()
+	mountWeights(s.VLLMService, &weights.Output{Commit: commit})
+	return defaultsFor(s) < defaultsEngine
 }
 
 // awaitsWeights reports whether the spec can have no Pods yet.
@@ -65,7 +74,7 @@ func (s Snapshot) awaitsWeights() bool {
 
 func mountWeights(v *v1alpha1.VLLMService, decided *weights.Output) {
 	s := &v.Spec
-	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit}
+	files := weightsmount.Files{Spec: s.Weights, Namespace: v.Namespace, Commit: decided.Commit, Format: decided.Choice.Found}
 	// spec.storage may name the same claim, so Mount must see its volume. addVolumes adds that one to the spec later.
 	storage := storageVolumes(s)
 	pod := corev1.PodSpec{
@@ -105,6 +114,7 @@ func recordWeights(d *appsv1.Deployment, s Snapshot) {
 	deadline := int64(*d.Spec.ProgressDeadlineSeconds) + s.download.Bytes/slowDownload
 	d.Spec.ProgressDeadlineSeconds = new(int32(min(deadline, math.MaxInt32)))
 	weights.RecordBytes(&d.ObjectMeta, s.download.Bytes)
+	s.download.Choice.Record(&d.ObjectMeta)
 	delete(d.Annotations, annotationWeights)
 	if spec := s.VLLMService.Spec.Weights; spec != nil {
 		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationWeights, weights.SourceHash(spec)+"/"+s.download.Commit)

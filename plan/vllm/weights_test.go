@@ -14,6 +14,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/plan/internal/weights"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -92,6 +93,27 @@ func TestLostStatusKeepsTheCommitOfTheDeployment(t *testing.T) {
 	p := Compute(s, now)
 	if diff := cmp.Diff(records[0].Commit, p.Status.Weights[0].Commit); diff != "" || writes(p) != nil {
 		t.Errorf("writes %v, commit (-want +got):\n%s", writes(p), diff)
+	}
+}
+
+func TestMistralsFilesComeWithTheNextChangeOfPods(t *testing.T) {
+	s := downloadedSnapshot()
+	v := s.VLLMService
+	v.Spec.ExtraArgs = []string{"--load-format=mistral"}
+	released := v.DeepCopy()
+	mountWeights(released, &weights.Output{Commit: v.Status.Weights[0].Commit})
+	s.Deployment.Spec.Template.Spec = podSpec(released, defaultsExitLog)
+	delete(s.Deployment.Annotations, "gangway.dev/weights-format")
+	s.Deployment.Annotations[annotationDefaults] = itoa(int32(defaultsExitLog))
+	v.Status.PodDefaults.Version = int32(defaultsExitLog)
+
+	p := Compute(s, now)
+	if got := writes(p); got != nil {
+		t.Fatalf("the upgrade has the writes %v", got)
+	}
+	v.Status, v.Spec.Image = p.Status, "vllm/vllm-openai:next"
+	if diff := cmp.Diff(map[string][]string{"weights": {"Delete Job"}}, writes(Compute(s, now))); diff != "" {
+		t.Errorf("writes after a new image (-want +got):\n%s", diff)
 	}
 }
 

@@ -179,6 +179,16 @@ type WeightsStatus struct {
 	// +optional
 	Failures int32 `json:"failures,omitempty"`
 
+	// JobRemoved is true if Gangway has deleted the finished Job, because that was in the way.
+	// Since: Gangway 0.5.0.
+	// +optional
+	JobRemoved bool `json:"jobRemoved,omitempty"`
+
+	// Check is the value of the model's annotation gangway.dev/check-weights for which the files were last checked.
+	// Since: Gangway 0.5.0.
+	// +optional
+	Check string `json:"check,omitempty"`
+
 	// LastJobTime is when the latest Job was created.
 	// Since: Gangway 0.4.0.
 	// +optional

@@ -5357,6 +5357,11 @@ spec:
                         node downloads. Since: Gangway 0.5.0.'
                       format: int64
                       type: integer
+                    check:
+                      description: 'Check is the value of the model''s annotation
+                        gangway.dev/check-weights for which the files were last checked.
+                        Since: Gangway 0.5.0.'
+                      type: string
                     claimName:
                       description: 'ClaimName is the claim that has the files. It
                         is empty if the nodes or the Pods have them. Since: Gangway
@@ -5398,6 +5403,11 @@ spec:
                         type: string
                       type: array
                       x-kubernetes-list-type: atomic
+                    jobRemoved:
+                      description: 'JobRemoved is true if Gangway has deleted the
+                        finished Job, because that was in the way. Since: Gangway
+                        0.5.0.'
+                      type: boolean
                     lastJobTime:
                       description: 'LastJobTime is when the latest Job was created.
                         Since: Gangway 0.4.0.'

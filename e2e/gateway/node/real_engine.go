@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -82,7 +83,7 @@ func (c *container) startIn(engine *realengine.Engine) (*process, error) {
 		command = append(command, m.from, m.to, mountOption(m.readOnly))
 	}
 	run := filepath.Join(repositoryInPod, "e2e", engine.Name, "run.sh")
-	command = slices.Concat(command, []string{"--"}, c.chrootArguments(), []string{run}, commandOf(c.pod, engine.Entrypoint...))
+	command = slices.Concat(command, []string{"--"}, c.chrootArguments(), []string{"env", "--chdir=" + cmp.Or(c.pod.Spec.Containers[0].WorkingDir, "/"), run}, commandOf(c.pod, engine.Entrypoint...))
 	p, err := c.execWith(asProcessOne(), env, command)
 	if err != nil {
 		return nil, err

@@ -42,7 +42,7 @@ func configuresClient(name string) bool {
 	return isForHub || slices.Contains(proxyVariables, strings.ToUpper(name)) || slices.Contains(certificateVariables, name)
 }
 
-// CertificateMounts returns those mounts of the engine that have the authorities of a proxy or mirror.
+// CertificateMounts returns those mounts of the engine that have the authorities of a proxy or mirror, or the token.
 func CertificateMounts(pod *corev1.PodSpec, engine *corev1.Container) (mounts []corev1.VolumeMount) {
 	for _, mount := range engine.VolumeMounts {
 		i := slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
@@ -60,7 +60,8 @@ func isConfiguration(v *corev1.Volume) bool {
 
 func hasCertificates(mountPath string, env []corev1.EnvVar) bool {
 	isNamed := slices.ContainsFunc(env, func(v corev1.EnvVar) bool {
-		return slices.Contains(certificateVariables, v.Name) && isWithin(v.Value, mountPath)
+		namesFile := slices.Contains(certificateVariables, v.Name) || v.Name == "HF_TOKEN_PATH"
+		return namesFile && isWithin(v.Value, mountPath)
 	})
 	return isNamed || isWithin(mountPath, "/etc/ssl") || isWithin(mountPath, "/etc/pki")
 }

@@ -36,23 +36,28 @@ func newContainer(pod *corev1.PodSpec, files weightsmount.Files, engineImage str
 	if server.Engine != nil {
 		engineImage = own.Image
 	}
-	c := corev1.Container{
-		Name:    Container,
-		Image:   cmp.Or(files.Spec.Image, engineImage, own.Image),
-		Command: download.Command(weightsmount.ClaimPath, files.Request()),
+	c := ContainerBefore(own, Container)
+	if c.Image = cmp.Or(files.Spec.Image, engineImage, own.Image); c.Image != own.Image {
+		c.ImagePullPolicy = ""
+	}
+	c.Command = download.Command(weightsmount.ClaimPath, files.Request())
+	c.VolumeMounts = []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}}
+	c.Env, c.EnvFrom = Env(own, files.Spec.SecretName)
+	weightsmount.AddMounts(&c, CertificateMounts(pod, own)...)
+	return c
+}
+
+// ContainerBefore returns an init container without a command, which has the image and the user of a server.
+func ContainerBefore(server *corev1.Container, name string) corev1.Container {
+	own := server.DeepCopy()
+	return corev1.Container{
+		Name: name, Image: own.Image, ImagePullPolicy: own.ImagePullPolicy,
 		// These cost nothing, since the engine does not run yet. They keep the Pod's class of service, and pass the same
 		// quotas and LimitRanges.
 		Resources:                corev1.ResourceRequirements{Requests: cpuAndMemory(own.Resources.Requests), Limits: cpuAndMemory(own.Resources.Limits)},
 		SecurityContext:          own.SecurityContext,
-		VolumeMounts:             []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}},
 		TerminationMessagePolicy: corev1.TerminationMessageFallbackToLogsOnError,
 	}
-	if c.Image == own.Image {
-		c.ImagePullPolicy = own.ImagePullPolicy
-	}
-	c.Env, c.EnvFrom = Env(own, files.Spec.SecretName)
-	weightsmount.AddMounts(&c, CertificateMounts(pod, own)...)
-	return c
 }
 
 func cpuAndMemory(all corev1.ResourceList) (kept corev1.ResourceList) {

@@ -20,6 +20,8 @@ const (
 	Container = "download"
 	// ProgressInterval is how often the progress of a download is read, and so how often it can change a status.
 	ProgressInterval = 10 * time.Second
+	// StartGrace is how long a Job may be without a Pod, a node or a volume before that counts as a problem.
+	StartGrace = 30 * time.Second
 )
 
 // Name returns the name of a model's Job. All attempts have this name, so a stale cache cannot cause a second Job.
@@ -51,6 +53,13 @@ type Observed struct {
 	NodeJobs []Observed
 	// PodLog is the end of the log of the init container in the Pod that weightsfetch.FirstRunning returns.
 	PodLog string
+	// Nodes are those of the cluster, while a Job is due whose Claim BindsToANode.
+	Nodes []Node
+	// Warning is the latest Event of that type about JobPod, or else Job, while that is late to start. ClaimWarning is the
+	// one about an unbound Claim.
+	Warning, ClaimWarning string
+	// QuotaIsFull is true if a quota of the namespace IsFull.
+	QuotaIsFull bool
 	// Forbidden is the API server's message if the reader may not see these objects.
 	Forbidden string
 	// ByUser is true if the reader is kubectl gangway, whose permissions say nothing about those of the manager.

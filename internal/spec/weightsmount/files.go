@@ -1,6 +1,7 @@
 package weightsmount
 
 import (
+	"path"
 	"slices"
 	"strings"
 
@@ -18,11 +19,12 @@ type Files struct {
 	Namespace string
 	// Commit can be any revision for a Job, which resolves it.
 	Commit string
+	Format download.Format
 }
 
 // Request returns what a download of the files asks for.
 func (f Files) Request() download.Request {
-	request := download.Request{Model: f.Spec.Model, Revision: f.Commit, Include: f.Spec.Include}
+	request := download.Request{Model: f.Spec.Model, Revision: f.Commit, Include: f.Spec.Include, Format: f.Format}
 	switch {
 	case f.Spec.ClaimName != "":
 		request.Task = download.ToClaim
@@ -35,7 +37,7 @@ func (f Files) Request() download.Request {
 }
 
 // ModelPath returns the folder in which containers find the files.
-func (f Files) ModelPath() string { return ModelPath(f.Spec, f.Commit) }
+func (f Files) ModelPath() string { return path.Join(ClaimPath, f.Request().Path()) }
 
 // NodeFolder returns all that a Pod sees of its node under hostPath. It does not resolve "..", which the API server refuses.
 func (f Files) NodeFolder() string {

@@ -40,7 +40,7 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
 		AddMounts(c, files, caches, corev1.VolumeMount{Name: ScratchVolume, MountPath: ScratchPath})
-		cache := cacheFolder(pod, c, weights.Spec.Model)
+		cache := CacheFolder(pod, c, weights.Spec.Model)
 		prependEnv(c, modelPath,
 			corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"},
 			// Transformers copies a model's code here at each start. Pods that shared the folder could import half a file.
@@ -54,8 +54,9 @@ func Mount(pod *corev1.PodSpec, weights Files) {
 	}
 }
 
-// cacheFolder has the user in its name, because one user cannot write to the folders that another has created.
-func cacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string {
+// CacheFolder returns the folder of what a container compiles. It has the user in its name, because one user cannot
+// write to the folders that another has created.
+func CacheFolder(pod *corev1.PodSpec, c *corev1.Container, model string) string {
 	folder := CachesPath + "/" + strings.ReplaceAll(model, "/", "--")
 	ofContainer := ptr.Deref(c.SecurityContext, corev1.SecurityContext{}).RunAsUser
 	ofPod := ptr.Deref(pod.SecurityContext, corev1.PodSecurityContext{}).RunAsUser

@@ -9,6 +9,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/weights"
@@ -40,8 +41,10 @@ func DecideDownload(s *state.Snapshot, update revision.Template, faults []action
 		Records: ms.Status.Weights, Conditions: ms.Status.Conditions, Faults: faults, Now: now,
 	}
 	if in.Spec != nil {
-		in.OwnerRef, in.Pod = names.OwnerReference(ms), &corev1.PodTemplateSpec{Spec: *weightsfetch.EnginePod(update.Roles)}
-		in.KnownCommit, in.KnownBytes = recordedCommit(update, s.Revisions)
+		in.OwnerRef, in.Pod = names.OwnerReference(ms), engineTemplate(update)
+		var known revision.Template
+		known, in.KnownBytes = recordedCommit(update, s.Revisions)
+		in.KnownCommit, in.KnownChoice, in.IsKnownForPod = known.Commit, known.Choice, update.Commit != ""
 	}
 	if in.Spec != nil && in.Spec.ClaimName == "" {
 		idle := weightsfetch.RolesWithoutFiles(update.Roles)
@@ -64,21 +67,35 @@ func (m *Model) readWeights(s *state.Snapshot) {
 	}
 }
 
-// recordedCommit returns the commit of a template, or of a stored revision with the same weights. They must agree, because
+// engineTemplate returns weightsfetch.EnginePod with its labels and annotations.
+func engineTemplate(t revision.Template) *corev1.PodTemplateSpec {
+	pod := weightsfetch.EnginePod(t.Roles)
+	template := &corev1.PodTemplateSpec{Spec: *pod}
+	for i := range t.Roles {
+		for _, own := range []*workloadv1alpha1.PodTemplateSpec{&t.Roles[i].EntryTemplate, t.Roles[i].WorkerTemplate} {
+			if own != nil && &own.Spec == pod && own.Metadata != nil {
+				template.Labels, template.Annotations = own.Metadata.Labels, own.Metadata.Annotations
+			}
+		}
+	}
+	return template
+}
+
+// recordedCommit returns a template that has its commit, or else a stored one with the same weights. They must agree, because
 // a role whose template is equal in both keeps its Pods, and so does an update in place.
-func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) (commit string, bytes int64) {
+func recordedCommit(update revision.Template, stored []*appsv1.ControllerRevision) (known revision.Template, bytes int64) {
 	if update.Commit != "" {
-		return update.Commit, recordedBytes(update.Hash, stored)
+		return update, recordedBytes(update.Hash, stored)
 	}
 	newest := int64(-1)
 	for _, o := range stored {
 		t, err := revision.Decode(o)
 		hasSameWeights := err == nil && t.Commit != "" && equality.Semantic.DeepEqual(t.Weights, update.Weights)
 		if hasSameWeights && o.Revision > newest {
-			commit, bytes, newest = t.Commit, weights.RecordedBytes(o), o.Revision
+			known, bytes, newest = t, weights.RecordedBytes(o), o.Revision
 		}
 	}
-	return commit, bytes
+	return known, bytes
 }
 
 // recordedBytes returns the size of the weights of the revision with a hash, or 0.
@@ -126,10 +143,11 @@ func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
 
 // recordCommit gives the update revision its commit. The stage write stores the changed object.
 func (m *Model) recordCommit(commit string) {
-	m.Update.Template.Commit = commit
+	m.Update.Template.Commit, m.Update.Template.Choice = commit, m.Download.Choice
 	m.History.Update = m.History.Update.DeepCopy()
 	metav1.SetMetaDataAnnotation(&m.History.Update.ObjectMeta, names.AnnotationWeightsCommit, commit)
 	weights.RecordBytes(&m.History.Update.ObjectMeta, m.Download.Bytes)
+	m.Download.Choice.Record(&m.History.Update.ObjectMeta)
 }
 
 func (m *Model) newestWithWeights() (newest *state.Revision) {

@@ -3,18 +3,19 @@ package weights
 import (
 	"cmp"
 	"fmt"
+	"regexp"
+	"slices"
+	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/exitlog"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
-
-// startGrace is how long a Job may be without a Pod, or its Pod without a node, before that counts as a problem.
-const startGrace = 30 * time.Second
 
 type phase int
 
@@ -47,6 +48,7 @@ func (a *attempt) isFetching() bool {
 func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 	end, state := endOf(o.Job), containerState(o.JobPod)
 	hasPod := o.JobPod != nil && o.JobPod.DeletionTimestamp == nil
+	initFailure, hasInitFailed := readInitFailure(o)
 	switch {
 	case state.Terminated != nil:
 		a := readExit(o.JobPod, state.Terminated)
@@ -54,6 +56,8 @@ func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 		return a
 	case end.Type == batchv1.JobComplete && hasCommit:
 		return attempt{phase: succeeded}
+	case hasInitFailed:
+		return initFailure
 	case end.Type != "" && !hasPod:
 		return attempt{phase: failed, detail: "its Pod was deleted", endedAt: end.LastTransitionTime.Time}
 	case end.Type != "" && o.JobPod.Status.Phase == corev1.PodFailed:
@@ -62,7 +66,7 @@ func readAttempt(o weightsjob.Observed, hasCommit bool, now time.Time) attempt {
 		report, _ := download.LastReport(o.Log)
 		return attempt{phase: running, report: report}
 	}
-	return readStart(o, state.Waiting, now)
+	return readStart(o, now)
 }
 
 func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
@@ -74,7 +78,7 @@ func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
 	case pod.Status.Reason != "":
 		a.detail = pod.Status.Reason + ": " + pod.Status.Message
 	case exit.Reason == "OOMKilled":
-		a.detail = "it ran out of memory; raise the engine's memory limit, or add HF_HUB_DISABLE_XET=1 to the Secret of weights.secretName"
+		a.detail = "it ran out of memory; raise the memory limit in weights.jobPod.resources, or add HF_HUB_DISABLE_XET=1 to the Secret of weights.secretName"
 	case exit.Reason == "StartError" || exit.Reason == "ContainerCannotRun":
 		a.detail = exitlog.Describe(exit) + "; " + adviceImage
 	default:
@@ -85,33 +89,83 @@ func readExit(pod *corev1.Pod, exit *corev1.ContainerStateTerminated) attempt {
 
 const adviceImage = "if the image has no python3 with huggingface_hub, set weights.image"
 
-func readStart(o weightsjob.Observed, waiting *corev1.ContainerStateWaiting, now time.Time) attempt {
-	if waiting != nil {
-		switch waiting.Reason {
+// These begin the details of a Job that has got no Pod or no node.
+const (
+	detailNoPod  = "it has no Pod"
+	detailNoNode = "it needs a node"
+)
+
+func lackedPodOrNode(message string) bool {
+	return strings.Contains(message, detailNoPod) || strings.Contains(message, detailNoNode)
+}
+
+func readStart(o weightsjob.Observed, now time.Time) attempt {
+	if detail := kubeletProblem(o); detail != "" {
+		return attempt{phase: blocked, detail: detail}
+	}
+	switch {
+	case now.Before(o.Job.CreationTimestamp.Add(weightsjob.StartGrace)):
+		return attempt{phase: starting}
+	case o.JobPod == nil && o.Warning != "":
+		// Each try of the Job controller has another name for the Pod, and each would be a write of the status.
+		refusal := regexp.MustCompile(regexp.QuoteMeta(o.Job.Name)+`-\w{5}`).ReplaceAllLiteralString(o.Warning, o.Job.Name)
+		return attempt{phase: blocked, detail: detailNoPod + ": " + refusal + "; give the Pod what it lacks in weights.jobPod, or change the rule"}
+	case o.JobPod == nil:
+		return attempt{phase: blocked, detail: fmt.Sprintf(
+			detailNoPod+", which a quota, a policy or a missing ServiceAccount can cause; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}
+	case schedulingProblem(o.JobPod) != "":
+		return attempt{phase: blocked, detail: detailNoNode + " that suits both the engine's Pods and the claim: " + schedulingProblem(o.JobPod)}
+	}
+	describe := fmt.Sprintf("see kubectl describe pod -n %s %s", o.JobPod.Namespace, o.JobPod.Name)
+	if o.Warning != "" {
+		return attempt{phase: blocked, detail: o.Warning + "; " + describe}
+	}
+	return attempt{phase: starting, detail: "its Pod waits for the image or the volume; " + describe}
+}
+
+// kubeletProblem returns why the kubelet cannot start a container of the Job, or "".
+func kubeletProblem(o weightsjob.Observed) string {
+	if o.JobPod == nil {
+		return ""
+	}
+	for _, c := range slices.Concat(o.JobPod.Status.InitContainerStatuses, o.JobPod.Status.ContainerStatuses) {
+		switch waiting := ptr.Deref(c.State.Waiting, corev1.ContainerStateWaiting{}); waiting.Reason {
 		case "ErrImagePull", "ImagePullBackOff", "InvalidImageName", "ErrImageNeverPull":
 			// The kubelet alternates between two messages, and each would be a write of the status.
-			image := o.Job.Spec.Template.Spec.Containers[0].Image
-			return attempt{phase: blocked, detail: fmt.Sprintf("image %q cannot be pulled; correct its name or imagePullSecrets", image)}
+			image := cmp.Or(c.Image, o.Job.Spec.Template.Spec.Containers[0].Image)
+			return fmt.Sprintf("image %q cannot be pulled; correct its name or imagePullSecrets", image)
 		case "CreateContainerConfigError":
-			return attempt{phase: blocked, detail: waiting.Message + "; create what is missing, or correct weights.secretName or the engine's container"}
+			return waiting.Message + "; create what is missing, or correct weights.secretName or the engine's container"
 		case "CreateContainerError", "RunContainerError":
-			return attempt{phase: blocked, detail: waiting.Message + "; " + adviceImage}
+			return waiting.Message + "; " + adviceImage
 		}
 	}
-	if now.Before(o.Job.CreationTimestamp.Add(startGrace)) {
-		return attempt{phase: starting}
-	}
-	if o.JobPod == nil {
-		return attempt{phase: blocked, detail: fmt.Sprintf(
-			"it has no Pod, which a quota, a policy or a missing ServiceAccount can cause; see kubectl describe job -n %s %s", o.Job.Namespace, o.Job.Name)}
-	}
-	for _, c := range o.JobPod.Status.Conditions {
+	return ""
+}
+
+// schedulingProblem returns why the scheduler has found no node for a Pod, or "".
+func schedulingProblem(pod *corev1.Pod) string {
+	for _, c := range pod.Status.Conditions {
 		if c.Type == corev1.PodScheduled && c.Status == corev1.ConditionFalse {
-			return attempt{phase: blocked, detail: "it needs a node that suits both the engine's Pods and the claim: " + c.Message}
+			return cmp.Or(c.Message, c.Reason)
 		}
 	}
-	return attempt{phase: starting, detail: fmt.Sprintf(
-		"its Pod waits for the image or the volume; see kubectl describe pod -n %s %s", o.JobPod.Namespace, o.JobPod.Name)}
+	return ""
+}
+
+// readInitFailure returns the attempt of a Job one of whose init containers has failed. A sidecar is restarted instead.
+func readInitFailure(o weightsjob.Observed) (_ attempt, found bool) {
+	if o.JobPod == nil || o.JobPod.Status.Phase == corev1.PodRunning {
+		return attempt{}, false
+	}
+	for _, c := range o.JobPod.Status.InitContainerStatuses {
+		if exit := c.State.Terminated; exit != nil && exit.ExitCode != 0 && c.RestartCount == 0 {
+			detail := fmt.Sprintf("init container %q: %s; see kubectl logs -n %s %s -c %s, and correct weights.jobPod",
+				c.Name, exitlog.Describe(exit), o.JobPod.Namespace, o.JobPod.Name, c.Name)
+			return attempt{phase: failed, detail: detail, endedAt: cmp.Or(exit.FinishedAt.Time, o.Job.CreationTimestamp.Time)}, true
+		}
+	}
+	return attempt{}, false
 }
 
 // endOf returns the condition that has ended a Job; zero if there is none.

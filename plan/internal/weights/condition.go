@@ -3,6 +3,7 @@ package weights
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -22,6 +23,7 @@ const (
 	ReasonResolved       = "Resolved"
 	ReasonDownloading    = "Downloading"
 	reasonClaimNotFound  = "ClaimNotFound"
+	reasonClaimNotBound  = "ClaimNotBound"
 	ReasonJobCannotStart = "JobCannotStart"
 	reasonJobFailed      = "JobFailed"
 )
@@ -44,11 +46,13 @@ func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (re
 	case isClaimDeleted(in):
 		return reasonClaimNotFound, fmt.Sprintf("PersistentVolumeClaim %q is being deleted, so no new Pod can mount it; "+
 			"set weights.claimName to another claim, or scale the model to 0 and create the claim again", record.ClaimName)
+	case waitsForClaim(in, a):
+		return reasonClaimNotBound, describeUnboundClaim(in)
 	case a.phase == failed && a.report.Reason != "":
 		return a.report.Reason, withRetry(in, a.report.Message)
 	case a.isFetching():
 		return ReasonDownloading, describeDownload(in, record) + ": " + progress(&a.report)
-	case isRetrying && isFailureOfJob(last.Reason):
+	case isRetrying && IsFailureOfJob(last.Reason):
 		return last.Reason, last.Message // The cause stays until an attempt gets further, so that alerts do not flap.
 	case hasFiles(record, a, last.Status):
 		return ReasonDownloaded, describeFiles(record, a, last.Message)
@@ -56,9 +60,9 @@ func describe(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) (re
 	return describeJob(in, record, a)
 }
 
-// isFailureOfJob reports whether a reason comes from a Job that has run.
-func isFailureOfJob(reason string) bool {
-	return reason != "" && isProblem(reason) && reason != reasonClaimNotFound && reason != ReasonJobCannotStart
+// IsFailureOfJob reports whether a reason comes from a Job that has run.
+func IsFailureOfJob(reason string) bool {
+	return reason != "" && isProblem(reason) && !slices.Contains([]string{reasonClaimNotFound, reasonClaimNotBound, ReasonJobCannotStart}, reason)
 }
 
 // hasFiles trusts a recorded commit, because a later Job that cannot start says nothing about the volume. But files that
@@ -88,6 +92,8 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return ReasonDownloading, last.Message // A log that cannot be read does not take the percentage back.
 	case a.detail != "":
 		return ReasonDownloading, downloads + "; " + a.detail
+	case a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "") && lackedPodOrNode(last.Message):
+		return last.Reason, last.Message // The replacement of a Job has got no further yet.
 	}
 	return ReasonDownloading, downloads
 }
@@ -112,6 +118,9 @@ func withRetry(in *Input, cause string) string {
 
 func describeFiles(record *workloadv1alpha1.WeightsStatus, a *attempt, lastMessage string) string {
 	message := fmt.Sprintf("claim %q has %s at commit %s", record.ClaimName, record.Model, record.Commit)
+	if choiceOf(record).Found == download.Mistral {
+		message += ", in Mistral's format"
+	}
 	if a.report.Complete && a.report.Message != "" {
 		return message + "; " + a.report.Message
 	}
@@ -127,7 +136,11 @@ func progress(r *download.Report) string {
 		unit, size = "MB", 1e6
 	}
 	percent := int(100 * float64(r.Bytes) / float64(r.Total))
-	return fmt.Sprintf("%d%% of %.1f %s", percent, float64(r.Total)/size, unit)
+	text := fmt.Sprintf("%d%% of %.1f %s", percent, float64(r.Total)/size, unit)
+	if r.Message != "" {
+		return text + "; " + r.Message
+	}
+	return text
 }
 
 func refusalOfJob(faults []action.Fault) string {
@@ -143,7 +156,7 @@ func refusalOfJob(faults []action.Fault) string {
 // lastCondition returns the observed WeightsReady; zero if there is none, or if it is about other weights.
 func lastCondition(in *Input) metav1.Condition {
 	c := meta.FindStatusCondition(in.Conditions, workloadv1alpha1.ConditionWeightsReady)
-	if c == nil || len(in.Records) == 0 || !isRecordOf(&in.Records[0], Source(in.Spec)) {
+	if c == nil || len(in.Records) == 0 || !in.isOwn(&in.Records[0]) {
 		return metav1.Condition{}
 	}
 	return *c

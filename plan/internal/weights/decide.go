@@ -22,6 +22,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/backoff"
 )
@@ -31,6 +32,9 @@ const (
 	reasonAction = "Weights"
 	// minJobInterval prevents a hot loop with a client that deletes Jobs.
 	minJobInterval = 5 * time.Second
+	// maxStartDelay is when a Job that has got no Pod or no node is replaced. Its form and its nodes were chosen for a
+	// cluster that may have changed since.
+	maxStartDelay = 5 * time.Minute
 	// maxRetryAfterSeconds limits the wait that a hub can ask for.
 	maxRetryAfterSeconds = 3600
 )
@@ -49,6 +53,10 @@ type Input struct {
 	KnownCommit string
 	// KnownBytes is the size that was recorded with KnownCommit, if any.
 	KnownBytes int64
+	// KnownChoice is the one that was recorded with KnownCommit. IsKnownForPod is true if both were recorded for Pod itself,
+	// and not only for another template with the same weights.
+	KnownChoice   weightsmount.Choice
+	IsKnownForPod bool
 	// Pods are those of the model that load weights. Only a model without a claim needs them.
 	Pods []*corev1.Pod
 	// Records and Conditions are those of the observed status.
@@ -65,6 +73,8 @@ type Input struct {
 type Output struct {
 	// Commit is the one that Pods get. While it is empty, no Pod with these weights may be created.
 	Commit string
+	// Choice goes with Commit.
+	Choice weightsmount.Choice
 	// Bytes is the size of the files, if Pods or nodes download them.
 	Bytes int64
 	// Condition is WeightsReady; nil for a model without weights.
@@ -85,13 +95,17 @@ func Decide(in Input) Output {
 	if in.Spec == nil {
 		return cleanUp(&in)
 	}
-	record, earlier := splitRecords(in.Records, in.Spec)
-	record.Commit = cmp.Or(in.KnownCommit, record.Commit)
-	record.Bytes = cmp.Or(in.KnownBytes, record.Bytes)
+	record, earlier := splitRecords(&in)
+	if in.hasKnownFiles() {
+		record.Commit, record.Format, record.Bytes = in.KnownCommit, string(in.KnownChoice.Found), cmp.Or(in.KnownBytes, record.Bytes)
+	}
 
 	var out Output
 	reason, message := advance(&in, &record, &out)
-	out.Commit, out.Bytes = record.Commit, record.Bytes
+	if choice, ok := choiceForPods(&in, &record); ok {
+		out.Commit, out.Choice = record.Commit, choice
+	}
+	out.Bytes = record.Bytes
 	out.Records = append([]workloadv1alpha1.WeightsStatus{record}, earlier...)
 	for i := range out.Records {
 		noteNodes(&out.Records[i], in.Owner.GetNamespace(), in.Pods)
@@ -109,7 +123,7 @@ func advance(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (re
 			out.add(deleteNodeJobs(in, nil), time.Time{})
 			return describe(in, record, &current)
 		}
-	} else if in.Job != nil && in.Job.Annotations[annotationSource] != SourceHash(in.Spec) {
+	} else if in.Job != nil && (isForOtherFiles(in, record) || isInTheWay(in)) {
 		out.add(deleteJob(in.Job), time.Time{})
 	}
 	if record.Commit != "" {
@@ -132,14 +146,16 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 	switch {
 	case in.Forbidden != "":
 		out.add(nil, in.Now.Add(time.Minute))
+	case in.Job == nil && staysRemoved(in, record):
 	case in.Job == nil:
+		record.JobRemoved = false
 		out.add(createJob(in, record))
-	case in.Job.DeletionTimestamp != nil || in.Job.Annotations[annotationSource] != SourceHash(in.Spec) || isClaimDeleted(in) || isClaimReplaced(in):
+	case in.Job.DeletionTimestamp != nil || isForOtherFiles(in, record) || isClaimDeleted(in) || isClaimReplaced(in):
 		out.add(deleteJob(in.Job), time.Time{})
 	default:
 		current = readAttempt(in.Observed, cmp.Or(record.Commit, record.PendingCommit) != "", in.Now)
 		recordAttempt(record, in.Job, &current)
-		out.add(followJob(in, &current, record.Failures))
+		out.add(followJob(in, &current, record))
 	}
 	return current
 }
@@ -158,6 +174,9 @@ func recordAttempt(record *workloadv1alpha1.WeightsStatus, job *batchv1.Job, a *
 	record.LastJobTime = job.CreationTimestamp.DeepCopy()
 	if a.phase == succeeded {
 		record.Failures = 0
+		if record.Commit == "" {
+			record.Format = string(a.report.Format)
+		}
 		if record.ClaimName != "" {
 			record.Commit = cmp.Or(record.Commit, a.report.Commit)
 		} else {
@@ -182,27 +201,45 @@ func createJob(in *Input, record *workloadv1alpha1.WeightsStatus) (actions []act
 }
 
 // followJob deletes the Job when it is time for another one.
-func followJob(in *Input, a *attempt, failures int32) (actions []action.Action, requeueAt time.Time) {
-	endOfGrace := in.Job.CreationTimestamp.Add(startGrace)
+func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (actions []action.Action, requeueAt time.Time) {
 	switch {
 	case a.phase == succeeded:
-		return nil, time.Time{}
+		return followFinishedJob(in, record), time.Time{}
+	case a.phase != failed && holdsGPUsInVain(in):
+		return deleteJob(in.Job), time.Time{}
 	case a.phase == running:
 		return nil, in.Now.Add(weightsjob.ProgressInterval)
-	case in.Job.Annotations[annotationSettings] != hash(jobPod(in)):
+	case in.Job.Annotations[annotationSettings] != settingsHash(in):
 		// The user may have corrected the image, the Secret or the nodes, and no download is lost.
 		return deleteJob(in.Job), time.Time{}
 	case a.phase == failed:
 		retryAfter := time.Duration(min(a.report.RetryAfterSeconds, maxRetryAfterSeconds)) * time.Second
-		retryAt := a.endedAt.Add(max(backoff.Delay(failures), retryAfter))
+		retryAt := a.endedAt.Add(max(backoff.Delay(record.Failures), retryAfter))
 		if in.Now.Before(retryAt) {
 			return nil, retryAt
 		}
 		return deleteJob(in.Job), time.Time{}
-	case in.Now.Before(endOfGrace):
-		return nil, endOfGrace
+	}
+	return followStart(in)
+}
+
+// followStart looks at a Job that has not started a few more times, because Events about it start no pass.
+func followStart(in *Input) (actions []action.Action, requeueAt time.Time) {
+	for _, age := range []time.Duration{weightsjob.StartGrace, 55 * time.Second, maxStartDelay} {
+		if at := in.Job.CreationTimestamp.Add(age); in.Now.Before(at) {
+			return nil, at
+		}
+	}
+	isRefused := in.JobPod == nil && in.Warning != ""
+	lacksNamedNodes := in.JobPod != nil && in.Job.Annotations[annotationBinds] != "" && schedulingProblem(in.JobPod) != "" && !isAboutVolume(in.JobPod)
+	if isRefused || lacksNamedNodes {
+		return deleteJob(in.Job), time.Time{}
 	}
 	return nil, time.Time{}
+}
+
+func isForOtherFiles(in *Input, record *workloadv1alpha1.WeightsStatus) bool {
+	return in.Job.Annotations[annotationSource] != SourceHash(in.Spec) || isForOtherFormat(in, record)
 }
 
 func deleteJob(job *batchv1.Job) []action.Action {

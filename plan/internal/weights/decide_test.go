@@ -16,6 +16,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -109,7 +110,7 @@ func TestProgressIsReportedWithoutACommit(t *testing.T) {
 func TestCompleteWeightsAreAtRest(t *testing.T) {
 	m := newModel(t)
 	m.download(first)
-	atRest := Output{Commit: first, Condition: &m.Conditions[0], Records: m.Records}
+	atRest := Output{Commit: first, Choice: weightsmount.Choice{Asked: download.HuggingFace}, Condition: &m.Conditions[0], Records: m.Records}
 
 	m.Now = m.Now.Add(time.Hour)
 	m.Spec.SecretName, m.Spec.Image, m.Spec.Revision, m.Spec.Include = "other", "other", "main", []string{"*.bin", "*.json"}

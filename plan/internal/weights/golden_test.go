@@ -7,6 +7,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -45,5 +46,5 @@ func TestWhatTheJobTakesFromTheEngine(t *testing.T) {
 	m.pass("Create", ReasonDownloading)
 	m.Job.Spec.Template.Spec.Containers[0].Command[2] = "SCRIPT"
 	delete(m.Job.Annotations, annotationSettings)
-	wantGolden(t, "testdata/job.yaml", m.Job)
+	wantGolden(t, "testdata/job.yaml", weightsjob.Forms(m.Job)[0])
 }

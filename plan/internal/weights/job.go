@@ -2,13 +2,13 @@ package weights
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -24,30 +24,33 @@ import (
 const (
 	// annotationSource has the SourceHash of what the Job downloads.
 	annotationSource = "gangway.dev/weights-source"
-	// annotationSettings has the hash of its Pod spec without the script, which an upgrade of Gangway may change.
+	// annotationSettings has the settingsHash, which leaves out the script.
 	annotationSettings = "gangway.dev/weights-settings"
 	// annotationFailures has the number of Jobs that failed before it, so that a repeated plan counts no failure twice.
 	annotationFailures = "gangway.dev/weights-failures"
+	// annotationBinds marks a Job that was made to bind its claim where the engine can run.
+	annotationBinds = "gangway.dev/weights-binds-claim"
 )
 
 func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
-	pod := jobPod(in)
-	settings := hash(pod)
-	revision := cmp.Or(record.Commit, record.PendingCommit, commitInAnyPlace(in.Records, in.Spec), record.Revision)
+	forms := jobTemplates(in, mayNeedLabelsForHub(in, record.Failures))
+	revision := cmp.Or(record.Commit, record.PendingCommit, in.KnownCommit, commitInAnyPlace(in.Records, in.Spec), record.Revision)
 	request := filesOf(record, in.Owner.GetNamespace(), revision).Request()
 	if in.onlyResolves() {
 		request.Task = download.Resolve
 	}
-	pod.Containers[0].Command = download.Command(weightsmount.ClaimPath, request)
-	return &batchv1.Job{
+	forms[0].Spec.Containers[0].Command = download.Command(weightsmount.ClaimPath, request)
+	job := &batchv1.Job{
 		TypeMeta: metav1.TypeMeta{APIVersion: batchv1.SchemeGroupVersion.String(), Kind: "Job"},
 		ObjectMeta: metav1.ObjectMeta{
 			Namespace: in.Owner.GetNamespace(), Name: in.jobName(),
 			OwnerReferences: []metav1.OwnerReference{in.OwnerRef},
-			Labels:          map[string]string{weightsjob.Label: in.Owner.GetName(), names.LabelManagedBy: names.ManagedByGangway},
+			Labels:          map[string]string{},
 			Annotations: map[string]string{
 				annotationSource:   SourceHash(in.Spec),
-				annotationSettings: settings,
+				annotationSettings: settingsHash(in),
+				annotationFormat:   record.EngineFormat,
+				annotationCheck:    in.Owner.GetAnnotations()[annotationCheck],
 				annotationFailures: strconv.Itoa(int(record.Failures)),
 			},
 		},
@@ -56,28 +59,68 @@ func newJob(in *Input, record *workloadv1alpha1.WeightsStatus) *batchv1.Job {
 			BackoffLimit: new(int32(0)),
 			// A deleted Job runs again, so it must not get the default lifetime that policies of some clusters add.
 			TTLSecondsAfterFinished: new(int32(math.MaxInt32)),
-			Template: corev1.PodTemplateSpec{
-				// The Pod gets none of the engine's labels, by which Services and budgets select servers. It gets no
-				// sidecar of a mesh either, which would never end.
-				ObjectMeta: metav1.ObjectMeta{
-					Labels:      map[string]string{weightsjob.Label: in.Owner.GetName(), "sidecar.istio.io/inject": "false"},
-					Annotations: map[string]string{"linkerd.io/inject": "disabled"},
-				},
-				Spec: pod,
-			},
+			Template:                forms[0],
 		},
 	}
+	if own := in.Spec.JobPod; own != nil {
+		maps.Copy(job.Labels, own.Labels)
+	}
+	job.Labels[weightsjob.Label], job.Labels[names.LabelManagedBy] = in.Owner.GetName(), names.ManagedByGangway
+	maps.DeleteFunc(job.Annotations, func(_, value string) bool { return value == "" })
+	if weightsjob.BindsToANode(in.Claim) {
+		job.Annotations[annotationBinds] = "true"
+	}
+	weightsjob.SetOtherForms(job, forms[1:])
+	return job
 }
 
-// jobPod returns a Pod without a command. It runs where the engine can run, and as the same user, so that the volume is
-// bound in the right zone and the engine can read the files.
+// settingsHash covers all that the user has set for the Job, and nothing that depends on the state of the cluster.
+func settingsHash(in *Input) string {
+	settings := *in
+	settings.Claim = nil
+	return hash(jobTemplate(&settings, form{size: ofEngine, asEngine: true}))
+}
+
+// jobTemplate returns one form of the Job's Pod, without a command.
+func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
+	server := engine.Read(&in.Pod.Spec).Container().DeepCopy()
+	template := corev1.PodTemplateSpec{
+		// The Pod gets no sidecar of a mesh, which would never end.
+		ObjectMeta: metav1.ObjectMeta{
+			Labels:      map[string]string{"sidecar.istio.io/inject": "false"},
+			Annotations: map[string]string{"linkerd.io/inject": "disabled"},
+		},
+		Spec: jobPod(in),
+	}
+	pod := &template.Spec
+	pod.Containers[0].Resources = f.size.resources(server)
+	if f.offGPUs {
+		leaveGPUNodes(pod, server)
+	}
+	if own := in.Spec.JobPod; own != nil {
+		mergeJobPod(&template, own.DeepCopy(), in.Pod.Spec.DeepCopy())
+	}
+	template.Labels[weightsjob.Label] = in.Owner.GetName()
+	if f.asEngine {
+		takeMetadata(&template, in.Pod)
+	}
+	if weightsjob.BindsToANode(in.Claim) {
+		bindForEngine(pod, in, !f.offGPUs)
+	}
+	if in.node.name != "" {
+		pinToNode(pod, in.node.name)
+	}
+	return template
+}
+
+// jobPod returns what all forms of the Pod take from the engine. It runs on the engine's nodes, which have the image and
+// can mount the volume, with the engine's way to the hub, and as the same user, so that the engine can read the files.
 func jobPod(in *Input) corev1.PodSpec {
 	from := in.Pod.Spec.DeepCopy()
 	server := engine.Read(from).Container()
 	c := corev1.Container{
 		Name:            weightsjob.Container,
 		Image:           cmp.Or(in.Spec.Image, server.Image),
-		Resources:       jobResources(server),
 		SecurityContext: server.SecurityContext,
 		VolumeMounts:    []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}},
 	}
@@ -92,36 +135,33 @@ func jobPod(in *Input) corev1.PodSpec {
 		EnableServiceLinks:           new(false),
 		NodeName:                     from.NodeName,
 		NodeSelector:                 from.NodeSelector,
-		Tolerations:                  from.Tolerations,
+		Tolerations:                  append(from.Tolerations, deviceTolerations(server)...),
 		RuntimeClassName:             from.RuntimeClassName,
 		ImagePullSecrets:             from.ImagePullSecrets,
 		ServiceAccountName:           cmp.Or(from.ServiceAccountName, from.DeprecatedServiceAccount),
 		SecurityContext:              from.SecurityContext,
+		PriorityClassName:            from.PriorityClassName,
+		HostNetwork:                  from.HostNetwork,
 		HostUsers:                    from.HostUsers,
 		HostAliases:                  from.HostAliases,
 		DNSPolicy:                    from.DNSPolicy,
 		DNSConfig:                    from.DNSConfig,
 	}
-	pod.Affinity = &corev1.Affinity{PodAffinity: nearServers(&in.OwnerRef)}
-	if from.Affinity != nil {
-		pod.Affinity.NodeAffinity = from.Affinity.NodeAffinity
-	}
-	// Many clusters taint their GPU nodes, and add this toleration only to Pods that request a GPU.
-	for _, device := range engine.Devices(server) {
-		pod.Tolerations = append(pod.Tolerations, corev1.Toleration{
-			Key: string(device), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule,
-		})
-	}
+	pod.Affinity = &corev1.Affinity{PodAffinity: nearServers(&in.OwnerRef), NodeAffinity: nodeAffinityOf(from)}
 	addJobVolume(in, &pod)
 	for _, mount := range weightsfetch.CertificateMounts(from, server) {
 		i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
 		weightsmount.AddVolume(&pod, from.Volumes[i])
 		weightsmount.AddMounts(&pod.Containers[0], mount)
 	}
-	if in.node.name != "" {
-		pinToNode(&pod, in.node.name)
-	}
 	return pod
+}
+
+func nodeAffinityOf(pod *corev1.PodSpec) *corev1.NodeAffinity {
+	if pod.Affinity == nil {
+		return nil
+	}
+	return pod.Affinity.NodeAffinity
 }
 
 // onlyResolves reports whether the Job leaves the download to Pods and nodes.
@@ -149,27 +189,4 @@ func nearServers(model *metav1.OwnerReference) *corev1.PodAffinity {
 	return &corev1.PodAffinity{
 		PreferredDuringSchedulingIgnoredDuringExecution: []corev1.WeightedPodAffinityTerm{{Weight: 100, PodAffinityTerm: term}},
 	}
-}
-
-// jobResources sets a limit only where the engine has one, because a ResourceQuota may then require it. No value is
-// above the engine's limit, which a LimitRange is known to allow.
-func jobResources(server *corev1.Container) corev1.ResourceRequirements {
-	r := corev1.ResourceRequirements{Requests: corev1.ResourceList{}, Limits: corev1.ResourceList{}}
-	set := func(name corev1.ResourceName, request, limit string) {
-		r.Requests[name] = resource.MustParse(request)
-		if ofEngine, isLimited := server.Resources.Limits[name]; isLimited {
-			r.Requests[name] = smaller(r.Requests[name], ofEngine)
-			r.Limits[name] = smaller(resource.MustParse(limit), ofEngine)
-		}
-	}
-	set(corev1.ResourceCPU, "250m", "4")
-	set(corev1.ResourceMemory, "512Mi", "16Gi")
-	return r
-}
-
-func smaller(a, b resource.Quantity) resource.Quantity {
-	if a.Cmp(b) < 0 {
-		return a
-	}
-	return b
 }

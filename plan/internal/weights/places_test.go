@@ -49,7 +49,7 @@ func TestJobOnlyResolvesWithoutAClaim(t *testing.T) {
 			t.Errorf("the Job has the request %s and the volumes %v", request, pod.Volumes)
 		}
 		out := m.pass("", ReasonResolved, first)
-		want(t, Output{Commit: first, Bytes: 16e9, Condition: out.Condition, Records: out.Records, Events: out.Events}, out)
+		want(t, Output{Commit: first, Choice: weightsmount.Choice{Asked: download.HuggingFace}, Bytes: 16e9, Condition: out.Condition, Records: out.Records, Events: out.Events}, out)
 
 		m.Job, m.JobPod = nil, nil
 		m.pass("", ReasonResolved, first)

@@ -73,18 +73,22 @@ func hash(value any) string {
 }
 
 // splitRecords returns the record of a spec, which may be new, and those of the other complete downloads.
-func splitRecords(records []workloadv1alpha1.WeightsStatus, spec *workloadv1alpha1.WeightsSpec) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
-	s := Source(spec)
+func splitRecords(in *Input) (own workloadv1alpha1.WeightsStatus, earlier []workloadv1alpha1.WeightsStatus) {
+	s, isFound := Source(in.Spec), false
 	own = workloadv1alpha1.WeightsStatus{
 		Model: s.Model, Revision: s.Revision, Include: s.Include,
 		ClaimName: s.ClaimName, HostPath: s.HostPath, SecretName: s.SecretName, Image: s.Image,
+		EngineFormat: string(askedFormat(in)),
 	}
-	for _, r := range records {
+	if in.hasKnownFiles() {
+		own.EngineFormat = string(in.KnownChoice.Asked)
+	}
+	for _, r := range in.Records {
 		switch {
-		case isRecordOf(&r, s):
-			own = r
+		case !isFound && in.isOwn(&r):
+			own, isFound = r, true
 		case r.Commit != "" && len(earlier) < historyLimit:
-			r.Failures, r.LastJobTime = 0, nil
+			r.Failures, r.LastJobTime, r.JobRemoved = 0, nil, false
 			earlier = append(earlier, r)
 		}
 	}
@@ -98,7 +102,7 @@ func isRecordOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.Weig
 
 func filesOf(r *workloadv1alpha1.WeightsStatus, namespace, commit string) weightsmount.Files {
 	spec := &workloadv1alpha1.WeightsSpec{Model: r.Model, Include: r.Include, ClaimName: r.ClaimName, HostPath: r.HostPath}
-	return weightsmount.Files{Spec: spec, Namespace: namespace, Commit: commit}
+	return weightsmount.Files{Spec: spec, Namespace: namespace, Commit: commit, Format: requestedFormat(r)}
 }
 
 func hasFilesOf(r *workloadv1alpha1.WeightsStatus, source *workloadv1alpha1.WeightsSpec) bool {

@@ -2,6 +2,7 @@ apiVersion: batch/v1
 kind: Job
 metadata:
   annotations:
+    gangway.dev/weights-engine-format: HuggingFace
     gangway.dev/weights-failures: "0"
     gangway.dev/weights-source: 603015f02acc1303
   creationTimestamp: "2026-01-02T03:04:05Z"
@@ -49,7 +50,7 @@ spec:
         - -c
         - SCRIPT
         - /gangway/volume
-        - '{"cache_folder":"caches","folder_suffix":"-0c32bc936926","format":"","include":["*.bin","*.json"],"mistral_suffix":"-mistral","model":"Qwen/Qwen3-8B","model_folder":"weights/Qwen--Qwen3-8B","revision":"main","task":""}'
+        - '{"cache_folder":"caches","folder_suffix":"-0c32bc936926","format":"HuggingFace","include":["*.bin","*.json"],"mistral_suffix":"-mistral","model":"Qwen/Qwen3-8B","model_folder":"weights/Qwen--Qwen3-8B","revision":"main","task":""}'
         env:
         - name: PASSWORD
           valueFrom:
@@ -74,7 +75,7 @@ spec:
         resources:
           limits:
             cpu: "2"
-            memory: 16Gi
+            memory: 8Gi
           requests:
             cpu: 250m
             memory: 512Mi

@@ -1,0 +1,44 @@
+package apply
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/plan/action"
+)
+
+// admittedForm returns the first form of a planned Job that the cluster admits. Without one, it returns the first that
+// only lacks room in a quota, or else the first of all, whose refusal the status then reports.
+func (r *run) admittedForm(ctx context.Context, planned *batchv1.Job) *batchv1.Job {
+	forms := weightsjob.Forms(planned)
+	var lacksRoom *batchv1.Job
+	for _, job := range forms {
+		err := r.tryJob(ctx, job)
+		switch {
+		// No form changes the name, or the number of Jobs.
+		case err == nil, kindOf(err) == action.Transient, apierrors.IsAlreadyExists(err), strings.Contains(err.Error(), "count/jobs.batch"):
+			return job
+		case kindOf(err) == action.QuotaExceeded:
+			lacksRoom = cmp.Or(lacksRoom, job)
+		}
+	}
+	return cmp.Or(lacksRoom, forms[0])
+}
+
+// tryJob tries the Pod too, because most rules see only Pods, and the Job controller would repeat a refused one for ever.
+func (r *run) tryJob(ctx context.Context, job *batchv1.Job) error {
+	template := job.Spec.Template.DeepCopy()
+	pod := &corev1.Pod{ObjectMeta: template.ObjectMeta, Spec: template.Spec}
+	pod.Namespace, pod.GenerateName = job.Namespace, job.Name+"-"
+	if err := r.Client.Create(ctx, pod, client.DryRunAll); err != nil {
+		return err
+	}
+	return r.Client.Create(ctx, job.DeepCopy(), client.DryRunAll)
+}

@@ -1,0 +1,98 @@
+package gather
+
+import (
+	"context"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+)
+
+// maxNodesWithPods limits the requests for one Job. On further nodes, the Job does not know whether GPUs are free.
+const maxNodesWithPods = 32
+
+// quotaReader is a reader of downloads that also watches quotas.
+type quotaReader interface {
+	IsQuotaFull(ctx context.Context, namespace string) bool
+}
+
+// addCluster reads what only an unusual download needs: one that binds its claim, or does not start. The plan can do
+// without any of it, so an error is only logged.
+func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed) {
+	if o.Job == nil {
+		if weightsjob.BindsToANode(o.Claim) {
+			o.Nodes = r.readNodes(ctx)
+		}
+		return
+	}
+	if quotas, ok := r.downloads.(quotaReader); ok {
+		o.QuotaIsFull = quotas.IsQuotaFull(ctx, o.Job.Namespace)
+	}
+	hasStarted := o.Job.Status.Succeeded+o.Job.Status.Failed > 0 || o.JobPod != nil && o.JobPod.Status.Phase != corev1.PodPending
+	if hasStarted || time.Since(o.Job.CreationTimestamp.Time) < weightsjob.StartGrace/2 {
+		return
+	}
+	if weightsjob.IsUnbound(o.Claim) {
+		o.ClaimWarning = r.lastWarning(ctx, o.Claim)
+	}
+	if o.JobPod != nil {
+		o.Warning = r.lastWarning(ctx, o.JobPod)
+	} else {
+		o.Warning = r.lastWarning(ctx, o.Job)
+	}
+}
+
+func (r weightsReader) readNodes(ctx context.Context) (nodes []weightsjob.Node) {
+	var all corev1.NodeList
+	r.list(ctx, &all, fromWatchCache())
+	budget := maxNodesWithPods
+	for i := range all.Items {
+		node := weightsjob.Node{Node: &all.Items[i]}
+		if hasDevices(node.Node) && budget > 0 {
+			budget--
+			var pods corev1.PodList
+			node.KnowsPods = r.list(ctx, &pods, fromWatchCache(), client.MatchingFields{"spec.nodeName": node.Name})
+			node.Pods = pods.Items
+		}
+		nodes = append(nodes, node)
+	}
+	return nodes
+}
+
+func hasDevices(node *corev1.Node) bool {
+	for name, quantity := range node.Status.Allocatable {
+		if strings.Contains(string(name), "/") && !quantity.IsZero() {
+			return true
+		}
+	}
+	return false
+}
+
+// lastWarning returns the message of the latest warning among the Events of an object, or "".
+func (r weightsReader) lastWarning(ctx context.Context, about client.Object) string {
+	var events corev1.EventList
+	r.list(ctx, &events, client.InNamespace(about.GetNamespace()),
+		client.MatchingFields{"involvedObject.uid": string(about.GetUID()), "type": corev1.EventTypeWarning})
+	if len(events.Items) == 0 {
+		return ""
+	}
+	return slices.MaxFunc(events.Items, func(a, b corev1.Event) int { return a.LastTimestamp.Compare(b.LastTimestamp.Time) }).Message
+}
+
+func (r weightsReader) list(ctx context.Context, into client.ObjectList, options ...client.ListOption) (ok bool) {
+	err := r.live.List(ctx, into, options...)
+	if err != nil {
+		log.FromContext(ctx).V(1).Info("The surroundings of a download cannot be read", "error", err)
+	}
+	return err == nil
+}
+
+func fromWatchCache() client.ListOption {
+	return &client.ListOptions{Raw: &metav1.ListOptions{ResourceVersion: "0"}}
+}

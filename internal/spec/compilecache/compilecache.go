@@ -1,0 +1,83 @@
+// Package compilecache gives each node its own folder for what engines compile to a claim.
+//
+// Triton and DeepGEMM replace files that another process may have open. On a network file system, a process on another
+// node then gets "stale file handle" and crashes. So nodes share their kernels by copying them before an engine starts.
+//
+// Pods outlive an upgrade of Gangway, so nothing that this package gives them may change. A golden file pins it.
+package compilecache
+
+import (
+	_ "embed" // For the script.
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+//go:embed seed.py
+var seed string
+
+const (
+	initContainer = "gangway-caches"
+	envNode       = "GANGWAY_NODE_NAME"
+)
+
+// SeparateNodes moves the caches that weightsmount has given a Pod to the folder of its node, if they are on a claim.
+func SeparateNodes(pod *corev1.PodSpec, model string) {
+	server := engine.Read(pod)
+	for i := range pod.Containers {
+		c := &pod.Containers[i]
+		mount := slices.IndexFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == weightsmount.CachesPath })
+		if mount < 0 || !isClaim(pod, c.VolumeMounts[mount].Name) {
+			continue
+		}
+		folder := weightsmount.CacheFolder(pod, c, model)
+		if moveToNode(c, folder) && c.Name == server.Container().Name && compiles(server) {
+			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder)})
+		}
+	}
+}
+
+func isClaim(pod *corev1.PodSpec, volume string) bool {
+	return slices.ContainsFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == volume && v.PersistentVolumeClaim != nil })
+}
+
+// moveToNode reports whether the container had any cache in the folder. The user may have put them all elsewhere.
+func moveToNode(c *corev1.Container, folder string) (hasMoved bool) {
+	env := append([]corev1.EnvVar{nodeVariable()}, c.Env...)
+	for i := range env {
+		if name, isCache := strings.CutPrefix(env[i].Value, folder+"/"); isCache {
+			env[i].Value, hasMoved = path.Join(folder, "nodes/$("+envNode+")", name), true
+		}
+	}
+	if hasMoved {
+		c.Env = env
+	}
+	return hasMoved
+}
+
+func nodeVariable() corev1.EnvVar {
+	return corev1.EnvVar{Name: envNode, ValueFrom: &corev1.EnvVarSource{
+		FieldRef: &corev1.ObjectFieldSelector{APIVersion: "v1", FieldPath: "spec.nodeName"},
+	}}
+}
+
+// compiles is true for vLLM and SGLang, and for their workers. Any other image may have neither a shell nor Python.
+func compiles(server *engine.Server) bool {
+	return slices.ContainsFunc([]*engine.Engine{engine.VLLM, engine.SGLang}, func(e *engine.Engine) bool {
+		return server.Engine == e || len(engine.Devices(server.Container())) > 0 && e.IsMentionedBy(server.Container())
+	})
+}
+
+func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string) corev1.Container {
+	c := weightsfetch.ContainerBefore(server, initContainer)
+	// An engine without a cache only starts later, so no failure of the script may keep it from starting.
+	c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`, seed, folder, "$(" + envNode + ")"}
+	c.Env, c.VolumeMounts = []corev1.EnvVar{nodeVariable()}, []corev1.VolumeMount{caches}
+	return c
+}

@@ -1,0 +1,52 @@
+package weights
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+)
+
+// waitsForClaim reports whether the claim is what keeps the Job from starting. Most claims are bound only for a Pod that
+// has found a node, so another obstacle of the Pod comes first.
+func waitsForClaim(in *Input, a *attempt) bool {
+	isWaiting := in.JobPod != nil && in.JobPod.Spec.NodeName == "" && (a.phase == starting || a.phase == blocked)
+	if !weightsjob.IsUnbound(in.Claim) || !isWaiting || in.Now.Before(in.Job.CreationTimestamp.Add(weightsjob.StartGrace)) {
+		return false
+	}
+	return schedulingProblem(in.JobPod) == "" || isAboutVolume(in.JobPod) || in.ClaimWarning != ""
+}
+
+// isAboutVolume knows the scheduler's "unbound immediate PersistentVolumeClaims" and "persistent volumes to bind".
+func isAboutVolume(pod *corev1.Pod) bool {
+	return strings.Contains(strings.ToLower(schedulingProblem(pod)), "volume")
+}
+
+func describeUnboundClaim(in *Input) string {
+	spec := &in.Claim.Spec
+	class := ptr.Deref(spec.StorageClassName, "")
+	var cause string
+	switch {
+	case spec.VolumeName != "":
+		cause = fmt.Sprintf("PersistentVolume %q is missing, taken or does not fit", spec.VolumeName)
+	case spec.StorageClassName == nil:
+		cause = "it names no StorageClass, and the cluster has no default one"
+	case class == "":
+		cause = "its storageClassName is empty, and no free PersistentVolume fits"
+	default:
+		cause = fmt.Sprintf("StorageClass %q has provided no volume", class)
+		if slices.Contains(spec.AccessModes, corev1.ReadWriteMany) {
+			cause += " with ReadWriteMany, which classes of disks cannot"
+		}
+	}
+	if evidence := cmp.Or(in.ClaimWarning, schedulingProblem(in.JobPod)); evidence != "" {
+		cause += " (" + strings.TrimRight(evidence, ". ") + ")"
+	}
+	return fmt.Sprintf("PersistentVolumeClaim %q is not bound: %s; create it again with a class and an access mode that the cluster has, "+
+		"or remove weights.claimName, so that each Pod downloads the files", in.Spec.ClaimName, cause)
+}

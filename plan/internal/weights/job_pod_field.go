@@ -1,0 +1,75 @@
+package weights
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// mergeJobPod applies weights.jobPod. from is the engine's Pod.
+func mergeJobPod(template *corev1.PodTemplateSpec, own *workloadv1alpha1.WeightsJobPod, from *corev1.PodSpec) {
+	pod := &template.Spec
+	maps.Copy(template.Labels, own.Labels)
+	maps.Copy(template.Annotations, own.Annotations)
+	if own.Resources != nil {
+		mergeResources(&pod.Containers[0].Resources, own.Resources)
+	}
+	if len(own.NodeSelector) > 0 {
+		pod.NodeName, pod.NodeSelector, pod.Affinity.NodeAffinity = "", own.NodeSelector, nil
+	}
+	if len(own.Tolerations) > 0 {
+		pod.Tolerations = own.Tolerations
+	}
+	for _, c := range own.InitContainers {
+		if len(c.Resources.Requests)+len(c.Resources.Limits) == 0 {
+			// A quota may require some, and these cost nothing more.
+			c.Resources = *pod.Containers[0].Resources.DeepCopy()
+		}
+		for i := range c.VolumeMounts {
+			addVolumeOfEngine(pod, &c.VolumeMounts[i], from)
+		}
+		pod.InitContainers = append(pod.InitContainers, c)
+	}
+}
+
+// mergeResources keeps no default of a resource that the user names, because a request could then exceed its limit.
+func mergeResources(into, own *corev1.ResourceRequirements) {
+	for _, list := range []corev1.ResourceList{own.Requests, own.Limits} {
+		for name := range list {
+			delete(into.Requests, name)
+			delete(into.Limits, name)
+		}
+	}
+	maps.Copy(into.Requests, own.Requests)
+	maps.Copy(into.Limits, own.Limits)
+}
+
+// addVolumeOfEngine gives the Job's Pod the volume that an init container mounts. The download sees it where the engine
+// does, so an init container can prepare certificates or a token for it.
+func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) {
+	i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+	if i < 0 {
+		return
+	}
+	if claim := from.Volumes[i].PersistentVolumeClaim; claim != nil {
+		// The kubelet may never start a Pod that names one claim twice.
+		isSame := func(v corev1.Volume) bool {
+			return v.PersistentVolumeClaim != nil && v.PersistentVolumeClaim.ClaimName == claim.ClaimName
+		}
+		if same := slices.IndexFunc(pod.Volumes, isSame); same >= 0 {
+			mount.Name = pod.Volumes[same].Name
+			return
+		}
+	}
+	weightsmount.AddVolume(pod, from.Volumes[i])
+	for _, m := range engine.Read(from).Container().VolumeMounts {
+		if m.Name == mount.Name {
+			weightsmount.AddMounts(&pod.Containers[0], m)
+		}
+	}
+}
