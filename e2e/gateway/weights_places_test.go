@@ -122,6 +122,7 @@ func TestVLLMWeightsWithoutAClaim(t *testing.T) {
 		m.patch(t, fmt.Sprintf("weights: {revision: %q}", secondCommit))
 		m.setModel(t, hubModel)
 		m.waitLoaded(t, 2, second)
+		create(t, m.ns.gateway)
 		m.waitReady(t)
 	})
 }
@@ -163,7 +164,6 @@ func TestVLLMWeightsOnANodeAreDownloadedOnce(t *testing.T) {
 	m.ns.hub.Push(hubModel, files)
 	create(t, m.Object)
 	m.waitLoaded(t, 1, files)
-	m.waitReady(t)
 
 	m.ns.hub.Fail(hubtest.Fault{Status: http.StatusServiceUnavailable})
 	calls := m.ns.hub.Calls(hubtest.Any)

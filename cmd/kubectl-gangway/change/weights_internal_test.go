@@ -2,6 +2,7 @@ package change
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -18,6 +19,8 @@ func TestHistoryAndRollBackOfWeights(t *testing.T) {
 	}{
 		{"x", "y", "weights.model org/x -> org/y", map[string]any{"model": "org/x", "revision": "main", "claimName": "models", "secretName": "token"}},
 		{"x", "none", "weights org/x removed", map[string]any{"model": "org/x", "revision": "main", "claimName": "models"}},
+		{"x@node", "x", "weights.claimName none -> models; weights.hostPath /mnt/models -> none", map[string]any{"model": "org/x", "revision": "main", "hostPath": "/mnt/models"}},
+		{"x@pod", "x@pod", "weights.secretName none -> token", map[string]any{"model": "org/x", "revision": "main"}},
 		{"none", "y", "weights org/y added", nil},
 	} {
 		t.Run(tc.change, func(t *testing.T) {
@@ -25,7 +28,7 @@ func TestHistoryAndRollBackOfWeights(t *testing.T) {
 			if now.Spec.Weights != nil {
 				now.Spec.Weights.SecretName = "token"
 			}
-			if got := describeChanges(revision.TemplateOf(old), revision.TemplateOf(now)); !slices.Equal(got, []string{tc.change}) {
+			if got := describeChanges(revision.TemplateOf(old), revision.TemplateOf(now)); !slices.Equal(got, strings.Split(tc.change, "; ")) {
 				t.Errorf("the changes are %q", got)
 			}
 			target, _, _, err := revision.Resolve(old, nil)

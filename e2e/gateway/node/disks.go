@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -15,47 +16,54 @@ import (
 )
 
 // DiskSizeAnnotation of a namespace is the size of the disk, such as 8Mi, that each emptyDir of its Pods is on, and each
-// hostPath that the node creates for them. A change applies when a container starts. Default: the disk of this machine.
+// hostPath that the node creates for them. A change applies when a container starts.
 const DiskSizeAnnotation = "test.gangway.dev/disk-size"
 
-// disksDir has a directory for each node, in the state directory.
-const disksDir = "disks"
-
-// directoryOfHostPath gives each node its own directory if the kubelet is to create it. As there, it belongs to root, and
-// fsGroup does not apply. Any other hostPath is a directory of this machine, by which tests hand files to Pods.
+// directoryOfHostPath gives each node its own file system if the kubelet is to create the directory, so that it does not
+// matter how full this machine is. It belongs to root, and fsGroup does not apply. Any other hostPath is a directory of this
+// machine, by which tests hand files to Pods.
 func (c *container) directoryOfHostPath(source *corev1.HostPathVolumeSource) (string, error) {
 	if source.Type == nil || *source.Type != corev1.HostPathDirectoryOrCreate {
 		return source.Path, nil
 	}
-	return c.onDisk(filepath.Join(c.options.StateDir, disksDir, c.pod.Spec.NodeName, source.Path))
-}
-
-func (c *container) directoryOfEmptyDir(name string) (string, error) {
-	dir, err := c.onDisk(filepath.Join(c.emptyDirs(), name))
+	size, err := c.diskSize()
 	if err != nil {
 		return "", err
 	}
-	return dir, os.Chmod(dir, 0o777) //nolint:gosec // The container can have any user.
+	return c.mountDisk(c.pod.Spec.NodeName+source.Path, cmp.Or(size, maxVolumeBytes))
+}
+
+func (c *container) directoryOfEmptyDir(name string) (string, error) {
+	dir := filepath.Join(c.emptyDirs(), name)
+	size, err := c.diskSize()
+	if size > 0 {
+		dir, err = c.mountDisk(dir, size)
+	}
+	if err != nil {
+		return "", err
+	}
+	return dir, errors.Join(os.MkdirAll(dir, 0o755), os.Chmod(dir, 0o777))
 }
 
 func (c *container) emptyDirs() string { return filepath.Join(c.podDir(), ".volumes") }
 
-// onDisk creates a directory and returns it, or the file system that stands for it in a namespace with DiskSizeAnnotation.
-func (c *container) onDisk(dir string) (string, error) {
+// diskSize returns the value of DiskSizeAnnotation, or 0.
+func (c *container) diskSize() (int64, error) {
 	namespace, err := c.k8s.CoreV1().Namespaces().Get(c.killed, c.pod.Namespace, metav1.GetOptions{})
 	if err != nil {
-		return "", err
+		return 0, err
 	}
-	value, isLimited := namespace.Annotations[DiskSizeAnnotation]
-	if !isLimited {
-		return dir, os.MkdirAll(dir, 0o755) //nolint:gosec // The container can have any user.
-	}
-	size, err := resource.ParseQuantity(value)
+	size, err := resource.ParseQuantity(cmp.Or(namespace.Annotations[DiskSizeAnnotation], "0"))
 	if err != nil {
-		return "", fmt.Errorf("read the annotation %s: %w", DiskSizeAnnotation, err)
+		return 0, fmt.Errorf("read the annotation %s: %w", DiskSizeAnnotation, err)
 	}
-	name := fmt.Sprintf("disk-%x", sha256.Sum256([]byte(dir)))
-	return filepath.Join(c.storage.dir, name), c.storage.mount(name, size.Value())
+	return size.Value(), nil
+}
+
+// mountDisk returns the file system with a key. It lasts until the Node stops.
+func (c *container) mountDisk(key string, size int64) (string, error) {
+	name := fmt.Sprintf("disk-%x", sha256.Sum256([]byte(key)))
+	return filepath.Join(c.storage.dir, name), c.storage.mount(name, size)
 }
 
 // evictIfOverLimit ends a Pod whose emptyDirs have more than its limit of ephemeral storage, and reports whether it did.

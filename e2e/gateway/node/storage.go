@@ -173,11 +173,7 @@ func (s *storage) unmount(name string) error {
 	return os.Remove(dir)
 }
 
-// unmountAll also empties the disks of the nodes.
 func (s *storage) unmountAll() error {
-	if err := os.RemoveAll(filepath.Join(filepath.Dir(s.dir), disksDir)); err != nil {
-		return err
-	}
 	volumes, err := os.ReadDir(s.dir)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -2,6 +2,7 @@ package weights
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -68,6 +69,10 @@ func fillNodes(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) n
 
 func describeNode(on *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) nodeState {
 	reason, message := describe(on, record, a)
+	if on.JobPod != nil && strings.HasPrefix(on.JobPod.Status.Reason, "OutOf") {
+		// The kubelet rejects a Pod that no scheduler has placed, and the engines may have requested the whole node.
+		message += ". To make the Job fit beside the engines, lower the requests in weights.jobPod.resources"
+	}
 	state := nodeState{reason: reason, message: message, rank: 1}
 	switch {
 	case a.phase == failed, a.phase == blocked:

@@ -169,6 +169,16 @@ func TestNodeThatNoLongerServesHoldsNothingBack(t *testing.T) {
 	want(t, first, out.Commit)
 }
 
+func TestNodeWithoutRoomForTheJob(t *testing.T) {
+	m := withoutClaim(t, "/mnt/models")
+	m.Pods = []*corev1.Pod{&podOn("a").Ready(m.Now).Pod}
+	m.passOnNodes()
+	m.NodeJobs[0].JobPod = &podOn("a").Failed(m.Now, "OutOfcpu", "Pod was rejected").Pod
+	m.NodeJobs[0].Job.Status.Conditions = []batchv1.JobCondition{{Type: batchv1.JobFailed, Status: corev1.ConditionTrue, LastTransitionTime: metav1.NewTime(m.Now)}}
+	out, _ := m.passOnNodes()
+	wantMessage(t, out, reasonJobFailed, "weights.jobPod.resources")
+}
+
 func TestProgressOfAPod(t *testing.T) {
 	m := withoutClaim(t, "")
 	pod := &podOn("a").Pod
