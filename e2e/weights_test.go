@@ -4,10 +4,14 @@ package e2e
 
 import (
 	"context"
+	"errors"
+	"strings"
 	"testing"
 
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -66,4 +70,29 @@ func TestDownloadLetsADeletedClaimGo(t *testing.T) {
 	waitDeleted(t, claim)
 	waitCondition(t, ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, "ClaimNotFound")
 	waitNoneLeft(t, ms.Namespace, &batchv1.JobList{}, &corev1.PodList{})
+}
+
+// Only an Event of the claim has this cause.
+func TestClaimOfAMissingClassSaysSo(t *testing.T) {
+	gangwaytesting.Variant(t)
+	t.Parallel()
+	ms := modelWithWeights(t)
+	ms.Spec.Weights.ClaimName = "unbound"
+	create(t, &corev1.PersistentVolumeClaim{
+		ObjectMeta: metav1.ObjectMeta{Namespace: ms.Namespace, Name: "unbound"},
+		Spec: corev1.PersistentVolumeClaimSpec{
+			StorageClassName: new("missing"), AccessModes: []corev1.PersistentVolumeAccessMode{corev1.ReadWriteMany},
+			Resources: corev1.VolumeResourceRequirements{Requests: corev1.ResourceList{corev1.ResourceStorage: resource.MustParse("1Gi")}},
+		},
+	})
+	create(t, ms)
+	gangwaytesting.EventuallyWithin(t, weightsjob.StartGrace+gangwaytesting.WaitLimit, "the status has the cause", func(ctx context.Context) error {
+		if err := condition(ctx, ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionFalse, "ClaimNotBound"); err != nil {
+			return err
+		}
+		if c := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionWeightsReady); !strings.Contains(c.Message, `"missing" not found`) {
+			return errors.New(c.Message)
+		}
+		return nil
+	})
 }

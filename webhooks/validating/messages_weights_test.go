@@ -54,6 +54,7 @@ func weightsMessages() []messageCase {
 		"revision: main~1, claimName: My Claim, secretName: hf_token, image: Python 3",
 		"hostPath: /mnt/models", `claimName: "", hostPath: /mnt/../etc`, `claimName: "", hostPath: models`, `claimName: "", hostPath: /var/lib/`,
 		`claimName: "", hostPath: //etc/kubernetes`,
+		`jobPod: {labels: {team: a b}, resources: {requests: {memory: 2Gi}, limits: {memory: 1Gi}}, initContainers: [{name: download}]}`,
 		`include: [../config.json, ./config.json, "*.{json,safetensors}"]`,
 	} {
 		cases = append(cases, created("weights: "+weights, servingWithWeights(weights, "")))

@@ -78,6 +78,7 @@ func validateWeights(w *workloadv1alpha1.WeightsSpec, modelPath *field.Path) fie
 		}
 	}
 	errs = append(errs, validateWeightsPlace(w)...)
+	errs = append(errs, validateJobPod(w.JobPod)...)
 	if w.SecretName != "" && !isObjectName(w.SecretName) {
 		// The value is never shown, because the token of a mirror can have any form.
 		errs = append(errs, ruleWeightsSecret.invalid(weightsPath.Child("secretName"), field.OmitValueType{}, "%s", tokenFix))

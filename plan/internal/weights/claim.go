@@ -15,7 +15,7 @@ import (
 // waitsForClaim reports whether the claim is what keeps the Job from starting. Most claims are bound only for a Pod that
 // has found a node, so another obstacle of the Pod comes first.
 func waitsForClaim(in *Input, a *attempt) bool {
-	isWaiting := in.JobPod != nil && in.JobPod.Spec.NodeName == "" && (a.phase == starting || a.phase == blocked)
+	isWaiting := in.JobPod != nil && (a.phase == starting || a.phase == blocked)
 	if !weightsjob.IsUnbound(in.Claim) || !isWaiting || in.Now.Before(in.Job.CreationTimestamp.Add(weightsjob.StartGrace)) {
 		return false
 	}

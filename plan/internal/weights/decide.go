@@ -205,7 +205,7 @@ func followJob(in *Input, a *attempt, record *workloadv1alpha1.WeightsStatus) (a
 	switch {
 	case a.phase == succeeded:
 		return followFinishedJob(in, record), time.Time{}
-	case a.phase != failed && holdsGPUsInVain(in):
+	case a.phase != failed && hasOutlivedBinding(in):
 		return deleteJob(in.Job), time.Time{}
 	case a.phase == running:
 		return nil, in.Now.Add(weightsjob.ProgressInterval)

@@ -103,11 +103,12 @@ func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	}
 }
 
-// holdsGPUsInVain reports whether the Job has requested GPUs to bind its claim, and that is done.
-func holdsGPUsInVain(in *Input) bool {
+// hasOutlivedBinding reports whether the claim is bound, and what the Job has for that now does harm: it holds GPUs, or
+// the volume is not where it may run.
+func hasOutlivedBinding(in *Input) bool {
 	if in.Job.Annotations[annotationBinds] == "" || weightsjob.IsUnbound(in.Claim) {
 		return false
 	}
 	c := &in.Job.Spec.Template.Spec.Containers[0]
-	return len(engine.Devices(c))+len(c.Resources.Claims) > 0
+	return len(engine.Devices(c))+len(c.Resources.Claims) > 0 || in.JobPod != nil && schedulingProblem(in.JobPod) != ""
 }

@@ -74,6 +74,11 @@ func TestAClaimIsBoundOnlyWhereTheEngineCanRun(t *testing.T) {
 
 		m.Nodes, m.Claim.Status.Phase = nil, corev1.ClaimBound
 		m.pass("", ReasonDownloading)
+
+		// Another Pod has bound the claim first.
+		m.JobPod = &corev1.Pod{}
+		m.JobPod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Message: "volume node affinity conflict"}}
+		m.pass("Delete", ReasonDownloading)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/distribution/reference"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 )
@@ -37,6 +38,9 @@ func downloadFails(w *world) error {
 		if _, err := reference.ParseNormalizedNamed(image); err != nil {
 			return err
 		}
+	}
+	if team, isSet := w.value("spec.weights.jobPod.labels.team").(string); isSet && len(validation.IsValidLabelValue(team)) > 0 {
+		return errors.New("the Job is invalid")
 	}
 	source := records[0]
 	switch files := hub[source.Model]; {

@@ -31,6 +31,10 @@ var weightsEntries = []entry{
 		advice: ways{`["*.json", "*.safetensors"]`: `spec.weights.include: ["*.json", "*.safetensors"]`},
 	},
 	{
+		rule: "weights-job-pod", given: given(modelServing, weights, `spec.weights.jobPod: {labels: {team: a b}}`), harm: doesNotRun, because: "the Job is invalid",
+		advice: ways{`letters, digits, '-', '_' and '.'`: `spec.weights.jobPod.labels.team: a-b`},
+	},
+	{
 		rule: "weights-secret", given: given(vllmService, vllmWeights, `spec.weights.secretName: hf_token`), harm: doesNotRun, because: "Secret",
 		advice: ways{`set weights.secretName: hugging-face`: `spec.weights.secretName: hugging-face`},
 	},
