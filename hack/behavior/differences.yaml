@@ -29,3 +29,26 @@
   reason: A request that was not alone on its servers is refused only after a third has died. Only the words of the alert change.
   differences:
     - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: GangwayRequestCrashesEngines: annotations: *'
+  reason: The manager reads Events and quotas for downloads. With the role of 0.4.0, it works as before.
+  differences:
+    - 'chart-*: ClusterRole gangway: rules: drops {"apiGroups":[""],"resources":["persistentvolumeclaims"],"verbs":["list","watch"]}'
+    - 'chart-*: ClusterRole gangway: rules: adds {"apiGroups":[""],"resources":["persistentvolumeclaims","resourcequotas"],"verbs":["list","watch"]}'
+    - 'chart-*: ClusterRole gangway: rules: adds {"apiGroups":[""],"resources":["events"],"verbs":["list"]}'
+- release: 0.5.0
+  reason: >-
+    Engines on several nodes crashed when they compiled to one folder of a claim. A model that exists keeps its Pods until the
+    user changes them, and the new Pods start with a copy of the old caches.
+  differences:
+    - 'vllm: objects: Deployment smollm: annotations: gangway.dev/weights-format: adds "Auto/"'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: containers: vllm: env: *: value: was "/gangway/caches/*/nodes/$(GANGWAY_NODE_NAME)/*'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: containers: vllm: env: adds {"name":"GANGWAY_NODE_NAME",*'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: adds *'
+- release: 0.5.0
+  reason: >-
+    A new Job has today's script, is told the engine's format, and cannot take all memory of its node. A Job that runs or has
+    finished stays.
+  differences:
+    - 'vllm: objects: Job smollm-weights-HASH: annotations: gangway.dev/weights-engine-format: adds "Auto"'
+    - 'vllm: objects: Job smollm-weights-HASH: annotations: gangway.dev/weights-settings: was *'
+    - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: command: *'
+    - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: resources: limits: adds {"memory":"8Gi"}'
