@@ -136,6 +136,7 @@ func TestWebhookManifests(t *testing.T) {
 	}
 	equal(t, "namespaces", map[string]*metav1.LabelSelector{
 		"policy.gangway.dev":       exempt,
+		"guards.gangway.dev":       exempt,
 		"eviction.gangway.dev":     exempt,
 		"modelserving.gangway.dev": exempt, "modelserving-scale.gangway.dev": exempt, "vllmservice.gangway.dev": exempt, "pod.gangway.dev": exempt,
 		"role-replicas.gangway.dev": exempt, "replicas.gangway.dev": exempt,

@@ -81,7 +81,7 @@ func TestManifests(t *testing.T) {
 			t.Errorf("%s: matchConditions %v, want the ServiceAccount of config/rbac: %s", w.Name, w.MatchConditions, expression)
 		}
 	}
-	served := sets.New(eviction.Path, PathModelServing, PathVLLMService, PathScale, pathRoleReplicas, pathReplicas, pathPolicy, PathPod)
+	served := sets.New(eviction.Path, PathModelServing, PathVLLMService, PathScale, pathRoleReplicas, pathReplicas, pathPolicy, pathGuards, PathPod)
 	if diff := cmp.Diff(sets.List(served), sets.List(called)); diff != "" {
 		t.Errorf("paths (-served +called):\n%s", diff)
 	}
@@ -113,7 +113,7 @@ func expectSettings(t *testing.T, name string, failure *admissionregistrationv1.
 	switch name {
 	case injection.Webhook:
 		wantTimeout = 2 * time.Second
-	case "role-replicas.gangway.dev", "replicas.gangway.dev", "policy.gangway.dev":
+	case "role-replicas.gangway.dev", "replicas.gangway.dev", "policy.gangway.dev", "guards.gangway.dev":
 		wantFailure = admissionregistrationv1.Ignore
 	}
 	if *failure != wantFailure || *match != admissionregistrationv1.Equivalent || *effects != admissionregistrationv1.SideEffectClassNone {

@@ -1,6 +1,6 @@
 # This file is not generated: controller-gen supports neither selectors nor match conditions.
 #
-# The API server calls these webhooks only for objects of Gangway. kube-system, which a cluster needs to
+# Only objects of Gangway depend on these webhooks. kube-system, which a cluster needs to
 # start, and the namespace of Gangway are exempt.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
@@ -147,6 +147,65 @@ webhooks:
     resources: [backendtlspolicies]
     operations: [CREATE, UPDATE]
     scope: Namespaced
+- name: guards.gangway.dev
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service:
+      name: gangway-webhook
+      namespace: gangway-system
+      path: /validate-guards
+      port: 443
+  # This webhook only warns, and Gangway 0.4.0 does not serve its path during an upgrade.
+  failurePolicy: Ignore
+  matchPolicy: Equivalent
+  sideEffects: None
+  timeoutSeconds: 5
+  namespaceSelector:
+    matchExpressions:
+    - key: kubernetes.io/metadata.name
+      operator: NotIn
+      values: [kube-system, gangway-system]
+  matchConditions:
+  - name: not-being-deleted
+    expression: "!has(object.metadata.deletionTimestamp)"
+  - name: model-gets-a-new-route
+    expression: >-
+      !(object.kind in ['ModelServing', 'VLLMService']) || has(object.spec.gatewayRef) &&
+      (oldObject == null || !has(oldObject.spec.gatewayRef) || object.spec.gatewayRef != oldObject.spec.gatewayRef)
+  - name: route-of-a-user-leads-to-a-model
+    expression: >-
+      object.kind != 'HTTPRoute' ||
+      request.userInfo.username != 'system:serviceaccount:gangway-system:gangway' &&
+      object.spec.rules.exists(rule, has(rule.backendRefs) &&
+      rule.backendRefs.exists(backend, backend.kind in ['ModelServing', 'VLLMService', 'AIService', 'InferencePool']))
+  - name: issuer-solves-challenges
+    expression: "!object.kind.endsWith('Issuer') || has(object.spec.acme)"
+  rules:
+  - apiGroups: [gateway.networking.k8s.io]
+    apiVersions: [v1]
+    resources: [gateways, httproutes]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  - apiGroups: [gangway.dev]
+    apiVersions: [v1alpha1]
+    resources: [tokenpolicies]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  - apiGroups: [workload.serving.volcano.sh]
+    apiVersions: [v1alpha1]
+    resources: [modelservings]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  - apiGroups: [aiinfra.example.com]
+    apiVersions: [v1alpha1]
+    resources: [vllmservices]
+    operations: [CREATE, UPDATE]
+    scope: Namespaced
+  - apiGroups: [cert-manager.io]
+    apiVersions: [v1]
+    resources: [issuers, clusterissuers]
+    operations: [CREATE, UPDATE]
+    scope: "*"
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingWebhookConfiguration

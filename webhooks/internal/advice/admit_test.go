@@ -29,6 +29,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
+	"github.com/gangway-serving/gangway/webhooks/internal/guards"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -103,6 +104,9 @@ func (w *world) admit() (all complaints) {
 	}
 	if policy := w.object("policy"); policy != nil {
 		all.add(nil, validating.Policy(policy, w.policyState(policy)))
+	}
+	for _, applied := range w.guardedObjects() {
+		all.add(nil, guards.Warnings(applied, w.guardsState()))
 	}
 	return all
 }

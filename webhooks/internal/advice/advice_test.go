@@ -10,6 +10,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/gangway-serving/gangway/webhooks/internal/guards"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -41,14 +42,14 @@ const then = "\n---\n"
 func given(edits ...string) []string { return edits }
 
 var entries = slices.Concat(modelServingEntries, rolloutEntries, evictionEntries, podEntries, gatewayEntries, prefillEntries,
-	engineEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries, editEntries)
+	engineEntries, serverEntries, networkEntries, vllmServiceEntries, weightsEntries, policyEntries, guardEntries, editEntries)
 
 // withoutAdvice are the rules that find no fault in an object. They say that a check could not be made.
 var withoutAdvice = sets.New("gateway-unchecked", "pod-not-checked")
 
 func TestEveryRuleHasAnEntry(t *testing.T) {
 	rules, tested := sets.New[string](), withoutAdvice.Clone()
-	for _, r := range validating.Rules() {
+	for _, r := range append(validating.Rules(), guards.Rules()...) {
 		rules.Insert(r.ID)
 	}
 	for _, r := range mutating.Rules() {

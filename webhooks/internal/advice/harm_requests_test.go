@@ -13,6 +13,7 @@ import (
 	"google.golang.org/protobuf/proto"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -56,6 +57,7 @@ func (w *world) translate() (*translate.Result, *ir.Snapshot) {
 			r.Policies = append(r.Policies, policy)
 		}
 	}
+	r.Secrets = []*corev1.Secret{{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "api-keys"}, Data: map[string][]byte{"alice": []byte("sk-alice")}}}
 	result := translate.New(translate.Options{ControllerName: names.GatewayController}).Translate(r)
 	return result, result.Snapshots[client.ObjectKeyFromObject(g)]
 }

@@ -74,6 +74,22 @@ func neighbor(all []sample, of sample, matches func(sample) bool) map[string]any
 	return nil
 }
 
+// besideGatewayOf adds the Gateway with HTTPS, its keys and its issuer, if the folder of a sample has them.
+func (w *world) besideGatewayOf(all []sample, of sample) *world {
+	near := slices.DeleteFunc(slices.Clone(all), func(s sample) bool { return filepath.Dir(s.file) != filepath.Dir(of.file) })
+	ofKind := func(kind string) map[string]any {
+		return neighbor(near, of, func(s sample) bool { return s.GetKind() == kind })
+	}
+	if ofKind("Issuer") == nil {
+		return w
+	}
+	w.document["gateway"], w.document["issuer"] = ofKind("Gateway"), ofKind("Issuer")
+	if of.isModel() {
+		w.document["policy"] = ofKind("TokenPolicy")
+	}
+	return w.edited("gateway.spec.gatewayClassName: class")
+}
+
 // meant has the rule that a sample is meant to break.
 var meant = map[string]string{
 	"config/samples/policies/wasmplugin.yaml": "policy-target", // It is for the HTTPRoute that the reader of its page has written.
@@ -101,6 +117,7 @@ func TestSamplesGetNoWarning(t *testing.T) {
 			if name := w.value("ref.name"); name != nil {
 				w = w.edited("ref.namespace: null, gateway.metadata.name: " + name.(string))
 			}
+			w = w.besideGatewayOf(all, s)
 			if claim := neighbor(all, s, func(c sample) bool {
 				return c.GetKind() == "PersistentVolumeClaim" && c.GetName() == w.value("spec.weights.claimName")
 			}); claim != nil {

@@ -22,7 +22,7 @@ import (
 //   - model, the ModelServing or VLLMService under test, and other, a second one;
 //   - policy and otherPolicy, which can also be AIServices and ModelAutoscalers, and route, an HTTPRoute of a user;
 //   - member, a Pod that a user creates;
-//   - gateway, class, queue and claim;
+//   - gateway, class, issuer, queue and claim;
 //   - cluster, with the fields of the type settings.
 type world struct {
 	t        *testing.T

@@ -148,6 +148,13 @@ rules:
   - update
   - watch
 - apiGroups:
+  - cert-manager.io
+  resources:
+  - clusterissuers
+  - issuers
+  verbs:
+  - list
+- apiGroups:
   - events.k8s.io
   resources:
   - events

@@ -1,0 +1,78 @@
+package webhooks
+
+import (
+	"context"
+	"encoding/json"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	ctrl "sigs.k8s.io/controller-runtime"
+	"sigs.k8s.io/controller-runtime/pkg/webhook/admission"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/webhooks/internal/guards"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+// pathGuards is the path of the guardsHandler.
+const pathGuards = "/validate-guards"
+
+// guardsHandler gives the warnings of package guards, and allows every request.
+type guardsHandler struct{ cluster *clusterReader }
+
+// Handle implements admission.Handler.
+func (h *guardsHandler) Handle(ctx context.Context, req admission.Request) admission.Response {
+	allowed := admission.Allowed("")
+	applied := newGuardsObject(req.Kind.Kind)
+	if err := json.Unmarshal(req.Object.Raw, applied); err != nil {
+		return allowed.WithWarnings("the object was not checked: " + err.Error())
+	}
+	ctx, cancel := context.WithTimeout(admission.NewContextWithRequest(ctx, req), 2*lookupTimeout) // It has no other work.
+	defer cancel()
+	warnings, err := h.warnings(ctx, applied)
+	if err != nil {
+		ctrl.LoggerFrom(ctx).Error(err, "Keys of the Gateway not checked")
+	}
+	return allowed.WithWarnings(warningTexts(warnings)...)
+}
+
+// newGuardsObject returns an empty object, or nil for a kind that the webhook does not know.
+func newGuardsObject(kind string) metav1.Object {
+	return map[string]metav1.Object{
+		"Gateway":       &gatewayv1.Gateway{},
+		"HTTPRoute":     &gatewayv1.HTTPRoute{},
+		"Issuer":        &guards.Issuer{},
+		"ClusterIssuer": &guards.Issuer{},
+
+		gangwayv1alpha1.TokenPolicyKind:   &gangwayv1alpha1.TokenPolicy{},
+		workloadv1alpha1.ModelServingKind: &workloadv1alpha1.ModelServing{},
+		aiinfrav1alpha1.VLLMServiceKind:   &aiinfrav1alpha1.VLLMService{},
+	}[kind]
+}
+
+// warnings says nothing of a Gateway that the requester may not get.
+func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (warnings []validating.Warning, _ error) {
+	reader := guards.Reader{Live: h.cluster.live, Cached: h.cluster.cached}
+	gateways, err := reader.Gateways(ctx, applied)
+	if err != nil {
+		return nil, err
+	}
+	for _, g := range gateways {
+		// Other implementations ignore TokenPolicies. A class that is not known may have been applied a moment ago.
+		if controller := h.cluster.controllerName(ctx, g); controller != "" && controller != names.GatewayController {
+			continue
+		}
+		state, err := reader.State(ctx, g, applied)
+		if err != nil {
+			return warnings, err
+		}
+		found := guards.Warnings(applied, state)
+		if len(found) > 0 && (g.Namespace == applied.GetNamespace() || h.cluster.permissions.isAllowed(ctx, "get", gatewaysResource, g.Namespace, g.Name)) {
+			warnings = append(warnings, found...)
+		}
+	}
+	return warnings, nil
+}

@@ -1,0 +1,96 @@
+// Package guards warns if API keys guard too much or too little of a Gateway: the challenges with which cert-manager gets its
+// certificates, or not all of its models. Several objects decide that together, so whichever is applied last gets the warning.
+package guards
+
+import (
+	"fmt"
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+var (
+	warnChallenge = validating.Rule{
+		ID: "challenge-needs-key", Effect: validating.Warns, Field: "spec.targetRefs (TokenPolicy), spec.listeners (Gateway), spec.acme.solvers (Issuer)",
+		Requirement: "the challenges of Let's Encrypt have no key, so cert-manager can neither get nor renew a certificate",
+		Example:     "apiKeys for a whole Gateway whose Issuer solves http01 there",
+		Fix:         "let the policy name only the HTTPS listener in sectionName and move the models there, or give the issuer a solver for dns01",
+	}
+	warnOpenModel = validating.Rule{
+		ID: "model-without-key", Effect: validating.Warns, Field: "spec.gatewayRef.sectionName, spec.parentRefs (HTTPRoute), spec.targetRefs (TokenPolicy), spec.listeners (Gateway)",
+		Requirement: "the keys of a listener do not guard the models on another one",
+		Example:     "sectionName: http, and apiKeys for the listener https",
+		Fix:         "name the guarded listener in sectionName, or give the model's HTTPRoute a TokenPolicy with apiKeys",
+	}
+)
+
+// Rules returns the rules of this package, for the documentation.
+func Rules() []validating.Rule { return []validating.Rule{warnChallenge, warnOpenModel} }
+
+func warn(rule validating.Rule, field, detail string, args ...any) validating.Warning {
+	return validating.Warning{Rule: rule.ID, Field: field, Message: rule.Requirement + "; " + fmt.Sprintf(detail, args...)}
+}
+
+// State is a Gateway of Gangway with what is attached to it, as it will be when the applied object is stored.
+type State struct {
+	Gateway *gatewayv1.Gateway
+	// Policies are those of the namespaces of the Gateway and the Routes.
+	Policies []gangwayv1alpha1.TokenPolicy
+	// Issuers are the ClusterIssuers, and the Issuers of the Gateway's namespace.
+	Issuers []Issuer
+	// Routes lead to models.
+	Routes []Route
+}
+
+// Warnings returns those for the object that is applied. The Routes of the State are those that it has a part in.
+func Warnings(applied metav1.Object, s State) []validating.Warning {
+	switch applied.(type) {
+	case *Issuer:
+		return s.challengeWarnings("spec.acme.solvers")
+	case *gatewayv1.Gateway:
+		return append(s.challengeWarnings("spec.listeners"), s.openModelWarnings("spec.listeners", applied.GetNamespace())...)
+	case *gangwayv1alpha1.TokenPolicy:
+		return append(s.challengeWarnings("spec.targetRefs"), s.openModelWarnings("spec.targetRefs", applied.GetNamespace())...)
+	case *gatewayv1.HTTPRoute:
+		return s.openModelWarnings("spec.parentRefs", applied.GetNamespace())
+	default:
+		return s.openModelWarnings("spec.gatewayRef.sectionName", applied.GetNamespace())
+	}
+}
+
+// guardOf returns the name of a policy that asks for keys at an object or at its section, or "". One that loses a conflict
+// counts too, because it closes its target.
+func (s State) guardOf(namespace, kind, name string, section gatewayv1.SectionName) string {
+	covers := func(t policies.Target) bool {
+		return t.Kind == kind && t.Name == name && (t.Section == "" || t.Section == string(section))
+	}
+	for i := range s.Policies {
+		if p := &s.Policies[i]; p.Namespace == namespace && p.Spec.APIKeys != nil && slices.ContainsFunc(policies.TargetsOf(p), covers) {
+			return p.Name
+		}
+	}
+	return ""
+}
+
+func (s State) guardOfListener(l gatewayv1.Listener) string {
+	return s.guardOf(s.Gateway.Namespace, "Gateway", s.Gateway.Name, l.Name)
+}
+
+// listeners returns those for HTTP and HTTPS that need a key, and those that do not.
+func (s State) listeners() (guarded, open []gatewayv1.Listener) {
+	for _, l := range s.Gateway.Spec.Listeners {
+		switch {
+		case l.Protocol != gatewayv1.HTTPProtocolType && l.Protocol != gatewayv1.HTTPSProtocolType:
+		case s.guardOfListener(l) != "":
+			guarded = append(guarded, l)
+		default:
+			open = append(open, l)
+		}
+	}
+	return guarded, open
+}
