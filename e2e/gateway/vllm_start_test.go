@@ -28,6 +28,7 @@ func TestVLLMStartsWithAShortContextWhenTheDefaultIsOmitted(t *testing.T) {
 	spec.ModelPath = shortModel
 	create(t, f.gateway, f.copy())
 	f.waitExplained(t, "vllm/llm", contextError)
+	f.waitExplained(t, "vllm/llm", "set engineArgs: {omit: [maxModelLen]}")
 
 	f.edit(t, func() { spec.EngineArgs.Omit = &[]aiinfrav1alpha1.EngineArg{aiinfrav1alpha1.EngineArgMaxModelLen} })
 	f.waitServed(t)

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -55,9 +57,25 @@ func finishedPods(s Snapshot) []*corev1.Pod {
 
 // diagnosePods explains why replicas are missing. A finished Pod is the answer only until its replacement exists.
 func diagnosePods(s Snapshot) (reason, message string, transient bool) {
-	reason, message, transient = status.DiagnosePods(currentPods(s))
+	reason, message, transient = diagnoseCurrentPods(s)
 	if finished := finishedPods(s); reason == "" && len(finished) > 0 {
 		return status.DiagnosePods(finished[:1])
+	}
+	return reason, message, transient
+}
+
+// contextTooLong is a part of the error with which vLLM exits if --max-model-len is more than the model has.
+const contextTooLong = "is greater than the derived max_model_len"
+
+// diagnoseCurrentPods names the field behind an error of vLLM that users do not expect, because a default causes it. Most
+// models for embeddings have a shorter context. The advice comes first, because that of vLLM gives wrong answers.
+func diagnoseCurrentPods(s Snapshot) (reason, message string, transient bool) {
+	reason, message, transient = status.DiagnosePods(currentPods(s))
+	args := &s.VLLMService.Spec.EngineArgs
+	isOmitted := args.Omit != nil && slices.Contains(*args.Omit, v1alpha1.EngineArgMaxModelLen)
+	if strings.Contains(message, contextTooLong) && !isOmitted {
+		message = "engineArgs.maxModelLen is more than the context of the model: lower it, " +
+			"or remove it and set engineArgs: {omit: [maxModelLen]}; " + message
 	}
 	return reason, message, transient
 }

@@ -1,6 +1,7 @@
 package vllm
 
 import (
+	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -9,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
 )
@@ -61,6 +63,36 @@ func TestRejectedPodsDoNotPileUp(t *testing.T) {
 		p := Compute(s, now)
 		if got := namesWritten(p, action.Delete); got != tc.deleted || !strings.Contains(p.Status.Message, tc.message) {
 			t.Errorf("%s: deleted %q with the message %q, want %q with %q", name, got, p.Status.Message, tc.deleted, tc.message)
+		}
+	}
+}
+
+func TestAContextThatIsTooLongNamesItsField(t *testing.T) {
+	const advice = "engineArgs.maxModelLen is more than the context of the model: lower it, or remove it and set engineArgs: {omit: [maxModelLen]}"
+	for name, tc := range map[string]struct {
+		log        string
+		ready      int32
+		omit       []v1alpha1.EngineArg
+		wantAdvice bool
+	}{
+		"a new model":                {log: "vllm-context.log", wantAdvice: true},
+		"beside the Pods that serve": {log: "vllm-context.log", ready: 2, wantAdvice: true},
+		"the flag is in extraArgs":   {log: "vllm-context.log", omit: []v1alpha1.EngineArg{v1alpha1.EngineArgMaxModelLen}},
+		"another error":              {log: "vllm-missing-model.log"},
+	} {
+		log, err := os.ReadFile("../../internal/exitlog/testdata/" + tc.log)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s, pod := readySnapshot(), ownPod("new", 0).Obj()
+		s.VLLMService.Spec.EngineArgs.Omit = &tc.omit
+		s.Deployment.Status.ReadyReplicas, s.Deployment.Status.AvailableReplicas, s.Deployment.Status.UpdatedReplicas = tc.ready, tc.ready, 1
+		pod.Status = corev1.PodStatus{Phase: corev1.PodRunning, ContainerStatuses: []corev1.ContainerStatus{{
+			Name: "vllm", State: corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{ExitCode: 1, Message: string(log)}},
+		}}}
+		s.Pods = []*corev1.Pod{pod}
+		if got := Compute(s, now).Status.Message; !strings.Contains(got, "exit code 1") || strings.Contains(got, advice) != tc.wantAdvice {
+			t.Errorf("%s: the message is %q; want the exit, and the advice: %t", name, got, tc.wantAdvice)
 		}
 	}
 }

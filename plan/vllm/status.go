@@ -49,7 +49,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	storage, available := checkStorage(s.PVC, v), checkAvailable(s, deployment)
 	if available.status == metav1.ConditionTrue && deployment.status != metav1.ConditionTrue {
 		// With a surge, the old Pods stay available while the new ones fail.
-		if _, details, transient := status.DiagnosePods(currentPods(s)); details != "" && !transient {
+		if _, details, transient := diagnoseCurrentPods(s); details != "" && !transient {
 			deployment.message += "; " + details
 		}
 	}
