@@ -149,7 +149,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute need-python ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents
 	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-download
@@ -337,7 +337,7 @@ docs: $(SITE)/node_modules/.package-lock.json ## Build the documentation's websi
 docs-serve: $(SITE)/node_modules/.package-lock.json ## Serve the documentation's website on localhost, and reload it after changes
 	@$(SITE)/node_modules/.bin/vitepress dev docs
 
-$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks e2e/sdks/codex): %/node_modules/.package-lock.json: %/package-lock.json
+$(addsuffix /node_modules/.package-lock.json,$(SITE) e2e/sdks e2e/agents): %/node_modules/.package-lock.json: %/package-lock.json
 	@hack/need.sh npm nodejs npm
 	@npm --prefix=$* ci --prefer-offline --no-audit
 
@@ -493,7 +493,7 @@ need-kubectl:
 	@command -v kubectl >/dev/null || $(PROVIDE) kubectl
 
 need-kind: kind-image image
-	@$(PROVIDE) kind kubectl helm cert-manager vc-scheduler vc-controller-manager traefik crds
+	@$(PROVIDE) kind kubectl helm cert-manager-acme pebble vc-scheduler vc-controller-manager traefik crds
 
 need-iproute:
 	@hack/need.sh ip iproute2

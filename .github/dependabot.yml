@@ -18,6 +18,7 @@ updates:
   - /hack/tools/golangci-lint
   - /hack/tools/kind
   - /hack/tools/kubernetes
+  - /hack/tools/pebble
   - /hack/tools/picker
   - /hack/tools/volcano
   schedule: {interval: monthly}
@@ -27,7 +28,7 @@ updates:
     update-types: ["version-update:semver-minor"]
 
 - package-ecosystem: npm
-  directories: [/docs/.vitepress, /e2e/sdks, /e2e/sdks/codex, /examples/wasm]
+  directories: [/docs/.vitepress, /e2e/agents, /e2e/sdks, /examples/wasm]
   schedule: {interval: monthly}
   groups:
     npm: {patterns: ["*"]}

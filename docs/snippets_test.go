@@ -81,6 +81,11 @@ func TestAllPagesUseTheGatewayOfTheQuickStart(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, s := range readSnippets(t) {
+		if s.page == "https.md" && s.GetKind() == "Gateway" { // It adds a listener.
+			s.Object = map[string]any{"apiVersion": s.GetAPIVersion(), "kind": s.GetKind(), "metadata": map[string]any{"name": s.GetName()}, "spec": map[string]any{
+				"gatewayClassName": s.Object["spec"].(map[string]any)["gatewayClassName"], "listeners": []any{s.references("listeners")[0]},
+			}}
+		}
 		if s.GetKind() == "Gateway" && !reflect.DeepEqual(s.Object, sample) {
 			t.Errorf("%s differs from config/samples/llama-cpp/gateway.yaml", s)
 		}
@@ -134,10 +139,13 @@ func TestEveryVLLMServiceNamesItsSize(t *testing.T) {
 }
 
 func TestPagesShowTheirWholeSample(t *testing.T) {
-	for _, name := range []string{"production", "weights"} {
-		_, sample, _ := strings.Cut(readText(t, "../config/samples/"+name+"/model.yaml"), "\napiVersion:")
-		if !strings.Contains(readText(t, name+".md"), "```yaml\napiVersion:"+sample+"```") {
-			t.Errorf("%[1]s.md differs from config/samples/%[1]s/model.yaml", name)
+	for file, page := range map[string]string{
+		"production/model.yaml": "production.md", "production/gateway.yaml": "https.md", "production/issuer.yaml": "https.md",
+		"weights/model.yaml": "weights.md",
+	} {
+		_, sample, _ := strings.Cut(readText(t, "../config/samples/"+file), "\napiVersion:")
+		if !strings.Contains(readText(t, page), "```yaml\napiVersion:"+sample+"```") {
+			t.Errorf("%s differs from config/samples/%s", page, file)
 		}
 	}
 }

@@ -9,6 +9,7 @@ spec:
   gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: llm.example.local, paths: [/v1, /health]}
   # vLLM chooses these for the model.
   engineArgs: {omit: [maxModelLen, maxNumSeqs]}
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   resources:
     requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}
     limits: {cpu: "4", memory: 16Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}

@@ -36,6 +36,9 @@ type commandLine struct {
 	Env    []string `json:"env"`
 	engine *engine
 	source string
+	// isInManifest is false for a command of a shell. weights is the model that a ModelServing downloads.
+	isInManifest bool
+	weights      string
 }
 
 // programs has the words that start each engine. With an image, they are the entrypoint of all images with that text in their name.
@@ -161,7 +164,10 @@ func inManifests(t *testing.T, source, text string) (lines []commandLine) {
 		if err != nil {
 			t.Fatalf("%s: %v", source, err)
 		}
-		lines = append(lines, inValue(t, source, document)...)
+		for _, l := range inValue(t, source, document) {
+			l.isInManifest = true
+			lines = append(lines, l)
+		}
 	}
 }
 
@@ -205,7 +211,13 @@ func inModelServing(t *testing.T, source string, ms *workloadv1alpha1.ModelServi
 	if err != nil {
 		t.Fatal(err)
 	}
-	return inValue(t, source, templates)
+	lines := inValue(t, source, templates)
+	if weights := ms.Spec.Weights; weights != nil {
+		for i := range lines {
+			lines[i].weights = weights.Model
+		}
+	}
+	return lines
 }
 
 func inVLLMService(t *testing.T, source string, v *aiinfrav1alpha1.VLLMService) []commandLine {

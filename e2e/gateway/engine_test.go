@@ -84,7 +84,7 @@ var forTheCPU = strings.NewReplacer(
 )
 
 // modelOf returns a ModelServing that was written for GPUs, with the random model, no resources, and the names of the tests.
-// Its flags and probes stay as they are.
+// Its probes and most of its flags stay as they are.
 func (e *realEngine) modelOf(t *testing.T, manifest []byte) *model {
 	t.Helper()
 	e.require(t)
@@ -136,10 +136,15 @@ func (e *realEngine) fitToTheNode(t *testing.T, pod *corev1.PodSpec) {
 		t.Fatalf("the manifest has the image %s, and the tested one is %s", c.Image, e.Image)
 	}
 	c.Resources = corev1.ResourceRequirements{}
-	c.Env = append(c.Env, slowSteps)
+	c.Env, c.Args = append(c.Env, slowSteps), withoutParsers(c.Args)
 	// The node has the random model where the guide mounts its claim.
 	c.VolumeMounts = slices.DeleteFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return m.MountPath == realengine.Models })
 	pod.Volumes = slices.DeleteFunc(pod.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil })
+}
+
+// withoutParsers removes the flags for tools and reasoning, whose tokens the random model does not have.
+func withoutParsers(args []string) []string {
+	return slices.DeleteFunc(args, regexp.MustCompile(`^--(enable-auto-tool-choice$|(tool-call|reasoning)-parser=)`).MatchString)
 }
 
 // slowSteps makes a server write ten tokens a second.

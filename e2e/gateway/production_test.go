@@ -24,7 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
-// production is config/samples/production in a namespace. Its guarded has only the namespace and the client.
+// production is config/samples/production in a namespace. Its guarded has only the namespace, the client and its roots.
 type production struct{ *guarded }
 
 func TestTheProductionSample(t *testing.T) {
@@ -35,10 +35,14 @@ func TestTheProductionSample(t *testing.T) {
 	p := production{&guarded{model: &model{
 		ModelServing: &workloadv1alpha1.ModelServing{ObjectMeta: object}, gateway: &gatewayv1.Gateway{ObjectMeta: object},
 	}}}
-	p.api = openai.NewClient(option.WithBaseURL("http://coder.example.local/v1"), option.WithHTTPClient(patientClient(p.guarded)), option.WithMaxRetries(0))
+	// The test takes the place of cert-manager, which runs in the same test on kind.
+	secret, roots := certificate(t, p.Namespace, "llm.example.com")
+	secret.Name, p.roots = "llm-tls", roots
+	create(t, secret)
+	p.api = openai.NewClient(option.WithBaseURL("https://llm.example.com/v1"), option.WithHTTPClient(patientClient(p.guarded)), option.WithMaxRetries(0))
 
 	createClaim(t, p.Namespace, "models", "/data/models")
-	for line := range strings.Lines(p.kubectl(t, "apply", "-f", "config/samples/llama-cpp/gateway.yaml", "-f", "config/samples/production")) {
+	for line := range strings.Lines(p.kubectl(t, "apply", "-f", "config/samples/production")) {
 		if isOfBusyMachine := strings.Contains(line, "did not respond"); strings.HasPrefix(line, "Warning") && !isOfBusyMachine {
 			t.Error(line)
 		}
@@ -46,7 +50,7 @@ func TestTheProductionSample(t *testing.T) {
 	// The stand-in for vLLM must be slow, so that requests stay open.
 	p.kubectl(t, "patch", "vllm/coder", "--type=merge", "-p", `{"spec": {"podAnnotations": {"`+node.TokenIntervalAnnotation+`": "500ms"}}}`)
 
-	p.awaitWhy(t, "503, because TokenPolicy "+p.Namespace+"/coder cannot be enforced")
+	p.awaitWhy(t, "503, because TokenPolicy "+p.Namespace+"/keys cannot be enforced")
 	p.kubectl(t, "create", "secret", "generic", "api-keys", "--from-literal=alice=sk-alice", "--from-literal=batch=sk-batch")
 	p.kubectl(t, "wait", "vllm/coder", "--for=condition=Ready", "--timeout=2m")
 	p.awaitSum(t, "gangway_proxy_control_plane_connected", 2)

@@ -81,7 +81,7 @@ func TestQueueWithLlamaCpp(t *testing.T) {
 
 // patientClient has a new connection for each request, so that the data planes take turns.
 func patientClient(g *guarded) *http.Client {
-	c := httpClient(g.gateway, nil)
+	c := httpClient(g.gateway, g.roots)
 	c.Timeout = 0
 	return c
 }

@@ -2,8 +2,10 @@ package gateway
 
 import (
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
+	"net"
 	"net/http"
 	"strconv"
 	"strings"
@@ -19,6 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
 )
@@ -29,6 +32,8 @@ type guarded struct {
 	// api has a new connection for each request, so that the data planes take turns.
 	api   openai.Client
 	store *redis.Server
+	// roots is nil without HTTPS.
+	roots *x509.CertPool
 }
 
 func TestTokenPolicyWithLlamaCpp(t *testing.T) {
@@ -200,7 +205,8 @@ func (g *guarded) awaitResponse(t *testing.T, name string, check func(*http.Resp
 	g.awaitDataPlanes(t, "the response for "+name, func(ctx context.Context, addresses []string) error {
 		for _, address := range addresses {
 			var response *http.Response
-			if _, err := g.api.Models.List(ctx, keyOf(name), option.WithHTTPClient(clientFor(address)), option.WithResponseInto(&response)); response == nil {
+			direct := modelserver.NewHTTPClient(g.roots, func(port string) string { return net.JoinHostPort(address, port) })
+			if _, err := g.api.Models.List(ctx, keyOf(name), option.WithHTTPClient(direct), option.WithResponseInto(&response)); response == nil {
 				return fmt.Errorf("no response: %w", err)
 			}
 			if err := check(response); err != nil {

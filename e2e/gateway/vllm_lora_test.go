@@ -29,7 +29,7 @@ func TestVLLMServesTheAdapterOfTheGuide(t *testing.T) {
 	if err := yaml.UnmarshalStrict(regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(page)[1], v); err != nil {
 		t.Fatal(err)
 	}
-	v.Spec.Replicas = new(int32(1))
+	v.Spec.Replicas, v.Spec.ExtraArgs = new(int32(1)), withoutParsers(v.Spec.ExtraArgs)
 	f := fleetOf(t, v)
 	createClaim(t, v.Namespace, "adapters", volume)
 	createClaim(t, v.Namespace, "models", t.TempDir())

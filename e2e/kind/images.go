@@ -26,6 +26,9 @@ type image struct {
 // modelServer has the program that simulates vLLM.
 const modelServer = "gangway.local/modelserver:latest"
 
+// pebbleImage has the server with which Let's Encrypt tests clients of ACME.
+const pebbleImage = "gangway.local/pebble:latest"
+
 // modelServerNames returns the names that the image has in config/samples and in the tests.
 func modelServerNames() []string {
 	var names []string
@@ -47,9 +50,10 @@ func (c *Cluster) images(ctx context.Context) ([]image, error) {
 	images := []image{
 		{name: modelServer, program: c.modelServerProgram(), args: []string{"serve"}},
 		{name: "gangway.local/traefik:latest", program: "traefik"},
+		{name: pebbleImage, program: "pebble"},
 	}
-	for _, command := range []string{"controller", "cainjector", "webhook", "startupapicheck"} {
-		images = append(images, image{"quay.io/jetstack/cert-manager-" + command + ":" + certManager.Version, "cert-manager", []string{command}})
+	for _, command := range []string{"controller", "cainjector", "webhook", "startupapicheck", "acmesolver"} {
+		images = append(images, image{"quay.io/jetstack/cert-manager-" + command + ":" + certManager.Version, "cert-manager-acme", []string{command}})
 	}
 	for _, program := range []string{"vc-controller-manager", "vc-scheduler"} {
 		images = append(images, image{name: "docker.io/volcanosh/" + program + ":" + volcano.Version, program: program})

@@ -90,7 +90,7 @@ func (c *Cluster) installCertManager(ctx context.Context) error {
 	}
 	_, chart, _ := strings.Cut(strings.TrimSpace(out), ": ")
 	// The program has no /livez.
-	return c.helmInstall(ctx, "cert-manager", "cert-manager", chart, "crds.enabled=true", "livenessProbe.enabled=false")
+	return c.helmInstall(ctx, "cert-manager", "cert-manager", chart, "crds.enabled=true", "config.gatewayAPI.enabled=true", "livenessProbe.enabled=false")
 }
 
 // volcanoChart returns the folder of Volcano's chart, and its values for the images of the nodes. They have none for its

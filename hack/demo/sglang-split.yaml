@@ -17,6 +17,6 @@ spec:
           containers:
           - name: sglang
             image: lmsysorg/sglang:v1.0.1
-            args: [--served-model-name=assistant, --disaggregation-transfer-backend=mooncake_tcp]
+            args: [--served-model-name=assistant, --tool-call-parser=qwen, --disaggregation-transfer-backend=mooncake_tcp]
             resources: {limits: {nvidia.com/gpu: 1}}
     - {name: decode, entryTemplate: *engine}

@@ -16,5 +16,5 @@ spec:
           containers:
           - name: sglang
             image: lmsysorg/sglang:v1.0.1
-            args: [--served-model-name=assistant]
+            args: [--served-model-name=assistant, --tool-call-parser=qwen]
             resources: {limits: {nvidia.com/gpu: 1}}

@@ -17,6 +17,6 @@ spec:
           containers:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
-            args: [--served-model-name=assistant, --max-model-len=4096]
+            args: [--served-model-name=assistant, --max-model-len=4096, --enable-auto-tool-choice, --tool-call-parser=hermes]
             resources: {limits: {nvidia.com/gpu: 1}}
     - {name: decode, entryTemplate: *engine}

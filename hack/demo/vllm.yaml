@@ -4,6 +4,7 @@ kind: VLLMService
 metadata: {name: assistant}
 spec:
   image: vllm/vllm-openai:v0.36.0
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   modelPath: HuggingFaceTB/SmolLM2-135M-Instruct
   modelName: assistant
   weights: {claimName: models, revision: 12fd25f77366fa6b3b4b768ec3050bf629380bac}

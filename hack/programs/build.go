@@ -22,10 +22,10 @@ var compilerFlags = map[string][]string{
 	"volcano": {"-gcflags=k8s.io/...=-l -dwarf=false", "-gcflags=volcano.sh/...=-l -dwarf=false"},
 }
 
-// buildAll builds the programs of each tool module together: a package that several of them use is
-// compiled once, and while one program is linked another one is compiled.
+// buildAll builds the programs of each tool module together, if they have the same build tags: a package that
+// several of them use is compiled once, and while one program is linked another one is compiled.
 func (p *provider) buildAll(ctx context.Context, missing []target) error {
-	modules := groupBy(missing, func(t target) string { return t.module })
+	modules := groupBy(missing, func(t target) string { return t.module + " " + t.tags })
 	background, cancel := context.WithCancel(ctx)
 	defer cancel()
 	if len(modules) > 1 {
@@ -84,7 +84,7 @@ func (p *provider) build(ctx context.Context, targets []target) error {
 
 	// No debug information: it is not used in a test cluster.
 	flags := strings.Join(append([]string{"-s", "-w"}, stamps(targets)...), " ")
-	args := slices.Concat([]string{"-buildvcs=false", "-ldflags=" + flags, "-tags=" + tags(targets)}, compilerFlags[targets[0].module], packages(targets))
+	args := slices.Concat([]string{"-buildvcs=false", "-ldflags=" + flags, "-tags=" + targets[0].tags}, compilerFlags[targets[0].module], packages(targets))
 	stale, err := stalePackages(ctx, dir, args)
 	if err != nil {
 		return err
@@ -121,17 +121,6 @@ func (p *provider) buildDir() (string, error) {
 		return "", err
 	}
 	return filepath.Abs(dir)
-}
-
-// tags returns the build tags of all targets. A program ignores those of the others.
-func tags(targets []target) string {
-	var all []string
-	for _, t := range targets {
-		if t.tags != "" && !slices.Contains(all, t.tags) {
-			all = append(all, t.tags)
-		}
-	}
-	return strings.Join(all, ",")
 }
 
 // stamps puts the versions into the programs. A variable that a program does not have is ignored.

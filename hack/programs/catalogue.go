@@ -122,6 +122,14 @@ var catalogue = []program{
 		pkg: "./cert-manager",
 	},
 	{
+		name: "cert-manager-acme", module: "cert-manager", versionOf: "github.com/cert-manager/cert-manager",
+		pkg: "./cert-manager", tags: "acme",
+	},
+	{
+		name: "pebble", module: "pebble", versionOf: "github.com/letsencrypt/pebble/v2",
+		pkg: "github.com/letsencrypt/pebble/v2/cmd/pebble",
+	},
+	{
 		name: "controller-gen", module: "generators", versionOf: "sigs.k8s.io/controller-tools",
 		pkg: "sigs.k8s.io/controller-tools/cmd/controller-gen",
 	},

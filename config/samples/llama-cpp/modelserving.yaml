@@ -27,7 +27,7 @@ spec:
           containers:
           - name: server
             image: ghcr.io/ggml-org/llama.cpp:server
-            args: [--hf-repo, "ggml-org/gemma-3-1b-it-GGUF", --alias, chat, --ctx-size, "4096", --threads, "1"]
+            args: [--hf-repo, "Qwen/Qwen2.5-1.5B-Instruct-GGUF", --alias, chat, --ctx-size, "4096", --threads, "1"]
             ports:
             - {name: http, containerPort: 8080}
             readinessProbe:

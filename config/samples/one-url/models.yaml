@@ -23,10 +23,10 @@ spec:
           containers:
           - name: server
             image: ghcr.io/ggml-org/llama.cpp:server
-            args: [--hf-repo, ggml-org/gemma-3-1b-it-GGUF, --alias, gemma, --ctx-size, "4096", --threads, "1"]
+            args: [--hf-repo, "ggml-org/gemma-4-E2B-it-GGUF:Q4_0", --alias, gemma, --ctx-size, "4096", --threads, "1"]
             ports: [{containerPort: 8080}]
             readinessProbe: {httpGet: {path: /health, port: 8080}, periodSeconds: 2, timeoutSeconds: 5}
-            resources: {requests: {cpu: 500m, memory: 1536Mi}}
+            resources: {requests: {cpu: 500m, memory: 4Gi}}
 ---
 apiVersion: workload.serving.volcano.sh/v1alpha1
 kind: ModelServing

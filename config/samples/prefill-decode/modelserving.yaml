@@ -24,7 +24,7 @@ spec:
           containers:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
-            args: [Qwen/Qwen3-0.6B, --served-model-name=qwen]
+            args: [Qwen/Qwen3-0.6B, --served-model-name=qwen, --enable-auto-tool-choice, --tool-call-parser=hermes, --reasoning-parser=qwen3]
             resources:
               requests: {cpu: "2", memory: 16Gi}
               limits: {memory: 16Gi, nvidia.com/gpu: "1"}

@@ -1,8 +1,9 @@
-# A whole model for production: keys, limits, a queue, an autoscaler and a check for hangs. docs/production.md explains it.
-# It needs a PersistentVolumeClaim with the name models, which all nodes with GPUs can write.
+# A whole model for production: limits, a queue, an autoscaler and a check for hangs. docs/production.md explains it.
+# It needs the other files of this folder, and a PersistentVolumeClaim with the name models,
+# which all nodes with GPUs can write.
 #
 #   kubectl create secret generic api-keys --from-literal=alice="sk-$(openssl rand -hex 24)" --from-literal=batch="sk-$(openssl rand -hex 24)"
-#   kubectl apply -f config/samples/llama-cpp/gateway.yaml -f config/samples/production
+#   kubectl apply -f config/samples/production
 apiVersion: aiinfra.example.com/v1alpha1
 kind: VLLMService
 metadata: {name: coder}
@@ -13,20 +14,20 @@ spec:
   engineArgs:
     maxModelLen: 32768
     maxNumSeqs: 32 # The queue and the autoscaler follow this number.
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes, --reasoning-parser=qwen3]
   resources:
     requests: {cpu: "2", memory: 16Gi}
     limits: {nvidia.com/gpu: 1}
   volumes: # New Pods find the downloaded model here.
   - {name: vllm-cache, persistentVolumeClaim: {claimName: models}}
-  gatewayRef: {name: llm, sectionName: http, host: coder.example.local, paths: [/v1], models: [coder]}
+  gatewayRef: {name: llm, sectionName: https, host: llm.example.com, paths: [/v1], models: [coder]}
 ---
-# Who may ask, and how much.
+# How much each client may use. The keys are those of the listener.
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
 metadata: {name: coder}
 spec:
   targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: coder}]
-  apiKeys: {secret: api-keys}
   tokensPerMinute: 200000
   clients:
   - {name: batch, tokensPerMinute: 2000000, priority: -1}

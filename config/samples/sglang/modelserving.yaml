@@ -23,6 +23,8 @@ spec:
             - --host=0.0.0.0          # the default is 127.0.0.1
             - --enable-cache-report   # cached tokens in the usage
             - --enable-metrics
+            - --tool-call-parser=qwen
+            - --reasoning-parser=qwen3
             ports:
             - {name: http, containerPort: 30000}
             readinessProbe:

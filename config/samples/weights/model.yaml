@@ -17,6 +17,7 @@ spec:
   modelName: smollm
   weights: {claimName: models}
   engineArgs: {maxModelLen: 8192, maxNumSeqs: 32}
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   resources:
     limits: {nvidia.com/gpu: 1}
   gatewayRef: {name: llm, sectionName: http, host: llm.example.com, paths: [/v1], models: [smollm]}

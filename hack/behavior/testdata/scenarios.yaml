@@ -57,12 +57,13 @@ scenarios:
     clients:
     - {host: own.example.local, model: chat}
   vllm:
-    samples: [llama-cpp/gateway.yaml, production/model.yaml, weights/model.yaml, prefill-decode/modelserving.yaml]
-    objects: [*keys]
+    samples: [llama-cpp/gateway.yaml, weights/model.yaml, embeddings/model.yaml, prefill-decode/modelserving.yaml]
     clients:
-    - {host: coder.example.local, model: coder, key: key-of-batch}
     - {host: llm.example.com, model: smollm}
     - {host: split.example.local, model: qwen}
+  production: # The clients have no TLS.
+    samples: [production/gateway.yaml, production/model.yaml]
+    objects: [*keys]
   sglang:
     samples: [llama-cpp/gateway.yaml, sglang/modelserving.yaml, sglang/backendlbpolicy.yaml, sglang/prefill-decode/modelserving.yaml]
     clients:
@@ -74,6 +75,7 @@ unused:
   ai-service/: A data plane refuses a provider on loopback, and a test must not call the real one.
   invalid/: They create nothing.
   network-policy/: Gangway does not read them.
+  production/issuer.yaml: It is for cert-manager.
   prerequisites/kustomization.yaml: It only lists files.
   prerequisites/namespace.yaml: Each scenario has its own.
 

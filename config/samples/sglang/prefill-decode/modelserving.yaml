@@ -24,7 +24,7 @@ spec:
           containers:
           - name: sglang
             image: lmsysorg/sglang:v1.0.1
-            args: [Qwen/Qwen3-0.6B, --served-model-name=qwen]
+            args: [Qwen/Qwen3-0.6B, --served-model-name=qwen, --tool-call-parser=qwen, --reasoning-parser=qwen3]
             resources:
               requests: {cpu: "2", memory: 16Gi}
               limits: {memory: 16Gi, nvidia.com/gpu: "1"}

@@ -5,9 +5,10 @@
 //	cert-manager cainjector       only cainjector
 //	cert-manager webhook          the webhook
 //	cert-manager startupapicheck  wait until the webhook works
+//	cert-manager acmesolver       answer a challenge of ACME
 //
-// They accept the arguments of cert-manager's chart, but only the webhook uses all of them. There are no ACME,
-// Vault and Venafi issuers: Gangway uses the issuers CA and SelfSigned.
+// They accept the arguments of cert-manager's chart, but only the webhook uses all of them. The issuers are CA and
+// SelfSigned, and with the build tag acme also ACME.
 package main
 
 import (
@@ -20,6 +21,7 @@ import (
 	"time"
 
 	"github.com/cert-manager/cert-manager/internal/webhook"
+	controllerconfig "github.com/cert-manager/cert-manager/pkg/apis/config/controller/v1alpha1"
 	certmanagerscheme "github.com/cert-manager/cert-manager/pkg/client/clientset/versioned/scheme"
 	"github.com/cert-manager/cert-manager/pkg/controller"
 	"github.com/cert-manager/cert-manager/pkg/controller/cainjector"
@@ -33,6 +35,7 @@ import (
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/revisionmanager"
 	_ "github.com/cert-manager/cert-manager/pkg/controller/certificates/trigger"
 	_ "github.com/cert-manager/cert-manager/pkg/controller/issuers"
+	"github.com/cert-manager/cert-manager/pkg/issuer/acme/http/solver"
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/ca"
 	_ "github.com/cert-manager/cert-manager/pkg/issuer/selfsigned"
 	"github.com/cert-manager/cert-manager/pkg/logs"
@@ -53,6 +56,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/healthz"
 	"sigs.k8s.io/controller-runtime/pkg/metrics/server"
+	"sigs.k8s.io/yaml"
 )
 
 const workers = 2 // for each controller
@@ -72,8 +76,11 @@ func main() {
 }
 
 func run(ctx context.Context, command string, args []string) error {
-	if command == "webhook" {
+	switch command {
+	case "webhook":
 		return runWebhook(ctx, args)
+	case "acmesolver":
+		return runSolver(ctx, args)
 	}
 	flags := pflag.NewFlagSet("cert-manager", pflag.ContinueOnError)
 	flags.ParseErrorsAllowlist.UnknownFlags = true
@@ -82,6 +89,8 @@ func run(ctx context.Context, command string, args []string) error {
 	flags.Lookup("v").NoOptDefVal = "2" // The chart calls startupapicheck with -v.
 	kubeconfig := flags.String("kubeconfig", "", "path of the kubeconfig")
 	health := flags.String("health-probe-bind-address", "0", "address of /healthz")
+	configFile := flags.String("config", "", "path of the configuration of the controllers")
+	solverImage := flags.String("acme-http01-solver-image", "", "image of the Pods that answer challenges")
 	if err := flags.Parse(args); err != nil {
 		return err
 	}
@@ -94,7 +103,7 @@ func run(ctx context.Context, command string, args []string) error {
 	}
 	g, ctx := errgroup.WithContext(ctx)
 	if command != "cainjector" {
-		g.Go(func() error { return runControllers(ctx, *kubeconfig) })
+		g.Go(func() error { return runControllers(ctx, *kubeconfig, *configFile, *solverImage) })
 	}
 	if command != "controller" {
 		g.Go(func() error { return runInjector(ctx, *kubeconfig, *health) })
@@ -144,10 +153,22 @@ func checkAPI(ctx context.Context, kubeconfig string) error {
 }
 
 // runControllers runs the controllers that the imports register.
-func runControllers(ctx context.Context, kubeconfig string) error {
+func runControllers(ctx context.Context, kubeconfig, configFile, solverImage string) error {
+	hasGatewayAPI, err := enablesGatewayAPI(configFile)
+	if err != nil {
+		return err
+	}
 	factory, err := controller.NewContextFactory(ctx, controller.ContextOptions{
-		Kubeconfig: kubeconfig,
+		Kubeconfig:    kubeconfig,
+		ConfigOptions: controller.ConfigOptions{EnableGatewayAPI: hasGatewayAPI},
 		// The defaults of cert-manager's flags.
+		ACMEOptions: controller.ACMEOptions{
+			HTTP01SolverImage:            solverImage,
+			ACMEHTTP01SolverRunAsNonRoot: true,
+			DNS01CheckRetryPeriod:        10 * time.Second, // Also for HTTP.
+		},
+		SchedulerOptions:   controller.SchedulerOptions{MaxConcurrentChallenges: 60},
+		IngressShimOptions: controller.IngressShimOptions{DefaultIssuerKind: "Issuer", DefaultIssuerGroup: "cert-manager.io"},
 		CertificateOptions: controller.CertificateOptions{
 			CertificateRequestMinimumBackoffDuration: time.Hour,
 			CertificateRequestMaximumBackoffDuration: 32 * time.Hour,
@@ -170,7 +191,48 @@ func runControllers(ctx context.Context, kubeconfig string) error {
 	}
 	shared.SharedInformerFactory.Start(ctx.Done())
 	shared.KubeSharedInformerFactory.Start(ctx.Done())
+	shared.HTTP01ResourceMetadataInformersFactory.Start(ctx.Done())
+	if hasGatewayAPI {
+		shared.GWShared.Start(ctx.Done())
+	}
 	return g.Wait()
+}
+
+// enablesGatewayAPI reads the file that has the value `config` of the chart.
+func enablesGatewayAPI(configFile string) (bool, error) {
+	if configFile == "" {
+		return false, nil
+	}
+	content, err := os.ReadFile(configFile)
+	if err != nil {
+		return false, fmt.Errorf("read the configuration: %w", err)
+	}
+	var config controllerconfig.ControllerConfiguration
+	if err := yaml.UnmarshalStrict(content, &config); err != nil {
+		return false, fmt.Errorf("read the configuration: %w", err)
+	}
+	return config.GatewayAPIConfig.Enabled != nil && *config.GatewayAPIConfig.Enabled, nil
+}
+
+// runSolver answers one challenge until its Pod is deleted.
+func runSolver(ctx context.Context, args []string) error {
+	var s solver.HTTP01Solver
+	flags := pflag.NewFlagSet("cert-manager acmesolver", pflag.ContinueOnError)
+	flags.IntVar(&s.ListenPort, "listen-port", 8089, "port of the server")
+	flags.StringVar(&s.Domain, "domain", "", "host name of the challenge")
+	flags.StringVar(&s.Token, "token", "", "end of the path of the challenge")
+	flags.StringVar(&s.Key, "key", "", "answer to the challenge")
+	if err := flags.Parse(args); err != nil {
+		return err
+	}
+	failed := make(chan error, 1)
+	go func() { failed <- s.Listen(klog.Background()) }()
+	select {
+	case err := <-failed:
+		return err
+	case <-ctx.Done():
+		return nil
+	}
 }
 
 // runInjector copies CAs into webhook configurations.
