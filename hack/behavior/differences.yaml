@@ -52,3 +52,8 @@
     - 'vllm: objects: Job smollm-weights-HASH: annotations: gangway.dev/weights-settings: was *'
     - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: command: *'
     - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: resources: limits: adds {"memory":"8Gi"}'
+- release: 0.5.0
+  reason: The new webhook only warns of keys that guard too much or too little of a Gateway. It refuses nothing, also while it is down.
+  differences:
+    - 'chart-*: ClusterRole gangway: rules: adds {"apiGroups":["cert-manager.io"],"resources":["clusterissuers","issuers"],"verbs":["list"]}'
+    - 'chart-*: ValidatingWebhookConfiguration gangway-validating: webhooks: adds {*"path":"/validate-guards","port":443}},"failurePolicy":"Ignore",*'
