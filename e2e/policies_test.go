@@ -38,3 +38,13 @@ func TestPoliciesWithoutEffectGetWarnings(t *testing.T) {
 		waitWarning(t, c.kind+` "first"`, apply("second")...)
 	}
 }
+
+// The installed webhook reads the issuers with the manager's own permissions.
+func TestKeysThatRefuseTheChallengesOfTheSampleGetAWarning(t *testing.T) {
+	t.Parallel()
+	ns := namespace(t)
+	kubectl(t, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/gateway.yaml"))
+	kubectl(t, "patch", "-n", ns, "tokenpolicy/keys", "--type=json", "-p", `[{"op": "remove", "path": "/spec/targetRefs/0/sectionName"}]`)
+	// A dry run creates no Issuer, which cert-manager would register with Let's Encrypt.
+	waitWarning(t, `TokenPolicy "keys" answers them with 401`, "apply", "--dry-run=server", "-n", ns, "-f", repositoryPath("config/samples/production/issuer.yaml"))
+}

@@ -7,6 +7,7 @@ spec:
   modelName: qwen2.5-1.5b-instruct
   port: 8000
   engineArgs: {omit: [maxModelLen, maxNumSeqs]}
+  extraArgs: [--enable-auto-tool-choice, --tool-call-parser=hermes]
   gatewayRef: {name: llm-gateway, namespace: ai-demo, sectionName: http, host: llm.example.local, paths: [/v1, /health]}
   resources:
     requests: {cpu: "2", memory: 8Gi, volcano.sh/vgpu-number: "1", volcano.sh/vgpu-memory: "6144", volcano.sh/vgpu-cores: "50"}

@@ -6,6 +6,9 @@ spec:
     omit:
     - maxModelLen
     - maxNumSeqs
+  extraArgs:
+  - --enable-auto-tool-choice
+  - --tool-call-parser=hermes
   gatewayRef:
     host: llm.example.local
     name: llm-gateway
