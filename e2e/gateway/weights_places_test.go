@@ -174,7 +174,7 @@ func TestVLLMWeightsOnANodeAreDownloadedOnce(t *testing.T) {
 	}
 }
 
-func TestVLLMWeightsInThePodDoNotExceedItsLimit(t *testing.T) {
+func TestVLLMWeightsInAConfinedPod(t *testing.T) {
 	gangwaytesting.Variant(t)
 	t.Parallel()
 	m, files := newWeightsNamespace(t, "8Mi").newModel(t, "VLLMService", fakeEngineImage, 0), filesOf("large", 10)
@@ -183,6 +183,7 @@ func TestVLLMWeightsInThePodDoNotExceedItsLimit(t *testing.T) {
 	create(t, m.Object)
 	m.patch(t, "replicas: 1, resources: {limits: {ephemeral-storage: 2Mi}}, podSecurityContext: {runAsUser: 1000}, securityContext: {readOnlyRootFilesystem: true}")
 	m.waitLoaded(t, 1, files)
+	m.ns.wantAtRest(t)
 }
 
 // BenchmarkWeightsStartOnANode compares the time from the creation of a Pod to Ready: with a claim, and on a node that has the files.

@@ -77,14 +77,10 @@ func weightsMessages() []messageCase {
 	} {
 		cases = append(cases, createdVLLM("weights with "+spec, usingWeights(spec)))
 	}
-	cases = append(cases, created("weights in the Pod with a container of their name", servingWithWeights(`claimName: ""`, "name: gangway-weights")))
-	cases = append(cases, messageCase{"weights on the nodes under Pod Security", func() (field.ErrorList, []validating.Warning) {
-		rejection := `violates PodSecurity "baseline:latest": hostPath volumes (volume "gangway-weights")`
-		return validating.ModelServing(servingWithWeights(`claimName: "", hostPath: /mnt/models`, ""), validating.ClusterState{
-			Volcano: validating.Present, PodTemplates: []validating.PodTemplateResult{{Paths: []string{"spec.template.roles[0].entryTemplate"}, Rejection: rejection}},
-		})
-	}})
-	cases = append(cases, claimMessage("missing", qwen(), nil))
+	cases = append(cases,
+		created("weights in the Pod with a container of their name", servingWithWeights(`claimName: ""`, "name: gangway-weights")),
+		messageCase{"weights on the nodes under Pod Security", underPodSecurity},
+		claimMessage("missing", qwen(), nil))
 	for _, claim := range []string{
 		"spec: {accessModes: [ReadOnlyMany]}", "spec: {accessModes: [ReadWriteOnce]}", "spec: {accessModes: [ReadWriteOncePod]}",
 		"spec: {volumeMode: Block}", `metadata: {deletionTimestamp: "2026-01-01T00:00:00Z"}`,
@@ -92,6 +88,13 @@ func weightsMessages() []messageCase {
 		cases = append(cases, claimMessage(claim, qwen(usingWeights("replicas: 2")), setFields(&corev1.PersistentVolumeClaim{}, claim)))
 	}
 	return cases
+}
+
+func underPodSecurity() (field.ErrorList, []validating.Warning) {
+	rejection := `violates PodSecurity "baseline:latest": hostPath volumes (volume "gangway-weights")`
+	return validating.ModelServing(servingWithWeights(`claimName: "", hostPath: /mnt/models`, ""), validating.ClusterState{
+		Volcano: validating.Present, PodTemplates: []validating.PodTemplateResult{{Paths: []string{"spec.template.roles[0].entryTemplate"}, Rejection: rejection}},
+	})
 }
 
 func claimMessage(name string, model metav1.Object, claim *corev1.PersistentVolumeClaim) messageCase {
