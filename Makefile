@@ -148,7 +148,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 	$(GOTEST) -count=1 -parallel=5 -v $(call part_of,./e2e/gateway,$(REAL_ENGINE_TESTS))
 
 .PHONY: e2e-vllm lint-python vllm
-e2e-vllm: need-root vllm programs build need-iproute need-python ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
+e2e-vllm: need-root vllm programs build need-iproute need-python need-curl ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents
 	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
@@ -212,7 +212,7 @@ e2e-kind: kind-up ## End-to-end tests on a kind cluster; optional: RUN=TestName,
 	$(GOTEST) -tags=kind -count=1 -timeout=90m -v -run='$(RUN)' ./e2e || { go run ./e2e/kind/cmd/kind-cluster export; exit 1; }
 
 .PHONY: e2e-quick-start
-e2e-quick-start: vllm hub-clients llama-server need-kind ## Run the commands of docs/quick-start.md on a new kind cluster
+e2e-quick-start: hub-clients llama-server need-kind ## Run the commands of docs/quick-start.md on a new kind cluster
 	@trap 'hack/kind/docker.sh stop' EXIT; \
 	$(GOTEST) -tags=kind -count=1 -timeout=60m -v ./e2e/kind -run=TestQuickStart
 
@@ -477,7 +477,7 @@ need-assets: ## etcd, kube-apiserver and the CRDs, for tests that start an API s
 .PHONY: need-demo-build need-demo-downloads
 need-demo-build:
 	@echo "building Gangway, which takes about five minutes the first time"
-	@GOGC=400 hack/build-with-progress.sh ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy $(CLUSTER_COMMANDS)
+	@GOGC=400 hack/build-with-progress.sh ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy $(if $(filter vllm,$(ENGINE)),./cmd/kubectl-gangway) $(CLUSTER_COMMANDS)
 
 need-demo-downloads:
 	@$(PROVIDE) $(KUBERNETES_PROGRAMS) crds

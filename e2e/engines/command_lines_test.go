@@ -108,6 +108,23 @@ func pluginCommandLines(t *testing.T) (lines []commandLine) {
 	return lines
 }
 
+// serveCommands has an engine and its flags on each line. The tests of kubectl gangway serve write it.
+const serveCommands = "cmd/kubectl-gangway/internal/serve/testdata/commands.golden"
+
+// serveCommandLines returns those for popular models, for each parser of a family, and for whole manifests.
+func serveCommandLines(t *testing.T) (lines []commandLine) {
+	for line := range strings.Lines(readFile(t, serveCommands)) {
+		words := strings.Fields(line)
+		e := map[string]*engine{"vllm": vllm, "sglang": sglang}[words[0]]
+		lines = append(lines, commandLine{Args: append([]string{"/model"}, words[1:]...), engine: e, source: serveCommands})
+	}
+	for _, name := range []string{"cpu.yaml", "one-gpu.yaml", "two-nodes.yaml"} {
+		file := path.Join(path.Dir(serveCommands), name)
+		lines = append(lines, inManifests(t, file, readFile(t, file))...)
+	}
+	return lines
+}
+
 // filesIn returns the paths of the files below some paths of the repository, without those of npm and the invalid samples.
 func filesIn(t *testing.T, paths ...string) (files []string) {
 	for _, top := range paths {

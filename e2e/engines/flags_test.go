@@ -17,14 +17,14 @@ import (
 var knownSources = map[*engine][]string{
 	vllm: {
 		"config/samples/vllmservice.yaml", "config/samples/prefill-decode/modelserving.yaml", "docs/guides/multi-node.md",
-		"docs/quick-start.md", "docs/testing.md", "plan/vllm/testdata/engine-args.in.yaml", "internal/spec/engineplugin/testdata/vllm.in.yaml",
+		"docs/testing.md", "plan/vllm/testdata/engine-args.in.yaml", "internal/spec/engineplugin/testdata/vllm.in.yaml", serveCommands,
 	},
-	sglang:   {"config/samples/sglang/modelserving.yaml", "docs/guides/multi-node.md", "internal/spec/engineplugin/testdata/sglang.in.yaml"},
+	sglang:   {"config/samples/sglang/modelserving.yaml", "docs/guides/multi-node.md", "internal/spec/engineplugin/testdata/sglang.in.yaml", serveCommands},
 	llamaCpp: {"config/samples/llama-cpp/modelserving.yaml"},
 }
 
 func TestCommandLinesPassTheParsersOfTheEngines(t *testing.T) {
-	all := slices.Concat(documentedCommandLines(t), generatedCommandLines(t), pluginCommandLines(t))
+	all := slices.Concat(documentedCommandLines(t), generatedCommandLines(t), pluginCommandLines(t), serveCommandLines(t))
 	eachEngine(t, func(t *testing.T, e *engine) {
 		lines := slices.DeleteFunc(slices.Clone(all), func(l commandLine) bool { return l.engine != e })
 		for _, source := range knownSources[e] {
@@ -53,6 +53,10 @@ func wrongCommandLines(e *engine, right commandLine) []commandLine {
 	lines := []commandLine{
 		{source: "--no-such-flag", Args: slices.Concat(right.Args, []string{"--no-such-flag"})},
 		{source: "--port", Args: slices.Concat(right.Args, []string{"--port", "http"})},
+	}
+	if e != llamaCpp {
+		lines = append(lines, commandLine{source: "no_such_parser", Args: slices.Concat(right.Args, []string{"--reasoning-parser=no_such_parser"})},
+			commandLine{source: "no_such_parser", Args: slices.Concat(right.Args, []string{"--tool-call-parser=no_such_parser"})})
 	}
 	if e == vllm {
 		lines = append(lines, commandLine{source: "VLLM_NO_SUCH_VARIABLE", Args: right.Args, Env: []string{"VLLM_NO_SUCH_VARIABLE"}})

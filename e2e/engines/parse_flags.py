@@ -18,13 +18,21 @@ Check = Callable[[list[str], list[str]], None]
 def vllm_parser() -> tuple[argparse.ArgumentParser, Check]:
     from vllm.entrypoints.cli.serve import ServeSubcommand
     from vllm.envs import environment_variables
+    from vllm.reasoning import ReasoningParserManager
+    from vllm.tool_parsers import ToolParserManager
     from vllm.utils.argparse_utils import FlexibleArgumentParser
 
     main, serve = FlexibleArgumentParser(), ServeSubcommand()
     parser = serve.subparser_init(main.add_subparsers(dest="subparser"))
 
     def check(args: list[str], env: list[str]) -> None:
-        serve.validate(main.parse_args(["serve", *args]))
+        parsed = main.parse_args(["serve", *args])
+        serve.validate(parsed)
+        # vLLM looks the parsers up only when its server starts.
+        if parsed.tool_call_parser not in [None, *ToolParserManager.list_registered()]:
+            raise ValueError(f"unknown tool parser: {parsed.tool_call_parser}")
+        if parsed.reasoning_parser not in ["", *ReasoningParserManager.list_registered()]:
+            raise ValueError(f"unknown reasoning parser: {parsed.reasoning_parser}")
         if unknown := [name for name in env if name.startswith("VLLM_") and name not in environment_variables]:
             raise ValueError(f"unknown variables: {unknown}")
 

@@ -15,11 +15,14 @@ import (
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
 
+// The models of the page.
+const smallModel, largeModel = "HuggingFaceTB/SmolLM2-135M-Instruct", "Qwen/Qwen3-8B"
+
 // checks are commands that must succeed after the section of the page with this heading.
 var checks = map[string]string{
-	"Roll out a change": `[[ $(kubectl get pods -l gangway.dev/serving=true -o jsonpath='{..args}' | grep -oE '2048|4096' | xargs) == "2048 2048" ]]`,
+	"Roll out a change": `[[ $(kubectl get pods -l gangway.dev/serving=true -o jsonpath='{..args}' | grep -oE 'len=\w+' | xargs) == "len=2048" ]]`,
 	// The fake engine reads no weights, so this reads them from the path in its command line.
-	"Run vLLM on a GPU": `kubectl exec deployment/qwen -- python3 -c '
+	"Serve a model on a GPU": `kubectl exec "$(kubectl get pods -l modelserving.volcano.sh/name=qwen3-8b -o name)" -c vllm -- python3 -c '
 import os
 path = os.environ["MODEL_PATH"]
 assert path in open("/proc/1/cmdline").read()
@@ -40,26 +43,35 @@ func TestQuickStart(t *testing.T) {
 	must(t, c.loadImages(t.Context()))
 	must(t, c.advertiseGPUs(t.Context()))
 	hub := hubtest.New()
-	hub.Push("Qwen/Qwen3-0.6B", hubtest.Files{"config.json": []byte("{}"), "model.safetensors": []byte("weights of the hub")})
-	loadFakeVLLM(t, c, serveToNode(t, c, hub))
-	provideVolume(t, c)
+	mustRun(t, c, "", "kubectl", "label", "nodes", "--all", "nvidia.com/gpu.memory=24576")
+	for _, name := range []string{smallModel, largeModel} {
+		hub.Push(name, hubtest.Files{
+			"config.json":         []byte(`{"architectures": ["LlamaForCausalLM"]}`),
+			"chat_template.jinja": []byte("{{ messages }}"),
+			"model.safetensors":   []byte("weights of the hub"),
+		})
+	}
+	hubURL := serveToNode(t, c, hub)
+	loadFakeVLLM(t, c)
 	cmd := c.command(t.Context(), "bash", "-euxo", "pipefail", "-c", `trap 'kill $(jobs -p) 2>/dev/null || true' EXIT`+"\n"+quickStart(t, c))
-	cmd.Env = append(cmd.Env, "PATH="+c.asset("")+":"+os.Getenv("PATH"))
+	cmd.Env = append(cmd.Env, "PATH="+c.asset("")+":"+os.Getenv("PATH"), "HF_ENDPOINT="+hubURL, "HF_TOKEN=", "HF_TOKEN_PATH="+os.DevNull)
 	out, err := cmd.CombinedOutput()
 	t.Logf("%s", out)
 	must(t, err)
-	for want, times := range map[string]int{"\nhttp://chat.example.local\n": 1, "\nchat says: ": 2, "\nqwen says: What is a gangway?": 1} {
+	for want, times := range map[string]int{
+		"answers at http://llm.default.internal/v1": 2, `"model":"` + smallModel + `"`: 2, `"model":"` + largeModel + `"`: 1, `"object":"chat.completion"`: 3,
+	} {
 		if got := strings.Count(string(out), want); got != times {
 			t.Errorf("the output has %q %d times, want %d", want, got, times)
 		}
 	}
-	if got := hub.Downloads("model.safetensors"); got != 1 {
-		t.Errorf("the weights were downloaded %d times, want once", got)
+	if got := hub.Downloads("model.safetensors"); got != 3 {
+		t.Errorf("the weights were downloaded %d times, want once for each of three Pods", got)
 	}
 }
 
-// loadFakeVLLM gives the node vLLM's image, with a fake of the engine and Hugging Face's real client, which uses the hub.
-func loadFakeVLLM(t *testing.T, c *Cluster, hubURL string) {
+// loadFakeVLLM gives the node vLLM's images, with a fake of the engine and Hugging Face's real client.
+func loadFakeVLLM(t *testing.T, c *Cluster) {
 	t.Helper()
 	python, err := filepath.EvalSymlinks(filepath.Join(c.root, "bin/hub-clients/current"))
 	if err != nil {
@@ -67,22 +79,9 @@ func loadFakeVLLM(t *testing.T, c *Cluster, hubURL string) {
 	}
 	const base = "gangway.local/program/vllm-with-python"
 	mustRun(t, c, "", "hack/kind/program-image.sh", base, c.modelServerProgram(), python)
-	loadImage(t, c, "docker.io/"+realengine.VLLM.Image,
-		fmt.Sprintf("FROM %s\nENV PATH=/usr/local/bin:%s/bin HF_ENDPOINT=%s\nENTRYPOINT [\"vllm\", \"serve\"]\n", base, python, hubURL))
-}
-
-// provideVolume creates a volume for a claim without a class. Only kind's published node image has a default StorageClass.
-func provideVolume(t *testing.T, c *Cluster) {
-	t.Helper()
-	mustRun(t, c, `
-apiVersion: v1
-kind: PersistentVolume
-metadata: {name: models}
-spec:
-  accessModes: [ReadWriteOnce]
-  capacity: {storage: 1Ti}
-  hostPath: {path: /var/models, type: DirectoryOrCreate}
-`, "kubectl", "apply", "--filename=-")
+	for _, image := range []string{realengine.VLLM.Image, strings.Replace(realengine.VLLM.Image, ":", "-cpu:", 1)} {
+		loadImage(t, c, "docker.io/"+image, fmt.Sprintf("FROM %s\nENV PATH=/usr/local/bin:%s/bin\nENTRYPOINT [\"vllm\", \"serve\"]\n", base, python))
+	}
 }
 
 // quickStart returns the commands of the page as a script that downloads no image, chart, manifest, package or model.
@@ -102,8 +101,6 @@ func quickStart(t *testing.T, c *Cluster) (script string) {
 		}
 	}
 
-	model := filepath.Join(c.dir, "modelserving.yaml")
-	must(t, os.WriteFile(model, []byte(offlineSample(t, c)), 0o600))
 	gatewayAPI, err := c.module(t.Context(), ".", "sigs.k8s.io/gateway-api")
 	must(t, err)
 	volcano, values, err := c.volcanoChart(t.Context())
@@ -113,9 +110,8 @@ func quickStart(t *testing.T, c *Cluster) (script string) {
 		`volcano --repo \S+ --version \S+`:  volcano + " --set=" + strings.Join(values, ","),
 		`REGISTRY/gangway:\S+`:              gangwayImage,
 		`make image PUSH=\S+`:               "",
-		sample:                              model,
-		// vLLM's environment has the client, so pip needs no index.
-		`python3 -m venv`: "bin/vllm/env/bin/python -m venv --clear --system-site-packages",
+		// The fake needs little, and the node is small.
+		`kubectl gangway serve `: "kubectl gangway serve --requests=cpu=10m,memory=128Mi --timeout=10m ",
 	} {
 		script = replace(t, script, source, local)
 	}

@@ -43,16 +43,15 @@ deploy_llama_cpp() {
 
 title "A model answers"
 model=modelserving/assistant
-if [[ $ENGINE == vllm ]]; then model=vllmservice/assistant; fi
 run "kubectl apply -k config/gateway >/dev/null    # Gangway's own Gateway"
 run kubectl create namespace ai-demo --save-config
 run kubectl -n ai-demo apply -f config/samples/llama-cpp/gateway.yaml
-if [[ $ENGINE == llama.cpp ]]; then
-  deploy_llama_cpp
-else
-  deploy_with_weights "$model" "hack/demo/$ENGINE.yaml"
-  if [[ $offline == false ]]; then truth=$answer_of_smollm2; fi
-fi
+case $ENGINE in
+llama.cpp) deploy_llama_cpp ;;
+vllm) deploy_with_serve ;;
+sglang) deploy_with_weights "$model" hack/demo/sglang.yaml ;;
+esac
+if [[ $ENGINE != llama.cpp && $offline == false ]]; then truth=$answer_of_smollm2; fi
 run kubectl -n ai-demo wait --for=condition=Available "$model" --timeout=600s
 run kubectl -n ai-demo wait --for=condition=Programmed gateway/llm --timeout=60s
 address=$(kubectl -n ai-demo get gateway llm -o 'jsonpath={.status.addresses[0].value}')

@@ -1,4 +1,4 @@
-# The first model of the demo with ENGINE=vllm. It names a commit, because the demo checks the answer.
+# The first model of the demo with ENGINE=vllm as a VLLMService. The demo uses it only without the hub, through offline.sed.
 apiVersion: aiinfra.example.com/v1alpha1
 kind: VLLMService
 metadata: {name: assistant}

@@ -46,3 +46,27 @@ deploy_with_weights() {
   say_generated_model $log
   apply_model "$2"
 }
+
+# Serves SmolLM2 with one command. If it cannot be had, this sets $offline, and $model to one that is generated.
+deploy_with_serve() {
+  local log=.cluster/logs/weights.log weights
+  # It names a commit, because the demo checks the answer. The second model finds the weights on the claim.
+  local serve="kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --revision=12fd25f77366fa6b3b4b768ec3050bf629380bac \\
+    -n ai-demo --cpu --claim=models --name=assistant --served-name=assistant --host=assistant.example.local --allow-unauthenticated --timeout=15m"
+  if [[ ${HF_HUB_OFFLINE:-0} != 0 ]]; then
+    echo "HF_HUB_OFFLINE is set" >$log
+  else
+    run kubectl -n ai-demo apply -f hack/demo/claim.yaml
+    run kubectl -n ai-demo wait --for=condition=Programmed gateway/llm --timeout=120s
+    printf '%s$ %s%s\n' "$bold" "$serve" "$plain"
+    if PATH=$PWD/bin:$PATH eval "$serve" 2>&1 | tee $log; then return; fi
+    # The demo does without the hub, but must not hide a fault of its own.
+    weights=$(kubectl -n ai-demo get "$model" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="WeightsReady")].reason}')
+    [[ $weights != Downloaded && $weights != Job* && $weights != Volume* ]] || fail "the model has not started"
+    [[ -n $weights ]] || grep -qE '^error: .*HF_(ENDPOINT|TOKEN)' $log || fail "kubectl gangway serve has failed"
+    kubectl -n ai-demo delete "$model" --ignore-not-found --cascade=foreground >/dev/null
+  fi
+  offline=true model=vllmservice/assistant
+  say_generated_model $log
+  apply_model hack/demo/vllm.yaml
+}

@@ -48,6 +48,7 @@ var all = []*Engine{VLLM, SGLang}
 
 // OfImage returns the engine of an image, or nil. It accepts a suffix, as in v0.36.0-2, so that a rollout can change the image.
 func OfImage(image string) *Engine {
+	image = strings.Replace(image, "/vllm-openai-cpu:", "/vllm-openai:", 1)
 	for _, e := range all {
 		if image == e.Image || strings.HasPrefix(image, e.Image+"-") {
 			return e
