@@ -212,7 +212,7 @@ e2e-kind: kind-up ## End-to-end tests on a kind cluster; optional: RUN=TestName,
 	$(GOTEST) -tags=kind -count=1 -timeout=90m -v -run='$(RUN)' ./e2e || { go run ./e2e/kind/cmd/kind-cluster export; exit 1; }
 
 .PHONY: e2e-quick-start
-e2e-quick-start: hub-clients llama-server need-kind ## Run the commands of docs/quick-start.md on a new kind cluster
+e2e-quick-start: need-curl hub-clients llama-server need-kind ## Run the commands of docs/quick-start.md on a new kind cluster
 	@trap 'hack/kind/docker.sh stop' EXIT; \
 	$(GOTEST) -tags=kind -count=1 -timeout=60m -v ./e2e/kind -run=TestQuickStart
 

@@ -109,6 +109,23 @@ func TestManifests(t *testing.T) {
 	}
 }
 
+func TestGatewayOfAnotherImplementation(t *testing.T) {
+	w := newWorld(t)
+	w.create(fmt.Sprintf(`
+apiVersion: gateway.networking.k8s.io/v1
+kind: GatewayClass
+metadata: {name: %s}
+spec: {controllerName: gateway.envoyproxy.io/gatewayclass-controller}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: Gateway
+metadata: {name: envoy}
+spec: {gatewayClassName: %[1]s, listeners: [{name: web, protocol: HTTP, port: 80}]}`, w.namespace))
+	w.serve(qwen, "--dry-run").fails("several Gateways could serve the model")
+	w.serve(qwen, "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--served-name=qwen").
+		succeeds("host: qwen3-8b."+w.namespace+".internal", "timeouts: {request: 0s}", "- --served-model-name=qwen").lacks("models:").admitted()
+}
+
 func TestNotes(t *testing.T) {
 	w := newWorld(t)
 	serveFacts(w.hub, facts{Name: "org/own-code", Markers: "plain", Files: map[string]float64{"model.safetensors": 1}, Config: map[string]any{
@@ -124,6 +141,7 @@ func TestNotes(t *testing.T) {
 		"openai/gpt-oss-20b":                                             {"TIKTOKEN_ENCODINGS_BASE", "each new Pod downloads"},
 		"openai/gpt-oss-120b":                                            {"each new Pod downloads 60.7 GiB", "claimName"},
 		"openai/gpt-oss-120b --host-path=/var/models":                    {"hostPath: /var/models", "each new Pod downloads"},
+		"deepseek-ai/DeepSeek-V3.2":                                      {"the weights have 642.1 GiB, and the nodes offer at most 500 GiB", "each new Pod downloads"},
 		"openai-community/gpt2":                                          {"only continues text", "parser"},
 		"meta-llama/Llama-3.3-70B-Instruct":                              {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="$HF_TOKEN"`, "will fail"},
 		"meta-llama/Llama-3.1-8B-Instruct":                               {"without a token, only the size of the files is known", "will fail"},

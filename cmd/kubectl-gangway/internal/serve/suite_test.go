@@ -101,7 +101,7 @@ var pools = []struct {
 }{{"24", "23034", 8}, {"80", "81559", 2}, {"141", "143771", 2}}
 
 func createNodes(ctx context.Context) (err error) {
-	resources := corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("8"), "memory": resource.MustParse("64Gi")}
+	resources := corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("8"), "memory": resource.MustParse("64Gi"), "ephemeral-storage": resource.MustParse("500Gi")}
 	for _, pool := range pools {
 		for i := range pool.nodes {
 			err = errors.Join(err, server.Client.Create(ctx, &corev1.Node{

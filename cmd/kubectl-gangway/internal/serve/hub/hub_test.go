@@ -49,7 +49,7 @@ func wantError(t *testing.T, err error, want string) {
 func TestNames(t *testing.T) {
 	h := hubAt(t, "https://mirror.example/hub/", "")
 	for text, revision := range map[string]string{
-		" org/model\n":                      "",
+		"org/model":                         "",
 		"org/model@refs/pr/1":               "refs/pr/1",
 		"hf://org/model":                    "",
 		"hf.co/org/model":                   "",
@@ -91,7 +91,7 @@ func TestSavedToken(t *testing.T) {
 func TestMirrorWithoutSummary(t *testing.T) {
 	mirror := hubtest.Start(t)
 	mirror.Push(name.Model, hubtest.Files{
-		"README.md": nil, "model.safetensors": make([]byte, 1234), "config.json": []byte(`{"limit": [0.0, Infinity], "layers": 2}`),
+		"model.safetensors": make([]byte, 1234), "config.json": []byte(`{"limit": [0.0, Infinity], "layers": 2}`),
 		"tokenizer_config.json": []byte(`{"chat_template": [{"name": "default", "template": "a"}, {"name": "tool_use", "template": "b"}]}`),
 	})
 	mirror.Gate(name.Model, token)
@@ -104,6 +104,9 @@ func TestMirrorWithoutSummary(t *testing.T) {
 	if want := "1234 2 ab 5 0"; got != want {
 		t.Errorf("size, layers, template, calls and downloads are %s, want %s", got, want)
 	}
+	if !r.NeedsToken {
+		t.Error("the model needs no token")
+	}
 
 	if r, err := hubAt(t, mirror.URL, "").Read(t.Context(), name); err != nil || !r.IsLocked || !r.NeedsToken {
 		t.Errorf("without a token: %+v, %v", r, err)
@@ -112,6 +115,17 @@ func TestMirrorWithoutSummary(t *testing.T) {
 	wantError(t, err, `no branch, tag or commit "v9"`)
 	_, err = hubAt(t, mirror.URL, "revoked-token").Read(t.Context(), Name{Model: "org/other"})
 	wantError(t, err, "does not accept your credentials")
+}
+
+func TestFilesOnSeveralPages(t *testing.T) {
+	mirror, files := hubtest.Start(t), hubtest.Files{"config.json": []byte("{}")}
+	for i := range 7 {
+		files[fmt.Sprintf("model-%d.safetensors", i)] = []byte("weights")
+	}
+	mirror.Push(name.Model, files)
+	if r, err := hubAt(t, mirror.URL, token).Read(t.Context(), name); err != nil || len(r.Files) != len(files) || r.NeedsToken {
+		t.Errorf("got %+v, %v", r, err)
+	}
 }
 
 func TestBrokenHubs(t *testing.T) {

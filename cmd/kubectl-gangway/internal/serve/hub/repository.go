@@ -109,10 +109,20 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 
 func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 	for _, file := range []string{"config.json", "params.json", "adapter_config.json"} {
-		if r.Has(file) {
-			r.Config, _, err = h.getJSON(ctx, r.pathOf(file), "")
-			return err
+		if !r.Has(file) {
+			continue
 		}
+		if h.token != "" && h.user == nil && !r.Info.Get("gated").Exists() {
+			// The summary of this mirror does not say whether the download needs the token, so only a try can tell.
+			anonymous := &Hub{Timeout: h.Timeout, endpoint: h.endpoint}
+			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
+			if refused, _ := errors.AsType[refusal](err); !refused.isDenial() {
+				return err
+			}
+			r.NeedsToken = true
+		}
+		r.Config, _, err = h.getJSON(ctx, r.pathOf(file), "")
+		return err
 	}
 	return nil
 }

@@ -6,11 +6,13 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"path"
 	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
@@ -101,7 +103,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.chooseScheduler(cluster)
-	c.explainWeights()
+	c.explainWeights(cluster.Nodes)
 	c.chooseFlags()
 	return c, nil
 }
@@ -201,9 +203,7 @@ func (c *Choices) replicas() int {
 
 func (c *Choices) addRequests(cpus, memoryGiB int) {
 	requests := map[string]string{"cpu": fmt.Sprint(cpus), "memory": fmt.Sprintf("%dGi", memoryGiB)}
-	for name, quantity := range c.Requests {
-		requests[name] = quantity
-	}
+	maps.Copy(requests, c.Requests)
 	c.Requests = requests
 }
 
@@ -251,7 +251,7 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 // costlyDownload is the size from which users should know what a download into each Pod costs.
 const costlyDownload = 20e9
 
-func (c *Choices) explainWeights() {
+func (c *Choices) explainWeights(nodes []corev1.Node) {
 	size := sizing.Size(c.Model.FileBytes)
 	switch {
 	case c.Claim != "":
@@ -260,11 +260,26 @@ func (c *Choices) explainWeights() {
 		c.WeightsReason = size + ", downloaded once for each node"
 	default:
 		c.WeightsReason = size + ", downloaded into each Pod"
-		if c.Model.FileBytes > costlyDownload {
+		if disk := c.largestDisk(nodes); disk > 0 && disk < c.Model.FileBytes {
+			c.note("the Pods will stay Pending, because the weights have %s, and the nodes offer at most %s of ephemeral storage; "+
+				"add --claim, or --host-path with a folder on a larger disk", size, sizing.Size(disk))
+		} else if c.Model.FileBytes > costlyDownload {
 			c.note("each new Pod downloads %s to its node's disk, and holds its GPUs meanwhile (%.0f minutes at 100 MB/s); "+
 				"--claim or --host-path keeps the files", size, c.Model.FileBytes/100e6/60)
 		}
 	}
+}
+
+// largestDisk returns the most room that a Pod of the model can request, or 0 if that is not known.
+func (c *Choices) largestDisk(nodes []corev1.Node) (bytes float64) {
+	selector := labels.SelectorFromSet(c.NodeSelector())
+	for i := range nodes {
+		offers := nodes[i].Status.Allocatable
+		if _, hasGPUs := offers[c.Layout.Pool.Resource]; (hasGPUs || c.CPU) && selector.Matches(labels.Set(nodes[i].Labels)) {
+			bytes = max(bytes, offers.StorageEphemeral().AsApproximateFloat64())
+		}
+	}
+	return bytes
 }
 
 // Paths returns the prefixes that clients need. Clients of rerankers follow Jina's or Cohere's API, which have their own.
