@@ -7,7 +7,7 @@ import "regexp"
 // backslash or quote, because the stages of kwok have it in strings of jq and of templates.
 const Pattern = "^(" +
 	"registry[.]example([.]com)?/(llm|logs|mock|worker|vllm-openai|vllm-ray):v?[0-9].*" +
-	"|vllm/vllm-openai(:latest|:v[0-9].*)?" +
+	"|vllm/vllm-openai(-cpu|-rocm)?(:latest|:v[0-9].*)?" +
 	"|lmsysorg/sglang:(latest|v[0-9].*)" +
 	"|ghcr[.]io/ggml-org/llama[.]cpp:server.*" +
 	"|(.*/)?gangway([:@].*)?" +
