@@ -2,6 +2,8 @@ package controllers_test
 
 import (
 	"context"
+	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -80,6 +82,28 @@ func TestTheJobPassesTheRulesThatTheEnginePasses(t *testing.T) {
 			r.must(gangwaytesting.Equal(false, hasGPU))
 			r.endDownload(v, completeReport) // This creates the Job's Pod.
 			r.waitForServerWithWeights(v)
+		})
+	}
+}
+
+func TestServersGetTheFormatThatTheJobHasFound(t *testing.T) {
+	t.Parallel()
+	for name, claimName := range map[string]string{"on a claim": "models", "in the Pod": ""} {
+		t.Run(name, func(t *testing.T) {
+			eachKindWithWeights(t, func(t *testing.T, model client.Object) {
+				switch m := model.(type) {
+				case *aiinfrav1alpha1.VLLMService:
+					m.Spec.Weights.ClaimName = claimName
+				case *workloadv1alpha1.ModelServing:
+					m.Spec.Weights.ClaimName = claimName
+				}
+				r := newRouteEnv(t)
+				r.create(claim(), model)
+				r.endDownload(model, `{"commit": "`+weightsCommit+`", "format": "Mistral", "complete": true}`)
+				r.waitForServerWithWeights(model)
+				r.must(gangwaytesting.Equal(true, strings.Contains(fmt.Sprint(r.serverEnv(model)), weightsCommit+"-mistral")))
+				r.expectNoWrites(model)
+			})
 		})
 	}
 }

@@ -39,9 +39,9 @@ func TestWhatAContainerHasIsKept(t *testing.T) {
 		server     corev1.Container
 		pythonPath string
 	}{
-		"no resolver":    {corev1.Container{Image: "vllm/vllm-openai"}, ""},
-		"its own path":   {corev1.Container{Env: []corev1.EnvVar{resolverFolder, {Name: "PYTHONPATH", Value: "/own"}}}, "/own:" + pluginFolder},
-		"only envFrom":   {corev1.Container{EnvFrom: []corev1.EnvFromSource{{}}}, "$(PYTHONPATH):" + pluginFolder},
+		"no resolver":  {corev1.Container{Image: "vllm/vllm-openai"}, ""},
+		"its own path": {corev1.Container{Env: []corev1.EnvVar{resolverFolder, {Name: "PYTHONPATH", Value: "/own"}}}, "/own:" + pluginFolder},
+		"only envFrom": {corev1.Container{EnvFrom: []corev1.EnvFromSource{{}}}, "$(PYTHONPATH):" + pluginFolder},
 	} {
 		got, pythonPath := podWith(c.server).Containers[0], ""
 		if v := variable(got.Env, "PYTHONPATH"); v != nil {

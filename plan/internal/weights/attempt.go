@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -94,10 +93,6 @@ const (
 	detailNoPod  = "it has no Pod"
 	detailNoNode = "it needs a node"
 )
-
-func lackedPodOrNode(message string) bool {
-	return strings.Contains(message, detailNoPod) || strings.Contains(message, detailNoNode)
-}
 
 func readStart(o weightsjob.Observed, now time.Time) attempt {
 	if detail := kubeletProblem(o); detail != "" {

@@ -92,10 +92,16 @@ func describeJob(in *Input, record *workloadv1alpha1.WeightsStatus, a *attempt) 
 		return ReasonDownloading, last.Message // A log that cannot be read does not take the percentage back.
 	case a.detail != "":
 		return ReasonDownloading, downloads + "; " + a.detail
-	case a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "") && lackedPodOrNode(last.Message):
-		return last.Reason, last.Message // The replacement of a Job has got no further yet.
+	case isNoFurther(in, a, last.Message):
+		return last.Reason, last.Message
 	}
 	return ReasonDownloading, downloads
+}
+
+// isNoFurther reports whether the Job replaces one that got no Pod or no node, and has no node yet either.
+func isNoFurther(in *Input, a *attempt, lastMessage string) bool {
+	lackedThem := strings.Contains(lastMessage, detailNoPod) || strings.Contains(lastMessage, detailNoNode)
+	return lackedThem && a.phase == starting && (in.JobPod == nil || in.JobPod.Spec.NodeName == "")
 }
 
 func describeDownload(in *Input, record *workloadv1alpha1.WeightsStatus) string {
