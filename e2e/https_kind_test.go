@@ -96,7 +96,8 @@ func renewCertificate(t *testing.T, ns string, c *http.Client, chat, old string)
 		if err := errors.Join(err, withoutKey); err != nil {
 			t.Fatalf("during the renewal: %v", err)
 		}
-		if serial = answer.serial; serial == old {
+		serial = answer.serial
+		if serial == old {
 			return errors.New("it has the old one")
 		}
 		return nil
@@ -166,7 +167,8 @@ func startPebble(t *testing.T, ns string) (directory string, directoryCA []byte,
 	if err != nil {
 		t.Fatal(err)
 	}
-	if directoryCA, err = certutil.EncodeCertificates(ca.Certificate); err != nil {
+	directoryCA, err = certutil.EncodeCertificates(ca.Certificate)
+	if err != nil {
 		t.Fatal(err)
 	}
 	create(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "pebble"}, Data: map[string][]byte{"tls.crt": certificate, "tls.key": key}})

@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 )
 
 // families has the flags with which the documented models call tools, under a part of their names. The first match counts.
@@ -36,7 +38,7 @@ func TestEveryDocumentedChatModelCanCallTools(t *testing.T) {
 		got := slices.DeleteFunc(slices.Clone(l.Args), func(arg string) bool { return !strings.Contains(arg, "-tool-") && !strings.Contains(arg, "-parser") })
 		if !isKnown {
 			t.Errorf("%s: add the model and the engine of %q to the families", l.source, l.Args)
-		} else if strings.Join(got, " ") != want {
+		} else if !sets.New(got...).Equal(sets.New(strings.Fields(want)...)) {
 			t.Errorf("%s: %q needs %q", l.source, l.Args, want)
 		}
 	}

@@ -120,4 +120,6 @@ func scriptedResponse(request gjson.Result) []members {
 }
 
 // answerWith repeats the result of a tool in capitals, so that it differs from what a client prints of the tool itself.
-func answerWith(result gjson.Result) string { return cmp.Or(strings.ToUpper(result.String()), greeting) }
+func answerWith(result gjson.Result) string {
+	return cmp.Or(strings.ToUpper(result.String()), greeting)
+}

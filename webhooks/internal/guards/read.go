@@ -89,7 +89,8 @@ func (r Reader) gatewaysOfIssuer(ctx context.Context, issuer *Issuer) (gateways 
 // State reads no more than the policies of a Gateway that has no keys.
 func (r Reader) State(ctx context.Context, g *gatewayv1.Gateway, applied metav1.Object) (s State, err error) {
 	s.Gateway = g
-	if s.Policies, err = r.policies(ctx, g.Namespace, applied); err != nil {
+	s.Policies, err = r.policies(ctx, g.Namespace, applied)
+	if err != nil {
 		return s, err
 	}
 	guarded, open := s.listeners()
@@ -100,10 +101,12 @@ func (r Reader) State(ctx context.Context, g *gatewayv1.Gateway, applied metav1.
 		s.Routes = RoutesOf(o)
 	}
 	if isOfWholeGateway := len(s.Routes) == 0; isOfWholeGateway {
-		if s.Issuers, err = r.issuers(ctx, g.Namespace, applied); err != nil || len(open) == 0 {
+		s.Issuers, err = r.issuers(ctx, g.Namespace, applied)
+		if err != nil || len(open) == 0 {
 			return s, err
 		}
-		if s.Routes, err = r.routes(ctx, g.Namespace); err != nil {
+		s.Routes, err = r.routes(ctx, g.Namespace)
+		if err != nil {
 			return s, err
 		}
 	}
