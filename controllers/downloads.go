@@ -62,7 +62,8 @@ func newDownloads(ctx context.Context, mgr ctrl.Manager, namespaces []string) (*
 		}
 		d.informers = append(d.informers, informer)
 	}
-	if d.quotas, err = objects.GetInformer(ctx, &corev1.ResourceQuota{}, cache.BlockUntilSynced(false)); err != nil {
+	d.quotas, err = objects.GetInformer(ctx, &corev1.ResourceQuota{}, cache.BlockUntilSynced(false))
+	if err != nil {
 		return nil, fmt.Errorf("watch the quotas for downloads: %w", err)
 	}
 	return d, nil

@@ -37,7 +37,8 @@ func newContainer(pod *corev1.PodSpec, files weightsmount.Files, engineImage str
 		engineImage = own.Image
 	}
 	c := ContainerBefore(own, Container)
-	if c.Image = cmp.Or(files.Spec.Image, engineImage, own.Image); c.Image != own.Image {
+	c.Image = cmp.Or(files.Spec.Image, engineImage, own.Image)
+	if c.Image != own.Image {
 		c.ImagePullPolicy = ""
 	}
 	c.Command = download.Command(weightsmount.ClaimPath, files.Request())

@@ -18,7 +18,8 @@ func followFinishedJob(in *Input, record *workloadv1alpha1.WeightsStatus) []acti
 	if in.Spec.ClaimName == "" {
 		return nil // Its result is all that counts, and advance sees to the Job once the status has that.
 	}
-	if record.Check = in.Job.Annotations[annotationCheck]; record.Check != in.Owner.GetAnnotations()[annotationCheck] {
+	record.Check = in.Job.Annotations[annotationCheck]
+	if record.Check != in.Owner.GetAnnotations()[annotationCheck] {
 		record.JobRemoved = false
 		return deleteJob(in.Job)
 	}

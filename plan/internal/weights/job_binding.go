@@ -98,7 +98,8 @@ func bindForEngine(pod *corev1.PodSpec, in *Input, mayTolerate bool) {
 	for _, device := range engine.Devices(server) {
 		resources.Limits[device] = server.Resources.Limits[device]
 	}
-	if resources.Claims = server.Resources.Claims; len(resources.Claims) > 0 {
+	resources.Claims = server.Resources.Claims
+	if len(resources.Claims) > 0 {
 		pod.ResourceClaims = from.ResourceClaims
 	}
 }
