@@ -50,7 +50,8 @@
   differences:
     - 'vllm: objects: Job smollm-weights-HASH: annotations: gangway.dev/weights-engine-format: adds "Auto"'
     - 'vllm: objects: Job smollm-weights-HASH: annotations: gangway.dev/weights-settings: was *'
-    - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: command: *'
+    - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: command: drops *'
+    - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: command: adds *'
     - 'vllm: objects: Job smollm-weights-HASH: spec: template: spec: containers: download: resources: limits: adds {"memory":"8Gi"}'
 - release: 0.5.0
   reason: The new webhook only warns of keys that guard too much or too little of a Gateway. It refuses nothing, also while it is down.
