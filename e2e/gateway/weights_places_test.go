@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -160,7 +161,9 @@ func TestVLLMWeightsOnANodeAreDownloadedOnce(t *testing.T) {
 	m, files := newWeightsNamespace(t, "8Mi").newModel(t, "ModelServing", fakeEngineImage, 1), filesOf("first", 1)
 	m.weights().ClaimName, m.weights().HostPath = "", onNode
 	// Without a GPU, the Pods fit on any node, whatever other tests run there.
-	m.Object.(*workloadv1alpha1.ModelServing).Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Resources = corev1.ResourceRequirements{}
+	m.Object.(*workloadv1alpha1.ModelServing).Spec.Template.Roles[0].EntryTemplate.Spec.Containers[0].Resources = corev1.ResourceRequirements{
+		Requests: corev1.ResourceList{corev1.ResourceCPU: resource.MustParse("100m")},
+	}
 	m.ns.hub.Push(hubModel, files)
 	create(t, m.Object)
 	m.waitLoaded(t, 1, files)

@@ -38,21 +38,31 @@ func RequestRoom(pod *corev1.PodSpec, bytes int64) {
 	}
 }
 
-// preferenceWeight is the lowest, so that the user's own preferences of nodes come first. The scheduler scales the sums,
-// so without those the weight makes no difference.
-const preferenceWeight = 1
-
 // PreferNodes makes a Pod prefer some nodes. Each needs a term of its own, because a selector of fields takes one value.
 func PreferNodes(pod *corev1.PodSpec, nodes []string) {
+	if len(nodes) == 0 {
+		return
+	}
+	pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
+	pod.Affinity.NodeAffinity = cmp.Or(pod.Affinity.NodeAffinity, &corev1.NodeAffinity{})
+	terms := &pod.Affinity.NodeAffinity.PreferredDuringSchedulingIgnoredDuringExecution
+	weight := weightBelow(*terms)
 	for _, node := range nodes {
-		pod.Affinity = cmp.Or(pod.Affinity, &corev1.Affinity{})
-		pod.Affinity.NodeAffinity = cmp.Or(pod.Affinity.NodeAffinity, &corev1.NodeAffinity{})
-		terms := &pod.Affinity.NodeAffinity.PreferredDuringSchedulingIgnoredDuringExecution
 		isNode := corev1.NodeSelectorRequirement{Key: metav1.ObjectNameField, Operator: corev1.NodeSelectorOpIn, Values: []string{node}}
 		*terms = append(*terms, corev1.PreferredSchedulingTerm{
-			Weight: preferenceWeight, Preference: corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{isNode}},
+			Weight: weight, Preference: corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{isNode}},
 		})
 	}
+}
+
+// weightBelow returns the highest weight with which the user's own preferences still come first. A low one would do for the
+// default scheduler, but Volcano adds it to its other scores without scaling it.
+func weightBelow(own []corev1.PreferredSchedulingTerm) int32 {
+	weight := int32(100)
+	for _, term := range own {
+		weight = min(weight, max(term.Weight/2, 1))
+	}
+	return weight
 }
 
 // RemovePreference takes back PreferNodes, for a Pod that becomes a template.
@@ -62,7 +72,7 @@ func RemovePreference(pod *corev1.PodSpec) {
 	}
 	nodes := pod.Affinity.NodeAffinity
 	terms := slices.DeleteFunc(nodes.PreferredDuringSchedulingIgnoredDuringExecution, func(t corev1.PreferredSchedulingTerm) bool {
-		return t.Weight == preferenceWeight && len(t.Preference.MatchFields) == 1 && len(t.Preference.MatchExpressions) == 0
+		return len(t.Preference.MatchFields) == 1 && len(t.Preference.MatchExpressions) == 0
 	})
 	nodes.PreferredDuringSchedulingIgnoredDuringExecution = terms
 	if len(terms) == 0 && nodes.RequiredDuringSchedulingIgnoredDuringExecution == nil {

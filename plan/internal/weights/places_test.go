@@ -222,3 +222,13 @@ func TestKnownNodesAreBoundedAndIdleOnesPreferred(t *testing.T) {
 	want(t, maxPreferredNodes, len(preferred))
 	want(t, "node-298", preferred[0])
 }
+
+func TestPreferenceYieldsOnlyToThatOfTheUser(t *testing.T) {
+	weightBeside := func(own ...corev1.PreferredSchedulingTerm) int32 {
+		nodes := &corev1.NodeAffinity{PreferredDuringSchedulingIgnoredDuringExecution: own}
+		weightsfetch.PreferNodes(&corev1.PodSpec{Affinity: &corev1.Affinity{NodeAffinity: nodes}}, []string{"a"})
+		return nodes.PreferredDuringSchedulingIgnoredDuringExecution[len(own)].Weight
+	}
+	want(t, 100, weightBeside())
+	want(t, 20, weightBeside(corev1.PreferredSchedulingTerm{Weight: 80}, corev1.PreferredSchedulingTerm{Weight: 40}))
+}
