@@ -158,7 +158,7 @@ e2e-download: need-linux hub-clients ## Test the download of weights with an old
 
 .PHONY: e2e-engines
 e2e-engines: need-root need-sdks llama-server need-iproute need-nginx ## Test what Gangway believes of vLLM, llama.cpp and their clients: routes, failures, flags and keep-alives; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) e2e/sdks/codex/node_modules/.package-lock.json
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-agents
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=vllm,llama.cpp
 
 .PHONY: e2e-sglang
@@ -512,8 +512,9 @@ need-npm:
 	@hack/need.sh npm nodejs npm
 
 # The SDKs for Python are in the environment of vLLM.
-.PHONY: need-sdks
+.PHONY: need-sdks need-agents
 need-sdks: vllm e2e/sdks/node_modules/.package-lock.json
+need-agents: e2e/agents/node_modules/.package-lock.json
 
 .PHONY: need-nginx
 need-nginx:

@@ -154,7 +154,7 @@ func TestCodexWaitsOnlyWithKeepAlives(t *testing.T) {
 			startDataPlane(t, config).url, idleTimeout.Milliseconds())
 		ctx, cancel := context.WithTimeout(t.Context(), startLimit)
 		t.Cleanup(cancel)
-		codex := exec.CommandContext(ctx, inRoot(t, "e2e/sdks/codex/node_modules/.bin/codex"),
+		codex := exec.CommandContext(ctx, inRoot(t, "e2e/agents/node_modules/.bin/codex"),
 			"exec", "--skip-git-repo-check", "--model", modelName, "-c", "model_provider=gangway", "-c", provider, "Hello")
 		codex.Dir = t.TempDir()
 		codex.Env = []string{"HOME=" + codex.Dir, "PATH=" + os.Getenv("PATH")}
