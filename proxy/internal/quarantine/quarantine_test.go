@@ -254,18 +254,19 @@ func TestWhichSuspectsShareAServer(t *testing.T) {
 
 func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m := NewList(nil), &machine{health: Alive}
+		l, m, answers := NewList(nil), &machine{health: Alive}, make(chan struct{})
 		for i := range 100 {
 			c := m.send(t, l, fmt.Sprint(i))
 			f := c.failure()
 			ask := f.Ask
 			f.Ask = func(thorough bool) (Health, uint64) {
-				time.Sleep(time.Second)
+				<-answers
 				return ask(thorough)
 			}
 			c.request.Failed(f)
 		}
-		time.Sleep(time.Hour)
+		close(answers)
+		synctest.Wait()
 		if m.asked == 0 || m.asked > 2 {
 			t.Errorf("the server was asked %d times, want once or twice", m.asked)
 		}

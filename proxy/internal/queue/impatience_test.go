@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 )
 
 // giveUp lets requests of a client wait, and returns when it has given them up.
@@ -87,6 +88,7 @@ func longestWaitOfPeople(t *testing.T, from time.Duration, others func(*bed, *ra
 		var mu sync.Mutex
 		for person := range uint64(16) {
 			b.wg.Go(func() {
+				time.Sleep(time.Duration(person)) // Otherwise the scheduler would decide their order.
 				random := rand.New(rand.NewPCG(person, 1))
 				for began := time.Duration(0); began < 2*time.Minute; began = time.Since(b.start) {
 					c := of("ui", 0, between(random, 900*time.Millisecond, 1100*time.Millisecond))
@@ -132,7 +134,7 @@ func TestPeopleWhoShareAKeyDoNotSufferForOthers(t *testing.T) {
 	}{
 		"two press Stop at once":         {others: leaving(2, 20*second, 300*ms, 301*ms)},
 		"some press Stop after a wait":   {others: leaving(50, 2*second, 2*second, 2500*ms)},
-		"a fifth press Stop":             {others: leaving(100, second, 2*second, 3500*ms)},
+		"a fifth press Stop":             {others: leaving(100, second, 2*second, 2700*ms)},
 		"an editor cancels all the time": {others: leaving(1000, 100*ms, 100*ms, second)},
 		"a storm has ended":              {others: leaving(400, 50*ms, 2*second, 2500*ms), from: 35 * second},
 	} {
@@ -140,5 +142,16 @@ func TestPeopleWhoShareAKeyDoNotSufferForOthers(t *testing.T) {
 		if got := longestWaitOfPeople(t, tc.from, tc.others); got > alone*105/100 {
 			t.Errorf("%s: the longest wait is %v, and %v without that", name, got, alone)
 		}
+	}
+}
+
+// Those who get a slot before they press Stop add work, so the others wait longer in any order.
+func TestStopAtAboutOnesTurnChangesNoOrder(t *testing.T) {
+	others := leaving(100, second, 2*second, 3500*time.Millisecond)
+	got := longestWaitOfPeople(t, 0, others)
+	adaptive.Off = true
+	defer func() { adaptive.Off = false }()
+	if inOrder := longestWaitOfPeople(t, 0, others); got > inOrder*105/100 {
+		t.Errorf("the longest wait is %v, and %v in the order of arrival", got, inOrder)
 	}
 }
