@@ -286,6 +286,20 @@ func TestAListIsChargedIfItsClientLeavesBetweenParts(t *testing.T) {
 	engine.expectLists(t, `["a"]`)
 }
 
+func TestTheLogNamesTheServerOfAListThatGotNoAnswer(t *testing.T) {
+	engine := &listEngine{}
+	server := backend(t, engine)
+	b := newObserved(t, queued(snapshot(server)))
+	list := b.beginList(t, `"prompt":["stall","b"]`)
+	engine.awaitLists(t, 1)
+	b.awaitWaiting(t, 1)
+
+	_ = list.Close()
+	if l := b.logged(t, statusDisconnected, request.ErrDisconnected.Message); l.Endpoint != hostPort(server) {
+		t.Errorf("the log has %+v", l)
+	}
+}
+
 func TestAListIsFreeIfItsClientLeavesWhileItWaitsForTokens(t *testing.T) {
 	engine := &listEngine{}
 	b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine)), twoSlots), tokenpolicy.Config{TokensPerHour: 50}, "alice"))

@@ -11,6 +11,16 @@ import (
 // QueueServers returns the servers as the queue of the Cluster sees them.
 func (c *Cluster) QueueServers() queue.Servers { return queueServers{c} }
 
+// AddressOf returns that of the server with an ID, or "".
+func (c *Cluster) AddressOf(id uint64) string {
+	for i := range c.servers {
+		if c.servers[i].id == id {
+			return c.servers[i].Address
+		}
+	}
+	return ""
+}
+
 // queueServers implements queue.Servers.
 type queueServers struct{ *Cluster }
 

@@ -140,9 +140,6 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 // report tells the earlier links what some news means for the whole list.
 func (all *parts) report(n news) {
 	req, p := all.req, n.part
-	if n.kind == admitted {
-		n.times = 1 // If the list ends early, this is the last that it hears of the part.
-	}
 	all.whole.NoteParts(n.times-p.counted, n.server)
 	p.counted = n.times
 	if n.kind == began || n.kind == ended {

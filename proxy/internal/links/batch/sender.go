@@ -144,6 +144,13 @@ func (s *sender) tell(n news) bool {
 		pair: req.Log.Record, queueDuration: req.Log.QueueDuration, abandoned: req.Usage.Abandoned,
 	}
 	n.times, n.server = req.Attempt.Sent()
+	// If the list ends early, this is the last that it hears of the part.
+	if n.kind == admitted {
+		n.times = 1
+		if id := n.ticket.Server(); id != 0 {
+			n.server = req.Attempt.Cluster.AddressOf(id)
+		}
+	}
 	select {
 	case s.news <- n:
 		return true
