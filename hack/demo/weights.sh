@@ -52,7 +52,7 @@ deploy_with_serve() {
   local log=.cluster/logs/weights.log weights
   # It names a commit, because the demo checks the answer. The second model finds the weights on the claim.
   local serve="kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --revision=12fd25f77366fa6b3b4b768ec3050bf629380bac \\
-    -n ai-demo --cpu --claim=models --name=assistant --served-name=assistant --host=assistant.example.local --allow-unauthenticated --timeout=15m"
+    -n ai-demo --cpu --tool-parser=hermes --claim=models --name=assistant --served-name=assistant --host=assistant.example.local --allow-unauthenticated --timeout=15m"
   if [[ ${HF_HUB_OFFLINE:-0} != 0 ]]; then
     echo "HF_HUB_OFFLINE is set" >$log
   else
