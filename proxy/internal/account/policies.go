@@ -25,6 +25,8 @@ type Policy struct {
 	Err error
 
 	metrics *Metrics
+	// highestPriority is that of any of its clients.
+	highestPriority int
 	// byClient has a copy of the policy for each client with limits of its own, so that a request need not merge them.
 	byClient map[string]*Policy
 }
@@ -96,6 +98,7 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 	if err != nil {
 		p.Err = fmt.Errorf("read %s: %w", f.Policy, err)
 	}
+	p.highestPriority = highestPriorityOf(&p.Config)
 	p.byClient = make(map[string]*Policy, len(p.ClientRates))
 	for client, rates := range p.ClientRates {
 		own := *p
@@ -103,4 +106,16 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 		p.byClient[client] = &own
 	}
 	return p
+}
+
+func highestPriorityOf(c *tokenpolicy.Config) (highest int) {
+	if c.Priority != nil {
+		highest = int(*c.Priority)
+	}
+	for _, own := range c.Clients {
+		if own.Priority != nil {
+			highest = max(highest, int(*own.Priority))
+		}
+	}
+	return highest
 }

@@ -25,21 +25,21 @@ type sizes struct {
 }
 
 type serverSize struct {
-	slots int
-	size  demand.Size
+	slots, topSlots int
+	size            demand.Size
 }
 
-// SetSize gives a server the slots that a queue may fill, and the size to report.
-func (b *Backend) SetSize(s *Server, slots int, size demand.Size) {
+// SetSize gives a server the slots that a queue may fill, those for its highest priority, and the size to report.
+func (b *Backend) SetSize(s *Server, slots, topSlots int, size demand.Size) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.sizes.byServer == nil {
 		b.sizes.byServer = map[*Server]serverSize{}
 	}
-	if b.sizes.byServer[s].slots != slots {
+	if old := b.sizes.byServer[s]; old.slots != slots || old.topSlots != topSlots {
 		b.sizes.changes.Add(1)
 	}
-	b.sizes.byServer[s] = serverSize{slots, size}
+	b.sizes.byServer[s] = serverSize{slots, topSlots, size}
 }
 
 // ForgetSize undoes SetSize.
@@ -50,10 +50,11 @@ func (b *Backend) ForgetSize(s *Server) {
 }
 
 // SlotsOf returns those of SetSize, and at least one.
-func (b *Backend) SlotsOf(s *Server) int {
+func (b *Backend) SlotsOf(s *Server) (slots, topSlots int) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	return max(1, b.sizes.byServer[s].slots)
+	of := b.sizes.byServer[s]
+	return max(1, of.slots), max(1, of.topSlots)
 }
 
 // SizeChanges returns a number that grows whenever SetSize changes the slots of a server.

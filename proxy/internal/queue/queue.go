@@ -112,6 +112,7 @@ func (q *queue) enter(r Request) *Ticket {
 	}
 	if t.Slot {
 		q.survey()
+		q.slots.expect(t.Priority + t.Headroom)
 	}
 	if !q.needsSlots(t) {
 		t.state = admitted

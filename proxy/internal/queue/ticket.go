@@ -14,6 +14,8 @@ type Request struct {
 	Client string
 	// Priority is greater for requests that go first.
 	Priority int
+	// Headroom is by how much the priority of another client of its route can be higher.
+	Headroom int
 	// Slot says that it runs the model. Other requests wait only while the model wakes.
 	Slot bool
 	load.Weight

@@ -150,7 +150,7 @@ func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
 	if !v.fits(s, t) {
 		needed += s.tied.sequences + s.preferring.sequences + 1
 	}
-	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacity.PerServer))
+	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacityFor(v.priority).PerServer))
 }
 
 // fitsAnywhere reports whether a request can begin on some server.

@@ -65,6 +65,12 @@ func from(begin time.Duration, c *client) *client {
 	return c
 }
 
+// named gives a client the API key of that name.
+func named(name string, c *client) *client {
+	c.Name = name
+	return c
+}
+
 func withClient(c func() *client) func(*model) {
 	return func(m *model) { m.Clients = append(m.Clients, c()) }
 }
@@ -130,6 +136,34 @@ var days = []day{
 			return autoscaled(8, onVLLM(1, 64, chat))
 		},
 		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
+	},
+	{
+		name: "a batch alone", length: 90 * time.Second,
+		model: func() *model { return onVLLM(1, 64, classification(12, 0, 0)) },
+	},
+	{
+		name: "a batch beside a chat UI", length: 90 * time.Second, isMain: true,
+		model: func() *model { return onVLLM(1, 64, chatUI(1), classification(12, 0, 0)) },
+	},
+	{
+		name: "a batch beside three chat UIs", length: 90 * time.Second,
+		model: func() *model {
+			return onVLLM(1, 64, chatUI(0.4), named("support", chatUI(0.4)), named("sales", chatUI(0.4)), classification(12, 0, 0))
+		},
+	},
+	{
+		name: "a batch beside two chat UIs on two engines", length: 90 * time.Second,
+		model: func() *model {
+			return onVLLM(2, 64, chatUI(1), named("support", chatUI(1)), classification(24, 0, 0))
+		},
+	},
+	{
+		name: "a batch and a chat UI behind one key", length: 90 * time.Second,
+		model: func() *model { return onVLLM(1, 64, chatUI(1), named("chat", classification(12, 0, 0))) },
+	},
+	{
+		name: "a batch beside agents", length: 90 * time.Second,
+		model: func() *model { return onVLLM(1, 64, agents(16), classification(12, 0, 0)) },
 	},
 	{
 		name: "a batch, and then a quiet night", troubleEnds: jobEnds, needsReplicas: true,

@@ -78,7 +78,6 @@ func TestAJobOfIndependentClientsKeepsItsReplicas(t *testing.T) {
 	}
 }
 
-// With the same priority, the chat would get no more slots than the job, which are far too few for its long answers.
 func TestAHigherPriorityPassesAJobThatIsBoundByPrefill(t *testing.T) {
 	const settled = 20 * time.Second
 	chat := from(settled, chatUI(1))
@@ -89,6 +88,19 @@ func TestAHigherPriorityPassesAJobThatIsBoundByPrefill(t *testing.T) {
 	if median := slices.Sorted(slices.Values(waits))[len(waits)/2]; median > 3*time.Second {
 		t.Errorf("half of the chat's requests wait for %v or longer", median)
 	}
+}
+
+// The policy tells of the higher priority before its first request. With the stated slots, that would wait for 20 seconds.
+func TestTheFirstRequestOfAHigherPriorityPassesAJob(t *testing.T) {
+	onEachPlacement(t, func(t *testing.T, planes []int) {
+		job := classification(40, 0, 0)
+		job.Planes = planes
+		urgent := &client{Name: "urgent", Priority: 1, From: 30 * time.Second, AtOnce: 1, Tokens: 1}
+		w := runDay(t, &scenario{Duration: time.Minute, Models: []*model{onVLLM(1, 64, urgent, job)}}, 1)
+		if wait := (runs{w}).waits(0)[urgent.Name][0]; wait > 3*time.Second {
+			t.Errorf("it has waited for %v", wait)
+		}
+	})
 }
 
 func TestTheSizeFollowsLoadsThatAlternate(t *testing.T) {

@@ -13,6 +13,8 @@
 // engine with --max-num-seqs 64 and a cache for 10 requests, a flood gives 64, 64, 32, 16, 10 slots in five seconds. From then
 // on they alternate between 10 and 11.
 //
+// The highest priority is exempt while prompts are the limit. See Estimate.TopSlots.
+//
 // Each data plane does this for itself. They agree closely, because the engine counts the requests of all of them.
 package sizing
 
@@ -46,6 +48,11 @@ type Estimate struct {
 
 // Slots returns those that a queue should fill now. A server without a flag has one until it has been asked.
 func (e *Estimate) Slots() int { return max(1, e.slots) }
+
+// TopSlots returns those for the highest priority. An engine that is busy with prompts runs few sequences, but has room for
+// many. A chat needs that room for its answers, and would starve on an equal share of the few. So the few bind only the requests
+// that a higher priority may want to pass.
+func (e *Estimate) TopSlots() int { return max(e.Slots(), e.group.roomBesidePrompts(e.stated)) }
 
 // Size returns the one to report.
 func (e *Estimate) Size() demand.Size { return e.group.sizeOf(e.stated) }

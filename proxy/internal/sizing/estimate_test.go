@@ -93,6 +93,36 @@ func TestAFullEngineHasTheSlotsThatItRuns(t *testing.T) {
 	})
 }
 
+func TestOnlyPromptsLeaveTheStatedSlotsToTheHighestPriority(t *testing.T) {
+	for name, tc := range map[string]struct {
+		did  second
+		want int
+	}{
+		"busy with prompts":       {second{cache: 0.1, input: 4000, output: 8}, 64},
+		"a full cache":            {second{cache: 0.9, input: 4000, output: 8}, 4},
+		"a limit that is unknown": {second{cache: 0.1, input: 800, output: 160}, 4},
+		"no count of prompts":     {second{cache: 0.1, output: 8}, 4},
+	} {
+		withServer(t, flag64, func(t *testing.T, s *server) {
+			tc.did.running, tc.did.waiting = 4, 20
+			s.do(15, tc.did)
+			if s.Slots() != 4 || s.TopSlots() != tc.want {
+				t.Errorf("%s: %d slots, and %d for the highest priority, want 4 and %d", name, s.Slots(), s.TopSlots(), tc.want)
+			}
+		})
+	}
+}
+
+func TestReplicasThatEmptyTheCacheKeepItsLimit(t *testing.T) {
+	withServer(t, flag64, func(t *testing.T, s *server) {
+		s.do(15, second{running: 4, waiting: 20, cache: 1, input: 4000, output: 8})
+		s.do(30, second{running: 1, cache: 0.25, input: 1000, output: 2})
+		if got := s.newSibling(flag64).TopSlots(); got != 4 {
+			t.Errorf("the highest priority has %d slots, want 4", got)
+		}
+	})
+}
+
 func TestSlotsGrowAgainUpToTheFlag(t *testing.T) {
 	withServer(t, flag64, func(t *testing.T, s *server) {
 		s.fillAtTen()

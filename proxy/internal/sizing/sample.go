@@ -7,6 +7,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
+// promptsPerOutput is the least number of tokens that an engine which is busy with prompts reads for each that it generates. A
+// pass reads 2,048 or more, so with a lower number the engine runs hundreds of sequences.
+const promptsPerOutput = 10
+
 // sample is a sum of readings.
 type sample struct {
 	// withWork counts the readings with sequences or output, and withWaiting those in which requests waited.
@@ -48,6 +52,13 @@ func sum(samples ...sample) (all sample) {
 
 // isFull reports whether requests waited in most servers. If they wait only in a few, the others have room for them.
 func (s sample) isFull() bool { return 2*s.withWaiting > s.readings }
+
+// fillsCache asks only for half, since one long prompt can wait beside a cache that is half empty.
+func (s sample) fillsCache() bool { return 2*s.cache > float64(s.readings) }
+
+// isMostlyPrompts tells engines that are busy with prompts from those that run few sequences for another reason, such as a
+// limit in a file that Gangway cannot read.
+func (s sample) isMostlyPrompts() bool { return s.input > promptsPerOutput*s.output }
 
 func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }
 

@@ -93,6 +93,18 @@ func (g *group) sizeOf(stated demand.Size) demand.Size {
 	return size
 }
 
+// roomBesidePrompts returns how many sequences a server has room for if only its prompts keep it from running more, and else 0.
+func (g *group) roomBesidePrompts(stated demand.Size) int {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	now := g.present()
+	cacheWasFull := g.fitting.IsKnown() && g.fitting.Traffic == demand.Traffic{}
+	if cacheWasFull || now.fillsCache() || !now.isMostlyPrompts() {
+		return 0
+	}
+	return g.upperBound(stated).Slots
+}
+
 // upperBound returns the stated size, unless that is a default which a server has exceeded.
 func (g *group) upperBound(stated demand.Size) demand.Size {
 	if most := min(g.most, ceiling(stated)); most > stated.Slots {
@@ -138,15 +150,21 @@ func (g *group) addSecond(s sample) {
 
 func last(n int, samples []sample) []sample { return samples[max(0, len(samples)-n):] }
 
+// present returns the sum of the last seconds with work.
+func (g *group) present() sample {
+	withWork := slices.DeleteFunc(slices.Clone(g.seconds), sample.isIdle)
+	return sum(last(presentSeconds, withWork)...)
+}
+
 // fit compares the measurement with the present traffic, and forgets it if it no longer holds.
 func (g *group) fit() {
 	if len(g.seconds) < fullSeconds {
 		g.fitting = g.full // A new data plane has seen too little to judge what it has inherited.
 		return
 	}
-	withWork := slices.DeleteFunc(slices.Clone(g.seconds), sample.isIdle)
-	g.fitting = sizeFor(sum(last(presentSeconds, withWork)...), g.full)
-	hasEnded := len(withWork) == 0 && len(g.seconds) == endSeconds
+	now := g.present()
+	g.fitting = sizeFor(now, g.full)
+	hasEnded := now.isIdle() && len(g.seconds) == endSeconds
 	if hasEnded || !g.fitting.IsKnown() || g.fitting.Slots >= g.upperBound(g.stated).Slots {
 		g.full, g.fitting = demand.Size{}, demand.Size{}
 	}
@@ -168,8 +186,7 @@ func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	// The slots also count the requests that never show as running.
 	slots := max(1, fewestSlots, int(math.Round(mostRunning)))
 	size := demand.Size{Slots: slots, Origin: demand.Measured}
-	// One long prompt can wait beside a cache that is half empty.
-	if cacheIsTheLimit := 2*all.cache > float64(all.readings); !cacheIsTheLimit {
+	if !all.fillsCache() {
 		size.Traffic = all.traffic()
 	}
 	return size, true

@@ -32,8 +32,8 @@ type Server interface {
 	WantsMore() bool
 	// Inherited returns what the predecessors of this data plane have measured, or zero.
 	Inherited() demand.Size
-	// Resize gets the slots and the size once in each interval.
-	Resize(slots int, size demand.Size)
+	// Resize gets the numbers of the Estimate once in each interval.
+	Resize(slots, topSlots int, size demand.Size)
 }
 
 // Watch keeps the Estimate of a server up to date, until ctx is done.
@@ -49,7 +49,7 @@ func Watch(ctx context.Context, server Server, e *Estimate) {
 		if !hasReading && !w.seemsBroken {
 			e.addIdle()
 		}
-		server.Resize(e.Slots(), e.Size())
+		server.Resize(e.Slots(), e.TopSlots(), e.Size())
 		select {
 		case <-ctx.Done():
 		case <-time.After(interval):

@@ -59,7 +59,7 @@ func (s *stub) WantsMore() bool { return false }
 
 func (s *stub) Inherited() demand.Size { return s.inherited }
 
-func (s *stub) Resize(slots int, size demand.Size) {
+func (s *stub) Resize(slots, _ int, size demand.Size) {
 	s.locked(func() { s.slots, s.size = slots, size })
 }
 

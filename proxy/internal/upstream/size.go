@@ -63,7 +63,7 @@ func (c *Cluster) startSizeWatches() {
 		w := &sizeWatch{checkedServer{asker, &s}, c.settings.Balancing.Sizing.Flags[s.Address], stop}
 		s.state.sizeWatch = w
 		estimate := c.siblings.NewEstimate(w.flag)
-		c.load.SetSize(s.state.load, estimate.Slots(), estimate.Size())
+		c.load.SetSize(s.state.load, estimate.Slots(), estimate.TopSlots(), estimate.Size())
 		go sizing.Watch(ctx, w, estimate)
 	}
 }
@@ -74,11 +74,11 @@ func (w *sizeWatch) WantsMore() bool { return w.cluster.load.WantsMoreOf(w.state
 
 func (w *sizeWatch) Inherited() demand.Size { return w.cluster.load.InheritedSize(w.state.load) }
 
-func (w *sizeWatch) Resize(slots int, size demand.Size) {
+func (w *sizeWatch) Resize(slots, topSlots int, size demand.Size) {
 	w.cluster.mu.Lock()
 	defer w.cluster.mu.Unlock()
 	if w.state.sizeWatch != w {
 		return // It was stopped during its reading.
 	}
-	w.cluster.load.SetSize(w.state.load, slots, size)
+	w.cluster.load.SetSize(w.state.load, slots, topSlots, size)
 }

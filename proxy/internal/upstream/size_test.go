@@ -90,8 +90,8 @@ func TestANewServerBeginsWithWhatWasMeasuredForItsFlag(t *testing.T) {
 				return gangwaytesting.Equal(10, clusters["llm"].siblings.NewEstimate(full.flag).Slots())
 			})
 			added := add(256)
-			if got := added.cluster.load.SlotsOf(added.state.load); got != 10 {
-				t.Errorf("the new server has %d slots, want 10", got)
+			if got, top := added.cluster.load.SlotsOf(added.state.load); got != 10 || top != 10 {
+				t.Errorf("the new server has %d slots, and %d for the highest priority, want 10", got, top)
 			}
 		})
 	}

@@ -99,8 +99,9 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 }
 
 func describe(req *request.Request, attempt *request.Attempt) queue.Request {
+	priority := req.Client.Accounts.Priority()
 	return queue.Request{
-		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
+		Client: req.Client.Name(), Priority: priority, Headroom: req.Client.Accounts.HighestPriority() - priority, Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity,
 	}
 }
