@@ -17,12 +17,12 @@ type sample struct {
 	readings, withWork, withWaiting int
 	slots, running                  int
 	// worked is running, but at least 1 for a reading with output: a request that ends within one step never shows as running.
-	worked               int
+	worked               float64
 	cache, input, output float64
 }
 
 func sampleOf(r, previous occupancy.Reading, slots int) sample {
-	s := sample{readings: 1, slots: slots, running: r.Running, worked: r.Running, cache: r.Cache}
+	s := sample{readings: 1, slots: slots, running: r.Running, worked: float64(r.Running), cache: r.Cache}
 	// A counter begins at 0 again when its engine restarts.
 	s.input, s.output = max(0, r.Input-previous.Input), max(0, r.Output-previous.Output)
 	if r.Waiting > 0 {
@@ -31,7 +31,7 @@ func sampleOf(r, previous occupancy.Reading, slots int) sample {
 	if s.output > 0 {
 		s.worked = max(1, s.worked)
 	}
-	s.withWork = min(1, s.worked)
+	s.withWork = int(min(1, s.worked))
 	return s
 }
 
@@ -69,8 +69,14 @@ func (s sample) meanRunning() float64 { return float64(s.running) / float64(max(
 
 func (s sample) meanOutput() float64 { return s.output / float64(max(1, s.withWork)) }
 
+// trafficPerServer returns a sample with only the numbers for traffic, as one server has them.
+func (s sample) trafficPerServer() sample {
+	n := float64(s.readings)
+	return sample{worked: s.worked / n, input: s.input / n, output: s.output / n}
+}
+
 func (s sample) traffic() demand.Traffic {
-	return demand.Traffic{Pace: ratio(s.output, float64(s.worked)), Prompt: ratio(s.input, s.output)}
+	return demand.Traffic{Pace: ratio(s.output, s.worked), Prompt: ratio(s.input, s.output)}
 }
 
 // ratio returns a number that is short and valid in a report, whatever an engine has sent.

@@ -172,11 +172,12 @@ func (g *group) fit() {
 
 // measure returns what a server ran in those of some seconds in which the servers were full, if that was in most of them.
 func measure(seconds []sample) (_ demand.Size, isFull bool) {
-	var all sample
+	// Each second counts the same for the traffic. New replicas read prompts before they have output, and would outweigh the rest.
+	var all, perServer sample
 	count, mostRunning, fewestSlots := 0, 0.0, demand.MaxSlots
 	for _, s := range seconds {
 		if s.isFull() {
-			all, count = sum(all, s), count+1
+			all, perServer, count = sum(all, s), sum(perServer, s.trafficPerServer()), count+1
 			mostRunning, fewestSlots = max(mostRunning, s.meanRunning()), min(fewestSlots, s.meanSlots())
 		}
 	}
@@ -187,7 +188,7 @@ func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	slots := max(1, fewestSlots, int(math.Round(mostRunning)))
 	size := demand.Size{Slots: slots, Origin: demand.Measured}
 	if !all.fillsCache() {
-		size.Traffic = all.traffic()
+		size.Traffic = perServer.traffic()
 	}
 	return size, true
 }
