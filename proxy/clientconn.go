@@ -21,6 +21,8 @@ var lingerTime = 2 * time.Second
 type clientConn struct {
 	net.Conn
 	direct io.ReadWriter
+	// outer is the connection as net/http has it: this one, or TLS around it.
+	outer net.Conn
 	membership
 	// peer is the address of the other end, or that in its PROXY header.
 	peer     netip.Addr
@@ -42,7 +44,9 @@ type clientConn struct {
 type connKey struct{}
 
 func withConn(ctx context.Context, c net.Conn) context.Context {
-	return context.WithValue(ctx, connKey{}, unwrap(c))
+	conn := unwrap(c)
+	conn.outer = c
+	return context.WithValue(ctx, connKey{}, conn)
 }
 
 func connOf(r *http.Request) *clientConn { return r.Context().Value(connKey{}).(*clientConn) }

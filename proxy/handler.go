@@ -66,7 +66,7 @@ func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *excha
 	e := &exchange{server: s, conn: connOf(r)}
 	e.claims = claims{limits: s.limits, conn: e.conn}
 	e.conn.received(r)
-	e.out = responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: s.options.BodyTimeout}
+	e.out = newResponder(w, r, e.conn.outer, s.options.BodyTimeout)
 
 	req := &e.req
 	req.Listener, req.Config = s, c.Config

@@ -5,9 +5,11 @@ import (
 	"fmt"
 	"io"
 	"maps"
+	"net"
 	"net/http"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -71,7 +73,7 @@ func (e *exchange) writeHeader(r *http.Response) {
 		e.keptAlive = true
 		e.server.keptAlive.Add(1)
 	}
-	e.out.w.WriteHeader(r.StatusCode)
+	e.out.writeHeader(r.StatusCode)
 }
 
 // A stream waits for its next event with a small buffer. A large one is used while there is more to read than that holds.
@@ -197,6 +199,18 @@ type responder struct {
 	timeout time.Duration
 	// extended is when the deadline of a connection with HTTP/1.1 was set.
 	extended time.Time
+	// chunks is the connection of the client. It is nil once it is known that the body will not consist of chunks.
+	chunks net.Conn
+	// flushed says that net/http has sent the headers, and holds nothing back.
+	flushed bool
+}
+
+func newResponder(w http.ResponseWriter, r *http.Request, conn net.Conn, timeout time.Duration) responder {
+	o := responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: timeout}
+	if r.Proto == "HTTP/1.1" && r.Method != http.MethodHead {
+		o.chunks = conn
+	}
+	return o
 }
 
 // inform sends an informational response.
@@ -207,13 +221,19 @@ func (o *responder) inform(status int, h http.Header) {
 	clear(o.w.Header())
 }
 
+func (o *responder) writeHeader(status int) {
+	if h := o.w.Header(); status != http.StatusOK || h["Content-Length"] != nil || h["Transfer-Encoding"] != nil {
+		o.chunks = nil
+	}
+	o.w.WriteHeader(status)
+}
+
 func (o *responder) write(p []byte, flush bool) (err error) {
 	o.setDeadline()
-	if len(p) > 0 {
-		_, err = o.w.Write(p)
-	}
-	if err == nil && flush {
-		err = o.control.Flush()
+	if isEvent := flush && 0 < len(p) && len(p) <= smallBuffer; isEvent && o.chunks != nil && o.flushed {
+		err = o.writeChunk(p)
+	} else {
+		err = o.writeBuffered(p, flush)
 	}
 	switch {
 	case err == nil, errors.Is(err, http.ErrBodyNotAllowed):
@@ -227,6 +247,38 @@ func (o *responder) write(p []byte, flush bool) (err error) {
 		_ = o.control.SetWriteDeadline(time.Time{})
 	}
 	return nil
+}
+
+func (o *responder) writeBuffered(p []byte, flush bool) (err error) {
+	if len(p) > 0 {
+		_, err = o.w.Write(p)
+	}
+	if err == nil && flush {
+		err = o.control.Flush()
+	}
+	o.flushed = flush && err == nil
+	return err
+}
+
+// chunkBuffer has room for a small part, its size and two line endings.
+type chunkBuffer [smallBuffer + 8]byte
+
+var chunkBuffers = sync.Pool{New: func() any { return new(chunkBuffer) }}
+
+// writeChunk sends the same bytes as writeBuffered, which takes each event through two buffers and package fmt. net/http keeps no
+// state between chunks, so the two can take turns.
+func (o *responder) writeChunk(p []byte) error {
+	buffer := chunkBuffers.Get().(*chunkBuffer)
+	defer chunkBuffers.Put(buffer)
+	chunk := append(strconv.AppendInt(buffer[:0], int64(len(p)), 16), "\r\n"...)
+	chunk = append(append(chunk, p...), "\r\n"...)
+	_, err := o.chunks.Write(chunk)
+	if err != nil {
+		// net/http ends the request and gives up the connection only if a write of its own fails, as this one must.
+		_ = o.control.SetWriteDeadline(time.Unix(1, 0))
+		_ = o.writeBuffered(p, true)
+	}
+	return err
 }
 
 func (o *responder) setDeadline() {
