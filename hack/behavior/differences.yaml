@@ -28,7 +28,8 @@
 - release: 0.5.0
   reason: A request that was not alone on its servers is refused only after a third has died. Only the words of the alert change.
   differences:
-    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: GangwayRequestCrashesEngines: annotations: *'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: GangwayRequestCrashesEngines: annotations: description: was *'
+    - 'chart-everything: PrometheusRule gangway-gateway: spec: groups: gangway-gateway: rules: GangwayRequestCrashesEngines: annotations: summary: was *'
 - release: 0.5.0
   reason: The manager reads Events and quotas for downloads. With the role of 0.4.0, it works as before.
   differences:
