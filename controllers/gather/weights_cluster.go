@@ -27,7 +27,7 @@ type quotaReader interface {
 func (r weightsReader) addCluster(ctx context.Context, o *weightsjob.Observed) {
 	if o.Job == nil {
 		if weightsjob.BindsToANode(o.Claim) {
-			o.Nodes = r.readNodes(ctx)
+			o.SetNodes(r.readNodes(ctx))
 		}
 		return
 	}

@@ -21,7 +21,7 @@ func missingWeights(kind, name string, conditions []metav1.Condition, observed w
 	if c.Reason == weights.ReasonDownloading {
 		f.State = "its weights are being downloaded"
 		f.Next = []Step{{WaitsFor: "the download"}}
-	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs) == 0 && weights.IsFailureOfJob(c.Reason) {
+	} else if pod := observed.JobPod; pod != nil && len(observed.NodeJobs()) == 0 && weights.IsFailureOfJob(c.Reason) {
 		f.Advice = fmt.Sprintf("read the log of the download: kubectl logs -n %s %s", pod.Namespace, pod.Name)
 	}
 	return []Finding{f}

@@ -10,7 +10,7 @@ import (
 
 func (c *cluster) writeJob(verb action.Verb, job *batchv1.Job) {
 	if job.Name != weightsjob.Name(c.modelServing) {
-		c.observed.Weights.NodeJobs = nil // A forecast assumes that all nodes get the files at once.
+		c.observed.Weights.SetNodeJobs(nil) // A forecast assumes that all nodes get the files at once.
 		return
 	}
 	c.observed.Weights.Job = nil
@@ -25,7 +25,9 @@ func (s *simulation) finishDownload(status *workloadv1alpha1.ModelServingStatus)
 	if status.ObservedGeneration != s.modelServing.Generation {
 		return // The plan has ended before it came to the weights.
 	}
-	s.observed.Weights.JobPod, s.observed.Weights.NodeJobs = nil, nil // The planner would keep asking for their progress.
+	// The planner would keep asking for the progress of the Jobs.
+	s.observed.Weights.JobPod = nil
+	s.observed.Weights.SetNodeJobs(nil)
 	records, pending := weightsjob.AssumeComplete(status.Weights, status.Conditions)
 	if pending != "" {
 		status.Weights, s.Download = records, pending

@@ -49,12 +49,10 @@ type Observed struct {
 	Claim *corev1.PersistentVolumeClaim
 	// Log is the end of the log of JobPod while it runs, if that could be read.
 	Log string
-	// NodeJobs have the Job, JobPod and Log of each download to one node.
-	NodeJobs []Observed
+	// PerNode can be nil. It is a pointer because released snapshots have an Observed, which must stay comparable.
+	PerNode *PerNode
 	// PodLog is the end of the log of the init container in the Pod that weightsfetch.FirstRunning returns.
 	PodLog string
-	// Nodes are those of the cluster, while a Job is due whose Claim BindsToANode.
-	Nodes []Node
 	// Warning is the latest Event of that type about JobPod, or else Job, while that is late to start. ClaimWarning is the
 	// one about an unbound Claim.
 	Warning, ClaimWarning string

@@ -162,7 +162,7 @@ func runJob(in *Input, record *workloadv1alpha1.WeightsStatus, out *Output) (cur
 
 // cleanUp deletes the Job of a model that no longer has weights. The commits stay, for a rollback.
 func cleanUp(in *Input) Output {
-	if in.Job != nil || len(in.NodeJobs) > 0 {
+	if in.Job != nil || len(in.NodeJobs()) > 0 {
 		// Only a model with weights or records is searched for a Job.
 		return Output{Records: in.Records, Actions: append(deleteJob(in.Job), deleteNodeJobs(in, nil)...)}
 	}

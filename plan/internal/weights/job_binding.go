@@ -23,7 +23,7 @@ func nodesForEngine(in *Input) []string {
 	needs, affinity := requestsOf(pod), nodeaffinity.GetRequiredNodeAffinity(pod)
 	tolerations := slices.Concat(pod.Spec.Tolerations, deviceTolerations(engine.Read(&pod.Spec).Container()))
 	var large, free []string
-	for _, node := range in.Nodes {
+	for _, node := range in.Nodes() {
 		host := node.Labels[corev1.LabelHostname]
 		isSelected, _ := affinity.Match(node.Node) // An invalid selector selects nothing.
 		if host == "" || !isSelected || !isOpenTo(node.Node, tolerations) || !hasRoom(node.Node, needs, nil) {

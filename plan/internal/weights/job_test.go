@@ -65,14 +65,15 @@ func TestAClaimIsBoundOnlyWhereTheEngineCanRun(t *testing.T) {
 		m := newModel(t)
 		m.withUnboundClaim(corev1.ReadWriteOnce)
 		m.Spec.JobPod = &workloadv1alpha1.WeightsJobPod{NodeSelector: map[string]string{"pool": "cpu"}}
-		m.Nodes = slices.Concat(unfit, nodes)
+		m.SetNodes(slices.Concat(unfit, nodes))
 		m.pass("Create", ReasonDownloading)
 		terms := m.jobPod().Affinity.NodeAffinity.RequiredDuringSchedulingIgnoredDuringExecution.NodeSelectorTerms
 		want(t, []string{host}, terms[0].MatchExpressions[0].Values)
 		want(t, "gpu", m.jobPod().NodeSelector["pool"])
 		want(t, false, m.jobHasGPUs())
 
-		m.Nodes, m.Claim.Status.Phase = nil, corev1.ClaimBound
+		m.SetNodes(nil)
+		m.Claim.Status.Phase = corev1.ClaimBound
 		m.pass("", ReasonDownloading)
 
 		// Another Pod has bound the claim first.
