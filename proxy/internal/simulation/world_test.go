@@ -150,7 +150,9 @@ func (w *world) locked(f func()) {
 
 func (w *world) sendRequests(t *testing.T) {
 	for _, c := range w.callers {
-		for _, call := range c.due(w.now, w.Duration) {
+		var due []*call
+		w.locked(func() { due = c.due(w.now, w.Duration) })
+		for _, call := range due {
 			w.send(t, call)
 			synctest.Wait() // So the seed decides the order of arrival.
 		}
