@@ -35,7 +35,7 @@ func TestTranscripts(t *testing.T) {
 	if err != nil || len(pages) == 0 {
 		t.Fatalf("no pages match docs/kubectl*.md: %v", err)
 	}
-	for _, path := range append(pages, repositoryPath("docs/keys.md")) {
+	for _, path := range append(pages, repositoryPath("docs/keys.md"), repositoryPath("docs/guides/pending-gang.md")) {
 		page := strings.TrimSuffix(filepath.Base(path), ".md")
 		t.Run(page, func(t *testing.T) {
 			documented, err := os.ReadFile(path)
@@ -47,8 +47,8 @@ func TestTranscripts(t *testing.T) {
 				return
 			}
 			if flag.Lookup("update").Value.String() != "true" { // The flag of gangwaytesting.Golden.
-				t.Errorf("docs/%s.md (-documented +output); if the change is intended, run the test with -update:\n%s",
-					page, cmp.Diff(strings.Split(string(documented), "\n"), strings.Split(got, "\n")))
+				t.Errorf("%s (-documented +output); if the change is intended, run the test with -update:\n%s",
+					path, cmp.Diff(strings.Split(string(documented), "\n"), strings.Split(got, "\n")))
 				return
 			}
 			if err := os.WriteFile(path, []byte(got), 0o644); err != nil {
