@@ -23,7 +23,7 @@ import (
 )
 
 // Clients send chat completions through the Gateway while the groups of a model change. The template has the preStop
-// delay of docs/routing.md.
+// delay of docs/draining.md.
 func TestNoRequestFails(t *testing.T) {
 	ms, gateway := routedModel(t, gatewayClass)
 	create(t, gateway, ms)

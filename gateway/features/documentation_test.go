@@ -14,13 +14,13 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// docs/gateway.md has a table of the features. Run this test with -update to write it.
+// docs/conformance/README.md has a table of the features. Run this test with -update to write it.
 func TestDocumentationIsUpToDate(t *testing.T) {
 	root, err := gangwaytesting.Root()
 	if err != nil {
 		t.Fatal(err)
 	}
-	file := filepath.Join(root, "docs/gateway.md")
+	file := filepath.Join(root, "docs/conformance/README.md")
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 )
 
 // Supported returns the names of the supported features, sorted. The status of GatewayClasses has them, the conformance
-// suite tests them, and docs/gateway.md lists them: `go test ./gateway/features -update` writes its table.
+// suite tests them, and docs/conformance/README.md lists them: `go test ./gateway/features -update` writes its table.
 func Supported() []features.FeatureName {
 	supported := []features.FeatureName{
 		features.SupportBackendTLSPolicy,
