@@ -151,7 +151,7 @@ func followSection(t *testing.T, heading string, gateway http.Handler) (output s
 	defer cancel()
 	// When the first process of a PID namespace ends, the servers that an agent has started end too.
 	cmd := exec.CommandContext(ctx, "unshare", "--pid", "--mount-proc", "--kill-child", "bash", "-euc", script)
-	// The command opencode of npm needs a script at its installation, which .npmrc forbids.
+	// The package opencode-ai needs a script at its installation, which .npmrc forbids, so this is its build for one platform.
 	modules := filepath.Join(root, "e2e/agents/node_modules")
 	cmd.WaitDelay, cmd.Env = time.Second, []string{
 		"HOME=" + home, "KEY=" + clientKey, "VLLM=" + filepath.Join(root, "e2e/vllm/run.sh"),
