@@ -72,8 +72,6 @@ func TestSDKsReadThroughADataPlaneWhatTheyReadFromTheEngine(t *testing.T) {
 		for way, s := range ways {
 			for name, c := range cases {
 				call := sdks.Call{Address: s.address(), API: c.api, Body: json.RawMessage(c.body)}
-				// Also without a data plane, a helper fails if the second choice begins first, and at the events of llama.cpp's responses.
-				call.NoHelper = name == "two chats" || e == llamaCpp && c.api == sdks.Responses
 				calls[way+"/"+name+"/whole"] = call
 				call.Stream = true
 				calls[way+"/"+name+"/stream"] = call
@@ -84,6 +82,10 @@ func TestSDKsReadThroughADataPlaneWhatTheyReadFromTheEngine(t *testing.T) {
 			}
 		}
 		for _, language := range sdks.Languages {
+			for name, call := range calls {
+				call.NoHelper = helperFailsAtTheEngine(language, e, strings.Split(name, "/")[1])
+				calls[name] = call
+			}
 			results, err := language.Run(t.Context(), calls)
 			if err != nil {
 				t.Fatal(err)
@@ -100,6 +102,16 @@ func TestSDKsReadThroughADataPlaneWhatTheyReadFromTheEngine(t *testing.T) {
 			}
 		}
 	})
+}
+
+// helperFailsAtTheEngine reports whether an SDK cannot accumulate the stream of a case even without a data plane.
+func helperFailsAtTheEngine(language sdks.Language, e *engine, name string) bool {
+	if language == sdks.Go {
+		// SGLang gives each choice another ID, and the accumulator takes only one.
+		return e == sglang && name == "two chats"
+	}
+	// The others fail if the second choice begins first, and at the events of llama.cpp's responses.
+	return name == "two chats" || e == llamaCpp && name == "response"
 }
 
 // isAnswer checks that an SDK has read text or a call of a tool, and that each of its choices has the finish reason.

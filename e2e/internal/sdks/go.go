@@ -60,6 +60,8 @@ func (r *Result) ask(ctx context.Context, c Call) error {
 	claude := anthropic.NewClient(anthropicoption.WithBaseURL("http://"+c.Address), anthropicoption.WithAPIKey("none"), anthropicoption.WithMaxRetries(0),
 		anthropicoption.WithHTTPClient(client), anthropicoption.WithRequestBody("application/json", []byte(c.Body)))
 	switch {
+	case c.API == Chat && c.Stream && c.NoHelper:
+		return follow(r, gpt.Chat.Completions.NewStreaming(ctx, openai.ChatCompletionNewParams{}), func(openai.ChatCompletionChunk) (any, error) { return nil, nil })
 	case c.API == Chat && c.Stream:
 		var all openai.ChatCompletionAccumulator
 		return follow(r, gpt.Chat.Completions.NewStreaming(ctx, openai.ChatCompletionNewParams{}), func(chunk openai.ChatCompletionChunk) (any, error) {

@@ -47,8 +47,7 @@ type Call struct {
 	// Body has no member "stream".
 	Body   json.RawMessage `json:"body"`
 	Stream bool            `json:"stream"`
-	// NoHelper makes OpenAI's SDKs for Python and JavaScript read a stream in a plain loop, and accumulate nothing. Their helpers
-	// refuse some streams of engines.
+	// NoHelper makes OpenAI's SDKs read a stream in a plain loop, and accumulate nothing. Their helpers refuse some streams of engines.
 	NoHelper bool `json:"noHelper"`
 }
 
