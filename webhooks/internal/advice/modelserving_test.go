@@ -26,7 +26,7 @@ func nameOf(length int) string { return "metadata.name: " + strings.Repeat("a", 
 
 var modelServingEntries = []entry{
 	{
-		rule: "name", given: given(modelServing, `metadata.name: 3.1-llama`), harm: doesNotRun, because: "DNS-1035",
+		rule: "name", given: given(modelServing, `metadata.name: 3.1-llama`), harm: doesNotRun, because: `Service "3.1-llama" is invalid: metadata.name`,
 		advice: ways{`rename it, for example to "m3-1-llama"`: `metadata.name: m3-1-llama`},
 	},
 	{
