@@ -2,17 +2,23 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"net/http"
 	"strings"
+	"testing"
 
 	"github.com/tidwall/gjson"
+	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gatewaynodes "github.com/gangway-serving/gangway/gateway/nodes"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -29,6 +35,32 @@ func dataPlanes(ctx context.Context, namespace string) (addresses []string, _ er
 		addresses = append(addresses, p.Status.PodIP)
 	}
 	return addresses, nil
+}
+
+// waitNoReportedRequests waits until the data planes report no requests. A report is smoothed, so it outlasts its requests.
+func waitNoReportedRequests(t *testing.T, namespace string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the data planes report no requests", func(ctx context.Context) error {
+		var leases coordinationv1.LeaseList
+		if err := k8s.List(ctx, &leases, client.InNamespace(namespace), client.HasLabels{names.LabelGatewayClass}); err != nil {
+			return err
+		}
+		if len(leases.Items) == 0 {
+			return errors.New("no data plane has a Lease")
+		}
+		for _, lease := range leases.Items {
+			report, _, err := gatewaynodes.Read(&lease)
+			if err != nil {
+				return err
+			}
+			for model, load := range report.Load.ByModel {
+				if requests := load.Requests[demand.Main].Demand(); requests > 0 {
+					return fmt.Errorf("%s reports %d requests for %s", lease.Name, requests, model)
+				}
+			}
+		}
+		return nil
+	})
 }
 
 func clientFor(address string) *http.Client {

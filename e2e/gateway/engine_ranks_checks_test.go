@@ -373,6 +373,7 @@ func (r *ranked) queuesForEachRank(t *testing.T) {
 
 // growsWithItsLoad has work for two replicas of two ranks with two slots each.
 func (r *ranked) growsWithItsLoad(t *testing.T) {
+	waitNoReportedRequests(t, r.GetNamespace()) // A new autoscaler takes them at their word.
 	create(t, &gangwayv1alpha1.ModelAutoscaler{
 		ObjectMeta: metav1.ObjectMeta{Namespace: r.GetNamespace(), Name: "llm"},
 		Spec: gangwayv1alpha1.ModelAutoscalerSpec{MaxReplicas: 4, ScaleTargetRef: gangwayv1alpha1.ScaleTargetRef{
