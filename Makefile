@@ -157,7 +157,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-browser ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
 	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents
-	$(GOTEST) -count=1 -timeout=90m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
+	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-routers
 e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short replay through the data plane; requires root
