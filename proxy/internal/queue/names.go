@@ -3,7 +3,7 @@ package queue
 import (
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 )
 
 // During a rollout, only some servers may know the model of a request. Such requests wait in lines of their own, so that they

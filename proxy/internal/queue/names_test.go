@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 )
 
 // rename gives each server a model of its own.

@@ -5,8 +5,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
 )
 
 // Request is what a queue needs to know of a request.

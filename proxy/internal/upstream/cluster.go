@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/sizing"

@@ -8,8 +8,8 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )

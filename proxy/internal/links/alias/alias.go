@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/splice"
 	"github.com/gangway-serving/gangway/proxy/internal/sse"
