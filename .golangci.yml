@@ -173,7 +173,7 @@ linters:
             - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: status is made of translations and reports}
             - {pkg: github.com/gangway-serving/gangway/gateway/store, desc: status is made of translations and reports}
         gateway-autoscaler:
-          files: ["${base-path}/gateway/autoscaler/**", "!$test"]
+          files: ["${base-path}/gateway/{autoscaler,internal/scaling}/**", "!$test"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/gateway/source, desc: the autoscaler knows routes only by their load}
             - {pkg: github.com/gangway-serving/gangway/gateway/translate, desc: the autoscaler knows routes only by their load}

@@ -27,7 +27,7 @@ CLUSTER_COMMANDS := ./e2e/cluster/cmd/cluster ./e2e/gateway/cmd/gateway-node
 HELM = $$(command -v helm || echo bin/assets/helm)
 
 # Packages whose tests start an API server. All others have unit tests.
-ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/autoscaler ./gateway/identity ./gateway/infra ./gateway/internal/issuers ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks ./webhooks/internal/advice
+ENVTEST := ./api ./certs/... ./cmd/gangway ./cmd/gangway-gateway ./cmd/gangway-proxy ./cmd/kubectl-gangway/... ./controllers/... ./gateway/autoscaler ./gateway/identity ./gateway/infra ./gateway/internal/issuers ./gateway/internal/scaling ./gateway/nodes ./gateway/source ./gateway/status ./internal/testing ./webhooks ./webhooks/internal/advice
 unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./e2e/engines ./e2e/envoy ./e2e/gateway ./e2e/gateway/conformance ./hack/behavior)
 
 # With PART=main, a phase runs only its tests in hack/main-scenarios.txt, and with PART=rest the others.

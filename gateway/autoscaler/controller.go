@@ -1,70 +1,20 @@
-// Package autoscaler is the controller of ModelAutoscalers. It runs in the leader of the control plane, which has the reports
-// of the data planes. Once a second it reads the target and its load from caches, lets package autoscale decide, and writes
-// what has changed.
+// Package autoscaler sets up the controller of ModelAutoscalers. It runs in the leader of the control plane, which has the
+// reports of the data planes. Its passes are in package scaling.
 package autoscaler
 
 import (
-	"context"
-	"fmt"
-	"math"
-	"sync"
-	"time"
-
 	"github.com/prometheus/client_golang/prometheus"
-	autoscalingv1 "k8s.io/api/autoscaling/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
-	"k8s.io/apimachinery/pkg/api/meta"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/tools/events"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/autoscale"
+	"github.com/gangway-serving/gangway/gateway/internal/scaling"
 	"github.com/gangway-serving/gangway/internal/kube/served"
-	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
-
-// +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers,verbs=list;watch
-// +kubebuilder:rbac:groups=gangway.dev,resources=modelautoscalers/status,verbs=patch
-// +kubebuilder:rbac:groups=workload.serving.volcano.sh,resources=modelservings/scale,verbs=get;update
-// +kubebuilder:rbac:groups=aiinfra.example.com,resources=vllmservices/scale,verbs=get;update
-// +kubebuilder:rbac:groups=gangway.dev,resources=rolescalingadapters/scale,verbs=get;update
-// +kubebuilder:rbac:groups=events.k8s.io,resources=events,verbs=create;patch
-
-const (
-	// retryAfter is the time after which a rejected number is tried again.
-	retryAfter = 10 * time.Second
-	// passTimeout ends a pass whose cache does not fill, for example for lack of a permission.
-	passTimeout = 30 * time.Second
-)
-
-type reconciler struct {
-	client client.Client
-	// cached has what newCache keeps. Its objects must not be changed.
-	cached   client.Reader
-	loads    demand.Source
-	clock    clock.PassiveClock
-	recorder events.EventRecorder
-	metrics  *metrics
-
-	mu       sync.Mutex
-	memories map[types.NamespacedName]memory
-}
-
-// memory is of no use to another autoscaler of the same name.
-type memory struct {
-	uid types.UID
-	autoscale.Memory
-}
 
 // SetupWithManager adds the controller. It waits for the CRD, and the rest of the control plane works without it.
 func SetupWithManager(mgr ctrl.Manager, loads demand.Source, registry prometheus.Registerer) error {
@@ -72,159 +22,9 @@ func SetupWithManager(mgr ctrl.Manager, loads demand.Source, registry prometheus
 	if err != nil {
 		return err
 	}
-	r := &reconciler{
-		client: mgr.GetClient(), cached: cached, loads: loads, clock: clock.RealClock{}, recorder: mgr.GetEventRecorder("gangway-gateway"),
-		metrics: newMetrics(registry), memories: map[types.NamespacedName]memory{},
-	}
+	r := scaling.NewReconciler(mgr.GetClient(), cached, loads, clock.RealClock{}, mgr.GetEventRecorder("gangway-gateway"), registry)
 	return ctrl.NewControllerManagedBy(mgr).Named("autoscaler").
 		WithOptions(controller.Options{MaxConcurrentReconciles: 4}).
 		WatchesRawSource(served.Kind(mgr, &gangwayv1alpha1.ModelAutoscaler{}, &handler.EnqueueRequestForObject{}, predicate.GenerationChangedPredicate{})).
 		Complete(r)
 }
-
-// Reconcile does one pass for an autoscaler.
-func (r *reconciler) Reconcile(ctx context.Context, request ctrl.Request) (ctrl.Result, error) {
-	ctx, cancel := context.WithTimeout(ctx, passTimeout)
-	defer cancel()
-	a := &gangwayv1alpha1.ModelAutoscaler{}
-	if err := r.client.Get(ctx, request.NamespacedName, a); apierrors.IsNotFound(err) || a.DeletionTimestamp != nil {
-		r.forget(request.NamespacedName)
-		return ctrl.Result{}, nil
-	} else if err != nil {
-		return ctrl.Result{}, fmt.Errorf("get the ModelAutoscaler: %w", err)
-	}
-	p, err := r.follow(ctx, a)
-	if err == nil {
-		err = r.report(ctx, a, p)
-	}
-	if err != nil {
-		// The back-off of an error would grow to minutes, in which the load is not watched.
-		ctrl.LoggerFrom(ctx).Error(err, "Cannot follow the load")
-	}
-	if err != nil || p.rejection != nil {
-		return ctrl.Result{RequeueAfter: retryAfter}, nil
-	}
-	return ctrl.Result{RequeueAfter: demand.Interval}, nil
-}
-
-// pass is what a pass has seen and done.
-type pass struct {
-	target
-	// missing says whose requests are not counted.
-	missing string
-	// requests counts each once, whereas seen counts their sequences.
-	requests int
-	seen     autoscale.Observation
-	goal     goal
-	decision autoscale.Decision
-	// scaled says that the target has got the replicas of the decision, and rejection why it has not.
-	scaled    bool
-	rejection error
-}
-
-// follow gives the target the replicas that its load needs.
-func (r *reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler) (p pass, err error) {
-	now := r.clock.Now()
-	if p.target, err = readTarget(ctx, r.cached, a, now); err != nil || p.inactive != nil {
-		return p, err
-	}
-	total, err := r.loads.Total(ctx, demand.Key(p.subject.Kind, a.Namespace, p.subject.Name))
-	if err != nil {
-		return p, fmt.Errorf("read the load: %w", err)
-	}
-	p.missing, p.requests = total.Missing, p.partOf(total.Requests).All()
-	p.seen = autoscale.Observation{
-		Time: now, Requests: p.partOf(total.InSequences()), Complete: total.Missing == "", Replicas: p.replicas, Serving: p.serving,
-		// An adapter is also refused a number that is too low, which must not keep it from getting a higher one.
-		NoRoom: p.noRoom != nil && p.serving < p.replicas,
-		Asleep: meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
-	}
-	policy, err := policyOf(a, p.least)
-	if err != nil {
-		return p, err
-	}
-	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], p.seen)
-	policy = p.goal.applyTo(policy, p.replicas)
-	policy.Unusable = p.unscheduledCanaries
-	if p.decision = r.decide(a, policy, p.seen); p.decision.Replicas != p.replicas {
-		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)
-	}
-	// A limit, such as the memory of the manager, may allow a part of the step. Later passes add what else fits.
-	for err, step := p.rejection, (p.decision.Replicas-p.replicas)/2; isRefusal(err) && step > 0; step /= 2 {
-		if p.scaled, err = r.scale(ctx, p.target, p.replicas+step); p.scaled {
-			p.decision.Replicas, p.rejection = p.replicas+step, nil
-		}
-	}
-	return p, nil
-}
-
-func policyOf(a *gangwayv1alpha1.ModelAutoscaler, least int) (autoscale.Policy, error) {
-	delay, err := time.ParseDuration(string(a.Spec.ScaleDownDelay))
-	if err != nil {
-		return autoscale.Policy{}, fmt.Errorf("spec.scaleDownDelay: %w", err)
-	}
-	return autoscale.Policy{Min: max(least, int(*a.Spec.MinReplicas)), Max: int(a.Spec.MaxReplicas), Delay: delay}, nil
-}
-
-func (r *reconciler) decide(a *gangwayv1alpha1.ModelAutoscaler, p autoscale.Policy, o autoscale.Observation) (d autoscale.Decision) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	name := client.ObjectKeyFromObject(a)
-	m := r.memories[name]
-	if m.uid != a.UID {
-		if m = (memory{uid: a.UID}); a.Status.LastScaleTime == nil {
-			m.Memory = autoscale.Fresh()
-		}
-	}
-	d, m.Memory = autoscale.Decide(p, m.Memory, o)
-	r.memories[name] = m
-	return d
-}
-
-func (r *reconciler) forget(name types.NamespacedName) {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	delete(r.memories, name)
-	r.metrics.forget(name)
-}
-
-// scale writes nothing if the target has changed since it was cached: the next pass decides again.
-func (r *reconciler) scale(ctx context.Context, t target, replicas int) (scaled bool, err error) {
-	scales, scale, object := r.client.SubResource("scale"), &autoscalingv1.Scale{}, t.object.DeepCopyObject().(client.Object)
-	if err := scales.Get(ctx, object, scale); err != nil || scale.UID != t.object.GetUID() || int(scale.Spec.Replicas) != t.replicas {
-		return false, client.IgnoreNotFound(err)
-	}
-	scale.Spec.Replicas = toInt32(replicas)
-	err = scales.Update(ctx, object, client.WithSubResourceBody(scale), client.FieldOwner(autoscalers.FieldManager))
-	if apierrors.IsConflict(err) {
-		return false, nil
-	}
-	return err == nil, err
-}
-
-// isRefusal reports whether a webhook or policy has judged a number, as opposed to one that is not available.
-func isRefusal(err error) bool {
-	return apierrors.IsInvalid(err) || apierrors.IsForbidden(err) || apierrors.IsBadRequest(err)
-}
-
-// report writes the status if it has changed, and then the Events.
-func (r *reconciler) report(ctx context.Context, a *gangwayv1alpha1.ModelAutoscaler, p pass) error {
-	updated := a.DeepCopy()
-	updated.Status = p.status(a, metav1.NewTime(r.clock.Now()))
-	r.metrics.record(updated, p)
-	if !equality.Semantic.DeepEqual(a.Status, updated.Status) {
-		// The default status lacks these numbers, so the patch must have them even if they are 0.
-		before := a.DeepCopy()
-		before.Status.Requests, before.Status.ServingReplicas = -1, -1
-		if err := r.client.Status().Patch(ctx, updated, client.MergeFrom(before)); err != nil {
-			return client.IgnoreNotFound(fmt.Errorf("write the status: %w", err))
-		}
-	}
-	for _, e := range p.events(a, meta.FindStatusCondition(a.Status.Conditions, gangwayv1alpha1.ConditionReady)) {
-		ctrl.LoggerFrom(ctx).Info("transition", "reason", e.reason, "message", e.message)
-		r.recorder.Eventf(updated, nil, e.kind, e.reason, "Scale", "%s", e.message)
-	}
-	return nil
-}
-
-func toInt32(n int) int32 { return int32(min(n, math.MaxInt32)) }

@@ -21,6 +21,8 @@ const (
 const (
 	// ReasonReady: all conditions that Ready summarizes are True.
 	ReasonReady = "Ready"
+	// ReasonNameNotServed: no Pod knows a name that the route lists. It is a reason of ConditionReady.
+	ReasonNameNotServed = "NameNotServed"
 	// ReasonReplicasReady: all desired replicas are Ready.
 	ReasonReplicasReady = "ReplicasReady"
 	// ReasonReplicasNotReady: some replicas are not Ready yet.

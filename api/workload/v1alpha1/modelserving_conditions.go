@@ -86,6 +86,8 @@ const (
 	ReasonInvalidSpec = "InvalidSpec"
 	// ReasonRouteNotReady: the ServingGroups are available, but the route is not ready.
 	ReasonRouteNotReady = "RouteNotReady"
+	// ReasonNameNotServed: no Pod knows a name that the route lists. It is a reason of ConditionReady.
+	ReasonNameNotServed = "NameNotServed"
 )
 
 // Reasons of ConditionGangSchedulingReady, in addition to ReasonGangPending, ReasonQueueNotFound and ReasonQueueNotOpen.

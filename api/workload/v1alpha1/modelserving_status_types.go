@@ -159,6 +159,12 @@ type ModelServingStatus struct {
 	// +optional
 	Host *HostStatus `json:"host,omitempty"`
 
+	// NameSplit is set while the revisions that have or should have replicas differ in the names that they know.
+	// A ModelAutoscaler then keeps a replica for each name.
+	// Since: Gangway 0.6.0.
+	// +optional
+	NameSplit *NameSplitStatus `json:"nameSplit,omitempty"`
+
 	// Weights has the download of spec.weights first, and then up to 10 earlier ones, for rollbacks.
 	// Since: Gangway 0.4.0.
 	// +optional
@@ -171,6 +177,19 @@ type ModelServingStatus struct {
 	// +listType=map
 	// +listMapKey=type
 	Conditions []metav1.Condition `json:"conditions,omitempty"`
+}
+
+// NameSplitStatus has the routed names that only some revisions of a model know.
+type NameSplitStatus struct {
+	// Earlier lists the names that only the Pods of earlier revisions know.
+	// +optional
+	// +listType=atomic
+	Earlier []string `json:"earlier,omitempty"`
+
+	// Update lists the names that only the Pods of the update revision know.
+	// +optional
+	// +listType=atomic
+	Update []string `json:"update,omitempty"`
 }
 
 // RoleStatus is the state of one role, summed over all ServingGroups. It counts role replicas.

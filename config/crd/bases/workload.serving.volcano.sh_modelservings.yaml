@@ -9845,6 +9845,26 @@ spec:
                   the fallback if the template changes while no ServingGroup serves.
                   With RoleRollingUpdate, each role has its own. Since: Gangway 0.4.0.'
                 type: string
+              nameSplit:
+                description: 'NameSplit is set while the revisions that have or should
+                  have replicas differ in the names that they know. A ModelAutoscaler
+                  then keeps a replica for each name. Since: Gangway 0.6.0.'
+                properties:
+                  earlier:
+                    description: Earlier lists the names that only the Pods of earlier
+                      revisions know.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  update:
+                    description: Update lists the names that only the Pods of the
+                      update revision know.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                type: object
               observedGeneration:
                 description: ObservedGeneration is the most recent generation that
                   this status is based on.

@@ -1,4 +1,4 @@
-package autoscaler
+package scaling
 
 import (
 	"context"
@@ -56,7 +56,8 @@ func readTarget(ctx context.Context, from client.Reader, a *gangwayv1alpha1.Mode
 		return target{}, err
 	}
 	t := target{subject: all.SubjectOf(a)}
-	if t.inactive, err = findRival(ctx, from, all, a); err != nil || t.inactive != nil {
+	t.inactive, err = findRival(ctx, from, all, a)
+	if err != nil || t.inactive != nil {
 		return t, err
 	}
 	get := func(kind, name string, into client.Object) bool {

@@ -1,4 +1,4 @@
-package autoscaler
+package scaling
 
 import (
 	"github.com/prometheus/client_golang/prometheus"
