@@ -260,7 +260,7 @@ bench: need-assets ## Benchmarks of the planner, of Pod creation, of admission a
 	go test -run='^$$' -bench=. -benchtime=2000x ./webhooks
 	go test -run='^$$' -bench=. -benchtime=1x -timeout=60m ./controllers ./cmd/gangway ./cmd/gangway-gateway
 
-LAST_RELEASE := 78b3662
+LAST_RELEASE := 7a36acb
 .PHONY: bench-manager
 bench-manager: need-assets build ## Compare the planner, the forecast and the manager with the last release; optional: PODS=1000 for only that size
 	hack/bench-release.sh $(LAST_RELEASE) ./plan BenchmarkCompute

@@ -17,7 +17,7 @@ import (
 )
 
 var (
-	baseline = flag.String("baseline", "78b3662", "the commit for BenchmarkAgainstBaseline; the default is the last release")
+	baseline = flag.String("baseline", "7a36acb", "the commit for BenchmarkAgainstBaseline; the default is the last release")
 	pairs    = flag.Int("pairs", 6, "how many pairs of processes BenchmarkAgainstBaseline compares; four times as many halve its error")
 )
 

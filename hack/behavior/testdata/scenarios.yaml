@@ -67,9 +67,15 @@ scenarios:
     samples: [ray/modelserving.yaml]
   data-parallel: # The stand-in for the engine has no port for each rank, so it has no clients.
     samples: [llama-cpp/gateway.yaml, data-parallel/modelserving.yaml]
+    objects:
+    - &claim
+      apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata: {name: models}
+      spec: {accessModes: [ReadWriteMany], resources: {requests: {storage: 700Gi}}}
   production: # The clients have no TLS.
     samples: [production/gateway.yaml, production/model.yaml]
-    objects: [*keys]
+    objects: [*keys, *claim]
   sglang:
     samples: [llama-cpp/gateway.yaml, sglang/modelserving.yaml, sglang/backendlbpolicy.yaml, sglang/prefill-decode/modelserving.yaml]
     clients:
