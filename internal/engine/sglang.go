@@ -197,6 +197,9 @@ const (
 	backendNIXL        = "nixl"
 )
 
+// sglangNIXLBackend is the variable that selects how backendNIXL reaches the network.
+const sglangNIXLBackend = "SGLANG_DISAGGREGATION_NIXL_BACKEND"
+
 // defaultBackend avoids SGLang's own default where that would not start, for lack of RDMA.
 func defaultBackend(s *Server) string {
 	switch {
@@ -234,7 +237,7 @@ func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
 	}
 	switch {
 	case backend == backendNIXL && s.usesEFA():
-		return []corev1.EnvVar{{Name: "SGLANG_DISAGGREGATION_NIXL_BACKEND", Value: libfabricBackend}}
+		return []corev1.EnvVar{{Name: sglangNIXLBackend, Value: libfabricBackend}}
 	case backend == backendMooncakeTCP, backend == backendMooncake && s.Arguments().Variable("MC_FORCE_TCP") != "":
 		return mooncakeTCPLimits
 	default:
@@ -245,6 +248,8 @@ func sglangVariables(s *Server, _ *corev1.Container) []corev1.EnvVar {
 func sglangTransport(s *Server) string {
 	backend, isWritten := s.Value(TransferBackendFlag)
 	switch {
+	case backend == backendNIXL && s.Arguments().Variable(sglangNIXLBackend) == libfabricBackend:
+		return backend + " " + libfabricBackend
 	case isWritten && IsReadable(backend):
 		return backend
 	case !isWritten && s.ShowsAllFlags():

@@ -2,6 +2,7 @@ package revision
 
 import (
 	"cmp"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -17,17 +18,27 @@ func (t Template) DiffersOnlyInImages(next Template, role string) bool {
 	if !had || !has {
 		return false
 	}
-	patched := from.DeepCopy()
-	copyImages(&patched.EntryTemplate, &to.EntryTemplate)
-	if patched.WorkerTemplate != nil && to.WorkerTemplate != nil {
-		copyImages(patched.WorkerTemplate, to.WorkerTemplate)
+	return roleHash(t, withImages(&from, &to)) == next.RoleHashes[role]
+}
+
+// withImages returns a copy of a role with those images of another one that a running Pod can take.
+func withImages(role, next *workloadv1alpha1.Role) *workloadv1alpha1.Role {
+	patched := role.DeepCopy()
+	copyImages(&patched.EntryTemplate, &next.EntryTemplate)
+	if patched.WorkerTemplate != nil && next.WorkerTemplate != nil {
+		copyImages(patched.WorkerTemplate, next.WorkerTemplate)
 	}
-	return roleHash(t, patched) == next.RoleHashes[role]
+	return patched
 }
 
 func copyImages(into, from *workloadv1alpha1.PodTemplateSpec) {
-	for i := range min(len(into.Spec.Containers), len(from.Spec.Containers)) {
-		c, next := &into.Spec.Containers[i], &from.Spec.Containers[i]
+	for i := range into.Spec.Containers {
+		c := &into.Spec.Containers[i]
+		j := slices.IndexFunc(from.Spec.Containers, func(other corev1.Container) bool { return other.Name == c.Name })
+		if j < 0 {
+			continue
+		}
+		next := &from.Spec.Containers[j]
 		// The default of the pull policy depends on the tag, and a Pod keeps the one it has. Always fits every tag.
 		policy := cmp.Or(c.ImagePullPolicy, poddefaults.PullPolicy(c.Image))
 		nextPolicy := cmp.Or(next.ImagePullPolicy, poddefaults.PullPolicy(next.Image))

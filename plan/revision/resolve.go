@@ -58,21 +58,35 @@ func Equal(a, b *appsv1.ControllerRevision) bool {
 // hash.
 func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision) (update *appsv1.ControllerRevision, create bool, collisionCount *int32, err error) {
 	t := TemplateOf(ms)
-	content, err := serialize(t)
-	if err != nil {
-		return nil, false, nil, err
-	}
 	source, err := sourceOf(ms)
-	if err != nil {
-		return nil, false, nil, err
-	}
-	stored, err := source.storedData(content)
 	if err != nil {
 		return nil, false, nil, err
 	}
 	replicas, err := json.Marshal(currentReplicas(t))
 	if err != nil {
 		return nil, false, nil, fmt.Errorf("serialize role replicas: %w", err)
+	}
+	highest := int64(0)
+	for _, r := range owned {
+		highest = max(highest, r.Revision)
+	}
+	collisionCount = ms.Status.CollisionCount
+	candidates, inUse := Inherit(ms, owned), names.RevisionName(ms.Name, ms.Status.UpdateRevision)
+	if source.written != nil {
+		change := edit{ms: ms, source: source, today: t}
+		if own := change.findRevision(candidates, inUse); own != nil {
+			return refresh(ms, source.recordOn(own), highest, string(replicas)), false, collisionCount, nil
+		}
+		t = change.template(candidates)
+	}
+
+	content, err := serialize(t)
+	if err != nil {
+		return nil, false, nil, err
+	}
+	stored, err := source.storedData(content)
+	if err != nil {
+		return nil, false, nil, err
 	}
 	desired := &appsv1.ControllerRevision{
 		TypeMeta: metav1.TypeMeta{APIVersion: appsv1.SchemeGroupVersion.String(), Kind: "ControllerRevision"},
@@ -83,18 +97,7 @@ func Resolve(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevisi
 		},
 		Data: runtime.RawExtension{Raw: stored},
 	}
-
-	highest := int64(0)
-	for _, r := range owned {
-		highest = max(highest, r.Revision)
-	}
-	collisionCount = ms.Status.CollisionCount
-	candidates, inUse := Inherit(ms, owned), names.RevisionName(ms.Name, ms.Status.UpdateRevision)
-	equal := source.find(ms, candidates, inUse)
-	if equal == nil {
-		equal = findEqual(candidates, desired, inUse)
-	}
-	if equal != nil {
+	if equal := findEqual(candidates, desired, inUse); equal != nil {
 		return refresh(ms, source.recordOn(equal), highest, string(replicas)), false, collisionCount, nil
 	}
 

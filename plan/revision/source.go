@@ -1,6 +1,7 @@
 package revision
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
@@ -21,19 +22,24 @@ import (
 // The spec keeps its revision as long as this hash fits, so an upgrade changes no Pod.
 const annotationSourceHash = "gangway.dev/source-hash"
 
+// annotationSourceContext has the engineplugin.Source of that spec without its roles, unless the data of the revision has the same.
+// They differ after an edit of the gatewayRef that changed no Pod, and if the release that made the revision ignored the plugins.
+const annotationSourceContext = "gangway.dev/source-context"
+
 // source is a spec before those plugins have completed it. It is zero for a spec without them.
 type source struct {
-	// written is the engineplugin.Source, and plain the data of a revision that ignores the plugins.
+	spec *engineplugin.Source
+	// written is spec as JSON, and plain the data of a revision that ignores the plugins.
 	written, plain []byte
 	hash           string
 }
 
 func sourceOf(ms *workloadv1alpha1.ModelServing) (s source, err error) {
-	written := engineplugin.SourceOf(ms)
-	if written == nil {
+	s.spec = engineplugin.SourceOf(ms)
+	if s.spec == nil {
 		return s, nil
 	}
-	s.written, err = canonicalJSON(written)
+	s.written, err = canonicalJSON(s.spec)
 	if err != nil {
 		return s, err
 	}
@@ -65,11 +71,8 @@ func (s source) storedData(content []byte) ([]byte, error) {
 	return sortKeys(all)
 }
 
-// find returns the revision that the spec already has, or nil. inUse is the name of the current update revision.
+// find returns the revision that was last used for this very spec, or nil. inUse is the name of the current update revision.
 func (s source) find(ms *workloadv1alpha1.ModelServing, owned []*appsv1.ControllerRevision, inUse string) *appsv1.ControllerRevision {
-	if s.written == nil {
-		return nil
-	}
 	// Earlier releases accepted these plugins as unknown ones, and ignored them. Their status then gives this very spec a
 	// revision without the plugins. A user who adds a plugin today has a spec that no manager has planned yet.
 	isObserved := wasPlanned(ms) || wasHeldByEarlierRelease(ms)
@@ -104,15 +107,60 @@ func isHeld(ms *workloadv1alpha1.ModelServing) bool {
 	return ready != nil && ready.Reason == workloadv1alpha1.ReasonInvalidSpec && ready.ObservedGeneration == ms.Generation
 }
 
-// recordOn returns rev with the hash of the source. It returns a copy if that changes it.
+// recordOn returns rev with the annotations that describe the source. It returns a copy if that changes it.
 func (s source) recordOn(rev *appsv1.ControllerRevision) *appsv1.ControllerRevision {
-	if rev.Annotations[annotationSourceHash] == s.hash {
+	stored, context := storedSource(rev), contextOf(s.spec)
+	if stored != nil && rev.Annotations[annotationSourceHash] == s.hash {
+		return rev // An upgrade by itself writes nothing. Without the context, the stored source stands in for an equivalent one.
+	}
+	if context == contextOf(stored) {
+		context = ""
+	}
+	return withAnnotation(withAnnotation(rev, annotationSourceHash, s.hash), annotationSourceContext, context)
+}
+
+// contextOf returns the value of annotationSourceContext, or "" for nil.
+func contextOf(s *engineplugin.Source) string {
+	if s == nil {
+		return ""
+	}
+	context := *s
+	context.Roles = nil
+	// A source was decoded from JSON, so it can be encoded. The configuration of a plugin is stored with sorted keys.
+	raw, _ := json.Marshal(context)
+	sorted, _ := sortKeys(raw)
+	return string(sorted)
+}
+
+// withAnnotation returns rev with an annotation or, for "", without it. It returns a copy if that changes it.
+func withAnnotation(rev *appsv1.ControllerRevision, key, value string) *appsv1.ControllerRevision {
+	if rev.Annotations[key] == value {
 		return rev
 	}
 	rev = rev.DeepCopy()
-	delete(rev.Annotations, annotationSourceHash)
-	if s.hash != "" {
-		metav1.SetMetaDataAnnotation(&rev.ObjectMeta, annotationSourceHash, s.hash)
+	delete(rev.Annotations, key)
+	if value != "" {
+		metav1.SetMetaDataAnnotation(&rev.ObjectMeta, key, value)
 	}
 	return rev
+}
+
+// storedSource returns the member "source" of a revision's data, or nil.
+func storedSource(rev *appsv1.ControllerRevision) *engineplugin.Source {
+	var d struct{ Source *engineplugin.Source }
+	if err := json.Unmarshal(rev.Data.Raw, &d); err != nil {
+		return nil
+	}
+	return d.Source
+}
+
+// lastSource returns the spec that a revision was last used for. stored is its template.
+func lastSource(rev *appsv1.ControllerRevision, stored Template) *engineplugin.Source {
+	last := cmp.Or(storedSource(rev), &engineplugin.Source{Roles: stored.Roles})
+	var context engineplugin.Source
+	if err := json.Unmarshal([]byte(rev.Annotations[annotationSourceContext]), &context); err != nil {
+		return last
+	}
+	context.Roles = last.Roles
+	return &context
 }

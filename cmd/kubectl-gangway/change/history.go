@@ -158,7 +158,9 @@ func (h *history) countPods(pods []corev1.Pod) map[string]*use {
 	}
 	var updated map[string]string
 	if h.update != nil && rollout.IsRoleRollingUpdate(&h.ms.Spec) {
-		updated = revision.TemplateOf(h.ms).RoleHashes
+		// Without a valid template, Pods count only by their revision.
+		template, _ := revision.Decode(h.update)
+		updated = template.RoleHashes
 	}
 	for i := range pods {
 		pod := &pods[i]

@@ -1,8 +1,8 @@
 // Package engineplugin has the Pod plugins vllm and sglang. They complete the templates of a ModelServing with what follows
 // from the rest of the object, and never change what the user wrote.
 //
-// A revision stores the completed templates. So a change of this package restarts no Pod: it takes effect when a user next
-// changes the Source of a model.
+// A revision stores the completed templates. So a change of this package restarts no Pod: it reaches a role when an edit
+// recreates its Pods anyway. plan/revision/defaults.go decides that.
 package engineplugin
 
 import (
@@ -53,9 +53,9 @@ func Expand(ms *workloadv1alpha1.ModelServing) *workloadv1alpha1.ModelServing {
 		return ms
 	}
 	expanded := *WithoutPlugins(ms)
-	expanded.Spec.Template.Roles = slices.Clone(ms.Spec.Template.Roles)
-	for i := range expanded.Spec.Template.Roles {
-		source.complete(&expanded.Spec.Template.Roles[i])
+	expanded.Spec.Template.Roles = make([]workloadv1alpha1.Role, len(ms.Spec.Template.Roles))
+	for i, role := range ms.Spec.Template.Roles {
+		expanded.Spec.Template.Roles[i] = source.Complete(role)
 	}
 	return &expanded
 }
@@ -85,14 +85,25 @@ func EntryPorts(ms *workloadv1alpha1.ModelServing, role *workloadv1alpha1.Role) 
 	return numbers
 }
 
-func (s *Source) complete(role *workloadv1alpha1.Role) {
-	entry, worker := s.Servers(role)
+// Complete returns a role with all that the plugins add. The result can share memory with the written role.
+func (s *Source) Complete(written workloadv1alpha1.Role) workloadv1alpha1.Role {
+	completed := written
+	entry, worker := s.Servers(&written)
 	if worker != nil {
-		role.WorkerTemplate = worker.completed()
+		completed.WorkerTemplate = worker.completed()
 	}
 	if entry != nil {
-		role.EntryTemplate = *entry.completed()
+		completed.EntryTemplate = *entry.completed()
 	}
+	return completed
+}
+
+// CompleteAlone is Complete for a prefill or decode role, without what it gets because of the other one: the use of a network
+// device that both have.
+func (s *Source) CompleteAlone(written workloadv1alpha1.Role) workloadv1alpha1.Role {
+	alone := *s
+	alone.Roles = []workloadv1alpha1.Role{written}
+	return alone.Complete(written)
 }
 
 // PluginOf returns the name of the first plugin that has a role in its scope, or "".
