@@ -217,6 +217,42 @@ func TestAWaitingRequestLearnsOfARename(t *testing.T) {
 	expectServer(t, waiting, "old")
 }
 
+func TestReportsTheLoadOfNamesThatOnlySomeServersKnow(t *testing.T) {
+	old, next := serverOf(t, "old", "first"), serverOf(t, "new", "second")
+	expectLoad := func(t *testing.T, b *bed, all int, byName map[string]int) {
+		t.Helper()
+		gangwaytesting.Eventually(t, "the report has the names", func(context.Context) error {
+			var l demand.Load
+			for range 20 { // Small changes take many samples to be reported.
+				l = b.upstream.Load().Sample()["llm"]
+			}
+			return gangwaytesting.Equal([]any{all, byName}, []any{l.Demand(), l.ByName})
+		})
+	}
+	t.Run("open", func(t *testing.T) {
+		b := newBed(t, renaming(balancing.Settings{}, old, next))
+		for _, name := range []string{"first", "first", "second", "chat"} {
+			expectStatus(t, b.begin(t, "80", chatText(askFor(name, stalls))), http.StatusOK)
+		}
+		expectLoad(t, b, 4, map[string]int{"first": 2, "second": 1})
+	})
+	t.Run("waiting since before the rename, and refused", func(t *testing.T) {
+		settings := oneSlot()
+		settings.Queue.MaxWaiting = 1
+		before := renaming(settings, old)
+		before.Backends[0].Balancing.Names = nil
+		b := newBed(t, before)
+		b.withLongAnswers()
+		expectServer(t, b.begin(t, "80", chatText(askFor("first", stalls))), "old")
+		b.enqueue(t, 1, askFor("first"))
+		expectLoad(t, b, 2, nil)
+		b.apply(t, renaming(settings, old, next))
+		expectLoad(t, b, 2, map[string]int{"first": 1})
+		b.expectChat(t, http.StatusTooManyRequests, askFor("first"))
+		expectLoad(t, b, 3, map[string]int{"first": 2})
+	})
+}
+
 func sleepy(s *ir.Snapshot, hold time.Duration) *ir.Snapshot {
 	s.Backends[0].ScaleToZero = demand.Settings{Model: "llm", Idle: time.Hour, Hold: hold, MaxHeld: 100}
 	return s

@@ -187,6 +187,36 @@ func TestClaimsAndSequencesPassThroughLeases(t *testing.T) {
 	})
 }
 
+func TestRequestsByNameAddUpBesideAReportWithoutThem(t *testing.T) {
+	run(t, func(b *bed) {
+		b.start("second", "c")
+		named := open(5)
+		named.ByName = map[string]int{"first": 3, "second": 1}
+		b.report("llm", "a", demand.Report{service: named})
+		b.report("llm", "b", demand.Report{service: named})
+		b.report("second", "c", demand.Report{service: open(7)})
+		want := open(17)
+		want.ByName = map[string]int{"first": 6, "second": 2}
+		b.expect("total", want, b.total().Load)
+	})
+}
+
+func TestTheNamesOfAModelCannotFillTheLeases(t *testing.T) {
+	run(t, func(b *bed) {
+		load, want := open(10_000), map[string]int{}
+		load.ByName = map[string]int{strings.Repeat("a", 250_000): 1000}
+		for n := 1; n <= 100; n++ {
+			name := strings.Repeat("a", n)
+			load.ByName[name] = n
+			if n > 100-maxNamesOfModel {
+				want[name] = n
+			}
+		}
+		b.report("llm", "a", demand.Report{service: load})
+		b.expect("names", want, b.total().ByName)
+	})
+}
+
 func TestRequestsAreStoredOnlyForAQueueOrAnAutoscaler(t *testing.T) {
 	run(t, func(b *bed) {
 		stored := func() demand.Report {

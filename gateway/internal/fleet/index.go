@@ -28,6 +28,8 @@ const (
 	maxHungOfModel   = 40
 	// maxDrainKey is more than the manager's keys need. Whoever can edit a Pod can put any text into its annotation.
 	maxDrainKey = 128
+	// Whoever can edit a model can give it any number of adapters, with names of any length.
+	maxNamesOfModel, maxName = 32, 256
 )
 
 // index has what a translation says about models. It does not change.
@@ -194,6 +196,19 @@ func ipsOf(pod *corev1.Pod) (ips []string) {
 	return ips
 }
 
+// keepBusiestNames limits the room that a model takes in a Lease. The autoscaler counts the requests for the other names as if
+// any server could answer them.
+func keepBusiestNames(byName map[string]int) {
+	maps.DeleteFunc(byName, func(name string, _ int) bool { return len(name) > maxName })
+	if len(byName) <= maxNamesOfModel {
+		return
+	}
+	busiestFirst := func(a, b string) int { return cmp.Or(cmp.Compare(byName[b], byName[a]), cmp.Compare(a, b)) }
+	for _, name := range slices.SortedFunc(maps.Keys(byName), busiestFirst)[maxNamesOfModel:] {
+		delete(byName, name)
+	}
+}
+
 // accept returns the load of the model in the report of a data plane, without the Pods of other models.
 func (m *model) accept(report demand.Report, backends []string) demand.Load {
 	loads := make([]demand.Load, len(backends))
@@ -205,6 +220,7 @@ func (m *model) accept(report demand.Report, backends []string) demand.Load {
 		l = demand.Load{Draining: l.Draining, Hung: l.Hung}
 	}
 	maps.DeleteFunc(l.Draining, func(key string, _ int) bool { _, asked := m.draining[key]; return !asked })
+	keepBusiestNames(l.ByName)
 	l.Survey = m.acceptSurvey(loads)
 	var hung []string
 	for _, address := range l.Hung {

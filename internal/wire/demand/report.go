@@ -59,6 +59,9 @@ type Load struct {
 	// Sequences counts each of them with the sequences that it starts. It is zero if that makes no difference, and in the
 	// reports of earlier releases, so read it with InSequences.
 	Sequences [Roles]Requests `json:"sequences,omitzero"`
+	// ByName has the part of the Demand that only some servers can answer, by the name of the model or adapter that it asks for.
+	// It is nil while all servers know the same names, and in the reports of releases before 0.6.0.
+	ByName map[string]int `json:"byName,omitempty"`
 	// Claims are for the slots of a queue. The list is nil without a queue and in the reports of earlier releases. If the
 	// requests need no slots, it is empty but not nil.
 	Claims []Claim `json:"claims,omitzero"`
@@ -92,6 +95,14 @@ func (l *Load) InSequences() [Roles]Requests {
 	return l.Sequences
 }
 
+// Demand returns the open, waiting and turned away sequences of all roles.
+func (l *Load) Demand() (sequences int) {
+	for _, r := range l.InSequences() {
+		sequences += r.Demand()
+	}
+	return sequences
+}
+
 // SetSequences keeps the sequences if their number differs from that of the Requests. Room in a Lease is scarce.
 func (l *Load) SetSequences(sequences [Roles]Requests) {
 	for role, s := range sequences {
@@ -108,7 +119,7 @@ type Report map[string]Load
 func (r Report) OnlyRequests() Report {
 	requests := maps.Clone(r)
 	for name, l := range r {
-		requests[name] = Load{Requests: l.Requests, Sequences: l.Sequences, Claims: l.Claims, Sizes: l.Sizes}
+		requests[name] = Load{Requests: l.Requests, Sequences: l.Sequences, ByName: l.ByName, Claims: l.Claims, Sizes: l.Sizes}
 	}
 	return requests
 }

@@ -75,6 +75,12 @@ func Add(loads []Load) Load {
 				sum.Sizes[role] = BetterSize(sum.Sizes[role], l.Sizes[role])
 			}
 		}
+		for name, n := range l.ByName {
+			if sum.ByName == nil {
+				sum.ByName = map[string]int{}
+			}
+			sum.ByName[name] += n
+		}
 		if l.Claims != nil {
 			sum.Claims = append(slices.Clone(l.Claims), sum.Claims...)
 		}

@@ -138,6 +138,18 @@ func (d *Directory) Servers(n Name) *Subset {
 	return e.servers
 }
 
+// Restriction returns the Model if a revision lists it, and only some servers can answer the request. Otherwise it returns "",
+// so that clients cannot make up further results.
+func (d *Directory) Restriction(n Name) string {
+	if d.Servers(n) == nil {
+		return ""
+	}
+	if _, isListed := d.listed[n.Model]; !isListed {
+		return ""
+	}
+	return n.Model
+}
+
 // Substitute returns the name that a server has for what an alias stands for, or "" if it needs no other. isCertain is false if
 // only the server's answer can show that it refuses the Model.
 func (d *Directory) Substitute(address string, n Name) (name string, isCertain bool) {

@@ -86,3 +86,15 @@ func TestWhoGetsARequestUnderWhichName(t *testing.T) {
 		})
 	}
 }
+
+func TestClientsCannotMakeUpRestrictions(t *testing.T) {
+	d := New(&balancing.Names{Revisions: []balancing.Revision{
+		{Models: []string{"first"}, Others: balancing.AcceptsOthers, Servers: []string{"old"}},
+		{Models: []string{"second"}, Others: balancing.RefusesOthers, Servers: []string{"new"}},
+	}}, func(*Subset) bool { return true })
+	for model, want := range map[string]string{"first": "first", "second": "", "made up": ""} {
+		if got := d.Restriction(Name{Model: model}); got != want {
+			t.Errorf("a request for %q has the restriction %q, want %q", model, got, want)
+		}
+	}
+}

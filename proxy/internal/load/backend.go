@@ -25,6 +25,7 @@ type Backend struct {
 
 	answerTime answerTime
 	turnedAway turnedAway
+	names      names
 
 	// capacity is nil without a queue.
 	capacity *demand.Capacity
@@ -104,15 +105,18 @@ func (b *Backend) sample(inherited occupancy) demand.Load {
 	b.sampled = now
 	b.expireTurnedAway(now)
 	prefill := &b.roles[demand.Prefill]
+	requests, _ := b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p)
+	sequences, whole := b.sampleRoles(&b.main().sequences, &prefill.sequences, b.turnedAway.sequences, p)
 	l := demand.Load{
-		Requests: b.sampleRoles(&b.main().requests, &prefill.requests, b.turnedAway.requests, p),
+		Requests: requests,
 		Claims:   b.sampleClaims(p),
 		Draining: b.sampleDrains(inherited),
 		Survey:   b.survey.Load(),
 		Hung:     b.hungAddresses(),
 	}
 	l.Sizes, l.SizesAreCurrent = b.sizes.sample(b.advice.Load().BackendAdvice)
-	l.SetSequences(b.sampleRoles(&b.main().sequences, &prefill.sequences, b.turnedAway.sequences, p))
+	l.SetSequences(sequences)
+	l.ByName = b.names.sample(whole, l.Demand(), b.turnedAway.sequences, p)
 	return l
 }
 

@@ -5,6 +5,7 @@
 //   - the balancer reads the sequences and the unfinished prompts of each Server,
 //   - the other data planes get claims for slots, by priority,
 //   - the autoscaler gets the open and waiting sequences of each Backend, with those that it has turned away, and
+//     by name while its servers differ in their names, and
 //   - a drain ends when its servers have no work left.
 package load
 

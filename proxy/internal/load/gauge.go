@@ -38,15 +38,15 @@ func (t *traffic) sample(p period) demand.Sample {
 	return s
 }
 
-// sampleRoles returns what to report for a period.
-func (b *Backend) sampleRoles(main, prefill *traffic, away turnedAwaySum, p period) [demand.Roles]demand.Requests {
+// sampleRoles returns what to report for a period, and the whole load of the period before it was divided and smoothed.
+func (b *Backend) sampleRoles(main, prefill *traffic, away turnedAwaySum, p period) ([demand.Roles]demand.Requests, demand.Sample) {
 	whole := main.sample(p)
 	whole.TurnedAway, whole.Seconds = away.beside(whole), b.answerTime.mean.Seconds()
 	samples := divide(whole, prefill.sample(p))
 	return [...]demand.Requests{
 		demand.Main:    main.smoother.Add(samples[demand.Main]),
 		demand.Prefill: prefill.smoother.Add(samples[demand.Prefill]),
-	}
+	}, whole
 }
 
 // divide gives each role its own load. A request has its place on a decode server from before its first call, so the main

@@ -33,10 +33,11 @@ type turnedAway struct {
 }
 
 type turnedAwayRequest struct {
-	at          time.Time
-	fingerprint Fingerprint
-	sequences   int
-	fellBack    bool
+	at           time.Time
+	fingerprint  Fingerprint
+	sequences    int
+	restrictedTo string
+	fellBack     bool
 }
 
 // equalRequests describes the requests in the list that have one Fingerprint.
@@ -77,6 +78,7 @@ func (b *Backend) turnAway(w Weight, r turnedAwayRequest) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	r.at, r.sequences = time.Now(), max(1, w.Sequences)+min(w.LaterSequences, maxLaterSequences)
+	r.restrictedTo = w.RestrictedTo
 	b.expireTurnedAway(r.at)
 	away := &b.turnedAway
 	equal := away.byFingerprint[r.fingerprint]
@@ -89,6 +91,7 @@ func (b *Backend) turnAway(w Weight, r turnedAwayRequest) {
 	}
 	away.list = append(away.list, r)
 	away.count(r, 1)
+	b.names.countTurnedAway(r, 1)
 }
 
 // expireTurnedAway forgets the requests that would have been answered by now.
@@ -96,6 +99,7 @@ func (b *Backend) expireTurnedAway(now time.Time) {
 	away, lifetime := &b.turnedAway, cmp.Or(b.answerTime.mean, assumedAnswerTime)
 	for len(away.list) > 0 && now.Sub(away.list[0].at) >= lifetime {
 		away.count(away.list[0], -1)
+		b.names.countTurnedAway(away.list[0], -1)
 		away.list = away.list[1:]
 	}
 	if len(away.list) == 0 {

@@ -31,6 +31,8 @@ type Weight struct {
 	Sequences int
 	// LaterSequences is for a part of a list: those of the parts that follow. The autoscaler sees them as waiting.
 	LaterSequences int
+	// RestrictedTo is the name that it asks for, if only some servers know that name.
+	RestrictedTo string
 }
 
 // maxLaterSequences keeps the sums in a report within what the control plane accepts.
@@ -81,6 +83,11 @@ func (w *Work) Finish() {
 // DropLaterSequences is for a part of a list whose next part counts them now.
 func (w *Work) DropLaterSequences() {
 	w.update(func() { w.weight.LaterSequences = 0 })
+}
+
+// RestrictTo changes Weight.RestrictedTo, for work that waits while the names of the servers change.
+func (w *Work) RestrictTo(name string) {
+	w.update(func() { w.weight.RestrictedTo = name })
 }
 
 // BeginCall notes that a server gets the request. The slots move to that server, even if it is full.
@@ -145,6 +152,7 @@ func (w *Work) update(change func()) {
 // count adds a record to the sums, or with a sign of -1 takes it out.
 func (b *Backend) count(w *Work, sign int, now time.Time) {
 	sequences, later := sign*w.weight.Sequences, sign*w.weight.LaterSequences
+	b.names.count(w, sign, now)
 	if w.slots.Count > 0 {
 		b.claimOf(w.slots.Priority).slots.add(sign*w.slots.Count, now)
 	}

@@ -53,6 +53,7 @@ func (q *queue) regroup() {
 		wasAsleep := t.servers != nil && q.isAsleepFor(t)
 		t.leaveLine()
 		t.servers, t.chosen, t.tied = q.serversFor(t), nil, false
+		t.work.RestrictTo(q.Names.Restriction(t.Name))
 		q.lineFor(t).add(t)
 		if wasAsleep && !q.isAsleepFor(t) {
 			t.woke = time.Now()

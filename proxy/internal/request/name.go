@@ -16,7 +16,9 @@ type Entrance struct {
 // NoteName gives an attempt the model of its request. It reads the body for that only while the servers differ in their names.
 func (req *Request) NoteName(attempt *Attempt, r *http.Request) error {
 	if attempt.Cluster != nil && attempt.Cluster.Names() != nil {
-		return req.ReadName(attempt, r)
+		err := req.ReadName(attempt, r)
+		attempt.RestrictedTo = attempt.Cluster.Names().Restriction(attempt.Name)
+		return err
 	}
 	if p := req.Body.Scanned(); p != nil && attempt.Name.Model == "" {
 		attempt.Name.Model = p.Model

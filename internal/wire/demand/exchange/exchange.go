@@ -42,6 +42,9 @@ func (m *Message) Validate() error {
 		for _, r := range slices.Concat(l.Requests[:], l.Sequences[:]) {
 			numbers = append(numbers, float64(r.Open), float64(r.Waiting), r.Finished, float64(r.TurnedAway), r.Seconds)
 		}
+		for _, n := range l.ByName {
+			numbers = append(numbers, float64(n))
+		}
 		for _, c := range l.Claims {
 			numbers = append(numbers, float64(c.Slots))
 		}

@@ -1,0 +1,84 @@
+package load
+
+import (
+	"math"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+// names counts the sequences of each Weight.RestrictedTo. It is empty while all servers know the same names.
+type names struct {
+	byName map[string]*nameLoad
+	// others is for the sequences that any server can answer.
+	others demand.Smoother
+}
+
+type nameLoad struct {
+	// present are open or wait.
+	present    gauge
+	turnedAway int
+	smoother   demand.Smoother
+}
+
+func (n *names) of(name string) *nameLoad {
+	if n.byName[name] == nil {
+		if n.byName == nil {
+			n.byName = map[string]*nameLoad{}
+		}
+		n.byName[name] = &nameLoad{}
+	}
+	return n.byName[name]
+}
+
+// count adds the sequences of a record, or with a sign of -1 takes them out. A call to prefill is left out, because its request
+// also has a place on a decode server.
+func (n *names) count(w *Work, sign int, now time.Time) {
+	if w.weight.RestrictedTo == "" {
+		return
+	}
+	if s := w.location(); w.waiting || s != nil && s.role == demand.Main {
+		n.of(w.weight.RestrictedTo).present.add(sign*(w.weight.Sequences+w.weight.LaterSequences), now)
+	}
+}
+
+func (n *names) countTurnedAway(r turnedAwayRequest, sign int) {
+	if r.restrictedTo != "" {
+		n.of(r.restrictedTo).turnedAway += sign * r.sequences
+	}
+}
+
+// sample returns demand.Load.ByName. whole has all sequences of the period, reported is their smoothed number, and away has all
+// that were turned away, of which whole counts only a part.
+//
+// Each name gets its share of reported. Numbers that are smoothed separately do not add up, and the autoscaler would take
+// the difference for requests that any replica can answer.
+func (n *names) sample(whole demand.Sample, reported int, away turnedAwaySum, p period) map[string]int {
+	if len(n.byName) == 0 {
+		return nil
+	}
+	countedPart := whole.TurnedAway / float64(max(1, away.refused+away.fellBack))
+	others := whole.Open + whole.Waiting + whole.TurnedAway
+	levels, sum := map[string]int{}, 0
+	for name, l := range n.byName {
+		sequences := l.present.mean(p) + countedPart*float64(l.turnedAway)
+		others -= sequences
+		level := l.smoother.Add(demand.Sample{Open: sequences}).Open
+		if level > 0 {
+			levels[name], sum = level, sum+level
+		} else if sequences == 0 && l.present.value == 0 && l.turnedAway == 0 {
+			delete(n.byName, name)
+		}
+	}
+	sum += n.others.Add(demand.Sample{Open: max(0, others)}).Open
+	if len(n.byName) == 0 {
+		*n = names{}
+	}
+	if len(levels) == 0 || reported == 0 {
+		return nil
+	}
+	for name, level := range levels {
+		levels[name] = int(math.Round(float64(reported) * float64(level) / float64(sum)))
+	}
+	return levels
+}
