@@ -15,6 +15,8 @@
 //     limit is 192 ÷ 24 + 4 = 12.
 //  3. Of a backlog that shrinks, only what will be left after the loading time counts. If it ends while the replicas that it
 //     has caused are still loading, they are removed at once.
+//
+// Split has the rules for a model whose replicas know different names.
 package autoscale
 
 import (
@@ -31,6 +33,7 @@ type Policy struct {
 	Delay  time.Duration
 	// Unusable is the number of replicas that will not serve, such as a canary that fits no node. Others take their place.
 	Unusable int
+	Split    Split
 }
 
 // DefaultTarget returns the Target for replicas of a size. The last quarter takes what arrives while a new replica loads.
@@ -39,13 +42,20 @@ func DefaultTarget(replica demand.Size) int { return max(1, replica.Slots*3/4) }
 // replicasFor applies the formula.
 func (p Policy) replicasFor(requests int) int { return (requests+p.Target-1)/p.Target + p.Unusable }
 
-// amplyFor returns the replicas that are enough for a quarter more requests.
-func (p Policy) amplyFor(requests int) int { return p.replicasFor(requests + requests/4) }
+// amply returns a quarter more requests.
+func amply(requests int) int { return requests + requests/4 }
+
+// fewerWouldDo has a margin, which keeps a load at the edge between two numbers from changing the status again and again.
+func (p Policy) fewerWouldDo(d Decision) bool {
+	return max(p.Min, p.replicasFor(amply(d.Peak))) < d.Replicas
+}
 
 // Observation is the state of a model, or of one of its roles. Decide expects one about every second.
 type Observation struct {
 	Time time.Time
 	demand.Requests
+	// OnlyFor has those of the Demand whose name only one Side knows.
+	OnlyFor [Sides]int
 	// Complete says that all data planes have reported their requests.
 	Complete bool
 	// Replicas are those that were asked for, and Serving those of them that answer requests.
@@ -67,6 +77,10 @@ type Decision struct {
 	AboveMax bool
 	// Falling says that the load needs clearly fewer replicas.
 	Falling bool
+	// Starved says that the requests of a Side need more replicas, and that the next one would belong to the other Side.
+	Starved [Sides]bool
+	// KeptFor says that the sum of the requests needs clearly fewer replicas, but those of a Side do not.
+	KeptFor [Sides]bool
 	// Cancelled says that replicas are removed before they have loaded, because their burst has ended.
 	Cancelled bool
 	// LoadingTime is how long a new replica is expected to load.
@@ -79,8 +93,10 @@ type Memory struct {
 	last Observation
 	// highs has the numbers of requests, and lows their negatives. floors are the replicas that stay whatever the load.
 	highs, lows, floors peaks
-	backlog             backlog
-	loading             loading
+	// onlyFor has the same for Observation.OnlyFor.
+	onlyFor [Sides]struct{ highs, lows peaks }
+	backlog backlog
+	loading loading
 	// decided are the replicas of the last Decision.
 	decided int
 	// reported is the time of the last Observation that was Complete, and cancelled that of the last Cancelled Decision.
@@ -110,12 +126,13 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 		d.Piled = o.Demand() - rising
 	}
 
-	burstHasEnded := m.burstHasEnded(p)
+	burstHasEnded, keep := m.burstHasEnded(p), p.Delay
 	switch {
 	case !isComplete:
 		d.Replicas = o.Replicas
 	case burstHasEnded:
-		d.Replicas = min(o.Replicas, max(o.Serving, p.amplyFor(m.highs.within(o.Time, burstEnd))))
+		keep = burstEnd
+		d.Replicas = min(o.Replicas, max(o.Serving, p.replicasFor(amply(m.highs.within(o.Time, keep)))))
 	default:
 		kept := max(p.replicasFor(m.highs.within(o.Time, p.Delay)), m.floors.within(o.Time, p.Delay))
 		d.Replicas = min(o.Replicas, kept)
@@ -126,8 +143,10 @@ func Decide(p Policy, m Memory, o Observation) (Decision, Memory) {
 	d.Replicas = min(max(d.Replicas, p.Min), p.Max)
 
 	d.AboveMax = d.Replicas == p.Max && p.replicasFor(m.highs.within(o.Time, p.Delay)) > p.Max
-	// The margin keeps a load at the edge between two numbers from changing the status again and again.
-	d.Falling = max(p.Min, p.amplyFor(d.Peak)) < d.Replicas
+	d.Falling = p.fewerWouldDo(d)
+	if p.Split.Divide != nil {
+		d = m.followNames(p, d, rising, keep)
+	}
 	if burstHasEnded && d.Replicas < o.Replicas {
 		d.Cancelled, m.cancelled = true, o.Time
 	}
@@ -164,7 +183,7 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 	lacksRequests := isShortGap && o.Demand() < m.last.Demand()
 	o.Complete = o.Complete || isShortGap
 	if lacksRequests {
-		o.Requests = m.last.Requests
+		o.Requests, o.OnlyFor = m.last.Requests, m.last.OnlyFor
 	}
 	// While all replicas load, requests fail at once, so their number says nothing. Those without room may never serve.
 	isDown := o.Serving == 0 && !o.Asleep && !o.NoRoom
@@ -176,6 +195,10 @@ func (m Memory) observe(p Policy, o Observation) Memory {
 	m.highs = m.highs.add(o.Time, o.Demand(), max(p.Delay, recently))
 	m.lows = m.lows.add(o.Time, -o.Demand(), maxChanceTime)
 	m.floors = m.floors.add(o.Time, floor, p.Delay)
+	for side, requests := range o.OnlyFor {
+		h := &m.onlyFor[side]
+		h.highs, h.lows = h.highs.add(o.Time, requests, max(p.Delay, recently)), h.lows.add(o.Time, -requests, maxChanceTime)
+	}
 
 	// Bursts that return within the Delay are the model's load. If each was cancelled, no replica would ever finish loading.
 	isFirstBurst := m.backlog.exists() && o.Time.Sub(m.cancelled) > p.Delay

@@ -11,6 +11,9 @@ const (
 	ReasonRequestsWait = "RequestsWait"
 	// ReasonAtMaxReplicas: the load needs more than maxReplicas.
 	ReasonAtMaxReplicas = "AtMaxReplicas"
+	// ReasonNamesDiffer: the revisions of the model know different names, so replicas stay for a name, or none is added because
+	// it would not get the requests.
+	ReasonNamesDiffer = "NamesDiffer"
 	// ReasonAsleep: the model sleeps, and wakes with the desired replicas.
 	ReasonAsleep = "Asleep"
 )
@@ -24,6 +27,8 @@ const (
 	ReasonReportsMissing = "ReportsMissing"
 	// ReasonSizeUnknown: there is no targetRequests, and neither a flag nor the engine states a size, so the replicas stay.
 	ReasonSizeUnknown = "SizeUnknown"
+	// ReasonNameWithoutReplica: the revisions of the model know different names, and maxReplicas is too low for one of each.
+	ReasonNameWithoutReplica = "NameWithoutReplica"
 	// ReasonTargetNotFound: the target, or the model or role of an adapter, does not exist.
 	ReasonTargetNotFound = "TargetNotFound"
 	// ReasonOtherAutoscaler: a HorizontalPodAutoscaler or an older ModelAutoscaler scales the same replicas.

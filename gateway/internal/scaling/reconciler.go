@@ -106,6 +106,7 @@ type pass struct {
 	// requests counts each once, whereas seen counts their sequences.
 	requests int
 	seen     autoscale.Observation
+	split    nameSplit
 	goal     goal
 	decision autoscale.Decision
 	// scaled says that the target has got the replicas of the decision, and rejection why it has not.
@@ -131,13 +132,15 @@ func (r *Reconciler) follow(ctx context.Context, a *gangwayv1alpha1.ModelAutosca
 		NoRoom: p.noRoom != nil && p.serving < p.replicas,
 		Asleep: meta.IsStatusConditionTrue(p.conditions, workloadv1alpha1.ConditionAsleep),
 	}
-	policy, err := policyOf(a, p.least)
+	p.split = readNameSplit(p.target, int(a.Spec.MaxReplicas))
+	p.seen.OnlyFor = p.split.requestsFor(p.seen.Requests, total)
+	policy, err := policyOf(a, max(p.least, p.split.floor))
 	if err != nil {
 		return p, err
 	}
 	p.goal = goalOf(a, total.ReplicaSizes[p.subject.Role], p.seen)
 	policy = p.goal.applyTo(policy, p.replicas)
-	policy.Unusable = p.unscheduledCanaries
+	policy.Unusable, policy.Split = p.unscheduledCanaries, p.split.Split
 	p.decision = r.decide(a, policy, p.seen)
 	if p.decision.Replicas != p.replicas {
 		p.scaled, p.rejection = r.scale(ctx, p.target, p.decision.Replicas)

@@ -11,6 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/autoscale"
 )
 
 // state is the condition Ready. Its message never has the number of requests, which changes all the time.
@@ -37,7 +38,7 @@ func failing(reason, format string, args ...any) *state {
 
 // state returns the first of the things that a user should know.
 func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
-	d := p.decision
+	d, noSide := p.decision, [autoscale.Sides]bool{}
 	enough := (d.Replicas - p.unscheduledCanaries) * p.goal.requests
 	switch {
 	case p.inactive != nil:
@@ -48,10 +49,14 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return p.noRoom
 	case p.missing != "":
 		return failing(gangwayv1alpha1.ReasonReportsMissing, "removes no replicas, because requests may not be counted: %s", p.missing)
+	case p.split.tooMany > 0:
+		return p.split.whyTooMany()
 	case p.seen.Asleep:
 		return following(gangwayv1alpha1.ReasonAsleep, "the model sleeps, and wakes with the desired replicas")
 	case p.goal.requests == 0:
 		return p.goal.whyUnknown()
+	case d.Starved != noSide:
+		return p.split.whyStarved(d.Starved)
 	case d.AboveMax:
 		return following(gangwayv1alpha1.ReasonAtMaxReplicas, "within the last %s, there were more than %d requests for each replica: raise maxReplicas",
 			spec.ScaleDownDelay, p.goal.requests)
@@ -62,11 +67,21 @@ func (p pass) state(spec *gangwayv1alpha1.ModelAutoscalerSpec) *state {
 		return following(gangwayv1alpha1.ReasonScaled, "more than %d requests have piled up; replicas are added unless they are worked off", enough)
 	case p.requestsWait() && (d.Falling || p.goal.exceedsSlots()):
 		return p.goal.whyRequestsWait()
+	case p.isAtFloorOfNames(spec):
+		return p.split.whyFloor()
+	case d.KeptFor != noSide:
+		return p.split.whyKept(d.KeptFor)
 	case d.Falling:
 		return following(gangwayv1alpha1.ReasonScaleDownDelayed, "fewer replicas would do; up to half of them go when that has been so for %s", spec.ScaleDownDelay)
 	default:
 		return following(gangwayv1alpha1.ReasonScaled, "the replicas are enough for %d requests, at %d each", enough, p.goal.requests)
 	}
+}
+
+// isAtFloorOfNames reports whether the target would have fewer replicas if its revisions knew the same names.
+func (p pass) isAtFloorOfNames(spec *gangwayv1alpha1.ModelAutoscalerSpec) bool {
+	fewer := p.decision.Replicas - 1
+	return p.decision.Replicas == p.split.floor && fewer >= max(p.least, int(*spec.MinReplicas)) && p.decision.Peak <= fewer*p.goal.requests
 }
 
 // status returns the stored status unless it has news. A number of requests is news only if the stored one is far off.
@@ -101,6 +116,9 @@ func (p pass) events(a *gangwayv1alpha1.ModelAutoscaler, before *metav1.Conditio
 			ref.Kind, ref.Name, p.replicas, p.decision.Replicas, p.seen.Open, p.seen.Waiting, p.goal.requests)
 		if p.seen.TurnedAway > 0 {
 			message += fmt.Sprintf("; %d more would be open if none were turned away", p.seen.TurnedAway)
+		}
+		if p.isAtFloorOfNames(&a.Spec) || p.seen.OnlyFor != [autoscale.Sides]int{} {
+			message += "; only one revision knows " + p.split.describeAll()
 		}
 		if p.decision.Cancelled {
 			message += "; the burst has ended before the new replicas have loaded"
