@@ -23,6 +23,6 @@ go test ./e2e/download -count=1 -run='^TestRecordVolume$' -record="$out"
 for test in TestRecordGateway TestRecordCountersInClusterMode; do
   go test ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
 done
-go test ./hack/behavior -count=1 -run='^TestRecordBehavior$' -release="$source" -record="$out"
+go test ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"
 mv "$out" "$record"
 echo "recorded in $record"

@@ -3,4 +3,7 @@
 // Its test renders the chart, applies the samples of the last release to an API server with the manager and the Gateway,
 // and sends requests through the data planes. It compares the objects and the answers with what the programs of that
 // release gave, which hack/record-release.sh has recorded. Each difference needs a reason in differences.yaml.
+//
+// Another test edits the models that each release has stored, and compares which Pods are replaced with what the manager of
+// that release did for the same edit.
 package behavior

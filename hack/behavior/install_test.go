@@ -23,6 +23,7 @@ import (
 const (
 	gangwayNamespace = "gangway-system"
 	gangwayClass     = "gangway"
+	controllerName   = "gangway.dev/gateway-controller"
 	listenerPort     = 28080
 	// dataPlaneName is that of the objects that belong to the Gateway llm.
 	dataPlaneName = "llm-gangway"
@@ -59,7 +60,7 @@ func install(t *testing.T, v version) *installation {
 	}
 	for _, o := range []client.Object{
 		&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: gangwayNamespace}},
-		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: gangwayClass}, Spec: gatewayv1.GatewayClassSpec{ControllerName: "gangway.dev/gateway-controller"}},
+		&gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: gangwayClass}, Spec: gatewayv1.GatewayClassSpec{ControllerName: controllerName}},
 	} {
 		noError(t, api.Client.Create(t.Context(), o))
 	}
