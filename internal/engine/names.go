@@ -29,6 +29,13 @@ type Names struct {
 // Refuses reports whether the server is known to refuse a name.
 func (n Names) Refuses(name string) bool { return n.IsComplete && !n.Lists(name) }
 
+// Lacks is Refuses for a server beside other revisions of its model. One that loads adapters can have any name, but not that
+// which another revision gives the model itself.
+func (n Names) Lacks(name string, revisions ...Names) bool {
+	isOfModel := func(other Names) bool { return slices.Contains(other.Base, name) }
+	return n.Refuses(name) || n.LoadsAdapters && !n.Lists(name) && slices.ContainsFunc(revisions, isOfModel)
+}
+
 // Lists reports whether the flags of the server have a name.
 func (n Names) Lists(name string) bool {
 	return slices.Contains(n.Base, name) || slices.Contains(n.Adapters, name)

@@ -2,7 +2,6 @@ package change
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -17,7 +16,6 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 	"github.com/gangway-serving/gangway/plan/revision"
@@ -26,7 +24,10 @@ import (
 const undoLong = `Apply the template and the weights of an earlier revision to a ModelServing.
 
 The numbers of replicas, the gang policy and the rollout settings stay as they are. The rollout to the earlier revision
-has the same limits as any other.`
+has the same limits as any other.
+
+The gatewayRef changes only if a name would otherwise be lost, or working Pods be replaced. It then gets back its models
+and its port, and the newer name of the model becomes an alias.`
 
 const undoExample = `  # Back to the previous revision
   kubectl gangway undo ms/sample
@@ -74,7 +75,8 @@ func (w *writer) undo(ctx context.Context, argument string, number int64) error 
 		return fmt.Errorf("ModelServing %q has no earlier revision", h.ms.Name)
 	}
 	toTarget := func(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured) (outcome, error) {
-		return rollBack(ms, obj, target)
+		r := rollback{ms: ms, revisions: h.revisions, target: target, observe: w.observer(ctx, c), warnings: w.ErrOut}
+		return r.apply(obj)
 	}
 	return w.change(ctx, c, h.ms, w.withRollout(ctx, c, toTarget, describeRollout))
 }
@@ -146,33 +148,7 @@ func rollBack(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured,
 			}
 		}
 	}
-	result := outcome{done: fmt.Sprintf("rolled back to revision %d", target.Revision), reapplied: overwritten}
-	if stored.Source != nil && !equality.Semantic.DeepEqual(written.Route, engine.RouteOf(ms)) {
-		return withOtherRoute(result, ms, obj, decoded, written.Route)
-	}
-	return result, nil
-}
-
-// withOtherRoute corrects the outcome of a rollback to a revision whose commands a plugin derived from another gatewayRef.
-// A rollback leaves the gatewayRef alone, because clients depend on it.
-func withOtherRoute(result outcome, ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured, target revision.Template, route engine.Route) (outcome, error) {
-	restored := &workloadv1alpha1.ModelServing{}
-	if err := runtime.DefaultUnstructuredConverter.FromUnstructured(obj.Object, restored); err != nil {
-		return outcome{}, fmt.Errorf("decode the restored ModelServing %q: %w", ms.Name, err)
-	}
-	had, err := json.Marshal(route)
-	if err != nil {
-		return outcome{}, fmt.Errorf("encode the gatewayRef of the revision: %w", err)
-	}
-	hashes := revision.TemplateOf(restored).RoleHashes
-	if maps.Equal(hashes, target.RoleHashes) {
-		return result, nil
-	}
-	if maps.Equal(hashes, revision.TemplateOf(ms).RoleHashes) {
-		return outcome{}, fmt.Errorf("that revision differs only in flags that follow from spec.gatewayRef, which undo does not change; it had %s, so edit the gatewayRef", had)
-	}
-	result.done += fmt.Sprintf(", except for the flags that follow from spec.gatewayRef, which had %s", had)
-	return result, nil
+	return outcome{done: fmt.Sprintf("rolled back to revision %d", target.Revision), reapplied: overwritten}, nil
 }
 
 // restorePlugins sets the plugins of a revision, if they differ. It keeps the unknown ones, which no revision stores.

@@ -7,12 +7,14 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/revision"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
@@ -46,7 +48,9 @@ func TestUndoRestoresWhatWasWrittenForAnEnginePlugin(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			result, err := rollBack(tc.current, &unstructured.Unstructured{Object: content}, target)
+			withoutPods := func(*workloadv1alpha1.ModelServing) (state.Snapshot, error) { return state.Snapshot{}, nil }
+			r := rollback{ms: tc.current, revisions: []*appsv1.ControllerRevision{target}, target: target, observe: withoutPods}
+			result, err := r.apply(&unstructured.Unstructured{Object: content})
 			if said := fmt.Sprint(result.done, err); !strings.Contains(said, tc.says) {
 				t.Errorf("undo says %q, want %q", said, tc.says)
 			}

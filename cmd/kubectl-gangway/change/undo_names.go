@@ -1,0 +1,164 @@
+package change
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// versions are those between which an undo decides.
+type versions struct {
+	// ms is the model before the undo, with its route and its version, newer.
+	ms    *workloadv1alpha1.ModelServing
+	route engine.Route
+	newer version
+	// earlier is the target. earlierRoute is what a plugin has derived its flags from, or nil.
+	earlier      version
+	earlierRoute *engine.Route
+	// restored is what the template of the target gives with today's gatewayRef.
+	restored version
+}
+
+func aliasesOf(ms *workloadv1alpha1.ModelServing) []string {
+	if ms.Spec.GatewayRef == nil {
+		return nil
+	}
+	return ptr.Deref(ms.Spec.GatewayRef.Aliases, nil)
+}
+
+// hasOtherFlags reports whether a plugin would give the restored template other flags than the target has.
+func (v versions) hasOtherFlags() bool {
+	return v.earlierRoute != nil && !equality.Semantic.DeepEqual(*v.earlierRoute, v.route) &&
+		!maps.Equal(v.restored.template.RoleHashes, v.earlier.template.RoleHashes)
+}
+
+// withOtherFlags corrects the outcome of such a rollback. All Pods are replaced anyway, and the new ones know today's names.
+func (v versions) withOtherFlags(result outcome) (outcome, error) {
+	had := asJSON(v.earlierRoute)
+	if maps.Equal(v.restored.template.RoleHashes, v.newer.template.RoleHashes) {
+		return outcome{}, fmt.Errorf("that revision differs only in flags that follow from spec.gatewayRef, which clients depend on; it had %s, so edit the gatewayRef", had)
+	}
+	result.done += ", except for the flags that follow from spec.gatewayRef, which had " + had
+	return result, nil
+}
+
+// losesName reports whether a name of today's gatewayRef would fail after the undo, or be answered by other weights.
+func (v versions) losesName() bool {
+	isLost := func(name string) bool {
+		return v.isNewAdapter(name) || v.restored.names.Lacks(name, v.newer.names) && !v.newer.names.Lacks(name)
+	}
+	return slices.ContainsFunc(v.route.Models, isLost) || v.portOf(v.restored) != v.route.Port
+}
+
+func (v versions) isNewAdapter(name string) bool {
+	return slices.Contains(v.newer.names.Adapters, name) && v.earlier.names.Refuses(name)
+}
+
+// portOf returns the gatewayRef.port that reaches a version; 0 for none.
+func (v versions) portOf(other version) int32 {
+	if v.route.Port == 0 {
+		return 0
+	}
+	return other.server.RequestPort(v.route.Port, v.newer.server)
+}
+
+// earlierFields returns the fields of the gatewayRef that must change for the target, as JSON values. nil removes one.
+func (v versions) earlierFields(pods []*corev1.Pod) (map[string]any, error) {
+	models, aliases, err := v.earlierNames(pods)
+	if err != nil {
+		return nil, err
+	}
+	fields := map[string]any{}
+	setList := func(field string, before, after []string) {
+		if slices.Equal(before, after) {
+			return
+		}
+		fields[field] = nil
+		for _, name := range after {
+			list, _ := fields[field].([]any)
+			fields[field] = append(list, name)
+		}
+	}
+	setList("models", v.route.Models, models)
+	setList("aliases", aliasesOf(v.ms), aliases)
+
+	port := v.portOf(v.earlier)
+	if v.earlierRoute != nil {
+		port = v.earlierRoute.Port
+	}
+	switch port {
+	case v.route.Port:
+	case 0:
+		fields["port"] = nil
+	default:
+		fields["port"] = int64(port)
+	}
+	return fields, nil
+}
+
+// earlierNames returns the models that the target knows, and aliases that also have the newer names of the model itself.
+func (v versions) earlierNames(pods []*corev1.Pod) (models, aliases []string, err error) {
+	if len(v.route.Models) == 0 {
+		return nil, nil, nil
+	}
+	var staying, renamed []string
+	for _, name := range v.route.Models {
+		switch {
+		case v.isNewAdapter(name) && mayBeAnswered(name, pods):
+			return nil, nil, fmt.Errorf("it lacks the adapter %q; to give that up, remove it from gatewayRef.models first", name)
+		case v.isNewAdapter(name): // It has never started, and goes with its revision.
+		case slices.Contains(v.newer.names.Base, name) && len(v.earlier.names.Base) > 0 && !v.earlier.names.Lists(name):
+			renamed = append(renamed, name)
+		default:
+			staying = append(staying, name)
+		}
+	}
+	for _, name := range slices.Concat(v.earlierModels(staying), staying) {
+		if !slices.Contains(models, name) {
+			models = append(models, name)
+		}
+	}
+	// An alias stands for the first of the models.
+	if len(models) == 0 || len(renamed) > 0 && !slices.Contains(v.earlier.names.Base, models[0]) {
+		return nil, nil, errors.New("it has other adapters; apply the earlier manifest instead")
+	}
+	isModel := func(name string) bool { return slices.Contains(models, name) }
+	return models, slices.DeleteFunc(slices.Concat(aliasesOf(v.ms), renamed), isModel), nil
+}
+
+// earlierModels returns the names of the target that belong into gatewayRef.models, in their order. An adapter that the user
+// has withdrawn since does not come back.
+func (v versions) earlierModels(staying []string) []string {
+	base := v.earlier.names.Base
+	isRouted := func(name string) bool {
+		return slices.Contains(v.route.Models, name) || v.ms.Status.Host != nil && slices.Contains(v.ms.Status.Host.Models, name)
+	}
+	if v.earlierRoute != nil && len(v.earlierRoute.Models) > 0 {
+		return slices.DeleteFunc(slices.Clone(v.earlierRoute.Models), func(name string) bool { return !isRouted(name) && !slices.Contains(base, name) })
+	}
+	// Without a plugin, a revision does not store its gatewayRef. The route still has the names that its Pods were asked for.
+	known := slices.DeleteFunc(slices.Concat(base, v.earlier.names.Adapters), func(name string) bool { return !isRouted(name) })
+	switch first := v.route.Models[0]; {
+	case slices.Contains(staying, first):
+		return append([]string{first}, known...)
+	case slices.Contains(v.newer.names.Base, first) && (len(known) == 0 || !slices.Contains(base, known[0])):
+		return append([]string{base[0]}, known...)
+	default:
+		return known
+	}
+}
+
+// mayBeAnswered is false if a model has Pods, and none that is Ready has a name.
+func mayBeAnswered(name string, pods []*corev1.Pod) bool {
+	answers := func(p *corev1.Pod) bool { return state.IsReady(p) && engine.Read(&p.Spec).Names().Lists(name) }
+	return len(pods) == 0 || slices.ContainsFunc(pods, answers)
+}
