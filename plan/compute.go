@@ -71,8 +71,9 @@ func compute(s state.Snapshot, now time.Time, memo *facts.Memo, last *write.Sele
 
 	in := report.Input(outcome, &writes, history.Current)
 	in.Base = records.Status
-	in.Base.Host = writes.Route.Host
+	in.Base.Host, in.Base.NameSplit = writes.Route.Host, writes.NameSplit
 	reported := status.Report(in)
+	report.AddUnservedName(outcome, writes.UnservedName, &reported)
 	report.AddStuckPods(outcome, &reported)
 	report.AddHungEngines(outcome, &reported)
 	report.AddRoleEvents(writes.Sequences)

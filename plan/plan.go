@@ -24,6 +24,7 @@
 //	Why was a Pod deleted?           internal/propose/propose.go
 //	What does a rollout wait for?    internal/arbiter/gates.go
 //	Which weights does a Pod get?    internal/facts/weights.go
+//	Which names does a model have?   internal/write/names.go
 //	When does a unit count as down?  internal/facts/health.go
 //
 // # A wrong image

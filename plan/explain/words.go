@@ -104,6 +104,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonRollingUpdate:        {"the new Pods to become Ready", ""},
 	workloadv1alpha1.ReasonRolloutStalled:       {advice: "look at the Pods of the new revision; to roll back, apply the earlier template"},
 	workloadv1alpha1.ReasonRouteNotReady:        {advice: "correct what the message names"},
+	workloadv1alpha1.ReasonNameNotServed:        {},
 	workloadv1alpha1.ReasonAllGroupsAvailable:   {},
 	workloadv1alpha1.ReasonScaledToZero:         {},
 }

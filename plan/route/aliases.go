@@ -26,6 +26,19 @@ func (in *Input) addAliases(aliases *[]string) {
 	}
 }
 
+// keepAliases applies StillAliases.
+func (in *Input) keepAliases() {
+	if len(in.StillAliases) == 0 {
+		return
+	}
+	aliases := reach.Aliases{}
+	maps.Copy(aliases, in.aliases)
+	for _, name := range in.StillAliases {
+		aliases[name] = name
+	}
+	in.aliases = aliases
+}
+
 // keepServing keeps names in the HTTPRoute that the spec has dropped, until another object takes them over. If such a
 // name is an alias, it still stands for the same model.
 func (in *Input) keepServing(names []string) {

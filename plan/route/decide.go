@@ -115,6 +115,7 @@ func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Cond
 	}
 	if len(in.Models) > 0 {
 		in.Models = got.Record.Models
+		in.keepAliases()
 		in.keepServing(got.Leaving)
 		if in.AwaitsWeights {
 			in.keepNamesOfOldPods()

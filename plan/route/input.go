@@ -87,6 +87,9 @@ type Input struct {
 	AwaitsWeights bool
 	// Models are the names that the object asks for on its host, the aliases last; none for the default of the host.
 	Models []string
+	// StillAliases are those of the Models that were aliases, and that no server knows yet. They stay aliases, of themselves,
+	// so that each server gets them under its own name.
+	StillAliases []string
 	// aliases has those of the Models that are rewritten.
 	aliases reach.Aliases
 	// past is what the status says of the host.

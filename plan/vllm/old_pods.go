@@ -7,26 +7,66 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/served"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // During a rollout, old Pods can have another name and another port than the spec. They get requests until they are drained.
 
 // withOldNames keeps the names in the route that only old Pods serve.
 func withOldNames(s Snapshot) Snapshot {
-	s.Route = served.KeepOldNames(s.Route, (*workloadv1alpha1.HostStatus)(s.VLLMService.Status.Host), func() (newest engine.Names, pods []engine.Names) {
-		for _, p := range s.livePods() {
-			pods = append(pods, engine.Read(&p.Spec).NamesAt(portOfPod(&p.Spec)))
+	held, models := (*workloadv1alpha1.HostStatus)(s.VLLMService.Status.Host), s.models()
+	if !served.IsRenamed(&s.Route, held, models) {
+		return s
+	}
+	l := served.Lineup{Newest: namesOfSpec(s)}
+	pods := s.Pods
+	// A Pod that has ended stands for the successor that its ReplicaSet is about to create.
+	if !s.ownsDeployment() || hasRecovered(s) {
+		pods = s.livePods()
+	}
+	for _, p := range pods {
+		if known := namesOf(&p.Spec); !known.Equal(l.Newest) {
+			l.Earlier = append(l.Earlier, known)
+		} else if state.IsReady(p) {
+			l.NewestServes = true
 		}
-		wanted := podSpec(s.VLLMService, latestDefaults)
-		return engine.Read(&wanted).NamesAt(portOfPod(&wanted)), pods
-	})
+	}
+	s.Route = l.KeepNames(s.Route, held, models)
 	return s
+}
+
+// models returns gatewayRef.models.
+func (s Snapshot) models() []string {
+	if ref := s.VLLMService.Spec.GatewayRef; ref != nil && ref.Models != nil {
+		return *ref.Models
+	}
+	return nil
+}
+
+func namesOf(pod *corev1.PodSpec) engine.Names { return engine.Read(pod).NamesAt(portOfPod(pod)) }
+
+func namesOfSpec(s Snapshot) engine.Names {
+	return namesOf(new(podSpec(s.VLLMService, latestDefaults)))
+}
+
+// checkNames fails if the engine refuses a name of gatewayRef.models. It has no condition of its own: Ready reports it.
+func checkNames(s Snapshot) result {
+	models := s.models()
+	if len(models) == 0 {
+		return passed("", "")
+	}
+	newest := namesOfSpec(s)
+	if i := slices.IndexFunc(models, newest.Refuses); i >= 0 {
+		return pending(v1alpha1.ReasonNameNotServed, served.Refusal(models[i], newest))
+	}
+	return passed("", "")
 }
 
 // livePods returns the Pods that have not ended.

@@ -73,7 +73,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	if routed.Condition != nil {
 		r := result{status: routed.Condition.Status, reason: routed.Condition.Reason, message: routed.Condition.Message}
 		c.set(v1alpha1.ConditionRouteReady, r)
-		results = append(results, r)
+		results = append(results, r, checkNames(s))
 	}
 	if claimed := route.HostClaimed(s.Route, v.Generation, now); claimed != nil {
 		c.result = append(c.result, *claimed)

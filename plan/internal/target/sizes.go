@@ -96,6 +96,8 @@ func sizePool(in *input, p *Pool, surge int) size.Pool {
 	return size.Pool{
 		Wanted: p.Wanted, Surge: surge, Partition: p.Limits.Partition, IsShare: p.isShare,
 		Halted: in.Paused || in.Refusal != nil || in.AwaitsWeights(), PrefersUpdated: isProven && !in.Paused,
+		// Without a pause, the partition keeps the outdated units, and PrefersUpdated the others.
+		KeepsBoth: in.Paused && in.Status.NameSplit != nil,
 	}
 }
 

@@ -16,7 +16,7 @@ func isAsleep(c *metav1.Condition) bool { return c != nil && c.Status == metav1.
 
 // sleepCondition returns the condition Asleep, or nil for a model that does not scale to zero. A model that is asleep
 // wants no groups.
-func sleepCondition(f *facts.Model, strategy Strategy) *metav1.Condition {
+func sleepCondition(f *facts.Model, strategy Strategy, groups []*Group) *metav1.Condition {
 	if f.View.Route.ScaleToZero == nil {
 		return nil
 	}
@@ -28,14 +28,14 @@ func sleepCondition(f *facts.Model, strategy Strategy) *metav1.Condition {
 	if !fallsAsleep {
 		return c
 	}
-	if why := wakeObstacle(f); why != "" {
+	if why := wakeObstacle(f, strategy, groups); why != "" {
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake, "the model is idle, but could not wake again: "+why
 	}
 	return c
 }
 
 // wakeObstacle returns why the Pods that work now would not come back; "" if nothing is known.
-func wakeObstacle(f *facts.Model) string {
+func wakeObstacle(f *facts.Model, strategy Strategy, groups []*Group) string {
 	if !slices.ContainsFunc(f.View.Pods, state.IsReady) {
 		return ""
 	}
@@ -49,6 +49,9 @@ func wakeObstacle(f *facts.Model) string {
 	lowered := facts.Count(f.Status.Groups, func(g workloadv1alpha1.GroupStatus) bool { return len(g.MinRoleReplicas) > 0 })
 	if lowered > 0 && lowered >= int(f.Status.ServingReplicas) {
 		return "its gangs would require role replicas that have found no nodes; lower their number, or gangPolicy.minRoleReplicas"
+	}
+	if !wakesWithSameRevisions(f, strategy, groups) {
+		return "its ServingGroups would not get the revisions that they have now; finish the rollout, or undo it"
 	}
 	return ""
 }

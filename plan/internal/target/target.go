@@ -46,12 +46,12 @@ func Decide(f *facts.Model, strategy Strategy) *Model {
 }
 
 func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.OrdinalPartitionStatus) *Model {
-	sleep := sleepCondition(f, strategy)
+	observed := observeGroups(f, strategy)
+	sleep := sleepCondition(f, strategy, observed)
 	wanted := int(ptr.Deref(f.Spec.Replicas, 1))
 	if isAsleep(sleep) {
 		wanted = 0
 	}
-	observed := observeGroups(f, strategy)
 	roleCoordination, coordinationErrors := strategy.coordination(f)
 	in := &input{
 		Model: f, strategy: strategy, coordination: roleCoordination,

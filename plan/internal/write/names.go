@@ -1,38 +1,138 @@
 package write
 
 import (
+	"fmt"
+	"slices"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// withOldNames keeps the names in a route that only old Pods serve. A Pod counts until it is deleted, and a replica that is
-// about to get such Pods counts too, because a name that the route has lost does not come back.
-func withOldNames(o *arbiter.Outcome, in route.Input) route.Input {
-	return served.KeepOldNames(in, o.Status.Host, func() (newest engine.Names, pods []engine.Names) {
-		seen := map[*state.Revision]bool{nil: true}
-		add := func(r *state.Replica, rev *state.Revision) {
-			if !seen[rev] && o.View.IsFront(r) {
-				seen[rev] = true
-				pods = append(pods, namesOf(o, rev, r.Role))
+// A model has the names of its spec. A name that a rename has dropped stays while its revision has Pods or would get some, also
+// through a sleep, because a name that the route has lost does not come back.
+
+// lineup has the names of the revisions of the role that gets requests.
+type lineup struct {
+	served.Lineup
+	// wanted are the revisions of the replicas that the model should have now or, while it sleeps, when it wakes.
+	wanted []engine.Names
+}
+
+// addNames returns a route with the old names that stay, and notes what the status says of names.
+func (w *Writes) addNames(o *arbiter.Outcome, in route.Input) route.Input {
+	if len(in.Models) == 0 {
+		return in
+	}
+	l, models := readLineup(o), engine.RouteOf(o.ModelServing).Models
+	kept := l.KeepNames(in, o.Status.Host, models)
+	// Aliases are left out, because each Pod gets them under its own name.
+	routed := slices.Concat(models, kept.Models[len(in.Models):])
+	w.NameSplit, w.UnservedName = l.split(routed), l.findUnserved(routed, o.Paused)
+	return kept
+}
+
+func readLineup(o *arbiter.Outcome) lineup {
+	type server struct {
+		revision *state.Revision
+		role     string
+	}
+	var present, wanted, serving []server
+	add := func(to *[]server, rev *state.Revision, role string) {
+		if s := (server{rev, role}); rev != nil && !slices.Contains(*to, s) {
+			*to = append(*to, s)
+		}
+	}
+	for _, g := range o.Groups {
+		for _, r := range g.Replicas {
+			if !r.HasPods() || !o.View.IsFront(r) {
+				continue
+			}
+			rev := o.Revisions.Get(r.Revision)
+			add(&present, rev, r.Role)
+			if r.Available && r.Entry().Labels[names.LabelServing] != "" {
+				add(&serving, rev, r.Role)
 			}
 		}
-		for _, g := range o.Groups {
-			for _, r := range g.Replicas {
-				if r.HasPods() {
-					add(r, o.Revisions.Get(r.Revision))
-				}
-			}
-			for r := range g.WantedReplicas() {
-				add(r.Replica, r.Target())
+		for r := range g.WantedReplicas() {
+			if r.Role == o.View.RequestRole || r.Target() != o.Update && o.View.IsFront(r.Replica) {
+				add(&wanted, r.Target(), r.Role)
 			}
 		}
-		return namesOf(o, o.Update, o.View.RequestRole), pods
-	})
+	}
+	sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
+	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
+		if add(&present, rev, o.View.RequestRole); sleeps {
+			add(&wanted, rev, o.View.RequestRole)
+		}
+	}
+
+	l := lineup{Lineup: served.Lineup{Newest: namesOf(o, o.Update, o.View.RequestRole)}}
+	for _, s := range wanted {
+		add(&present, s.revision, s.role)
+	}
+	for _, s := range present {
+		known := l.Newest
+		if s.revision != o.Update {
+			known = namesOf(o, s.revision, s.role)
+			l.Earlier = append(l.Earlier, known)
+		}
+		if slices.Contains(wanted, s) {
+			l.wanted = append(l.wanted, known)
+		}
+		l.NewestServes = l.NewestServes || slices.Contains(serving, s) && known.Equal(l.Newest)
+	}
+	return l
 }
 
 func namesOf(o *arbiter.Outcome, rev *state.Revision, role string) engine.Names {
 	return served.Entry(o.ModelServing, rev.Template, role).NamesAt(portOf(o, rev, role))
+}
+
+// allLack reports whether there are revisions, and none of them knows a name.
+func (l lineup) allLack(name string, revisions ...engine.Names) bool {
+	mayKnow := func(n engine.Names) bool { return !n.Lacks(name, l.Newest) && !n.Lacks(name, l.Earlier...) }
+	return len(revisions) > 0 && !slices.ContainsFunc(revisions, mayKnow)
+}
+
+// split returns nil if it does not matter for any name which revision a replica has.
+func (l lineup) split(routed []string) *workloadv1alpha1.NameSplitStatus {
+	var split workloadv1alpha1.NameSplitStatus
+	for _, name := range routed {
+		switch newestLacksIt, earlierLackIt := l.allLack(name, l.Newest), l.allLack(name, l.Earlier...); {
+		case len(l.Earlier) == 0, newestLacksIt == earlierLackIt:
+		case newestLacksIt:
+			split.Earlier = append(split.Earlier, name)
+		default:
+			split.Update = append(split.Update, name)
+		}
+	}
+	if len(split.Earlier)+len(split.Update) == 0 {
+		return nil
+	}
+	return &split
+}
+
+// findUnserved describes the first name that none of the wanted replicas knows, or returns "".
+func (l lineup) findUnserved(routed []string, isPaused bool) string {
+	i := slices.IndexFunc(routed, func(name string) bool { return l.allLack(name, l.wanted...) })
+	if i < 0 {
+		return ""
+	}
+	name, wayOut := routed[i], "add replicas, or lower the partition"
+	if isPaused {
+		wayOut = "resume the rollout"
+	}
+	switch {
+	case !l.allLack(name, l.Newest):
+		return fmt.Sprintf("no Pod knows the new name %q, because all replicas are kept on an earlier revision: %s", name, wayOut)
+	case len(l.Earlier) > 0 && !l.allLack(name, l.Earlier...):
+		return fmt.Sprintf("no Pod knows the earlier name %q, so its requests fail; no replica has its revision: make it an alias, or %s", name, wayOut)
+	default:
+		return served.Refusal(name, l.Newest)
+	}
 }

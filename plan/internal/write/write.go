@@ -34,6 +34,9 @@ type Writes struct {
 	Creates   int
 	Selection Selection
 	Route     route.Output
+	// NameSplit is that of the status. UnservedName says which name of the route no Pod knows, and is empty if there is none.
+	NameSplit    *workloadv1alpha1.NameSplitStatus
+	UnservedName string
 }
 
 // Group describes the writes for a ServingGroup.
@@ -81,7 +84,7 @@ func Sequences(o *arbiter.Outcome, last *Selection) Writes {
 	add("unexpected", action.Stages(strays.deletes))
 	add("weights", action.Stages(o.Download.Actions))
 
-	routeInput := withOldNames(o, all.Selection.routeInput(o.View.Route))
+	routeInput := all.addNames(o, all.Selection.routeInput(o.View.Route))
 	routeInput.AwaitsWeights = o.Interim != nil
 	all.Route = route.Decide(routeInput)
 	add("route", all.Route.Stages)

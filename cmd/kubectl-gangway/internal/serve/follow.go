@@ -105,7 +105,9 @@ var stages = map[string]string{
 
 // The reasons that only a user can end: of the conditions Ready, WeightsReady and RouteReady.
 var (
-	lastingFaults = []string{workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled}
+	lastingFaults = []string{
+		workloadv1alpha1.ReasonInvalidSpec, workloadv1alpha1.ReasonNameConflict, workloadv1alpha1.ReasonRolloutStalled, workloadv1alpha1.ReasonNameNotServed,
+	}
 	weightsFaults = []string{
 		"ModelNotFound", "RevisionNotFound", "ModelGated", "AccessDenied", "InvalidSecret", "NoWeights", "ClaimNotFound",
 		"VolumeFull", "VolumeNotWritable", "ClientMissing",

@@ -25,6 +25,8 @@ type Pool struct {
 	IsShare   bool
 	// PrefersUpdated is true if scaling down keeps the work of the rollout: it removes outdated units first.
 	PrefersUpdated bool
+	// KeepsBoth is true if scaling down spares an updated and an outdated unit, because each has names that the other lacks.
+	KeepsBoth bool
 }
 
 // Unit is a unit that has Pods and holds a position.
@@ -129,24 +131,30 @@ type byTier [tierStable + 1][]scale.Unit
 
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
 func (p Pool) candidates(units []Unit) (all byTier) {
-	var beyondShare Change
+	protections := []func(Unit) bool{func(u Unit) bool { return u.Position < p.Partition }}
 	if p.IsShare {
-		var current byTier
-		for _, u := range units {
-			if u.HasCurrent {
-				current[u.tier()] = append(current[u.tier()], p.candidate(u, false))
-			}
-		}
-		beyondShare = resize(current, p.Partition)
+		protections[0] = p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent })
+	}
+	if p.KeepsBoth {
+		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Outdated }), p.best(units, 1, func(u Unit) bool { return !u.Outdated }))
 	}
 	for _, u := range units {
-		isProtected := u.Position < p.Partition
-		if p.IsShare {
-			isProtected = u.HasCurrent && !beyondShare.Removes(u.Position)
-		}
+		isProtected := slices.ContainsFunc(protections, func(protects func(Unit) bool) bool { return protects(u) })
 		all[u.tier()] = append(all[u.tier()], p.candidate(u, isProtected))
 	}
 	return all
+}
+
+// best returns a test for the n units of some kind that a scale-down would remove last.
+func (p Pool) best(units []Unit, n int, isOfKind func(Unit) bool) func(Unit) bool {
+	var ofKind byTier
+	for _, u := range units {
+		if isOfKind(u) {
+			ofKind[u.tier()] = append(ofKind[u.tier()], p.candidate(u, false))
+		}
+	}
+	beyond := resize(ofKind, n)
+	return func(u Unit) bool { return isOfKind(u) && !beyond.Removes(u.Position) }
 }
 
 func (p Pool) candidate(u Unit, isProtected bool) scale.Unit {
