@@ -7,9 +7,11 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 )
 
 // ServeBacklogs answers with what prefix-aware picking knows of the servers of the backend in the query parameter "backend".
+// The parameters "model" and "alias" leave out the servers that a request with that name avoids.
 // At the path /backlogs/ranks, it answers with the open work of all data-parallel ranks instead, and at /backlogs/load with that of
 // the backend's servers, whatever its load balancing.
 //
@@ -28,8 +30,9 @@ func (p *Proxy) ServeBacklogs(w http.ResponseWriter, r *http.Request) {
 		writeList(w, config.Clusters[name].Loads())
 		return
 	}
+	asked := naming.Name{Model: r.URL.Query().Get("model"), Alias: r.URL.Query().Get("alias")}
 	var servers []adminapi.Backlog
-	for _, e := range config.Clusters[name].Explain() {
+	for _, e := range config.Clusters[name].Explain(asked) {
 		servers = append(servers, adminapi.Backlog{
 			Server: e.Address, Rank: e.Rank, PromptBytes: e.Ahead, Sequences: e.Sequences, LeastBusy: e.Chosen, PassedOver: e.PassedOver,
 		})

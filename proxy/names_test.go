@@ -7,6 +7,7 @@ import (
 	"maps"
 	"net"
 	"net/http"
+	"net/http/httptest"
 	"slices"
 	"strings"
 	"testing"
@@ -342,6 +343,26 @@ func TestEachServerOfAPairGetsItsOwnName(t *testing.T) {
 		}
 		if got := strings.Join(slices.Sorted(maps.Keys(servers)), " "); got != want {
 			t.Errorf("requests for %s went to %q, want %q", model, got, want)
+		}
+	}
+}
+
+func TestTheAdminPortEstimatesAmongTheServersOfAName(t *testing.T) {
+	old, renamed := serverOf(t, "old", "first"), serverOf(t, "new", "second")
+	b := newBed(t, renaming(balancing.Settings{}, old, renamed))
+	for query, want := range map[string][]string{
+		"model=first": {old.address()}, "model=second": {renamed.address()}, "model=second&alias=chat": {old.address(), renamed.address()},
+	} {
+		w := httptest.NewRecorder()
+		b.ServeBacklogs(w, httptest.NewRequest(http.MethodGet, "/backlogs?backend=llm&"+query, http.NoBody))
+		var got []string
+		for _, server := range gjson.Get(w.Body.String(), "#.server").Array() {
+			got = append(got, server.Str)
+		}
+		slices.Sort(got)
+		slices.Sort(want)
+		if !slices.Equal(got, want) || !gjson.Get(w.Body.String(), "#(leastBusy==true)").Exists() {
+			t.Errorf("%s: got %s, want %q, of which one is the least busy", query, w.Body, want)
 		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	xdsstore "github.com/gangway-serving/gangway/gateway/store"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/ads"
 )
 
@@ -46,7 +47,7 @@ func sharePrompts(t *testing.T, planes ...*bed) {
 func (b *bed) awaitServersWithPrompts(t *testing.T, want int) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the prompts ahead", func(context.Context) error {
-		got, estimates := 0, b.latest.Load().Clusters["llm"].Explain()
+		got, estimates := 0, b.latest.Load().Clusters["llm"].Explain(naming.Name{})
 		for _, e := range estimates {
 			got += min(1, e.Ahead)
 		}

@@ -74,6 +74,11 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	e.Filters = describeFilters(source)
 	r := e.request
 	operation := inference.Of(r.Method, f.Path.Apply(r.path))
+	rules, hasPolicies := rulesOf(source)
+	// Envoy does not choose by name, and a stored response is on one server.
+	if !e.gateway.envoy && operation.ResponseID == "" {
+		e.name = r.name(rules)
+	}
 	served, total := e.addBackends(source.Backends, &operation)
 	e.addChoices(source, &operation)
 	if slices.ContainsFunc(source.Backends, e.gateway.isModel) {
@@ -84,7 +89,6 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 		return b.Note == noteReserve && provider != nil && provider.Serves(r.Method, &operation)
 	})
 	e.respond(0, "forwarded as %s %s%s", r.Method, cmp.Or(f.Host, r.Host), f.Path.Apply(r.path))
-	rules, hasPolicies := rulesOf(source)
 	if rules.Alias != "" && !e.gateway.envoy {
 		e.Result += fmt.Sprintf(" with the model %q for the alias %q", rules.Model, rules.Alias)
 	}
@@ -95,6 +99,8 @@ func (e *explanation) forward(f *routing.Forward, source *ir.Route) {
 	case served == total:
 	case reserve >= 0:
 		e.Result += "; the fallback " + e.Backends[reserve].Name + " replaces the backends without servers"
+	case served == 0 && slices.ContainsFunc(e.Backends, func(b adminapi.Share) bool { return len(b.Avoided) > 0 }):
+		e.respond(http.StatusServiceUnavailable, "no backend has a server for the model %q", e.name.Model)
 	case served == 0:
 		e.respond(http.StatusServiceUnavailable, "no backend has a server")
 	default:
@@ -124,6 +130,7 @@ const noteReserve = "fallback"
 func (e *explanation) addBackends(backends []ir.WeightedBackend, operation *inference.Operation) (served, total uint32) {
 	for _, b := range backends {
 		share := adminapi.Share{Backend: e.gateway.backends[b.Backend], Weight: b.Weight}
+		e.gateway.chooseByName(&share, e.name)
 		if b.Backend == "" {
 			share.Problems = []string{"the backendRef is not valid; see the condition ResolvedRefs of the route"}
 		}

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"net"
 	"net/url"
+	"slices"
 	"strconv"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
@@ -44,13 +45,29 @@ func (g *gateway) addBackends() {
 			b.SlotsFollowEngines = source.Balancing.Queue.FollowsEngines
 		}
 		b.WakesOnRequest = source.ScaleToZero.Model != ""
-		if len(b.Servers) == 0 && !b.WakesOnRequest {
-			b.Problems = []string{"no server is ready"}
-		} else if len(b.Servers) > 0 && b.PrefillDecode != nil && b.PrefillDecode.Groups == 0 {
-			b.Problems = []string{"no prefill server is ready"}
-		}
+		b.Problems = missingServers(&b)
 		g.backends[b.Name] = b
 	}
+}
+
+func missingServers(b *adminapi.Backend) (problems []string) {
+	switch {
+	case len(b.Servers) == 0 && !b.WakesOnRequest:
+		return []string{"no server is ready"}
+	case len(b.Servers) > 0 && b.PrefillDecode != nil && b.PrefillDecode.Groups == 0:
+		return []string{"no prefill server is ready"}
+	default:
+		return nil
+	}
+}
+
+// addressesOf returns all servers of a backend, also those of prefill and those that drain.
+func addressesOf(b *adminapi.Backend) []string {
+	addresses := slices.Concat(b.Servers, b.Draining)
+	if b.PrefillDecode != nil {
+		addresses = append(addresses, b.PrefillDecode.Prefill...)
+	}
+	return addresses
 }
 
 // providersOf returns the valid AIServices by the ID of their filters.

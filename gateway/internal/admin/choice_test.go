@@ -31,6 +31,20 @@ func serverWithChoice(t *testing.T, o Options, settings *balancing.Settings) *Se
 	return s
 }
 
+// serverWithDataPlane is serverWithChoice with two Pods of data planes. One has connected, and plane is its admin port.
+func serverWithDataPlane(t *testing.T, plane *httptest.Server, settings *balancing.Settings) *Server {
+	named := func(name string) metav1.ObjectMeta {
+		return metav1.ObjectMeta{Namespace: "demo", Name: name, Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}}
+	}
+	s := serverWithChoice(t, Options{Live: new(gangwaytesting.Cache).Put(
+		&corev1.Pod{ObjectMeta: named("connected"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
+		&coordinationv1.Lease{ObjectMeta: named("connected"), Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NowMicro())}},
+		&corev1.Pod{ObjectMeta: named("only-labelled"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
+	)}, settings)
+	s.dataPlanePort = plane.Listener.Addr().(*net.TCPAddr).Port
+	return s
+}
+
 func explainQwen(t *testing.T, s *Server, request string) adminapi.Share {
 	t.Helper()
 	return get[adminapi.Explanation](t, s, "/v1/explain?model=qwen&url=llm/v1/"+request).Items[0].Backends[0]
@@ -70,15 +84,7 @@ func TestExplainAsksTheDataPlanesThatHaveConnected(t *testing.T) {
 		}
 	}))
 	defer plane.Close()
-	named := func(name string) metav1.ObjectMeta {
-		return metav1.ObjectMeta{Namespace: "demo", Name: name, Labels: map[string]string{gatewayv1.GatewayNameLabelKey: "llm"}}
-	}
-	s := serverWithChoice(t, Options{Live: new(gangwaytesting.Cache).Put(
-		&corev1.Pod{ObjectMeta: named("connected"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
-		&coordinationv1.Lease{ObjectMeta: named("connected"), Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NowMicro())}},
-		&corev1.Pod{ObjectMeta: named("only-labelled"), Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
-	)}, nil)
-	s.dataPlanePort = plane.Listener.Addr().(*net.TCPAddr).Port
+	s := serverWithDataPlane(t, plane, nil)
 	must(t, gangwaytesting.Equal([]adminapi.Backlogs{{Pod: "connected", Servers: want}}, explainQwen(t, s, "completions").DataPlanes))
 
 	plane.Close()

@@ -10,6 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/gateway/redact"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	planroute "github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -22,6 +23,8 @@ type explanation struct {
 	adminapi.Explanation
 	gateway *gateway
 	request *request
+	// name is what the data plane chooses servers by. It is zero if the request is not forwarded, or if its name plays no part.
+	name naming.Name
 	// unlikely are the Others of least interest: those for another port, host or path.
 	unlikely []adminapi.Other
 	// compared are the routes of the host.
@@ -41,7 +44,7 @@ func (s *Server) explain(q *query) (rows []row, _ error) {
 		e := &explanation{Explanation: adminapi.Explanation{Gateway: g.name}, gateway: g, request: &own, compared: map[*route]bool{}}
 		e.follow()
 		if e.Status == 0 {
-			s.addBacklogs(q.Context(), g, e.Backends)
+			s.addBacklogs(q.Context(), g, e.Backends, e.name)
 		}
 		e.addOtherRoutes()
 		others := slices.Concat(e.Others, e.unlikely)

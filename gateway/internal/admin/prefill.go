@@ -14,10 +14,12 @@ import (
 func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
 	b.Servers, b.Draining = nil, nil
 	b.PrefillDecode = &adminapi.PrefillDecode{Protocol: settings.Protocol, MinPromptBytes: settings.MinPromptBytes}
-	groups := sets.New[string]()
+	withPrefill, withDecode := sets.New[string](), sets.New[string]()
 	for _, s := range settings.Servers {
 		if s.Role == balancing.Prefill {
-			groups.Insert(s.Group)
+			withPrefill.Insert(s.Group)
+		} else {
+			withDecode.Insert(s.Group)
 		}
 		switch {
 		case s.Draining:
@@ -28,7 +30,7 @@ func setRoles(b *adminapi.Backend, settings *balancing.PrefillDecode) {
 			b.Servers = append(b.Servers, s.Address)
 		}
 	}
-	b.PrefillDecode.Groups = groups.Len()
+	b.PrefillDecode.Groups = withPrefill.Intersection(withDecode).Len()
 }
 
 // describeCalls says which roles of a backend get an operation. It is not served if the data plane refuses it.

@@ -16,12 +16,8 @@ import (
 
 // setRanks says which data-parallel ranks are behind the servers of a backend.
 func setRanks(b *adminapi.Backend, ranks *balancing.Ranks) {
-	addresses := slices.Concat(b.Servers, b.Draining)
-	if b.PrefillDecode != nil {
-		addresses = append(addresses, b.PrefillDecode.Prefill...)
-	}
 	b.Ranks = map[string][]int{}
-	for _, address := range addresses {
+	for _, address := range addressesOf(b) {
 		port := ranks.Ports[address]
 		for rank := range port.Count {
 			b.Ranks[address] = append(b.Ranks[address], port.First+rank)

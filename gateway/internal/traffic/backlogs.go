@@ -7,11 +7,13 @@ import (
 	"net/url"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 )
 
-// ReadBacklogs returns what the data plane with an admin address has sent to each server of a backend.
-func ReadBacklogs(ctx context.Context, address, backend string) (servers []adminapi.Backlog, _ error) {
-	target := "http://" + address + adminapi.BacklogsPath + "?backend=" + url.QueryEscape(backend)
+// ReadBacklogs returns what the data plane with an admin address has sent to each server of a backend that can get a name.
+func ReadBacklogs(ctx context.Context, address, backend string, name naming.Name) (servers []adminapi.Backlog, _ error) {
+	query := url.Values{"backend": {backend}, "model": {name.Model}, "alias": {name.Alias}}
+	target := "http://" + address + adminapi.BacklogsPath + "?" + query.Encode()
 	err := get(ctx, target, func(body io.Reader) error { return json.NewDecoder(body).Decode(&servers) })
 	return servers, err
 }

@@ -198,12 +198,16 @@ type Match struct {
 	Conditions []string `json:"conditions"`
 }
 
-// Share is a Backend with its weight.
+// Share is a Backend with its weight, and with only the servers that can get the request.
 type Share struct {
 	Backend
 	Weight uint32 `json:"weight"`
 	// Note says how it differs from an ordinary backend.
 	Note string `json:"note,omitempty"`
+	// Avoided are the other servers. They are of a revision that does not know the model of the request.
+	Avoided []string `json:"avoided,omitempty"`
+	// Substitutes has the servers that get the alias of the request as a name of their own revision, by that name.
+	Substitutes map[string][]string `json:"substitutes,omitempty"`
 	// Choice says which of several servers gets the request, and Balancer is the type of load balancing that decides it.
 	Choice   string `json:"choice,omitempty"`
 	Balancer string `json:"balancer,omitempty"`
@@ -218,7 +222,8 @@ type Backlogs struct {
 	Problem string    `json:"problem,omitempty"`
 }
 
-// BacklogsPath is where the admin port of a data plane has a list of Backlog, for the query parameter "backend".
+// BacklogsPath is where the admin port of a data plane has a list of Backlog, for the query parameters "backend", "model"
+// and "alias".
 const BacklogsPath = "/backlogs"
 
 // Backlog is the open work of a server.

@@ -1,5 +1,7 @@
 package balancing
 
+import "slices"
+
 // The values of PrefillDecode.Protocol.
 const (
 	VLLM   = "vLLM"
@@ -22,6 +24,20 @@ type PrefillDecode struct {
 	MinPromptBytes int `json:"minPromptBytes,omitzero"`
 	// Servers are sorted by address. A group can lack either role.
 	Servers []Server `json:"servers,omitempty"`
+}
+
+// DecodesAlone reports whether a model can do without its prefill servers. A decode server of SGLang cannot compute a prompt.
+func (p *PrefillDecode) DecodesAlone() bool { return p.Protocol != SGLang }
+
+// CanServe reports whether a model has the ready servers that a request needs.
+func (p *PrefillDecode) CanServe() bool {
+	hasPrefill := map[string]bool{}
+	for _, s := range p.Servers {
+		hasPrefill[s.Group] = hasPrefill[s.Group] || s.Role == Prefill && !s.Draining
+	}
+	return slices.ContainsFunc(p.Servers, func(s Server) bool {
+		return s.Role == Decode && !s.Draining && (hasPrefill[s.Group] || p.DecodesAlone())
+	})
 }
 
 // Server is the entry Pod of a role replica.

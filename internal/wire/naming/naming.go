@@ -37,6 +37,13 @@ type Subset struct {
 // Has reports whether the server at an address can get the request.
 func (s *Subset) Has(address string) bool { return s == nil || !s.avoided[address] }
 
+// OfRoles returns the settings of prefill and decode with only the servers of the Subset.
+func (s *Subset) OfRoles(roles *balancing.PrefillDecode) *balancing.PrefillDecode {
+	left := *roles
+	left.Servers = slices.DeleteFunc(slices.Clone(roles.Servers), func(server balancing.Server) bool { return !s.Has(server.Address) })
+	return &left
+}
+
 // Directory has the names of the servers of one version of a cluster. It is nil while all servers are alike.
 type Directory struct {
 	revisions []balancing.Revision
@@ -52,6 +59,16 @@ type entry struct {
 	servers, forAlias *Subset
 	// isModel says that the name is that of the model itself, so that any other name of the model means the same.
 	isModel bool
+}
+
+// OfBackend returns the Directory of a backend. ready has the addresses of its servers that are not terminating.
+func OfBackend(settings *balancing.Settings, ready []string) *Directory {
+	return New(settings.Names, func(s *Subset) bool {
+		if settings.PrefillDecode != nil {
+			return s.OfRoles(settings.PrefillDecode).CanServe()
+		}
+		return slices.ContainsFunc(ready, s.Has)
+	})
 }
 
 // New returns nil for nil. isReady computes Subset.Ready.

@@ -11,7 +11,6 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -23,8 +22,6 @@ import (
 
 // protocol is how the servers of one kind of engine hand over the cache.
 type protocol interface {
-	// decodesAlone reports whether a decode server can also compute a prompt.
-	decodesAlone() bool
 	// plan returns why a request goes to decode alone, or "" for one that goes to a pair. Its errors are Refusals.
 	plan(x *Request) (Outcome, error)
 	// send makes the calls of one attempt, and says whose result it returns.
@@ -156,24 +153,7 @@ func (x *Request) End() {
 func (x *Request) WantsPair() bool { return x != nil && x.alone == "" }
 
 // NeedsPair reports whether decode alone cannot serve the request. x can be nil.
-func (x *Request) NeedsPair() bool { return x.WantsPair() && !DecodesAlone(x.Settings) }
-
-// DecodesAlone reports whether a model can do without its prefill servers.
-func DecodesAlone(settings *balancing.PrefillDecode) bool {
-	p := protocols[settings.Protocol]
-	return p == nil || p.decodesAlone()
-}
-
-// CanServe reports whether a model has the ready servers that a request needs.
-func CanServe(settings *balancing.PrefillDecode) bool {
-	hasPrefill := map[string]bool{}
-	for _, s := range settings.Servers {
-		hasPrefill[s.Group] = hasPrefill[s.Group] || s.Role == balancing.Prefill && !s.Draining
-	}
-	return slices.ContainsFunc(settings.Servers, func(s balancing.Server) bool {
-		return s.Role == balancing.Decode && !s.Draining && (hasPrefill[s.Group] || DecodesAlone(settings))
-	})
-}
+func (x *Request) NeedsPair() bool { return x.WantsPair() && !x.Settings.DecodesAlone() }
 
 // NoPair notes that an attempt has no prefill server. x can be nil.
 func (x *Request) NoPair() {

@@ -33,8 +33,6 @@ const (
 // Decode gets the first token and the count of cached tokens from prefill, so its answer needs no edit.
 type sgLang struct{}
 
-func (sgLang) decodesAlone() bool { return false }
-
 func (sgLang) plan(x *Request) (Outcome, error) {
 	o, p := &x.call.Operation, x.payload
 	switch prompts := o.Prompts(p); {

@@ -24,8 +24,6 @@ const askForHandOver = `{"do_remote_decode":true,"do_remote_prefill":false,"remo
 // vLLM asks prefill for one token. Its answer has a hand-over, which decode gets together with the request of the client.
 type vLLM struct{}
 
-func (vLLM) decodesAlone() bool { return true }
-
 func (vLLM) plan(x *Request) (Outcome, error) {
 	o, p := &x.call.Operation, x.payload
 	bestOf, _ := p.Int(payload.BestOf)

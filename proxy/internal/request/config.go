@@ -9,7 +9,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/internal/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -63,7 +62,7 @@ func (c *Config) Servers(cluster string) []routing.Server {
 // HasReadyServer reports whether a cluster can serve a request without a server that is terminating.
 func (c *Config) HasReadyServer(cluster string) bool {
 	if settings := c.Table.Clusters[cluster]; settings != nil && settings.Balancing.PrefillDecode != nil {
-		return pair.CanServe(settings.Balancing.PrefillDecode)
+		return settings.Balancing.PrefillDecode.CanServe()
 	}
 	return slices.ContainsFunc(c.Servers(cluster), func(s routing.Server) bool { return !s.Draining })
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -170,7 +169,7 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		}
 		c = newVersion(settings, "", servers, last, m)
 	}
-	c.endpoints, c.names = endpoints, naming.New(settings.Balancing.Names, c.isReadyWith)
+	c.endpoints, c.names = endpoints, naming.OfBackend(&settings.Balancing, c.routed())
 	if c.prefill != nil {
 		c.prefill.names = c.names
 	}
@@ -203,7 +202,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 		c.balancer = c.newBalancer()
 	}
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
-	dispensable := role == balancing.Prefill && pair.DecodesAlone(settings.Balancing.PrefillDecode)
+	dispensable := role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone()
 	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers), dispensable)
 	return c
 }

@@ -7,10 +7,8 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/resend"
 )
 
@@ -21,17 +19,6 @@ var ErrNoServerForName = fmt.Errorf("%w: those of the backend know their model b
 
 // Names is nil unless the servers differ in their names.
 func (c *Cluster) Names() *naming.Directory { return c.names }
-
-// isReadyWith reports whether some servers can answer a request without one that is terminating.
-func (c *Cluster) isReadyWith(subset *naming.Subset) bool {
-	roles := c.settings.Balancing.PrefillDecode
-	if roles == nil {
-		return slices.ContainsFunc(c.servers, func(s server) bool { return !s.Draining && subset.Has(s.Address) })
-	}
-	left := *roles
-	left.Servers = slices.DeleteFunc(slices.Clone(roles.Servers), func(s balancing.Server) bool { return !subset.Has(s.Address) })
-	return pair.CanServe(&left)
-}
 
 // serversFor returns the servers that can answer a request. One that is pinned has no choice.
 func (c *Cluster) serversFor(d *Delivery) *naming.Subset {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/load"
 	"github.com/gangway-serving/gangway/proxy/internal/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
@@ -67,9 +68,9 @@ type Estimate struct {
 	PassedOver bool
 }
 
-// Explain returns the estimates for a request that no cache helps, and records nothing. They are those of the healthiest
-// servers, and with pairs those of prefill. It returns nil unless UsesPrompts.
-func (c *Cluster) Explain() []Estimate {
+// Explain returns the estimates for a request with a name that no cache helps, and records nothing. They are those of the
+// healthiest servers, and with pairs those of prefill. It returns nil unless UsesPrompts.
+func (c *Cluster) Explain(name naming.Name) []Estimate {
 	b, isPrefixAware := cmp.Or(c.prefill, c).balancer.(*prefixAware)
 	if !isPrefixAware || !c.UsesPrompts() {
 		return nil
@@ -77,11 +78,12 @@ func (c *Cluster) Explain() []Estimate {
 	now := time.Now()
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	candidates := c.candidates(scope{}, nil, now)
+	subset := c.names.Servers(name)
+	candidates := c.candidates(scope{names: subset}, nil, now)
 	if c.prefill != nil {
 		c.prefill.mu.Lock()
 		defer c.prefill.mu.Unlock()
-		candidates = c.prefill.partnersOf(candidates, nil, nil, now)
+		candidates = c.prefill.partnersOf(candidates, subset, nil, now)
 	}
 	if len(candidates) == 0 {
 		return nil

@@ -3,6 +3,8 @@ package gateway
 import (
 	"cmp"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -138,6 +140,12 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		}
 		if len(b.Draining) > 0 {
 			line("Draining:", cli.Shorten(withRanks(&b.Backend, b.Draining), 8))
+		}
+		if len(b.Avoided) > 0 {
+			line("Avoided:", cli.Shorten(withRanks(&b.Backend, b.Avoided), 8)+" (of a revision without this name)")
+		}
+		for _, name := range slices.Sorted(maps.Keys(b.Substitutes)) {
+			line("Alias:", fmt.Sprintf("sent as %q to %s (of a revision with that name)", name, cli.Shorten(b.Substitutes[name], 8)))
 		}
 		if b.Balancer != "" {
 			line("Choice:", b.Choice+" ("+b.Balancer+")")

@@ -1,0 +1,61 @@
+package admin
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// During a rollout, the servers of a model can differ in their names. Package naming has the rules, for data planes and for this file.
+
+// name returns the model that a data plane reads from the request, on a route with these rules.
+func (r *request) name(rules reach.Rules) naming.Name {
+	hasBody := r.body() != nil
+	switch {
+	case rules.Alias != "" && (!hasBody || r.model == rules.Alias):
+		return naming.Name{Model: rules.Model, Alias: rules.Alias}
+	case hasBody:
+		return naming.Name{Model: r.model}
+	default:
+		return naming.Name{Model: r.URL.Query().Get("model")}
+	}
+}
+
+// chooseByName leaves a share the servers that can get a request for a name.
+func (g *gateway) chooseByName(share *adminapi.Share, name naming.Name) {
+	at := slices.IndexFunc(g.snapshot.Backends, func(b ir.Backend) bool { return b.Name == share.Name })
+	if at < 0 || g.snapshot.Backends[at].Balancing == nil {
+		return
+	}
+	settings := g.snapshot.Backends[at].Balancing
+	directory := naming.OfBackend(settings, share.Servers)
+	subset := directory.Servers(name)
+	for _, address := range addressesOf(&share.Backend) {
+		if !subset.Has(address) {
+			share.Avoided = append(share.Avoided, address)
+		} else if own, _ := directory.Substitute(address, name); own != "" {
+			if share.Substitutes == nil {
+				share.Substitutes = map[string][]string{}
+			}
+			share.Substitutes[own] = append(share.Substitutes[own], address)
+		}
+	}
+	if len(share.Avoided) == 0 {
+		return
+	}
+	if settings.PrefillDecode != nil {
+		setRoles(&share.Backend, subset.OfRoles(settings.PrefillDecode))
+	} else {
+		// All explanations share the lists of a backend.
+		isAvoided := func(address string) bool { return !subset.Has(address) }
+		share.Servers = slices.DeleteFunc(slices.Clone(share.Servers), isAvoided)
+		share.Draining = slices.DeleteFunc(slices.Clone(share.Draining), isAvoided)
+	}
+	share.Problems = missingServers(&share.Backend)
+	for i := range share.Problems {
+		share.Problems[i] += " for this name"
+	}
+}
