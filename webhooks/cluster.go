@@ -18,6 +18,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -49,11 +50,11 @@ func (c *clusterReader) state(ctx context.Context, in route.Input) validating.Cl
 		RequireGateway: c.requireGateway,
 		Volcano:        c.presence(ctx, crdPodGroups),
 	}
-	if in.Ref == nil || in.Ref.Name == "" {
+	if in.Ref == nil {
 		return s
 	}
 	s.GatewayAPI = c.presence(ctx, crdGateways)
-	if s.GatewayAPI != validating.Present {
+	if s.GatewayAPI != validating.Present || !objectkey.CanExist(client.ObjectKey{Namespace: in.Ref.Namespace, Name: in.Ref.Name}) {
 		return s
 	}
 	claims, err := c.claims(ctx, in)
@@ -128,16 +129,11 @@ func gatewayFrom(ctx context.Context, from client.Reader, ref *route.Ref) (*gate
 	switch {
 	case err == nil:
 		return gateway, nil
-	case apierrors.IsNotFound(err), isInvalidName(err):
+	case apierrors.IsNotFound(err):
 		return nil, nil
 	default:
 		return nil, fmt.Errorf("get Gateway %s/%s: %w", ref.Namespace, ref.Name, err)
 	}
-}
-
-// isInvalidName returns true if the API server rejects the name. No object with such a name exists.
-func isInvalidName(err error) bool {
-	return apierrors.IsInvalid(err) || apierrors.IsBadRequest(err)
 }
 
 func namespaceLabelsFrom(ctx context.Context, from client.Reader, name string) (map[string]string, error) {
@@ -156,6 +152,9 @@ var errNotFound = errors.New("the ModelServing does not exist")
 // the cache first, then from the API server. If both do not have the ModelServing, it returns errNotFound.
 // The result must not be changed.
 func (c *clusterReader) modelServing(ctx context.Context, key client.ObjectKey, uid types.UID) (*workloadv1alpha1.ModelServing, error) {
+	if !objectkey.CanExist(key) {
+		return nil, errNotFound
+	}
 	for _, from := range []struct {
 		reader client.Reader
 		final  bool
@@ -167,7 +166,7 @@ func (c *clusterReader) modelServing(ctx context.Context, key client.ObjectKey, 
 			return ms, nil
 		case !from.final:
 			continue
-		case err == nil, apierrors.IsNotFound(err), isInvalidName(err):
+		case err == nil, apierrors.IsNotFound(err):
 			return nil, errNotFound
 		case meta.IsNoMatchError(err):
 			return nil, errNotFound

@@ -103,6 +103,23 @@ func TestGatewayRefIsValidated(t *testing.T) {
 	}
 }
 
+func TestGatewayThatCannotExistIsNotCalledUnread(t *testing.T) {
+	cluster := sharedCluster(t)
+	c, warnings := cluster.recordingClient(t, "")
+	ns := cluster.Namespace(t, nil)
+	for _, tc := range []struct{ namespace, name, invalid string }{
+		{"", "infra/llm", "name"}, {"", "..", "name"}, {"", "", "name"}, {"infra/llm", "llm", "namespace"},
+	} {
+		ms, v := routed(ns, tc.namespace, "http", "llm.example.com"), qwen()
+		ms.Spec.GatewayRef.Name, v.Namespace = tc.name, ns
+		v.Spec.GatewayRef = &aiinfrav1alpha1.GatewayReference{Name: tc.name, Namespace: tc.namespace, SectionName: "http", Host: "llm.example.com"}
+		for _, model := range []client.Object{ms, v} {
+			// It fails if the warning that the Gateway could not be read stays.
+			expectInvalid(t, warnings.dryRunInTime(t, c, model), "spec.gatewayRef."+tc.invalid)
+		}
+	}
+}
+
 func TestGatewayRefIsValidatedWhileCacheIsStale(t *testing.T) {
 	cluster := sharedCluster(t)
 	c, warnings := cluster.recordingClient(t, "")

@@ -80,6 +80,7 @@ func TestKeysThatGuardTooMuchOrTooLittleGetAWarningInAnyOrder(t *testing.T) {
 		"a solver for all listeners":         {objects: []string{gateway, keys, issuer("acme", "{name: llm}")}, want: refused},
 		"a solver for the Gateway that asks": {objects: []string{asking, keys, issuer("acme", "")}, want: refused},
 		"a ClusterIssuer":                    {objects: []string{gateway, keys, shared("NAMESPACE", "{name: llm, namespace: NAMESPACE}")}, want: refused},
+		"keys with a misspelt target too":    {objects: []string{asking, keysFor("keys", "Gateway, name: ai/llm}, {group: gateway.networking.k8s.io, kind: Gateway, name: llm")}, want: refused},
 		"an issuer that is yet to come":      {objects: []string{asking, keys}, want: refused},
 		"an issuer without challenges":       {objects: []string{asking, keys, private}},
 		"a solver on another Gateway":        {objects: []string{gateway, keys, issuer("acme", "{name: web}")}},

@@ -8,7 +8,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/util/validation"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -16,6 +15,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -90,10 +90,11 @@ func (r targetReader) modelOf(ctx context.Context, name string, isService bool) 
 
 // get returns nil if the object or its kind does not exist.
 func (r targetReader) get(ctx context.Context, name string, into client.Object) (metav1.Object, error) {
-	if len(validation.IsDNS1123Subdomain(name)) > 0 {
-		return nil, nil // No target has a name such as "ai/llm", and the client would refuse to ask for it.
+	key := client.ObjectKey{Namespace: r.namespace, Name: name}
+	if !objectkey.CanExist(key) {
+		return nil, nil
 	}
-	switch err := r.from.Get(ctx, client.ObjectKey{Namespace: r.namespace, Name: name}, into); {
+	switch err := r.from.Get(ctx, key, into); {
 	case autoscalers.IsAbsent(err):
 		return nil, nil
 	case err != nil:

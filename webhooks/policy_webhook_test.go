@@ -68,7 +68,7 @@ func TestAPolicyWithoutEffectIsAcceptedWithAWarning(t *testing.T) {
 		"a route that is yet to come":   {[]string{limit("a", "HTTPRoute, name: chat")}, ""},
 		"a missing route":               {[]string{plugin("a", "HTTPRoute, name: caht")}, `HTTPRoute "caht" does not exist`},
 		"a missing model":               {[]string{balancing("a", model+"s")}, `ModelServing "chats" does not exist`},
-		"a name with a namespace":       {[]string{limit("a", "Gateway, name: ai/llm")}, `"ai/llm" does not exist in this namespace`},
+		"a name with a namespace":       {[]string{limit("a", "Gateway, name: ai/llm")}, `"ai/llm" is no name of a Gateway: use the name alone`},
 		"a missing listener":            {[]string{gateway, limit("a", llm+", sectionName: web")}, `no HTTP or HTTPS listener "web"`},
 		"a missing rule":                {[]string{grpc, limit("a", "GRPCRoute, name: grpc, sectionName: one")}, `no rule "one"`},
 		"the only autoscaler":           {[]string{scaler("a", scaled)}, ""},

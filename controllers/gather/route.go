@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/kube/claimants"
+	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -97,6 +98,9 @@ func (g *Routes) liveIf(wanted bool) client.Reader {
 // is none.
 func observed[T client.Object](ctx context.Context, cache, live client.Reader, key client.ObjectKey, into T) (T, error) {
 	var none T
+	if !objectkey.CanExist(key) {
+		return none, nil
+	}
 	err := cache.Get(ctx, key, into)
 	if apierrors.IsNotFound(err) && live != nil {
 		err = live.Get(ctx, key, into)

@@ -2,6 +2,8 @@
 package nearest
 
 import (
+	"strings"
+
 	"github.com/agext/levenshtein"
 )
 
@@ -12,12 +14,12 @@ const (
 	maxCandidates = 1000
 )
 
-// Name returns the candidate that is most similar to name. ok is false if more than half of the longer name differs.
+// Name returns the candidate that is most similar to name, whatever their case. ok is false if more than half of the longer name differs.
 func Name(name string, candidates []string) (candidate string, ok bool) {
 	name = clip(name)
 	best, bestDistance := "", -1
 	for _, c := range candidates[:min(len(candidates), maxCandidates)] {
-		d := levenshtein.Distance(name, clip(c), nil)
+		d := levenshtein.Distance(strings.ToLower(name), strings.ToLower(clip(c)), nil)
 		if bestDistance < 0 || d < bestDistance {
 			best, bestDistance = c, d
 		}

@@ -14,6 +14,7 @@ func TestNearest(t *testing.T) {
 		{"a letter is missing", "prefil", "prefill", true},
 		{"letters are swapped", "decdoe", "decode", true},
 		{"of another case", "Router", "router", true},
+		{"all in upper case", "DECODE", "decode", true},
 		{"nothing like it", "x", "decode", false},
 		{"empty", "", "decode", false},
 		{"very long", strings.Repeat("prefill", 1000), "prefill", false},

@@ -1,6 +1,7 @@
 package validating
 
 import (
+	"fmt"
 	"net"
 	"net/netip"
 	"slices"
@@ -62,7 +63,7 @@ func validateRef(ref refFields, path *field.Path) field.ErrorList {
 	case ref.name == "":
 		errs = append(errs, ruleRefName.required(path.Child("name"), "use a name that kubectl get gateways -A shows"))
 	case len(validation.IsDNS1123Subdomain(ref.name)) > 0:
-		errs = append(errs, ruleRefName.invalid(path.Child("name"), ref.name, "use lower case, digits, '-' and '.'"))
+		errs = append(errs, ruleRefName.invalid(path.Child("name"), ref.name, "%s", gatewayNameFix(ref.name)))
 	}
 	if ref.namespace != "" && len(validation.IsDNS1123Label(ref.namespace)) > 0 {
 		errs = append(errs, ruleRefName.invalid(path.Child("namespace"), ref.namespace, "use lower case, digits and '-', or remove it for the namespace of the object"))
@@ -80,6 +81,19 @@ func validateRef(ref refFields, path *field.Path) field.ErrorList {
 		errs = append(errs, ruleRefHost.invalid(path.Child("host"), ref.host, "%s", fix))
 	}
 	return errs
+}
+
+// gatewayNameFix returns how to correct a name that no Gateway can have. kubectl gangway prints Gateways as NAMESPACE/NAME.
+func gatewayNameFix(written string) string {
+	namespace, name, hasSlash := strings.Cut(written, "/")
+	switch {
+	case !hasSlash:
+		return "use lower case, digits, '-' and '.'"
+	case len(validation.IsDNS1123Label(namespace)) == 0 && isObjectName(name):
+		return fmt.Sprintf("set name to %q, and the field namespace to %q", clip(name), namespace)
+	default:
+		return "use the Gateway's name alone, and put its namespace into the field namespace"
+	}
 }
 
 // validateRouteOptions validates the optional fields that the gatewayRefs of both kinds have in common.

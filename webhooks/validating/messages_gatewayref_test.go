@@ -50,6 +50,8 @@ func gatewayMessages() []messageCase {
 			w := valid("sample").GatewayRef("My Gateway", "HTTP", "llm.example.com")
 			return inNamespace(w, "a.b")
 		}(), behind(nil)),
+		createdIn("a Gateway's name with its namespace", valid("sample").GatewayRef("infra/llm", "http", "llm.example.com").Obj(), behind(nil)),
+		createdIn("a Gateway's name with two slashes", valid("sample").GatewayRef("infra/llm/http", "http", "llm.example.com").Obj(), behind(nil)),
 	}
 	for _, host := range []string{
 		"https://llm.example.com:8443/v1", "llm.example.com:80", "llm.example.com/v1", "LLM.Example.com", "llm.example.com.",

@@ -135,6 +135,9 @@ func modelServingMessages() []messageCase {
 				{Name: "demo-pod-tweaks", Config: &apiextensionsv1.JSON{Raw: []byte(`{"runtimeClassName": "A B", "annotations": {"a b": ""}, "env": [{}], "labels": {}}`)}},
 			}
 		})),
+		created("plugins in the wrong case", with(func(w *ModelServingWrapper) {
+			w.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: "vLLM"}, {Name: "SGLANG"}}
+		})),
 		created("settings that the rollout does not use", with(func(w *ModelServingWrapper) {
 			w.Rollout(workloadv1alpha1.ServingGroupRollingUpdate)
 			w.Spec.RolloutStrategy.ProgressDeadlineSeconds = ptr.To[int32](600)

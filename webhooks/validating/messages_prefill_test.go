@@ -1,6 +1,8 @@
 package validating_test
 
 import (
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -52,6 +54,48 @@ func prefillMessages() []messageCase {
 		createdIn("SGLang with swapped modes and a variable as its bootstrap port",
 			disaggregated(ofSGLang, "--disaggregation-mode decode --disaggregation-bootstrap-port=$(PORT)", "--disaggregation-mode=prefill"), own),
 		prefillDecodeIsAdded("prefillDecode for running Pods", disaggregated(ofVLLM, connector, connector)),
+		engineCase("roles for prefill and decode without prefillDecode", "vllm", vllmRoles("prefill", "", "decode", ""), refWith("")),
+		engineCase("the same with other names, and decode as the first role", "vllm", vllmRoles("decoder", "", "prefiller", ""), refWith("")),
+		createdIn("the same behind another Gateway", engineModel("vllm", vllmRoles("prefill", "", "decode", ""), refWith("")), controlledBy(otherController)),
+	}
+}
+
+// vllmRoles returns the YAML of roles. It gets the name of each, and a further argument or "".
+func vllmRoles(namesAndArguments ...string) string {
+	var roles []string
+	for role := range slices.Chunk(namesAndArguments, 2) {
+		roles = append(roles, fmt.Sprintf(`{name: %s, entryTemplate: {spec: {containers: [{name: vllm, image: "vllm/vllm-openai:v0.36.0", args: [Org/m, %s]}]}}}`, role[0], role[1]))
+	}
+	return strings.Join(roles, ", ")
+}
+
+func refWith(members string) string {
+	return "gatewayRef: {name: llm, sectionName: http, host: llm.example.com, " + members + "}"
+}
+
+func TestRolesThatMayGetRequestsAreNotCalledIdle(t *testing.T) {
+	const router = `{name: front, entryTemplate: {spec: {containers: [{name: router, image: "vllm/vllm-router:1"}]}}}`
+	both := vllmRoles("prefill", "", "decode", "")
+	unrouted := engineModel("vllm", both, "")
+	unrouted.Spec.GatewayRef = nil
+	sglang := strings.NewReplacer("vllm/vllm-openai:v0.36.0", "lmsysorg/sglang:v1.0.1", "name: vllm", "name: sglang")
+	for _, c := range []messageCase{
+		engineCase("prefillDecode", "vllm", both, refWith("prefillDecode: {protocol: vLLM}")),
+		created("no gatewayRef", unrouted),
+		engineCase("a router as the first role", "vllm", router+", "+both, refWith("")),
+		engineCase("a router that the gatewayRef names", "vllm", both+", "+router, refWith("role: front")),
+		engineCase("decode alone by choice", "vllm", both, refWith("role: decode")),
+		engineCase("no replicas of decode", "vllm", strings.Replace(both, "name: decode,", "name: decode, replicas: 0,", 1), refWith("")),
+		engineCase("a connector", "vllm", vllmRoles("prefill", "", "decode", `"`+connector+`"`), refWith("")),
+		engineCase("a file with flags", "vllm", vllmRoles("prefill", "--config=prefill.yaml", "decode", ""), refWith("")),
+		engineCase("a wrapper", "vllm", strings.ReplaceAll(both, "args:", "command: [/start.sh], args:"), refWith("")),
+		engineCase("the modes of SGLang", "sglang",
+			sglang.Replace(vllmRoles("prefill", "--disaggregation-mode=prefill", "decode", "--disaggregation-mode=decode")), refWith("")),
+		engineCase("one role for both", "vllm", vllmRoles("prefill-decode", ""), refWith("")),
+	} {
+		if _, warnings := c.validate(); slices.ContainsFunc(warnings, func(w validating.Warning) bool { return w.Rule == "prefill-idle-role" }) {
+			t.Errorf("%s: %v", c.name, warnings)
+		}
 	}
 }
 

@@ -2,13 +2,16 @@ package validating
 
 import (
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/nearest"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
 )
 
@@ -42,7 +45,7 @@ func pluginWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warni
 	for i, p := range ms.Spec.Plugins {
 		at := path.Index(i)
 		if !plugins.IsKnown(p) {
-			warnings = append(warnings, warnPlugins.warn(at, "remove it and put the changes of %q into the templates, or use type BuiltIn with one of %s", clip(p.Name), quotedList(plugins.Names())))
+			warnings = append(warnings, warnPlugins.warn(at, "%s", choosePlugin(p.Name)))
 			continue
 		}
 		for j, role := range ptr.Deref(p.Scope, workloadv1alpha1.PluginScope{}).Roles {
@@ -55,6 +58,16 @@ func pluginWarnings(ms *workloadv1alpha1.ModelServing, path *field.Path) []Warni
 		}
 	}
 	return warnings
+}
+
+// choosePlugin returns what to do about a plugin with an unknown name or type.
+func choosePlugin(name string) string {
+	ways := fmt.Sprintf("remove it and put the changes of %q into the templates, or use type BuiltIn with one of %s", clip(name), quotedList(plugins.Names()))
+	// Typos seldom change the first letter, and whoever writes "gang" does not mean "sglang".
+	if best, ok := nearest.Name(name, plugins.Names()); ok && best != name && strings.HasPrefix(strings.ToLower(name), best[:1]) {
+		return fmt.Sprintf("did you mean %q? If not, %s", best, ways)
+	}
+	return ways
 }
 
 func unknownSettings(p workloadv1alpha1.PluginSpec) []string {

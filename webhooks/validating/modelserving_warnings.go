@@ -66,6 +66,7 @@ func modelServingWarnings(written *workloadv1alpha1.ModelServing, s ClusterState
 	warnings = append(warnings, evictionWarnings(ms)...)
 	warnings = append(warnings, pluginWarnings(written, spec.Child("plugins"))...)
 	warnings = append(warnings, engineWarnings(written)...)
+	warnings = append(warnings, idleRoleWarnings(ms, written, s)...)
 	warnings = append(warnings, serverWarnings(modelServingServers(written)...)...)
 	warnings = append(warnings, rolloutWarnings(ms, spec)...)
 	for i := range ms.Spec.Template.Roles {

@@ -2,6 +2,7 @@ package validating
 
 import (
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -84,6 +85,9 @@ func Policy(policy metav1.Object, s PolicyState) []Warning {
 }
 
 func missingTargetWarnings(ref policies.Target, target PolicyTarget, path *field.Path) []Warning {
+	if target == (PolicyTarget{}) && strings.Contains(ref.Name, "/") {
+		return []Warning{warnPolicyTarget.warn(path, "%q is no name of a %s: use the name alone, and create this object in the namespace of its target", clip(ref.Name), ref.Kind)}
+	}
 	if target == (PolicyTarget{}) {
 		return []Warning{warnPolicyTarget.warn(path, "%s %q does not exist in this namespace: %s", ref.Kind, clip(ref.Name), warnPolicyTarget.Fix)}
 	}

@@ -137,7 +137,7 @@ func (e entry) faultsAfter(mended *world, before complaints, stays bool) (faults
 func TestTheBasesAreSound(t *testing.T) {
 	for _, base := range [][]string{
 		{modelServing},
-		{modelServing, twoRoles},
+		{modelServing, twoRoles, `ref.role: decode`},
 		{modelServing, plugin},
 		{modelServing, twoRoles, plugin, prefillDecode},
 		{modelServing, weights},

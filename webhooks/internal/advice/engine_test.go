@@ -19,7 +19,7 @@ const (
 
 var engineEntries = []entry{
 	{
-		rule: "engine-plugins", given: given(modelServing, twoRoles, `container2: `+sglangContainer+`, spec.plugins: [{name: vllm}, {name: sglang}]`), harm: doesNotRun, because: "starts no engine",
+		rule: "engine-plugins", given: given(modelServing, twoRoles, `ref.role: decode, container2: `+sglangContainer+`, spec.plugins: [{name: vllm}, {name: sglang}]`), harm: doesNotRun, because: "starts no engine",
 		advice: ways{`give each its own scope.roles`: `spec.plugins.0.scope.roles: [prefill], spec.plugins.1.scope.roles: [decode]`},
 	},
 	{

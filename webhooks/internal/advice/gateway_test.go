@@ -23,6 +23,10 @@ var gatewayEntries = []entry{
 		advice: ways{`use lower case`: `ref.name: llm`},
 	},
 	{
+		rule: "gateway-name", given: given(vllmService, `gateway.metadata.namespace: infra, ref.name: infra/llm`), harm: requestFails(), because: "GatewayNotFound",
+		advice: ways{`set name to "llm", and the field namespace to "infra"`: `ref.name: llm, ref.namespace: infra`},
+	},
+	{
 		rule: "gateway-section", given: given(vllmService, `ref.sectionName: null`), harm: requestFails(), because: "must set sectionName",
 		advice: ways{`use the name of a listener`: `ref.sectionName: http`},
 	},
@@ -31,8 +35,8 @@ var gatewayEntries = []entry{
 		advice: ways{`use "llm.example.com"`: `ref.host: llm.example.com`},
 	},
 	{
-		rule: "gateway-role", given: given(modelServing, twoRoles, `ref.role: decod`), harm: requestFails(), because: "is not a role",
-		advice: ways{`remove it for "prefill"`: `ref.role: null`, `did you mean "decode"?`: `ref.role: decode`},
+		rule: "gateway-role", given: given(modelServing, twoRoles, `role.name: server, ref.role: decod`), harm: requestFails(), because: "is not a role",
+		advice: ways{`remove it for "server"`: `ref.role: null`, `did you mean "decode"?`: `ref.role: decode`},
 	},
 	{
 		rule: "gateway-port", given: given(modelServing, `ref.port: 9000`), harm: requestFails(), because: "9000",

@@ -265,6 +265,28 @@ func handoverFails(w *world) error {
 	return requestFails()(w)
 }
 
+// engineIdles is the harm that the Gateway calls the engines of one role, and nobody those of another. A router may call any.
+func engineIdles(w *world) error {
+	if w.value("ref.prefillDecode") != nil {
+		return handoverFails(w)
+	}
+	d := w.deploy("model")
+	var idle error
+	for _, pod := range d.pods {
+		engine, err := w.start(pod)
+		isCalled := labels.SelectorFromSet(d.route.Service.Spec.Selector).Matches(labels.Set(pod.Labels))
+		switch {
+		case err != nil:
+			return err
+		case isCalled && engine == nil:
+			return nil
+		case !isCalled && engine != nil:
+			idle = fmt.Errorf("no request reaches role %s", pod.Labels[names.LabelRole])
+		}
+	}
+	return idle
+}
+
 func cannotHandOver(engine *process, server balancing.Server, pair *balancing.PrefillDecode) error {
 	if engine == nil || !strings.EqualFold(engine.program, pair.Protocol) {
 		return errors.New("the engine does not speak the protocol " + pair.Protocol)

@@ -47,7 +47,7 @@ var modelServingEntries = []entry{
 	},
 	{
 		rule: "role-unique", given: given(modelServing, twoRoles, `role2.name: prefill`), harm: doesNotRun, because: "prefill",
-		advice: ways{`rename it`: `role2.name: decode`, `remove it and increase the replicas of spec.template.roles[0]`: `role2: null, role.replicas: 4`},
+		advice: ways{`rename it`: `role2.name: second`, `remove it and increase the replicas of spec.template.roles[0]`: `role2: null, role.replicas: 4`},
 	},
 	{
 		rule: "negative", given: given(modelServing, `spec.replicas: -1`), harm: doesNotRun, because: "0 Pods",
@@ -91,6 +91,10 @@ var modelServingEntries = []entry{
 			`remove it and put the changes of "tweaks" into the templates`: `spec.plugins: null, container.env: [{name: LEVEL, value: "1"}]`,
 			`"demo-pod-tweaks"`: `spec.plugins.0.name: demo-pod-tweaks`,
 		},
+	},
+	{
+		rule: "plugins", given: given(modelServing, `spec.plugins: [{name: DEMO-POD-TWEAKS, config: {env: [{name: LEVEL, value: "1"}]}}]`), harm: lacksVariable("LEVEL", "1"), because: "LEVEL",
+		advice: ways{`did you mean "demo-pod-tweaks"?`: `spec.plugins.0.name: demo-pod-tweaks`},
 	},
 
 	{

@@ -6,6 +6,7 @@ const (
 	// connectors follows twoRoles, in place of the plugin.
 	connectors = `container.args.+: ` + producer + `, container2.args.+: ` + consumer
 	sglangPair = `ref.prefillDecode: {protocol: SGLang}`
+	routerRole = `{name: router, entryTemplate: {spec: {containers: [{name: router, image: "registry.example/router:1", ports: [{containerPort: 8000}]}]}}}`
 )
 
 var prefillEntries = []entry{
@@ -45,6 +46,26 @@ var prefillEntries = []entry{
 	{
 		rule: "prefill-gateway", given: given(modelServing, twoRoles, plugin, prefillDecode, otherGateway), harm: handoverFails, because: "does not call prefill",
 		advice: ways{`use Gangway's own Gateway`: ownGateway},
+	},
+	{
+		rule: "prefill-idle-role", given: given(modelServing, twoRoles, plugin), harm: engineIdles, because: "role decode",
+		advice: ways{
+			`set prefillDecode: {protocol: vLLM}; or`: prefillDecode,
+			`remove role "decode"`:                    `role2: null`,
+		},
+	},
+	{
+		rule: "prefill-idle-role", given: given(modelServing, twoRoles, sglang, `role2.name: decoder, ref.role: prefill`), harm: engineIdles, because: "role decoder",
+		advice: ways{
+			`set prefillDecode: {protocol: SGLang, decodeRole: decoder} in place of gatewayRef.role`: `ref.prefillDecode: {protocol: SGLang, decodeRole: decoder}, ref.role: null`,
+		},
+	},
+	{
+		rule: "prefill-idle-role", given: given(modelServing, twoRoles), harm: engineIdles, because: "role decode",
+		advice: ways{
+			`set prefillDecode: {protocol: vLLM} and add the plugin vllm`: prefillDecode + `, ` + plugin,
+			`name the role of a router in gatewayRef.role`:                `roles.+: ` + routerRole + `, ref.role: router`,
+		},
 	},
 	{
 		rule: "engine-protocol", given: given(modelServing, twoRoles, plugin, sglangPair), harm: handoverFails, because: "protocol SGLang",

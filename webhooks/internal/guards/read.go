@@ -20,6 +20,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/kube/objectkey"
 	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
 )
 
@@ -55,6 +56,9 @@ func (r Reader) Gateways(ctx context.Context, applied metav1.Object) ([]*gateway
 	}
 	var gateways []*gatewayv1.Gateway
 	for name := range names {
+		if !objectkey.CanExist(name) {
+			continue
+		}
 		g := &gatewayv1.Gateway{}
 		switch err := r.Live.Get(ctx, name, g); {
 		case err == nil:

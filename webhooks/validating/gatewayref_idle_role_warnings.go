@@ -1,0 +1,86 @@
+package validating
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+)
+
+var warnIdleRole = newRule(Rule{
+	ID: "prefill-idle-role", Effect: Warns, Field: "spec.gatewayRef.prefillDecode",
+	Requirement: "without prefillDecode, only one of the roles for prefill and decode gets requests",
+	Example:     "the roles prefill and decode, and a gatewayRef with neither prefillDecode nor role",
+	Fix:         "set prefillDecode, name the role of a router in gatewayRef.role, or remove the idle role",
+})
+
+// idleRoleWarnings warns of roles for prefill and decode that nothing connects. ms is the written model as the plugins complete it.
+func idleRoleWarnings(ms, written *workloadv1alpha1.ModelServing, s ClusterState) []Warning {
+	ref, prefill, decode := ms.Spec.GatewayRef, roleNamedFor(ms, string(engine.Prefill)), roleNamedFor(ms, string(engine.Decode))
+	if ref == nil || ref.PrefillDecode != nil || prefill == nil || decode == nil || prefill == decode || roleNamedFor(ms, "router") != nil {
+		return nil
+	}
+	var idle *workloadv1alpha1.Role
+	switch front := engine.RequestRole(ms); {
+	case front == prefill.Name:
+		idle = decode
+	case front == decode.Name && ref.Role == "":
+		idle = prefill
+	default:
+		return nil // Another role gets the requests and may pass them on, or the user has chosen decode alone.
+	}
+	model := engine.ModelOf(ms)
+	if ptr.Deref(idle.Replicas, 1) == 0 || !servesAlone(model, prefill) || !servesAlone(model, decode) {
+		return nil
+	}
+	ways := fmt.Sprintf("name the role of a router in gatewayRef.role, or remove role %q", clip(idle.Name))
+	if !s.hasForeignDataPlane() {
+		ways = howToConnect(written, model.Entry(decode).Engine, prefill.Name, decode.Name) + "; or " + ways
+	}
+	return []Warning{warnIdleRole.warn(prefillDecodePath, "all go to %q, and the Pods of %q idle: %s", clip(engine.RequestRole(ms)), clip(idle.Name), ways)}
+}
+
+// roleNamedFor returns the role with a name, or else the first one whose name contains it, such as "decoder". It can be nil.
+func roleNamedFor(ms *workloadv1alpha1.ModelServing, task string) *workloadv1alpha1.Role {
+	if role, _ := findRole(ms, task); role != nil {
+		return role
+	}
+	roles := ms.Spec.Template.Roles
+	if i := slices.IndexFunc(roles, func(r workloadv1alpha1.Role) bool { return strings.Contains(r.Name, task) }); i >= 0 {
+		return &roles[i]
+	}
+	return nil
+}
+
+// servesAlone reports whether a role is known to run an engine that could hand requests over, and is not told to.
+func servesAlone(model engine.Model, role *workloadv1alpha1.Role) bool {
+	server := model.Entry(role)
+	if server.Engine == nil || server.Engine.Protocol == "" || !server.ShowsAllFlags() {
+		return false
+	}
+	return !mayHandOver(role, server.Engine.Protocol, engine.Prefill) && !mayHandOver(role, server.Engine.Protocol, engine.Decode)
+}
+
+// howToConnect returns all edits after which the Gateway calls both roles.
+func howToConnect(written *workloadv1alpha1.ModelServing, e *engine.Engine, prefill, decode string) string {
+	settings := "protocol: " + string(e.Protocol)
+	if prefill != string(engine.Prefill) {
+		settings += ", prefillRole: " + clip(prefill)
+	}
+	if decode != string(engine.Decode) {
+		settings += ", decodeRole: " + clip(decode)
+	}
+	edits := "set prefillDecode: {" + settings + "}"
+	if written.Spec.GatewayRef.Role != "" {
+		edits += " in place of gatewayRef.role"
+	}
+	if source := engineplugin.SourceOf(written); source == nil || source.PluginOf(decode) == "" {
+		edits += " and add the plugin " + e.Name
+	}
+	return edits
+}
