@@ -47,7 +47,7 @@ func TestModelServing(t *testing.T) {
 				f.AddEvent(f.Pod("ms-2-a-0-0").Obj(), "Pod", "spec.containers{server}", "Unhealthy", "Readiness probe failed: HTTP probe failed with statuscode: 503")
 			},
 			want: `
-				ModelServing "ms" is not Ready: 1 of 3 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-2" to become available; 1 of 3 ServingGroups have revision ms-HASH
 				ServingGroup ms-2: not available
 				  why: Pod "ms-2-a-0-0": its containers are not Ready yet (for 40s): Readiness probe failed: HTTP probe failed with statuscode: 503
 				  next: waits for the Pods to become Ready: large models take long to load
@@ -170,7 +170,7 @@ func TestModelServing(t *testing.T) {
 			want: `
 				ModelServing "ms" is Ready: spec.replicas is 0 and no Pods are left
 				ModelServing ms: rollout frozen at zero
-				  why: 0 of 0 ServingGroups have revision ms-HASH; the rollout continues when there are ServingGroups
+				  why: the rollout continues when there are ServingGroups; 0 of 0 ServingGroups have revision ms-HASH
 				  advice: scale up, or change the template again to end this rollout
 			`,
 		},
@@ -182,7 +182,7 @@ func TestModelServing(t *testing.T) {
 				f.Reconcile()
 			},
 			want: `
-				ModelServing "ms" is not Ready: 1 of 1 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-0" to become available; 1 of 1 ServingGroups have revision ms-HASH
 				ServingGroup ms-0: not available
 				  why: Pod "ms-0-a-0-0": its role replica is being updated in place
 				  next: | updates 1 Pod, because only images have changed (updateMethod InPlace)
@@ -200,7 +200,7 @@ func TestModelServing(t *testing.T) {
 				f.Reconcile()
 			},
 			want: `
-				ModelServing "ms" is not Ready: 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
 				ServingGroup ms-0: serving, but not available, earlier revision
 				  why: Pod "ms-0-b-1-0": it is not scheduled yet (for 0s)
 				  next: | updates 1 PodGroup, because there is a difference to the spec, or a change by another client
@@ -268,7 +268,7 @@ func TestModelServing(t *testing.T) {
 			ms:     model(3, 1).Partition("2"),
 			change: func(f *fixture.Fixture) { f.SetImage("registry.example/llm:2") },
 			want: `
-				ModelServing "ms" is not Ready: 0 of 3 ServingGroups have revision ms-HASH
+				ModelServing "ms" is not Ready: the rollout waits for ServingGroup "ms-2" to become available; 0 of 3 ServingGroups have revision ms-HASH
 				ServingGroup ms-0, ms-1: earlier revision
 				  why: it has revision ms-HASH, and that of the spec is ms-HASH
 				  next: waits for a lower partition | replaces the ServingGroup
@@ -281,7 +281,7 @@ func TestModelServing(t *testing.T) {
 			ms:     model(1, 3).Rollout(workloadv1alpha1.RoleRollingUpdate),
 			change: func(f *fixture.Fixture) { f.SetImage("registry.example/llm:2") },
 			want: `
-				ModelServing "ms" is not Ready: 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
+				ModelServing "ms" is not Ready: the rollout is not finished; 0 of 1 ServingGroups have revision ms-HASH; 1 of 1 ServingGroups serve
 				ServingGroup ms-0: earlier revision
 				  why: it has revision ms-HASH, and that of the spec is ms-HASH
 				  next: | deletes 1 Pod, because the template has changed

@@ -19,12 +19,9 @@ import (
 func (r *report) setConditions() {
 	r.st.Conditions = slices.Clone(r.old.Conditions)
 	found := r.diagnose(r.Groups)
-	update := r.updateInProgress()
+	update := r.updateInProgress(found)
 	// During a rollout the transient problems are those of the rollout itself.
 	if found != nil && found.transient && r.rollout.rolling {
-		if found.reason == workloadv1alpha1.ReasonWeightsPending {
-			update.Message += "; " + found.message // It can take hours.
-		}
 		found = nil
 	}
 	r.set(update)
@@ -80,7 +77,8 @@ func condition(conditionType string, status bool, reason, message string) metav1
 	return c
 }
 
-func (r *report) updateInProgress() metav1.Condition {
+// updateInProgress gets the first problem of the groups, or nil.
+func (r *report) updateInProgress(found *problem) metav1.Condition {
 	const t = workloadv1alpha1.ConditionUpdateInProgress
 	if !r.rollout.updating {
 		if outdated := r.outdatedGroups(); outdated > 0 {
@@ -89,23 +87,47 @@ func (r *report) updateInProgress() metav1.Condition {
 		}
 		return condition(t, false, workloadv1alpha1.ReasonUpToDate, fmt.Sprintf("no ServingGroup waits for revision %s", r.st.UpdateRevision))
 	}
-	reason, note := workloadv1alpha1.ReasonRollingUpdate, ""
+	// The count comes last, because "1 of 1" reads as success, also if that group never starts.
+	reason, obstacle := r.obstacle(found)
+	return condition(t, true, reason, fmt.Sprintf("%s; %d of %d ServingGroups have revision %s",
+		obstacle, r.st.UpdatedReplicas, r.Replicas, r.st.UpdateRevision))
+}
+
+// obstacle says why a rollout has not ended.
+func (r *report) obstacle(found *problem) (reason, message string) {
 	switch refusal := r.scheduler().Refusal(); {
 	case r.Paused:
-		reason, note = workloadv1alpha1.ReasonRolloutPaused, "; the rollout is paused"
+		return workloadv1alpha1.ReasonRolloutPaused, "the rollout is paused"
 	case r.download != nil:
-		reason, note = r.download.reason, "; the rollout waits for the weights"
+		return r.download.reason, "the rollout waits for the weights"
 	case r.rollout.waitsFor != "":
-		reason, note = workloadv1alpha1.ReasonScaledToZero, "; the rollout continues when there are "+r.rollout.waitsFor
+		return workloadv1alpha1.ReasonScaledToZero, "the rollout continues when there are " + r.rollout.waitsFor
 	case refusal != nil:
-		reason, note = refusal.Reason, "; the rollout waits: "+refusal.Message
+		return refusal.Reason, "the rollout waits: " + refusal.Message
 	case r.rollout.stalled:
-		reason, note = workloadv1alpha1.ReasonRolloutStalled, fmt.Sprintf("; no progress for %s", r.ProgressDeadline)
-	case len(r.st.OpenRequests) > 0:
-		note = fmt.Sprintf("; Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
+		message = fmt.Sprintf("the rollout has made no progress for %s", r.ProgressDeadline)
+		if found != nil {
+			message += ": " + found.message
+		}
+		return workloadv1alpha1.ReasonRolloutStalled, message
+	default:
+		return workloadv1alpha1.ReasonRollingUpdate, r.awaited(found)
 	}
-	return condition(t, true, reason, fmt.Sprintf("%d of %d ServingGroups have revision %s%s",
-		r.st.UpdatedReplicas, r.Replicas, r.st.UpdateRevision, note))
+}
+
+// awaited says what a rollout waits for that is within its deadline.
+func (r *report) awaited(found *problem) string {
+	starting := slices.IndexFunc(r.Groups, func(g Group) bool { return g.isComingBack() })
+	switch {
+	case found != nil && found.transient && found.reason == workloadv1alpha1.ReasonWeightsPending:
+		return "the rollout waits: " + found.message // It can take hours.
+	case len(r.st.OpenRequests) > 0:
+		return fmt.Sprintf("the rollout waits: Pod %q is finishing its open requests", r.st.OpenRequests[0].Pod)
+	case starting >= 0:
+		return fmt.Sprintf("the rollout waits for ServingGroup %q to become available", r.Groups[starting].Name)
+	default:
+		return "the rollout is not finished"
+	}
 }
 
 func (r *report) allAvailable() bool { return int(r.st.AvailableReplicas) >= r.Replicas }
@@ -176,9 +198,9 @@ func (r *report) ready(found *problem, update metav1.Condition) metav1.Condition
 		return condition(t, false, found.reason, found.message)
 	case r.download != nil:
 		return condition(t, false, r.download.reason, r.download.message)
-	case r.rollout.rolling && found != nil:
+	case r.rollout.rolling && found != nil && !strings.Contains(update.Message, found.message):
 		// With a surge, the old groups stay available while a new one fails.
-		return condition(t, false, update.Reason, update.Message+"; "+found.message)
+		return condition(t, false, update.Reason, found.message+"; "+update.Message)
 	case r.rollout.rolling:
 		return condition(t, false, update.Reason, update.Message)
 	case !r.allAvailable():

@@ -1,6 +1,7 @@
 package status
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -214,7 +215,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 			input: func(in *Input) {
 				in.Groups[0].Outdated, in.Groups[0].AwaitsUpdate, in.Groups[0].Updated = true, true, false
 			},
-			want: summary{"False", "RollingUpdate", "1 of 2 ServingGroups have revision ms-HASH"},
+			want: summary{"False", "RollingUpdate", `the rollout waits for ServingGroup "ms-1" to become available; 1 of 2 ServingGroups have revision ms-HASH`},
 		},
 		"a finalizer keeps a Pod during a rollout": {
 			change: func(s *fixture) {
@@ -272,9 +273,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 			s := newFixture(t)
 			in := s.changed(tc.change, tc.input)
 			want := tc.want
-			if want.Message == "1 of 2 ServingGroups have revision ms-HASH" {
-				want.Message = "1 of 2 ServingGroups have revision " + s.revisions.Update.Name
-			}
+			want.Message = strings.Replace(want.Message, "ms-HASH", s.revisions.Update.Name, 1)
 			if diff := cmp.Diff(want, summaryOf(Report(in).Status, workloadv1alpha1.ConditionReady)); diff != "" {
 				t.Errorf("Ready (-want +got):\n%s", diff)
 			}

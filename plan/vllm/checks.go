@@ -139,16 +139,17 @@ func checkRollout(d *appsv1.Deployment, desired int32) result {
 			return pending(v1alpha1.ReasonReplicaFailure, fmt.Sprintf("Deployment %q cannot create Pods: %s", d.Name, c.Message))
 		case c.Type == appsv1.DeploymentProgressing && c.Status == corev1.ConditionFalse &&
 			c.Reason == "ProgressDeadlineExceeded":
-			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("Deployment %q: %s", d.Name, c.Message))
+			return failed(v1alpha1.ReasonProgressDeadlineExceeded, fmt.Sprintf("the rollout of Deployment %q makes no progress: %s", d.Name, c.Message))
 		}
 	}
-	paused := ""
+	// The counts come last, because "1 of 1" reads as success, also if that replica never starts.
+	obstacle := "is not finished"
 	if d.Spec.Paused {
-		paused = fmt.Sprintf("; the rollout is paused: resume it with kubectl rollout resume deployment/%s", d.Name)
+		obstacle = "is paused: resume it with kubectl rollout resume deployment/" + d.Name
 	}
 	return pending(v1alpha1.ReasonDeploymentProgressing, fmt.Sprintf(
-		"Deployment %q: %d of %d replicas are updated, %d are available, %d old replicas remain%s",
-		d.Name, st.UpdatedReplicas, desired, st.AvailableReplicas, st.Replicas-st.UpdatedReplicas, paused))
+		"the rollout of Deployment %q %s; %d of %d replicas are updated, %d are available, %d old replicas remain",
+		d.Name, obstacle, st.UpdatedReplicas, desired, st.AvailableReplicas, st.Replicas-st.UpdatedReplicas))
 }
 
 // blockingProblem returns the deployment's result if no Pods can be created, and else True: this problem is

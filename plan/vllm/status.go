@@ -50,7 +50,7 @@ func newStatus(s Snapshot, routed route.Output, faults []action.Fault, now time.
 	if available.status == metav1.ConditionTrue && deployment.status != metav1.ConditionTrue {
 		// With a surge, the old Pods stay available while the new ones fail.
 		if _, details, transient := diagnoseCurrentPods(s); details != "" && !transient {
-			deployment.message += "; " + details
+			deployment.message = details + "; " + deployment.message
 		}
 	}
 	c := conditions{observed: v.Status.Conditions, generation: v.Generation, now: metav1.NewTime(now)}

@@ -136,10 +136,14 @@ func newModel(kind cli.Kind, obj client.Object, a explain.Answer, conditions []m
 	return m
 }
 
-// noteSleep says why a sleeping model has no Pods.
-func (m *Model) noteSleep(conditions []metav1.Condition) {
-	if c := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep); c != nil && c.Status == metav1.ConditionTrue {
-		m.Summary = c.Message
+// noteCause adds to the Summary what its count would hide: that the model sleeps, or that it is not Ready with all of its replicas.
+func (m *Model) noteCause(conditions []metav1.Condition) {
+	asleep, ready := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep), meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionReady)
+	switch {
+	case asleep != nil && asleep.Status == metav1.ConditionTrue:
+		m.Summary = asleep.Message
+	case ready != nil && ready.Status == metav1.ConditionFalse && m.Replicas > 0 && m.Available >= m.Replicas:
+		m.Summary = ready.Reason + ", although " + m.Summary
 	}
 }
 

@@ -34,7 +34,7 @@ func OfModelServing(s state.Snapshot, o explain.Observed) Model {
 	}
 	m.Address = x.Status.Address
 	m.Summary = fmt.Sprintf("%d of %d ServingGroups are available", m.Available, m.Replicas)
-	m.noteSleep(x.Status.Conditions)
+	m.noteCause(x.Status.Conditions)
 	m.Serving = x.Status.ServingReplicas
 	if m.Serving > m.Available {
 		m.Summary += fmt.Sprintf(", %d serving", m.Serving)

@@ -25,7 +25,7 @@ func OfVLLMService(s vllm.Snapshot, o explain.Observed) Model {
 	m.Available, m.Replicas = p.Status.ReadyReplicas, ptr.Deref(v.Spec.Replicas, 1)
 	m.Serving = m.Available
 	m.Summary = fmt.Sprintf("%d of %d replicas are Ready", m.Available, m.Replicas)
-	m.noteSleep(p.Status.Conditions)
+	m.noteCause(p.Status.Conditions)
 	m.Address = p.Status.Address
 	if m.State == Deleting {
 		m.Summary, m.Address = fmt.Sprintf("%d of its Pods still exist", len(s.Pods)), ""

@@ -34,7 +34,7 @@ func (s *scene) wantText(t *testing.T, v View, patterns ...string) {
 func TestModels(t *testing.T) {
 	s := newScene(t)
 	s.wantText(t, s.models().View(s.frame), `^\(2\) Models .* 2 of 6 models need attention`, "GPUs 218 serving, of 260 requested",
-		"Cache hits deepseek-v3 .* Rollout stalled 5 /6 240 .* no progress for 30m0s You can look at the Pods of the new revision",
+		"Cache hits deepseek-v3 .* Rollout stalled 5 /6 240 .* the rollout has made no progress for 30m0s.* ServingGroups have revision \\S+ You can look at the Pods of the new revision",
 		`mistral-small .* Image pull failed 1 /2 4 \d+ \d+ \d+ms \d+% Pod .* You can correct the image or the pull secret embeddings`)
 
 	s.frame.Models = s.frame.Models[2:3]
@@ -62,7 +62,7 @@ func TestAModelInAStalledRollout(t *testing.T) {
 	for _, sequences := range []int{3, 4} { // It is on two Gateways.
 		v.Backends = append(v.Backends, adminapi.Backend{Load: []adminapi.ServerLoad{{Server: "[fd00::1]:80", Sequences: sequences, Avoided: sequences == 3}}})
 	}
-	s.wantText(t, v.View(s.frame), "60 Pods 50 ready, earlier revision 10 without a node Rollout 0 of 6", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
+	s.wantText(t, v.View(s.frame), "60 Pods 50 ready, earlier revision 10 without a node Rollout the rollout has made no progress .* 0 of 6", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
 		"open sequences deepseek-v3-0-decode-0-0 avoided 7 ")
 }
 
