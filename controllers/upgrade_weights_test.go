@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -36,7 +37,7 @@ func TestUpgradeKeepsWeightsAndPlugins(t *testing.T) {
 			models[name] = &workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: name}}
 			env.expectSamePodsAfterLoss(models[name])
 		}
-		env.finishRecordedDownload(models["downloading"])
+		env.finishRecordedDownload(models["downloading"], "Downloaded", weightsCommit)
 		if i := slices.IndexFunc(env.childWrites(), func(w string) bool { return strings.Contains(w, "/jobs") }); i >= 0 {
 			t.Errorf("a download was started or ended: %s", env.childWrites()[i])
 		}
@@ -65,35 +66,37 @@ func (env *testEnv) expectSamePodsAfterLoss(ms *workloadv1alpha1.ModelServing) {
 	})
 }
 
-// whatRuns leaves out the token of the service account, which only a whole cluster mounts.
+// whatRuns leaves out the token of the service account, which only a whole cluster mounts, and the script of a download.
 func whatRuns(pod *corev1.Pod) []any {
 	isToken := func(name string) bool { return strings.HasPrefix(name, "kube-api-access-") }
-	spec := pod.Spec.DeepCopy()
+	spec := weightsfetch.WithoutScript(*pod.Spec.DeepCopy())
 	spec.Volumes = slices.DeleteFunc(spec.Volumes, func(v corev1.Volume) bool { return isToken(v.Name) })
-	for i := range spec.Containers {
-		c := &spec.Containers[i]
+	containers := slices.Concat(spec.InitContainers, spec.Containers)
+	for i := range containers {
+		c := &containers[i]
 		c.VolumeMounts = slices.DeleteFunc(c.VolumeMounts, func(m corev1.VolumeMount) bool { return isToken(m.Name) })
 	}
-	return []any{pod.Labels[names.LabelRevision], spec.Containers, spec.Volumes, spec.TerminationGracePeriodSeconds}
+	return []any{pod.Labels[names.LabelRevision], containers, spec.Volumes, spec.TerminationGracePeriodSeconds}
 }
 
 // finishRecordedDownload ends the Job that the release has started. The model must roll out to these weights.
-func (env *testEnv) finishRecordedDownload(ms *workloadv1alpha1.ModelServing) {
+func (env *testEnv) finishRecordedDownload(ms *workloadv1alpha1.ModelServing, wantReason, commit string) {
 	env.Helper()
 	var running corev1.PodList
-	env.must(env.client.List(env.Context(), &running, client.InNamespace(env.ns), client.MatchingLabels{weightsjob.Label: ms.Name}))
+	env.must(env.client.List(env.Context(), &running, client.InNamespace(env.ns), client.MatchingLabels{weightsjob.Label: ms.Name},
+		client.MatchingFields{"status.phase": string(corev1.PodRunning)}))
 	env.must(gangwaytesting.Equal(1, len(running.Items)))
 	env.kubelet.Update(running.Items[0].Name, func(pod *corev1.Pod) {
 		pod.Status.Phase = corev1.PodSucceeded
 		pod.Status.ContainerStatuses[0].Ready = false
 		pod.Status.ContainerStatuses[0].State = corev1.ContainerState{
-			Terminated: &corev1.ContainerStateTerminated{Message: completeReport, FinishedAt: metav1.Now()},
+			Terminated: &corev1.ContainerStateTerminated{Message: fmt.Sprintf(`{"commit": %q, "complete": true}`, commit), FinishedAt: metav1.Now()},
 		}
 	})
-	env.waitForCondition(ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionTrue, "Downloaded", weightsCommit)
+	env.waitForCondition(ms, workloadv1alpha1.ConditionWeightsReady, metav1.ConditionTrue, wantReason, commit)
 	env.waitForAvailable(ms, 1)
 	for name, pod := range env.pods(ms) {
-		if variables := fmt.Sprint(pod.Spec.Containers[0].Env); !strings.Contains(variables, weightsCommit) {
+		if variables := fmt.Sprint(pod.Spec.Containers[0].Env); !strings.Contains(variables, commit) {
 			env.Errorf("Pod %q lacks the new weights: %s", name, variables)
 		}
 	}

@@ -77,8 +77,16 @@ func createPluginPair(t *testing.T, ns, name, sample string) {
 	waitStatus(t, ms, "the pair is available", func(s *workloadv1alpha1.ModelServingStatus) bool { return s.AvailableReplicas == 1 })
 }
 
-// modelWithPlugin creates a Ready model with weights, whose workers the plugin derives from the entry.
+// modelWithPlugin creates a Ready model with weights.
 func modelWithPlugin(t *testing.T, ns, name, plugin, image string, changes ...string) *workloadv1alpha1.ModelServing {
+	t.Helper()
+	ms := withPlugin(t, ns, name, plugin, image, changes...)
+	createWithWeights(t, ms)
+	return ms
+}
+
+// withPlugin returns a model with weights, whose workers the plugin derives from the entry.
+func withPlugin(t *testing.T, ns, name, plugin, image string, changes ...string) *workloadv1alpha1.ModelServing {
 	t.Helper()
 	ms := singleRole(t, 1, 1)
 	ms.Namespace, ms.Name = ns, name
@@ -89,10 +97,14 @@ func modelWithPlugin(t *testing.T, ns, name, plugin, image string, changes ...st
 	role.EntryTemplate.Spec.Containers[0] = corev1.Container{Name: plugin, Image: image, Args: []string{"--tensor-parallel-size=2"}}
 	requestGPUs(ms, "1")
 	changeSpec(ms, changes...)
+	return ms
+}
+
+func createWithWeights(t *testing.T, ms *workloadv1alpha1.ModelServing) {
+	t.Helper()
 	create(t, ms)
 	finishDownload(t, ms, firstCommit)
 	waitReady(t, ms)
-	return ms
 }
 
 // finishDownload ends the running Job of a model with the report of the script, which no simulated node runs.

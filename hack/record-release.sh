@@ -19,8 +19,8 @@ go -C hack/programs run . helm
 # This also builds the programs of the release.
 go -C hack/compatibility run ./record "$source" "$out"
 go test ./e2e -count=1 -run='^TestRecord' -manager="$source/bin/gangway" -config-dir="$source/config/default" -record="$out"
-go test ./e2e/download -count=1 -run='^TestRecordVolume$' -record="$out"
-for test in TestRecordGateway TestRecordCountersInClusterMode; do
+go test ./e2e/download -count=1 -run='^TestRecord' -record="$out"
+for test in TestRecordGateway TestRecordCountersInClusterMode TestRecordClients; do
   go test ./cmd/gangway-gateway -count=1 -run="^$test\$" -programs="$source/bin" -record="$out"
 done
 go test ./hack/behavior -count=1 -run='^TestRecord' -release="$source" -record="$out"

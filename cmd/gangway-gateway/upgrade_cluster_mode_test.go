@@ -34,9 +34,7 @@ func TestRecordCountersInClusterMode(t *testing.T) {
 	for _, shard := range cluster {
 		counters = append(counters, readCounters(t, shard))
 	}
-	text, err := yaml.Marshal(counters)
-	noError(t, err)
-	noError(t, os.WriteFile(filepath.Join(*record, clusterCountersFile), text, 0o644))
+	writeRecord(t, clusterCountersFile, counters)
 }
 
 func TestUpgradeKeepsCountersInClusterMode(t *testing.T) {

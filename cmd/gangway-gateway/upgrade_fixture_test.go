@@ -96,15 +96,19 @@ const holdHeader = "Hold"
 func (e modelServer) responseID() string { return fmt.Sprintf("resp_%032x", string(e)) }
 
 func (e modelServer) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	body, _ := io.ReadAll(r.Body) // Only then does the server notice that the client leaves.
+	body, _ := io.ReadAll(r.Body)                                 // Only then does the server notice that the client leaves.
+	rank, _ := strconv.Atoi(r.Header.Get("X-Data-Parallel-Rank")) // Without the header, the first rank computes.
 	transfer := gjson.GetBytes(body, "kv_transfer_params")
 	w.Header().Set("Served-By", string(e))
 	w.Header().Set("Prefilled-By", transfer.Get("remote_host").Str)
+	w.Header().Set("Computed-By-Rank", r.Header.Get("X-Data-Parallel-Rank"))
 	w.Header().Set("Plugin", r.Header.Get("Plugin"))
 	w.Header().Set("Content-Type", "application/json")
 	switch path := r.URL.Path; {
 	case e == frozenAddress, r.Header.Get(holdHeader) != "":
 		<-r.Context().Done()
+	case rank >= ranksPerPod:
+		http.Error(w, `{"error": {"message": "data_parallel_rank is out of range"}}`, http.StatusBadRequest)
 	case e == sizedAddress && path == "/metrics":
 		serveSizedMetrics(w)
 	case transfer.Get("do_remote_decode").Bool():
@@ -139,10 +143,10 @@ func startProgram(t *testing.T, program string, args ...string) {
 	t.Cleanup(func() { _ = cmd.Wait() }) // The context has killed it.
 }
 
-// startDataPlane returns when it has a configuration. args can override its node.
-func startDataPlane(t *testing.T, program string, store *redistest.Server, args ...string) {
+// startDataPlane returns its admin address when it has a configuration. args can override its node and its address.
+func startDataPlane(t *testing.T, program string, store *redistest.Server, args ...string) (admin string) {
 	t.Helper()
-	admin := gangwaytesting.FreeAddress(t)
+	admin = gangwaytesting.FreeAddress(t)
 	startProgram(t, program, append([]string{
 		"--node=default/llm/" + recordedLease.Name, "--address=" + dataPlaneAddress, "--admin-bind-address=" + admin, "--rate-limit-store=" + store.URL,
 	}, args...)...)
@@ -150,6 +154,7 @@ func startDataPlane(t *testing.T, program string, store *redistest.Server, args 
 		_, err := gangwaytesting.Get(ctx, "http://"+admin+"/readyz")
 		return err
 	})
+	return admin
 }
 
 // dataPlaneCertificate returns a directory with the certificate that the control plane issues.

@@ -207,6 +207,7 @@ func createModelPods(t *testing.T, api *gangwaytesting.APIServer) []client.Objec
 	prefill.Labels[names.LabelServing] = prefilldecode.Serving
 	prefill.Spec.Containers[0].Env = []corev1.EnvVar{{Name: engine.EnvSideChannelHost, Value: serviceAddresses[0]}}
 	pods := []client.Object{prefill, entryPod("pair", 0, "decode", serviceAddresses[1]), frozenPod(), sizedPod()}
+	pods = append(pods, rankedPods()...)
 	for group, address := range serviceAddresses {
 		pods = append(pods, entryPod("queued", group, "server", address))
 	}

@@ -43,25 +43,17 @@ func TestRecordGateway(t *testing.T) {
 	startServers(t)
 	wakeModel(t, api)
 
-	xds, store, saved := gangwaytesting.FreeAddress(t), redistest.Start(t), filepath.Join(t.TempDir(), "saved")
-	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
-		xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
-	startProgram(t, filepath.Join(*released, "gangway-gateway"),
-		"--namespace=default", "--kubeconfig="+write(t, api.Environment.KubeConfig), "--config="+write(t, configuration))
-	startDataPlane(t, filepath.Join(*released, "gangway-proxy"), store,
-		"--control-plane="+xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+saved)
+	store := redistest.Start(t)
+	saved := startReleasedGateway(t, api, store)
 
 	gangwaytesting.Eventually(t, "the model is idle", func(ctx context.Context) error { return isIdle(ctx, api, metav1.ConditionTrue) })
 	// The manager would delete it.
 	noError(t, api.Client.Delete(t.Context(), modelPod(), client.GracePeriodSeconds(0)))
 	sessions := startSessions(t)
 	exhaustLimit(t)
-	traffic, err := yaml.Marshal(recordedTraffic{Sessions: sessions, Counters: readCounters(t, store)})
-	noError(t, err)
-	noError(t, os.WriteFile(filepath.Join(*record, "traffic.yaml"), traffic, 0o644))
-	responses, err := yaml.Marshal(storeResponses(t))
-	noError(t, err)
-	noError(t, os.WriteFile(filepath.Join(*record, responsesFile), responses, 0o644))
+	writeRecord(t, "traffic.yaml", recordedTraffic{Sessions: sessions, Counters: readCounters(t, store)})
+	writeRecord(t, responsesFile, storeResponses(t))
+	recordRanks(t)
 	recordSizes(t, api)
 	putUnderLoad(t, api)
 
@@ -83,17 +75,42 @@ func TestRecordGateway(t *testing.T) {
 	gangwaytesting.RecordObjects(t, filepath.Join(*record, "gateway.yaml"), objects)
 }
 
+// startReleasedGateway starts the control plane and a data plane of the release. It returns the file with the saved configuration.
+func startReleasedGateway(t *testing.T, api *gangwaytesting.APIServer, store *redistest.Server) string {
+	t.Helper()
+	xds, saved := gangwaytesting.FreeAddress(t), filepath.Join(t.TempDir(), "saved")
+	configuration := fmt.Appendf(nil, "{xds: {bindAddress: %q, hosts: [127.0.0.1]}, healthBindAddress: %q, metricsBindAddress: %q, dataPlane: {image: 'gangway:released'}}",
+		xds, gangwaytesting.FreeAddress(t), gangwaytesting.FreeAddress(t))
+	startProgram(t, filepath.Join(*released, "gangway-gateway"),
+		"--namespace=default", "--kubeconfig="+write(t, api.Environment.KubeConfig), "--config="+write(t, configuration))
+	startDataPlane(t, filepath.Join(*released, "gangway-proxy"), store,
+		"--control-plane="+xds, "--tls-dir="+dataPlaneCertificate(t, api), "--state-file="+saved)
+	return saved
+}
+
+func writeRecord(t *testing.T, name string, content any) {
+	t.Helper()
+	text, err := yaml.Marshal(content)
+	noError(t, err)
+	noError(t, os.WriteFile(filepath.Join(*record, name), text, 0o644))
+}
+
 // createRecordedObjects creates the input. It returns these objects and the ones that the control plane will create.
 func createRecordedObjects(t *testing.T, api *gangwaytesting.APIServer) []client.Object {
 	t.Helper()
-	input, err := os.ReadFile("testdata/recorded.yaml")
-	noError(t, err)
 	owned := metav1.ObjectMeta{Namespace: recordedDataPlanes.Namespace, Name: recordedDataPlanes.Name}
 	objects := []client.Object{
 		&appsv1.Deployment{ObjectMeta: owned}, &corev1.Service{ObjectMeta: owned}, &corev1.ServiceAccount{ObjectMeta: owned},
 		&policyv1.PodDisruptionBudget{ObjectMeta: owned},
 		&coordinationv1.Lease{ObjectMeta: metav1.ObjectMeta{Namespace: recordedLease.Namespace, Name: recordedLease.Name}},
 	}
+	return append(objects, createInput(t, api, "testdata/recorded.yaml")...)
+}
+
+func createInput(t *testing.T, api *gangwaytesting.APIServer, file string) (objects []client.Object) {
+	t.Helper()
+	input, err := os.ReadFile(file)
+	noError(t, err)
 	for _, o := range gangwaytesting.RecordedObjects(t, input) {
 		objects = append(objects, o)
 		if o.GetUID() != "" {

@@ -7,8 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -134,7 +132,5 @@ func recordSizes(t *testing.T, api *gangwaytesting.APIServer) {
 	gangwaytesting.Eventually(t, "the size is measured", func(ctx context.Context) error {
 		return errors.Join(sizes.areInLease(ctx, api, recordedLease), sizes.areInStatus(ctx, api))
 	})
-	text, err := yaml.Marshal(sizes)
-	noError(t, err)
-	noError(t, os.WriteFile(filepath.Join(*record, sizesFile), text, 0o644))
+	writeRecord(t, sizesFile, sizes)
 }

@@ -33,15 +33,7 @@ func TestRecordVolume(t *testing.T) {
 	must(t, err)
 	shared := newJob(t)
 	for _, d := range recordedDownloads(shared, models) {
-		d.releasedCommand = d.command
-		if d.isFinished {
-			d.start().publishes(d.commit, d.files)
-			continue
-		}
-		p, release := startAndHold(d.job, d.commit)
-		must(t, p.command.Process.Signal(syscall.SIGTERM))
-		p.fails(1, "Interrupted")
-		release()
+		d.runAsReleased()
 	}
 	tar(t, shared.volume, "--create", "--file="+filepath.Join(*record, volumeFile), ".")
 }
@@ -79,6 +71,19 @@ type recordedDownload struct {
 	// commit and files are what the hub has for it.
 	commit string
 	files  hubtest.Files
+}
+
+// runAsReleased runs the script of the release, and stops it midway unless the download is finished.
+func (d recordedDownload) runAsReleased() {
+	d.releasedCommand = d.command
+	if d.isFinished {
+		d.start().publishes(d.commit, d.files)
+		return
+	}
+	p, release := startAndHold(d.job, d.commit)
+	must(d.t, p.command.Process.Signal(syscall.SIGTERM))
+	p.fails(1, "Interrupted")
+	release()
 }
 
 // recordedDownloads pushes the model of each recorded Job to the hub. The same pushes always give the same commits.

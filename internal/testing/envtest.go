@@ -65,6 +65,8 @@ type APIServerOptions struct {
 	// Webhooks are installed with a local address and certificates, which
 	// APIServer.Environment.WebhookInstallOptions contains after the start.
 	Webhooks envtest.WebhookInstallOptions
+	// Issuer is the URL in the tokens of ServiceAccounts. The default is the address of the API server.
+	Issuer string
 }
 
 // APIServer is a running etcd and kube-apiserver. There is no garbage collector, scheduler or kubelet.
@@ -122,6 +124,9 @@ func StartAPIServer(opts APIServerOptions) (*APIServer, error) {
 	}
 	if err := configure(env); err != nil {
 		return nil, err
+	}
+	if opts.Issuer != "" {
+		env.ControlPlane.GetAPIServer().Configure().Set("service-account-issuer", opts.Issuer)
 	}
 	config, err := env.Start()
 	if err != nil {

@@ -311,3 +311,34 @@ metadata: {namespace: default, name: sized}
 spec:
   scaleTargetRef: {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: sized}
   maxReplicas: 2
+---
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata: {namespace: default, name: ranked, uid: ranked}
+spec:
+  gatewayRef: {name: llm, sectionName: http, host: ranked.example.com}
+  template:
+    roles:
+    - name: server
+      workerReplicas: 1
+      entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+      workerTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 28001}]}]}}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  namespace: default
+  name: ranked
+  ownerReferences: [{apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing, name: ranked, uid: ranked, controller: true}]
+spec:
+  parentRefs: [{name: llm, sectionName: http}]
+  hostnames: [ranked.example.com]
+  rules: [{backendRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: ranked}]}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: BackendLBPolicy
+metadata: {namespace: default, name: ranked}
+spec:
+  targetRefs: [{group: workload.serving.volcano.sh, kind: ModelServing, name: ranked}]
+  loadBalancing: {type: RoundRobin}
+  sessionPersistence: {type: Header}

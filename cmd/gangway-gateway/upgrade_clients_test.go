@@ -1,0 +1,195 @@
+package main
+
+// This file is about testdata/recorded-clients.yaml: the hashed keys that kubectl gangway of a release has written, and the keys
+// of an issuer that its control plane has fetched. upgrade_usage_test.go has what these clients have used.
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	authenticationv1 "k8s.io/api/authentication/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
+)
+
+const (
+	clientsFile              = "clients.yaml"
+	clientsObjectsFile       = "clients-gateway.yaml"
+	clientsConfigurationFile = "clients-data-plane.pb"
+
+	// recordedIssuer is the name that the API server has during the record, because a control plane fetches keys from no
+	// other server on this machine. Afterwards it names only a model server of the test, so the issuer is down.
+	recordedIssuer = "https://127.0.99.1:28001"
+	// century lets keys and tokens outlast the record.
+	century = 100 * 365 * 24 * 3600
+
+	isOverBudget = `^429 .*"insufficient_quota"`
+)
+
+// recordedClients is what clients have got from a release, and what they have left in its store.
+type recordedClients struct {
+	Credentials []credential  `json:"credentials"`
+	Usage       recordedUsage `json:"usage"`
+}
+
+// credential is an API key or a token.
+type credential struct {
+	What string `json:"what"`
+	Text string `json:"text"`
+	// Answer is a pattern for "STATUS BODY".
+	Answer string `json:"answer"`
+}
+
+func (c credential) check(ctx context.Context) error {
+	r, err := sendChat(ctx, c.Text)
+	if got := fmt.Sprint(r.status, " ", r.body); err == nil && !regexp.MustCompile(c.Answer).MatchString(got) {
+		err = fmt.Errorf("%s gets %s, want %s", c.What, got, c.Answer)
+	}
+	return err
+}
+
+// The issuer is down after the upgrade, so a token can only pass with the keys that the release has stored.
+func TestUpgradeKeepsKeysSignInAndUsage(t *testing.T) {
+	dataPlane := buildDataPlane(t)
+	startServers(t)
+
+	gangwaytesting.ForEachRecord(t, clientsFile, func(t *testing.T, read func(name string) []byte) {
+		var clients recordedClients
+		noError(t, yaml.UnmarshalStrict(read(clientsFile), &clients))
+		saved := read(clientsConfigurationFile)
+		t.Run("saved configuration", func(t *testing.T) {
+			store := clients.Usage.restore(t)
+			startDataPlane(t, dataPlane, store, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved))
+			clients.check(t, startUsageReader(t, dataPlane, store, saved))
+		})
+		t.Run("control plane", func(t *testing.T) {
+			api, store := startUpgradeAPIServer(t), clients.Usage.restore(t)
+			for _, o := range gangwaytesting.RecordedObjects(t, read(clientsObjectsFile)) {
+				api.Store(t, o)
+			}
+			controlPlane := start(t, api.Environment.KubeConfig, "default", "dataPlane: {image: 'gangway:next'}")
+			gangwaytesting.Eventually(t, "the control plane has tried the issuer", func(ctx context.Context) error {
+				return issuerIs(ctx, api, "IssuerUnavailable")
+			})
+			startDataPlane(t, dataPlane, store, "--control-plane="+controlPlane.xds, "--tls-dir="+dataPlaneCertificate(t, api))
+			clients.check(t, startUsageReader(t, dataPlane, store, saved))
+		})
+	})
+}
+
+// check sends one request with each credential. Those that are served must add to the usage of the release.
+func (c recordedClients) check(t *testing.T, reader usageReader) {
+	t.Helper()
+	noError(t, reader.reports(t.Context(), c.Usage.Rows))
+	for _, credential := range c.Credentials {
+		if err := credential.check(t.Context()); err != nil {
+			t.Error(err)
+		}
+	}
+	gangwaytesting.Eventually(t, "the new requests add to the recorded usage", func(ctx context.Context) error {
+		return reader.reports(ctx, c.Usage.RowsAfterRepetition)
+	})
+}
+
+// issuerIs compares the reason of the policy's condition ResolvedRefs.
+func issuerIs(ctx context.Context, api *gangwaytesting.APIServer, reason string) error {
+	policy := &gangwayv1alpha1.TokenPolicy{}
+	if err := api.Client.Get(ctx, client.ObjectKey{Namespace: "default", Name: "clients"}, policy); err != nil {
+		return err
+	}
+	for _, ancestor := range policy.Status.Ancestors {
+		if c := meta.FindStatusCondition(ancestor.Conditions, "ResolvedRefs"); c != nil && c.Reason == reason {
+			return nil
+		}
+	}
+	return fmt.Errorf("the policy lacks the reason %s: %v", reason, policy.Status)
+}
+
+// TestRecordClients runs kubectl gangway, the control plane and data planes of a release.
+func TestRecordClients(t *testing.T) {
+	if *record == "" {
+		t.Skip("there is no --record")
+	}
+	api, err := gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{Issuer: recordedIssuer})
+	noError(t, err)
+	t.Cleanup(func() { noError(t, api.Stop()) })
+	pod := entryPod("priced", 0, "server", serviceAddresses[0])
+	api.Store(t, pod)
+	objects := append(createInput(t, api, "testdata/recorded-clients.yaml"), pod)
+	credentials := append(issueKeys(t, api), issueTokens(t, api)...)
+	startServers(t)
+	store := redistest.Start(t)
+	savedFile := startReleasedGateway(t, api, store)
+
+	gangwaytesting.Eventually(t, "the keys of the issuer are fetched", func(ctx context.Context) error { return issuerIs(ctx, api, "ResolvedRefs") })
+	for _, c := range credentials {
+		gangwaytesting.Eventually(t, c.What+" has its answer", c.check)
+	}
+	var saved []byte
+	gangwaytesting.Eventually(t, "the keys of the issuer are saved", func(context.Context) (err error) {
+		saved, err = os.ReadFile(savedFile)
+		return errors.Join(err, gangwaytesting.Equal(true, strings.Contains(string(saved), `"kty"`)))
+	})
+	noError(t, os.WriteFile(filepath.Join(*record, clientsConfigurationFile), saved, 0o644))
+	writeRecord(t, clientsFile, recordedClients{credentials, recordUsage(t, store, saved, credentials)})
+
+	var issuers corev1.ConfigMapList
+	noError(t, api.Client.List(t.Context(), &issuers, client.HasLabels{"gangway.dev/issuer-keys"}))
+	noError(t, gangwaytesting.Equal(1, len(issuers.Items)))
+	objects = append(objects, &issuers.Items[0], &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "api-keys"}})
+	for _, o := range objects {
+		noError(t, api.Client.Get(t.Context(), client.ObjectKeyFromObject(o), o))
+	}
+	gangwaytesting.RecordObjects(t, filepath.Join(*record, clientsObjectsFile), objects)
+}
+
+// issueKeys leaves a key in each state that the commands of a release can give it.
+func issueKeys(t *testing.T, api *gangwaytesting.APIServer) []credential {
+	t.Helper()
+	flags := []string{"--namespace=default", "--kubeconfig=" + write(t, api.Environment.KubeConfig), "--cache-dir=" + t.TempDir()}
+	key := func(args ...string) string {
+		return outputOf(t, filepath.Join(*released, "kubectl-gangway"), append(append([]string{"key"}, args...), flags...)...)
+	}
+	outlastsRecord := fmt.Sprint(century, "s")
+	keys := []credential{
+		{"a key without an end", key("create", "lasting"), isServed},
+		{"a key that expires later", key("create", "expiring", "--expires="+outlastsRecord), isServed},
+		{"a key that has expired", key("create", "expired", "--expires=1s"), hasExpired},
+		{"a key during its overlap", key("create", "rotated"), isServed},
+		{"the successor of that key", key("rotate", "rotated", "--overlap="+outlastsRecord), isServed},
+		{"a revoked key", key("create", "revoked"), isInvalid},
+		{"a key that has spent the budget of a day", key("create", "daily"), isOverBudget},
+		{"a key that has spent the budget of a month", key("create", "monthly"), isOverBudget},
+	}
+	key("revoke", "revoked")
+	return keys
+}
+
+func issueTokens(t *testing.T, api *gangwaytesting.APIServer) []credential {
+	t.Helper()
+	tokenOf := func(name string) string {
+		account := &corev1.ServiceAccount{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}}
+		noError(t, api.Client.Create(t.Context(), account))
+		request := &authenticationv1.TokenRequest{Spec: authenticationv1.TokenRequestSpec{Audiences: []string{"llm"}, ExpirationSeconds: new(int64(century))}}
+		noError(t, api.Client.SubResource("token").Create(t.Context(), account, request))
+		return request.Status.Token
+	}
+	return []credential{
+		{"the token of a client", tokenOf("batch"), isServed},
+		{"a token of no client", tokenOf("other"), fmt.Sprintf(`^%d .*"invalid_token"`, http.StatusUnauthorized)},
+	}
+}

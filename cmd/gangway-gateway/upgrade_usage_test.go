@@ -1,0 +1,122 @@
+package main
+
+// This file is about the usage that the clients of upgrade_clients_test.go leave in the store.
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gomodule/redigo/redis"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	redistest "github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+)
+
+// readerAddress belongs to a second data plane, which knows usage only from the store.
+const readerAddress = "127.0.99.101"
+
+// recordedUsage is the content of the store, and what a release has reported of it.
+type recordedUsage struct {
+	// Day is in the keys of the Hashes, as a whole or with only its month.
+	Day    string                       `json:"day"`
+	Hashes map[string]map[string]string `json:"hashes"`
+	Rows   []spending.Row               `json:"rows"`
+	// RowsAfterRepetition is the report after one further request with each credential.
+	RowsAfterRepetition []spending.Row `json:"rowsAfterRepetition"`
+}
+
+// restore moves the usage to the present day, because only that day and its month count for budgets.
+func (u recordedUsage) restore(t *testing.T) *redistest.Server {
+	t.Helper()
+	const monthLength = len("2006-01")
+	store, today := redistest.Start(t), time.Now().UTC().Format(time.DateOnly)
+	toToday := strings.NewReplacer(u.Day, today, u.Day[:monthLength], today[:monthLength])
+	conn := connectStore(t, store)
+	for key, fields := range u.Hashes {
+		_, err := conn.Do("HSET", redis.Args{toToday.Replace(key)}.AddFlat(fields)...)
+		noError(t, err)
+	}
+	return store
+}
+
+// usageReader is the admin address of a data plane that gets no requests.
+type usageReader string
+
+// startUsageReader starts a data plane without certificates, because one with them tells usage only to the control plane.
+func startUsageReader(t *testing.T, program string, store *redistest.Server, saved []byte) usageReader {
+	t.Helper()
+	return usageReader(startDataPlane(t, program, store,
+		"--address="+readerAddress, "--control-plane="+gangwaytesting.FreeAddress(t), "--state-file="+write(t, saved)))
+}
+
+// rows returns the usage since yesterday, by client and model.
+func (r usageReader) rows(ctx context.Context) ([]spending.Row, error) {
+	now := time.Now().UTC()
+	query := adminapi.UsageValues(spending.Query{
+		Gateway: recordedGateway.String(), From: now.AddDate(0, 0, -1).Format(time.DateOnly), To: now.Format(time.DateOnly), ByClient: true, ByModel: true,
+	})
+	text, err := gangwaytesting.Get(ctx, "http://"+string(r)+adminapi.UsagePath+"?"+query.Encode())
+	if err != nil {
+		return nil, err
+	}
+	var usage adminapi.Usage
+	err = json.Unmarshal([]byte(text), &usage)
+	return usage.Rows, errors.Join(err, gangwaytesting.Equal(true, usage.Stored))
+}
+
+func (r usageReader) reports(ctx context.Context, want []spending.Row) error {
+	got, err := r.rows(ctx)
+	return errors.Join(err, gangwaytesting.Equal(want, got))
+}
+
+// recordUsage reads the store of a release. It then repeats the requests, to learn what the release makes of these sums.
+func recordUsage(t *testing.T, store *redistest.Server, saved []byte, credentials []credential) recordedUsage {
+	t.Helper()
+	reader := startUsageReader(t, filepath.Join(*released, "gangway-proxy"), store, saved)
+	// A data plane writes all its counts together, so they are stored once a request that came last is stored.
+	requestsOfFirst := int64(1) // TestRecordClients has sent one.
+	storedRows := func() (rows []spending.Row) {
+		noError(t, credentials[0].check(t.Context()))
+		requestsOfFirst++
+		gangwaytesting.Eventually(t, "the usage is stored", func(ctx context.Context) (err error) {
+			rows, err = reader.rows(ctx)
+			return errors.Join(err, gangwaytesting.Equal(requestsOfFirst, requestsOf(rows, "lasting")))
+		})
+		return rows
+	}
+	u := recordedUsage{Day: time.Now().UTC().Format(time.DateOnly), Rows: storedRows(), Hashes: readHashes(t, store)}
+	for _, c := range credentials[1:] {
+		noError(t, c.check(t.Context()))
+	}
+	u.RowsAfterRepetition = storedRows()
+	return u
+}
+
+func requestsOf(rows []spending.Row, client string) (n int64) {
+	for _, row := range rows {
+		if row.Client == client {
+			n += row.Requests
+		}
+	}
+	return n
+}
+
+func readHashes(t *testing.T, store *redistest.Server) map[string]map[string]string {
+	t.Helper()
+	conn := connectStore(t, store)
+	keys, err := redis.Strings(conn.Do("KEYS", "gangway:usage:*"))
+	noError(t, err)
+	hashes := map[string]map[string]string{}
+	for _, key := range keys {
+		hashes[key], err = redis.StringMap(conn.Do("HGETALL", key))
+		noError(t, err)
+	}
+	return hashes
+}
