@@ -101,3 +101,33 @@ func TestRolloutWaitsWhileTheVolumeOfItsWeightsIsGone(t *testing.T) {
 		t.Errorf("without the claim, the removals are %v", p.Status.Removals)
 	}
 }
+
+func TestOnlyPodsOfARevisionOfGangway05NeedAShell(t *testing.T) {
+	f := newReadyFixture(t, oneRole(1))
+	f.setImage(0, "example/vllm:1")
+	f.setWeights("x")
+	expectPrograms := func(after string, want ...string) {
+		t.Helper()
+		f.settle()
+		var got []string
+		for _, c := range f.pod("ms-0-a-0-0").Spec.InitContainers {
+			got = append(got, c.Command[0])
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("after %s, the init containers run %q, want %q", after, got, want)
+		}
+	}
+	expectPrograms("the first download", "python3")
+
+	for _, r := range f.Revisions {
+		delete(r.Annotations, "gangway.dev/weights-without-shell")
+	}
+	f.removePods("ms-0-a-0-0")
+	expectPrograms("the loss of a Pod of that release", "sh")
+	f.setImage(0, "example/vllm:2")
+	expectPrograms("its next rollout", "python3")
+
+	f.updateSpec(func(ms *workloadv1alpha1.ModelServing) { ms.Spec.Weights.Image = "example/python" })
+	f.setImage(0, "example/vllm:without-python")
+	expectPrograms("a rollout with another image for the download")
+}

@@ -21,6 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/e2e/cluster"
+	"github.com/gangway-serving/gangway/e2e/gateway/node"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
@@ -96,6 +97,33 @@ func (ns *weightsNamespace) managerWrites(t *testing.T) (writes []string) {
 		}
 	}
 	return writes
+}
+
+// The init containers for compile caches and for adapters run in the engine's image.
+func TestVLLMWeightsNeedNoShell(t *testing.T) {
+	t.Parallel()
+	for kind := range weightsManifests {
+		t.Run(kind, func(t *testing.T) {
+			t.Parallel()
+			ns, files := newWeightsNamespace(t, "8Mi"), filesOf("first", 1)
+			m := ns.newModel(t, kind, fakeEngineImage+node.DistrolessSuffix, 1)
+			want := 1
+			if m.isModelServing() { // With adapters, a VLLMService names its model by a relative path, which only the real vLLM reads.
+				m.addResolver(t.TempDir())
+				want++
+			}
+			ns.hub.Push(hubModel, files)
+			create(t, m.Object)
+			m.waitLoaded(t, 1, files)
+			pod := listPods(t, m.pods...)[0]
+			if got := len(pod.Spec.InitContainers); got != want {
+				t.Errorf("the Pod has %d init containers, want %d", got, want)
+			}
+			if _, err := os.Stat(filepath.Join(directoryOfClaim(t, ns.claim), "caches/org--model/nodes", pod.Spec.NodeName, ".seeded")); err != nil {
+				t.Errorf("the node has no caches of its own: %v", err)
+			}
+		})
+	}
 }
 
 func TestVLLMWeightsThatFailCostNoReplica(t *testing.T) {

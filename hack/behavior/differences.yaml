@@ -4,3 +4,12 @@
 #   reason: Why this changes, and why no user has to act.
 #   differences:     # lines that the test reports; * stands for any text
 #     - 'sglang-pair: objects: Pod *: spec: containers: sglang: args: adds "--enable-metrics"'
+- release: 0.6.0
+  reason: >-
+    The init container for compile caches no longer needs a shell in the engine's image. A model that exists keeps its Pods until
+    the user changes them.
+  differences:
+    - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "5", is "7"'
+    - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "6", is "8"'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: gangway-caches: command: *'
+    - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: *'

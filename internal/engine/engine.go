@@ -139,6 +139,12 @@ func (e *Engine) isInNameOf(image string) bool { return containsAny(path.Base(im
 
 func (e *Engine) isOfficialImage(image string) bool { return isImage(image, e.officialImage) }
 
+// IsOfficialImage reports whether the makers of vLLM or SGLang publish an image of this name. The Pod templates of VLLMServices
+// depend on it, so its answers must not change.
+func IsOfficialImage(image string) bool {
+	return VLLM.isOfficialImage(image) || SGLang.isOfficialImage(image)
+}
+
 // isImage reports whether the name of an image, in any registry, begins with a name.
 func isImage(image, name string) bool { return name != "" && strings.Contains("/"+image, "/"+name) }
 

@@ -67,7 +67,7 @@ func Pod(ms *workloadv1alpha1.ModelServing, t revision.Template, revisionHash st
 		Spec: *template.Spec.DeepCopy(),
 	}
 	applyPlugins(ms, t, pod, id)
-	addWeights(ms.Namespace, t, pod, id)
+	addWeights(ms, t, pod, id)
 	for _, key := range append(names.ReservedLabels(), names.LabelServing, names.LabelCounted) {
 		delete(pod.Labels, key)
 	}

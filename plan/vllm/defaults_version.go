@@ -5,9 +5,11 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"strconv"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
@@ -38,13 +40,17 @@ const (
 	defaultsEngine
 	// defaultsEngineOpenRequests is defaultsEngine with the delay of defaultsOpenRequests.
 	defaultsEngineOpenRequests
+	// defaultsNoShell is defaultsEngine with init containers that need no shell.
+	defaultsNoShell
+	// defaultsNoShellOpenRequests is defaultsNoShell with the delay of defaultsOpenRequests.
+	defaultsNoShellOpenRequests
 
 	// latestDefaults is the latest version that all models get.
-	latestDefaults = defaultsEngine
+	latestDefaults = defaultsNoShell
 )
 
 func (v defaultsVersion) waitsForOpenRequests() bool {
-	return v == defaultsOpenRequests || v >= defaultsEngineOpenRequests
+	return v == defaultsOpenRequests || v == defaultsEngineOpenRequests || v >= defaultsNoShellOpenRequests
 }
 
 // includes reports whether a version has all defaults of another one.
@@ -55,6 +61,24 @@ func (v defaultsVersion) includes(other defaultsVersion) bool {
 // annotationDefaults repeats the version on the Deployment, because a status can be lost.
 const annotationDefaults = "gangway.dev/pod-defaults"
 
+// annotationLeftDefaults has the status.podDefaults that an edit has left behind, as VERSION/HASH. If the user takes that edit
+// back, the Deployment returns to the very template that it had, and so its old Pods stay.
+const annotationLeftDefaults = "gangway.dev/left-pod-defaults"
+
+// recordLeftDefaults sets that annotation if the Deployment gets a later version than the recorded one.
+func recordLeftDefaults(d *appsv1.Deployment, recorded v1alpha1.PodDefaultsStatus, version defaultsVersion) {
+	if recorded.TemplateHash != "" && version > defaultsVersion(recorded.Version) {
+		metav1.SetMetaDataAnnotation(&d.ObjectMeta, annotationLeftDefaults, itoa(recorded.Version)+"/"+recorded.TemplateHash)
+	}
+}
+
+// returnsToLeftDefaults reports whether the spec is that of annotationLeftDefaults, and returns its version.
+func returnsToLeftDefaults(d *appsv1.Deployment, v *v1alpha1.VLLMService) (defaultsVersion, bool) {
+	number, hash, _ := strings.Cut(d.Annotations[annotationLeftDefaults], "/")
+	version, err := strconv.ParseInt(number, 10, 32)
+	return defaultsVersion(version), err == nil && hash == templateHash(v, defaultsVersion(version))
+}
+
 // newestDefaults returns the version for a new template. Another Gateway may send new requests to a terminating Pod, whose wait
 // for them would then never end, so that wait is only for Gangway's own. A model that leaves that Gateway keeps
 // the wait, so that no Pod restarts.
@@ -64,7 +88,7 @@ func newestDefaults(s Snapshot) defaultsVersion {
 	// The objects of one kubectl apply arrive in any order. A needless wait does less harm than a cut stream.
 	precedesGateway := s.Deployment == nil && s.Route.Installed && s.Route.Ref != nil && s.Route.Gateway == nil
 	if isBehindOwnGateway || precedesGateway || waitsAlready {
-		return defaultsEngineOpenRequests
+		return defaultsNoShellOpenRequests
 	}
 	return latestDefaults
 }
@@ -86,10 +110,17 @@ func defaultsFor(s Snapshot) defaultsVersion {
 	v, d, newest := s.VLLMService, s.Deployment, newestDefaults(s)
 	recorded := v.Status.PodDefaults
 	version := min(defaultsVersion(recorded.Version), newest)
+	// Later versions can have the same template, and an upgrade by itself should not change the record.
+	if version > defaultsInitial && hasTemplate(d, v, version) {
+		return version
+	}
 	for candidate := newest; candidate >= max(version, defaultsInitial); candidate-- {
 		if newest.includes(candidate) && candidate.includes(version) && hasTemplate(d, v, candidate) {
 			return candidate
 		}
+	}
+	if left, returns := returnsToLeftDefaults(d, v); returns {
+		return left
 	}
 	// The template differs because of the user, an admission policy or another client. Only the user changes
 	// the hash.

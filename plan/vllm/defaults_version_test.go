@@ -3,7 +3,10 @@ package vllm
 import (
 	"testing"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 // upgradedSnapshot has the Deployment and the status of Gangway 0.1.0.
@@ -27,6 +30,7 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 	scale := func(s *Snapshot) { *s.VLLMService.Spec.Replicas++ }
 	removeRoute := func(s *Snapshot) { s.VLLMService.Spec.GatewayRef = nil }
 	newImage := func(s *Snapshot) { s.VLLMService.Spec.Image = "vllm/vllm-openai:v0.34.0" }
+	oldImage := func(s *Snapshot) { s.VLLMService.Spec.Image = upgradedSnapshot().VLLMService.Spec.Image }
 	newLabel := func(s *Snapshot) { s.VLLMService.Spec.Labels = map[string]string{"team": "chat"} }
 	newAnnotation := func(s *Snapshot) { s.VLLMService.Spec.PodAnnotations = map[string]string{"team": "chat"} }
 	policy := func(s *Snapshot) { s.Deployment.Spec.Template.Spec.Containers[0].Image = "mirror.example/vllm" }
@@ -43,6 +47,9 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 		"scaling under a policy":         {[]step{policy, pass, policy, scale}, defaultsInitial},
 		"upgrade after a downgrade":      {[]step{pass, newImage, pass, downgrade, loseStatus}, defaultsInitial},
 		"new image":                      {[]step{pass, newImage}, latestDefaults},
+		"new image, taken back":          {[]step{pass, newImage, pass, oldImage}, defaultsInitial},
+		"taken back, and set again":      {[]step{pass, newImage, pass, oldImage, pass, newImage}, latestDefaults},
+		"taken back with another edit":   {[]step{pass, newImage, pass, oldImage, newLabel}, latestDefaults},
 		"new annotation":                 {[]step{pass, newAnnotation}, latestDefaults},
 		"new label":                      {[]step{pass, newLabel}, latestDefaults},
 		"new image under a policy":       {[]step{policy, pass, policy, newImage}, latestDefaults},
@@ -66,8 +73,11 @@ func TestNewDefaultsWaitForTheUser(t *testing.T) {
 	}
 }
 
-func TestDefaultsOfGangway04WaitForTheUser(t *testing.T) {
-	for released, next := range map[defaultsVersion]defaultsVersion{defaultsExitLog: defaultsEngine, defaultsOpenRequests: defaultsEngineOpenRequests} {
+func TestDefaultsOfEachReleaseWaitForTheUser(t *testing.T) {
+	for released, next := range map[defaultsVersion]defaultsVersion{
+		defaultsExitLog: defaultsNoShell, defaultsOpenRequests: defaultsNoShellOpenRequests,
+		defaultsEngine: defaultsNoShell, defaultsEngineOpenRequests: defaultsNoShellOpenRequests,
+	} {
 		s := upgradedSnapshot()
 		spec := &s.VLLMService.Spec
 		spec.ExtraArgs = []string{"--data-parallel-size=2"}
@@ -89,6 +99,8 @@ func TestDefaultsOfGangway04WaitForTheUser(t *testing.T) {
 		expect("scaling", released)
 		spec.Image = "vllm/vllm-openai:v0.34.0"
 		expect("a new image", next)
+		spec.Image = upgradedSnapshot().VLLMService.Spec.Image
+		expect("its reversal", released)
 	}
 }
 
@@ -111,6 +123,17 @@ func TestReleasedDefaultsNeverChange(t *testing.T) {
 	}
 	for version, hash := range want {
 		if got := templateHash(upgradedSnapshot().VLLMService, defaultsVersion(version)); got != hash {
+			t.Errorf("version %d has the hash %s, want %s", version, got, hash)
+		}
+	}
+}
+
+// The model has weights and adapters, whose init container runs a shell in these versions.
+func TestDefaultsOfGangway05NeverChange(t *testing.T) {
+	v := withWeights(downloadedSnapshot(), nil, now).VLLMService
+	v.Spec.Image, v.Spec.Env = "vllm/vllm-openai:v0.36.0", append(v.Spec.Env, corev1.EnvVar{Name: engine.VLLMAdapterFolder, Value: "/adapters"})
+	for version, hash := range map[defaultsVersion]string{defaultsEngine: "1249b05639694113", defaultsEngineOpenRequests: "bcb51b61037f03fb"} {
+		if got := templateHash(v, version); got != hash {
 			t.Errorf("version %d has the hash %s, want %s", version, got, hash)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/compilecache"
 	"github.com/gangway-serving/gangway/internal/spec/loranames"
 	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/internal/poddefaults"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -53,7 +54,9 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		// The rest of the spec may only suit the new weights, so the Deployment scales with the template that it has.
 		updated.Spec.Replicas = new(s.replicas())
 	} else {
-		setDeployment(updated, s.VLLMService, defaultsFor(s))
+		version := defaultsFor(s)
+		setDeployment(updated, s.VLLMService, version)
+		recordLeftDefaults(updated, s.VLLMService.Status.PodDefaults, version)
 		recordWeights(updated, s)
 	}
 	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
@@ -151,8 +154,9 @@ func podSpec(v *aiinfrav1alpha1.VLLMService, version defaultsVersion) corev1.Pod
 		TerminationGracePeriodSeconds: ptr.To(end.gracePeriodSeconds()),
 	}
 	if version >= defaultsEngine && s.Weights != nil {
-		compilecache.SeparateNodes(&pod, s.Weights.Model)
-		loranames.AcceptBoth(&pod, s.Weights.Model)
+		scripts := weightsfetch.Scripts{DownloadImage: s.Weights.Image, UseShell: version < defaultsNoShell}
+		compilecache.SeparateNodes(&pod, s.Weights.Model, scripts)
+		loranames.AcceptBoth(&pod, s.Weights.Model, scripts)
 		loranames.KeepNameOfHub(&pod, s.Weights.Model)
 	}
 	return pod

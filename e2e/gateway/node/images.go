@@ -2,6 +2,8 @@ package node
 
 import (
 	"context"
+	"fmt"
+	"path"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -23,6 +25,8 @@ type image func(*container) (*process, error)
 func imageOf(pod *corev1.Pod) image {
 	program := commandOf(pod, "")[0]
 	switch repository, _ := splitImage(pod); {
+	case lacksProgram(pod):
+		return missingProgram
 	case program == "/gangway-gateway", program == "/gangway-proxy":
 		return staticProgram(program[1:])
 	case repository == echoBasic, repository == stagingEchoBasic:
@@ -41,6 +45,23 @@ func imageOf(pod *corev1.Pod) image {
 		return modelServer
 	}
 	return nil
+}
+
+// DistrolessSuffix ends the tags of images that have no shell.
+const DistrolessSuffix = "-distroless"
+
+// lacksProgram reports whether the first container of a Pod starts a shell that its image does not have.
+func lacksProgram(pod *corev1.Pod) bool {
+	_, tag := splitImage(pod)
+	program := path.Base(commandOf(pod, "")[0])
+	return strings.HasSuffix(tag, DistrolessSuffix) && (program == "sh" || program == "bash")
+}
+
+// missingProgram stands for an image that lacks the command of its container.
+func missingProgram(c *container) (*process, error) {
+	p := exitedProcess(cannotStart)
+	p.startError = fmt.Sprintf("exec: %q: executable file not found in $PATH", commandOf(c.pod)[0])
+	return p, nil
 }
 
 // withSiblings also runs the other containers of a Pod that have the image of the first one, for as long as that runs.

@@ -23,7 +23,10 @@ func (c *container) addInitContainers() error {
 		}
 		next.finished, next.finish = context.WithCancel(c.killed)
 		next.imageName.Store(&spec.Image)
-		if engine := engineForCommands(next.pod); engine != nil && !isSidecar(spec) {
+		switch engine := engineForCommands(next.pod); {
+		case lacksProgram(next.pod):
+			next.image = missingProgram
+		case engine != nil && !isSidecar(spec):
 			next.image = realEngine(engine)
 		}
 		c.initContainers = append(c.initContainers, next)

@@ -25,10 +25,17 @@ var seed string
 const (
 	initContainer = "gangway-caches"
 	envNode       = "GANGWAY_NODE_NAME"
+	// runAndSucceed runs its first argument as a script. An engine without a cache only starts later, so no failure of the script
+	// may keep it from starting, not even a Python that is too old to read it.
+	runAndSucceed = `import sys, traceback
+try:
+    exec(sys.argv.pop(1), {"__name__": "__main__"})
+except Exception:
+    traceback.print_exc()`
 )
 
 // SeparateNodes moves the caches that weightsmount has given a Pod to the folder of its node, if they are on a claim.
-func SeparateNodes(pod *corev1.PodSpec, model string) {
+func SeparateNodes(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts) {
 	server := engine.Read(pod)
 	for i := range pod.Containers {
 		c := &pod.Containers[i]
@@ -37,8 +44,10 @@ func SeparateNodes(pod *corev1.PodSpec, model string) {
 			continue
 		}
 		folder := weightsmount.CacheFolder(pod, c, model)
-		if moveToNode(c, folder) && c.Name == server.Container().Name && compiles(server) {
-			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder)})
+		// Another image may have another user, to whose folders the engine could not write. The node then compiles for itself.
+		canCopy := c.Name == server.Container().Name && compiles(server) && scripts.ImageFor(c) == c.Image
+		if moveToNode(c, folder) && canCopy {
+			pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{seeder(c, c.VolumeMounts[mount], folder, scripts)})
 		}
 	}
 }
@@ -67,17 +76,20 @@ func nodeVariable() corev1.EnvVar {
 	}}
 }
 
-// compiles is true for vLLM and SGLang, and for their workers. Any other image may have neither a shell nor Python.
+// compiles is true for vLLM and SGLang, and for their workers. Any other image may have no Python.
 func compiles(server *engine.Server) bool {
 	return slices.ContainsFunc([]*engine.Engine{engine.VLLM, engine.SGLang}, func(e *engine.Engine) bool {
 		return server.Engine == e || len(engine.Devices(server.Container())) > 0 && e.IsMentionedBy(server.Container())
 	})
 }
 
-func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string) corev1.Container {
+func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts weightsfetch.Scripts) corev1.Container {
 	c := weightsfetch.ContainerBefore(server, initContainer)
-	// An engine without a cache only starts later, so no failure of the script may keep it from starting.
-	c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`, seed, folder, "$(" + envNode + ")"}
+	run := []string{"python3", "-c", runAndSucceed}
+	if scripts.UseShell {
+		run = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}
+	}
+	c.Command = append(run, seed, folder, "$("+envNode+")")
 	c.Env, c.VolumeMounts = []corev1.EnvVar{nodeVariable()}, []corev1.VolumeMount{caches}
 	return c
 }

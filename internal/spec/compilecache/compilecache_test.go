@@ -10,6 +10,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
@@ -19,21 +20,23 @@ func podWith(image string, spec workloadv1alpha1.WeightsSpec) *corev1.PodSpec {
 	pod := &corev1.PodSpec{Containers: []corev1.Container{{Name: "server", Image: image}}}
 	spec.Model = "org/m"
 	weightsmount.Mount(pod, weightsmount.Files{Spec: &spec})
-	SeparateNodes(pod, spec.Model)
+	SeparateNodes(pod, spec.Model, weightsfetch.Scripts{DownloadImage: spec.Image})
 	return pod
 }
 
 func TestOnlyAClaimIsSeparatedAndOnlyAKnownImageCopies(t *testing.T) {
 	for name, c := range map[string]struct {
-		image, claim          string
-		moved, initContainers int
+		image, claim, download string
+		moved, initContainers  int
 	}{
-		"vLLM":          {"vllm/vllm-openai", "models", 4, 1},
-		"SGLang":        {"lmsysorg/sglang", "models", 4, 1},
-		"another image": {"example/distroless", "models", 4, 0},
-		"no claim":      {"vllm/vllm-openai", "", 0, 0},
+		"vLLM":                         {"vllm/vllm-openai", "models", "", 4, 1},
+		"SGLang":                       {"lmsysorg/sglang", "models", "example/python", 4, 1},
+		"a build of the user":          {"example/vllm", "models", "", 4, 1},
+		"a build that may lack Python": {"example/vllm", "models", "example/python", 4, 0},
+		"another image":                {"example/distroless", "models", "", 4, 0},
+		"no claim":                     {"vllm/vllm-openai", "", "", 0, 0},
 	} {
-		pod, moved := podWith(c.image, workloadv1alpha1.WeightsSpec{ClaimName: c.claim}), 0
+		pod, moved := podWith(c.image, workloadv1alpha1.WeightsSpec{ClaimName: c.claim, Image: c.download}), 0
 		for _, v := range pod.Containers[0].Env {
 			moved += strings.Count(v.Value, "/gangway/caches/org--m/nodes/$(GANGWAY_NODE_NAME)/")
 		}
@@ -76,6 +79,20 @@ func TestANodeGetsWhatOthersHaveCompiled(t *testing.T) {
 	ofC, errC := os.Stat(caches + "/nodes/c/vllm/graph")
 	if errA != nil || errC != nil || !os.SameFile(ofA, ofC) {
 		t.Errorf("the volume has the large file twice: %v, %v", errA, errC)
+	}
+}
+
+// A change would restart the models of that release at an upgrade.
+func TestPodsOfGangway05KeepTheirCommand(t *testing.T) {
+	got := seeder(&corev1.Container{}, corev1.VolumeMount{}, "/folder", weightsfetch.Scripts{UseShell: true}).Command
+	must(t, gangwaytesting.Equal([]string{"sh", "-c", `python3 -c "$0" "$@" || true`, seed, "/folder", "$(GANGWAY_NODE_NAME)"}, got))
+}
+
+func TestAFailedCopyLetsTheEngineStart(t *testing.T) {
+	command := podWith("vllm/vllm-openai", workloadv1alpha1.WeightsSpec{ClaimName: "models"}).InitContainers[0].Command
+	out, err := exec.CommandContext(t.Context(), command[0], append(command[1:4], os.DevNull, "c")...).CombinedOutput()
+	if err != nil || !strings.Contains(string(out), "NotADirectoryError") {
+		t.Errorf("want success, and the cause in the log; got %v: %s", err, out)
 	}
 }
 

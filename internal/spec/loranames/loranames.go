@@ -25,8 +25,15 @@ var resolver string
 const (
 	initContainer = "gangway-adapters"
 	pluginFolder  = weightsmount.ScratchPath + "/plugins"
-	// install writes the module $0 to the folder $1, with the files by which Python finds a plugin.
-	install = `info=$1/gangway_adapters-1.dist-info
+	// install writes a module to a folder, with the files by which Python finds a plugin.
+	install = `import pathlib, sys
+folder = pathlib.Path(sys.argv[2])
+info = folder / "gangway_adapters-1.dist-info"
+info.mkdir(parents=True, exist_ok=True)
+(folder / "gangway_adapters.py").write_text(sys.argv[1])
+(info / "METADATA").write_text("Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n")
+(info / "entry_points.txt").write_text("[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:register\n")`
+	installWithShell = `info=$1/gangway_adapters-1.dist-info
 mkdir -p "$info"
 printf %s "$0" >"$1/gangway_adapters.py"
 printf 'Metadata-Version: 2.1\nName: gangway-adapters\nVersion: 1\n' >"$info/METADATA"
@@ -36,7 +43,7 @@ printf '[vllm.general_plugins]\nlora_filesystem_resolver = gangway_adapters:regi
 )
 
 // AcceptBoth adds the plugin to a Pod that has the weights of a model, if its server uses the resolver.
-func AcceptBoth(pod *corev1.PodSpec, model string) {
+func AcceptBoth(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts) {
 	server, c, folder := withResolver(pod)
 	scratch := mountAt(server.Container(), weightsmount.ScratchPath)
 	if c == nil || scratch == nil {
@@ -44,7 +51,13 @@ func AcceptBoth(pod *corev1.PodSpec, model string) {
 	}
 	c.Env = append(withPluginFolder(c), corev1.EnvVar{Name: "GANGWAY_BASE_MODEL_NAMES", Value: model + " " + folder})
 	installer := weightsfetch.ContainerBefore(c, initContainer)
-	installer.Command = []string{"sh", "-ec", install, resolver, pluginFolder}
+	if image := scripts.ImageFor(c); image != c.Image {
+		installer.Image, installer.ImagePullPolicy = image, ""
+	}
+	installer.Command = []string{"python3", "-c", install, resolver, pluginFolder}
+	if scripts.UseShell {
+		installer.Command = []string{"sh", "-ec", installWithShell, resolver, pluginFolder}
+	}
 	installer.VolumeMounts = []corev1.VolumeMount{*scratch}
 	pod.InitContainers = slices.Concat(pod.InitContainers, []corev1.Container{installer})
 }

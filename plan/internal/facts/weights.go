@@ -144,10 +144,11 @@ func (m *Model) DeadlineFor(p *state.Pod, since time.Time) time.Time {
 // recordCommit gives the update revision its commit. The stage write stores the changed object.
 func (m *Model) recordCommit(commit string) {
 	m.Update.Template.Commit, m.Update.Template.Choice = commit, m.Download.Choice
+	m.Update.Template.Choice.WithoutShell = true
 	m.History.Update = m.History.Update.DeepCopy()
 	metav1.SetMetaDataAnnotation(&m.History.Update.ObjectMeta, names.AnnotationWeightsCommit, commit)
 	weights.RecordBytes(&m.History.Update.ObjectMeta, m.Download.Bytes)
-	m.Download.Choice.Record(&m.History.Update.ObjectMeta)
+	m.Update.Template.Choice.Record(&m.History.Update.ObjectMeta)
 }
 
 func (m *Model) newestWithWeights() (newest *state.Revision) {

@@ -3,7 +3,7 @@ apiVersion: apps/v1
 kind: Deployment
 metadata:
   annotations:
-    gangway.dev/pod-defaults: "5"
+    gangway.dev/pod-defaults: "7"
     gangway.dev/weights: 495601f678817726/b968826d9c46dd6066d109eabc6255188de91218
     gangway.dev/weights-format: Auto/
   labels:
@@ -133,9 +133,14 @@ spec:
       enableServiceLinks: false
       initContainers:
       - command:
-        - sh
+        - python3
         - -c
-        - python3 -c "$0" "$@" || true
+        - |-
+          import sys, traceback
+          try:
+              exec(sys.argv.pop(1), {"__name__": "__main__"})
+          except Exception:
+              traceback.print_exc()
         - |
           """Fills the compile cache of a node with what other nodes have compiled. It only reads their folders.
 
