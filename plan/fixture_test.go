@@ -14,6 +14,7 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/write"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
 )
@@ -81,11 +82,13 @@ func (f *fixture) storeStatus(p plan.Plan) {
 
 func (f *fixture) compute() plan.Plan { return plan.Compute(f.Snapshot, f.now) }
 
-// writes formats the writes of a plan, as SEQUENCE/STAGE: WRITE.
+// writes formats the writes of a plan, as SEQUENCE/STAGE: WRITE. It leaves out the status, and its copy on the update revision.
 func writes(p plan.Plan) []string {
 	var out []string
 	for _, a := range p.Before {
-		out = append(out, fmt.Sprintf("before: %s %T (%s)", a.Verb, a.Object, a.Reason))
+		if a.Reason != write.ReasonProgress {
+			out = append(out, fmt.Sprintf("before: %s %T (%s)", a.Verb, a.Object, a.Reason))
+		}
 	}
 	for _, sequence := range p.Sequences {
 		for i, stage := range sequence.Stages {

@@ -14,6 +14,7 @@ import (
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/action"
+	"github.com/gangway-serving/gangway/plan/internal/write"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -53,7 +54,11 @@ func recordRun(script []string) string {
 	sim := newSimulation(makeModelServing(script[0]))
 	t := &recorder{sim: sim, startedAt: sim.now, versions: map[string]string{}}
 	fmt.Fprintf(t, "> %s\n", script[0])
-	sim.onWrite = func(a action.Action) { t.written = append(t.written, a) }
+	sim.onWrite = func(a action.Action) {
+		if a.Reason != write.ReasonProgress { // It only repeats the status, which the log does not show either.
+			t.written = append(t.written, a)
+		}
+	}
 	sim.onRoundFinished = t.recordRound
 	err := runGuarded(sim, func() {
 		for _, line := range script[1:] {

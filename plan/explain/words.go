@@ -30,6 +30,7 @@ var writeReasons = map[string]string{
 	"Select":           "labels decide which Pods get requests, and which ones an autoscaler counts",
 	"Adopt":            "they have the labels of the model and no controller",
 	"Revision":         "rollbacks need the templates of the spec",
+	"Progress":         "a restore from a backup needs to know how far the rollout is",
 	"RevisionHistory":  "there are more old revisions than revisionHistoryLimit",
 	"ReplacePod":       "a Pod has failed, and recoveryPolicy None replaces only the Pod",
 	"Weights":          "a Job downloads spec.weights, and is replaced when it has failed or they have changed",

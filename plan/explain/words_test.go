@@ -67,6 +67,7 @@ func TestAllReasonsOfThePlannersHaveWords(t *testing.T) {
 		writes = append(writes, constants(t, dir, "reason")...)
 	}
 	writes = append(writes, constants(t, "../internal/weights", "reasonAction")...)
+	writes = append(writes, constants(t, "../internal/write", "Reason")...)
 	expectKeys(t, "writeReasons", writes, slices.Collect(maps.Keys(writeReasons)))
 
 	var waits []string

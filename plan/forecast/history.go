@@ -7,6 +7,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
+	planwrite "github.com/gangway-serving/gangway/plan/internal/write"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -49,7 +50,8 @@ func (h *history) record(ms *workloadv1alpha1.ModelServing, p plan.Plan, writes 
 		h.decided, h.waitedFor = true, h.WaitsFor
 	}
 	h.WaitsFor = p.WaitsFor
-	h.pending = slices.Concat(h.pending, writes)
+	// The record of a rollout's progress is no more a step than the status that it repeats.
+	h.pending = slices.DeleteFunc(slices.Concat(h.pending, writes), func(a action.Action) bool { return a.Reason == planwrite.ReasonProgress })
 	r := round{Step{Available: int(st.AvailableReplicas), Serving: int(st.ServingReplicas)}, h.pending, now}
 	shown := r.shown()
 	if len(shown) == 0 {

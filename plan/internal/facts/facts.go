@@ -76,6 +76,7 @@ type Model struct {
 
 // Read returns an error if the spec is invalid. memo may be nil.
 func Read(s state.Snapshot, now time.Time, strategy Strategy, memo *Memo) (*Model, error) {
+	s.ModelServing = withRecordedProgress(s.ModelServing, s.Revisions)
 	ms := s.ModelServing
 	if err := validate(&engineplugin.Expand(ms).Spec); err != nil {
 		return nil, err

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
+	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/revision"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -28,9 +29,9 @@ func Revisions(o *arbiter.Outcome) History {
 	used := sync.OnceValue(func() map[string]bool { return usedRevisions(o, h.Current) })
 	// The update revision shows that a role was scaled only until it is written, and a new one ends the inheritance.
 	if len(o.History.Rescaled) > 0 || !o.History.IsStored() {
-		h.Before = slices.Concat(updateOlder(o, used, false), storeUpdate(o))
+		h.Before = slices.Concat(updateOlder(o, used, false), storeUpdate(o, h.Current))
 	} else {
-		h.Before = slices.Concat(storeUpdate(o), updateOlder(o, used, true))
+		h.Before = slices.Concat(storeUpdate(o, h.Current), updateOlder(o, used, true))
 	}
 	for _, rev := range o.History.Restored {
 		h.Before = append(h.Before, action.Action{Verb: action.Create, Object: rev, Reason: reasonRevision, Optional: true})
@@ -39,15 +40,29 @@ func Revisions(o *arbiter.Outcome) History {
 	return h
 }
 
-func storeUpdate(o *arbiter.Outcome) []action.Action {
-	update := o.History.Update
+// ReasonProgress is the reason of a write that only repeats the status on the update revision, for backups.
+const ReasonProgress = "Progress"
+
+func storeUpdate(o *arbiter.Outcome, current *state.Revision) []action.Action {
+	progress := map[string]facts.Progress{"": {CurrentRevision: nameOf(current), LastServedRevision: nameOf(o.Trial.LastServed(""))}}
+	for i := range o.Spec.Template.Roles {
+		role := o.Spec.Template.Roles[i].Name
+		if p := (facts.Progress{CurrentRevision: nameOf(o.NextCurrent(role)), LastServedRevision: nameOf(o.Trial.LastServed(role))}); p != (facts.Progress{}) {
+			progress[role] = p
+		}
+	}
+	update := facts.RecordProgress(o.History.Update, progress)
+	// An upgrade by itself writes nothing, so a rollout of an earlier release gets its record with the next edit.
+	keepsRecord := facts.HasProgress(o.History.Update) || o.Status.ObservedGeneration != o.Generation
 	switch {
 	case o.History.IsNew:
 		// With Pods of this revision, the object was deleted by another client. The Pods do not depend on it.
 		hasPods := slices.ContainsFunc(o.View.Pods, func(p *corev1.Pod) bool { return p.Labels[names.LabelRevision] == o.Update.Hash })
 		return []action.Action{{Verb: action.Create, Object: update, Reason: reasonRevision, Optional: hasPods}}
-	case !slices.Contains(o.History.Stored, update):
+	case !slices.Contains(o.History.Stored, o.History.Update):
 		return []action.Action{{Verb: action.Update, Object: update, Reason: reasonRevision}}
+	case update != o.History.Update && keepsRecord:
+		return []action.Action{{Verb: action.Update, Object: update, Reason: ReasonProgress, Optional: true}}
 	}
 	return nil
 }
