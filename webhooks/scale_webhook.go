@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
+	"slices"
 
 	admissionv1 "k8s.io/api/admission/v1"
 	autoscalingv1 "k8s.io/api/autoscaling/v1"
@@ -48,6 +49,10 @@ func (h *scaleHandler) Handle(ctx context.Context, req admission.Request) admiss
 	// Only the step to a second replica can make a claim unsuitable.
 	if ptr.Deref(ms.Spec.Replicas, 1) <= 1 && scale.Spec.Replicas > 1 {
 		warnings = readWeightsClaim(ctx, h.cluster.live, &scaled).warnings()
+	}
+	if scale.Spec.Replicas == 0 {
+		_, ofUpdate := validating.ModelServingUpdate(&scaled, ms, validating.ClusterState{})
+		warnings = slices.DeleteFunc(ofUpdate, func(w validating.Warning) bool { return w.Field != "spec.replicas" })
 	}
 	texts, err := result(kindModelServing, ms.Name, errs, warnings)
 	return asResponse(err).WithWarnings(texts...)

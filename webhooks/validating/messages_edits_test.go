@@ -65,7 +65,11 @@ func editMessages() []messageCase {
 		return messageCase{name, func() (field.ErrorList, []validating.Warning) { return validating.ModelServingUpdate(ms, old, s) }}
 	}
 	first, second := version{"first", "first", "", 8000}.modelServing(), version{"second", "second", "", 8001}.modelServing()
+	paused, atZero := first.DeepCopy(), first.DeepCopy()
+	paused.Spec.RolloutStrategy, atZero.Spec.Replicas = &workloadv1alpha1.RolloutStrategy{Paused: true}, new(int32(0))
+	paused.Status = workloadv1alpha1.ModelServingStatus{CurrentRevision: "a", UpdateRevision: "b", Replicas: 2, CurrentReplicas: 1, UpdatedReplicas: 1}
 	return []messageCase{
+		edited("a paused canary is scaled to zero", paused, atZero, controlledBy(names.GatewayController)),
 		edited("a rename drops a name", first, second, controlledBy(names.GatewayController)),
 		edited("a new name and a new port behind another Gateway", first, second, controlledBy(otherController)),
 		edited("new weights for prefill and decode behind another Gateway", paired("org/old"), paired("org/new"), controlledBy(otherController)),

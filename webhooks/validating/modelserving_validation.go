@@ -43,6 +43,7 @@ func ModelServingUpdate(ms, old *workloadv1alpha1.ModelServing, s ClusterState) 
 	}
 	errs = append(errs, refErrs...)
 	warnings = append(warnings, sideChannelWarnings(ms, old)...)
+	warnings = append(warnings, zeroReplicasWarnings(ms, old)...)
 	warnings = append(warnings, modelServingEditWarnings(ms, old, s)...)
 	warnings = append(warnings, modelServingWarnings(ms, s)...)
 	warnings = append(warnings, podTemplateWarnings(s.PodTemplates, inPodTemplate, errs)...)

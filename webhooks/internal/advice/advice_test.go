@@ -21,6 +21,7 @@ type entry struct {
 	// given are edits, in order. The first one is usually modelServing or vllmService.
 	given []string
 	// update is for a rule about a change. It is an edit of the model that runs after given, and the advice then amends it.
+	// If it has several steps, the rule is about the last.
 	update string
 	// harm finds what the rule is there to prevent. Its error must contain because, so that no other fault passes for it.
 	harm    harm
@@ -74,7 +75,9 @@ func TestAdviceMendsTheFault(t *testing.T) {
 			defer failInsteadOfPanic(t)
 			broken := newWorld(t, e.given...)
 			if e.update != "" {
-				broken = broken.updated(e.update)
+				for step := range strings.SplitSeq(e.update, then) {
+					broken = broken.updated(step)
+				}
 			}
 			before := broken.admit()
 			message := before.messageOf(e.rule)

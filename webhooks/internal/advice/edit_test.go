@@ -18,6 +18,12 @@ const (
 // editEntries are for the rules about a change of a model that runs.
 var editEntries = []entry{
 	{
+		rule: "zero-replicas-loses-revisions", given: given(modelServing, `spec.replicas: 2, limits.partition: 1`),
+		update: `container.image: "vllm/vllm-openai:v0.36.1"` + then + `spec.rolloutStrategy.paused: true` + then + `spec.replicas: 0`,
+		harm:   comesBackWithOtherImages, because: "v0.36.1",
+		advice: ways{`first finish the rollout`: `spec.replicas: 2, spec.rolloutStrategy.paused: false, limits.partition: 0`},
+	},
+	{
 		rule: "rename-drops-name", given: given(modelServing, `ref.models: [qwen]`), update: rename, harm: requestFails("qwen", "qwen3"), because: "for qwen: the Gateway answers 404",
 		advice: ways{`list "qwen3" first in models, and keep "qwen" in aliases`: `ref.models: [qwen3], ref.aliases: [qwen]`},
 	},

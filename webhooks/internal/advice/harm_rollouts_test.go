@@ -172,3 +172,21 @@ func restartRecreatesPod(w *world) error {
 	}
 	return nil
 }
+
+// comesBackWithOtherImages is the harm that a model does not get the Pods that it had after zero replicas.
+func comesBackWithOtherImages(w *world) error {
+	if len(w.deploy("model").pods) > 0 {
+		w = w.updated(`spec.replicas: 0`)
+	}
+	imagesOf := func(w *world) (images []string) {
+		for _, pod := range w.deploy("model").pods {
+			images = append(images, pod.Spec.Containers[0].Image)
+		}
+		return images
+	}
+	before := imagesOf(w.running)
+	if after := imagesOf(w.updated(fmt.Sprint("spec.replicas: ", len(before)))); !slices.Equal(before, after) {
+		return fmt.Errorf("its Pods had %v, and come back with %v", before, after)
+	}
+	return nil
+}

@@ -1,0 +1,51 @@
+package validating
+
+import (
+	"slices"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/rollout"
+)
+
+var warnZeroLosesRevisions = newRule(Rule{
+	ID: "zero-replicas-loses-revisions", Effect: Warns, Field: "spec.replicas",
+	Requirement: "at zero replicas, a model forgets how far its unfinished rollout has come, and can come back with other revisions and names",
+	Example:     "replicas: 0 while a canary is paused",
+	Fix:         "first finish the rollout, or undo it",
+})
+
+// zeroReplicasWarnings warns if a model is scaled to zero whose Pods are not those that its pause or partition would give it.
+func zeroReplicasWarnings(ms, old *workloadv1alpha1.ModelServing) []Warning {
+	goesToZero := ptr.Deref(ms.Spec.Replicas, 1) == 0 && ptr.Deref(old.Spec.Replicas, 1) > 0
+	if !goesToZero || old.Status.Replicas == 0 || !hasRevisionsOfItsPast(old) {
+		return nil
+	}
+	return []Warning{warnZeroLosesRevisions.warn(field.NewPath("spec", "replicas"), "%s", warnZeroLosesRevisions.Fix)}
+}
+
+func hasRevisionsOfItsPast(ms *workloadv1alpha1.ModelServing) bool {
+	st, isPaused := &ms.Status, rollout.IsPaused(&ms.Spec)
+	if !isPaused && meta.IsStatusConditionTrue(st.Conditions, workloadv1alpha1.ConditionUpdateInProgress) {
+		return false // Its old revisions are meant to go.
+	}
+	if rollout.IsRoleRollingUpdate(&ms.Spec) {
+		// The status does not say how many earlier revisions a role has.
+		return slices.ContainsFunc(st.Roles, func(role workloadv1alpha1.RoleStatus) bool {
+			return role.UpdatedReplicas < role.Replicas || role.CurrentRevision != "" && role.CurrentRevision != st.UpdateRevision
+		})
+	}
+	limits, _ := rollout.GroupLimits(&ms.Spec, int(st.Replicas)) // Another rule reports malformed limits.
+	held, outdated := min(int32(limits.Partition), st.Replicas), st.Replicas-st.UpdatedReplicas
+	switch {
+	case st.CurrentRevision == st.UpdateRevision:
+		return outdated > 0
+	case isPaused:
+		return st.CurrentReplicas != st.Replicas
+	default:
+		return st.CurrentReplicas != held || outdated != held
+	}
+}
