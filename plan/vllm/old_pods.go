@@ -25,17 +25,13 @@ func withOldNames(s Snapshot) Snapshot {
 	if !served.IsRenamed(&s.Route, held, models) {
 		return s
 	}
+	// NewestServes stays false, because a Pod does not show whether its Deployment is about to replace it.
 	l := served.Lineup{Newest: namesOfSpec(s)}
-	pods := s.Pods
-	// A Pod that has ended stands for the successor that its ReplicaSet is about to create.
-	if !s.ownsDeployment() || hasRecovered(s) {
-		pods = s.livePods()
-	}
-	for _, p := range pods {
-		if known := namesOf(&p.Spec); !known.Equal(l.Newest) {
-			l.Earlier = append(l.Earlier, known)
-		} else if state.IsReady(p) {
-			l.NewestServes = true
+	// Until the rollout ends, an old Pod that is down or has ended stands for the successor that its ReplicaSet creates.
+	isRolledOut := s.ownsDeployment() && hasRecovered(s)
+	for _, p := range s.Pods {
+		if state.IsReady(p) && p.DeletionTimestamp == nil || !isRolledOut {
+			l.Earlier = append(l.Earlier, namesOf(&p.Spec))
 		}
 	}
 	s.Route = l.KeepNames(s.Route, held, models)

@@ -186,7 +186,7 @@ type NameSplitStatus struct {
 	// +listType=atomic
 	Earlier []string `json:"earlier,omitempty"`
 
-	// Update lists the names that only the Pods of the update revision know.
+	// Update lists the names that the update revision knows, and an earlier one lacks.
 	// +optional
 	// +listType=atomic
 	Update []string `json:"update,omitempty"`

@@ -9858,8 +9858,8 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   update:
-                    description: Update lists the names that only the Pods of the
-                      update revision know.
+                    description: Update lists the names that the update revision knows,
+                      and an earlier one lacks.
                     items:
                       type: string
                     type: array

@@ -71,7 +71,13 @@ func replacementOrder(o *Outcome, c *capacity) []*Group {
 			cost[g] = withoutNodes
 		}
 	}
-	slices.SortFunc(kept, func(a, b *Group) int { return cmp.Or(cost[a]-cost[b], b.Ordinal-a.Ordinal) })
+	names := func(g *Group) int {
+		if o.LacksName(&g.Unit) {
+			return 0
+		}
+		return 1
+	}
+	slices.SortFunc(kept, func(a, b *Group) int { return cmp.Or(cost[a]-cost[b], names(a)-names(b), b.Ordinal-a.Ordinal) })
 	return kept
 }
 

@@ -144,9 +144,9 @@ func rollout(o *outcome) (all []proposal) {
 			step(arbiter.Replace, nil)
 		}
 		for _, role := range g.Roles {
-			for _, whole := range [...]bool{false, true} {
+			for _, cost := range [...]int{isBroken, lacksName, isWhole} {
 				for _, r := range slices.Backward(role.Replicas) {
-					if r.Due && r.IsWhole(g.Gone) == whole {
+					if r.Due && costOf(o, g, r) == cost {
 						step(arbiter.Replace, r)
 					}
 				}
@@ -159,6 +159,24 @@ func rollout(o *outcome) (all []proposal) {
 		}
 	}
 	return all
+}
+
+// What it costs to lose a role replica, the least first.
+const (
+	isBroken = iota
+	lacksName
+	isWhole
+)
+
+func costOf(o *outcome, g *arbiter.Group, r *target.Replica) int {
+	switch {
+	case !r.IsWhole(g.Gone):
+		return isBroken
+	case o.LacksName(&r.Unit):
+		return lacksName
+	default:
+		return isWhole
+	}
 }
 
 // oldGangs deletes what is left of an empty group whose PodGroup is of another revision than its new Pods.

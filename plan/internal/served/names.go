@@ -18,9 +18,9 @@ const maxRules = 16
 type Lineup struct {
 	// Newest is that of the spec.
 	Newest engine.Names
-	// Earlier are the other revisions that have Pods, or would get some.
+	// Earlier are the other revisions that get requests, or have replicas to come.
 	Earlier []engine.Names
-	// NewestServes is true if a Pod that knows the names of the spec gets requests.
+	// NewestServes is true if a Pod with the template of the spec gets requests.
 	NewestServes bool
 }
 

@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/spec/coordination"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/internal/target/position"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // input is what holds for all pools of a model. Nothing changes it.
@@ -82,6 +83,6 @@ func decide(f *facts.Model, strategy Strategy, byOrdinal []workloadv1alpha1.Ordi
 	return &Model{
 		Model: f, Strategy: strategy, Groups: groups, Pool: pool, Trial: trial, Sleep: sleep, StandIns: standIns,
 		Coordination: roleCoordination, CoordinationErrors: coordinationErrors, OrdinalPartitions: byOrdinal,
-		policies: in.policies, gangs: map[gangKey]gang.Gang{},
+		policies: in.policies, gangs: map[gangKey]gang.Gang{}, lacksName: map[*state.Revision]bool{},
 	}
 }

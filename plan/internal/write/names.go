@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// A model has the names of its spec. A name that a rename has dropped stays while its revision has Pods or would get some, also
+// A model has the names of its spec. A name that a rename has dropped stays while its revision gets requests or has replicas to come, also
 // through a sleep, because a name that the route has lost does not come back.
 
 // lineup has the names of the revisions of the role that gets requests.
@@ -28,7 +28,7 @@ func (w *Writes) addNames(o *arbiter.Outcome, in route.Input) route.Input {
 	if len(in.Models) == 0 {
 		return in
 	}
-	l, models := readLineup(o), engine.RouteOf(o.ModelServing).Models
+	l, models := readLineup(o, &w.Selection), engine.RouteOf(o.ModelServing).Models
 	kept := l.KeepNames(in, o.Status.Host, models)
 	// Aliases are left out, because each Pod gets them under its own name.
 	routed := slices.Concat(models, kept.Models[len(in.Models):])
@@ -36,12 +36,13 @@ func (w *Writes) addNames(o *arbiter.Outcome, in route.Input) route.Input {
 	return kept
 }
 
-func readLineup(o *arbiter.Outcome) lineup {
+func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
 	type server struct {
 		revision *state.Revision
 		role     string
 	}
-	var present, wanted, serving []server
+	var present, wanted []server
+	newestServes := false
 	add := func(to *[]server, rev *state.Revision, role string) {
 		if s := (server{rev, role}); rev != nil && !slices.Contains(*to, s) {
 			*to = append(*to, s)
@@ -49,14 +50,11 @@ func readLineup(o *arbiter.Outcome) lineup {
 	}
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
-			if !r.HasPods() || !o.View.IsFront(r) {
+			if selection.serving[r.Entry()] != names.EntryValue {
 				continue
 			}
-			rev := o.Revisions.Get(r.Revision)
-			add(&present, rev, r.Role)
-			if r.Available && r.Entry().Labels[names.LabelServing] != "" {
-				add(&serving, rev, r.Role)
-			}
+			add(&present, o.Revisions.Get(r.Revision), r.Role)
+			newestServes = newestServes || o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
 		}
 		for r := range g.WantedReplicas() {
 			if r.Role == o.View.RequestRole || r.Target() != o.Update && o.View.IsFront(r.Replica) {
@@ -71,7 +69,7 @@ func readLineup(o *arbiter.Outcome) lineup {
 		}
 	}
 
-	l := lineup{Lineup: served.Lineup{Newest: namesOf(o, o.Update, o.View.RequestRole)}}
+	l := lineup{Lineup: served.Lineup{Newest: namesOf(o, o.Update, o.View.RequestRole), NewestServes: newestServes}}
 	for _, s := range wanted {
 		add(&present, s.revision, s.role)
 	}
@@ -84,7 +82,6 @@ func readLineup(o *arbiter.Outcome) lineup {
 		if slices.Contains(wanted, s) {
 			l.wanted = append(l.wanted, known)
 		}
-		l.NewestServes = l.NewestServes || slices.Contains(serving, s) && known.Equal(l.Newest)
 	}
 	return l
 }
@@ -103,11 +100,12 @@ func (l lineup) allLack(name string, revisions ...engine.Names) bool {
 func (l lineup) split(routed []string) *workloadv1alpha1.NameSplitStatus {
 	var split workloadv1alpha1.NameSplitStatus
 	for _, name := range routed {
-		switch newestLacksIt, earlierLackIt := l.allLack(name, l.Newest), l.allLack(name, l.Earlier...); {
-		case len(l.Earlier) == 0, newestLacksIt == earlierLackIt:
-		case newestLacksIt:
+		lacksIt := func(earlier engine.Names) bool { return l.allLack(name, earlier) }
+		switch newestLacksIt := l.allLack(name, l.Newest); {
+		case newestLacksIt && len(l.Earlier) > 0 && !l.allLack(name, l.Earlier...):
 			split.Earlier = append(split.Earlier, name)
-		default:
+		case !newestLacksIt && slices.ContainsFunc(l.Earlier, lacksIt):
+			// An earlier canary may know the name too, but its replicas are those that the update revision will get.
 			split.Update = append(split.Update, name)
 		}
 	}

@@ -1,0 +1,27 @@
+package target
+
+import (
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/plan/internal/served"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// LacksName reports whether the revision of a unit is known to lack a name of gatewayRef.models that the spec's engine has. A
+// rollout replaces such units first, so that the last replica which knows the name stays until it has a successor.
+func (m *Model) LacksName(u *Unit) bool {
+	if !u.Due || u.target == nil || len(m.View.Route.Models) == 0 {
+		return false
+	}
+	lacks, isKnown := m.lacksName[u.target]
+	if !isKnown {
+		namesOf := func(rev *state.Revision) engine.Names {
+			return served.Entry(m.ModelServing, rev.Template, m.View.RequestRole).Names()
+		}
+		own, newest := namesOf(u.target), namesOf(m.Update)
+		lacks = slices.ContainsFunc(engine.RouteOf(m.ModelServing).Models, func(name string) bool { return newest.Lists(name) && own.Lacks(name, newest) })
+		m.lacksName[u.target] = lacks
+	}
+	return lacks
+}
