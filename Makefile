@@ -96,6 +96,7 @@ unit-short: need-assets need-redis need-python ## Test all packages that need no
 unit-go: need-prometheus ## Test the packages without concurrency, the planner in its simulation, and the alerts
 	$(GOTEST) -short $(call unit_packages,sequential)
 	$(GOTEST) -run='^TestSimulation$$' ./plan
+	$(GOTEST) -run='^TestLives$$' ./gateway/life
 	$(GOTEST) -run='OrdinaryDays|Size' ./proxy/internal/simulation
 	promtool test rules config/*/rules_test.yaml
 
@@ -340,8 +341,9 @@ bin/random.gguf:
 	go run ./e2e/internal/gguf/cmd/random-model >$@
 
 SOAK ?= 10m
-soak: ## Run simulated clusters with new seeds for SOAK (10m), and at least 10,000
+soak: ## Run simulated clusters, and then the lives of models, with new seeds: each for SOAK (10m), and at least 10,000
 	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=10000 -timeout=0 -v
+	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=10000 -seed=1000000 -timeout=0 -v
 
 FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)

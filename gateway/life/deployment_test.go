@@ -1,0 +1,183 @@
+package life_test
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+)
+
+// deployment stands in for Kubernetes' controllers of a Deployment and its ReplicaSets.
+type deployment struct {
+	// sets are in the order of their age.
+	sets   []*replicaSet
+	newest *replicaSet
+	// generation and replicas are those of the Deployment in the last round.
+	generation int64
+	replicas   int
+}
+
+type replicaSet struct {
+	hash     string
+	template *corev1.PodTemplateSpec
+	replicas int
+	// pods are those that neither terminate nor have failed, the first to remove first.
+	pods  []*corev1.Pod
+	ready int
+}
+
+func (w *world) runDeployment() {
+	d, c := first[*appsv1.Deployment](w.store), &w.deployment
+	if d == nil {
+		return
+	}
+	if d.Generation != c.generation {
+		c.generation = d.Generation
+		c.findNewest(d)
+		c.scale(int(*d.Spec.Replicas))
+	}
+	c.count(w.pods())
+	if d.Spec.Strategy.Type == appsv1.RecreateDeploymentStrategyType {
+		c.recreate(w.pods())
+	} else {
+		c.roll(d.Spec.Strategy.RollingUpdate)
+	}
+	for _, set := range c.sets {
+		for range set.replicas - len(set.pods) {
+			w.put(set.newPod(d, w.version))
+		}
+		for _, p := range set.pods[:max(0, len(set.pods)-set.replicas)] {
+			w.delete(p)
+		}
+	}
+	w.reportDeployment()
+}
+
+// reportDeployment writes the status, which Kubernetes does as soon as a Pod changes.
+func (w *world) reportDeployment() {
+	d, c := first[*appsv1.Deployment](w.store), &w.deployment
+	if d == nil || d.Generation != c.generation {
+		return
+	}
+	c.count(w.pods())
+	if status := c.status(d); !reflect.DeepEqual(status, d.Status) {
+		d = clone(d)
+		d.Status = status
+		w.put(d)
+	}
+}
+
+func (c *deployment) findNewest(d *appsv1.Deployment) {
+	for _, set := range c.sets {
+		if equality.Semantic.DeepEqual(set.template, &d.Spec.Template) {
+			c.newest = set
+			return
+		}
+	}
+	c.newest = &replicaSet{hash: "set" + strconv.Itoa(len(c.sets)), template: &d.Spec.Template}
+	c.sets = append(c.sets, c.newest)
+}
+
+// scale adds replicas to the largest set, or takes them from it, which comes close to the proportions that Kubernetes keeps.
+func (c *deployment) scale(replicas int) {
+	for c.replicas != replicas {
+		largest := slices.MaxFunc(append([]*replicaSet{c.newest}, c.sets...), func(a, b *replicaSet) int { return a.replicas - b.replicas })
+		step := cmp.Compare(replicas, c.replicas)
+		largest.replicas, c.replicas = max(0, largest.replicas+step), c.replicas+step
+	}
+	for _, set := range c.sets {
+		set.replicas = min(set.replicas, replicas)
+	}
+}
+
+func (c *deployment) count(pods []*corev1.Pod) {
+	rank := func(p *corev1.Pod) int {
+		cost, _ := strconv.Atoi(p.Annotations[corev1.PodDeletionCost])
+		if !isReady(p) {
+			return -1 << 40
+		}
+		return cost
+	}
+	for _, set := range c.sets {
+		set.pods, set.ready = nil, 0
+		for _, p := range pods {
+			if p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != set.hash || p.DeletionTimestamp != nil || p.Status.Phase == corev1.PodFailed {
+				continue
+			}
+			set.pods = append(set.pods, p)
+			if isReady(p) {
+				set.ready++
+			}
+		}
+		slices.SortStableFunc(set.pods, func(a, b *corev1.Pod) int { return rank(a) - rank(b) })
+	}
+}
+
+func (c *deployment) old() []*replicaSet {
+	return slices.DeleteFunc(slices.Clone(c.sets), func(set *replicaSet) bool { return set == c.newest })
+}
+
+func (c *deployment) recreate(pods []*corev1.Pod) {
+	for _, set := range c.old() {
+		set.replicas = 0
+	}
+	isOld := func(p *corev1.Pod) bool {
+		return p.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != c.newest.hash && p.Status.Phase != corev1.PodFailed
+	}
+	if !slices.ContainsFunc(pods, isOld) {
+		c.newest.replicas = c.replicas
+	}
+}
+
+func (c *deployment) roll(limits *appsv1.RollingUpdateDeployment) {
+	surge := must(intstr.GetScaledValueFromIntOrPercent(limits.MaxSurge, c.replicas, true))
+	unavailable := must(intstr.GetScaledValueFromIntOrPercent(limits.MaxUnavailable, c.replicas, false))
+	if surge == 0 {
+		unavailable = max(1, unavailable)
+	}
+	old, ready := 0, c.newest.ready
+	for _, set := range c.old() {
+		old, ready = old+set.replicas, ready+set.ready
+	}
+	c.newest.replicas = min(c.replicas, max(c.newest.replicas, c.replicas+surge-old))
+	needed := c.replicas - unavailable
+	// Old Pods that are not Ready go first, as far as the others will be enough once they are.
+	spare := old + c.newest.ready - needed
+	for _, set := range c.old() {
+		n := max(0, min(spare, set.replicas-set.ready))
+		set.replicas, spare = set.replicas-n, spare-n
+	}
+	spare = min(spare, ready-needed)
+	for _, set := range c.old() {
+		n := max(0, min(spare, set.replicas))
+		set.replicas, spare = set.replicas-n, spare-n
+	}
+}
+
+func (set *replicaSet) newPod(d *appsv1.Deployment, number int) *corev1.Pod {
+	name := d.Name + "-" + set.hash
+	pod := &corev1.Pod{Spec: set.template.Spec, Status: corev1.PodStatus{Phase: corev1.PodPending}, ObjectMeta: metav1.ObjectMeta{
+		Namespace: d.Namespace, Name: fmt.Sprint(name, "-", number), Labels: maps.Clone(set.template.Labels), Annotations: set.template.Annotations,
+		OwnerReferences: []metav1.OwnerReference{{APIVersion: "apps/v1", Kind: "ReplicaSet", Name: name, Controller: new(true)}},
+	}}
+	pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey] = set.hash
+	return pod
+}
+
+func (c *deployment) status(d *appsv1.Deployment) appsv1.DeploymentStatus {
+	status := appsv1.DeploymentStatus{ObservedGeneration: d.Generation, UpdatedReplicas: int32(len(c.newest.pods))}
+	for _, set := range c.sets {
+		status.Replicas += int32(len(set.pods))
+		status.ReadyReplicas += int32(set.ready)
+	}
+	status.AvailableReplicas = status.ReadyReplicas
+	return status
+}

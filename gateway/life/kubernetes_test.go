@@ -1,0 +1,204 @@
+package life_test
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"reflect"
+	"slices"
+	"strings"
+
+	batchv1 "k8s.io/api/batch/v1"
+	corev1 "k8s.io/api/core/v1"
+	discoveryv1 "k8s.io/api/discovery/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// This file stands in for the scheduler, the kubelets, and the controllers of Jobs and EndpointSlices. Each thing takes one round.
+
+const (
+	// An image with brokenTag cannot be pulled, and the hub does not have missingWeights.
+	brokenTag      = "-broken"
+	missingWeights = "Org/missing"
+)
+
+// pods returns those of the model, without those of its downloads.
+func (w *world) pods() []*corev1.Pod {
+	return slices.DeleteFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool { return p.Labels[weightsjob.Label] != "" })
+}
+
+func isReady(p *corev1.Pod) bool {
+	return slices.ContainsFunc(p.Status.Conditions, func(c corev1.PodCondition) bool {
+		return c.Type == corev1.PodReady && c.Status == corev1.ConditionTrue
+	})
+}
+
+func (w *world) changePod(p *corev1.Pod, change func(*gangwaytesting.PodWrapper)) {
+	changed := &gangwaytesting.PodWrapper{Pod: *p.DeepCopy()}
+	change(changed)
+	w.put(changed.Obj())
+}
+
+func (w *world) runKubelets() {
+	for _, p := range w.pods() {
+		image := p.Spec.Containers[0].Image
+		switch {
+		case p.DeletionTimestamp != nil:
+			w.remove(p)
+		case p.Spec.NodeName == "", p.Status.Phase == corev1.PodFailed:
+		case len(p.Status.ContainerStatuses) == 0, p.Status.ContainerStatuses[0].Image != image:
+			w.changePod(p, w.startContainers)
+		case !isReady(p) && !strings.Contains(image, brokenTag):
+			w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Ready(w.now) })
+		}
+	}
+}
+
+// startContainers is also for a Pod whose image was changed in place.
+func (w *world) startContainers(p *gangwaytesting.PodWrapper) {
+	image, wasRunning := p.Spec.Containers[0].Image, len(p.Status.ContainerStatuses) > 0
+	if wasRunning {
+		p.Restarted(w.now)
+		p.Status.ContainerStatuses[0].LastTerminationState.Terminated.ExitCode = 137
+	} else {
+		p.Starting(w.now)
+		p.Status.PodIPs = []corev1.PodIP{{IP: fmt.Sprintf("10.0.%d.%d", w.version/256, w.version%256)}}
+	}
+	p.Status.InitContainerStatuses = nil
+	for _, c := range p.Spec.InitContainers {
+		ended := corev1.ContainerState{Terminated: &corev1.ContainerStateTerminated{FinishedAt: metav1.NewTime(w.now)}}
+		p.Status.InitContainerStatuses = append(p.Status.InitContainerStatuses, corev1.ContainerStatus{Name: c.Name, State: ended, Ready: true})
+	}
+	p.Status.ContainerStatuses[0].Image = image
+	if !strings.Contains(image, brokenTag) {
+		return
+	}
+	p.Waiting("ImagePullBackOff", "Back-off pulling image")
+	if wasRunning {
+		p.Status.ContainerStatuses[0].RestartCount--
+	}
+}
+
+func (w *world) usedRoom() (n int) {
+	for _, p := range w.pods() {
+		if p.Spec.NodeName != "" && p.Status.Phase != corev1.PodFailed {
+			n++
+		}
+	}
+	return n
+}
+
+// schedule places all waiting Pods of a ServingGroup, or none.
+func (w *world) schedule() {
+	gangOf := func(p *corev1.Pod) string { return cmp.Or(p.Labels[names.LabelGroup], p.Name) }
+	waiting := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return p.Spec.NodeName != "" })
+	for len(waiting) > 0 {
+		name := gangOf(waiting[0])
+		gang := slices.DeleteFunc(slices.Clone(waiting), func(p *corev1.Pod) bool { return gangOf(p) != name })
+		waiting = slices.DeleteFunc(waiting, func(p *corev1.Pod) bool { return gangOf(p) == name })
+		fits := !w.isFull || w.usedRoom()+len(gang) <= w.room
+		for _, p := range gang {
+			switch {
+			case fits:
+				w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Status.Conditions = nil; p.Scheduled(w.now, "node-0") })
+			case len(p.Status.Conditions) == 0:
+				w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Unschedulable(w.now, "Insufficient nvidia.com/gpu") })
+			}
+		}
+	}
+}
+
+// runDownloads gives each Job a Pod that has ended, and deletes the Pods of deleted Jobs.
+func (w *world) runDownloads() {
+	jobs := all[*batchv1.Job](w.store)
+	for _, p := range all[*corev1.Pod](w.store) {
+		ownsIt := func(job *batchv1.Job) bool { return metav1.IsControlledBy(p, job) }
+		hasEnded := p.Status.Phase == corev1.PodSucceeded || p.Status.Phase == corev1.PodFailed
+		if p.Labels[weightsjob.Label] != "" && (!hasEnded || !slices.ContainsFunc(jobs, ownsIt)) {
+			w.remove(p)
+		}
+	}
+	for _, job := range jobs {
+		if !slices.ContainsFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool { return metav1.IsControlledBy(p, job) }) {
+			w.put(w.endedPodOf(job))
+		}
+	}
+}
+
+func (w *world) endedPodOf(job *batchv1.Job) *corev1.Pod {
+	var request download.Request
+	command := job.Spec.Template.Spec.Containers[0].Command
+	check(json.Unmarshal([]byte(command[len(command)-1]), &request))
+	report, phase := download.Report{Complete: true, Commit: request.Revision, Bytes: 1 << 30, Total: 1 << 30}, corev1.PodSucceeded
+	if !download.IsCommit(report.Commit) {
+		// The branch has moved before each download.
+		report.Commit = fmt.Sprintf("%.20x", sha256.Sum256([]byte(job.UID)))
+	}
+	if request.Model == missingWeights {
+		report, phase = download.Report{Reason: "ModelNotFound", Message: "the hub has no such model"}, corev1.PodFailed
+	}
+	ended := &corev1.ContainerStateTerminated{Message: string(must(json.Marshal(report))), FinishedAt: metav1.NewTime(w.now)}
+	return &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: job.Namespace, Name: job.Name + "-pod", Labels: job.Spec.Template.Labels,
+			OwnerReferences: []metav1.OwnerReference{*metav1.NewControllerRef(job, batchv1.SchemeGroupVersion.WithKind("Job"))},
+		},
+		Spec: corev1.PodSpec{NodeName: cmp.Or(job.Spec.Template.Spec.NodeName, "node-0"), Containers: []corev1.Container{{Name: weightsjob.Container}}},
+		Status: corev1.PodStatus{Phase: phase, ContainerStatuses: []corev1.ContainerStatus{
+			{Name: weightsjob.Container, State: corev1.ContainerState{Terminated: ended}},
+		}},
+	}
+}
+
+// publishEndpoints gives the Service of the model an EndpointSlice for each of its Pods.
+func (w *world) publishEndpoints() {
+	var wanted []*discoveryv1.EndpointSlice
+	if service, exists := w.find(&corev1.Service{}, names.Service(w.name)).(*corev1.Service); exists {
+		selector := labels.SelectorFromValidatedSet(service.Spec.Selector)
+		for _, p := range w.pods() {
+			if selector.Matches(labels.Set(p.Labels)) && len(p.Status.PodIPs) > 0 && p.Status.Phase != corev1.PodFailed {
+				wanted = append(wanted, sliceOf(service, p))
+			}
+		}
+	}
+	for _, old := range all[*discoveryv1.EndpointSlice](w.store) {
+		isSame := func(s *discoveryv1.EndpointSlice) bool {
+			return s.Name == old.Name && reflect.DeepEqual(s.Endpoints, old.Endpoints) && reflect.DeepEqual(s.Ports, old.Ports)
+		}
+		if i := slices.IndexFunc(wanted, isSame); i >= 0 {
+			wanted = slices.Delete(wanted, i, i+1)
+		} else {
+			w.remove(old)
+		}
+	}
+	for _, s := range wanted {
+		w.put(s)
+	}
+}
+
+func sliceOf(service *corev1.Service, p *corev1.Pod) *discoveryv1.EndpointSlice {
+	port := service.Spec.Ports[0]
+	number := port.TargetPort.IntVal
+	for _, declared := range p.Spec.Containers[0].Ports {
+		if number == 0 && declared.Name == port.TargetPort.StrVal {
+			number = declared.ContainerPort
+		}
+	}
+	terminates := p.DeletionTimestamp != nil
+	return &discoveryv1.EndpointSlice{
+		ObjectMeta:  metav1.ObjectMeta{Namespace: p.Namespace, Name: p.Name, Labels: map[string]string{discoveryv1.LabelServiceName: service.Name}},
+		AddressType: discoveryv1.AddressTypeIPv4,
+		Ports:       []discoveryv1.EndpointPort{{Name: &port.Name, Port: &number}},
+		Endpoints: []discoveryv1.Endpoint{{
+			Addresses:  []string{p.Status.PodIPs[0].IP},
+			Conditions: discoveryv1.EndpointConditions{Ready: new(isReady(p) && !terminates), Serving: new(isReady(p)), Terminating: &terminates},
+		}},
+	}
+}

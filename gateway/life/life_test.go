@@ -1,0 +1,188 @@
+// Package life_test simulates the life of a model, in which the features of Gangway meet: admission, the planners, the
+// control plane's view of servers and names, the data plane's choice among them, the autoscaler, and the commands of kubectl
+// gangway. All of these are the real code. Kubernetes and the engines are stand-ins.
+//
+// No life has an expected result. These promises are the judge, in promises_test.go:
+//
+//  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas.
+//  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the user.
+//  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that.
+//  4. A round trip restores names, revisions and replicas: sleep and wake, zero replicas and back, pause and resume, an edit
+//     that never starts and its undo.
+//
+// A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
+// left to the simulation in package plan.
+package life_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"runtime/debug"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-logr/logr"
+	ctrl "sigs.k8s.io/controller-runtime"
+)
+
+var (
+	seed  = flag.Uint64("seed", 1, "the first seed")
+	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a quarter with -short")
+	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
+)
+
+// A life is a script. Its first line is the model, and each other line a step with its argument.
+type life []string
+
+// lives has what all lives share.
+type lives struct {
+	kubectl *kubectl
+	records records
+}
+
+func newLives(t *testing.T) lives {
+	ctrl.SetLogger(logr.Discard())
+	return lives{newKubectl(t.TempDir()), readRecords(t)}
+}
+
+// TestLives prints the shortest life that it finds for each kind of violation. Keep that in testdata.
+func TestLives(t *testing.T) {
+	l, count, began := newLives(t), *seeds, time.Now()
+	if testing.Short() {
+		count /= 4
+	}
+	failed, refused, n := map[string][]uint64{}, uint64(0), uint64(0)
+	for ; n < count || time.Since(began) < *soak; n++ {
+		script := l.draw(*seed + n)
+		w, isAccepted := l.live(script)
+		if !isAccepted {
+			refused++
+		}
+		if w.violation == nil {
+			continue
+		}
+		kind := kindOfViolation(w.violation)
+		if failed[kind] = append(failed[kind], *seed+n); len(failed[kind]) == 1 {
+			t.Errorf("seed %d: %s", *seed+n, l.describe(l.shrink(script, kind)))
+		}
+	}
+	for kind, list := range failed {
+		t.Logf("%s: seeds %v", kind, list)
+	}
+	t.Logf("%d lives, of which admission has refused %d", n, refused)
+	if refused > n/10+1 {
+		t.Error("so many refused models leave too little to test")
+	}
+}
+
+// TestLivesThatHaveFailed replays the scripts in testdata.
+func TestLivesThatHaveFailed(t *testing.T) {
+	l, files := newLives(t), must(filepath.Glob("testdata/*.life"))
+	if len(files) == 0 {
+		t.Fatal("there are no scripts")
+	}
+	for _, file := range files {
+		t.Run(strings.TrimSuffix(filepath.Base(file), ".life"), func(t *testing.T) {
+			lines := strings.Split(strings.TrimSpace(string(must(os.ReadFile(file)))), "\n")
+			script := slices.DeleteFunc(lines, func(line string) bool { return strings.HasPrefix(line, "#") })
+			if w, isAccepted := l.live(script); w.violation != nil || !isAccepted {
+				t.Error(l.describe(script))
+			}
+		})
+	}
+}
+
+func (l lives) draw(seed uint64) life {
+	random := rand.New(rand.NewPCG(seed, 0))
+	pick := func(from ...string) string { return from[random.IntN(len(from))] }
+	model := pick(modelServing, modelServing, modelServing, modelServing, vllmService, stored)
+	header := []string{model}
+	if model == stored {
+		header = append(header, pick(l.records.names()...))
+	}
+	for _, f := range features {
+		if model != stored && (f.kind == "" || f.kind == model) && random.IntN(100) < f.percent {
+			header = append(header, f.name)
+		}
+	}
+	var urn []step
+	for _, s := range steps() {
+		urn = append(urn, slices.Repeat([]step{s}, s.weight)...)
+	}
+	script := life{strings.Join(header, " ")}
+	for range 6 {
+		s := urn[random.IntN(len(urn))]
+		line := s.name
+		if len(s.arguments) > 0 {
+			line += " " + pick(s.arguments...)
+		}
+		script = append(script, line, pick("rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8))))
+	}
+	return script
+}
+
+// live returns the world at the end of a life, or at its first violation. isAccepted is false if admission refuses the model.
+func (l lives) live(script life) (w *world, isAccepted bool) {
+	w = newWorld(l.kubectl)
+	defer func() {
+		if problem := recover(); problem != nil {
+			w.violate("panic: %v\n%s", problem, debug.Stack())
+		}
+	}()
+	header := strings.Fields(script[0])
+	if header[0] == stored {
+		w.upgrade(header[1], l.records[header[1]])
+	} else if !w.create(header[0], header[1:]) {
+		return w, false
+	}
+	w.isStarting = true
+	w.play(slices.Concat([]string{"rest"}, script[1:], []string{"rest"})...)
+	return w, true
+}
+
+func (w *world) play(lines ...string) {
+	known := steps()
+	for _, line := range lines {
+		name, argument, _ := strings.Cut(line, " ")
+		if w.violation == nil {
+			known[slices.IndexFunc(known, func(s step) bool { return s.name == name })].do(w, argument)
+		}
+	}
+}
+
+func kindOfViolation(err error) string {
+	kind, _, _ := strings.Cut(err.Error(), ":")
+	return kind
+}
+
+// shrink removes the steps and the features without which a life still fails in the same way.
+func (l lives) shrink(script life, kind string) life {
+	for {
+		var shorter []life
+		for i := len(script) - 1; i > 0; i-- {
+			shorter = append(shorter, slices.Delete(slices.Clone(script), i, i+1))
+		}
+		header := strings.Fields(script[0])
+		for i := 1; i < len(header) && header[0] != stored; i++ {
+			shorter = append(shorter, append(life{strings.Join(slices.Delete(slices.Clone(header), i, i+1), " ")}, script[1:]...))
+		}
+		i := slices.IndexFunc(shorter, func(candidate life) bool {
+			w, _ := l.live(candidate)
+			return w.violation != nil && kindOfViolation(w.violation) == kind
+		})
+		if i < 0 {
+			return script
+		}
+		script = shorter[i]
+	}
+}
+
+func (l lives) describe(script life) string {
+	w, _ := l.live(script)
+	return fmt.Sprintf("%v\n\nThe script:\n%s\n\nOn a cluster:\n%s", w.violation, strings.Join(script, "\n"), strings.Join(w.transcript, "\n"))
+}

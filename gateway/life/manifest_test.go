@@ -1,0 +1,247 @@
+package life_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/plan/rollout"
+)
+
+// manifest points to the fields that users edit, in a model of either kind.
+type manifest struct {
+	client.Object
+	// Either ms or v is nil.
+	ms       *workloadv1alpha1.ModelServing
+	v        *aiinfrav1alpha1.VLLMService
+	replicas **int32
+	weights  **workloadv1alpha1.WeightsSpec
+	// models and aliases are nil without a gatewayRef.
+	models, aliases **[]string
+	containers      []container
+}
+
+// container is the engine in one template.
+type container struct {
+	role  string
+	image *string
+	args  *[]string
+	env   *[]corev1.EnvVar
+}
+
+func editable(o client.Object) manifest {
+	m := manifest{Object: o}
+	switch o := o.(type) {
+	case *workloadv1alpha1.ModelServing:
+		m.ms, m.replicas, m.weights = o, &o.Spec.Replicas, &o.Spec.Weights
+		if ref := o.Spec.GatewayRef; ref != nil {
+			m.models, m.aliases = &ref.Models, &ref.Aliases
+		}
+		for role, c := range m.engines() {
+			m.containers = append(m.containers, container{role.Name, &c.Image, &c.Args, &c.Env})
+		}
+	case *aiinfrav1alpha1.VLLMService:
+		m.v, m.replicas, m.weights = o, &o.Spec.Replicas, &o.Spec.Weights
+		if ref := o.Spec.GatewayRef; ref != nil {
+			m.models, m.aliases = &ref.Models, &ref.Aliases
+		}
+		m.containers = []container{{"", &o.Spec.Image, &o.Spec.ExtraArgs, &o.Spec.Env}}
+	}
+	return m
+}
+
+// engines yields the first container of each template of a ModelServing.
+func (m manifest) engines() func(func(*workloadv1alpha1.Role, *corev1.Container) bool) {
+	return func(yield func(*workloadv1alpha1.Role, *corev1.Container) bool) {
+		for i := range m.ms.Spec.Template.Roles {
+			role := &m.ms.Spec.Template.Roles[i]
+			for _, template := range []*workloadv1alpha1.PodTemplateSpec{&role.EntryTemplate, role.WorkerTemplate} {
+				if template != nil && !yield(role, &template.Spec.Containers[0]) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func list(field **[]string) []string {
+	if field == nil {
+		return nil
+	}
+	return ptr.Deref(*field, nil)
+}
+
+func without(field **[]string, name string) []string {
+	return slices.DeleteFunc(slices.Clone(list(field)), func(other string) bool { return other == name })
+}
+
+func setList(field **[]string, names []string) {
+	if *field = nil; len(names) > 0 {
+		*field = &names
+	}
+}
+
+// names returns the models and aliases.
+func (m manifest) names() []string { return slices.Concat(list(m.models), list(m.aliases)) }
+
+func (m manifest) isVLLM() bool { return strings.HasPrefix(*m.containers[0].image, "vllm/") }
+
+func (m manifest) neverStarts() bool {
+	isBroken := func(c container) bool { return strings.Contains(*c.image, brokenTag) }
+	return slices.ContainsFunc(m.containers, isBroken) || *m.weights != nil && (*m.weights).Model == missingWeights
+}
+
+func (m manifest) hasFlag(flag string) bool { return m.containers[0].indexOf(flag) >= 0 }
+
+func (c container) indexOf(flag string) int {
+	return slices.IndexFunc(*c.args, func(arg string) bool { return arg == flag || strings.HasPrefix(arg, flag+"=") })
+}
+
+func (c container) setFlag(flag string, value any) {
+	if i := c.indexOf(flag); i >= 0 {
+		(*c.args)[i] = fmt.Sprint(flag, "=", value)
+	} else {
+		*c.args = append(*c.args, fmt.Sprint(flag, "=", value))
+	}
+}
+
+func (m manifest) setFlag(flag string, value any) {
+	for _, c := range m.containers {
+		c.setFlag(flag, value)
+	}
+}
+
+func (m manifest) addArgument(arg string) {
+	for _, c := range m.containers {
+		if !slices.Contains(*c.args, arg) {
+			*c.args = append(*c.args, arg)
+		}
+	}
+}
+
+func (c container) setTag(tag string) {
+	repository, _, _ := strings.Cut(*c.image, ":")
+	*c.image = repository + ":" + tag
+}
+
+// rename gives the model another name, wherever the manifest has it.
+func (m manifest) rename(name string, keepsAlias bool) {
+	if m.models == nil {
+		return
+	}
+	models, aliases := list(m.models), without(m.aliases, name)
+	if len(models) > 0 && keepsAlias && models[0] != name {
+		aliases = append(aliases, models[0])
+	}
+	others := slices.DeleteFunc(slices.Clone(models[min(1, len(models)):]), func(other string) bool { return other == name })
+	setList(m.models, append([]string{name}, others...))
+	setList(m.aliases, aliases)
+	switch {
+	case m.v != nil:
+		m.v.Spec.ModelName = name
+	case m.hasFlag("--served-model-name"):
+		m.setFlag("--served-model-name", name)
+	}
+}
+
+func (m manifest) setWeights(model string) {
+	switch {
+	case *m.weights != nil:
+		(*m.weights).Model, (*m.weights).Revision = model, ""
+	case model == missingWeights: // Only a download notices that.
+	case m.v != nil:
+		m.v.Spec.ModelPath = model
+	default:
+		for _, c := range m.containers {
+			if len(*c.args) > 0 && strings.Contains((*c.args)[0], "/") && !strings.HasPrefix((*c.args)[0], "-") {
+				(*c.args)[0] = model
+			}
+		}
+	}
+}
+
+func (m manifest) setPort(port int32) {
+	if m.v != nil {
+		m.v.Spec.Port = port
+		return
+	}
+	ref := m.ms.Spec.GatewayRef
+	if ref != nil && ref.Port != nil {
+		ref.Port = &port
+	}
+	hasPlugin := engineplugin.SourceOf(m.ms) != nil
+	for role, c := range m.engines() {
+		if len(c.Ports) > 0 {
+			c.Ports[0].ContainerPort = port
+		} else if !hasPlugin && c == &role.EntryTemplate.Spec.Containers[0] {
+			c.Ports = []corev1.ContainerPort{{ContainerPort: port}}
+		}
+	}
+	if m.hasFlag("--port") || hasPlugin && (ref == nil || ref.Port == nil) {
+		m.setFlag("--port", port)
+	}
+}
+
+// strategy returns that of a ModelServing, with a rollingUpdateConfiguration.
+func (m manifest) strategy() *workloadv1alpha1.RolloutStrategy {
+	spec := &m.ms.Spec
+	if spec.RolloutStrategy == nil {
+		spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{Type: workloadv1alpha1.ServingGroupRollingUpdate}
+	}
+	if spec.RolloutStrategy.RollingUpdateConfiguration == nil {
+		spec.RolloutStrategy.RollingUpdateConfiguration = &workloadv1alpha1.RollingUpdateConfiguration{}
+	}
+	return spec.RolloutStrategy
+}
+
+func (m manifest) rollsRoles() bool {
+	return m.ms != nil && m.ms.Spec.RolloutStrategy != nil && m.ms.Spec.RolloutStrategy.Type == workloadv1alpha1.RoleRollingUpdate
+}
+
+func (m manifest) setPartition(value string) {
+	switch partition := intstr.Parse(value); {
+	case m.rollsRoles():
+		for role := range m.engines() {
+			role.Partition = &partition
+		}
+	case m.ms != nil:
+		m.strategy().RollingUpdateConfiguration.Partition = &partition
+	}
+}
+
+// allowsDowntime reports whether a rollout may stop a server before its successor is Ready.
+func (m manifest) allowsDowntime() bool {
+	var maxUnavailable *intstr.IntOrString
+	switch {
+	case m.rollsRoles():
+		maxUnavailable = m.ms.Spec.Template.Roles[0].MaxUnavailable
+	case m.ms != nil:
+		maxUnavailable = editable(clone(m.ms)).strategy().RollingUpdateConfiguration.MaxUnavailable
+	case m.v.Spec.Strategy != nil && m.v.Spec.Strategy.RollingUpdate != nil:
+		maxUnavailable = m.v.Spec.Strategy.RollingUpdate.MaxUnavailable
+	}
+	return maxUnavailable == nil || *maxUnavailable != intstr.FromInt32(0)
+}
+
+// holdsAllReplicas reports whether the partition leaves no replica for the newest revision.
+func (m manifest) holdsAllReplicas() bool {
+	if m.ms == nil {
+		return false
+	}
+	replicas := int(**m.replicas)
+	limits := must(rollout.GroupLimits(&m.ms.Spec, replicas))
+	if roles := m.ms.Spec.Template.Roles; m.rollsRoles() {
+		last := &roles[len(roles)-1]
+		replicas = int(*last.Replicas)
+		limits = must(rollout.RoleLimits(last, replicas))
+	}
+	return limits.Partition >= replicas
+}

@@ -1,0 +1,168 @@
+package life_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+)
+
+// The kinds of models, as the first word of a life.
+const (
+	modelServing = "ModelServing"
+	vllmService  = "VLLMService"
+	// stored is followed by a model that a release has recorded.
+	stored = "stored"
+)
+
+const (
+	gatewayRef        = `gatewayRef: {name: llm, sectionName: http, host: llm.test, paths: [/v1], models: [first], drainSeconds: 5}`
+	plainModelServing = `{metadata: {name: m, namespace: default}, spec: {replicas: 2, plugins: [{name: vllm}], ` + gatewayRef + `,
+		template: {roles: [{name: server, entryTemplate: {spec: {containers: [{name: vllm, image: "vllm/vllm-openai:v0.36.0", args: [Org/a]}]}}}]}}}`
+	plainVLLMService = `{metadata: {name: m, namespace: default}, spec: {replicas: 2, ` + gatewayRef + `,
+		image: "vllm/vllm-openai:v0.36.0", modelPath: Org/a, modelName: first, resources: {limits: {nvidia.com/gpu: 1}}}}`
+)
+
+// feature is something that a new model can have.
+type feature struct {
+	name string
+	// kind is empty for both.
+	kind string
+	// percent of the models have it.
+	percent int
+	add     func(manifest)
+}
+
+// features are added in this order.
+var features = []feature{
+	{"pair", modelServing, 30, func(m manifest) {
+		roles := &m.ms.Spec.Template.Roles
+		*roles = append(*roles, *(*roles)[0].DeepCopy())
+		(*roles)[0].Name, (*roles)[1].Name = "prefill", "decode"
+		m.ms.Spec.GatewayRef.PrefillDecode = &workloadv1alpha1.PrefillDecode{Protocol: workloadv1alpha1.ProtocolVLLM}
+	}},
+	{"sglang", modelServing, 12, func(m manifest) {
+		m.ms.Spec.Plugins[0].Name = "sglang"
+		for _, c := range m.engines() {
+			c.Name, c.Image = "sglang", "lmsysorg/sglang:v1.0.1"
+		}
+		if pair := m.ms.Spec.GatewayRef.PrefillDecode; pair != nil {
+			pair.Protocol = workloadv1alpha1.ProtocolSGLang
+		}
+	}},
+	{"weights-in-pods", "", 10, withWeights(workloadv1alpha1.WeightsSpec{})},
+	{"weights-on-nodes", "", 10, withWeights(workloadv1alpha1.WeightsSpec{HostPath: "/var/lib/models"})},
+	{"weights-on-a-claim", "", 12, withWeights(workloadv1alpha1.WeightsSpec{ClaimName: "models"})},
+	{"written-name", modelServing, 20, func(m manifest) { m.setFlag("--served-model-name", "first") }},
+	{"no-plugin", modelServing, 25, func(m manifest) {
+		m.ms.Spec.Plugins = nil
+		for _, c := range m.engines() {
+			c.Command, c.Ports = []string{c.Name, "serve"}, []corev1.ContainerPort{{ContainerPort: 8000}}
+			if *m.weights != nil {
+				c.Args = append([]string{"$(MODEL_PATH)"}, c.Args...)
+			}
+		}
+		m.setFlag("--served-model-name", "first")
+		m.setFlag("--port", 8000)
+	}},
+	{"port-in-gatewayRef", modelServing, 20, func(m manifest) { m.ms.Spec.GatewayRef.Port = new(int32(8000)) }},
+	{"workers", modelServing, 12, func(m manifest) {
+		role := &m.ms.Spec.Template.Roles[0]
+		if role.WorkerReplicas = 1; m.ms.Spec.Plugins == nil {
+			role.WorkerTemplate = role.EntryTemplate.DeepCopy()
+		} else {
+			m.containers[0].setFlag("--tensor-parallel-size", 2)
+		}
+	}},
+	{"ranks", "", 12, func(m manifest) { m.setFlag("--data-parallel-size", 2) }},
+	{"loads-adapters", "", 20, func(m manifest) {
+		m.addArgument("--enable-lora")
+		for _, c := range m.containers {
+			*c.env = append(*c.env, corev1.EnvVar{Name: "VLLM_ALLOW_RUNTIME_LORA_UPDATING", Value: "true"})
+		}
+	}},
+	{"alias", "", 50, func(m manifest) { setList(m.aliases, []string{"chat"}) }},
+	{"sleeps", "", 45, func(m manifest) {
+		if m.ms != nil {
+			m.ms.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{}
+		} else {
+			m.v.Spec.GatewayRef.ScaleToZero = &aiinfrav1alpha1.ScaleToZero{}
+		}
+	}},
+	{"four-replicas", "", 30, func(m manifest) { *m.replicas = new(int32(4)) }},
+	{"rolls-roles", modelServing, 25, func(m manifest) {
+		m.strategy().Type, *m.replicas = workloadv1alpha1.RoleRollingUpdate, new(**m.replicas/2)
+		for role := range m.engines() {
+			role.Replicas = new(int32(2))
+		}
+	}},
+	{"in-place", modelServing, 20, func(m manifest) { m.strategy().UpdateMethod = workloadv1alpha1.UpdateInPlace }},
+	{"surge", "", 60, func(m manifest) {
+		none, one := new(intstr.FromInt32(0)), new(intstr.FromInt32(1))
+		switch {
+		case m.v != nil:
+			m.v.Spec.Strategy = &appsv1.DeploymentStrategy{
+				Type: appsv1.RollingUpdateDeploymentStrategyType, RollingUpdate: &appsv1.RollingUpdateDeployment{MaxUnavailable: none, MaxSurge: one},
+			}
+		case m.rollsRoles():
+			for role := range m.engines() {
+				role.MaxUnavailable, role.MaxSurge = none, one
+			}
+		default:
+			limits := m.strategy().RollingUpdateConfiguration
+			limits.MaxUnavailable, limits.MaxSurge = none, one
+		}
+	}},
+}
+
+func withWeights(place workloadv1alpha1.WeightsSpec) func(manifest) {
+	return func(m manifest) {
+		if m.v != nil {
+			m.v.Spec.ModelPath = "$(MODEL_PATH)"
+		}
+		for _, c := range m.containers {
+			*c.args = nil
+		}
+		*m.weights = place.DeepCopy()
+		(*m.weights).Model = "Org/a"
+	}
+}
+
+// create applies a model of a kind with some features, and reports whether admission accepts it.
+func (w *world) create(kind string, with []string) bool {
+	text, model := plainModelServing, client.Object(&workloadv1alpha1.ModelServing{})
+	if kind == vllmService {
+		text, model = plainVLLMService, &aiinfrav1alpha1.VLLMService{}
+	}
+	check(yaml.UnmarshalStrict([]byte(strings.ReplaceAll(text, "\t", " ")), model))
+	for _, name := range with {
+		i := slices.IndexFunc(features, func(f feature) bool { return f.name == name })
+		if i < 0 {
+			panic(fmt.Sprintf("there is no feature %q", name))
+		}
+		features[i].add(editable(model))
+	}
+	w.name = model.GetName()
+	w.addGateway("llm")
+	w.tellManifest(model)
+	err := w.admit(model)
+	if err != nil {
+		w.tell("# Refused: %v", err)
+	}
+	return err == nil
+}
+
+func (w *world) tellManifest(o client.Object) {
+	o = clone(o)
+	o.GetObjectKind().SetGroupVersionKind(kindOf(o))
+	manifest, _, _ := strings.Cut(string(must(yaml.Marshal(o))), "\nstatus:")
+	w.tell("kubectl apply -f - <<'EOF'\n%s\nEOF", strings.TrimSpace(manifest))
+}

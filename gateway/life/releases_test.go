@@ -1,0 +1,91 @@
+package life_test
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// records has the models that releases have stored, by RELEASE/FILE/NAME. Each is followed by all that it owns.
+type records map[string][]client.Object
+
+func readRecords(t *testing.T) records {
+	files := must(filepath.Glob(filepath.Join(must(gangwaytesting.Root()), "hack/compatibility/testdata/*/models*.yaml")))
+	found := records{}
+	for _, file := range files {
+		var objects []client.Object
+		for _, u := range gangwaytesting.RecordedObjects(t, must(os.ReadFile(file))) {
+			must(schemas.Default(u))
+			o := must(scheme.New(u.GroupVersionKind())).(client.Object)
+			check(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, o))
+			if o.GetNamespace() != "" {
+				// References to the namespace move with the object.
+				moved := strings.ReplaceAll(string(must(u.MarshalJSON())), o.GetNamespace(), namespace)
+				check(u.UnmarshalJSON([]byte(moved)))
+				check(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, o))
+			}
+			objects = append(objects, o)
+		}
+		for _, o := range objects {
+			if _, isModel := route.For(o); isModel {
+				found[filepath.Base(filepath.Dir(file))+"/"+strings.TrimSuffix(filepath.Base(file), ".yaml")+"/"+o.GetName()] = withDependents(o, objects)
+			}
+		}
+	}
+	if len(found) == 0 {
+		t.Fatal("no release has recorded a model")
+	}
+	return found
+}
+
+func withDependents(owner client.Object, objects []client.Object) []client.Object {
+	family := []client.Object{owner}
+	for _, o := range objects {
+		if metav1.IsControlledBy(o, owner) {
+			family = append(family, withDependents(o, objects)...)
+		}
+	}
+	return family
+}
+
+func (r records) names() []string { return slices.Sorted(maps.Keys(r)) }
+
+// upgrade begins with a model as a release has left it.
+func (w *world) upgrade(name string, objects []client.Object) {
+	w.name, w.now = objects[0].GetName(), objects[0].GetCreationTimestamp().Add(5*time.Minute).UTC()
+	w.tell("# Upgrade with the model %s of hack/compatibility/testdata.", name)
+	gateway := "llm"
+	if in, _ := route.For(objects[0]); in.Ref != nil {
+		gateway = in.Ref.Name
+	}
+	w.addGateway(gateway)
+	for _, o := range objects {
+		w.put(clone(o))
+	}
+	if d := first[*appsv1.Deployment](w.store); d != nil {
+		w.deployment.adopt(d, all[*appsv1.ReplicaSet](w.store))
+	}
+	w.mayFail = map[types.UID]bool{}
+	for _, p := range w.pods() {
+		w.mayFail[p.UID] = true // Some were recorded in the middle of a recovery or a drain.
+	}
+}
+
+// adopt takes over a recorded Deployment, which is not in a rollout.
+func (c *deployment) adopt(d *appsv1.Deployment, sets []*appsv1.ReplicaSet) {
+	c.replicas = int(*d.Spec.Replicas)
+	c.sets = []*replicaSet{{hash: sets[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey], template: &d.Spec.Template, replicas: c.replicas}}
+}

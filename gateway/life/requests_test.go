@@ -1,0 +1,208 @@
+package life_test
+
+import (
+	"cmp"
+	"fmt"
+	"net"
+	"net/http"
+	"net/url"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/envoyproxy/go-control-plane/pkg/resource/v3"
+	"google.golang.org/protobuf/proto"
+	corev1 "k8s.io/api/core/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// dataPlane has the routes as a data plane compiles them, and the servers of the model.
+type dataPlane struct {
+	snapshot *ir.Snapshot
+	routes   *routing.Routes
+}
+
+func (d *dataPlane) configure(s *ir.Snapshot) {
+	hasSameRoutes := d.snapshot != nil && reflect.DeepEqual(d.snapshot.Tables, s.Tables)
+	if d.snapshot = s; hasSameRoutes {
+		return
+	}
+	built, r := must(xds.Build(s)), &routing.Resources{}
+	decode(built.Sets[resource.ListenerType], &r.Listeners)
+	decode(built.Sets[resource.RouteType], &r.Routes)
+	decode(built.Sets[resource.VirtualHostType], &r.VirtualHosts)
+	for _, l := range must(routing.Compile(r, nil)).Listeners { // There is one.
+		d.routes = l.Chain("").Routes
+	}
+}
+
+func decode[M proto.Message](set *xds.Set, into *[]M) {
+	for _, r := range set.Resources {
+		*into = append(*into, must(r.GetResource().UnmarshalNew()).(M))
+	}
+}
+
+// match returns the backend of a chat with a model, or nil, and the name that its servers are asked for.
+func (d *dataPlane) match(host, model string) (*ir.Backend, naming.Name) {
+	const path = "/v1/chat/completions"
+	chat := &http.Request{Method: http.MethodPost, Host: host, URL: &url.URL{Path: path}, Header: http.Header{}}
+	bymodel.Select(chat, model)
+	route, name := d.routes.Match(chat, path), naming.Name{Model: model}
+	if route == nil || route.Forward == nil {
+		return nil, name
+	}
+	for _, ref := range route.Filters {
+		if rules, _ := reach.Decode(ref.ID); rules.Alias != "" {
+			name = naming.Name{Model: rules.Model, Alias: rules.Alias}
+		}
+	}
+	i := slices.IndexFunc(d.snapshot.Backends, func(b ir.Backend) bool { return b.Name == route.Forward.Destination().Cluster })
+	return &d.snapshot.Backends[i], name
+}
+
+// serversOf returns those of a backend, without a role unless it has prefill and decode.
+func (d *dataPlane) serversOf(b *ir.Backend) (list []balancing.Server) {
+	if b.Balancing != nil && b.Balancing.PrefillDecode != nil {
+		return b.Balancing.PrefillDecode.Servers
+	}
+	for _, endpoints := range d.snapshot.Endpoints {
+		for _, e := range endpoints.Addresses {
+			if endpoints.Backend == b.Name {
+				list = append(list, balancing.Server{Address: net.JoinHostPort(e.Address, strconv.Itoa(int(e.Port))), Draining: e.Draining})
+			}
+		}
+	}
+	return list
+}
+
+// outcome is what becomes of the requests for a name.
+type outcome struct {
+	// failure is empty if each server that a request can get answers it.
+	failure string
+	// wakes says that there is no server at all, and that the request wakes the model.
+	wakes bool
+	// pods are those that can get it.
+	pods []*corev1.Pod
+	// restrictedTo is the name that keeps it from some servers, if there is one.
+	restrictedTo string
+}
+
+func (w *world) ask(model string) outcome {
+	route := first[*gatewayv1.HTTPRoute](w.store)
+	if route == nil {
+		return outcome{failure: "404, there is no route"}
+	}
+	backend, name := w.dataPlane.match(string(route.Spec.Hostnames[0]), model)
+	if backend == nil {
+		return outcome{failure: "404 model_not_found"}
+	}
+	servers := w.dataPlane.serversOf(backend)
+	var directory *naming.Directory
+	if backend.Balancing != nil {
+		directory = naming.New(backend.Balancing.Names, func(subset *naming.Subset) bool {
+			return slices.ContainsFunc(servers, func(s balancing.Server) bool {
+				return !s.Draining && s.Role != balancing.Prefill && subset.Has(s.Address)
+			})
+		})
+	}
+	var got outcome
+	subset := directory.Servers(name)
+	if subset != nil {
+		got.restrictedTo = name.Model
+	}
+	candidates := slices.DeleteFunc(slices.Clone(servers), func(s balancing.Server) bool { return !subset.Has(s.Address) })
+	isMain := func(s balancing.Server) bool { return s.Role != balancing.Prefill }
+	if slices.ContainsFunc(candidates, func(s balancing.Server) bool { return isMain(s) && !s.Draining }) {
+		candidates = slices.DeleteFunc(candidates, func(s balancing.Server) bool { return s.Draining })
+	}
+	if !slices.ContainsFunc(candidates, isMain) {
+		got.failure, got.wakes = "503, no server has the name", backend.ScaleToZero.Model != "" && !slices.ContainsFunc(servers, isMain)
+		return got
+	}
+	for _, s := range candidates {
+		pod, e := w.engineAt(s.Address)
+		own, isCertain := directory.Substitute(s.Address, name)
+		switch {
+		case pod == nil:
+			got.failure = "502, nothing listens on " + s.Address
+		case own != "" && e.knows(own), !isCertain && e.knows(name.Model):
+			if isMain(s) {
+				got.pods = append(got.pods, pod)
+			}
+		default:
+			got.failure = fmt.Sprintf("404 from Pod %s, which knows %v", pod.Name, e.names)
+		}
+	}
+	return got
+}
+
+// engineAt returns nil if nothing listens at an address.
+func (w *world) engineAt(address string) (*corev1.Pod, engine) {
+	ip, port, _ := net.SplitHostPort(address)
+	for _, p := range w.pods() {
+		if len(p.Status.PodIPs) == 0 || p.Status.PodIPs[0].IP != ip {
+			continue
+		}
+		if e := engineOf(&p.Spec); e.port == port {
+			return p, e
+		}
+	}
+	return nil, engine{}
+}
+
+// engine is what the program in a container makes of its command line. Nothing of Gangway reads it here.
+type engine struct {
+	// names are those of the model and of its adapters.
+	names []string
+	port  string
+	// Only vLLM checksNames. With loadsAdapters, it finds each name with adapterPrefix on its volume.
+	checksNames, loadsAdapters bool
+	model, contextLength       string
+}
+
+const adapterPrefix = "lora-"
+
+func (e engine) knows(name string) bool {
+	return !e.checksNames || slices.Contains(e.names, name) || e.loadsAdapters && strings.HasPrefix(name, adapterPrefix)
+}
+
+func engineOf(pod *corev1.PodSpec) engine {
+	c := &pod.Containers[0]
+	values, flag := map[string][]string{}, ""
+	for _, word := range slices.Concat(c.Command, c.Args) {
+		if strings.HasPrefix(word, "--") {
+			flag, word, _ = strings.Cut(word, "=")
+			values[flag] = nil
+		}
+		if word != "" && word != "vllm" && word != "sglang" && word != "serve" {
+			values[flag] = append(values[flag], word)
+		}
+	}
+	value := func(flag string) string { return strings.Join(values[flag], " ") }
+	e := engine{
+		model: cmp.Or(value("--model"), value("")), contextLength: value("--max-model-len") + value("--context-length"), port: value("--port"),
+		names: values["--served-model-name"], checksNames: strings.HasPrefix(c.Image, "vllm/"),
+		loadsAdapters: slices.ContainsFunc(c.Env, func(v corev1.EnvVar) bool { return v.Name == "VLLM_ALLOW_RUNTIME_LORA_UPDATING" }),
+	}
+	if e.names == nil {
+		e.names = []string{e.model}
+	}
+	for _, module := range values["--lora-modules"] {
+		name, _, _ := strings.Cut(module, "=")
+		e.names = append(e.names, name)
+	}
+	if e.port == "" && len(c.Ports) > 0 {
+		e.port = strconv.Itoa(int(c.Ports[0].ContainerPort))
+	}
+	e.port = cmp.Or(e.port, "8000")
+	return e
+}

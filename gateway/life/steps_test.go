@@ -1,0 +1,241 @@
+package life_test
+
+import (
+	"encoding/json"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	jsonpatch "github.com/evanphx/json-patch/v5"
+	corev1 "k8s.io/api/core/v1"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// step is something that a user does, or that happens to a model. A step that does not apply to the model does nothing.
+type step struct {
+	name string
+	// weight says how often it is drawn, and arguments what from.
+	weight    int
+	arguments []string
+	do        func(w *world, argument string)
+}
+
+var (
+	modelNames = []string{"first", "second", "third"}
+	adapters   = []string{adapterPrefix + "sql", adapterPrefix + "math"}
+)
+
+// edits are the changes of a manifest.
+var edits = map[string]func(m manifest, argument string){
+	"image": func(m manifest, tag string) {
+		for _, c := range m.containers {
+			c.setTag(tag)
+		}
+	},
+	"image-of-last-role": func(m manifest, tag string) { m.containers[len(m.containers)-1].setTag(tag) },
+	"flag": func(m manifest, tokens string) {
+		switch {
+		case m.v != nil:
+			m.v.Spec.EngineArgs.MaxModelLen = number(tokens)
+		case m.isVLLM():
+			m.setFlag("--max-model-len", tokens)
+		default:
+			m.setFlag("--context-length", tokens)
+		}
+	},
+	"weights":           manifest.setWeights,
+	"port":              func(m manifest, port string) { m.setPort(number(port)) },
+	"rename":            func(m manifest, name string) { m.rename(name, false) },
+	"rename-with-alias": func(m manifest, name string) { m.rename(name, true) },
+	"adapter": func(m manifest, name string) {
+		if len(list(m.models)) == 0 || !m.isVLLM() {
+			return
+		}
+		setList(m.models, append(without(m.models, name), name))
+		if !engineOf(&corev1.PodSpec{Containers: []corev1.Container{{Env: *m.containers[0].env}}}).loadsAdapters {
+			// The flag takes the place of an earlier one.
+			setList(m.models, slices.DeleteFunc(list(m.models), func(other string) bool { return other != name && slices.Contains(adapters, other) }))
+			m.addArgument("--enable-lora")
+			m.setFlag("--lora-modules", name+"=/adapters/"+name)
+		}
+	},
+	// Only a plugin tells the engine of this name.
+	"second-name": func(m manifest, name string) {
+		if len(list(m.models)) > 0 && !m.hasFlag("--enable-lora") {
+			setList(m.models, append(without(m.models, name), name))
+		}
+	},
+	"alias": func(m manifest, name string) {
+		if len(list(m.models)) > 0 {
+			setList(m.aliases, append(without(m.aliases, name), name))
+		}
+	},
+	"drop": func(m manifest, name string) {
+		if len(list(m.models)) > 0 && list(m.models)[0] != name {
+			setList(m.models, without(m.models, name))
+			setList(m.aliases, without(m.aliases, name))
+		}
+	},
+	"partition": manifest.setPartition,
+}
+
+// brokenVersions are edits that never start.
+var brokenVersions = []string{
+	"image=v0.36.9-broken", "image=v0.36.9-broken,rename=second", "image=v0.36.9-broken,rename-with-alias=third,weights=Org/b",
+	"image=v0.36.9-broken,port=8001", "image=v0.36.9-broken,adapter=lora-sql", "weights=Org/missing,rename-with-alias=second,image=v0.36.9-broken",
+}
+
+// steps has a line for each thing that can happen in a life.
+func steps() []step {
+	return []step{
+		{"edit", 10, []string{
+			"image=v0.36.1", "image=v0.36.0", "image-of-last-role=v0.36.2", "flag=8192", "flag=4096", "weights=Org/b", "weights=Org/a", "port=8001", "port=8000",
+			"adapter=lora-sql", "adapter=lora-math", "second-name=other", "alias=chat", "drop=chat", "drop=lora-sql", "drop=other", "drop=first",
+		}, (*world).edit},
+		{"edit", 8, []string{
+			"rename=second", "rename=third", "rename=first", "rename-with-alias=second", "rename-with-alias=first",
+			"rename=second,weights=Org/b", "rename-with-alias=second,weights=Org/b,port=8001", "rename-with-alias=third,image=v0.36.1",
+		}, (*world).edit},
+		{"edit", 7, []string{"partition=0", "partition=1", "partition=3", "partition=50%", "partition=75%", "partition=75%,rename=second", "partition=1,rename=second"}, (*world).edit},
+		{"edit", 3, brokenVersions, (*world).edit},
+		{"gangway", 5, []string{"undo", "undo", "undo --to-revision=1", "restart", "pause", "pause", "resume"}, (*world).command},
+		{"scale", 3, []string{"0", "1", "2", "3", "4"}, (*world).scale},
+		{"scale-role", 1, []string{"1", "2", "3"}, (*world).scaleRole},
+		{"autoscale", 3, nil, func(w *world, _ string) {
+			if w.autoscaler == nil {
+				w.addAutoscaler()
+			}
+		}},
+		{"load", 5, []string{"first=1", "first=18", "second=1", "second=18", "chat=10", "lora-sql=10"}, (*world).setLoad},
+		{"idle", 3, nil, func(w *world, _ string) { w.idle() }},
+		{"lose", 3, []string{"one", "last", "all"}, (*world).lose},
+		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setRoom},
+		{"hour", 1, nil, func(w *world, _ string) {
+			w.tell("# An hour passes.")
+			w.now = w.now.Add(time.Hour)
+			w.round()
+		}},
+		{"trip", 5, []string{"sleep", "sleep", "zero", "pause"}, (*world).roundTrip},
+		{"trip", 2, brokenVersions, (*world).roundTrip},
+		// The generator puts one of these after most other steps.
+		{"rest", 0, nil, func(w *world, _ string) {
+			w.tell("# Wait until nothing changes.")
+			w.rest()
+		}},
+		{"rounds", 0, nil, func(w *world, n string) {
+			w.tell("# Wait for %s passes of the manager.", n)
+			for range number(n) {
+				w.round()
+			}
+		}},
+	}
+}
+
+func number(text string) int32 { return int32(must(strconv.Atoi(text))) }
+
+// edit applies some edits at once, which have the form NAME=ARGUMENT,NAME=ARGUMENT.
+func (w *world) edit(text string) {
+	w.apply(func(m manifest) {
+		for edit := range strings.SplitSeq(text, ",") {
+			name, argument, _ := strings.Cut(edit, "=")
+			edits[name](m, argument)
+		}
+	})
+}
+
+func (w *world) apply(change func(manifest)) {
+	before, m := editable(w.model()), editable(clone(w.model()))
+	change(m)
+	patch := must(jsonpatch.CreateMergePatch(must(json.Marshal(before.Object)), must(json.Marshal(m.Object))))
+	if string(patch) == "{}" {
+		return
+	}
+	w.tell("kubectl patch %s --type=merge -p '%s'", w.argument(), patch)
+	if err := w.admit(m.Object); err != nil {
+		w.tell("# Refused: %v", err)
+		return
+	}
+	w.noteEdit(before, m)
+}
+
+// command runs one of kubectl gangway for the model.
+func (w *world) command(line string) {
+	args := slices.Insert(strings.Fields(line), 1, w.argument())
+	w.run(args...)
+}
+
+func (w *world) run(args ...string) (succeeded bool) {
+	version := w.version
+	output, succeeded := w.kubectl.run(w, args...)
+	w.tell("kubectl gangway %s\n# %s", strings.Join(args, " "), strings.ReplaceAll(output, "\n", "\n# "))
+	if w.version != version {
+		if !succeeded {
+			w.violate("failed command: it has changed the model nevertheless")
+		}
+		w.noteRollout()
+	}
+	return succeeded
+}
+
+func (w *world) scale(replicas string) {
+	m := editable(clone(w.model()))
+	*m.replicas = new(number(replicas))
+	w.tell("kubectl scale %s --replicas=%s", w.argument(), replicas)
+	check(w.admit(m.Object))
+	w.isScaled = true
+}
+
+func (w *world) scaleRole(replicas string) {
+	if ms := w.modelServing(); ms != nil {
+		roles := ms.Spec.Template.Roles
+		w.run("scale", "role", w.argument(), roles[len(roles)-1].Name, "--replicas="+replicas)
+		w.isScaled = true
+	}
+}
+
+func (w *world) setLoad(text string) {
+	name, requests, _ := strings.Cut(text, "=")
+	w.tell("# Clients keep %s requests for %q open.", requests, name)
+	w.load[name] = int(number(requests))
+	w.wake()
+}
+
+func (w *world) wake() {
+	if w.isIdle {
+		w.isIdle, w.isStarting, w.translated = false, true, 0
+	}
+}
+
+func (w *world) idle() {
+	w.tell("# No request comes for longer than idleSeconds.")
+	clear(w.load)
+	w.isIdle, w.translated = true, 0
+}
+
+// lose lets Pods vanish with their node.
+func (w *world) lose(which string) {
+	pods := w.pods()
+	switch {
+	case len(pods) == 0:
+	case which == "one":
+		pods = pods[:1]
+	case which == "last":
+		pods = pods[len(pods)-1:]
+	}
+	w.noteFailure()
+	for _, p := range pods {
+		w.tell("# Pod %s is evicted by its node.", p.Name)
+		if p.Spec.NodeName != "" {
+			w.changePod(p, func(p *gangwaytesting.PodWrapper) { p.Failed(w.now, "Evicted", "the node was low on memory") })
+		}
+	}
+	w.reportDeployment()
+}
+
+func (w *world) setRoom(state string) {
+	w.tell("# The cluster is %s.", state)
+	w.isFull, w.room = state == "full", w.usedRoom()
+	w.noteRollout() // One that has waited for room goes on.
+}

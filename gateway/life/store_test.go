@@ -1,0 +1,178 @@
+package life_test
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	schedulingv1beta1 "volcano.sh/apis/pkg/apis/scheduling/v1beta1"
+)
+
+// store is the API server of one namespace. Its objects are replaced, never changed, as those of a cache.
+type store struct {
+	now time.Time
+	// objects has those of each Go type, sorted by name.
+	objects map[reflect.Type][]client.Object
+	// version counts the writes.
+	version int
+}
+
+func (s *store) Now() time.Time                  { return s.now }
+func (s *store) Since(t time.Time) time.Duration { return s.now.Sub(t) }
+
+func all[T client.Object](s *store) (list []T) {
+	for _, o := range s.objects[reflect.TypeFor[T]()] {
+		list = append(list, o.(T))
+	}
+	return list
+}
+
+// first returns nil if there is no object of the type.
+func first[T client.Object](s *store) (o T) {
+	if list := s.objects[reflect.TypeFor[T]()]; len(list) > 0 {
+		return list[0].(T)
+	}
+	return o
+}
+
+func clone[T client.Object](o T) T { return o.DeepCopyObject().(T) }
+
+func (s *store) index(kind reflect.Type, name string) (int, bool) {
+	return slices.BinarySearchFunc(s.objects[kind], name, func(o client.Object, name string) int { return strings.Compare(o.GetName(), name) })
+}
+
+// find returns the object with the type of like, or nil.
+func (s *store) find(like client.Object, name string) client.Object {
+	kind := reflect.TypeOf(like)
+	if i, found := s.index(kind, name); found {
+		return s.objects[kind][i]
+	}
+	return nil
+}
+
+// put creates or replaces an object, which must not be changed afterwards.
+func (s *store) put(o client.Object) {
+	s.version++
+	o.SetResourceVersion(strconv.Itoa(s.version))
+	if o.GetUID() == "" {
+		o.SetUID(types.UID(fmt.Sprint("uid-", s.version)))
+		o.SetCreationTimestamp(metav1.NewTime(s.now))
+		o.SetGeneration(1)
+	}
+	kind := reflect.TypeOf(o)
+	i, found := s.index(kind, o.GetName())
+	if !found {
+		s.objects[kind] = slices.Insert(s.objects[kind], i, o)
+		return
+	}
+	spec := func(o client.Object) any { return reflect.ValueOf(o).Elem().FieldByName("Spec").Addr().Interface() }
+	_, isPod := o.(*corev1.Pod)
+	if old := s.objects[kind][i]; !isPod && reflect.ValueOf(o).Elem().FieldByName("Spec").IsValid() && !reflect.DeepEqual(spec(old), spec(o)) {
+		o.SetGeneration(old.GetGeneration() + 1)
+	}
+	s.objects[kind][i] = o
+}
+
+// delete lets a Pod on a node terminate first.
+func (s *store) delete(o client.Object) {
+	pod, isPod := o.(*corev1.Pod)
+	switch {
+	case !isPod || pod.Spec.NodeName == "" || pod.Status.Phase == corev1.PodFailed:
+		s.remove(o)
+	case pod.DeletionTimestamp == nil:
+		pod = clone(pod)
+		pod.DeletionTimestamp, pod.DeletionGracePeriodSeconds = new(metav1.NewTime(s.now.Add(30*time.Second))), new(int64(30))
+		s.put(pod)
+	}
+}
+
+func (s *store) remove(o client.Object) {
+	kind := reflect.TypeOf(o)
+	if i, found := s.index(kind, o.GetName()); found {
+		s.version++
+		s.objects[kind] = slices.Delete(s.objects[kind], i, i+1)
+	}
+}
+
+func (s *store) Get(_ context.Context, key client.ObjectKey, into client.Object, _ ...client.GetOption) error {
+	found := s.find(into, key.Name)
+	if found == nil {
+		return apierrors.NewNotFound(schema.GroupResource{Resource: reflect.TypeOf(into).Elem().Name()}, key.Name)
+	}
+	reflect.ValueOf(into).Elem().Set(reflect.ValueOf(found).Elem())
+	return nil
+}
+
+func (s *store) List(_ context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	selector := (&client.ListOptions{}).ApplyOptions(opts).LabelSelector
+	var items []runtime.Object
+	for _, o := range s.objects[reflect.PointerTo(reflect.ValueOf(list).Elem().FieldByName("Items").Type().Elem())] {
+		if selector == nil || selector.Matches(labels.Set(o.GetLabels())) {
+			items = append(items, o)
+		}
+	}
+	return meta.SetList(list, items)
+}
+
+// HasKind says that Volcano and the Gateway API are installed.
+func (*store) HasKind(kind schema.GroupVersionKind) (bool, error) {
+	return kind.Group == gatewayv1.GroupName || kind.Group == schedulingv1beta1.SchemeGroupVersion.Group, nil
+}
+
+func (*store) HasSpecField(schema.GroupVersionKind, string) (bool, error) { return true, nil }
+
+// cache is a store whose objects have passed the transform by which a program saves memory.
+type cache struct {
+	store
+	transform func(any) (any, error)
+	reduced   map[client.Object]client.Object
+}
+
+func newCache(transform func(any) (any, error)) *cache {
+	return &cache{transform: transform, reduced: map[client.Object]client.Object{}}
+}
+
+// follow takes the objects of a store for which keep is true.
+func (c *cache) follow(s *store, keep func(client.Object) bool) {
+	if c.version == s.version {
+		return
+	}
+	c.version, c.objects = s.version, make(map[reflect.Type][]client.Object, len(s.objects))
+	for kind, objects := range s.objects {
+		for _, o := range objects {
+			if !keep(o) {
+				continue
+			}
+			if c.reduced[o] == nil {
+				c.reduced[o] = must(c.transform(clone(o))).(client.Object)
+			}
+			c.objects[kind] = append(c.objects[kind], c.reduced[o])
+		}
+	}
+}
+
+// must is for errors that only a fault of the test can cause.
+func must[T any](value T, err error) T {
+	check(err)
+	return value
+}
+
+func check(err error) {
+	if err != nil {
+		panic(err)
+	}
+}
