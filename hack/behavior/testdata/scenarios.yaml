@@ -57,10 +57,15 @@ scenarios:
     clients:
     - {host: own.example.local, model: chat}
   vllm:
-    samples: [llama-cpp/gateway.yaml, weights/model.yaml, embeddings/model.yaml, prefill-decode/modelserving.yaml]
+    samples: [llama-cpp/gateway.yaml, weights/model.yaml, prefill-decode/modelserving.yaml]
     clients:
     - {host: llm.example.com, model: smollm}
     - {host: split.example.local, model: qwen}
+  # It has the host of weights/model.yaml. A preflight names no model, so it would reach whichever route is older.
+  embeddings:
+    samples: [llama-cpp/gateway.yaml, embeddings/model.yaml]
+    clients:
+    - {host: llm.example.com, model: embeddings}
   readme:
     samples: [llama-cpp/gateway.yaml, vllm/modelserving.yaml]
   ray:

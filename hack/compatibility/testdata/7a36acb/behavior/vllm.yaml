@@ -225,10 +225,6 @@ answers:
     body:
       data:
       - created: 0
-        id: embeddings
-        object: model
-        owned_by: gangway
-      - created: 0
         id: smollm
         object: model
         owned_by: gangway
@@ -276,9 +272,9 @@ answers:
         X-Forwarded-For: 127.0.0.1
         X-Forwarded-Host: llm.example.com
         X-Forwarded-Proto: http
-        X-Gateway-Model-Name: embeddings
+        X-Gateway-Model-Name: smollm
         X-Request-Id: UUID
-      name: embeddings:8000
+      name: smollm:8000
       request: OPTIONS llm.example.com/v1/chat/completions
     headers:
       Content-Type: application/json
@@ -1291,195 +1287,6 @@ answers:
       X-Request-Id: UUID
     status: 200
 objects:
-  Deployment embeddings:
-    annotations:
-      gangway.dev/pod-defaults: "6"
-      gangway.dev/weights: 59ee75c9d32a1ef3/1111111111111111111111111111111111111111
-      gangway.dev/weights-format: Auto/
-    labels:
-      app.kubernetes.io/managed-by: gangway
-      gangway.dev/vllmservice: embeddings
-    spec:
-      progressDeadlineSeconds: 3000
-      replicas: 1
-      revisionHistoryLimit: 10
-      selector:
-        matchLabels:
-          gangway.dev/vllmservice: embeddings
-      strategy:
-        rollingUpdate:
-          maxSurge: 0
-          maxUnavailable: 1
-        type: RollingUpdate
-      template:
-        metadata:
-          labels:
-            gangway.dev/vllmservice: embeddings
-        spec:
-          containers:
-          - args:
-            - /gangway/volume/weights/sentence-transformers--all-MiniLM-L6-v2/1111111111111111111111111111111111111111
-            - --served-model-name
-            - embeddings
-            - --port
-            - "8000"
-            - --enable-prompt-tokens-details
-            - --dtype
-            - auto
-            - --shutdown-timeout
-            - "120"
-            env:
-            - name: MODEL_PATH
-              value: /gangway/volume/weights/sentence-transformers--all-MiniLM-L6-v2/1111111111111111111111111111111111111111
-            - name: HF_HUB_OFFLINE
-              value: "1"
-            - name: HF_MODULES_CACHE
-              value: /gangway/scratch/modules
-            - name: VLLM_CACHE_ROOT
-              value: /gangway/caches/sentence-transformers--all-MiniLM-L6-v2/vllm
-            - name: SGLANG_DG_CACHE_DIR
-              value: /gangway/caches/sentence-transformers--all-MiniLM-L6-v2/deep_gemm
-            - name: TORCHINDUCTOR_CACHE_DIR
-              value: /gangway/caches/sentence-transformers--all-MiniLM-L6-v2/inductor
-            - name: TRITON_CACHE_DIR
-              value: /gangway/caches/sentence-transformers--all-MiniLM-L6-v2/triton
-            - name: GANGWAY_POD_IP
-              valueFrom:
-                fieldRef:
-                  apiVersion: v1
-                  fieldPath: status.podIP
-            image: vllm/vllm-openai:v0.36.0
-            imagePullPolicy: IfNotPresent
-            lifecycle:
-              preStop:
-                exec:
-                  command:
-                  - python3
-                  - -c
-                  - |
-                    """Gangway: delay SIGTERM until vLLM has no open requests."""
-
-                    import http.client
-                    import os
-                    import sys
-                    import time
-
-                    OPEN = ("vllm:num_requests_running", "vllm:num_requests_waiting")
-                    WORK = (
-                        "vllm:generation_tokens_total",
-                        "vllm:prompt_tokens_total",
-                        "vllm:kv_cache_usage_perc",
-                        "vllm:gpu_cache_usage_perc",
-                    )
-
-
-                    def read_metrics(port: int) -> list[str]:
-                        server = http.client.HTTPConnection(os.environ["GANGWAY_POD_IP"], port, timeout=5)
-                        server.request("GET", "/metrics")
-                        return server.getresponse().read().decode().splitlines()
-
-
-                    def drain(port: int, min_seconds: int, max_seconds: int, frozen_seconds: int) -> None:
-                        deadline = time.monotonic() + max_seconds
-                        time.sleep(min_seconds)
-                        last_work, last_progress = None, time.monotonic()
-                        while time.monotonic() < min(deadline, last_progress + frozen_seconds):
-                            try:
-                                lines = read_metrics(port)
-                            except ConnectionRefusedError:
-                                return  # It still loads, or has ended.
-                            except (OSError, http.client.HTTPException):
-                                time.sleep(1)  # It may only be busy.
-                                continue
-                            time.sleep(1)  # This also lets the last tokens reach their clients.
-                            if not any(float(line.split()[-1]) for line in lines if line.startswith(OPEN)):
-                                return
-                            work = [line for line in lines if line.startswith(WORK)]
-                            if work != last_work:
-                                last_work, last_progress = work, time.monotonic()
-
-
-                    drain(*map(int, sys.argv[1:]))
-                  - "8000"
-                  - "5"
-                  - "600"
-                  - "60"
-            name: vllm
-            ports:
-            - containerPort: 8000
-              name: http
-              protocol: TCP
-            readinessProbe:
-              failureThreshold: 3
-              httpGet:
-                path: /health
-                port: http
-                scheme: HTTP
-              periodSeconds: 10
-              successThreshold: 1
-              timeoutSeconds: 5
-            resources:
-              limits:
-                nvidia.com/gpu: "1"
-            startupProbe:
-              failureThreshold: 180
-              httpGet:
-                path: /health
-                port: http
-                scheme: HTTP
-              periodSeconds: 10
-              successThreshold: 1
-              timeoutSeconds: 5
-            terminationMessagePath: /dev/termination-log
-            terminationMessagePolicy: FallbackToLogsOnError
-            volumeMounts:
-            - mountPath: /gangway/volume
-              name: gangway-weights
-              readOnly: true
-            - mountPath: /gangway/caches
-              name: gangway-weights
-              subPath: caches
-            - mountPath: /gangway/scratch
-              name: gangway-scratch
-            - mountPath: /dev/shm
-              name: dshm
-          dnsPolicy: ClusterFirst
-          enableServiceLinks: false
-          initContainers:
-          - command:
-            - python3
-            - -c
-            - a long text with the hash 0b1af444fcee
-            - /gangway/volume
-            - '{"cache_folder":"caches","folder_suffix":"","format":"","include":[],"mistral_suffix":"-mistral","model":"sentence-transformers/all-MiniLM-L6-v2","model_folder":"weights/sentence-transformers--all-MiniLM-L6-v2","revision":"1111111111111111111111111111111111111111","task":"ToPod"}'
-            env:
-            - name: MODEL_PATH
-              value: /gangway/volume/weights/sentence-transformers--all-MiniLM-L6-v2/1111111111111111111111111111111111111111
-            - name: HF_HUB_OFFLINE
-              value: "0"
-            - name: NVIDIA_VISIBLE_DEVICES
-              value: void
-            image: vllm/vllm-openai:v0.36.0
-            imagePullPolicy: IfNotPresent
-            name: gangway-weights
-            resources: {}
-            terminationMessagePath: /dev/termination-log
-            terminationMessagePolicy: FallbackToLogsOnError
-            volumeMounts:
-            - mountPath: /gangway/volume
-              name: gangway-weights
-          restartPolicy: Always
-          schedulerName: default-scheduler
-          securityContext: {}
-          terminationGracePeriodSeconds: 730
-          volumes:
-          - emptyDir: {}
-            name: gangway-weights
-          - emptyDir: {}
-            name: gangway-scratch
-          - emptyDir:
-              medium: Memory
-            name: dshm
   Deployment llm-gangway:
     annotations:
       gangway.dev/replicas: "2"
@@ -1806,35 +1613,6 @@ objects:
           - emptyDir:
               medium: Memory
             name: dshm
-  HTTPRoute embeddings:
-    annotations: null
-    labels:
-      app.kubernetes.io/managed-by: gangway
-      gangway.dev/vllmservice: embeddings
-    spec:
-      hostnames:
-      - llm.example.com
-      parentRefs:
-      - group: gateway.networking.k8s.io
-        kind: Gateway
-        name: llm
-        namespace: vllm
-        sectionName: http
-      rules:
-      - backendRefs:
-        - group: ""
-          kind: Service
-          name: embeddings
-          port: 8000
-          weight: 1
-        matches:
-        - headers:
-          - name: X-Gateway-Model-Name
-            type: Exact
-            value: embeddings
-          path:
-            type: PathPrefix
-            value: /v1
   HTTPRoute smollm:
     annotations: null
     labels:
@@ -1889,88 +1667,6 @@ objects:
         - path:
             type: PathPrefix
             value: /v1
-  Job embeddings-weights-HASH:
-    annotations:
-      gangway.dev/weights-engine-format: Auto
-      gangway.dev/weights-failures: "0"
-      gangway.dev/weights-settings: 3a4525991171d838
-      gangway.dev/weights-source: 59ee75c9d32a1ef3
-    labels:
-      app.kubernetes.io/managed-by: gangway
-      gangway.dev/weights-of: embeddings
-    spec:
-      backoffLimit: 0
-      completionMode: NonIndexed
-      completions: 1
-      manualSelector: false
-      parallelism: 1
-      podReplacementPolicy: TerminatingOrFailed
-      selector:
-        matchLabels:
-          batch.kubernetes.io/controller-uid: UUID
-      suspend: false
-      template:
-        metadata:
-          annotations:
-            linkerd.io/inject: disabled
-          labels:
-            batch.kubernetes.io/controller-uid: UUID
-            batch.kubernetes.io/job-name: embeddings-weights-HASH
-            controller-uid: UUID
-            gangway.dev/weights-of: embeddings
-            job-name: embeddings-weights-HASH
-            sidecar.istio.io/inject: "false"
-        spec:
-          affinity:
-            podAffinity:
-              preferredDuringSchedulingIgnoredDuringExecution:
-              - podAffinityTerm:
-                  labelSelector:
-                    matchLabels:
-                      gangway.dev/vllmservice: embeddings
-                  topologyKey: kubernetes.io/hostname
-                weight: 100
-          automountServiceAccountToken: false
-          containers:
-          - command:
-            - python3
-            - -c
-            - a long text with the hash 0b1af444fcee
-            - /gangway/volume
-            - '{"cache_folder":"caches","folder_suffix":"","format":"Auto","include":[],"mistral_suffix":"-mistral","model":"sentence-transformers/all-MiniLM-L6-v2","model_folder":"weights/sentence-transformers--all-MiniLM-L6-v2","revision":"main","task":"Resolve"}'
-            env:
-            - name: HF_HUB_OFFLINE
-              value: "0"
-            - name: NVIDIA_VISIBLE_DEVICES
-              value: void
-            image: vllm/vllm-openai:v0.36.0
-            imagePullPolicy: IfNotPresent
-            name: download
-            resources:
-              limits:
-                memory: 8Gi
-              requests:
-                cpu: 250m
-                memory: 512Mi
-            terminationMessagePath: /dev/termination-log
-            terminationMessagePolicy: File
-            volumeMounts:
-            - mountPath: /gangway/volume
-              name: gangway-weights
-          dnsPolicy: ClusterFirst
-          enableServiceLinks: false
-          restartPolicy: Never
-          schedulerName: default-scheduler
-          securityContext: {}
-          terminationGracePeriodSeconds: 30
-          tolerations:
-          - effect: NoSchedule
-            key: nvidia.com/gpu
-            operator: Exists
-          volumes:
-          - emptyDir: {}
-            name: gangway-weights
-      ttlSecondsAfterFinished: 2147483647
   Job smollm-weights-HASH:
     annotations:
       gangway.dev/weights-engine-format: Auto
@@ -2309,25 +2005,6 @@ objects:
         minSubGroups: 1
         name: decode
         subGroupSize: 1
-  Service embeddings:
-    annotations: null
-    labels:
-      app.kubernetes.io/managed-by: gangway
-      gangway.dev/vllmservice: embeddings
-    spec:
-      internalTrafficPolicy: Cluster
-      ipFamilies:
-      - IPv4
-      ipFamilyPolicy: SingleStack
-      ports:
-      - name: http
-        port: 8000
-        protocol: TCP
-        targetPort: 8000
-      selector:
-        gangway.dev/vllmservice: embeddings
-      sessionAffinity: None
-      type: ClusterIP
   Service llm-gangway:
     annotations: {}
     labels:
