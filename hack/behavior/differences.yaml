@@ -11,5 +11,7 @@
   differences:
     - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "5", is "7"'
     - '*: objects: Deployment *: annotations: gangway.dev/pod-defaults: was "6", is "8"'
-    - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: gangway-caches: command: *'
-    - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: *'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: gangway-caches: command: drops *'
+    - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: gangway-caches: command: adds *'
+    - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: drops *'
+    - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: adds *'
