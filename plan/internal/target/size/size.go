@@ -131,9 +131,13 @@ type byTier [tierStable + 1][]scale.Unit
 
 // candidates describes units for package scale. A share protects the best of the units with the current revision.
 func (p Pool) candidates(units []Unit) (all byTier) {
-	protections := []func(Unit) bool{func(u Unit) bool { return u.Position < p.Partition }}
-	if p.IsShare {
-		protections[0] = p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent })
+	var protections []func(Unit) bool
+	switch {
+	case p.KeepsBoth && p.Partition >= p.Wanted: // The partition would leave no place for the updated unit.
+	case p.IsShare:
+		protections = append(protections, p.best(units, p.Partition, func(u Unit) bool { return u.HasCurrent }))
+	default:
+		protections = append(protections, func(u Unit) bool { return u.Position < p.Partition })
 	}
 	if p.KeepsBoth {
 		protections = append(protections, p.best(units, 1, func(u Unit) bool { return u.Outdated }), p.best(units, 1, func(u Unit) bool { return !u.Outdated }))
