@@ -75,7 +75,8 @@ func madeByEarlierRelease(t *testing.T, ms *gangwaytesting.ModelServingWrapper, 
 		takeBack(&template.Roles[i].EntryTemplate.Spec.Containers[0])
 	}
 	data["roles"] = template.Roles
-	if stored.Data.Raw, err = json.Marshal(data); err != nil {
+	stored.Data.Raw, err = json.Marshal(data)
+	if err != nil {
 		t.Fatal(err)
 	}
 	f.Revisions[0], f.Pods, f.ModelServing.Status = stored, nil, workloadv1alpha1.ModelServingStatus{}

@@ -24,7 +24,7 @@ func BenchmarkRouters(b *testing.B) {
 		b.Fatalf("-routers must be a regular expression: %v", err)
 	}
 	programs := buildBaselineAndCheckout(b)
-	released := gangwayRouter("Gangway 0.4.0", programs[0], "")
+	released := gangwayRouter("Gangway 0.5.0", programs[0], "")
 	released.isBaseline = true
 	routers := slices.DeleteFunc([]router{
 		gangwayRouter("Gangway", programs[1], ""),

@@ -69,7 +69,7 @@ func (w *world) startContainers(p *gangwaytesting.PodWrapper) {
 		p.Status.ContainerStatuses[0].LastTerminationState.Terminated.ExitCode = 137
 	} else {
 		p.Starting(w.now)
-		p.Status.PodIPs = []corev1.PodIP{{IP: fmt.Sprintf("10.0.%d.%d", w.version/256, w.version%256)}}
+		w.giveAddress(p)
 	}
 	p.Status.InitContainerStatuses = nil
 	for _, c := range p.Spec.InitContainers {
@@ -84,6 +84,10 @@ func (w *world) startContainers(p *gangwaytesting.PodWrapper) {
 	if wasRunning {
 		p.Status.ContainerStatuses[0].RestartCount--
 	}
+}
+
+func (w *world) giveAddress(p *gangwaytesting.PodWrapper) {
+	p.Status.PodIPs = []corev1.PodIP{{IP: fmt.Sprintf("10.0.%d.%d", w.version/256, w.version%256)}}
 }
 
 func (w *world) usedRoom() (n int) {

@@ -67,7 +67,8 @@ func TestLives(t *testing.T) {
 			continue
 		}
 		kind := kindOfViolation(w.violation)
-		if failed[kind] = append(failed[kind], *seed+n); len(failed[kind]) == 1 {
+		failed[kind] = append(failed[kind], *seed+n)
+		if len(failed[kind]) == 1 {
 			t.Errorf("seed %d: %s", *seed+n, l.describe(l.shrink(script, kind)))
 		}
 	}
@@ -100,7 +101,7 @@ func TestLivesThatHaveFailed(t *testing.T) {
 func (l lives) draw(seed uint64) life {
 	random := rand.New(rand.NewPCG(seed, 0))
 	pick := func(from ...string) string { return from[random.IntN(len(from))] }
-	model := pick(modelServing, modelServing, modelServing, modelServing, vllmService, stored)
+	model := pick(modelServing, modelServing, modelServing, modelServing, vllmService, stored, stored)
 	header := []string{model}
 	if model == stored {
 		header = append(header, pick(l.records.names()...))

@@ -84,7 +84,8 @@ func without(field **[]string, name string) []string {
 }
 
 func setList(field **[]string, names []string) {
-	if *field = nil; len(names) > 0 {
+	*field = nil
+	if len(names) > 0 {
 		*field = &names
 	}
 }

@@ -76,7 +76,8 @@ var features = []feature{
 	{"port-in-gatewayRef", modelServing, 20, func(m manifest) { m.ms.Spec.GatewayRef.Port = new(int32(8000)) }},
 	{"workers", modelServing, 12, func(m manifest) {
 		role := &m.ms.Spec.Template.Roles[0]
-		if role.WorkerReplicas = 1; m.ms.Spec.Plugins == nil {
+		role.WorkerReplicas = 1
+		if m.ms.Spec.Plugins == nil {
 			role.WorkerTemplate = role.EntryTemplate.DeepCopy()
 		} else {
 			m.containers[0].setFlag("--tensor-parallel-size", 2)

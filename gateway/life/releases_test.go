@@ -15,6 +15,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -23,7 +24,7 @@ import (
 type records map[string][]client.Object
 
 func readRecords(t *testing.T) records {
-	files := must(filepath.Glob(filepath.Join(must(gangwaytesting.Root()), "hack/compatibility/testdata/*/models*.yaml")))
+	files := must(filepath.Glob(filepath.Join(must(gangwaytesting.Root()), "hack/compatibility/testdata/*/*models*.yaml")))
 	found := records{}
 	for _, file := range files {
 		var objects []client.Object
@@ -61,7 +62,17 @@ func withDependents(owner client.Object, objects []client.Object) []client.Objec
 	return family
 }
 
-func (r records) names() []string { return slices.Sorted(maps.Keys(r)) }
+// names has a model with a plugin several times, because what plugins add differs most between releases.
+func (r records) names() (list []string) {
+	for _, name := range slices.Sorted(maps.Keys(r)) {
+		times := 1
+		if ms, isModelServing := r[name][0].(*workloadv1alpha1.ModelServing); isModelServing && len(ms.Spec.Plugins) > 0 {
+			times = 4
+		}
+		list = append(list, slices.Repeat([]string{name}, times)...)
+	}
+	return list
+}
 
 // upgrade begins with a model as a release has left it.
 func (w *world) upgrade(name string, objects []client.Object) {
@@ -77,15 +88,22 @@ func (w *world) upgrade(name string, objects []client.Object) {
 	}
 	if d := first[*appsv1.Deployment](w.store); d != nil {
 		w.deployment.adopt(d, all[*appsv1.ReplicaSet](w.store))
+		w.runDeployment()
 	}
 	w.mayFail = map[types.UID]bool{}
 	for _, p := range w.pods() {
+		if isReady(p) && len(p.Status.PodIPs) == 0 { // It was recorded without a network.
+			w.changePod(p, w.giveAddress)
+		}
 		w.mayFail[p.UID] = true // Some were recorded in the middle of a recovery or a drain.
 	}
 }
 
 // adopt takes over a recorded Deployment, which is not in a rollout.
 func (c *deployment) adopt(d *appsv1.Deployment, sets []*appsv1.ReplicaSet) {
+	if len(sets) == 0 {
+		return // It was recorded without Kubernetes' controllers.
+	}
 	c.replicas = int(*d.Spec.Replicas)
 	c.sets = []*replicaSet{{hash: sets[0].Labels[appsv1.DefaultDeploymentUniqueLabelKey], template: &d.Spec.Template, replicas: c.replicas}}
 }

@@ -33,7 +33,8 @@ type dataPlane struct {
 
 func (d *dataPlane) configure(s *ir.Snapshot) {
 	hasSameRoutes := d.snapshot != nil && reflect.DeepEqual(d.snapshot.Tables, s.Tables)
-	if d.snapshot = s; hasSameRoutes {
+	d.snapshot = s
+	if hasSameRoutes {
 		return
 	}
 	built, r := must(xds.Build(s)), &routing.Resources{}

@@ -10,6 +10,7 @@ import (
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	corev1 "k8s.io/api/core/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -79,6 +80,11 @@ var edits = map[string]func(m manifest, argument string){
 		}
 	},
 	"partition": manifest.setPartition,
+	"in-place": func(m manifest, _ string) {
+		if m.ms != nil {
+			m.strategy().UpdateMethod = workloadv1alpha1.UpdateInPlace
+		}
+	},
 }
 
 // brokenVersions are edits that never start.
@@ -93,6 +99,7 @@ func steps() []step {
 		{"edit", 10, []string{
 			"image=v0.36.1", "image=v0.36.0", "image-of-last-role=v0.36.2", "flag=8192", "flag=4096", "weights=Org/b", "weights=Org/a", "port=8001", "port=8000",
 			"adapter=lora-sql", "adapter=lora-math", "second-name=other", "alias=chat", "drop=chat", "drop=lora-sql", "drop=other", "drop=first",
+			"in-place,image=v0.36.3",
 		}, (*world).edit},
 		{"edit", 8, []string{
 			"rename=second", "rename=third", "rename=first", "rename-with-alias=second", "rename-with-alias=first",

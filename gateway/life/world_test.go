@@ -158,7 +158,8 @@ func (w *world) rest() {
 	for rounds, quiet := 0, 0; quiet < quietRounds && w.violation == nil; rounds++ {
 		before := w.version
 		w.round()
-		if quiet++; w.version != before {
+		quiet++
+		if w.version != before {
 			quiet = 0
 		}
 		if rounds == maxRounds {

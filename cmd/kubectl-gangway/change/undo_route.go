@@ -140,7 +140,8 @@ func (r rollback) readVersions(obj *unstructured.Unstructured) (v versions, err 
 	if stored.Source != nil {
 		v.earlierRoute = &stored.Source.Route
 	}
-	if v.newer, err = r.resolve(r.ms); err != nil {
+	v.newer, err = r.resolve(r.ms)
+	if err != nil {
 		return v, err
 	}
 	_, v.restored, err = r.resolveEdited(obj)

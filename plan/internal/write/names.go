@@ -64,7 +64,8 @@ func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
 	}
 	sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
-		if add(&present, rev, o.View.RequestRole); sleeps {
+		add(&present, rev, o.View.RequestRole)
+		if sleeps {
 			add(&wanted, rev, o.View.RequestRole)
 		}
 	}
