@@ -119,7 +119,8 @@ linters:
             - {pkg: github.com/gangway-serving/gangway/webhooks, desc: certificates do not depend on workloads}
             - {pkg: github.com/gangway-serving/gangway/controllers, desc: certificates do not depend on workloads}
         gateway:
-          files: ["${base-path}/gateway/**", "${base-path}/proxy/**"]
+          # gateway/life has only the test that joins all programs.
+          files: ["${base-path}/gateway/**", "${base-path}/proxy/**", "!${base-path}/gateway/life/*_test.go"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/controllers, desc: the Gateway and the manager are independent}
             - {pkg: github.com/gangway-serving/gangway/webhooks, desc: the Gateway and the manager are independent}

@@ -23,10 +23,7 @@ type step struct {
 	do        func(w *world, argument string)
 }
 
-var (
-	modelNames = []string{"first", "second", "third"}
-	adapters   = []string{adapterPrefix + "sql", adapterPrefix + "math"}
-)
+var adapters = []string{adapterPrefix + "sql", adapterPrefix + "math"}
 
 // edits are the changes of a manifest.
 var edits = map[string]func(m manifest, argument string){

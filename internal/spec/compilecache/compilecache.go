@@ -85,11 +85,11 @@ func compiles(server *engine.Server) bool {
 
 func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts weightsfetch.Scripts) corev1.Container {
 	c := weightsfetch.ContainerBefore(server, initContainer)
-	run := []string{"python3", "-c", runAndSucceed}
+	c.Command = []string{"python3", "-c", runAndSucceed}
 	if scripts.UseShell {
-		run = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}
+		c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}
 	}
-	c.Command = append(run, seed, folder, "$("+envNode+")")
+	c.Command = append(c.Command, seed, folder, "$("+envNode+")")
 	c.Env, c.VolumeMounts = []corev1.EnvVar{nodeVariable()}, []corev1.VolumeMount{caches}
 	return c
 }

@@ -36,44 +36,32 @@ func (w *Writes) addNames(o *arbiter.Outcome, in route.Input) route.Input {
 	return kept
 }
 
+// server is a role at a revision.
+type server struct {
+	revision *state.Revision
+	role     string
+}
+
+// servers has each server once, in the order in which they were found.
+type servers []server
+
+func (all *servers) add(rev *state.Revision, role string) {
+	if s := (server{rev, role}); rev != nil && !slices.Contains(*all, s) {
+		*all = append(*all, s)
+	}
+}
+
 func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
-	type server struct {
-		revision *state.Revision
-		role     string
-	}
-	var present, wanted []server
-	newestServes := false
-	add := func(to *[]server, rev *state.Revision, role string) {
-		if s := (server{rev, role}); rev != nil && !slices.Contains(*to, s) {
-			*to = append(*to, s)
-		}
-	}
-	for _, g := range o.Groups {
-		for _, r := range g.Replicas {
-			if selection.serving[r.Entry()] != names.EntryValue {
-				continue
-			}
-			add(&present, o.Revisions.Get(r.Revision), r.Role)
-			newestServes = newestServes || o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
-		}
-		for r := range g.WantedReplicas() {
-			if r.Role == o.View.RequestRole || r.Target() != o.Update && o.View.IsFront(r.Replica) {
-				add(&wanted, r.Target(), r.Role)
-			}
-		}
-	}
-	sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil
+	present, newestServes := selectedServers(o, selection)
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
-		add(&present, rev, o.View.RequestRole)
-		if sleeps {
-			add(&wanted, rev, o.View.RequestRole)
-		}
+		present.add(rev, o.View.RequestRole)
+	}
+	wanted := wantedServers(o)
+	for _, s := range wanted {
+		present.add(s.revision, s.role)
 	}
 
 	l := lineup{Lineup: served.Lineup{Newest: namesOf(o, o.Update, o.View.RequestRole), NewestServes: newestServes}}
-	for _, s := range wanted {
-		add(&present, s.revision, s.role)
-	}
 	for _, s := range present {
 		known := l.Newest
 		if s.revision != o.Update {
@@ -85,6 +73,36 @@ func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
 		}
 	}
 	return l
+}
+
+// selectedServers returns those that get requests, and whether an available one has the update revision.
+func selectedServers(o *arbiter.Outcome, selection *Selection) (selected servers, newestServes bool) {
+	for _, g := range o.Groups {
+		for _, r := range g.Replicas {
+			if selection.serving[r.Entry()] != names.EntryValue {
+				continue
+			}
+			selected.add(o.Revisions.Get(r.Revision), r.Role)
+			newestServes = newestServes || o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
+		}
+	}
+	return selected, newestServes
+}
+
+func wantedServers(o *arbiter.Outcome) (wanted servers) {
+	for _, g := range o.Groups {
+		for r := range g.WantedReplicas() {
+			if r.Role == o.View.RequestRole || r.Target() != o.Update && o.View.IsFront(r.Replica) {
+				wanted.add(r.Target(), r.Role)
+			}
+		}
+	}
+	if sleeps := o.Pool.Wanted == 0 && o.View.Route.ScaleToZero != nil; sleeps {
+		for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
+			wanted.add(rev, o.View.RequestRole)
+		}
+	}
+	return wanted
 }
 
 func namesOf(o *arbiter.Outcome, rev *state.Revision, role string) engine.Names {
