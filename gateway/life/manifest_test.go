@@ -97,7 +97,11 @@ func (m manifest) isVLLM() bool { return strings.HasPrefix(*m.containers[0].imag
 
 func (m manifest) neverStarts() bool {
 	isBroken := func(c container) bool { return strings.Contains(*c.image, brokenTag) }
-	return slices.ContainsFunc(m.containers, isBroken) || *m.weights != nil && (*m.weights).Model == missingWeights
+	return slices.ContainsFunc(m.containers, isBroken) || m.lacksWeights()
+}
+
+func (m manifest) lacksWeights() bool {
+	return *m.weights != nil && (*m.weights).Model == missingWeights
 }
 
 func (m manifest) hasFlag(flag string) bool { return m.containers[0].indexOf(flag) >= 0 }

@@ -7,7 +7,6 @@ import (
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -30,6 +29,8 @@ type judge struct {
 	violation error
 	// owed are the names that have been answered, and that nothing has ended since.
 	owed sets.Set[string]
+	// dropped are the names that an edit has taken out of the spec since the model was last at rest.
+	dropped sets.Set[string]
 	// These say what has happened since the model was last at rest. With isStarting, requests may wait for new Pods.
 	isRolling, isScaled, isStarting bool
 	// alarm is the last message of NameNotServed.
@@ -47,7 +48,10 @@ type judge struct {
 }
 
 func newJudge() judge {
-	return judge{owed: sets.New[string](), deleted: map[string]string{}, replaced: sets.New[types.UID](), wereLeaving: sets.New[string]()}
+	return judge{
+		owed: sets.New[string](), dropped: sets.New[string](), deleted: map[string]string{},
+		replaced: sets.New[types.UID](), wereLeaving: sets.New[string](),
+	}
 }
 
 func (j *judge) violate(format string, args ...any) {
@@ -59,7 +63,11 @@ func (j *judge) violate(format string, args ...any) {
 // noteEdit ends the names that the user has dropped. Only the name that a rename replaces lives on with its Pods.
 func (w *world) noteEdit(before, after manifest) {
 	for i, name := range before.names() {
-		if i > 0 && !slices.Contains(after.names(), name) {
+		if slices.Contains(after.names(), name) {
+			continue
+		}
+		w.dropped.Insert(name)
+		if i > 0 {
 			w.owed.Delete(name)
 		}
 	}
@@ -114,6 +122,9 @@ func (w *world) checkNames() {
 			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
 		case w.isRolling && !slices.Contains(m.names(), name):
 			w.owed.Delete(name)
+		case w.dropped.Has(name) && m.lacksWeights():
+			// An edit reaches no Pod before its weights are there, so the rollout that ends the name goes on.
+			w.owed.Delete(name)
 		case !w.isStarting && !w.isScaled:
 			w.violate("name lost: %q gets %s", name, got.failure)
 		}
@@ -166,6 +177,7 @@ func (w *world) checkAtRest() {
 		w.isScaled, w.isStarting, w.mayFail, w.restedAt = false, false, nil, w.version
 	}
 	w.isRolling = false
+	clear(w.dropped)
 	clear(w.deleted)
 	clear(w.wereLeaving)
 	w.checkNames()
@@ -320,7 +332,7 @@ func (w *world) roundTrip(kind string) {
 	if !w.isHealthy() || **m.replicas == 0 || isDrained {
 		return
 	}
-	answered, before := w.owed.Clone(), w.census()
+	answered, before, keepsFlags := w.owed.Clone(), w.census(), true
 	switch kind {
 	case "sleep":
 		load := maps.Clone(w.load)
@@ -342,7 +354,8 @@ func (w *world) roundTrip(kind string) {
 		}
 		w.play("gangway pause", "rest", "gangway resume")
 	default:
-		w.tryAndUndo(m, kind)
+		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
+		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
 		if !m.isVLLM() {
 			// Such an engine answers any name, so a rename drops the old one at once, and undo leaves the gatewayRef alone.
 			answered = answered.Intersection(w.listed())
@@ -354,13 +367,14 @@ func (w *world) roundTrip(kind string) {
 			w.violate("round trip loses a name: %q gets %s", name, got.failure)
 		}
 	}
-	if after := w.census(); w.autoscaler == nil && !maps.Equal(before, after) {
+	if after := w.census(); w.autoscaler == nil && !maps.Equal(before.count(keepsFlags), after.count(keepsFlags)) {
 		w.violate("round trip changes Pods: they were %v, and are %v", before, after)
 	}
 }
 
-// tryAndUndo applies an edit that never starts, and takes it back. The Pods that still work then must stay.
-func (w *world) tryAndUndo(original manifest, edit string) {
+// tryAndUndo applies an edit that never starts, and takes it back. The Pods that still work then must stay; it
+// returns their number.
+func (w *world) tryAndUndo(original manifest, edit string) int {
 	w.play("edit "+edit, "rest")
 	working := slices.DeleteFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
 	if original.v != nil {
@@ -376,13 +390,31 @@ func (w *world) tryAndUndo(original manifest, edit string) {
 	if slices.ContainsFunc(working, func(p *corev1.Pod) bool { return w.replaced.Has(p.UID) }) {
 		w.violate("undo replaces Pods: they ran the earlier revision")
 	}
+	return len(working)
 }
 
-// census counts the Pods by their role and by what they run.
-func (w *world) census() map[string]int {
-	count := map[string]int{}
+// census has the role of each Pod, and what the Pod runs.
+type census []member
+
+type member struct {
+	role string
+	aspects
+}
+
+func (w *world) census() (all census) {
 	for _, p := range w.pods() {
-		count[strings.TrimSpace(fmt.Sprint(p.Labels[names.LabelRole], " ", aspectsOf(&p.Spec, p.Annotations)))]++
+		all = append(all, member{p.Labels[names.LabelRole], aspectsOf(&p.Spec, p.Annotations)})
+	}
+	return all
+}
+
+func (c census) count(withFlags bool) map[member]int {
+	count := map[member]int{}
+	for _, m := range c {
+		if !withFlags {
+			m.engine = ""
+		}
+		count[m]++
 	}
 	return count
 }
