@@ -7,6 +7,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
@@ -33,7 +34,7 @@ type judge struct {
 	dropped sets.Set[string]
 	// These say what has happened since the model was last at rest. With isStarting, requests may wait for new Pods.
 	isRolling, isScaled, isStarting bool
-	// alarm is the last message of NameNotServed.
+	// alarm is the last message of NameNotServed which says that waiting will not help.
 	alarm string
 	// mayFail are the Pods that were there when some have failed.
 	mayFail map[types.UID]bool
@@ -120,7 +121,7 @@ func (w *world) checkNames() {
 		case !w.owed.Has(name), got.wakes && w.isIdle:
 		case w.hasServerFor(name, got):
 			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
-		case w.isRolling && !slices.Contains(m.names(), name):
+		case !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)):
 			w.owed.Delete(name)
 		case w.dropped.Has(name) && m.lacksWeights():
 			// An edit reaches no Pod before its weights are there, so the rollout that ends the name goes on.
@@ -129,6 +130,11 @@ func (w *world) checkNames() {
 			w.violate("name lost: %q gets %s", name, got.failure)
 		}
 	}
+}
+
+// hasFoundRoom reports whether a Deployment that had stalled in a full cluster serves its new name, because it has shrunk.
+func (w *world) hasFoundRoom(m manifest) bool {
+	return m.v != nil && w.isFull && w.ask(m.names()[0]).failure == ""
 }
 
 // hasServerFor reports whether a Pod that the manager has selected for requests could answer a name that fails.
@@ -147,7 +153,7 @@ func (w *world) checkReady() {
 	if ready == nil || ready.ObservedGeneration != w.model().GetGeneration() {
 		return
 	}
-	if ready.Reason == workloadv1alpha1.ReasonNameNotServed {
+	if ready.Reason == workloadv1alpha1.ReasonNameNotServed && !strings.HasPrefix(ready.Message, "no available Pod") {
 		w.alarm = ready.Message
 	}
 	if ready.Status != "True" || **editable(w.model()).replicas == 0 {

@@ -17,6 +17,8 @@ import (
 type division struct {
 	// earlier and update are the replicas that exist.
 	earlier, update int
+	// hasEarlierCanary says that the earlier ones have several revisions. The status shows that only for ServingGroups.
+	hasEarlierCanary bool
 	// wanted is the number in the spec. Those that exist beyond it are a surge.
 	wanted int
 	// pools is the number of ServingGroups for the replicas of a role, and else 1. Each pool gets as many replicas as the others.
@@ -34,6 +36,7 @@ func groupDivision(ms *workloadv1alpha1.ModelServing) division {
 	return division{
 		earlier: int(max(0, status.Replicas-status.UpdatedReplicas)), update: int(status.UpdatedReplicas),
 		wanted: int(ptr.Deref(ms.Spec.Replicas, 1)), pools: 1,
+		hasEarlierCanary: status.CurrentReplicas > 0 && status.CurrentReplicas+status.UpdatedReplicas < status.Replicas,
 		partition: func(replicas int) int {
 			limits, _ := rollout.GroupLimits(&ms.Spec, replicas)
 			return limits.Partition

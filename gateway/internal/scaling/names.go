@@ -72,6 +72,8 @@ func (s nameSplit) findFloor(most int) (floor, tooMany int) {
 	updateLacks := len(s.names[autoscale.Update]) > 0 && d.update == 0
 	earlierLacks := len(s.names[autoscale.Earlier]) > 0 && d.earlier == 0 && d.update > 0
 	switch {
+	case updateLacks && byPartition == 0 && d.hasEarlierCanary:
+		floor = min(d.wanted, oneOfEach)
 	case updateLacks || earlierLacks:
 		floor = byPartition
 	case !d.hasBoth():

@@ -2,6 +2,7 @@ package served
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -26,7 +27,7 @@ type Lineup struct {
 
 // IsRenamed reports whether KeepNames can change a route. held is status.host, and models is gatewayRef.models.
 func IsRenamed(in *route.Input, held *workloadv1alpha1.HostStatus, models []string) bool {
-	return len(droppedNames(in, held))+len(promotedAliases(in, models)) > 0
+	return in.AwaitsWeights || len(droppedNames(in, held))+len(promotedAliases(in, models)) > 0
 }
 
 // KeepNames returns a route that loses no name through a rename.
@@ -37,6 +38,9 @@ func IsRenamed(in *route.Input, held *workloadv1alpha1.HostStatus, models []stri
 //
 // If the new name was an alias, the old Pods go on answering it until a new Pod does.
 func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, models []string) route.Input {
+	// While weights are awaited, aliases keep their meaning. But the data plane finds a Pod's own name only for a name of the
+	// spec or of another Pod, so a meaning that neither has must end.
+	in.AwaitsWeights = in.AwaitsWeights && !slices.ContainsFunc(slices.Collect(maps.Values(routedAliases(&in))), l.earlierRefuse)
 	for _, name := range promotedAliases(&in, models) {
 		lacksIt := func(earlier engine.Names) bool { return earlier.Lacks(name, l.Newest) }
 		if !l.NewestServes && slices.Contains(l.Newest.Base, name) && slices.ContainsFunc(l.Earlier, lacksIt) {
@@ -65,12 +69,25 @@ func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, mod
 	return kept
 }
 
-// promotedAliases returns the models that the HTTPRoute has as aliases.
-func promotedAliases(in *route.Input, models []string) []string {
+// earlierRefuse reports whether there are earlier revisions, and all of them refuse a name.
+func (l Lineup) earlierRefuse(name string) bool {
+	return len(l.Earlier) > 0 && !slices.ContainsFunc(l.Earlier, func(earlier engine.Names) bool { return !earlier.Refuses(name) })
+}
+
+func routedAliases(in *route.Input) reach.Aliases {
 	if in.HTTPRoute == nil || in.HTTPRoute.Annotations[reach.AnnotationAliases] == "" {
 		return nil
 	}
 	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is an alias.
+	return aliases
+}
+
+// promotedAliases returns the models that the HTTPRoute has as aliases.
+func promotedAliases(in *route.Input, models []string) []string {
+	aliases := routedAliases(in)
+	if len(aliases) == 0 {
+		return nil
+	}
 	return slices.DeleteFunc(slices.Clone(models), func(name string) bool { return aliases[name] == "" })
 }
 

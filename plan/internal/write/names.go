@@ -21,6 +21,8 @@ type lineup struct {
 	served.Lineup
 	// wanted are the revisions of the replicas that the model should have now or, while it sleeps, when it wakes.
 	wanted []engine.Names
+	// available are the revisions that answer requests now.
+	available []engine.Names
 }
 
 // addNames returns a route with the old names that stay, and notes what the status says of names.
@@ -52,7 +54,7 @@ func (all *servers) add(rev *state.Revision, role string) {
 }
 
 func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
-	present, newestServes := selectedServers(o, selection)
+	present, available, newestServes := selectedServers(o, selection)
 	for _, rev := range o.RevisionsFromZero(o.View.RequestRole) {
 		present.add(rev, o.View.RequestRole)
 	}
@@ -71,22 +73,28 @@ func readLineup(o *arbiter.Outcome, selection *Selection) lineup {
 		if slices.Contains(wanted, s) {
 			l.wanted = append(l.wanted, known)
 		}
+		if slices.Contains(available, s) {
+			l.available = append(l.available, known)
+		}
 	}
 	return l
 }
 
-// selectedServers returns those that get requests, and whether an available one has the update revision.
-func selectedServers(o *arbiter.Outcome, selection *Selection) (selected servers, newestServes bool) {
+// selectedServers returns those that get requests, the available ones among them, and whether one of these has the update revision.
+func selectedServers(o *arbiter.Outcome, selection *Selection) (selected, available servers, newestServes bool) {
 	for _, g := range o.Groups {
 		for _, r := range g.Replicas {
 			if selection.serving[r.Entry()] != names.EntryValue {
 				continue
 			}
 			selected.add(o.Revisions.Get(r.Revision), r.Role)
+			if r.Available {
+				available.add(o.Revisions.Get(r.Revision), r.Role)
+			}
 			newestServes = newestServes || o.IsUpdated(r) && r.Available && hasLabel(r.Entry(), names.LabelServing)
 		}
 	}
-	return selected, newestServes
+	return selected, available, newestServes
 }
 
 func wantedServers(o *arbiter.Outcome) (wanted servers) {
@@ -134,13 +142,24 @@ func (l lineup) split(routed []string) *workloadv1alpha1.NameSplitStatus {
 	return &split
 }
 
-// findUnserved describes the first name that none of the wanted replicas knows, or returns "".
+// findUnserved describes the first name that none of the wanted or none of the available replicas knows, or returns "".
 func (l lineup) findUnserved(routed []string, isPaused bool) string {
-	i := slices.IndexFunc(routed, func(name string) bool { return l.allLack(name, l.wanted...) })
-	if i < 0 {
-		return ""
+	for _, name := range routed {
+		if l.allLack(name, l.wanted...) {
+			return l.whyUnwanted(name, isPaused)
+		}
 	}
-	name, wayOut := routed[i], "add replicas, or lower the partition"
+	// A model can be Ready without some of its replicas, such as the surge of a paused rollout.
+	for _, name := range routed {
+		if l.allLack(name, l.available...) {
+			return fmt.Sprintf("no available Pod knows the name %q, so its requests fail: check the Pods that are not ready", name)
+		}
+	}
+	return ""
+}
+
+func (l lineup) whyUnwanted(name string, isPaused bool) string {
+	wayOut := "add replicas, or lower the partition"
 	if isPaused {
 		wayOut = "resume the rollout"
 	}
