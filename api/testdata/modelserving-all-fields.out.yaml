@@ -33,6 +33,7 @@ spec:
       holdSeconds: 120
       idleSeconds: 600
       maxHeldRequests: 100
+      yieldSeconds: 30
     sectionName: https
     transferParams: Remove
   plugins:

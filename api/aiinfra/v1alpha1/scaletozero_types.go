@@ -8,6 +8,13 @@ type ScaleToZero struct {
 	// +kubebuilder:validation:Minimum=1
 	IdleSeconds int32 `json:"idleSeconds,omitempty"`
 
+	// YieldSeconds lets models take turns on GPUs. After this time without open requests, the model falls asleep early if
+	// that makes room for another model with this field, for which requests wait. In return, such models give way to this
+	// one. It must not exceed idleSeconds. Default: the model neither gives way nor is given way to.
+	// +optional
+	// +kubebuilder:validation:Minimum=1
+	YieldSeconds int32 `json:"yieldSeconds,omitempty"`
+
 	// HoldSeconds is how long a request waits for the model to wake. Then it gets 503, and the model goes on loading.
 	// Default: 300.
 	// +optional

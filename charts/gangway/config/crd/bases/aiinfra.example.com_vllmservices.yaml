@@ -1553,6 +1553,17 @@ spec:
                         maximum: 10000
                         minimum: 1
                         type: integer
+                      yieldSeconds:
+                        description: 'YieldSeconds lets models take turns on GPUs.
+                          After this time without open requests, the model falls asleep
+                          early if that makes room for another model with this field,
+                          for which requests wait. In return, such models give way
+                          to this one. It must not exceed idleSeconds. Default: the
+                          model neither gives way nor is given way to. Limits: 1 or
+                          more.'
+                        format: int32
+                        minimum: 1
+                        type: integer
                     type: object
                   sectionName:
                     description: 'SectionName is the name of the Gateway''s listener.
