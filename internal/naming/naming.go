@@ -21,6 +21,9 @@ const (
 	LabelRevision     = LabelPrefix + "revision"
 )
 
+// LabelVLLMService holds the name of a VLLMService on its Pods.
+const LabelVLLMService = "gangway.dev/vllmservice"
+
 // The variables that place a Pod in its role replica.
 const (
 	EnvEntryAddress = "ENTRY_ADDRESS"

@@ -25,7 +25,7 @@ const (
 	LabelModelInfer = naming.LabelModelInfer
 
 	// LabelVLLMService holds the name of the VLLMService on its Pods.
-	LabelVLLMService = "gangway.dev/vllmservice"
+	LabelVLLMService = naming.LabelVLLMService
 
 	// EntryValue is the value of LabelEntry.
 	EntryValue = "true"

@@ -1,13 +1,11 @@
 package volcano
 
 import (
-	"maps"
-
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
-	resourcehelper "k8s.io/component-helpers/resource"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
 // addRequests adds the requests of the required replicas of a role, entry and workers, computed as the
@@ -38,48 +36,6 @@ func withoutCachedString(q resource.Quantity) resource.Quantity {
 	return q
 }
 
-// podRequests returns the requests of a Pod with the defaults that the API server sets: a limit
-// without a request is also the request.
 func podRequests(t *workloadv1alpha1.PodTemplateSpec) corev1.ResourceList {
-	pod := &corev1.Pod{Spec: *t.Spec.DeepCopy()}
-	for i := range pod.Spec.InitContainers {
-		defaultRequests(&pod.Spec.InitContainers[i].Resources)
-	}
-	for i := range pod.Spec.Containers {
-		defaultRequests(&pod.Spec.Containers[i].Resources)
-	}
-	defaultPodRequests(pod)
-	return resourcehelper.PodRequests(pod, resourcehelper.PodResourcesOptions{})
-}
-
-// defaultPodRequests sets the Pod-level requests that follow from Pod-level limits: the sum of the
-// containers' requests or, when there are none, the limit.
-func defaultPodRequests(pod *corev1.Pod) {
-	r := pod.Spec.Resources
-	if r == nil || len(r.Limits) == 0 {
-		return
-	}
-	ofContainers := resourcehelper.AggregateContainerRequests(pod, resourcehelper.PodResourcesOptions{})
-	requests := corev1.ResourceList{}
-	for name, limit := range r.Limits {
-		if resourcehelper.IsSupportedPodLevelResource(name) {
-			requests[name] = limit
-		}
-	}
-	for _, name := range []corev1.ResourceName{corev1.ResourceCPU, corev1.ResourceMemory} {
-		if q, ok := ofContainers[name]; ok {
-			requests[name] = q
-		}
-	}
-	maps.Copy(requests, r.Requests)
-	r.Requests = requests
-}
-
-func defaultRequests(r *corev1.ResourceRequirements) {
-	if len(r.Limits) == 0 {
-		return
-	}
-	requests := maps.Clone(r.Limits)
-	maps.Copy(requests, r.Requests)
-	r.Requests = requests
+	return capacity.RequestList(&corev1.Pod{Spec: t.Spec})
 }

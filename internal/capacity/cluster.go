@@ -1,0 +1,83 @@
+// Package capacity estimates whether a set of Pods has room on the nodes of a cluster. If not, it says what is lacking,
+// and who holds it.
+//
+// It counts the requests of every resource, node selectors, required node affinity, taints, and nodes that are cordoned
+// or not Ready. It is no scheduler, and errs in one direction only: whatever it leaves out can take room away, but adds
+// none. So "does not fit" is reliable, and "fits" holds unless something in Estimate.NotCounted stands in the way.
+package capacity
+
+import (
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Cluster is the nodes, with the Pods that run on them.
+type Cluster struct {
+	Nodes []Node
+	// IsPartial is set if the nodes can have further Pods, which the reader may not see. Less may be free than is known.
+	IsPartial bool
+}
+
+// Node is a node with the Pods that hold its resources. A terminating Pod still holds them.
+type Node struct {
+	*corev1.Node
+	Pods []*corev1.Pod
+	// Allocatable is what the node offers, and Free is what its Pods leave. An amount that is overcommitted is negative.
+	Allocatable, Free Amounts
+}
+
+// New returns a cluster. It ignores Pods that have finished or have no node, and keeps pointers into both slices.
+func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
+	c := &Cluster{Nodes: make([]Node, len(nodes))}
+	byName := make(map[string]*Node, len(nodes))
+	for i := range nodes {
+		allocatable := amountsOf(nodes[i].Status.Allocatable)
+		c.Nodes[i] = Node{Node: &nodes[i], Allocatable: allocatable, Free: maps.Clone(allocatable)}
+		byName[nodes[i].Name] = &c.Nodes[i]
+	}
+	for i := range pods {
+		pod := &pods[i]
+		if node := byName[pod.Spec.NodeName]; node != nil && IsHolding(pod) {
+			node.Pods = append(node.Pods, pod)
+			node.Free.add(Requests(pod), -1)
+		}
+	}
+	return c
+}
+
+// IsHolding reports whether a Pod holds resources of a node.
+func IsHolding(pod *corev1.Pod) bool {
+	return pod.Spec.NodeName != "" && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
+}
+
+// Without returns the cluster as it would be if some Pods had gone.
+func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
+	after := &Cluster{Nodes: slices.Clone(c.Nodes), IsPartial: c.IsPartial}
+	for i := range after.Nodes {
+		node := &after.Nodes[i]
+		if !slices.ContainsFunc(node.Pods, gone) {
+			continue
+		}
+		before := node.Pods
+		node.Pods, node.Free = nil, maps.Clone(node.Free)
+		for _, pod := range before {
+			if gone(pod) {
+				node.Free.add(Requests(pod), 1)
+			} else {
+				node.Pods = append(node.Pods, pod)
+			}
+		}
+	}
+	return after
+}
+
+// IsUsable reports whether a node takes new Pods: it is Ready, and not cordoned.
+func (n *Node) IsUsable() bool { return !n.Spec.Unschedulable && n.isReady() }
+
+func (n *Node) isReady() bool {
+	return !slices.ContainsFunc(n.Status.Conditions, func(c corev1.NodeCondition) bool {
+		return c.Type == corev1.NodeReady && c.Status != corev1.ConditionTrue
+	})
+}

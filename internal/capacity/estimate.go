@@ -1,0 +1,146 @@
+package capacity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/equality"
+	corehelper "k8s.io/component-helpers/scheduling/corev1"
+	"k8s.io/utils/ptr"
+)
+
+// Verdict is whether Pods have room.
+type Verdict int
+
+// The verdicts.
+const (
+	// Unknown means that the search was too long, that not all Pods of the cluster are known, or that the Pods fit only
+	// if the scheduler preempts others for them.
+	Unknown Verdict = iota
+	Fits
+	DoesNotFit
+)
+
+// Estimate says whether Pods have room together.
+type Estimate struct {
+	// Verdict is Fits only if the Pods fit into what is free now.
+	Verdict Verdict
+	// Shortages say why the Pods do not fit into what is free. There is one for each set of Pods that need the same nodes.
+	Shortages []Shortage
+	// NotCounted names what the scheduler also considers for these Pods, such as "affinity between Pods".
+	NotCounted []string
+}
+
+// Estimate says whether Pods, which are not on the cluster's nodes yet, have room together.
+func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
+	q := c.question(pods)
+	e := Estimate{Verdict: c.verdict(q), NotCounted: c.notCounted(pods)}
+	if e.Verdict != DoesNotFit {
+		return e
+	}
+	short := slices.DeleteFunc(q.byPool(), func(pool question) bool { return pool.answer() != DoesNotFit })
+	if len(short) == 0 {
+		short = []question{q}
+	}
+	for _, pool := range short {
+		s := c.shortage(pool)
+		if len(short) == 1 {
+			s.Remedies = c.remedies(q, s, OwnerOf(pods[0]))
+		} else {
+			// Each pool needs a remedy of its own, which must not count on the nodes of another pool.
+			s.Remedies = c.remedies(pool, s, OwnerOf(pods[0]))
+			s.Lift = nil
+		}
+		e.Shortages = append(e.Shortages, s)
+	}
+	if c.mayPreempt(q, pods) {
+		e.Verdict = Unknown
+		e.NotCounted = append(e.NotCounted, "preemption of Pods with a lower priority")
+	}
+	return e
+}
+
+// HasRoom reports whether the verdict is Fits. It costs less than Estimate, because it explains nothing.
+func (c *Cluster) HasRoom(pods []*corev1.Pod) bool { return c.verdict(c.question(pods)) == Fits }
+
+func (c *Cluster) verdict(q question) Verdict {
+	if len(q.shapes) == 0 {
+		return Fits
+	}
+	verdict := q.answer()
+	if verdict == Fits && c.IsPartial {
+		return Unknown
+	}
+	return verdict
+}
+
+func (c *Cluster) question(pods []*corev1.Pod) question {
+	var q question
+	for _, pod := range pods {
+		requests := Requests(pod)
+		maps.DeleteFunc(requests, func(name corev1.ResourceName, _ int64) bool { return c.isLeftToScheduler(name) })
+		i := slices.IndexFunc(q.shapes, func(sh shape) bool {
+			return maps.Equal(sh.requests, requests) && asksForSameNodes(&sh.example.Spec, &pod.Spec)
+		})
+		if i < 0 {
+			i = len(q.shapes)
+			q.shapes = append(q.shapes, shape{example: pod, requests: requests, barriers: barriers(pod, requests, c.Nodes, Barrier{})})
+		}
+		q.shapes[i].count++
+	}
+	// The search is shortest if the Pods that are hardest to place come first.
+	slices.SortStableFunc(q.shapes, mostGPUsFirst)
+	return q.on(c)
+}
+
+func mostGPUsFirst(a, b shape) int { return cmp.Compare(b.requests.GPUs(), a.requests.GPUs()) }
+
+func asksForSameNodes(a, b *corev1.PodSpec) bool {
+	nodeAffinity := func(spec *corev1.PodSpec) *corev1.NodeAffinity {
+		return ptr.Deref(spec.Affinity, corev1.Affinity{}).NodeAffinity
+	}
+	return a.NodeName == b.NodeName && maps.Equal(a.NodeSelector, b.NodeSelector) &&
+		equality.Semantic.DeepEqual(a.Tolerations, b.Tolerations) && equality.Semantic.DeepEqual(nodeAffinity(a), nodeAffinity(b))
+}
+
+// on asks the question of a cluster with the same nodes.
+func (q question) on(c *Cluster) question {
+	q.free = make([]Amounts, len(c.Nodes))
+	for i := range c.Nodes {
+		q.free[i] = c.Nodes[i].Free
+	}
+	return q
+}
+
+// byPool splits the Pods into sets that may use the same nodes, and need the same kinds of GPUs.
+func (q question) byPool() []question {
+	gpuKinds := func(sh shape) []corev1.ResourceName {
+		return slices.DeleteFunc(sh.requests.names(), func(name corev1.ResourceName) bool { return !IsGPU(name) })
+	}
+	var pools []question
+	for _, sh := range q.shapes {
+		i := slices.IndexFunc(pools, func(pool question) bool {
+			return slices.Equal(pool.shapes[0].barriers, sh.barriers) && slices.Equal(gpuKinds(pool.shapes[0]), gpuKinds(sh))
+		})
+		if i < 0 {
+			i, pools = len(pools), append(pools, question{free: q.free})
+		}
+		pools[i].shapes = append(pools[i].shapes, sh)
+	}
+	return pools
+}
+
+// mayPreempt reports whether the Pods could fit in place of Pods with a lower priority. Whether the scheduler preempts
+// those depends on its configuration.
+func (c *Cluster) mayPreempt(q question, pods []*corev1.Pod) bool {
+	isLower := func(other *corev1.Pod) bool {
+		return slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+			isUnresolved := pod.Spec.Priority == nil && pod.Spec.PriorityClassName != "" && pod.Spec.PriorityClassName != other.Spec.PriorityClassName
+			return (isUnresolved || corehelper.PodPriority(pod) > corehelper.PodPriority(other)) &&
+				ptr.Deref(pod.Spec.PreemptionPolicy, "") != corev1.PreemptNever
+		})
+	}
+	return q.on(c.Without(isLower)).answer() != DoesNotFit
+}

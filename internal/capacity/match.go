@@ -1,0 +1,81 @@
+package capacity
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/go-logr/logr"
+	corev1 "k8s.io/api/core/v1"
+	corehelper "k8s.io/component-helpers/scheduling/corev1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+)
+
+// Barrier is what keeps a Pod off a node, however much is free there. The zero value is none.
+type Barrier struct {
+	Kind BarrierKind
+	// Taint is the one that the Pod does not tolerate, as in "team=a:NoSchedule".
+	Taint string
+}
+
+// BarrierKind is a kind of Barrier.
+type BarrierKind int
+
+// The kinds of barriers.
+const (
+	// Unselected means that the node does not match the Pod's nodeName, nodeSelector or required node affinity.
+	Unselected BarrierKind = iota + 1
+	NotReady
+	Cordoned
+	Tainted
+)
+
+// barriers returns what keeps a Pod off each of the nodes, apart from a barrier that is taken as lifted.
+func barriers(pod *corev1.Pod, requests Amounts, nodes []Node, lifted Barrier) []Barrier {
+	affinity := nodeaffinity.GetRequiredNodeAffinity(pod)
+	tolerations := slices.Clone(pod.Spec.Tolerations)
+	for name := range requests {
+		// Many clusters have the admission plugin ExtendedResourceToleration, which will add this toleration.
+		if isDevice(name) && !isCreated(pod) {
+			tolerations = append(tolerations, corev1.Toleration{Key: string(name), Operator: corev1.TolerationOpExists, Effect: corev1.TaintEffectNoSchedule})
+		}
+	}
+	found := make([]Barrier, len(nodes))
+	for i := range nodes {
+		node := &nodes[i]
+		// The scheduler also takes a term that it cannot parse as one that does not match.
+		isSelected, _ := affinity.Match(node.Node)
+		all := node.untolerated(tolerations)
+		if !isSelected || pod.Spec.NodeName != "" && pod.Spec.NodeName != node.Name {
+			all = slices.Insert(all, 0, Barrier{Kind: Unselected})
+		}
+		found[i] = cmp.Or(slices.DeleteFunc(all, func(b Barrier) bool { return b == lifted })...)
+	}
+	return found
+}
+
+// stateTaints are the taints with which Kubernetes marks the state of a node.
+var stateTaints = map[string]BarrierKind{
+	corev1.TaintNodeNotReady: NotReady, corev1.TaintNodeUnreachable: NotReady, corev1.TaintNodeUnschedulable: Cordoned,
+}
+
+// untolerated returns the taints of a node that a Pod does not tolerate.
+func (n *Node) untolerated(tolerations []corev1.Toleration) (found []Barrier) {
+	// The taints for the state of a node follow that state with a delay.
+	var taints []corev1.Taint
+	if !n.isReady() && !slices.ContainsFunc(n.Spec.Taints, func(t corev1.Taint) bool { return stateTaints[t.Key] == NotReady }) {
+		taints = append(taints, corev1.Taint{Key: corev1.TaintNodeNotReady, Effect: corev1.TaintEffectNoSchedule})
+	}
+	if n.Spec.Unschedulable {
+		taints = append(taints, corev1.Taint{Key: corev1.TaintNodeUnschedulable, Effect: corev1.TaintEffectNoSchedule})
+	}
+	for _, taint := range append(taints, n.Spec.Taints...) {
+		switch {
+		case taint.Effect == corev1.TaintEffectPreferNoSchedule, corehelper.TolerationsTolerateTaint(logr.Discard(), tolerations, &taint, true):
+		case stateTaints[taint.Key] != 0:
+			found = append(found, Barrier{Kind: stateTaints[taint.Key]})
+		default:
+			found = append(found, Barrier{Kind: Tainted, Taint: taint.ToString()})
+		}
+	}
+	return found
+}

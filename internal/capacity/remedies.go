@@ -1,0 +1,147 @@
+package capacity
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"sort"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// Remedies are changes of which each one alone gives the Pods room, as the estimate has tried.
+type Remedies struct {
+	// AddNodes is a number of further nodes like the node Example; 0 if no number of them is enough.
+	AddNodes int
+	Example  string
+	// Remove are owners whose Pods would have to go together.
+	Remove []Owner
+	// Lift are barriers of which each one alone keeps the Pods off enough nodes that have room.
+	Lift []Barrier
+	// Lower is a request for the resource with which each Pod has room; 0 for none.
+	Lower int64
+}
+
+// remedies tries changes that could end a shortage. self is the owner of the Pods that wait.
+func (c *Cluster) remedies(q question, s Shortage, self Owner) Remedies {
+	var r Remedies
+	if s.Cause == Releasing {
+		return r
+	}
+	r.AddNodes, r.Example = c.nodesToAdd(q, s.matching)
+	if s.Cause == Held || s.Cause == Scattered {
+		r.Remove = c.ownersToRemove(q, s.Resource, s.matching, self)
+	}
+	for _, barrier := range sortedBarriers(s.Barriers) {
+		if c.lifting(q, barrier).answer() == Fits {
+			r.Lift = append(r.Lift, barrier)
+		}
+	}
+	// The size of a model fixes its number of GPUs, but other requests are often generous.
+	if !isDevice(s.Resource) && s.Resource != corev1.ResourcePods {
+		r.Lower = q.largestRequestThatFits(s.Resource, s.NeededByOne)
+	}
+	return r
+}
+
+func sortedBarriers(barriers map[Barrier]int) []Barrier {
+	return slices.SortedFunc(maps.Keys(barriers), func(a, b Barrier) int {
+		return cmp.Or(cmp.Compare(a.Kind, b.Kind), barriers[b]-barriers[a], cmp.Compare(a.Taint, b.Taint))
+	})
+}
+
+// lifting asks the question without one barrier. A node can have further barriers behind it, which stay.
+func (c *Cluster) lifting(q question, lifted Barrier) question {
+	q.shapes = slices.Clone(q.shapes)
+	for i := range q.shapes {
+		q.shapes[i].barriers = barriers(q.shapes[i].example, q.shapes[i].requests, c.Nodes, lifted)
+	}
+	return q
+}
+
+// nodesToAdd returns how many copies of the best matching node make room. A new node has only the Pods of DaemonSets.
+func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example string) {
+	best, bestSlots, pods := 0, 0, 0
+	for _, node := range matching {
+		slots := 0
+		for _, sh := range q.shapes {
+			slots += sh.slotsOn(node, c.Nodes[node].Allocatable)
+		}
+		if slots > bestSlots {
+			best, bestSlots = node, slots
+		}
+	}
+	if bestSlots == 0 {
+		return 0, ""
+	}
+	for _, sh := range q.shapes {
+		pods += sh.count
+	}
+	isWorkload := func(pod *corev1.Pod) bool { return !isDaemon(OwnerOf(pod)) }
+	fresh := (&Cluster{Nodes: c.Nodes[best : best+1]}).Without(isWorkload).Nodes[0]
+	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(best, fresh.Free, n).answer() == Fits })
+	if count > pods {
+		return 0, ""
+	}
+	return count, fresh.Name
+}
+
+func (q question) withCopies(node int, free Amounts, n int) question {
+	q.free = slices.Concat(q.free, slices.Repeat([]Amounts{free}, n))
+	q.shapes = slices.Clone(q.shapes)
+	for i := range q.shapes {
+		barriers := q.shapes[i].barriers
+		q.shapes[i].barriers = slices.Concat(barriers, slices.Repeat(barriers[node:node+1], n))
+	}
+	return q
+}
+
+func isDaemon(o Owner) bool { return o.Kind == "daemonset" }
+
+// maxRemovals is the number of owners that are tried. Nobody follows advice to remove more.
+const maxRemovals = 16
+
+// ownersToRemove returns owners whose removal makes room, and of which none can be spared. It begins with the nodes on
+// which the most is free already.
+func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, matching []int, self Owner) []Owner {
+	matching = slices.Clone(matching)
+	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
+	var owners []Owner
+	for _, node := range matching {
+		for _, h := range Holders(c.Nodes[node].Pods, resource) {
+			if len(owners) < maxRemovals && h.Owner != self && !isDaemon(h.Owner) && !slices.Contains(owners, h.Owner) {
+				owners = append(owners, h.Owner)
+			}
+		}
+	}
+	suffice := func(owners []Owner) bool {
+		return q.on(c.Without(func(pod *corev1.Pod) bool { return slices.Contains(owners, OwnerOf(pod)) })).answer() == Fits
+	}
+	if !suffice(owners) {
+		return nil
+	}
+	for i := len(owners) - 1; i >= 0; i-- {
+		if fewer := slices.Delete(slices.Clone(owners), i, i+1); suffice(fewer) {
+			owners = fewer
+		}
+	}
+	return owners
+}
+
+// largestRequestThatFits returns the highest limit on each Pod's request for a resource with which all Pods fit.
+func (q question) largestRequestThatFits(resource corev1.ResourceName, now int64) int64 {
+	step := int64(1 << 20) // Bytes are advised in whole mebibytes, and CPUs in tenths.
+	if resource == corev1.ResourceCPU {
+		step = 100
+	}
+	steps := sort.Search(int(now/step), func(n int) bool {
+		lowered := q.countingOnly(q.resources())
+		for _, sh := range lowered.shapes {
+			if sh.requests[resource] > 0 {
+				sh.requests[resource] = min(sh.requests[resource], int64(n+1)*step)
+			}
+		}
+		return lowered.answer() != Fits
+	})
+	return int64(steps) * step
+}

@@ -1,0 +1,63 @@
+package capacity
+
+import (
+	"regexp"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// uncounted lists what a scheduler considers and the estimate does not, and whether it concerns a Pod.
+var uncounted = []struct {
+	name     string
+	concerns func(*corev1.Pod) bool
+}{
+	{"affinity between Pods", func(pod *corev1.Pod) bool {
+		a := pod.Spec.Affinity
+		return a != nil && (a.PodAffinity != nil && len(a.PodAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0 ||
+			a.PodAntiAffinity != nil && len(a.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution) > 0)
+	}},
+	{"topologySpreadConstraints", func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(pod.Spec.TopologySpreadConstraints, func(c corev1.TopologySpreadConstraint) bool {
+			return c.WhenUnsatisfiable == corev1.DoNotSchedule
+		})
+	}},
+	{"volumes", func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.PersistentVolumeClaim != nil || v.Ephemeral != nil })
+	}},
+	{"ports of the host", func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(pod.Spec.Containers, func(c corev1.Container) bool {
+			return slices.ContainsFunc(c.Ports, func(p corev1.ContainerPort) bool { return p.HostPort != 0 || pod.Spec.HostNetwork })
+		})
+	}},
+	{"devices of resourceClaims (DRA)", func(pod *corev1.Pod) bool { return len(pod.Spec.ResourceClaims) > 0 }},
+	{"schedulingGates", func(pod *corev1.Pod) bool { return len(pod.Spec.SchedulingGates) > 0 }},
+	{"what the RuntimeClass adds", func(pod *corev1.Pod) bool { return pod.Spec.RuntimeClassName != nil && !isCreated(pod) }},
+}
+
+func (c *Cluster) notCounted(pods []*corev1.Pod) []string {
+	var names []string
+	for _, u := range uncounted {
+		if slices.ContainsFunc(pods, u.concerns) {
+			names = append(names, u.name)
+		}
+	}
+	requested := Amounts{}
+	for _, pod := range pods {
+		requested.add(Requests(pod), 1)
+	}
+	for _, name := range requested.names() {
+		if c.isLeftToScheduler(name) {
+			names = append(names, string(name))
+		}
+	}
+	return names
+}
+
+// partOfGPU matches the resources with which Volcano and HAMi divide the memory and the cores of a shared GPU.
+var partOfGPU = regexp.MustCompile(`^volcano\.sh/vgpu-(memory|memory-percentage|cores)$|^nvidia\.com/(gpumem|gpumem-percentage|gpucores|priority)$`)
+
+// isLeftToScheduler reports whether a Pod can get a resource although no node offers it.
+func (c *Cluster) isLeftToScheduler(name corev1.ResourceName) bool {
+	return partOfGPU.MatchString(string(name)) && !slices.ContainsFunc(c.Nodes, func(n Node) bool { return n.Allocatable[name] > 0 })
+}

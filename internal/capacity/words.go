@@ -1,0 +1,209 @@
+package capacity
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// maxListed is the number of items that a sentence lists. The others are counted.
+const maxListed = 3
+
+// Need says what Pods request, as in "3 Pods with 8 nvidia.com/gpu and 16 cpu each".
+func Need(pods []*corev1.Pod) string {
+	var shapes []shape
+	for _, pod := range pods {
+		requests := amountsOf(RequestList(pod))
+		i := slices.IndexFunc(shapes, func(sh shape) bool { return maps.Equal(sh.requests, requests) })
+		if i < 0 {
+			i, shapes = len(shapes), append(shapes, shape{requests: requests})
+		}
+		shapes[i].count++
+	}
+	slices.SortStableFunc(shapes, mostGPUsFirst)
+	var parts []string
+	rest := len(pods)
+	for _, sh := range shapes[:min(len(shapes), maxListed)] {
+		parts, rest = append(parts, sh.need()), rest-sh.count
+	}
+	if rest > 0 {
+		parts = append(parts, count(rest, "further Pod"))
+	}
+	return strings.Join(parts, ", and ")
+}
+
+func (sh shape) need() string {
+	switch {
+	case len(sh.requests) == 0:
+		return count(sh.count, "Pod") + " without requests"
+	case sh.count == 1:
+		return "1 Pod with " + sh.requests.describe()
+	}
+	return count(sh.count, "Pod") + " with " + sh.requests.describe() + " each"
+}
+
+// describe returns such as "8 nvidia.com/gpu and 16 cpu". Every Pod takes a place for a Pod, so that goes without saying.
+func (a Amounts) describe() string {
+	var parts []string
+	for _, name := range a.names() {
+		if name != corev1.ResourcePods {
+			parts = append(parts, Format(name, a[name])+" "+string(name))
+		}
+	}
+	return cmp.Or(join(parts), "room for a Pod")
+}
+
+// Lack names what the Pods wait for: "GPUs", "CPU", "memory", "disk", or another resource.
+func (s Shortage) Lack() string {
+	words := map[corev1.ResourceName]string{corev1.ResourceCPU: "CPU", corev1.ResourceEphemeralStorage: "disk", corev1.ResourcePods: "nodes"}
+	switch {
+	case IsGPU(s.Resource):
+		return "GPUs"
+	case s.Cause == Excluded:
+		return "nodes"
+	case words[s.Resource] != "":
+		return words[s.Resource]
+	}
+	return string(s.Resource)
+}
+
+// Why returns sentences with the cause and its numbers, for a reader in a namespace.
+func (s Shortage) Why(namespace string) []string {
+	why := []string{s.cause()}
+	if s.Cause >= Releasing && len(s.Holders) > 0 {
+		why = append(why, DescribeHolders(s.Holders, s.Resource, namespace))
+	}
+	if s.Cause == Excluded || s.Cause == TooFewNodes && len(s.Barriers) > 0 || len(s.Lift) > 0 {
+		why = append(why, s.barriers())
+	}
+	return why
+}
+
+func (s Shortage) cause() string {
+	amount := func(n int64) string { return Format(s.Resource, n) }
+	free := amount(s.Free)
+	if s.IsPartial && s.Free > 0 {
+		free = "at most " + free
+	}
+	matching := fmt.Sprintf("the %d nodes that match have", len(s.matching))
+	if len(s.matching) == 1 {
+		matching = "the only node that matches has"
+	}
+	switch {
+	case s.Cause == NoResource:
+		return fmt.Sprintf("no node offers %s", s.Resource)
+	case s.Cause == TooLarge:
+		return fmt.Sprintf("no node is large enough: a Pod needs %s %s, and the largest node for it has %s", amount(s.NeededByOne), s.Resource, amount(s.Largest))
+	case len(s.matching) == 0:
+		return "no node matches"
+	case s.Cause <= TooFewNodes && s.Offered < s.Needed:
+		return fmt.Sprintf("%s %s %s in all, and %s are needed", matching, amount(s.Offered), s.Resource, amount(s.Needed))
+	case s.Cause <= TooFewNodes:
+		return fmt.Sprintf("%s %s %s in all, but too few of the Pods fit on each node, even if it is empty", matching, amount(s.Offered), s.Resource)
+	case s.Cause == Releasing:
+		return fmt.Sprintf("%s %s of %s %s free, and Pods that are terminating will free enough", matching, free, amount(s.Offered), s.Resource)
+	case s.Cause == Scattered && s.MostFree < s.NeededByOne:
+		return fmt.Sprintf("%s %s %s free, but scattered: a Pod needs %s on one node, and no node has more than %s free",
+			matching, free, s.Resource, amount(s.NeededByOne), amount(s.MostFree))
+	case s.Cause == Scattered:
+		return fmt.Sprintf("%s %s %s free, but scattered: too few nodes have %s free beside the rest that a Pod needs", matching, free, s.Resource, amount(s.NeededByOne))
+	}
+	return fmt.Sprintf("%s %s of %s %s free, and %s are needed", matching, free, amount(s.Offered), s.Resource, amount(s.Needed))
+}
+
+// DescribeHolders returns such as "ms/llama holds 24, and job/train in namespace research holds 4".
+func DescribeHolders(holders []Holder, resource corev1.ResourceName, namespace string) string {
+	var parts []string
+	var rest int64
+	for i, h := range holders {
+		if i < maxListed || len(holders) == maxListed+1 {
+			parts = append(parts, h.SeenFrom(namespace)+" holds "+Format(resource, h.Amount))
+		} else {
+			rest += h.Amount
+		}
+	}
+	if rest > 0 {
+		parts = append(parts, fmt.Sprintf("%d others hold %s", len(holders)-maxListed, Format(resource, rest)))
+	}
+	return join(parts)
+}
+
+func (s Shortage) barriers() string {
+	var parts []string
+	all := sortedBarriers(s.Barriers)
+	for _, b := range all[:min(len(all), maxListed+1)] {
+		nodes := count(s.Barriers[b], "node")
+		parts = append(parts, map[BarrierKind]string{
+			Unselected: "the nodeSelector or node affinity excludes " + nodes,
+			NotReady:   "the state NotReady excludes " + nodes,
+			Cordoned:   "a cordon excludes " + nodes,
+			Tainted:    "the taint " + b.Taint + " excludes " + nodes,
+		}[b.Kind])
+	}
+	return join(parts) + " that would be large enough"
+}
+
+// Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
+func (s Shortage) Ways(namespace string) []string {
+	var ways []string
+	for _, b := range s.Lift {
+		ways = append(ways, map[BarrierKind]string{
+			Unselected: "change the nodeSelector or node affinity",
+			NotReady:   "repair the nodes that are not Ready",
+			Cordoned:   "uncordon the nodes",
+			Tainted:    "add a toleration for " + b.Taint,
+		}[b.Kind])
+	}
+	one := s.largestPod.describe()
+	switch {
+	case s.Cause == Releasing:
+	case s.AddNodes > 0:
+		ways = append(ways, fmt.Sprintf("add %s like %s", count(s.AddNodes, "node"), s.Example))
+	case s.Cause == NoResource && isDevice(s.Resource):
+		ways = append(ways, "add nodes with "+one, "start the device plugin on the nodes that have the hardware")
+	case s.Cause == TooLarge && IsGPU(s.Resource):
+		ways = append(ways, "add nodes with "+one, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
+	case s.Cause <= TooLarge:
+		ways = append(ways, "add nodes with "+one)
+	default:
+		ways = append(ways, "add nodes with "+one+" that the Pods may use")
+	}
+	if len(s.Remove) > 0 {
+		ways = append(ways, removal(s.Remove, namespace))
+	}
+	if s.Lower > 0 {
+		ways = append(ways, fmt.Sprintf("lower the Pods' requests of %s to %s", s.Resource, Format(s.Resource, s.Lower)))
+	}
+	return ways
+}
+
+func removal(owners []Owner, namespace string) string {
+	verb := "scale down"
+	var names []string
+	for _, o := range owners {
+		if o.Kind == "pod" || o.Kind == "job" {
+			verb = "stop"
+		}
+		names = append(names, o.SeenFrom(namespace))
+	}
+	return verb + " " + join(names)
+}
+
+// join returns "a", "a and b" or "a, b and c".
+func join(parts []string) string {
+	if len(parts) < 2 {
+		return strings.Join(parts, "")
+	}
+	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1]
+}
+
+func count(n int, noun string) string {
+	if n == 1 {
+		return "1 " + noun
+	}
+	return fmt.Sprintf("%d %ss", n, noun)
+}

@@ -1,0 +1,102 @@
+// Package inventory reads the nodes of a cluster and their Pods, for the estimate of package capacity.
+package inventory
+
+import (
+	"context"
+	"fmt"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/fields"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// Inventory is what a reader may know of the nodes and their Pods.
+type Inventory struct {
+	// Cluster is nil if the reader may not list nodes.
+	Cluster *capacity.Cluster
+	// Pods have not finished. They include those without a node, and have only what Slim keeps.
+	Pods []corev1.Pod
+	// AllPods is false if Pods are those of one namespace.
+	AllPods bool
+	// Missing is what the reader may not list, in the words of the API server.
+	Missing []string
+}
+
+// Read lists all nodes and Pods. If the reader may not list the Pods of all namespaces, it lists those of one.
+func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
+	var in Inventory
+	var nodes corev1.NodeList
+	hasNodes, err := in.permitted(c.List(ctx, &nodes))
+	if err != nil {
+		return in, fmt.Errorf("list nodes: %w", err)
+	}
+	in.AllPods, err = in.permitted(in.listPods(ctx, c, ""))
+	if err == nil && !in.AllPods && namespace != "" {
+		_, err = in.permitted(in.listPods(ctx, c, namespace))
+	}
+	if err != nil {
+		return in, fmt.Errorf("list Pods: %w", err)
+	}
+	if hasNodes {
+		for i := range nodes.Items {
+			nodes.Items[i].ManagedFields, nodes.Items[i].Status.Images = nil, nil
+		}
+		in.Cluster = capacity.New(nodes.Items, in.Pods)
+		in.Cluster.IsPartial = !in.AllPods
+	}
+	return in, nil
+}
+
+// permitted notes a refusal, and returns any other error.
+func (in *Inventory) permitted(err error) (bool, error) {
+	if apierrors.IsForbidden(err) {
+		in.Missing = append(in.Missing, err.Error())
+		return false, nil
+	}
+	return err == nil, err
+}
+
+// pageSize bounds the memory for whole Pods, of which a large cluster has hundreds of megabytes.
+const pageSize = 2000
+
+var unfinished = client.MatchingFieldsSelector{Selector: fields.ParseSelectorOrDie("status.phase!=Succeeded,status.phase!=Failed")}
+
+func (in *Inventory) listPods(ctx context.Context, c client.Reader, namespace string) error {
+	for next := ""; ; {
+		var page corev1.PodList
+		if err := c.List(ctx, &page, client.InNamespace(namespace), unfinished, client.Limit(pageSize), client.Continue(next)); err != nil {
+			return err
+		}
+		for i := range page.Items {
+			in.Pods = append(in.Pods, Slim(&page.Items[i]))
+		}
+		next = page.Continue
+		if next == "" {
+			return nil
+		}
+	}
+}
+
+// Slim returns a Pod without its large parts that do not bear on scheduling, such as commands and variables.
+func Slim(pod *corev1.Pod) corev1.Pod {
+	slim := *pod
+	slim.ManagedFields = nil
+	slim.Spec.InitContainers, slim.Spec.Containers = slimContainers(pod.Spec.InitContainers), slimContainers(pod.Spec.Containers)
+	slim.Spec.EphemeralContainers = nil
+	if slim.Spec.NodeName != "" {
+		slim.Spec.Volumes = nil
+	}
+	return slim
+}
+
+func slimContainers(containers []corev1.Container) []corev1.Container {
+	slim := make([]corev1.Container, len(containers))
+	for i := range containers {
+		c := &containers[i]
+		slim[i] = corev1.Container{Name: c.Name, Resources: c.Resources, RestartPolicy: c.RestartPolicy, Ports: c.Ports}
+	}
+	return slim
+}
