@@ -12,12 +12,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/plan/names"
 )
 
 const qwen = "Qwen/Qwen3-8B"
@@ -140,6 +142,20 @@ func TestSecondRun(t *testing.T) {
 	if ms.Spec.GatewayRef.Aliases != nil || *ms.Spec.Replicas != 3 || engineOf(ms).Args[0] != "--max-model-len=8192" {
 		t.Errorf("want the new spec with 3 replicas, got %+v", ms.Spec)
 	}
+}
+
+func TestSharedGPUs(t *testing.T) {
+	w := newWorld(t)
+	w.serve(qwen, "--wait=false").succeeds("created").lacks("shared")
+	w.serve(qwen, "--wait=false", "--share-gpus").fails("spec.gatewayRef.scaleToZero", "--overwrite")
+	w.serve(qwen, "--wait=false", "--share-gpus", "--overwrite").succeeds("GPUs:     shared", "configured")
+	w.must(gangwaytesting.Equal(30, w.model().Spec.GatewayRef.ScaleToZero.YieldSeconds))
+
+	g := &gatewayv1.Gateway{}
+	w.must(server.Client.Get(t.Context(), client.ObjectKey{Namespace: w.namespace, Name: "llm"}, g))
+	meta.SetStatusCondition(&g.Status.Conditions, metav1.Condition{Type: names.ConditionEnvoy, Status: metav1.ConditionTrue, Reason: "Envoy"})
+	w.must(server.Client.Status().Update(t.Context(), g))
+	w.serve(qwen, "--dry-run", "--share-gpus").fails("runs Envoy: set its parameter proxy to gangway")
 }
 
 func TestTokenIsStoredOnlyOnRequest(t *testing.T) {

@@ -41,7 +41,10 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
   kubectl gangway serve HuggingFaceTB/SmolLM2-135M-Instruct --cpu
 
   # Keep the weights on the nodes, and give the engine a flag
-  kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8`
+  kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8
+
+  # One of many models that take turns on few GPUs
+  kubectl gangway serve Qwen/Qwen3-8B --share-gpus --host-path=/var/lib/models`
 
 // runner runs the command once.
 type runner struct {

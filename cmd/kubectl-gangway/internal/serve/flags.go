@@ -52,6 +52,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only the nodes with these labels, as KEY=VALUE.")
 	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of further taints that the Pods tolerate.")
 	flags.StringToStringVar(&w.Requests, "requests", nil, "Requests of each Pod, such as cpu=4,memory=32Gi.")
+	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Take turns on the GPUs with other such models: an idle one sleeps to make room. Add --host-path or --claim.")
 	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if the cluster has it.")
 
 	flags.StringVar(&w.Claim, "claim", "", "Download the weights once, to this PersistentVolumeClaim. Default: into each Pod.")
@@ -80,8 +81,21 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 				return fmt.Errorf("--%s=%d is invalid: use a positive number, or leave it out", name, n)
 			}
 		}
+		if err := r.checkSharing(); err != nil {
+			return err
+		}
 		return r.checkFlags()
 	}
+}
+
+func (r *runner) checkSharing() error {
+	switch w := &r.wish; {
+	case w.ShareGPUs && w.CPU:
+		return errors.New("--share-gpus lets models take turns on GPUs, and --cpu uses none: remove one of them")
+	case w.ShareGPUs && w.Replicas != nil && *w.Replicas == 0:
+		return errors.New("no request wakes a model with --replicas=0: leave that flag out, since --share-gpus frees the GPUs of an idle model")
+	}
+	return nil
 }
 
 // checkFlags leaves to admission what that checks without an API server.

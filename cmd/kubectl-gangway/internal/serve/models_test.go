@@ -102,6 +102,7 @@ func TestManifests(t *testing.T) {
 		"two-nodes":      {"deepseek-ai/DeepSeek-R1-0528", "--node-selector=pool=80", "--claim=models", "--revision=v1", "--", "--kv-cache-dtype=fp8"},
 		"experts":        {"deepseek-ai/DeepSeek-V3.1", "--node-selector=pool=80", "--claim=models", "--expert-parallel"},
 		"experts-sglang": {"deepseek-ai/DeepSeek-V3.1", "--node-selector=pool=80", "--claim=models", "--expert-parallel", "--engine=sglang"},
+		"shared-gpu":     {"Qwen/Qwen3-8B", "--node-selector=pool=80", "--host-path=/mnt/models", "--share-gpus"},
 		"cpu":            {"HuggingFaceTB/SmolLM2-135M-Instruct", "--cpu"},
 	} {
 		c := w.serve(append([]string{"--dry-run"}, args...)...).succeeds()
@@ -128,6 +129,7 @@ spec: {gatewayClassName: %[1]s, listeners: [{name: web, protocol: HTTP, port: 80
 		succeeds("host: qwen3-8b."+w.namespace+".internal", "timeouts: {request: 0s}", "- --served-model-name=qwen").lacks("models:").admitted()
 	w.serve("deepseek-ai/DeepSeek-V3.1", "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--expert-parallel", "--gpus=16").
 		succeeds("--data-parallel-size=16", "calls only the entry Pod").lacks("-lb").admitted()
+	w.serve(qwen, "--dry-run", "--gateway=envoy", "--allow-unauthenticated", "--share-gpus").fails("needs Gangway's own Gateway", "has the class "+w.namespace)
 }
 
 func TestNotes(t *testing.T) {
@@ -149,6 +151,9 @@ func TestNotes(t *testing.T) {
 		"openai/gpt-oss-120b":                                                        {"each new Pod downloads 60.7 GiB", "claimName"},
 		"openai/gpt-oss-120b --host-path=/var/models":                                {"hostPath: /var/models", "each new Pod downloads"},
 		"deepseek-ai/DeepSeek-V3.2":                                                  {"the weights have 642.1 GiB, and the nodes offer at most 500 GiB", "each new Pod downloads"},
+		"openai/gpt-oss-120b --share-gpus":                                           {"on the nodes or on a claim, or the model downloads 60.7 GiB each time it wakes", "each new Pod downloads"},
+		"Qwen/Qwen3-8B --share-gpus --claim=models":                                  {"yieldSeconds: 30", "each time it wakes"},
+		"Qwen/Qwen3-8B --share-gpus --replicas=3":                                    {"give way to only one of the 3 replicas", "maxSurge"},
 		"openai-community/gpt2":                                                      {"only continues text", "parser"},
 		"meta-llama/Llama-3.3-70B-Instruct":                                          {`create secret generic hugging-face -n ` + w.namespace + ` --from-literal=HF_TOKEN="$HF_TOKEN"`, "will fail"},
 		"meta-llama/Llama-3.1-8B-Instruct":                                           {"without a token, only the size of the files is known", "will fail"},
@@ -207,6 +212,8 @@ func TestRefusals(t *testing.T) {
 		"Qwen/Qwen3-8B --gpus=0":                                           "--gpus=0 is invalid",
 		"Qwen/Qwen3-8B --gpu-memory=lots":                                  "such as 24Gi or 80Gi",
 		"Qwen/Qwen3-8B --claim=a --host-path=/b":                           "use one",
+		"Qwen/Qwen3-8B --share-gpus --cpu":                                 "--cpu uses none: remove one of them",
+		"Qwen/Qwen3-8B --share-gpus --replicas=0":                          "no request wakes a model with --replicas=0",
 		"Qwen/Qwen3-8B --cpu --gpus=1":                                     "--cpu runs one Pod without GPUs",
 		"Qwen/Qwen3-8B --cpu --engine=sglang":                              "only with vLLM",
 		"Qwen/Qwen3-8B --engine=sglang --gpu-vendor=amd --gpu-memory=192":  "name yours with --image",

@@ -31,6 +31,9 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	default:
 		row("Engine", "%s on %s with %s", c.Image, sizing.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
 	}
+	if c.ShareGPUs {
+		row("GPUs", "shared: the model sleeps while it is idle and another needs them, and a request wakes it")
+	}
 	if c.Model.Task == model.Chat {
 		row("Parsers", "%s for tools, %s for reasoning", c.Tools, c.Reasoning)
 	}

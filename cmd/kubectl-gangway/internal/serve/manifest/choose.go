@@ -38,6 +38,8 @@ type Wish struct {
 	Hardware  sizing.Hardware
 	Requests  map[string]string
 	Scheduler string
+	// ShareGPUs lets the model take turns on its GPUs with other such models.
+	ShareGPUs bool
 
 	Claim, HostPath, Secret string
 	// Endpoint is that of a mirror, if the manifest may show it.
@@ -103,6 +105,9 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	var err error
 	c.Listener, err = listener.Choose(cluster.Cluster, c.Name, c.Route)
 	if err != nil {
+		return nil, err
+	}
+	if err := c.chooseSharing(); err != nil {
 		return nil, err
 	}
 	c.chooseScheduler(cluster)
@@ -266,7 +271,7 @@ func (c *Choices) explainWeights(nodes []corev1.Node) {
 		if disk := c.largestDisk(nodes); disk > 0 && disk < c.Model.FileBytes {
 			c.note("the Pods will stay Pending, because the weights have %s, and the nodes offer at most %s of ephemeral storage; "+
 				"add --claim, or --host-path with a folder on a larger disk", size, sizing.Size(disk))
-		} else if c.Model.FileBytes > costlyDownload {
+		} else if c.Model.FileBytes > costlyDownload && !c.ShareGPUs { // That flag has its own note.
 			c.note("each new Pod downloads %s to its node's disk, and holds its GPUs meanwhile (%.0f minutes at 100 MB/s); "+
 				"--claim or --host-path keeps the files", size, c.Model.FileBytes/100e6/60)
 		}

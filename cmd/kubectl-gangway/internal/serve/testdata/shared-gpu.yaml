@@ -1,0 +1,55 @@
+# Qwen/Qwen3-8B, for chat. Written by kubectl gangway serve.
+apiVersion: workload.serving.volcano.sh/v1alpha1
+kind: ModelServing
+metadata:
+  name: qwen3-8b
+  namespace: team
+spec:
+  # The cluster has Volcano.
+  schedulerName: volcano
+  # The plugin adds the command, the port and the probes.
+  plugins: [{name: vllm}]
+  # 15.3 GiB, downloaded once for each node.
+  weights:
+    model: Qwen/Qwen3-8B
+    # revision: 0123456789abcdef0123456789abcdef01234567 would pin the commit that main has now.
+    hostPath: /mnt/models
+  # Requests need no API key. The Gateway's Service is a ClusterIP.
+  gatewayRef:
+    name: llm
+    sectionName: http
+    host: llm.team.internal
+    models: [Qwen/Qwen3-8B]
+    paths: [/v1] # The engine's other paths stay closed.
+    # After 30 seconds without a request, the model gives its GPUs to another model with yieldSeconds that needs them.
+    # Otherwise it stays awake for a day. A request waits up to holdSeconds for its turn and the start.
+    scaleToZero: {idleSeconds: 86400, yieldSeconds: 30, holdSeconds: 600}
+    drainSeconds: 5 # A Pod that stops keeps its GPUs for this long. The default is 30.
+  template:
+    roles:
+    - name: server
+      entryTemplate:
+        spec:
+          # The estimate holds for these nodes.
+          nodeSelector:
+            pool: "80"
+          containers:
+          - name: vllm
+            image: vllm/vllm-openai:v0.36.0
+            args:
+            # vLLM takes the longest context that fits.
+            - --max-model-len=auto
+            # The parsers for Qwen3.
+            - --enable-auto-tool-choice
+            - --tool-call-parser=hermes
+            - --reasoning-parser=qwen3
+            env:
+            - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
+            # An estimate: 15.3 GiB of weights + 2.3 GiB of cache for 16384 tokens + 1.5 GiB for the engine = 19 GiB,
+            # where 1 x 79.6 GiB give 73.3 GiB.
+            resources:
+              requests:
+                cpu: "1"
+                memory: 6Gi
+              limits:
+                nvidia.com/gpu: 1
