@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gateway"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/key"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/preview"
@@ -62,6 +63,7 @@ func newCommand(o *cli.Options) *cobra.Command {
 		serve.NewCommand(o),
 		status.NewCommand(o),
 		why.NewCommand(o),
+		gpus.NewCommand(o),
 		console.NewCommand(o),
 		preview.NewCommand(o),
 		bundle.NewCommand(o),

@@ -32,6 +32,8 @@ func (s *APIServer) Store(t testing.TB, obj client.Object) {
 	switch {
 	case resource == "services":
 		resource = "services/specs"
+	case resource == "nodes":
+		resource = "minions"
 	case !clientgoscheme.Scheme.IsVersionRegistered(gvk.GroupVersion()):
 		resource = gvk.Group + "/" + resource // a custom resource
 	}

@@ -4,6 +4,7 @@ package inventory
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -21,12 +22,22 @@ type Inventory struct {
 	Pods []corev1.Pod
 	// AllPods is false if Pods are those of one namespace.
 	AllPods bool
+	// Namespace is that one. It is empty with AllPods, and if the reader may list no Pods at all.
+	Namespace string
 	// Missing is what the reader may not list, in the words of the API server.
 	Missing []string
 }
 
+// Sharer is a reader that gives many callers the same Inventory, which they must not change.
+type Sharer interface {
+	Inventory(ctx context.Context, namespace string) (Inventory, error)
+}
+
 // Read lists all nodes and Pods. If the reader may not list the Pods of all namespaces, it lists those of one.
 func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, error) {
+	if sharer, is := c.(Sharer); is {
+		return sharer.Inventory(ctx, namespace)
+	}
 	var in Inventory
 	var nodes corev1.NodeList
 	hasNodes, err := in.permitted(c.List(ctx, &nodes))
@@ -35,7 +46,11 @@ func Read(ctx context.Context, c client.Reader, namespace string) (Inventory, er
 	}
 	in.AllPods, err = in.permitted(in.listPods(ctx, c, ""))
 	if err == nil && !in.AllPods && namespace != "" {
-		_, err = in.permitted(in.listPods(ctx, c, namespace))
+		var hasPods bool
+		hasPods, err = in.permitted(in.listPods(ctx, c, namespace))
+		if hasPods {
+			in.Namespace = namespace
+		}
 	}
 	if err != nil {
 		return in, fmt.Errorf("list Pods: %w", err)
@@ -70,6 +85,7 @@ func (in *Inventory) listPods(ctx context.Context, c client.Reader, namespace st
 		if err := c.List(ctx, &page, client.InNamespace(namespace), unfinished, client.Limit(pageSize), client.Continue(next)); err != nil {
 			return err
 		}
+		in.Pods = slices.Grow(in.Pods, len(page.Items))
 		for i := range page.Items {
 			in.Pods = append(in.Pods, Slim(&page.Items[i]))
 		}

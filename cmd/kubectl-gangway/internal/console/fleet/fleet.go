@@ -12,6 +12,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 )
 
@@ -48,14 +49,14 @@ type Model struct {
 
 // NewModel takes a ModelServing or VLLMService.
 func NewModel(obj client.Object) Model {
-	m := Model{Model: modelstatus.Reported(obj), Object: obj, Meter: obj.GetNamespace() + "/" + obj.GetName()}
+	m := Model{Model: modelstatus.Reported(obj), Object: obj, GPUsOfReplica: census.GPUsOfReplica(obj), Meter: obj.GetNamespace() + "/" + obj.GetName()}
 	switch o := obj.(type) {
 	case *workloadv1alpha1.ModelServing:
 		m.ID = ID{o.Namespace, modelServing, o.Name}
-		m.Address, m.Phase, m.GPUsOfReplica = o.Status.Address, phaseOf(m.Model, o.Status.Conditions), gpusOfGroup(o)
+		m.Address, m.Phase = o.Status.Address, phaseOf(m.Model, o.Status.Conditions)
 	case *aiinfrav1alpha1.VLLMService:
 		m.ID = ID{o.Namespace, vllmService, o.Name}
-		m.Address, m.Phase, m.GPUsOfReplica = o.Status.Address, phaseOf(m.Model, o.Status.Conditions), gpusOf(o.Spec.Resources)
+		m.Address, m.Phase = o.Status.Address, phaseOf(m.Model, o.Status.Conditions)
 	}
 	return m
 }

@@ -1,0 +1,202 @@
+// Package census counts the GPUs of a cluster: which are free, who holds the others, and who waits. kubectl gangway gpus and the
+// console both show it. It reads nothing itself.
+//
+// A figure that the user's permissions do not reveal is nil, and never a guess.
+package census
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+)
+
+// Input is what the user may read.
+type Input struct {
+	inventory.Inventory
+	// The models and their routes say which models are idle, and which wait without Pods.
+	ModelServings []workloadv1alpha1.ModelServing
+	VLLMServices  []aiinfrav1alpha1.VLLMService
+	Routes        []gatewayv1.HTTPRoute
+	// MissingOfModels has the refusals of the API server for these three.
+	MissingOfModels []string
+}
+
+// Census is also the output of kubectl gangway gpus -o json.
+type Census struct {
+	Pools []Pool `json:"types"`
+	// Waiting has the longest wait first.
+	Waiting []Waiter `json:"waiting"`
+	// IsPartial says that the user may not read all Pods, so more GPUs may be held.
+	IsPartial bool `json:"partial,omitempty"`
+	// Missing is what the user may not read, in the words of the API server.
+	Missing []string `json:"missing,omitempty"`
+	// Gaps say in words what follows from Missing.
+	Gaps []string `json:"-"`
+	// WithoutGPUs is what to say if there are no Pools.
+	WithoutGPUs string `json:"-"`
+}
+
+// Pool has all GPUs of one Type.
+type Pool struct {
+	Type
+	Counts
+	// LargestPod is the most GPUs that one further Pod can get.
+	LargestPod *int64 `json:"largestPod"`
+	// Holders has the largest first.
+	Holders []Holder `json:"holders"`
+	// Nodes are sorted by name, with node-9 before node-10.
+	Nodes []Node `json:"nodes"`
+}
+
+// Counts divide GPUs by their state. If all are known, Total is the sum of the others.
+type Counts struct {
+	Total *int64 `json:"total"`
+	Free  *int64 `json:"free"`
+	// Held are those of the Pods that the user may read.
+	Held int64 `json:"held"`
+	// Unavailable GPUs are neither held nor free: they are unhealthy, or their node takes no Pod.
+	Unavailable *int64 `json:"unavailable"`
+}
+
+// Node has the GPUs of one Type on a node.
+type Node struct {
+	Name string `json:"name"`
+	Counts
+	// Obstacle says why GPUs are unavailable.
+	Obstacle string `json:"obstacle,omitempty"`
+	// Taints are the keys of those that a Pod must tolerate.
+	Taints  []string `json:"taints,omitempty"`
+	Holders []Holder `json:"holders"`
+}
+
+// Owner is a model, or what has created the Pods of another tool.
+type Owner struct {
+	Namespace string `json:"namespace"`
+	Kind      string `json:"kind"`
+	Name      string `json:"name"`
+}
+
+// String returns KIND/NAME.
+func (o Owner) String() string { return o.Kind + "/" + o.Name }
+
+// IsModel reports whether Gangway runs the Pods.
+func (o Owner) IsModel() bool {
+	return o.Kind == capacity.KindModelServing || o.Kind == capacity.KindVLLMService
+}
+
+// Compare sorts by namespace, kind and name.
+func (o Owner) Compare(other Owner) int {
+	return cmp.Or(cmp.Compare(o.Namespace, other.Namespace), cmp.Compare(o.Kind, other.Kind), cmp.Compare(o.Name, other.Name))
+}
+
+func ownerOf(pod *corev1.Pod) Owner {
+	o := capacity.OwnerOf(pod)
+	return Owner{Namespace: o.Namespace, Kind: o.Kind, Name: o.Name}
+}
+
+// Holder is an Owner whose Pods have GPUs.
+type Holder struct {
+	Owner
+	GPUs int64 `json:"gpus"`
+	Pods int   `json:"pods"`
+	// Stopping are those of the GPUs whose Pods have been deleted, and still run.
+	Stopping int64 `json:"stopping,omitempty"`
+	// IsIdle says that the Gateway reports no requests for the model. It reports only on models with scaleToZero.
+	IsIdle bool `json:"idle,omitempty"`
+}
+
+// State returns what is worth saying of a Holder, or "".
+func (h Holder) State() string {
+	switch {
+	case h.Stopping == h.GPUs:
+		return "stopping"
+	case h.IsIdle:
+		return "idle"
+	case h.Stopping > 0:
+		return fmt.Sprintf("%d stopping", h.Stopping)
+	}
+	return ""
+}
+
+// Sum returns the figures of several Holders, with the Owner of the first.
+func Sum(holders []Holder) Holder {
+	sum := holders[0]
+	for _, h := range holders[1:] {
+		sum.GPUs, sum.Pods, sum.Stopping = sum.GPUs+h.GPUs, sum.Pods+h.Pods, sum.Stopping+h.Stopping
+	}
+	return sum
+}
+
+// CountIdle returns how many of some Holders are idle.
+func CountIdle(holders []Holder) (idle int) {
+	for _, h := range holders {
+		if h.IsIdle {
+			idle++
+		}
+	}
+	return idle
+}
+
+// Of takes time in proportion to the nodes and Pods.
+func Of(in Input) Census {
+	c := Census{Pools: []Pool{}, Waiting: waiters(in), IsPartial: !in.AllPods, Missing: slices.Concat(in.Missing, in.MissingOfModels), Gaps: gaps(in)}
+	nodes := nodesOfCluster
+	if in.Cluster == nil {
+		nodes = nodesOfPods
+	}
+	byType := nodes(in, idleModels(in))
+	for _, t := range slices.SortedFunc(maps.Keys(byType), Type.compare) {
+		c.Pools = append(c.Pools, newPool(t, byType[t]))
+	}
+	if len(c.Pools) == 0 {
+		c.WithoutGPUs = withoutGPUs(in)
+	}
+	return c
+}
+
+func newPool(t Type, nodes []Node) Pool {
+	slices.SortFunc(nodes, func(a, b Node) int { return cmp.Or(cmp.Compare(len(a.Name), len(b.Name)), cmp.Compare(a.Name, b.Name)) })
+	p := Pool{Type: t, Nodes: nodes}
+	var holders []Holder
+	for _, n := range nodes {
+		p.Total, p.Free, p.Unavailable = add(p.Total, n.Total), add(p.Free, n.Free), add(p.Unavailable, n.Unavailable)
+		p.Held += n.Held
+		if n.Free != nil && (p.LargestPod == nil || *n.Free > *p.LargestPod) {
+			p.LargestPod = n.Free
+		}
+		holders = append(holders, n.Holders...)
+	}
+	p.Holders = sumByOwner(holders)
+	return p
+}
+
+// add adds a figure that is known for all nodes, or for none.
+func add(sum, n *int64) *int64 {
+	if sum == nil || n == nil {
+		return n
+	}
+	return new(*sum + *n)
+}
+
+// sumByOwner returns one Holder for each Owner, the largest first.
+func sumByOwner(holders []Holder) []Holder {
+	byOwner := map[Owner][]Holder{}
+	for _, h := range holders {
+		byOwner[h.Owner] = append(byOwner[h.Owner], h)
+	}
+	sums := make([]Holder, 0, len(byOwner))
+	for _, list := range byOwner {
+		sums = append(sums, Sum(list))
+	}
+	slices.SortFunc(sums, func(a, b Holder) int { return cmp.Or(cmp.Compare(b.GPUs, a.GPUs), a.Compare(b.Owner)) })
+	return sums
+}

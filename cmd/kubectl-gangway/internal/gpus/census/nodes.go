@@ -1,0 +1,106 @@
+package census
+
+import (
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// nodesOfCluster returns the nodes that have GPUs. A node with two types is in both lists.
+func nodesOfCluster(in Input, idle map[Owner]bool) map[Type][]Node {
+	byType := map[Type][]Node{}
+	for i := range in.Cluster.Nodes {
+		node := &in.Cluster.Nodes[i]
+		holders := holdersOf(node.Pods, idle)
+		for resource := range node.Status.Capacity {
+			if _, isHeld := holders[resource]; !isHeld && capacity.IsGPU(resource) {
+				holders[resource] = nil
+			}
+		}
+		for resource, list := range holders {
+			n := newNode(node.Name, list)
+			n.count(node, resource, in.AllPods)
+			// A kubelet keeps the name of a resource that its device plugin no longer offers.
+			if *n.Total > 0 {
+				t := typeOf(resource, node.Labels)
+				byType[t] = append(byType[t], n)
+			}
+		}
+	}
+	return byType
+}
+
+// nodesOfPods is for a user who may not read the nodes. It returns those that the Pods name.
+func nodesOfPods(in Input, idle map[Owner]bool) map[Type][]Node {
+	podsByNode := map[string][]*corev1.Pod{}
+	for i := range in.Pods {
+		if pod := &in.Pods[i]; pod.Spec.NodeName != "" {
+			podsByNode[pod.Spec.NodeName] = append(podsByNode[pod.Spec.NodeName], pod)
+		}
+	}
+	byType := map[Type][]Node{}
+	for name, pods := range podsByNode {
+		for resource, list := range holdersOf(pods, idle) {
+			t := typeOf(resource, nil)
+			byType[t] = append(byType[t], newNode(name, list))
+		}
+	}
+	return byType
+}
+
+// holdersOf returns a Holder for each Pod and each of its resources that is a GPU.
+func holdersOf(pods []*corev1.Pod, idle map[Owner]bool) map[corev1.ResourceName][]Holder {
+	holders := map[corev1.ResourceName][]Holder{}
+	for _, pod := range pods {
+		for resource, gpus := range capacity.Requests(pod) {
+			if gpus <= 0 || !capacity.IsGPU(resource) {
+				continue
+			}
+			h := Holder{Owner: ownerOf(pod), GPUs: gpus, Pods: 1}
+			h.IsIdle = idle[h.Owner]
+			if pod.DeletionTimestamp != nil {
+				h.Stopping = gpus
+			}
+			holders[resource] = append(holders[resource], h)
+		}
+	}
+	return holders
+}
+
+func newNode(name string, holders []Holder) Node {
+	n := Node{Name: name, Holders: sumByOwner(holders)}
+	for _, h := range holders {
+		n.Held += h.GPUs
+	}
+	return n
+}
+
+// count adds what the node's own object says. What is free is known only with all Pods.
+func (n *Node) count(node *capacity.Node, resource corev1.ResourceName, hasAllPods bool) {
+	installed, healthy := node.Status.Capacity[resource], node.Status.Allocatable[resource]
+	// Pods keep their GPUs while a device plugin restarts, and the node then reports none.
+	n.Total = new(max(installed.Value(), healthy.Value(), n.Held))
+	free := max(node.Free[resource], 0)
+	switch {
+	case node.Spec.Unschedulable:
+		n.Obstacle, free = "cordoned", 0
+	case !node.IsUsable():
+		n.Obstacle, free = "not Ready", 0
+	case node.Free[corev1.ResourcePods] <= 0 && free > 0:
+		n.Obstacle, free = "too many Pods", 0
+	case healthy.Value() < installed.Value():
+		n.Obstacle = "unhealthy"
+	}
+	if hasAllPods {
+		n.Free, n.Unavailable = new(free), new(*n.Total-n.Held-free)
+	}
+	for _, taint := range node.Spec.Taints {
+		// The taints of Kubernetes repeat the Obstacle.
+		isRepetition := n.Obstacle != "" && strings.HasPrefix(taint.Key, "node.kubernetes.io/")
+		if taint.Effect != corev1.TaintEffectPreferNoSchedule && !isRepetition {
+			n.Taints = append(n.Taints, taint.Key)
+		}
+	}
+}

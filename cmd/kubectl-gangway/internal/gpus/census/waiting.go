@@ -1,0 +1,130 @@
+package census
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// What a Waiter waits for.
+const (
+	// NotScheduled: its Pods exist, and have no node.
+	NotScheduled = "NotScheduled"
+	// WaitingForTurn: the model stays asleep, with its requests held, until it has room.
+	WaitingForTurn = "WaitingForTurn"
+)
+
+// Waiter is an Owner that lacks GPUs. One whose gangs have different needs is a Waiter for each need.
+type Waiter struct {
+	Owner
+	Reason string `json:"reason"`
+	// Gangs is the number of ServingGroups that each have the Need. It is 1 for other kinds.
+	Gangs int `json:"gangs"`
+	// Need is, for example, "3 Pods with 8 nvidia.com/gpu each".
+	Need string `json:"need"`
+	// GPUs is the sum for all Gangs, by resource.
+	GPUs map[corev1.ResourceName]int64 `json:"gpus"`
+	// Products are those that the nodeSelectors of the Pods ask for.
+	Products []string    `json:"products,omitempty"`
+	Since    metav1.Time `json:"since"`
+	// GPUsOfPods has the number for each Pod of one gang, the largest first.
+	GPUsOfPods []int64 `json:"-"`
+}
+
+// State returns the Reason in words.
+func (w Waiter) State() string {
+	if w.Reason == WaitingForTurn {
+		return "asleep until its turn"
+	}
+	return "not scheduled"
+}
+
+// Needs returns the Need with the Gangs and the Products.
+func (w Waiter) Needs() string {
+	text := w.Need
+	if w.Gangs > 1 {
+		text = fmt.Sprintf("%d gangs of %s", w.Gangs, text)
+	}
+	if len(w.Products) > 0 {
+		text += ", on " + strings.Join(w.Products, " and ")
+	}
+	return text
+}
+
+func waiters(in Input) []Waiter {
+	type need struct {
+		owner Owner
+		text  string
+	}
+	byNeed := map[need]Waiter{}
+	for _, pods := range pendingGangs(in.Pods) {
+		oldest := slices.MinFunc(pods, func(a, b *corev1.Pod) int { return a.CreationTimestamp.Compare(b.CreationTimestamp.Time) })
+		w := newWaiter(ownerOf(oldest), NotScheduled, pods, oldest.CreationTimestamp.Time)
+		key := need{w.Owner, w.Needs()}
+		byNeed[key] = w.plus(byNeed[key])
+	}
+	all := slices.AppendSeq(sleepers(in), maps.Values(byNeed))
+	slices.SortFunc(all, func(a, b Waiter) int {
+		return cmp.Or(a.Since.Compare(b.Since.Time), a.Compare(b.Owner), cmp.Compare(a.Needs(), b.Needs()))
+	})
+	return all
+}
+
+// gang is a ServingGroup, or has all Pods of another kind of Owner.
+type gang struct {
+	owner Owner
+	group string
+}
+
+// pendingGangs returns the Pods that ask for GPUs and have no node.
+func pendingGangs(pods []corev1.Pod) map[gang][]*corev1.Pod {
+	gangs := map[gang][]*corev1.Pod{}
+	for i := range pods {
+		if pod := &pods[i]; pod.Spec.NodeName == "" && pod.DeletionTimestamp == nil && capacity.Requests(pod).GPUs() > 0 {
+			key := gang{ownerOf(pod), pod.Labels[names.LabelGroup]}
+			gangs[key] = append(gangs[key], pod)
+		}
+	}
+	return gangs
+}
+
+// newWaiter takes the Pods of one gang that ask for GPUs.
+func newWaiter(owner Owner, reason string, pods []*corev1.Pod, since time.Time) Waiter {
+	w := Waiter{Owner: owner, Reason: reason, Gangs: 1, Need: capacity.Need(pods), GPUs: map[corev1.ResourceName]int64{}, Since: metav1.NewTime(since)}
+	products := map[string]bool{}
+	for _, pod := range pods {
+		requests := capacity.Requests(pod)
+		w.GPUsOfPods = append(w.GPUsOfPods, requests.GPUs())
+		for resource, gpus := range requests {
+			if gpus > 0 && capacity.IsGPU(resource) {
+				w.GPUs[resource] += gpus
+				products[productOf(resource, pod.Spec.NodeSelector)] = true
+			}
+		}
+	}
+	delete(products, "")
+	w.Products = slices.Sorted(maps.Keys(products))
+	slices.SortFunc(w.GPUsOfPods, func(a, b int64) int { return cmp.Compare(b, a) })
+	return w
+}
+
+// plus adds other gangs with the same need. The zero Waiter has none.
+func (w Waiter) plus(others Waiter) Waiter {
+	w.Gangs += others.Gangs
+	for resource, gpus := range others.GPUs {
+		w.GPUs[resource] += gpus
+	}
+	if others.Gangs > 0 && others.Since.Before(&w.Since) {
+		w.Since = others.Since
+	}
+	return w
+}

@@ -1,0 +1,148 @@
+package gpus
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+)
+
+// maxRows is the number of holders of one type, and of waiters, without --output=wide.
+const maxRows = 20
+
+// printer writes a census for people.
+type printer struct {
+	bytes.Buffer
+	style  cli.Styles
+	now    time.Time
+	isWide bool
+}
+
+func (p *printer) census(c census.Census) {
+	if c.WithoutGPUs != "" {
+		fmt.Fprintln(p, c.WithoutGPUs)
+	}
+	p.types(c)
+	p.holders(c.Pools)
+	p.waiters(c.Waiting)
+	if p.isWide {
+		p.nodes(c.Pools)
+	}
+}
+
+// table prints one, unless it has only its heading.
+func (p *printer) table(t cli.Table) {
+	if len(t) > 1 && p.Len() > 0 {
+		fmt.Fprintln(p)
+	}
+	t.Write(p, 0)
+}
+
+func (p *printer) types(c census.Census) {
+	t := cli.Table{cli.Cells("TYPE", "TOTAL", "HELD", "UNAVAILABLE", "FREE", "LARGEST POD")}
+	for _, pool := range c.Pools {
+		held := figure(&pool.Held)
+		if c.IsPartial {
+			held = "at least " + held
+		}
+		t.Add(cli.Cell{Text: pool.String(), Paint: p.style.Bold}, cli.Cell{Text: figure(pool.Total)}, cli.Cell{Text: held},
+			cli.Cell{Text: unlessZero(pool.Unavailable), Paint: p.style.Warn}, cli.Cell{Text: figure(pool.Free)}, cli.Cell{Text: figure(pool.LargestPod)})
+	}
+	p.table(t)
+}
+
+func (p *printer) holders(pools []census.Pool) {
+	t := cli.Table{cli.Cells("HELD BY", "NAMESPACE", "GPUS", "PODS", "TYPE", "STATE")}
+	for _, pool := range pools {
+		shown := p.limit(len(pool.Holders))
+		for _, h := range pool.Holders[:shown] {
+			row := cli.Cells(h.String(), h.Namespace, figure(&h.GPUs), strconv.Itoa(h.Pods), typeAmong(pools, pool))
+			t.Add(append(row, cli.Cell{Text: h.State(), Paint: p.style.Warn})...)
+		}
+		if rest := pool.Holders[shown:]; len(rest) > 0 {
+			sum, state := census.Sum(rest), ""
+			if idle := census.CountIdle(rest); idle > 0 {
+				state = fmt.Sprintf("%d idle", idle)
+			}
+			t.Add(cli.Cells(more(len(rest)), "", figure(&sum.GPUs), strconv.Itoa(sum.Pods), typeAmong(pools, pool), state)...)
+		}
+	}
+	p.table(t)
+}
+
+func (p *printer) waiters(waiters []census.Waiter) {
+	t := cli.Table{cli.Cells("WAITING", "NAMESPACE", "SINCE", "STATE", "NEEDS")}
+	shown := p.limit(len(waiters))
+	for _, w := range waiters[:shown] {
+		since := duration.HumanDuration(max(p.now.Sub(w.Since.Time), 0))
+		t.Add(append(cli.Cells(w.String(), w.Namespace, since), cli.Cell{Text: w.State(), Paint: p.style.Warn}, cli.Cell{Text: w.Needs()})...)
+	}
+	if shown < len(waiters) {
+		t.Add(cli.Cell{Text: more(len(waiters) - shown)})
+	}
+	p.table(t)
+}
+
+func (p *printer) nodes(pools []census.Pool) {
+	t := cli.Table{cli.Cells("NODE", "TYPE", "TOTAL", "FREE", "STATE", "TAINTS", "HELD BY")}
+	for _, pool := range pools {
+		for _, n := range pool.Nodes {
+			var holders []string
+			for _, h := range n.Holders {
+				holders = append(holders, fmt.Sprintf("%s in %s: %d", h, h.Namespace, h.GPUs))
+			}
+			row := append(cli.Cells(n.Name, typeAmong(pools, pool), figure(n.Total), figure(n.Free)), cli.Cell{Text: n.Obstacle, Paint: p.style.Warn})
+			t.Add(append(row, cli.Cells(strings.Join(n.Taints, ","), strings.Join(holders, ", "))...)...)
+		}
+	}
+	p.table(t)
+}
+
+// limit returns how many of some rows are printed. It never leaves out only one, since the line that says so is as long.
+func (p *printer) limit(rows int) int {
+	if p.isWide || rows <= maxRows+1 {
+		return rows
+	}
+	return maxRows
+}
+
+func more(rows int) string { return fmt.Sprintf("%d more (-o wide)", rows) }
+
+// typeAmong returns a short name that tells a pool from the others, or "" if there is no other.
+func typeAmong(pools []census.Pool, pool census.Pool) string {
+	if len(pools) == 1 {
+		return ""
+	}
+	isOnly := func(isAlike func(census.Pool) bool) bool {
+		return !slices.ContainsFunc(pools, func(other census.Pool) bool { return other.Type != pool.Type && isAlike(other) })
+	}
+	switch {
+	case pool.Product != "" && isOnly(func(other census.Pool) bool { return other.Product == pool.Product }):
+		return pool.Product
+	case isOnly(func(other census.Pool) bool { return other.Resource == pool.Resource }):
+		return string(pool.Resource)
+	}
+	return pool.String()
+}
+
+func figure(n *int64) string {
+	if n == nil {
+		return "unknown"
+	}
+	return strconv.FormatInt(*n, 10)
+}
+
+// unlessZero is for a column that is omitted while it has nothing to say.
+func unlessZero(n *int64) string {
+	if n == nil || *n == 0 {
+		return ""
+	}
+	return figure(n)
+}

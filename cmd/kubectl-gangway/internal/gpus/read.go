@@ -1,0 +1,61 @@
+package gpus
+
+import (
+	"context"
+	"fmt"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// Read counts the GPUs of the cluster. For a user who may not list all Pods, it reads nothing of another namespace than one.
+func Read(ctx context.Context, from client.Reader, namespace string) (census.Census, error) {
+	found, err := inventory.Read(ctx, from, namespace)
+	if err != nil {
+		return census.Census{}, err
+	}
+	in := census.Input{Inventory: found}
+	scopes := []string{"", namespace}
+	if !found.AllPods {
+		scopes = scopes[1:]
+	}
+	var modelServings workloadv1alpha1.ModelServingList
+	var vllmServices aiinfrav1alpha1.VLLMServiceList
+	var routes gatewayv1.HTTPRouteList
+	for _, kind := range []struct {
+		list   client.ObjectList
+		labels client.MatchingLabels
+	}{{&modelServings, nil}, {&vllmServices, nil}, {&routes, client.MatchingLabels{names.LabelManagedBy: names.ManagedByGangway}}} {
+		refusals, err := listWidest(ctx, from, kind.list, kind.labels, scopes)
+		if err != nil {
+			return census.Census{}, fmt.Errorf("list the models and their routes: %w", err)
+		}
+		in.MissingOfModels = append(in.MissingOfModels, refusals...)
+	}
+	in.ModelServings, in.VLLMServices, in.Routes = modelServings.Items, vllmServices.Items, routes.Items
+	return census.Of(in), nil
+}
+
+// listWidest lists the first of some namespaces that the user may read, and returns the last refusal if there is one. A
+// cluster without the kind has no such objects.
+func listWidest(ctx context.Context, from client.Reader, list client.ObjectList, labels client.MatchingLabels, namespaces []string) (refusal []string, _ error) {
+	for _, namespace := range namespaces {
+		switch err := from.List(ctx, list, client.InNamespace(namespace), labels); {
+		case apierrors.IsForbidden(err):
+			refusal = []string{err.Error()}
+		case meta.IsNoMatchError(err), apierrors.IsNotFound(err):
+			return nil, nil
+		default:
+			return refusal, err
+		}
+	}
+	return refusal, nil
+}
