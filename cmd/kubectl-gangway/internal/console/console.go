@@ -1,6 +1,6 @@
 // Package console implements kubectl gangway console. This file is its table of contents.
 //
-// The page has no logic of its own: it shows the values of the commands status, why, top and usage. A tab asks for its view
+// The page has no logic of its own: it shows the values of the commands status, why, gpus, top and usage. A tab asks for its view
 // once a second, and the view is made from what is in memory. So the cluster is asked no more for ten tabs than for one.
 //
 //	watched  the objects of the cluster, from watches, and whether these are current
@@ -54,6 +54,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 	mux := http.NewServeMux()
 	mux.Handle("GET /{$}", frame.serve(modelsView(inspections, traffic)))
 	mux.Handle("GET /models/{namespace}/{kind}/{name}", frame.serve(modelView(inspections, traffic, recent.New(ctx, api.load))))
+	mux.Handle("GET /gpus", frame.serve(gpusView(ctx, objects, c.namespace)))
 	mux.Handle("GET /usage", frame.serve(usageView(recent.New(ctx, api.usage))))
 	mux.Handle("GET /chat", frame.serve(chatView(relay)))
 	mux.Handle("GET /chat/{namespace}/{kind}/{name}", frame.serve(chatView(relay)))

@@ -133,6 +133,9 @@ func (c *collection) Update(item any) error {
 
 func (c *collection) put(obj client.Object) {
 	obj.SetManagedFields(nil) // They are half of a Pod, and nothing reads them.
+	if c.scope.isSlim {
+		slim(obj)
+	}
 	c.objects[client.ObjectKeyFromObject(obj)], c.sorted = obj, nil
 }
 

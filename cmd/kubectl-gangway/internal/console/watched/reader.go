@@ -18,6 +18,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
 const (
@@ -32,6 +33,8 @@ type Reader struct {
 	ctx    context.Context
 	client client.WithWatch
 	gets   *recent.Cache[object, client.Object]
+	// inventories are by the namespace to which they fall back.
+	inventories *recent.Cache[string, inventory.Inventory]
 
 	mu      sync.Mutex
 	watches map[scope]*collection
@@ -50,6 +53,7 @@ func New(ctx context.Context, c client.WithWatch) *Reader {
 		into := o.kind.newObject()
 		return into, c.Get(ctx, o.key, into)
 	})
+	r.inventories = recent.New(ctx, r.readInventory)
 	return r
 }
 
@@ -73,12 +77,18 @@ func (r *Reader) Get(ctx context.Context, key client.ObjectKey, into client.Obje
 
 // List implements client.Reader. The items are sorted by namespace and name.
 func (r *Reader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return r.list(ctx, list, false, opts)
+}
+
+func (r *Reader) list(ctx context.Context, list client.ObjectList, isSlim bool, opts []client.ListOption) error {
 	k, err := kindOf(list, r.client.Scheme())
 	if err != nil {
 		return err
 	}
 	options := (&client.ListOptions{}).ApplyOptions(opts)
-	all, version, err := r.collection(scopeOf(k, options)).list(ctx)
+	s := scopeOf(k, options)
+	s.isSlim = isSlim
+	all, version, err := r.collection(s).list(ctx)
 	if err != nil {
 		return err
 	}

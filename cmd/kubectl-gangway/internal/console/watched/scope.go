@@ -54,6 +54,8 @@ type scope struct {
 	kind           kind
 	namespace      string
 	labels, fields string
+	// isSlim says that the objects have only what an inventory needs.
+	isSlim bool
 }
 
 // scopeOf selects the objects that have the labels of a list, with any value. So the models of a namespace share one watch of

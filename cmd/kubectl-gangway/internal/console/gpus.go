@@ -1,0 +1,28 @@
+package console
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+)
+
+const censusAge = time.Second
+
+// gpusView shows what kubectl gangway gpus shows in a namespace.
+func gpusView(ctx context.Context, objects client.Reader, namespace string) view {
+	censuses := recent.New(ctx, func(ctx context.Context, namespace string) (census.Census, error) {
+		return gpus.Read(ctx, objects, namespace)
+	})
+	return func(r *http.Request, frame page.Frame) page.View {
+		v := page.GPUs{Namespace: namespace, ShowsAll: r.FormValue("all") != "", Holder: r.FormValue("holder")}
+		v.Census, v.Err = censuses.Get(r.Context(), namespace, censusAge)
+		return v.View(frame)
+	}
+}

@@ -1,0 +1,198 @@
+package page
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"net/url"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/duration"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/snippets"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
+)
+
+// What the view shows at most, unless the user asks for all.
+const (
+	maxHolders  = 12
+	maxWaiters  = 6
+	maxNodeRows = 20
+	// maxGangPods is the number of Pods in the picture of a gang.
+	maxGangPods = 8
+)
+
+// GPUs is the view of kubectl gangway gpus.
+type GPUs struct {
+	Census census.Census
+	Err    error
+	// Namespace is the one that is counted for a user who may not list all Pods.
+	Namespace string
+	// ShowsAll lists each node, holder and waiter.
+	ShowsAll bool
+	// Holder is NAMESPACE/KIND/NAME. It selects the nodes on which that has GPUs.
+	Holder string
+}
+
+type gpusValues struct {
+	Headline, WithoutGPUs string
+	Gaps                  []string
+	Pools                 []poolCard
+	Waiters               []waiterRow
+	MoreWaiters           int
+	IsPartial             bool
+	// Selection says how the view differs from the usual one.
+	Selection string
+	Commands  []snippets.Snippet
+}
+
+type poolCard struct {
+	census.Pool
+	Figures []poolFigure
+	// Bar has all GPUs of the pool.
+	Bar    []block
+	Legend []legendEntry
+	// MoreHolders is empty if the Legend has all.
+	MoreHolders string
+	Rows        []nodeRow
+	// IsDense says that the pool has many nodes, and IsJoined that a row stands for several.
+	IsDense, IsJoined bool
+	// MoreNodes have no row, and MoreFree are their free GPUs.
+	MoreNodes int
+	MoreFree  int64
+}
+
+type poolFigure struct{ Title, Text string }
+
+type legendEntry struct {
+	census.Holder
+	mark
+	NodesURL string
+}
+
+type waiterRow struct {
+	census.Waiter
+	mark
+	Age string
+	// Pods have an element for each of their GPUs.
+	Pods     [][]struct{}
+	MorePods int
+}
+
+// View returns a notice until the first count is there.
+func (v GPUs) View(frame Frame) View {
+	c := v.Census
+	switch {
+	case errors.Is(v.Err, recent.ErrPending):
+		return notice{Title: "Counting the GPUs", Text: "The nodes and their Pods are being read."}.view("gpus", http.StatusOK)
+	case v.Err != nil:
+		return notice{Title: "The GPUs cannot be counted", Text: sentence(v.Err.Error())}.view("gpus", http.StatusServiceUnavailable)
+	}
+	out := gpusValues{Headline: gpusHeadline(c), WithoutGPUs: c.WithoutGPUs, IsPartial: c.IsPartial}
+	namespace := ""
+	if c.IsPartial {
+		namespace = v.Namespace
+	}
+	out.Commands = []snippets.Snippet{{Title: "The same, with each node", Text: frame.Kubectl(namespace, "gangway", "gpus", "-o", "wide")}}
+	for _, gap := range c.Gaps {
+		out.Gaps = append(out.Gaps, sentence(gap))
+	}
+	if v.Holder != "" {
+		out.Selection = "Only the nodes of " + v.Holder + " are shown."
+	} else if v.ShowsAll {
+		out.Selection = "Everything is listed."
+	}
+	marks := marksOf(c, frame)
+	for _, pool := range c.Pools {
+		out.Pools = append(out.Pools, v.poolCard(pool, marks))
+	}
+	shown := v.limit(len(c.Waiting), maxWaiters)
+	out.MoreWaiters = len(c.Waiting) - shown
+	for _, w := range c.Waiting[:shown] {
+		row := waiterRow{Waiter: w, mark: marks[w.Owner], Age: duration.HumanDuration(max(frame.Now.Sub(w.Since.Time), 0))}
+		for _, gpus := range w.GPUsOfPods[:min(len(w.GPUsOfPods), maxGangPods)] {
+			row.Pods = append(row.Pods, make([]struct{}, min(gpus, maxCells)))
+		}
+		row.MorePods = len(w.GPUsOfPods) - len(row.Pods)
+		out.Waiters = append(out.Waiters, row)
+	}
+	return View{Tab: "gpus", Title: "GPUs", template: "gpus.html", values: out}
+}
+
+// gpusHeadline does not add parts of GPUs to whole ones.
+func gpusHeadline(c census.Census) string {
+	var free, total int64
+	for _, pool := range c.Pools {
+		if pool.Part == "" && pool.Free != nil {
+			free, total = free+*pool.Free, total+*pool.Total
+		}
+	}
+	if total == 0 {
+		return "GPUs"
+	}
+	return fmt.Sprintf("%s of %s free", grouped(free), plural(int(total), "GPU"))
+}
+
+func (v GPUs) limit(items, most int) int {
+	if v.ShowsAll {
+		return items
+	}
+	return min(items, most)
+}
+
+func (v GPUs) poolCard(pool census.Pool, marks map[census.Owner]mark) poolCard {
+	card := poolCard{Pool: pool, Figures: v.figures(pool)}
+	shown := v.limit(len(pool.Holders), maxHolders)
+	if rest := pool.Holders[shown:]; len(rest) > 0 {
+		card.MoreHolders = plural(len(rest), "more holder")
+		if idle := census.CountIdle(rest); idle > 0 {
+			card.MoreHolders += fmt.Sprintf(", %d idle", idle)
+		}
+	}
+	for _, h := range pool.Holders[:shown] {
+		card.Legend = append(card.Legend, legendEntry{h, marks[h.Owner], "/gpus?" + url.Values{"holder": {idOf(h.Owner).String()}}.Encode()})
+	}
+	nodes := pool.Nodes
+	if v.Holder != "" {
+		nodes = slices.DeleteFunc(slices.Clone(nodes), func(n census.Node) bool {
+			return !slices.ContainsFunc(n.Holders, func(h census.Holder) bool { return idOf(h.Owner).String() == v.Holder })
+		})
+	}
+	rows := nodeRows(nodes, marks)
+	if card.IsDense = len(rows) > maxNodeRows/2; card.IsDense {
+		card.Bar = poolBar(pool, marks)
+	}
+	if !v.ShowsAll && v.Holder == "" && (len(rows) > maxNodeRows || len(pool.Holders) == 0) {
+		rows = joinAlike(rows)
+		card.IsJoined = len(rows) < len(nodes)
+		for _, row := range rows[min(len(rows), maxNodeRows):] {
+			card.MoreNodes += 1 + row.Alike
+			card.MoreFree += int64(1+row.Alike) * ptr.Deref(row.Free, 0)
+		}
+		rows = rows[:min(len(rows), maxNodeRows)]
+	}
+	card.Rows = rows
+	return card
+}
+
+func (v GPUs) figures(pool census.Pool) []poolFigure {
+	text := func(n *int64) string {
+		if n == nil {
+			return "unknown"
+		}
+		return grouped(*n)
+	}
+	all := []poolFigure{{"Total", text(pool.Total)}, {"Held", text(&pool.Held)}}
+	if v.Census.IsPartial {
+		all[1].Title = "Held, at least"
+	}
+	if ptr.Deref(pool.Unavailable, 0) > 0 {
+		all = append(all, poolFigure{"Unavailable", text(pool.Unavailable)})
+	}
+	return append(all, poolFigure{"Free", text(pool.Free)}, poolFigure{"Largest Pod that fits", text(pool.LargestPod)})
+}
+
+func idOf(o census.Owner) fleet.ID { return fleet.ID(o) }

@@ -1,0 +1,49 @@
+package watched
+
+import (
+	"context"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
+)
+
+// inventoryAge is how long all views share one count of the nodes and Pods, which takes a while in a large cluster.
+const inventoryAge = 2 * time.Second
+
+// Inventory implements inventory.Sharer. Only this method watches the Pods of other programs. So the console has them only
+// while it shows the GPUs, or explains a model that is not scheduled.
+func (r *Reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
+	// For a user who may list all Pods, the namespace makes no difference.
+	all, err := r.inventories.Get(ctx, "", inventoryAge)
+	if err != nil || all.AllPods {
+		return all, err
+	}
+	return r.inventories.Get(ctx, namespace, inventoryAge)
+}
+
+// slimReader lists from watches of its own, which keep only what bears on scheduling.
+type slimReader struct {
+	client.Reader
+	watches *Reader
+}
+
+func (r *Reader) readInventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
+	return inventory.Read(ctx, slimReader{Reader: r, watches: r}, namespace)
+}
+
+func (s slimReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {
+	return s.watches.list(ctx, list, true, opts)
+}
+
+// slim removes the large parts of a Pod or a Node.
+func slim(obj client.Object) {
+	switch o := obj.(type) {
+	case *corev1.Pod:
+		*o = inventory.Slim(o)
+	case *corev1.Node:
+		o.Status.Images = nil
+	}
+}
