@@ -27,6 +27,10 @@ gateway:
   enabled: false
   # Serve the metrics of its control plane over TLS, and only to clients that may get /metrics.
   metricsSecure: false
+  # Models with scaleToZero.yieldSeconds give way to each other within their namespace.
+  shareGPUs:
+    # Namespaces whose models also give way to those of the other namespaces in this list.
+    namespaces: []
   # Parameters of the GatewayClass, such as replicas, preStop or rateLimitStore. A value is a string, a number, a boolean, a list or a map.
   parameters: {}
   # A Valkey that keeps limits, budgets and usage, for the Gateways that name no rateLimitStore of their own.

@@ -49,6 +49,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 		return fmt.Errorf("set up the status: %w", err)
 	}
 	loads := writer.Loads()
+	loads.ShareGPUs(o.shareGPUs)
 	if err := mgr.Add(loads.Metrics(metrics.Registry)); err != nil {
 		return fmt.Errorf("add the metrics of reports: %w", err)
 	}

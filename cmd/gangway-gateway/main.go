@@ -38,6 +38,7 @@ type options struct {
 	namespace     string
 	insecure      bool
 	metricsSecure bool
+	shareGPUs     []string
 	logging       command.Logging
 	config.Config
 }
@@ -65,6 +66,8 @@ func (o *options) flags() cliflag.NamedFlagSets {
 	fs := sets.FlagSet("control plane")
 	fs.StringVar(&o.configFile, "config", o.configFile, "Path to the configuration `file`. Without it, the defaults apply.")
 	fs.BoolVar(&o.insecure, "insecure", o.insecure, "Serve xDS and the admin API without TLS, and only on the same machine. For tests.")
+	fs.StringSliceVar(&o.shareGPUs, "share-gpus-namespaces", o.shareGPUs,
+		"The `names` of namespaces whose models with yieldSeconds give way to each other, separated by commas. Default: only within each namespace.")
 
 	fs = sets.FlagSet("cluster")
 	fs.StringVar(&o.kubeconfig, "kubeconfig", o.kubeconfig,
@@ -88,6 +91,11 @@ func (o *options) complete() error {
 	}
 	for _, rule := range validation.IsDNS1123Label(o.namespace) {
 		errs = append(errs, command.Invalid("namespace", o.namespace, "is not a valid namespace name: "+rule))
+	}
+	for _, namespace := range o.shareGPUs {
+		for _, rule := range validation.IsDNS1123Label(namespace) {
+			errs = append(errs, command.Invalid("share-gpus-namespaces", namespace, "is not a valid namespace name: "+rule))
+		}
 	}
 	var err error
 	if o.Config, err = config.Read(o.configFile); err != nil {

@@ -249,6 +249,12 @@ rules:
   - patch
   - watch
 - apiGroups:
+  - scheduling.k8s.io
+  resources:
+  - priorityclasses
+  verbs:
+  - list
+- apiGroups:
   - workload.serving.volcano.sh
   resources:
   - modelservings

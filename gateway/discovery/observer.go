@@ -24,7 +24,8 @@ type Report struct {
 	Errors map[string]string `json:"errors,omitempty"`
 	// Healthy is nil if the data plane does not report it. Envoy does not.
 	Healthy *bool `json:"healthy,omitempty"`
-	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME.
+	// Demand says whether each model that scales to zero is Active, Idle or Unknown, by KIND/NAMESPACE/NAME. A model with
+	// yieldSeconds has a second entry, with its demand.Use.
 	Demand map[string]string `json:"demand,omitempty"`
 	// Load has the requests for each model. A Lease has its fields beside those of the Report.
 	Load demand.Stored `json:"-"`

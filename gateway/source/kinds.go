@@ -20,6 +20,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
 // +kubebuilder:rbac:groups=gateway.networking.k8s.io,resources=gatewayclasses;gateways;listenersets;referencegrants;backendtlspolicies,verbs=list;watch
@@ -106,7 +107,7 @@ func specChanged[T client.Object](before, now T) bool {
 func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
 	return specChanged(before, now) || differs(reach.AnnotationOperatorPaths) || differs(reach.AnnotationTransferParams) || differs(reach.AnnotationAliases) ||
-		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences)
+		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.PhaseOf(before) != turn.PhaseOf(now)
 }
 
 func serviceChanged(before, now *corev1.Service) bool {

@@ -23,14 +23,17 @@ import (
 
 // addControllers adds one controller for each kind.
 func (w *Writer) addControllers(mgr ctrl.Manager) error {
-	newController := func(s scope.Scope, kind string, example client.Object) *ctrl.Builder {
+	withoutKind := func(s scope.Scope, kind string) *ctrl.Builder {
 		options := s.Options()
 		options.SkipNameValidation = &w.options.SkipNameValidation
-		return ctrl.NewControllerManagedBy(mgr).Named(strings.ToLower(kind) + "-status").WithOptions(options).
-			WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
+		return ctrl.NewControllerManagedBy(mgr).Named(strings.ToLower(kind) + "-status").WithOptions(options)
+	}
+	newController := func(s scope.Scope, kind string, example client.Object) *ctrl.Builder {
+		return withoutKind(s, kind).WatchesRawSource(served.Kind(mgr, example, &handler.EnqueueRequestForObject{}))
 	}
 	ofDataPlane := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(gatewayOf))
 	ofSleepers := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.routesOf))
+	ofTurns := scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.turnsOfPlane))
 	errs := []error{
 		newController(scope.GatewayStatus, "GatewayClass", &gatewayv1.GatewayClass{}).
 			WatchesRawSource(source.Kind(w.dataPlanes, &corev1.ConfigMap{}, handler.TypedEnqueueRequestsFromMapFunc(w.classesWith))).
@@ -46,6 +49,11 @@ func (w *Writer) addControllers(mgr ctrl.Manager) error {
 			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofSleepers)).
 			WatchesRawSource(source.Kind(w.dataPlanes, &coordinationv1.Lease{}, handler.TypedEnqueueRequestsFromMapFunc(w.routesOfLease))).
 			Complete(reconcile.Func(w.reconcileModel)),
+		withoutKind(scope.RouteStatus, "Turn").WatchesRawSource(&w.turns).
+			WatchesRawSource(served.Kind(mgr, &gatewayv1.HTTPRoute{}, scope.AtOnce(handler.EnqueueRequestsFromMapFunc(w.sleepers.turnsOfRoute)))).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &coordinationv1.Lease{}, ofTurns, beyondLoad)).
+			WatchesRawSource(source.Kind[client.Object](w.dataPlanes, &corev1.Pod{}, ofTurns)).
+			Complete(reconcile.Func(w.reconcileTurns)),
 	}
 	for _, kind := range w.shared {
 		s := scope.PolicyStatus

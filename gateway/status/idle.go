@@ -18,11 +18,15 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/fleet"
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
 // sleeper is a model that scales to zero.
 type sleeper struct {
 	idle time.Duration
+	// yield, hold and isUnschedulable are set only for a model with yieldSeconds.
+	yield, hold     time.Duration
+	isUnschedulable bool
 	// gateways route to it. They are sorted.
 	gateways []types.NamespacedName
 }
@@ -32,6 +36,8 @@ type sleepers struct {
 	trigger
 	planes  *fleet.Planes
 	byModel atomic.Pointer[map[string]sleeper]
+	// sharing has those with yieldSeconds.
+	sharing atomic.Pointer[map[string]sleeper]
 }
 
 // Start implements source.Source.
@@ -40,13 +46,19 @@ func (s *sleepers) Start(ctx context.Context, queue workqueue.TypedRateLimitingI
 	return s.trigger.Start(ctx, queue)
 }
 
-func (s *sleepers) publish(result *translate.Result) {
-	next := map[string]sleeper{}
+// publish reports whether a model with yieldSeconds has changed.
+func (s *sleepers) publish(result *translate.Result) (sharingChanged bool) {
+	next, sharing := map[string]sleeper{}, map[string]sleeper{}
 	for gateway, snapshot := range result.Snapshots {
 		for i := range snapshot.Backends {
 			if z := &snapshot.Backends[i].ScaleToZero; z.Model != "" && !slices.Contains(next[z.Model].gateways, gateway) {
-				next[z.Model] = sleeper{z.Idle, append(next[z.Model].gateways, gateway)}
-				slices.SortFunc(next[z.Model].gateways, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
+				m := sleeper{idle: z.Idle, gateways: append(next[z.Model].gateways, gateway)}
+				slices.SortFunc(m.gateways, func(a, b types.NamespacedName) int { return cmp.Compare(a.String(), b.String()) })
+				if z.Yield > 0 {
+					m.yield, m.hold, m.isUnschedulable = z.Yield, z.Hold, z.Unschedulable
+					sharing[z.Model] = m
+				}
+				next[z.Model] = m
 			}
 		}
 	}
@@ -58,13 +70,15 @@ func (s *sleepers) publish(result *translate.Result) {
 			}
 		}
 	}
+	lastSharing := ptr.Deref(s.sharing.Swap(&sharing), nil)
+	return len(sharing) > 0 && !reflect.DeepEqual(lastSharing, sharing)
 }
 
 // routesOf returns the HTTPRoutes that depend on the Pod or Lease of a data plane.
 func (s *sleepers) routesOf(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 	gateway := gatewayOf(ctx, o)[0].NamespacedName
 	for model, m := range ptr.Deref(s.byModel.Load(), nil) {
-		if slices.Contains(m.gateways, gateway) {
+		if m.yield == 0 && slices.Contains(m.gateways, gateway) {
 			requests = append(requests, reconcile.Request{NamespacedName: models.RouteOf(model)})
 		}
 	}
@@ -83,7 +97,8 @@ func (w *Writer) judge(ctx context.Context, model string, m sleeper, asleep bool
 func witnesses(planes []fleet.Plane, model string) []witness {
 	all := make([]witness, len(planes))
 	for i, p := range planes {
-		if all[i] = (witness{name: p.Name, state: p.Demand[model], configured: ptr.Deref(p.Healthy, false)}); !p.Doubted {
+		all[i] = witness{name: p.Name, state: p.Demand[model], use: p.Demand[demand.UseKey(model)], configured: ptr.Deref(p.Healthy, false)}
+		if !p.Doubted {
 			all[i].replica = p.Replica
 		}
 	}

@@ -23,6 +23,8 @@ type witness struct {
 	name string
 	// state is what it has last reported for the model, or empty.
 	state string
+	// use is its demand.Use with a time. It is empty without yieldSeconds.
+	use string
 	// replica is that of the control plane to which it is connected, or empty.
 	replica string
 	// configured says that it has reported with a complete configuration.

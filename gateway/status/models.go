@@ -27,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/nodes"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -74,15 +75,15 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if err := w.client.Get(ctx, request.NamespacedName, route); err != nil {
 		return result, client.IgnoreNotFound(err)
 	}
-	owner := metav1.GetControllerOfNoCopy(route)
-	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
-	if owner == nil || i < 0 {
+	model, entry, own := w.ownEntry(route)
+	if entry == nil {
 		return result, nil
 	}
-	model, entry := demand.Key(owner.Kind, route.Namespace, owner.Name), &route.Status.Parents[i]
-	own := types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
+	m := (*all)[model]
+	sleeps := slices.Contains(m.gateways, own)
+	takesTurns := sleeps && m.yield > 0 // Then reconcileTurns says whether it sleeps.
 	var idle, pods *metav1.Condition
-	if m := (*all)[model]; slices.Contains(m.gateways, own) {
+	if sleeps && !takesTurns {
 		c, err := w.judge(ctx, model, m, meta.IsStatusConditionTrue(entry.Conditions, names.ConditionIdle))
 		if idle = &c; err != nil {
 			return result, err
@@ -91,7 +92,7 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 			result.RequeueAfter = left
 		}
 	}
-	report, isWatched, err := w.loads.Servers(ctx, model, own, servers.Read(route, owner.UID))
+	report, isWatched, err := w.loads.Servers(ctx, model, own, servers.Read(route, metav1.GetControllerOfNoCopy(route).UID))
 	if err != nil {
 		return reconcile.Result{}, err
 	}
@@ -108,13 +109,36 @@ func (w *Writer) reconcileModel(ctx context.Context, request reconcile.Request) 
 	if isWatched {
 		result.RequeueAfter = demand.Interval
 	}
-	idleChanged := setCondition(entry, names.ConditionIdle, idle, route.Generation)
+	var idleChanged bool
+	if !takesTurns {
+		hadTurn := meta.RemoveStatusCondition(&entry.Conditions, turn.ConditionType)
+		idleChanged = setCondition(entry, names.ConditionIdle, idle, route.Generation) || hadTurn
+	}
 	if podsChanged := setCondition(entry, servers.ConditionType, pods, route.Generation); idleChanged || podsChanged {
 		if _, err := w.update(ctx, route); err != nil {
 			return reconcile.Result{}, err
 		}
 	}
 	return result, nil
+}
+
+// modelOf returns the demand.Key of the object that controls a route, or nothing.
+func modelOf(route client.Object) string {
+	if owner := metav1.GetControllerOfNoCopy(route); owner != nil {
+		return demand.Key(owner.Kind, route.GetNamespace(), owner.Name)
+	}
+	return ""
+}
+
+// ownEntry returns the model of a route, our entry in its status, and the Gateway of that entry. All are empty if one is missing.
+func (w *Writer) ownEntry(route *gatewayv1.HTTPRoute) (model string, entry *gatewayv1.RouteParentStatus, gateway types.NamespacedName) {
+	i := slices.IndexFunc(route.Status.Parents, func(p gatewayv1.RouteParentStatus) bool { return p.ControllerName == w.options.ControllerName })
+	if i < 0 || modelOf(route) == "" {
+		return "", nil, gateway
+	}
+	entry = &route.Status.Parents[i]
+	gateway = types.NamespacedName{Namespace: cmp.Or(string(ptr.Deref(entry.ParentRef.Namespace, "")), route.Namespace), Name: string(entry.ParentRef.Name)}
+	return modelOf(route), entry, gateway
 }
 
 // annotate stores a report in the annotation of a route, and updates the metadata of route from the result.

@@ -58,6 +58,7 @@ type Writer struct {
 	dataPlanes cache.Cache
 	gateways   trigger
 	sleepers   sleepers
+	turns      turns
 	shared     []*shared
 	// checked has the results of checkRemovedFields.
 	checked *lru.Cache
@@ -147,7 +148,9 @@ func (w *Writer) Publish(result *translate.Result, versions map[types.Namespaced
 	w.history.add(last, result, versions)
 	w.mu.Unlock()
 
-	w.sleepers.publish(result)
+	if sharingChanged := w.sleepers.publish(result); sharingChanged || w.turns.awaitsPods.Load() {
+		w.turns.add(allTurns)
+	}
 	w.triggerGateways(result)
 	if last != nil {
 		w.triggerShared(last, result)

@@ -48,6 +48,7 @@ func TestValues(t *testing.T) {
 		"gateway.enabled, default":         {object: "GatewayClass gangway", path: "spec"},
 		"gateway.metricsSecure":            {values: "gateway: {enabled: true, metricsSecure: true}", object: "Deployment gangway-gateway", path: container + "args.1", want: "--metrics-secure"},
 		"gateway.metricsSecure, monitor":   {values: "{monitoring: true, gateway: {enabled: true, metricsSecure: true}}", object: "ServiceMonitor gangway-gateway", path: "spec.endpoints.0.scheme", want: "https"},
+		"gateway.shareGPUs.namespaces":     {values: "gateway: {enabled: true, shareGPUs: {namespaces: [a, b]}}", object: "Deployment gangway-gateway", path: container + "args.1", want: "--share-gpus-namespaces=a,b"},
 		"gateway.parameters":               {values: "gateway: {enabled: true, parameters: {clusterRanges: 1.2.3.0/24}}", object: "ConfigMap gangway-gateway-parameters", path: "data.clusterRanges", want: "1.2.3.0/24"},
 		"gateway.parameters, class":        {values: "gateway: {enabled: true, parameters: {replicas: '3'}}", object: "GatewayClass gangway", path: "spec.parametersRef", want: "group: \"\"\nkind: ConfigMap\nname: gangway-gateway-parameters\nnamespace: gangway-system"},
 		"gateway.store.enabled":            {values: "gateway: {enabled: true, store: {enabled: true}, parameters: {replicas: 3}}", object: "ConfigMap gangway-gateway-parameters", path: "data", want: "rateLimitStore: " + storeURL + "\nreplicas: \"3\""},

@@ -5,6 +5,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -17,16 +18,22 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 		return nil
 	}
 	c := &metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionFalse, Reason: workloadv1alpha1.ReasonAwake}
+	wasAsleep := meta.IsStatusConditionTrue(observed, c.Type)
 	switch idle := reportedIdle(in); {
 	case idle == nil:
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
 		c.Message = "the model stays awake until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
+	case rollingOut && in.ScaleToZero.YieldSeconds > 0 && (idle.Status != metav1.ConditionTrue || !wasAsleep):
+		c.Reason, c.Message = turn.ReasonCannotGiveWay, "the model neither sleeps nor gives way until its rollout is complete"
 	case idle.Status != metav1.ConditionTrue:
 		c.Message = "the model is awake: " + idle.Message
-	case rollingOut && !meta.IsStatusConditionTrue(observed, c.Type):
+	case rollingOut && !wasAsleep:
 		c.Message = "the model is idle, and sleeps when its rollout is complete"
 	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionTrue, workloadv1alpha1.ReasonIdle, "the model sleeps: "+idle.Message
+		if idle.Reason == workloadv1alpha1.ReasonGaveWay || idle.Reason == workloadv1alpha1.ReasonWaitingForTurn {
+			c.Reason = idle.Reason
+		}
 	}
 	return c
 }

@@ -3,6 +3,7 @@ package status
 import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -23,10 +24,14 @@ func (r *report) setAsleep() {
 	}
 }
 
-// sleepEvents reports that the model falls asleep or wakes.
+// sleepEvents reports that the model falls asleep, wakes, or begins to wait for its turn.
 func sleepEvents(in *Input) []action.Event {
-	wasAsleep := meta.IsStatusConditionTrue(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionAsleep)
-	if in.Asleep == nil || wasAsleep == (in.Asleep.Status == metav1.ConditionTrue) {
+	if in.Asleep == nil {
+		return nil
+	}
+	before := ptr.Deref(meta.FindStatusCondition(in.ModelServing.Status.Conditions, workloadv1alpha1.ConditionAsleep), metav1.Condition{})
+	beginsToWait := in.Asleep.Reason == workloadv1alpha1.ReasonWaitingForTurn && before.Reason != in.Asleep.Reason
+	if !beginsToWait && (before.Status == metav1.ConditionTrue) == (in.Asleep.Status == metav1.ConditionTrue) {
 		return nil
 	}
 	return normalEvent(in.Asleep.Reason, in.Asleep.Message)

@@ -54,6 +54,8 @@ func modelMessages() []messageCase {
 	invalid.Spec.GatewayRef.AllowedNamespaces = &[]string{"*", "team", "team-*"}
 	sleepy := withTimeouts("0s", "")
 	sleepy.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{}
+	yieldsLate := withModels()
+	yieldsLate.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 901}
 	many := make([]string, 63)
 	for i := range many {
 		many[i] = fmt.Sprint("alias-", i)
@@ -76,6 +78,7 @@ func modelMessages() []messageCase {
 		createdIn("a model of another object", withModels("llama", "qwen"), besideQwen(DefaultNamespace)),
 		createdIn("a model on the host of another team", withModels("qwen"), besideQwen("other")),
 		createdIn("models without timeouts on Envoy Gateway", withModels("qwen"), controlledBy(envoyGateway)),
+		createdIn("giving way after the default of idleSeconds", yieldsLate, own),
 		createdIn("invalid timeouts", withTimeouts("600", "1.5h"), own),
 		createdIn("an attempt that is longer than its request", withTimeouts("1m", "61s"), own),
 		{"a VLLMService with a model that vLLM does not know, and an invalid timeout", func() (field.ErrorList, []validating.Warning) {

@@ -14,8 +14,11 @@
 {{- include "gangway.object" (list . $class) }}
 {{- $deployment := fromYaml (include "gangway.file" (list . "gateway/deployment.yaml")) }}
 {{- include "gangway.configurePods" (list . $deployment) }}
-{{- if .Values.gateway.metricsSecure }}
 {{- $container := index $deployment.spec.template.spec.containers 0 }}
+{{- with (.Values.gateway.shareGPUs | default dict).namespaces }}
+{{- $_ := set $container "args" (append $container.args (printf "--share-gpus-namespaces=%s" (join "," .))) }}
+{{- end }}
+{{- if .Values.gateway.metricsSecure }}
 {{- $_ := set $container "args" (append $container.args "--metrics-secure") }}
 {{- end }}
 {{- include "gangway.object" (list . $deployment) }}

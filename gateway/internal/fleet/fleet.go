@@ -27,6 +27,8 @@ type View struct {
 	index atomic.Pointer[index]
 	// changed is called with the models whose Gateways or drains have changed.
 	changed func(model string)
+	// sharing are the namespaces that share GPUs.
+	sharing []string
 }
 
 // New returns a View. The arguments are the fields of Planes, and what is called with the key of a model whose Servers may have

@@ -1,6 +1,8 @@
 package fleet
 
 import (
+	"slices"
+
 	"github.com/prometheus/client_golang/prometheus"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
@@ -17,6 +19,18 @@ type Loads interface {
 	Publish(*translate.Resources, *translate.Result)
 	Metrics(prometheus.Registerer) manager.RunnableFunc
 	WithAdvice(discovery.Observer) discovery.Observer
+	ShareGPUs(namespaces []string)
+}
+
+// ShareGPUs lets the models of some namespaces give way to each other. It must be called before the manager starts.
+func (v *View) ShareGPUs(namespaces []string) { v.sharing = namespaces }
+
+// PoolOf returns a name that is equal for the namespaces whose models give way to each other.
+func (v *View) PoolOf(namespace string) string {
+	if slices.Contains(v.sharing, namespace) {
+		return v.sharing[0]
+	}
+	return namespace
 }
 
 // WithAdvice returns an Observer that also answers the data planes' reports of load.

@@ -10,6 +10,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -27,6 +29,15 @@ func NameOf(key string) types.NamespacedName {
 	return types.NamespacedName{Namespace: parts[1], Name: parts[2]}
 }
 
+// OwnerOf returns the model of a demand.Key as the owner of its Pods.
+func OwnerOf(key string) capacity.Owner {
+	model, kind := NameOf(key), capacity.KindVLLMService
+	if strings.HasPrefix(key, workloadv1alpha1.ModelServingKind+"/") {
+		kind = capacity.KindModelServing
+	}
+	return capacity.Owner{Namespace: model.Namespace, Kind: kind, Name: model.Name}
+}
+
 // ScaleToZero returns the settings of a ModelServing or VLLMService with their defaults, or zero if it never sleeps.
 func ScaleToZero(object any) demand.Settings {
 	model, _ := route.For(object)
@@ -36,9 +47,10 @@ func ScaleToZero(object any) demand.Settings {
 	}
 	return demand.Settings{
 		Model:   demand.Key(o.Kind, o.Namespace, o.Name),
-		Idle:    time.Duration(cmp.Or(s.IdleSeconds, 900)) * time.Second,
+		Idle:    time.Duration(cmp.Or(s.IdleSeconds, demand.DefaultIdleSeconds)) * time.Second,
 		Hold:    time.Duration(cmp.Or(s.HoldSeconds, 300)) * time.Second,
 		MaxHeld: int(cmp.Or(s.MaxHeldRequests, 1000)),
+		Yield:   time.Duration(s.YieldSeconds) * time.Second,
 	}
 }
 

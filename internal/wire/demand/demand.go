@@ -11,6 +11,9 @@ import "time"
 // Key names a model in the reports of data planes.
 func Key(kind, namespace, name string) string { return kind + "/" + namespace + "/" + name }
 
+// DefaultIdleSeconds is the default of scaleToZero.idleSeconds.
+const DefaultIdleSeconds = 900
+
 // Settings are those of a backend. They are zero if its model never sleeps.
 type Settings struct {
 	// Model is KIND/NAMESPACE/NAME. It can have several backends.
@@ -20,6 +23,12 @@ type Settings struct {
 	MaxHeld int           `json:"maxHeld"`
 	// Unschedulable says that the model has no server, and that the scheduler has found no room for one.
 	Unschedulable bool `json:"unschedulable,omitzero"`
+	// Yield is zero unless the model takes turns on GPUs.
+	Yield time.Duration `json:"yield,omitzero"`
+	// HoldsRequests says that new requests wait as if the model had no server, because it gives way or is about to.
+	HoldsRequests bool `json:"holdsRequests,omitzero"`
+	// WaitsForTurn says that the model cannot wake, because others keep the GPUs.
+	WaitsForTurn bool `json:"waitsForTurn,omitzero"`
 }
 
 // The states that a data plane reports for a model. They are stored in Leases.

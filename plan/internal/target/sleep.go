@@ -7,6 +7,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -25,10 +26,16 @@ func sleepCondition(f *facts.Model, strategy Strategy, groups []*Group) *metav1.
 	// A download can fail for days. Meanwhile the model may sleep, because it wakes with the revision that it has.
 	c := route.Asleep(f.View.Route, observed, rollingOut && !f.AwaitsWeights())
 	fallsAsleep := isAsleep(c) && !meta.IsStatusConditionTrue(observed, workloadv1alpha1.ConditionAsleep)
-	if !fallsAsleep {
+	// The control plane must know beforehand, or other models would give way together with this one in vain.
+	mayBeAsked := c.Reason == workloadv1alpha1.ReasonAwake && f.View.Route.ScaleToZero.YieldSeconds > 0
+	if !fallsAsleep && !mayBeAsked {
 		return c
 	}
-	if why := wakeObstacle(f, strategy, groups); why != "" {
+	switch why := wakeObstacle(f, strategy, groups); {
+	case why == "":
+	case f.View.Route.ScaleToZero.YieldSeconds > 0:
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, turn.ReasonCannotGiveWay, "the model neither sleeps nor gives way, because it could not wake again: "+why
+	default:
 		c.Status, c.Reason, c.Message = metav1.ConditionFalse, workloadv1alpha1.ReasonAwake, "the model is idle, but could not wake again: "+why
 	}
 	return c

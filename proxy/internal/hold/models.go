@@ -38,6 +38,9 @@ type model struct {
 	timer     *time.Timer
 	// trusted is when its servers are known to stay.
 	trusted time.Time
+	// use is empty without yieldSeconds.
+	use      demand.Use
+	useSince time.Time
 }
 
 // New returns Models without backends.
@@ -53,6 +56,9 @@ func (all *Models) Demand() map[string]string {
 	states := make(map[string]string, len(all.models))
 	for name, m := range all.models {
 		states[name] = m.state
+		if m.use != "" {
+			states[demand.UseKey(name)] = m.use.Since(m.useSince)
+		}
 	}
 	return states
 }
@@ -82,24 +88,40 @@ func (all *Models) Configure(backends map[string]Backend) {
 		models[name] = m
 		if m.Backend != b {
 			m.Backend = b
-			m.timer.Reset(m.timeLeft())
+			all.reviewUse(m)
+			m.setTimer()
 		}
 	}
 	all.backends, all.models = backends, models
 }
 
-func (m *model) timeLeft() time.Duration {
+// timeLeft returns when the model will have been idle for some time.
+func (m *model) timeLeft(idle time.Duration) time.Duration {
 	if m.hasServed {
-		return m.Idle - time.Since(m.since)
+		return idle - time.Since(m.since)
 	}
-	return max(m.Idle, loadTime) - time.Since(m.since)
+	return max(idle, loadTime) - time.Since(m.since)
+}
+
+// setTimer waits for the end of yieldSeconds, and then for that of idleSeconds.
+func (m *model) setTimer() {
+	left := m.timeLeft(m.Idle)
+	if m.Yield > 0 && m.use != demand.Spare && m.use != demand.Released {
+		left = min(left, m.timeLeft(m.Yield))
+	}
+	m.timer.Reset(left)
 }
 
 func (all *Models) expire(m *model) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
-	if m.open == 0 && m.timeLeft() <= 0 {
+	all.reviewUse(m)
+	switch {
+	case m.open > 0:
+	case m.timeLeft(m.Idle) <= 0:
 		all.set(m, demand.Idle)
+	default:
+		m.setTimer()
 	}
 }
 
@@ -108,6 +130,10 @@ func (all *Models) set(m *model, state string) {
 		return
 	}
 	m.state = state
+	all.notify()
+}
+
+func (all *Models) notify() {
 	select {
 	case all.changed <- struct{}{}:
 	default:

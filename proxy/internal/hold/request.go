@@ -29,10 +29,12 @@ func (all *Models) Begin(cluster string) *Request {
 	}
 	m := all.models[b.Model]
 	m.open++
-	if m.state == demand.Idle {
+	// The queue learns a moment after this package that it has to hold the requests of a Released model.
+	if m.state == demand.Idle || m.use == demand.Released {
 		m.trusted = time.Now().Add(settleTime)
 	}
 	all.set(m, demand.Active)
+	all.reviewUse(m)
 	return &Request{m.trusted, all, m}
 }
 
@@ -47,6 +49,7 @@ func (r *Request) End() {
 	m.open--
 	if m.open == 0 {
 		m.since, m.hasServed = time.Now(), m.Ready
-		m.timer.Reset(m.timeLeft())
+		r.all.reviewUse(m)
+		m.setTimer()
 	}
 }

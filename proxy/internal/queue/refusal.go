@@ -21,6 +21,8 @@ type Refusal struct {
 	Reason Reason
 	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
 	Asleep, Unschedulable bool
+	// WaitsForTurn says that other models keep the GPUs that it needs.
+	WaitsForTurn bool
 	// SlotTime is how long requests have recently held a slot.
 	SlotTime time.Duration
 }
@@ -37,7 +39,9 @@ func (q *queue) refuse(t *Ticket, reason Reason) {
 			return
 		}
 	}
-	t.refusal = &Refusal{Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, SlotTime: q.Load.SlotTime()}
+	t.refusal = &Refusal{
+		Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, SlotTime: q.Load.SlotTime(),
+	}
 	q.drop(t)
 }
 

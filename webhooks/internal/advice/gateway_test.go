@@ -184,6 +184,10 @@ var gatewayEntries = []entry{
 		advice: ways{`use Gangway's own Gateway`: ownGateway, `remove scaleToZero`: `ref.scaleToZero: null`},
 	},
 	{
+		rule: "gateway-yield-order", given: given(modelServing, `ref.scaleToZero: {yieldSeconds: 3600}`), harm: sleepsBeforeItYields, because: "sleeps after",
+		advice: ways{`use at most 900`: `ref.scaleToZero.yieldSeconds: 900`, `raise idleSeconds`: `ref.scaleToZero.idleSeconds: 86400`},
+	},
+	{
 		rule: "gateway-transfer-params", given: given(modelServing, otherGateway, `ref.transferParams: Remove`), harm: transferParamsPass, because: "parameters",
 		advice: ways{`use Gangway's own Gateway`: ownGateway},
 	},
@@ -217,6 +221,13 @@ func routeHasNoTimeout(w *world) error {
 func nothingWakes(w *world) error {
 	if w.value("ref.scaleToZero") != nil && w.backend().ScaleToZero.Model == "" {
 		return errors.New("no data plane can wake the model")
+	}
+	return nil
+}
+
+func sleepsBeforeItYields(w *world) error {
+	if s := w.backend().ScaleToZero; s.Idle < s.Yield {
+		return fmt.Errorf("the model sleeps after %s, although nobody needs its GPUs", s.Idle)
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -75,10 +76,22 @@ func (b *Backends) modelPort(model cluster.Ref, id ID, isOfRoute bool) ModelPort
 func (b *Backends) scaleToZero(model cluster.Ref) demand.Settings {
 	if model.Kind == cluster.ModelServing {
 		if ms := b.cluster.ModelServings.Get(model.NamespacedName); ms != nil {
-			return models.ScaleToZero(ms)
+			return b.withTurn(models.ScaleToZero(ms))
 		}
 	} else if v := b.cluster.VLLMServices.Get(model.NamespacedName); v != nil {
-		return models.ScaleToZero(v)
+		return b.withTurn(models.ScaleToZero(v))
 	}
 	return demand.Settings{}
+}
+
+// withTurn adds what the leader has decided for a model with yieldSeconds.
+func (b *Backends) withTurn(s demand.Settings) demand.Settings {
+	if s.Yield == 0 {
+		return s
+	}
+	if own, exists := b.cluster.Routes.Get(cluster.Ref{Kind: cluster.HTTPRoute, NamespacedName: models.RouteOf(s.Model)}).(*gatewayv1.HTTPRoute); exists {
+		phase := turn.PhaseOf(own)
+		s.HoldsRequests, s.WaitsForTurn = phase.HoldsRequests(), phase == turn.Waiting
+	}
+	return s
 }

@@ -50,7 +50,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 			sleeping[name] = hold.Backend{Settings: cluster.ScaleToZero, Ready: ready}
 		}
 		queued[name] = queue.Backend{
-			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready,
+			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
 			Servers: c.Clusters[name].QueueServers(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
 		}
 	}

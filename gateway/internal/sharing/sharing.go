@@ -1,0 +1,193 @@
+// Package sharing decides the turns of models with yieldSeconds on GPUs: which of them sleep, wake, wait or give way.
+// Decide is a pure function of the stored turns, the reports of the data planes, and the nodes with their Pods.
+//
+// A model that gives way passes through Asked and GaveWay. While it is Asked, its data planes hold new requests, and confirm
+// that none is open. It sleeps only when all models that are needed have confirmed, so no request is cut, and no model
+// sleeps for a turn that does not come about.
+//
+// A model for which requests wait passes through Waiting, Next and Woken. It has no Pods before Woken, so it cannot take
+// GPUs that were freed for another model. Each pass walks the line from the longest wait to the shortest, and each model
+// that gets room claims it before the next one is looked at:
+//
+//  1. If one replica has room now, the model is Woken.
+//  2. If it has room once the Pods that are leaving have stopped, it is Next.
+//  3. If it had no room even without all the models that share with it, turns cannot help. It is Woken, so that the scheduler
+//     can say why, and a node autoscaler can add nodes.
+//  4. Otherwise it is Waiting. If idle models can make room, they are Asked.
+//
+// With two GPUs, on which a is busy and b is idle, requests come for c and then for d. b is Asked, confirms and sleeps, and c
+// is Next. A request for b arrives at once, and b waits behind d. c is Woken when the Pod of b has gone. d gets the GPU of a or
+// c, whichever is idle first.
+package sharing
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+const (
+	// managerTime is how long the manager has to put a model to sleep that gives way. Then its held requests go to its servers.
+	managerTime = 15 * time.Second
+	// schedulerTime is how long a Woken model claims its room, and stays awake without requests.
+	schedulerTime = 15 * time.Second
+	// helpTime is how long nobody else gives way for a model that has not got the GPUs that were freed for it.
+	helpTime = 10 * time.Minute
+	// reserveTime is how long an idle model is kept for a waiting model that also needs the GPUs of a busy one.
+	reserveTime = 20 * time.Second
+)
+
+// Model is a model with yieldSeconds.
+type Model struct {
+	capacity.Owner
+	// Pool is equal for the models that give way to each other.
+	Pool string
+	// Yield and Hold are its yieldSeconds and holdSeconds.
+	Yield, Hold time.Duration
+	// Turn and IsAsleep are stored in its route.
+	Turn     turn.Turn
+	IsAsleep bool
+	Reports
+	// IsUnschedulable says that the scheduler has refused all of its replicas.
+	IsUnschedulable bool
+	// Workload is only needed with a Cluster.
+	Workload
+}
+
+// Reports is the sum of what the data planes say of a model.
+type Reports struct {
+	// Use is Wanted or Busy if one data plane says so, and Spare or Released only if all do.
+	Use demand.Use
+	// Since is when requests began to wait, or when the last one ended.
+	Since time.Time
+	// AreMissing says that a data plane has not reported, or is too old to tell. Then the Use is neither Spare nor Released.
+	AreMissing bool
+	// IsIdle says that the model has had no request for idleSeconds.
+	IsIdle bool
+}
+
+// Decision is what to store for a model.
+type Decision struct {
+	Turn     turn.Turn
+	IsAsleep bool
+	// Why says what a model that is Waiting waits for. It names no model of another namespace.
+	Why string
+}
+
+func (m *Model) hasRequests() bool { return m.Use == demand.Wanted || m.Use == demand.Busy }
+
+// NeedsCluster reports whether the decision for a model depends on the nodes and their Pods.
+func (m *Model) NeedsCluster() bool {
+	switch m.Turn.Phase {
+	case turn.Asked, turn.Waiting, turn.Next, turn.Woken:
+		return true
+	default:
+		return m.IsAsleep && m.hasRequests() || !m.IsAsleep && m.IsUnschedulable
+	}
+}
+
+// Decide returns a Decision for each model. The cluster can be nil if no model NeedsCluster, or if the nodes cannot be read.
+// Then nobody gives way, and requests wake their models.
+func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
+	p := newPass(models, cluster, now)
+	for _, m := range p.members {
+		p.followManager(m)
+	}
+	var line []*member
+	for _, m := range p.members {
+		if p.needsRoom(m) {
+			p.join(m)
+			line = append(line, m)
+		} else {
+			p.rest(m)
+		}
+	}
+	// A model without requests has no place, and comes last.
+	place := func(m *member) time.Time { return cmp.Or(m.next.Turn.WaitsSince, now.Add(time.Hour)) }
+	slices.SortStableFunc(line, func(a, b *member) int { return place(a).Compare(place(b)) })
+	p.serve(line)
+
+	decisions := make([]Decision, len(models))
+	for i, m := range p.members {
+		decisions[i] = m.next
+	}
+	return decisions
+}
+
+// enter moves a model to a phase other than None. It keeps its place in the line.
+func (p *pass) enter(m *member, phase turn.Phase) {
+	m.next.Turn.Phase, m.next.Turn.Began = phase, p.now
+	if phase == m.Turn.Phase {
+		m.next.Turn.Began = m.Turn.Began
+	}
+	m.next.IsAsleep = phase != turn.Asked && phase != turn.Woken
+}
+
+// followManager wakes a model that gave way, but that the manager has not put to sleep. Nobody was helped by it.
+func (p *pass) followManager(m *member) {
+	if p.cluster == nil || m.Turn.Phase != turn.GaveWay || m.HasSlept {
+		return
+	}
+	if !m.CannotSleep && p.now.Sub(m.Turn.Began) < managerTime {
+		return
+	}
+	m.next = Decision{}
+	for _, other := range p.members {
+		if other.Turn.WaitsSince.Equal(m.Turn.For) {
+			other.next.Turn.Helped = time.Time{}
+		}
+	}
+}
+
+// needsRoom reports whether a model is in the line: it has no replica on the nodes, and wants one.
+func (p *pass) needsRoom(m *member) bool {
+	switch {
+	case p.cluster == nil, m.hasReplica():
+		return false
+	case m.next.Turn.Phase == turn.GaveWay && !m.HasSlept:
+		return false // Its requests are held until the manager has put it to sleep.
+	case m.next.Turn.Phase == turn.Waiting || m.next.Turn.Phase == turn.Next:
+		return m.hasRequests() || m.AreMissing
+	case m.next.IsAsleep:
+		return m.hasRequests()
+	default:
+		// A model that has no Pods for another reason, such as a download, has no use for GPUs yet.
+		return m.next.Turn.Phase == turn.Woken || len(m.pending()) > 0
+	}
+}
+
+// rest decides for a model that is not in the line. An Asked model is let go, unless the line asks it again.
+func (p *pass) rest(m *member) {
+	switch phase := m.next.Turn.Phase; {
+	case phase == turn.GaveWay && (p.cluster != nil || !m.hasRequests()):
+	case !m.next.IsAsleep:
+		m.next = Decision{IsAsleep: m.IsIdle}
+	case m.hasRequests():
+		m.next = Decision{}
+	case phase == turn.Waiting || phase == turn.Next:
+		m.next = Decision{}
+		p.enter(m, turn.Unneeded)
+	}
+}
+
+// join gives a model its place in the line, or keeps the one that it has.
+func (p *pass) join(m *member) {
+	t := &m.next.Turn
+	t.For = time.Time{}
+	switch {
+	case !m.hasRequests() && !m.AreMissing:
+		t.WaitsSince, t.Helped = time.Time{}, time.Time{}
+	case t.WaitsSince.IsZero() && m.hasRequests():
+		t.WaitsSince = cmp.Or(m.Since, p.now)
+	}
+	// The routes of the others are written first, and the leader may have changed before that of this model was.
+	for _, other := range p.members {
+		if gave := other.next.Turn; gave.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Helped) {
+			t.Helped = gave.Began
+		}
+	}
+}

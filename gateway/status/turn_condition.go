@@ -1,0 +1,76 @@
+package status
+
+import (
+	"cmp"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/internal/sharing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// sumOfUses returns what all data planes together say of a model with yieldSeconds.
+func sumOfUses(planes []witness, idle time.Duration) sharing.Reports {
+	sum := sharing.Reports{
+		Use: demand.Released, AreMissing: len(planes) == 0, IsIdle: idleCondition(planes, false, idle).Status == metav1.ConditionTrue,
+	}
+	// The Use with the highest rank stands for all data planes.
+	rank := map[demand.Use]int{demand.Released: 1, demand.Spare: 2, demand.Quiet: 3, demand.Busy: 4, demand.Wanted: 5}
+	var firstWanted, lastUsed time.Time
+	for _, p := range planes {
+		use, since := demand.ParseUse(p.use)
+		sum.AreMissing = sum.AreMissing || p.replica == "" || rank[use] == 0
+		// A data plane of an earlier release may be holding requests, or cannot even tell of them.
+		if use == "" && (p.state == demand.Active || p.state == "" && p.configured) {
+			use = demand.Wanted
+		}
+		if rank[use] > rank[sum.Use] {
+			sum.Use = use
+		}
+		switch {
+		case use != demand.Wanted && since.After(lastUsed):
+			lastUsed = since
+		case use == demand.Wanted && !since.IsZero() && !cmp.Or(firstWanted, since).Before(since):
+			firstWanted = since
+		}
+	}
+	switch {
+	case sum.Use == demand.Wanted:
+		sum.Since = firstWanted
+	case sum.Use == demand.Busy:
+	case sum.Use == demand.Quiet || sum.AreMissing:
+		sum.Use = demand.Quiet
+	default:
+		sum.Since = lastUsed
+	}
+	return sum
+}
+
+// turnCondition returns names.ConditionIdle for a model with yieldSeconds.
+func turnCondition(d sharing.Decision, planes []witness, idle time.Duration) metav1.Condition {
+	c := metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue}
+	switch d.Turn.Phase {
+	case turn.GaveWay:
+		c.Reason, c.Message = workloadv1alpha1.ReasonGaveWay, "it gave its GPUs to another model, and the next request wakes it"
+	case turn.Waiting:
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "requests wait for it, but "+d.Why
+	case turn.Next:
+		c.Reason, c.Message = workloadv1alpha1.ReasonWaitingForTurn, "its turn has come: it wakes when the Pods of other models have stopped"
+	case turn.Unneeded:
+		c.Reason, c.Message = reasonIdle, "it found no room, no request waits for it, and the next one wakes it"
+	case turn.Woken:
+		c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it waits for the scheduler"
+	default:
+		if d.IsAsleep {
+			return idleCondition(nil, true, idle)
+		}
+		if c = idleCondition(planes, false, idle); c.Status == metav1.ConditionTrue {
+			c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it has just woken"
+		}
+	}
+	return c
+}

@@ -1,0 +1,86 @@
+// Package turn stores where a model with yieldSeconds stands in the turns on GPUs. The leader of the control plane writes it
+// to a condition of the model's HTTPRoute. The next leader, the translator and the manager read it there.
+package turn
+
+import (
+	"encoding/json"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+)
+
+// ConditionType is that of the condition. Its reason is the Phase, and its message the rest of the Turn as JSON.
+const ConditionType = "gangway.dev/Turn"
+
+// ReasonCannotGiveWay is the reason of the condition Asleep of a model with yieldSeconds that the manager would not let
+// sleep now, as during a rollout.
+const ReasonCannotGiveWay = "CannotGiveWay"
+
+// Phase is a step in the turns.
+type Phase string
+
+// The phases.
+const (
+	// None: the model is awake, or sleeps after idleSeconds. It has no condition.
+	None Phase = ""
+	// Asked: the model is awake, and its data planes are asked to hold new requests so that it can give way.
+	Asked Phase = "Asked"
+	// GaveWay: the model sleeps, and has made room for another.
+	GaveWay Phase = "GaveWay"
+	// Waiting: the model sleeps although requests wait for it, because other models keep the GPUs.
+	Waiting Phase = "Waiting"
+	// Next: the model still sleeps, and has room as soon as the Pods of other models have stopped.
+	Next Phase = "Next"
+	// Woken: the model is awake, and none of its replicas is scheduled yet.
+	Woken Phase = "Woken"
+	// Unneeded: the model sleeps, because it was not scheduled and no request waited for it.
+	Unneeded Phase = "Unneeded"
+)
+
+// HoldsRequests reports whether data planes hold the new requests of the model, even if it still has servers.
+func (p Phase) HoldsRequests() bool { return p == Asked || p == GaveWay || p == Waiting || p == Next }
+
+// Turn is the stored state of a model.
+type Turn struct {
+	Phase Phase `json:"-"`
+	// Began is when the Phase began.
+	Began time.Time `json:"began"`
+	// WaitsSince is the model's place in the line. It is zero while no request waits.
+	WaitsSince time.Time `json:"waitsSince,omitzero"`
+	// Helped is when other models gave way for it during this wait.
+	Helped time.Time `json:"helped,omitzero"`
+	// For is the WaitsSince of the model for which it gave way. That model is not named, since it can be of another namespace.
+	For time.Time `json:"for,omitzero"`
+}
+
+// Condition returns nil in the phase None.
+func (t Turn) Condition() *metav1.Condition {
+	if t.Phase == None {
+		return nil
+	}
+	message, _ := json.Marshal(t) // It has only times that were read from a clock or from the same format.
+	return &metav1.Condition{Type: ConditionType, Status: metav1.ConditionTrue, Reason: string(t.Phase), Message: string(message)}
+}
+
+// Read returns the Turn in the conditions of a route's parent.
+func Read(conditions []metav1.Condition) Turn {
+	var t Turn
+	c := meta.FindStatusCondition(conditions, ConditionType)
+	if c == nil || json.Unmarshal([]byte(c.Message), &t) != nil {
+		return Turn{}
+	}
+	t.Phase = Phase(c.Reason)
+	return t
+}
+
+// PhaseOf returns the phase of the model whose own route this is. Such a route has one parent.
+func PhaseOf(route *gatewayv1.HTTPRoute) Phase {
+	for _, parent := range route.Status.Parents {
+		if c := meta.FindStatusCondition(parent.Conditions, ConditionType); c != nil {
+			return Phase(c.Reason)
+		}
+	}
+	return None
+}
