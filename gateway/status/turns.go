@@ -43,7 +43,7 @@ const turnInterval = 2 * time.Second
 // turns is the state of the one worker that makes these passes.
 type turns struct {
 	trigger
-	// awaitsPods says that a model is Next, so that each translation can have the end of the Pod that it waits for.
+	// awaitsPods says that a turn is under way, so that each translation can have the change of a Pod that it waits for.
 	awaitsPods atomic.Bool
 	// replaced has the resourceVersion that each route had before the last pass wrote it.
 	replaced map[types.UID]string
@@ -93,7 +93,9 @@ func (w *Writer) reconcileTurns(ctx context.Context, _ reconcile.Request) (resul
 		w.turns.restsUntil, result.RequeueAfter = time.Now().Add(took), turnInterval+4*took
 	}
 	decisions := sharing.Decide(all, cluster, time.Now())
-	w.turns.awaitsPods.Store(slices.ContainsFunc(decisions, func(d sharing.Decision) bool { return d.Turn.Phase == turn.Next }))
+	w.turns.awaitsPods.Store(slices.ContainsFunc(decisions, func(d sharing.Decision) bool {
+		return d.Turn.Phase == turn.Next || d.Turn.Phase == turn.Asked
+	}))
 	if err := w.storeTurns(ctx, sharers, decisions); err != nil {
 		return reconcile.Result{}, err
 	}

@@ -32,6 +32,7 @@ func (p *pass) serve(line []*member) {
 			p.findRoom(m, present)
 		}
 	}
+	p.wake(present)
 }
 
 // giveRoom decides for a model if nobody has to give way for it.
@@ -50,24 +51,11 @@ func (p *pass) giveRoom(m *member, present *capacity.Cluster) (isDecided bool) {
 		p.claim(m)
 	case !p.hasRoomSoon(m, rivals, nil):
 		return false
-	case p.mayWake(m, present):
-		p.enter(m, turn.Woken)
-		p.claim(m)
 	default:
 		p.enter(m, turn.Next)
 		p.claim(m)
 	}
 	return true
-}
-
-// mayWake reports whether a model has room now, and takes none that is claimed. It wakes with all of its replicas.
-func (p *pass) mayWake(m *member, present *capacity.Cluster) bool {
-	if len(p.claims) == 0 {
-		return present.HasRoom(m.Replica)
-	}
-	all := slices.Concat(p.claims, slices.Repeat(m.Replica, max(1, m.Replicas)))
-	// A claim that is being freed in parts must not lose those that are free already.
-	return present.HasRoom(m.Replica) && p.soon(nil).HasRoom(all)
 }
 
 // findRoom decides for a model that has no room unless others give way.
@@ -115,7 +103,10 @@ func (m *member) canGiveWay() bool {
 // ask lets some models give way for a model, in two steps.
 func (p *pass) ask(m *member, chosen []*member) {
 	phase := turn.GaveWay
-	if slices.ContainsFunc(chosen, func(other *member) bool { return other.Turn.Phase != turn.Asked || other.Use != demand.Released }) {
+	hasNotConfirmed := func(other *member) bool { return other.Turn.Phase != turn.Asked || other.Use != demand.Released }
+	// Where the scheduler puts a model that has just woken decides who is needed.
+	isBeingPlaced := func(other *member) bool { return other.next.Turn.Phase == turn.Woken && !areAlike(other, m) }
+	if slices.ContainsFunc(chosen, hasNotConfirmed) || slices.ContainsFunc(p.claimants, isBeingPlaced) {
 		phase = turn.Asked
 	}
 	for _, other := range chosen {

@@ -31,7 +31,8 @@ type pass struct {
 	// owners has the member of each of their Pods.
 	owners map[*corev1.Pod]*member
 	// claims are the Pods of the models in the line that have got room so far.
-	claims []*corev1.Pod
+	claims    []*corev1.Pod
+	claimants []*member
 }
 
 // member is a Model with what the pass finds out about it.
@@ -46,6 +47,8 @@ type member struct {
 	isInLine bool
 	// further are the replicas that a model in the line will create beside the one that it has claimed.
 	further [][]*corev1.Pod
+	// crowdsOut says that these would take room that was claimed before.
+	crowdsOut bool
 	// isReserved says that a model earlier in the line counts on its GPUs.
 	isReserved bool
 }
@@ -168,6 +171,9 @@ func (p *pass) hasRoomSoon(m *member, rivals []rival, gone []*member) bool {
 
 // claim keeps the room for a replica of a model from those behind it in the line.
 func (p *pass) claim(m *member) {
-	p.claims = slices.Concat(p.claims, m.Replica)
+	if m.Replicas > 1 && len(p.claims) > 0 {
+		m.crowdsOut = !p.soon(nil).HasRoom(slices.Concat(p.claims, slices.Repeat(m.Replica, m.Replicas)))
+	}
+	p.claims, p.claimants = slices.Concat(p.claims, m.Replica), append(p.claimants, m)
 	m.further = slices.Repeat([][]*corev1.Pod{m.Replica}, max(0, m.Replicas-1))
 }

@@ -9,11 +9,11 @@
 // GPUs that were freed for another model. Each pass walks the line from the longest wait to the shortest, and each model
 // that gets room claims it before the next one is looked at:
 //
-//  1. If one replica has room now, the model is Woken.
-//  2. If it has room once the Pods that are leaving have stopped, it is Next.
-//  3. If it had no room even without all the models that share with it, turns cannot help. It is Woken, so that the scheduler
+//  1. If one replica has room once the Pods that are leaving have stopped, the model is Next. It is Woken as soon as that room
+//     is free, which can be in the same pass.
+//  2. If it had no room even without all the models that share with it, turns cannot help. It is Woken, so that the scheduler
 //     can say why, and a node autoscaler can add nodes.
-//  4. Otherwise it is Waiting. If idle models can make room, they are Asked.
+//  3. Otherwise it is Waiting. If idle models can make room, they are Asked.
 //
 // With two GPUs, on which a is busy and b is idle, requests come for c and then for d. b is Asked, confirms and sleeps, and c
 // is Next. A request for b arrives at once, and b waits behind d. c is Woken when the Pod of b has gone. d gets the GPU of a or

@@ -1,0 +1,199 @@
+package sharing
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+	schedulingv1 "k8s.io/api/scheduling/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// start wakes some models, one after the other, and lets them become idle.
+func (j *judged) start(models ...*simulated) {
+	for _, m := range models {
+		j.request(m)
+		j.run(20)
+	}
+	j.expect(models...)
+}
+
+// expect checks that just these models have a replica on the nodes.
+func (j *judged) expect(scheduled ...*simulated) {
+	j.t.Helper()
+	for _, m := range j.models {
+		if want := slices.Contains(scheduled, m); j.isScheduled(m) != want {
+			j.fail("%s is scheduled: %t, want %t", m.Name, !want, want)
+		}
+	}
+}
+
+func (j *judged) expectWhy(m *simulated, want string) {
+	j.t.Helper()
+	if m.Turn.Phase != turn.Waiting || !strings.HasSuffix(m.why, want) {
+		j.fail("%s is %q because %q, want it to wait because %q", m.Name, m.Turn.Phase, m.why, want)
+	}
+}
+
+func TestTurnsGoInTheOrderOfWaiting(t *testing.T) {
+	for seed := range uint64(20) {
+		j := judge(t, newWorld(seed, 1))
+		for i := range 4 {
+			j.add(fmt.Sprint("model", i), 1, 1)
+		}
+		first := j.models[0]
+		j.start(first)
+		var want, got []string
+		for _, i := range j.random.Perm(3) {
+			j.request(j.models[1+i])
+			j.run(1)
+			want = append(want, j.models[1+i].Name)
+		}
+		// The model that has just given way is asked again at once.
+		j.request(first)
+		want = append(want, first.Name)
+		for range 120 {
+			j.run(1)
+			for _, m := range j.models {
+				if j.isScheduled(m) && !slices.Contains(got, m.Name) {
+					got = append(got, m.Name)
+				}
+			}
+		}
+		if !slices.Equal(got, want) {
+			j.fail("the turns were %v, want %v", got, want)
+		}
+	}
+}
+
+func TestWhoKeepsItsGPUs(t *testing.T) {
+	for why, keep := range map[string]func(holder, waiter *simulated){
+		"a busy model: ms/holder":        func(holder, _ *simulated) { holder.isAlwaysBusy = true },
+		"kept by a busy model":           func(holder, _ *simulated) { holder.isAlwaysBusy, holder.Namespace = true, "b" },
+		"a model of a higher priority":   func(holder, _ *simulated) { holder.Priority = 1 },
+		"as during a rollout: ms/holder": func(holder, _ *simulated) { holder.CannotSleep = true },
+		whyMissing:                       func(holder, _ *simulated) { holder.AreMissing = true },
+		"an earlier release":             func(_, waiter *simulated) { waiter.AreMissing = true },
+	} {
+		t.Run(why, func(t *testing.T) {
+			j := judge(t, newWorld(1, 1))
+			holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
+			j.start(holder)
+			keep(holder, waiter)
+			j.request(waiter)
+			j.run(400)
+			j.expect(holder)
+			j.expectWhy(waiter, why)
+		})
+	}
+}
+
+func TestModelThatTurnsCannotHelpIsLeftToTheScheduler(t *testing.T) {
+	j := judge(t, newWorld(1, 2))
+	holder, large := j.add("holder", 1, 1), j.add("large", 1, 4)
+	j.start(holder)
+	j.request(large)
+	j.run(60)
+	if j.expect(holder); len(j.staying(large)) != 1 {
+		j.fail("the large model has no Pods for which nodes could be added")
+	}
+	large.held = nil
+	j.checkRest()
+}
+
+func TestNobodyElseGivesWayForAModelThatIsNotScheduled(t *testing.T) {
+	j := judge(t, newWorld(1, 1, 1, 1))
+	a, b, c, refused, other := j.add("a", 1, 1), j.add("b", 1, 1), j.add("c", 1, 1), j.add("refused", 1, 1), j.add("other", 1, 1)
+	j.start(a, b, c)
+	j.refuses = refused
+	j.request(refused)
+	j.run(60)
+	j.expect(b, c)
+	// Its turn has expired, so the next model gets the GPU that is free.
+	j.request(other)
+	j.run(200)
+	j.expect(b, c, other)
+	j.expectWhy(refused, "no further model gives way")
+}
+
+func TestLargeModelBesideSmallOnes(t *testing.T) {
+	for _, staysBusy := range []bool{false, true} {
+		j := judge(t, newWorld(1, 1, 1))
+		idle, busy, large, small := j.add("idle", 1, 1), j.add("busy", 1, 1), j.add("large", 2, 1), j.add("small", 1, 1)
+		j.start(idle, busy)
+		busy.isAlwaysBusy = true
+		j.request(large)
+		j.run(2)
+		j.request(small)
+		j.run(5)
+		j.expect(idle, busy)
+		j.expectWhy(small, "come first")
+		busy.isAlwaysBusy = staysBusy
+		for len(large.held) > 0 && len(small.held) > 0 && j.now.Sub(large.held[0]) < time.Minute {
+			j.run(1)
+		}
+		if staysBusy {
+			j.expect(busy, small)
+		} else {
+			j.expect(large)
+		}
+	}
+}
+
+func TestPendingReplicaDoesNotTakeTheTurn(t *testing.T) {
+	j := judge(t, newWorld(1, 1, 1, 1, 1))
+	a, b, c, d, twice, last := j.add("a", 1, 1), j.add("b", 1, 1), j.add("c", 1, 1), j.add("d", 1, 1), j.add("twice", 1, 1), j.add("last", 1, 1)
+	j.start(a, b, c, d)
+	twice.Replicas, twice.isAlwaysBusy = 2, true
+	j.run(60)
+	j.expect(b, c, d, twice)
+	j.request(last)
+	j.run(60)
+	j.expect(d, twice, last)
+}
+
+func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
+	j := judge(t, newWorld(1, 1, 1))
+	a, b, waiter := j.add("a", 1, 1), j.add("b", 1, 1), j.add("waiter", 1, 1)
+	j.start(a, b)
+	j.request(waiter)
+	// A rollout begins in the moment in which it gives way.
+	j.world.judge = func(decisions []Decision) { a.CannotSleep = a.CannotSleep || decisions[0].Turn.Phase == turn.GaveWay }
+	j.run(30)
+	if j.expect(a, waiter); !j.serves(a) {
+		j.fail("the requests of a are still held")
+	}
+}
+
+func TestWorkloadHasTheRequiredPodsOfOneReplica(t *testing.T) {
+	ms := &workloadv1alpha1.ModelServing{}
+	if err := yaml.UnmarshalStrict([]byte(`
+spec:
+  replicas: 3
+  plugins: [{name: vllm}]
+  template:
+    gangPolicy: {minRoleReplicas: {server: 2}}
+    roles:
+    - name: server
+      replicas: 5
+      workerReplicas: 1
+      entryTemplate: {spec: {containers: [{name: vllm, image: vllm/vllm-openai, args: [Org/a], resources: {limits: {nvidia.com/gpu: 4}}}]}}`), ms); err != nil {
+		t.Fatal(err)
+	}
+	classes := []schedulingv1.PriorityClass{{ObjectMeta: metav1.ObjectMeta{Name: "high"}, Value: 9}, {Value: 5, GlobalDefault: true}}
+	w := OfModelServing(ms, classes)
+	if got, want := capacity.Need(w.Replica), "4 Pods with 4 nvidia.com/gpu each"; got != want || w.Priority != 5 || w.Replicas != 3 {
+		t.Errorf("got %d times %s with priority %d, want 3 times %s with 5", w.Replicas, got, w.Priority, want)
+	}
+	if got := priorityOf(&corev1.Pod{Spec: corev1.PodSpec{PriorityClassName: "high"}}, classes); got != 9 {
+		t.Errorf("the class high has priority %d", got)
+	}
+}

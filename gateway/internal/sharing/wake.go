@@ -1,0 +1,66 @@
+package sharing
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+// wake wakes the models that are Next and have room now. The claims fit together, but the scheduler knows nothing of them: it
+// could put a Pod with one GPU on the node that is being emptied for a Pod with eight. So the largest Pods are placed first.
+func (p *pass) wake(present *capacity.Cluster) {
+	largestFirst := slices.DeleteFunc(slices.Clone(p.claimants), func(m *member) bool { return m.crowdsOut && m.next.Turn.Phase == turn.Next })
+	slices.SortStableFunc(largestFirst, func(a, b *member) int { return cmp.Compare(b.largestPod(), a.largestPod()) })
+	var starting []*corev1.Pod
+	for i, m := range largestFirst {
+		with := slices.Concat(starting, m.Replica)
+		if m.next.Turn.Phase == turn.Next && present.HasRoom(with) && !p.couldDisplace(m, largestFirst[:i], present) {
+			p.enter(m, turn.Woken)
+		}
+		if m.next.Turn.Phase == turn.Woken {
+			starting = with
+		}
+	}
+}
+
+// couldDisplace reports whether some other models need a node on which the scheduler could put a Pod of a model now.
+func (p *pass) couldDisplace(m *member, others []*member, present *capacity.Cluster) bool {
+	var claims []*corev1.Pod
+	for _, other := range others {
+		if !areAlike(m, other) {
+			claims = append(claims, other.Replica...)
+		}
+	}
+	if len(claims) == 0 {
+		return false
+	}
+	outOfReach := &capacity.Cluster{}
+	for i, node := range p.soon(nil).Nodes {
+		alone := capacity.Cluster{Nodes: present.Nodes[i : i+1]}
+		if !slices.ContainsFunc(m.Replica, func(pod *corev1.Pod) bool { return alone.HasRoom([]*corev1.Pod{pod}) }) {
+			outOfReach.Nodes = append(outOfReach.Nodes, node)
+		}
+	}
+	return !outOfReach.HasRoom(claims)
+}
+
+// largestPod returns its GPUs.
+func (m *member) largestPod() (gpus int64) {
+	for _, pod := range m.Replica {
+		gpus = max(gpus, capacity.Requests(pod).GPUs())
+	}
+	return gpus
+}
+
+// areAlike reports whether the Pods of two models can take each other's places.
+func areAlike(a, b *member) bool {
+	pods := slices.Concat(a.Replica, b.Replica)
+	return !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool {
+		return capacity.Requests(pod).GPUs() != capacity.Requests(pods[0]).GPUs() || !maps.Equal(pod.Spec.NodeSelector, pods[0].Spec.NodeSelector)
+	})
+}
