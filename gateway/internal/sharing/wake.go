@@ -19,7 +19,7 @@ func (p *pass) wake(present *capacity.Cluster) {
 	var starting []*corev1.Pod
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.Replica)
-		if m.next.Turn.Phase == turn.Next && present.HasRoom(with) && !p.couldDisplace(m, largestFirst[:i], present) {
+		if m.next.Turn.Phase == turn.Next && present.HasRoom(with) && !p.couldDisplace(m, largestFirst[:i]) {
 			p.enter(m, turn.Woken)
 		}
 		if m.next.Turn.Phase == turn.Woken {
@@ -28,8 +28,9 @@ func (p *pass) wake(present *capacity.Cluster) {
 	}
 }
 
-// couldDisplace reports whether some other models need a node on which the scheduler could put a Pod of a model now.
-func (p *pass) couldDisplace(m *member, others []*member, present *capacity.Cluster) bool {
+// couldDisplace reports whether some other models need a node on which the scheduler could put a Pod of a model. That
+// includes the nodes that are being emptied, because they can be free by the time that the Pod is created.
+func (p *pass) couldDisplace(m *member, others []*member) bool {
 	var claims []*corev1.Pod
 	for _, other := range others {
 		if !areAlike(m, other) {
@@ -40,8 +41,8 @@ func (p *pass) couldDisplace(m *member, others []*member, present *capacity.Clus
 		return false
 	}
 	outOfReach := &capacity.Cluster{}
-	for i, node := range p.soon(nil).Nodes {
-		alone := capacity.Cluster{Nodes: present.Nodes[i : i+1]}
+	for _, node := range p.soon(nil).Nodes {
+		alone := capacity.Cluster{Nodes: []capacity.Node{node}}
 		if !slices.ContainsFunc(m.Replica, func(pod *corev1.Pod) bool { return alone.HasRoom([]*corev1.Pod{pod}) }) {
 			outOfReach.Nodes = append(outOfReach.Nodes, node)
 		}

@@ -1,0 +1,58 @@
+package hold
+
+import (
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+func TestUse(t *testing.T) {
+	const yield = 10 * time.Second
+	synctest.Test(t, func(t *testing.T) {
+		all := New()
+		configure := func(ready, holds bool) {
+			all.Configure(map[string]Backend{"cluster": {demand.Settings{Model: "llm", Idle: idle, Yield: yield, HoldsRequests: holds}, ready}})
+		}
+		expect := func(after time.Duration, want demand.Use, since time.Time) {
+			t.Helper()
+			time.Sleep(after)
+			synctest.Wait()
+			if got := all.Demand()[demand.UseKey("llm")]; got != want.Since(since) {
+				t.Fatalf("got %q, want %q", got, want.Since(since))
+			}
+		}
+		var never time.Time
+		configure(false, false)
+		expect(idle, demand.Quiet, never)
+
+		first, asked := all.Begin("cluster"), time.Now()
+		time.Sleep(time.Second)
+		all.Begin("cluster").End()
+		expect(time.Hour, demand.Wanted, asked)
+		configure(true, false)
+		expect(time.Hour, demand.Busy, never)
+		first.End()
+		ended := time.Now()
+		expect(yield-time.Millisecond, demand.Busy, never)
+		expect(time.Millisecond, demand.Spare, ended)
+
+		if wait := all.request(0); wait != 0 {
+			t.Errorf("a request waits for %s, although nobody has asked the model to give way", wait)
+		}
+		ended = time.Now()
+		expect(yield, demand.Spare, ended)
+		configure(true, true)
+		expect(0, demand.Released, ended)
+		all.staysFor(t, demand.Active, idle-yield)
+
+		// A stream that has begun just before the question is never taken for released.
+		configure(true, false)
+		stream := all.Begin("cluster")
+		configure(true, true)
+		expect(time.Hour, demand.Wanted, time.Now())
+		stream.End()
+		expect(0, demand.Quiet, never)
+	})
+}
