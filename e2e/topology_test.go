@@ -115,7 +115,7 @@ func TestGroupThatFitsInNoHyperNodeStaysPending(t *testing.T) {
 			waitCondition(t, ms, workloadv1alpha1.ConditionGangSchedulingReady, metav1.ConditionFalse, workloadv1alpha1.ReasonGangPending)
 			checkUnscheduled(t, ms)
 			message := meta.FindStatusCondition(ms.Status.Conditions, workloadv1alpha1.ConditionGangSchedulingReady).Message
-			for _, want := range []string{"6/6 tasks in gang unschedulable", "groupPolicy requires one HyperNode"} {
+			for _, want := range []string{"0 of the 6 Pods that its gang requires", "groupPolicy requires one HyperNode"} {
 				if !strings.Contains(message, want) {
 					t.Errorf("message %q does not contain %q", message, want)
 				}

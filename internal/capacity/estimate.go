@@ -65,6 +65,11 @@ func (c *Cluster) Estimate(pods []*corev1.Pod) Estimate {
 // HasRoom reports whether the verdict is Fits. It costs less than Estimate, because it explains nothing.
 func (c *Cluster) HasRoom(pods []*corev1.Pod) bool { return c.verdict(c.question(pods)) == Fits }
 
+// MayHaveRoom is HasRoom, but also true if the estimate cannot tell.
+func (c *Cluster) MayHaveRoom(pods []*corev1.Pod) bool {
+	return c.verdict(c.question(pods)) != DoesNotFit
+}
+
 func (c *Cluster) verdict(q question) Verdict {
 	if len(q.shapes) == 0 {
 		return Fits

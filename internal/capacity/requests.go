@@ -15,6 +15,17 @@ func Requests(pod *corev1.Pod) Amounts {
 	return requests
 }
 
+func sumOfRequests(pods []*corev1.Pod) Amounts {
+	sum := Amounts{}
+	for _, pod := range pods {
+		sum.add(Requests(pod), 1)
+	}
+	return sum
+}
+
+// HasRequests reports whether a Pod asks for more than a place on a node.
+func HasRequests(pod *corev1.Pod) bool { return len(Requests(pod)) > 1 }
+
 // RequestList returns the requests of a Pod as the scheduler adds them up. For a Pod that is not created yet, it applies
 // the defaults of the API server: a limit without a request is also the request.
 func RequestList(pod *corev1.Pod) corev1.ResourceList {

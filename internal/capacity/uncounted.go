@@ -42,11 +42,7 @@ func (c *Cluster) notCounted(pods []*corev1.Pod) []string {
 			names = append(names, u.name)
 		}
 	}
-	requested := Amounts{}
-	for _, pod := range pods {
-		requested.add(Requests(pod), 1)
-	}
-	for _, name := range requested.names() {
+	for _, name := range sumOfRequests(pods).names() {
 		if c.isLeftToScheduler(name) {
 			names = append(names, string(name))
 		}

@@ -41,13 +41,13 @@ func (sh shape) need() string {
 	case len(sh.requests) == 0:
 		return count(sh.count, "Pod") + " without requests"
 	case sh.count == 1:
-		return "1 Pod with " + sh.requests.describe()
+		return "1 Pod with " + sh.requests.String()
 	}
-	return count(sh.count, "Pod") + " with " + sh.requests.describe() + " each"
+	return count(sh.count, "Pod") + " with " + sh.requests.String() + " each"
 }
 
-// describe returns such as "8 nvidia.com/gpu and 16 cpu". Every Pod takes a place for a Pod, so that goes without saying.
-func (a Amounts) describe() string {
+// String returns such as "8 nvidia.com/gpu and 16 cpu". Every Pod takes a place for a Pod, so that goes without saying.
+func (a Amounts) String() string {
 	var parts []string
 	for _, name := range a.names() {
 		if name != corev1.ResourcePods {
@@ -158,7 +158,7 @@ func (s Shortage) Ways(namespace string) []string {
 			Tainted:    "add a toleration for " + b.Taint,
 		}[b.Kind])
 	}
-	one := s.largestPod.describe()
+	one := s.largestPod.String()
 	switch {
 	case s.Cause == Releasing:
 	case s.AddNodes > 0:

@@ -11,6 +11,8 @@ import (
 	coordinationv1 "k8s.io/api/coordination/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
 )
 
 // Observed is what the answers use in addition to the input of the planner.
@@ -20,6 +22,9 @@ type Observed struct {
 	Events []corev1.Event
 	// Leader is the Lease of Gangway's leader; nil for unknown. It is empty if no replica has ever been the leader.
 	Leader *coordinationv1.Lease
+	// Capacity is what the user may read of the nodes and their Pods; nil if that was not read. With it, an answer says what
+	// Pods without a node lack, and who holds it.
+	Capacity *capacity.View
 }
 
 // Answer says why an object is as it is, and what happens next.

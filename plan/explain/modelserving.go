@@ -64,19 +64,30 @@ func ModelServing(s state.Snapshot, o Observed) Answer {
 	a.Findings = append(operator(o, x.ms, x.ms.Status.ObservedGeneration), x.failedWrites()...)
 	a.Findings = append(a.Findings, missingWeights("ModelServing", x.ms.Name, x.plan.Status.Conditions, s.Weights)...)
 	a.Findings = slices.Concat(a.Findings, overwritten("ModelServing", x.ms.Name, x.ms.Status.Conditions), x.conditions())
-	var others []Finding
+	a.Findings = merge(append(a.Findings, x.groups()...))
+	return a
+}
+
+// groups explains the ServingGroups. Those without a problem come last, because they may wait for the others.
+func (x *explanation) groups() []Finding {
+	var waiters []waiter
+	var troubled, others []Finding
 	for i := range x.plan.Groups {
 		g := &x.plan.Groups[i]
-		switch f := x.group(g); {
-		case f == nil:
+		f := x.group(g)
+		if f == nil {
+			continue
+		}
+		switch w, waits := x.groupWaiter(g, *f); {
+		case waits:
+			waiters = append(waiters, w)
 		case g.Problem != nil:
-			a.Findings = append(a.Findings, *f)
+			troubled = append(troubled, *f)
 		default:
-			others = append(others, *f) // They may wait for those above.
+			others = append(others, *f)
 		}
 	}
-	a.Findings = merge(append(a.Findings, others...))
-	return a
+	return slices.Concat(x.explainWaiters(waiters, int(x.plan.Status.AvailableReplicas)), troubled, others)
 }
 
 // deleting explains an object that is being deleted: the garbage collector deletes its objects.

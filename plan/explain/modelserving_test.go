@@ -247,11 +247,11 @@ func TestModelServing(t *testing.T) {
 				}}
 			},
 			want: `
-				ModelServing "ms" is not Ready: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: 2/2 tasks in gang unschedulable
+				ModelServing "ms" is not Ready: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue
 				ServingGroup ms-0: not available
-				  why: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: 2/2 tasks in gang unschedulable
+				  why: ServingGroup "ms-0": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue
 				  next: waits for the scheduler to place all required Pods of the gang
-				  advice: add nodes or free resources, or lower the requests or gangPolicy.minRoleReplicas
+				  advice: add nodes or free resources, or lower the requests
 			`,
 		},
 		"a paused rollout": {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -65,21 +66,43 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		seen[c.Message] = true
 		a.Findings = append(a.Findings, Finding{
 			Subject: "VLLMService", Names: []string{v.Name}, State: c.Type + " is False", Why: []string{c.Message},
-			Next: describeSequence(p.Sequences, sequenceOf[c.Type]),
+			Next: describeSequence(p.Sequences, sequenceOf[c.Type]), Advice: quotaAdvice(c.Message),
 		})
 	}
+	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
+	return a
+}
+
+// quotaAdvice is for a Deployment, whose condition has the same reason for any Pod that the API server refuses.
+func quotaAdvice(message string) string {
+	if !strings.Contains(message, "exceeded quota") {
+		return ""
+	}
+	return problems[workloadv1alpha1.ReasonQuotaExceeded].advice
+}
+
+// deploymentPods explains the Pods of a VLLMService that are not Ready. cleanup is what happens to those that have ended.
+func (x *explanation) deploymentPods(s vllm.Snapshot, cleanup []Step) (findings []Finding) {
 	var finished []*corev1.Pod
+	var waiters []waiter
+	ready := 0
 	for _, pod := range sorted(s.Pods) {
-		if (&state.Pod{Pod: pod}).IsFinished() {
+		f, isReady := x.podFinding(pod)
+		switch w, waits := podWaiter(s, pod, f); {
+		case (&state.Pod{Pod: pod}).IsFinished():
 			finished = append(finished, pod)
-		} else if f, ready := x.podFinding(pod); !ready {
-			a.Findings = append(a.Findings, f)
+		case isReady:
+			ready++
+		case waits:
+			waiters = append(waiters, w)
+		default:
+			findings = append(findings, f)
 		}
 	}
 	if len(finished) > 0 {
-		a.Findings = append(a.Findings, finishedPodsFinding(finished, describeSequence(p.Sequences, "cleanup")))
+		findings = append(findings, finishedPodsFinding(finished, cleanup))
 	}
-	return a
+	return append(x.explainWaiters(waiters, ready), findings...)
 }
 
 // finishedPodsFinding describes all Pods that nodes have rejected or evicted together, by the newest of them.
@@ -102,7 +125,16 @@ func finishedPodsFinding(pods []*corev1.Pod, next []Step) Finding {
 // Events about it.
 func VLLMServicePod(s vllm.Snapshot, o Observed, name string) (answer Answer, known bool) {
 	events := podEvents(o.Events, name)
-	answer, exists := (&explanation{Observed: o}).unplannedPod(s.Pods, name)
+	x := &explanation{Observed: o}
+	answer, exists := x.unplannedPod(s.Pods, name)
+	for _, pod := range s.Pods {
+		if pod.Name != name || answer.Healthy {
+			continue
+		}
+		if w, waits := podWaiter(s, pod, answer.Findings[0]); waits {
+			answer.Findings = x.explainWaiters([]waiter{w}, 0)
+		}
+	}
 	if !exists {
 		answer.Summary = fmt.Sprintf("Pod %q no longer exists; its Deployment replaces Pods under new names", name)
 	}

@@ -90,7 +90,7 @@ var problems = map[string]help{
 	workloadv1alpha1.ReasonWeightsFailed:        {"a download of the weights that succeeds", ""},
 	workloadv1alpha1.ReasonQueueNotFound:        {"the queue to be created", "list the queues: kubectl get queues.scheduling.volcano.sh"},
 	workloadv1alpha1.ReasonQueueNotOpen:         {"the queue to be opened", "list the queues: kubectl get queues.scheduling.volcano.sh"},
-	workloadv1alpha1.ReasonGangPending:          {"the scheduler to place all required Pods of the gang", "add nodes or free resources, or lower the requests or gangPolicy.minRoleReplicas"},
+	workloadv1alpha1.ReasonGangPending:          {"the scheduler to place all required Pods of the gang", "add nodes or free resources, or lower the requests"},
 	workloadv1alpha1.ReasonUnschedulable:        {"the scheduler to place the Pod", "add nodes or free resources, or lower the requests"},
 	workloadv1alpha1.ReasonImagePullFailed:      {"the kubelet, which pulls the image again with a back-off", "correct the image or the pull secret"},
 	workloadv1alpha1.ReasonContainerConfigError: {"the kubelet, which creates the container again", "correct what the message names, for example a missing Secret or command"},
@@ -112,6 +112,9 @@ var problems = map[string]help{
 
 // gangReasons are the problems of a ServingGroup that explain why its Pods have no node.
 var gangReasons = []string{workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonQueueNotFound, workloadv1alpha1.ReasonQueueNotOpen}
+
+// noNodeReasons are the problems of a ServingGroup for which the scheduler has found no nodes.
+var noNodeReasons = []string{workloadv1alpha1.ReasonGangPending, workloadv1alpha1.ReasonUnschedulable}
 
 // maxNames is the number of names in a list. The others are counted.
 const maxNames = 3

@@ -2,12 +2,16 @@ package status
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -67,7 +71,8 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 		return nil
 	}
 	main, scheduler := d.gangOf(g)
-	message, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))
+	waiting := unscheduled.OfGang(scheduler, main, g.Group)
+	message, obstacles := scheduler.Diagnose(main, waiting)
 	if message == "" {
 		for _, r := range g.Replicas {
 			for _, p := range r.Pods {
@@ -78,7 +83,7 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 		}
 	}
 	if message != "" {
-		message = withObstacles(message, obstacles)
+		message = withNeed(withObstacles(volcano.Reason(message), obstacles), waiting)
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
 		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running", p.Spec.SchedulerName)
@@ -91,6 +96,14 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 	}
 	return &problem{reason: workloadv1alpha1.ReasonGangPending, message: fmt.Sprintf(
 		"ServingGroup %q: %d of the %d Pods that its gang requires are scheduled: %s", g.Name, scheduled, required, message)}
+}
+
+// withNeed puts what Pods request before the scheduler's reason, which often names no resource.
+func withNeed(reason string, pods []*corev1.Pod) string {
+	if !slices.ContainsFunc(pods, capacity.HasRequests) {
+		return reason
+	}
+	return fmt.Sprintf("it needs %s; %s", capacity.Need(pods), reason)
 }
 
 // isComplete reports whether a group has all of its desired role replicas.
@@ -139,7 +152,7 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 	if g.ActivePods < scheduler.State(main).MinPods || d.awaitsEvaluation(g) {
 		return nil
 	}
-	_, obstacles := scheduler.Diagnose(main, waitingPods(scheduler, main, g))
+	_, obstacles := scheduler.Diagnose(main, unscheduled.OfGang(scheduler, main, g.Group))
 	found.message = withObstacles(found.message, obstacles)
 	return found
 }
@@ -149,5 +162,9 @@ func unschedulable(p *state.Pod) *problem {
 	if c == nil || c.Status != corev1.ConditionFalse || c.Reason != corev1.PodReasonUnschedulable {
 		return nil
 	}
-	return &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf("Pod %q: %s", p.Name, c.Message)}
+	message := volcano.Reason(c.Message)
+	if capacity.HasRequests(p.Pod) {
+		message = fmt.Sprintf("it needs %s; %s", capacity.Requests(p.Pod), message)
+	}
+	return &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf("Pod %q: %s", p.Name, message)}
 }

@@ -32,7 +32,7 @@ func TestReadyReportsTheFirstProblem(t *testing.T) {
 					Message: "2/2 tasks in gang unschedulable: pod group is not ready",
 				}}
 			},
-			want: summary{"False", "GangPending", `ServingGroup "ms-1": 0 of the 2 Pods that its gang requires are scheduled: 2/2 tasks in gang unschedulable: pod group is not ready`},
+			want: summary{"False", "GangPending", `ServingGroup "ms-1": 0 of the 2 Pods that its gang requires are scheduled: Volcano finds too little room in the cluster or in the queue`},
 		},
 		"a gang that fits in no HyperNode": {
 			change: func(s *fixture) {

@@ -3,11 +3,8 @@ package status
 import (
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
-
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
-	"github.com/gangway-serving/gangway/plan/state"
 )
 
 func (d *diagnoser) schedulers() schedulers.Set {
@@ -47,41 +44,6 @@ func (d *diagnoser) queueRefuses(g *Group) *problem {
 		return nil
 	}
 	return &problem{reason: refusal.Reason, message: refusal.Message}
-}
-
-// waitingPods returns the Pods without which a gang does not reach its minimum or, if it has, those of the first role
-// replica that waits for nodes.
-func waitingPods(api gang.API, main gang.Object, g *Group) []*corev1.Pod {
-	var required, first []*corev1.Pod
-	counted := map[string]int{}
-	for _, r := range g.Replicas {
-		if r.Complete && len(withoutNode(r)) == 0 {
-			counted[r.Role]++
-		}
-	}
-	for _, r := range g.Replicas {
-		switch pods := withoutNode(r); {
-		case len(pods) == 0:
-		case counted[r.Role] < api.MinReplicas(main, r.Role, len(r.Pods)):
-			counted[r.Role]++
-			required = append(required, pods...)
-		case first == nil:
-			first = pods
-		}
-	}
-	if required == nil {
-		return first
-	}
-	return required
-}
-
-func withoutNode(r *state.Replica) (pods []*corev1.Pod) {
-	for _, p := range r.Pods {
-		if p.Spec.NodeName == "" && !p.IsTerminating() {
-			pods = append(pods, p.Pod)
-		}
-	}
-	return pods
 }
 
 func withObstacles(message string, obstacles []string) string {

@@ -21,9 +21,9 @@ import (
 )
 
 var (
-	t0      = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
-	now     = t0.Add(time.Hour)
-	volcano = state.GangSupport{PodGroups: true, SubGroups: true}
+	t0          = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
+	now         = t0.Add(time.Hour)
+	withVolcano = state.GangSupport{PodGroups: true, SubGroups: true}
 )
 
 // fixture is a ModelServing with 2 available groups, each with one prefill replica of an entry and a worker.
@@ -48,7 +48,7 @@ func newFixture(t *testing.T) *fixture {
 	}
 	s := &fixture{ms: ms, revisions: revisions, pods: map[string]*gangwaytesting.PodWrapper{}}
 	for g := range 2 {
-		s.podGroups = append(s.podGroups, volcanogang.Desired(ms, gang.TemplateOf(ms, revisions.Update.Template), g, gang.Support(volcano)))
+		s.podGroups = append(s.podGroups, volcanogang.Desired(ms, gang.TemplateOf(ms, revisions.Update.Template), g, gang.Support(withVolcano)))
 		for n := range 2 {
 			id := children.PodID{Group: g, Role: "prefill", Index: n}
 			pod := children.Pod(ms, revisions.Update.Template, revisions.Update.Hash, id)
@@ -76,7 +76,7 @@ func (s *fixture) starting(name string) *gangwaytesting.PodWrapper {
 
 // input returns the planner's input when it keeps all groups.
 func (s *fixture) input(change ...func(*Input)) Input {
-	snapshot := state.Snapshot{ModelServing: s.ms, PodGroups: s.podGroups, Gang: volcano}
+	snapshot := state.Snapshot{ModelServing: s.ms, PodGroups: s.podGroups, Gang: withVolcano}
 	for _, w := range s.pods {
 		snapshot.Pods = append(snapshot.Pods, w.Obj())
 	}

@@ -25,8 +25,8 @@ created, recreated or deleted, in which order, and how much of a model stays ava
 and their minReplicas and maxReplicas apply to the models.
 
 The command changes nothing. It asks the API server in a dry run, reads the existing objects, and then runs Gangway's
-planner until nothing is left to do. It assumes that new Pods fit on the nodes and become Ready. With -o wide, it prints
-all steps and values.
+planner until nothing is left to do. It assumes that new Pods get nodes and become Ready, and notes whether they have room
+now. With -o wide, it prints all steps and values.
 
 With --from-dir, it contacts no cluster. The directory contains the existing objects: the output of kubectl get -o yaml,
 or the manifests that were applied before. An empty directory means that nothing exists yet.
@@ -144,6 +144,11 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 	plan, err := p.planAll(ctx, input)
 	if err != nil {
 		return plan, err
+	}
+	if p.applier.cluster != nil {
+		if err := addRoom(ctx, p.applier.cluster, plan.Objects); err != nil {
+			return plan, err
+		}
 	}
 	for _, text := range p.skipped {
 		o.note(text)

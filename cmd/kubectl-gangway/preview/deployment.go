@@ -43,6 +43,8 @@ type Deployment struct {
 
 	// unavailable is the number of Pods that are replaced at the same time.
 	unavailable int
+	// template is that of the new Pods.
+	template *corev1.PodTemplateSpec
 }
 
 func (p *planner) vllmService(ctx context.Context, result applied, o *Object) error {
@@ -71,6 +73,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	snapshot, pending := afterDownload(snapshot, p.now)
 	o.Deployment = deployment(snapshot, planAfterSurvey(snapshot, p.now))
 	o.Deployment.Download = pending
+	o.demands = o.Deployment.demands(v.Namespace, snapshot.Pods)
 	if d := snapshot.Deployment; d != nil {
 		o.Serving = int(d.Status.AvailableReplicas)
 	}
@@ -124,6 +127,7 @@ func (d *Deployment) countPods(s vllm.Snapshot, after *appsv1.Deployment) {
 	}
 	desired := int(ptr.Deref(after.Spec.Replicas, 1))
 	same := min(before, desired)
+	d.template = &after.Spec.Template
 	d.Created, d.Deleted = desired-same, before-same
 	if s.Deployment == nil || equality.Semantic.DeepEqual(s.Deployment.Spec.Template, after.Spec.Template) {
 		d.Kept = same

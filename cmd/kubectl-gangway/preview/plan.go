@@ -70,8 +70,11 @@ type Object struct {
 	Deployment *Deployment `json:"deployment,omitempty"`
 	// Commands are those of the roles of a ModelServing that have the plugin vllm or sglang.
 	Commands []EngineCommand `json:"commands,omitempty"`
+	// Room says in sentences whether the new Pods have room on the nodes now; nil without new Pods or without a cluster.
+	Room []string `json:"room,omitempty"`
 
-	steps []*step
+	steps   []*step
+	demands demands
 	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
 	failsRequests bool
 }
@@ -189,6 +192,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
+	o.demands = demandsOfForecast(&f)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

@@ -55,6 +55,7 @@ func (p *printer) object(o *Object) {
 	if o.Deployment != nil {
 		p.deployment(o)
 	}
+	p.lines("Room", o.Room)
 	if o.failsRequests {
 		p.line("Requests", p.style.Bad, "some can fail although Pods serve; see the warnings")
 	}
@@ -123,12 +124,14 @@ func (p *printer) fields(all []fields.Change) {
 	if more := len(lines) - maxFields; !p.wide && more > 1 {
 		lines = append(lines[:maxFields], fmt.Sprintf("and %d more changes", more))
 	}
-	for i, line := range lines {
-		label := ""
-		if i == 0 {
-			label = "Changes"
-		}
-		p.line(label, nil, line)
+	p.lines("Changes", lines)
+}
+
+// lines prints texts below each other, with the label before the first one.
+func (p *printer) lines(label string, texts []string) {
+	for _, text := range texts {
+		p.line(label, nil, text)
+		label = ""
 	}
 }
 

@@ -83,18 +83,12 @@ func answer(ctx context.Context, o *cli.Options, args []string) (Answer, error) 
 		a, err := diagnosis.Of(ctx, c, m)
 		return Answer(a), err
 	}
-	a := Answer{Missing: m.Missing}
 	pod := strings.TrimPrefix(strings.TrimPrefix(args[1], "pods/"), "pod/")
-	var known bool
-	if m.ModelServing != nil {
-		a.Answer, known = explain.Pod(*m.ModelServing, m.Observed, pod)
-	} else {
-		a.Answer, known = explain.VLLMServicePod(*m.VLLMService, m.Observed, pod)
-	}
-	if !known {
+	a, known, err := diagnosis.OfPod(ctx, c, m, pod)
+	if err == nil && !known {
 		return Answer{}, unknownPod(m, pod)
 	}
-	return a, nil
+	return Answer(a), err
 }
 
 func unknownPod(m evidence.Model, pod string) error {

@@ -3,6 +3,7 @@ package volcano
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -64,6 +65,9 @@ func constraint(t *schedulingv1beta1.NetworkTopologySpec, policy, unit string) s
 		return ""
 	}
 }
+
+// IsTopology reports whether an obstacle is a constraint.
+func IsTopology(obstacle string) bool { return strings.Contains(obstacle, " requires one HyperNode ") }
 
 // unschedulableMessage returns the message of the condition Unschedulable, unless a later condition
 // replaced it.

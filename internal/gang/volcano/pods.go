@@ -28,10 +28,13 @@ func (s *Scheduler) ExplainPod(pod *corev1.Pod, pg *PodGroup) *corev1.Pod {
 
 var obstaclePattern = regexp.MustCompile(shortagePattern.String() + "|" + heldPattern.String())
 
+// Obstacles returns what ExplainPod has added to a message.
+func Obstacles(message string) []string { return obstaclePattern.FindAllString(message, -1) }
+
 // RecallPod is ExplainPod for clients, which take what the controller has found from the conditions of the model.
 func RecallPod(pod *corev1.Pod, conditions []metav1.Condition) *corev1.Pod {
 	for _, c := range conditions {
-		if found := obstaclePattern.FindAllString(c.Message, -1); found != nil {
+		if found := Obstacles(c.Message); found != nil {
 			return withObstacles(pod, found)
 		}
 	}

@@ -161,6 +161,9 @@ func describeHolders(holders []Reservation, namespace string) string {
 	return strings.Join(named, " and ")
 }
 
+// IsGuess reports whether an obstacle holds only if the nodes have room, which the controller does not know.
+func IsGuess(obstacle string) bool { return strings.HasSuffix(obstacle, clusterHeldAdvice) }
+
 // Advice returns what to do about a message of Diagnose that blames the queue, which more nodes do not mend; "" for any
 // other message.
 func Advice(message string) string {

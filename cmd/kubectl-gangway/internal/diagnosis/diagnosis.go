@@ -6,9 +6,12 @@ import (
 	"context"
 	"slices"
 
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -21,6 +24,9 @@ type Answer struct {
 
 // Of returns the diagnosis of a model. CompleteExits comes first.
 func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) {
+	if err := readNodes(ctx, c, &m); err != nil {
+		return Answer{}, err
+	}
 	a := Answer{Missing: slices.Clip(m.Missing)}
 	if m.ModelServing != nil {
 		a.Answer = explain.ModelServing(*m.ModelServing, m.Observed)
@@ -34,4 +40,29 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 		}
 	}
 	return a, nil
+}
+
+// OfPod returns the diagnosis of a Pod of a model. known is false if nothing is known of such a Pod.
+func OfPod(ctx context.Context, c client.Reader, m evidence.Model, pod string) (a Answer, known bool, err error) {
+	if err := readNodes(ctx, c, &m); err != nil {
+		return a, false, err
+	}
+	a.Missing = m.Missing
+	if m.ModelServing != nil {
+		a.Answer, known = explain.Pod(*m.ModelServing, m.Observed, pod)
+	} else {
+		a.Answer, known = explain.VLLMServicePod(*m.VLLMService, m.Observed, pod)
+	}
+	return a, known, nil
+}
+
+// readNodes reads the nodes and their Pods only for a model that waits for nodes, because a large cluster has many.
+func readNodes(ctx context.Context, c client.Reader, m *evidence.Model) error {
+	pods := evidence.Pods(m)
+	if !slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return pod.Spec.NodeName == "" }) {
+		return nil
+	}
+	found, err := inventory.Read(ctx, c, pods[0].Namespace)
+	m.Capacity, m.Missing = &capacity.View{Cluster: found.Cluster, Pods: found.Pods}, slices.Concat(m.Missing, found.Missing)
+	return err
 }

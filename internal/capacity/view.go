@@ -1,0 +1,75 @@
+package capacity
+
+import (
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+)
+
+// View is what a user may read of a cluster.
+type View struct {
+	// Cluster is nil if the user may not list nodes.
+	Cluster *Cluster
+	// Pods are those of all namespaces, or of the user's namespace.
+	Pods []corev1.Pod
+}
+
+// Account is an estimate in words, for a user in the namespace of the Pods.
+type Account struct {
+	// Lack names what the Pods wait for, such as "GPUs". It is empty unless the estimate has found a shortage.
+	Lack string
+	// Why has a sentence for each finding.
+	Why []string
+	// Ways are what the user can do. Each one alone makes room.
+	Ways []string
+}
+
+// Explain says whether some Pods, at least one, have room.
+func (v View) Explain(pods []*corev1.Pod) Account {
+	if v.Cluster == nil {
+		return v.withoutNodes(pods)
+	}
+	namespace, e := pods[0].Namespace, v.Cluster.Estimate(pods)
+	var a Account
+	for i, s := range e.Shortages {
+		a.Why = append(a.Why, s.Why(namespace)...)
+		switch ways := s.Ways(namespace); {
+		case i == 0:
+			a.Lack, a.Ways = s.Lack(), ways
+		case len(a.Ways) == 0:
+			a.Ways = ways
+		case len(ways) > 0:
+			a.Ways = []string{a.Ways[0] + " and " + ways[0]}
+		}
+	}
+	switch {
+	case v.Cluster.IsPartial:
+		a.Why = append(a.Why, "you may not list the Pods of other namespaces, so what they hold is not counted")
+	case e.Verdict == Fits:
+		a.Why = append(a.Why, "the nodes have room, going by requests, selectors and taints")
+	case len(e.Shortages) == 0:
+		a.Why = append(a.Why, "the Pods differ too much to tell whether the nodes have room")
+	}
+	if e.Verdict != DoesNotFit && len(e.NotCounted) > 0 {
+		a.Why = append(a.Why, "not counted: "+strings.Join(e.NotCounted, ", "))
+	}
+	return a
+}
+
+// withoutNodes names the holders of the scarcest resource that the Pods need.
+func (v View) withoutNodes(pods []*corev1.Pod) Account {
+	a := Account{Why: []string{"you may not list nodes, so it is not known what is free"}}
+	resource := sumOfRequests(pods).names()[0]
+	var visible []*corev1.Pod
+	for i := range v.Pods {
+		visible = append(visible, &v.Pods[i])
+	}
+	if holders := Holders(visible, resource); len(holders) > 0 && resource != corev1.ResourcePods {
+		a.Why = slices.Insert(a.Why, 0, "of "+string(resource)+", "+DescribeHolders(holders, resource, pods[0].Namespace))
+	}
+	return a
+}
+
+// Advice joins ways to one sentence.
+func Advice(ways []string) string { return strings.Join(ways, ", or ") }

@@ -1,0 +1,232 @@
+package explain
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/gang"
+	"github.com/gangway-serving/gangway/internal/gang/schedulers"
+	"github.com/gangway-serving/gangway/internal/gang/volcano"
+	"github.com/gangway-serving/gangway/plan"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/rollout"
+	"github.com/gangway-serving/gangway/plan/status"
+	"github.com/gangway-serving/gangway/plan/vllm"
+)
+
+// This file adds the estimate of room to the findings about replicas that wait for nodes.
+
+// waiter is a replica of a model, a ServingGroup or a Pod of a VLLMService, for which the scheduler has no nodes.
+type waiter struct {
+	finding Finding
+	// pods are those that need nodes together, and fewest are one replica of each of their roles.
+	pods, fewest []*corev1.Pod
+	// obstacles are causes beside the nodes, such as a full queue.
+	obstacles []string
+	// replaced are the Pods that a rollout keeps until this further replica serves; nil if it is no such replica.
+	replaced []*corev1.Pod
+	// isServing is true for a ServingGroup that lacks only some of its role replicas.
+	isServing bool
+}
+
+// groupWaiter returns false for a group with another problem than a lack of nodes.
+func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
+	if g.Problem == nil || !slices.Contains(noNodeReasons, g.Problem.Reason) {
+		return waiter{}, false
+	}
+	w := waiter{finding: f, isServing: g.Serving}
+	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
+	if main := installed.Main(g.Name, g.PodGroup); main != nil {
+		scheduler := installed.Named(schedulers.APIOf(main).SchedulerName())
+		w.pods = unscheduled.OfGang(scheduler, main, g.Group)
+		_, w.obstacles = scheduler.Diagnose(main, w.pods)
+		w.fewest = firstReplicas(w.pods)
+	} else {
+		for _, r := range g.Replicas {
+			w.pods = append(w.pods, unscheduled.OfReplica(r)...)
+		}
+	}
+	if len(w.pods) == 0 {
+		return waiter{}, false
+	}
+	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
+	return w, true
+}
+
+// firstReplicas returns the Pods of the first replica of each role.
+func firstReplicas(pods []*corev1.Pod) []*corev1.Pod {
+	first := map[string]string{}
+	for _, pod := range slices.Backward(pods) {
+		first[pod.Labels[names.LabelRole]] = pod.Labels[names.LabelRoleID]
+	}
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
+		return first[pod.Labels[names.LabelRole]] != pod.Labels[names.LabelRoleID]
+	})
+}
+
+// replacedBy returns the Pods of an old ServingGroup or role replica, if a group or its role waits with a surge.
+func (x *explanation) replacedBy(g *plan.GroupState, role string) (pods []*corev1.Pod) {
+	hasSurge := func(r workloadv1alpha1.Role) bool { return r.Name == role && isPositive(r.MaxSurge) }
+	switch {
+	case g.Surge:
+		for _, old := range slices.Backward(x.plan.Groups) {
+			if old.Outdated && old.ActivePods > 0 {
+				return x.podsWith(names.LabelGroup, old.Name)
+			}
+		}
+	case g.Outdated && rollout.IsRoleRollingUpdate(&x.ms.Spec) && slices.ContainsFunc(x.ms.Spec.Template.Roles, hasSurge):
+		for _, r := range g.Replicas {
+			if r.Role == role && r.Available && names.Revision(x.ms.Name, r.Revision) != x.plan.Status.UpdateRevision {
+				pods = nil
+				for _, p := range r.Pods {
+					pods = append(pods, p.Pod)
+				}
+			}
+		}
+	}
+	return pods
+}
+
+func (x *explanation) podsWith(label, value string) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(x.snapshot.Pods), func(pod *corev1.Pod) bool { return pod.Labels[label] != value })
+}
+
+func isPositive(n *intstr.IntOrString) bool {
+	value, _ := intstr.GetScaledValueFromIntOrPercent(n, 100, true) // An absent value is 0.
+	return value > 0
+}
+
+// podWaiter returns false for a Pod of a VLLMService with another problem than a lack of nodes.
+func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
+	if reason, _, _ := status.DiagnosePods([]*corev1.Pod{pod}); reason != workloadv1alpha1.ReasonUnschedulable {
+		return waiter{}, false
+	}
+	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
+	if d := s.Deployment; d == nil || d.Spec.Strategy.RollingUpdate == nil || !isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge) {
+		return w, true
+	}
+	const hash = appsv1.DefaultDeploymentUniqueLabelKey
+	for _, old := range s.Pods {
+		if capacity.IsHolding(old) && old.DeletionTimestamp == nil && old.Labels[hash] != pod.Labels[hash] {
+			w.replaced = []*corev1.Pod{old}
+		}
+	}
+	return w, true
+}
+
+// explainWaiters returns a finding for each set of replicas that wait for the same. They get one estimate together,
+// because advice that makes room for one of them would leave the others waiting.
+func (x *explanation) explainWaiters(waiters []waiter, available int) (findings []Finding) {
+	var sets [][]waiter
+	index := map[string]int{}
+	for _, w := range waiters {
+		if x.Capacity == nil {
+			findings = append(findings, w.finding)
+			continue
+		}
+		labels := w.pods[0].Labels
+		key := fmt.Sprint(capacity.Need(w.pods), labels[names.LabelRevision], labels[appsv1.DefaultDeploymentUniqueLabelKey], w.obstacles, w.finding.State, w.replaced == nil)
+		if _, exists := index[key]; !exists {
+			index[key], sets = len(sets), append(sets, nil)
+		}
+		sets[index[key]] = append(sets[index[key]], w)
+	}
+	for _, set := range sets {
+		findings = append(findings, x.explainSet(set, available)...)
+	}
+	return findings
+}
+
+// explainSet explains replicas that wait for the same. available is the number of the model's replicas that run.
+func (x *explanation) explainSet(set []waiter, available int) []Finding {
+	w := set[0]
+	account := x.Capacity.Explain(w.pods)
+	if account.Lack == "" { // The scheduler knows more than the estimate, so its reason stands first.
+		var findings []Finding
+		for _, w := range set {
+			w.finding.Why = slices.Concat(w.finding.Why, account.Why)
+			if x.Capacity.Cluster != nil && x.Capacity.Cluster.HasRoom(set[0].pods) && volcano.Advice(w.finding.Why[0]) == "" {
+				w.finding.Advice = adviceBesideRoom(w)
+			}
+			findings = append(findings, w.finding)
+		}
+		return findings
+	}
+	f, pods, subject := w.finding, w.pods, "it needs"
+	for _, other := range set[1:] {
+		f.Names, pods, subject = slices.Concat(f.Names, other.finding.Names), slices.Concat(pods, other.pods), "they need"
+	}
+	if len(set) > 1 {
+		account = x.Capacity.Explain(pods)
+	}
+	f.State = "waits for " + cmp.Or(account.Lack, "nodes")
+	need := subject + " " + capacity.Need(pods)
+	switch {
+	case w.replaced != nil:
+		need = "the rollout adds a replica before it removes one (maxSurge), and " + need
+	case w.isServing:
+		f.State = "serving, but a role replica " + f.State
+	}
+	queue := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
+	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), queue)
+	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, x.smallerWays(w, available)))
+	if advice := volcano.Advice(strings.Join(queue, "; ")); advice != "" {
+		f.Advice = strings.TrimSuffix(advice+"; and also "+f.Advice, "; and also ")
+	}
+	return []Finding{f}
+}
+
+// adviceBesideRoom is for Pods that have room, where more of the same nodes would not help.
+func adviceBesideRoom(w waiter) string {
+	if slices.ContainsFunc(w.obstacles, volcano.IsTopology) {
+		return "raise highestTierAllowed, use the mode soft, or free nodes that are close to each other"
+	}
+	return "correct what the scheduler's reason names"
+}
+
+// surgeWays advises a rollout without a further replica, if the new replica fits in place of an old one.
+func (x *explanation) surgeWays(w waiter) []string {
+	isReplaced := func(pod *corev1.Pod) bool {
+		return slices.ContainsFunc(w.replaced, func(old *corev1.Pod) bool { return old.Namespace == pod.Namespace && old.Name == pod.Name })
+	}
+	if w.replaced == nil || !x.Capacity.Cluster.Without(isReplaced).MayHaveRoom(w.pods) {
+		return nil
+	}
+	return []string{"set maxSurge to 0 and maxUnavailable to 1, which stops an old replica first"}
+}
+
+// smallerWays advises a smaller model, if that has room.
+func (x *explanation) smallerWays(w waiter, available int) (ways []string) {
+	if len(w.fewest) > 0 && len(w.fewest) < len(w.pods) && x.Capacity.Cluster.MayHaveRoom(w.fewest) {
+		var roles []string
+		for _, pod := range w.fewest {
+			roles = append(roles, pod.Labels[names.LabelRole]+": 1")
+		}
+		ways = append(ways, "start with fewer role replicas: set gangPolicy.minRoleReplicas to {"+strings.Join(slices.Compact(roles), ", ")+"}")
+	}
+	if available > 0 && w.replaced == nil && !w.isServing {
+		ways = append(ways, fmt.Sprintf("lower replicas to %d", available))
+	}
+	return ways
+}
+
+// nodeAutoscaler returns what the Cluster Autoscaler or Karpenter has last said of some Pods.
+func (x *explanation) nodeAutoscaler(pods []*corev1.Pod) []string {
+	events := selectEvents(x.Events, func(e *corev1.Event) bool {
+		return slices.Contains([]string{"TriggeredScaleUp", "NotTriggerScaleUp", "FailedScaleUp", "Nominated"}, e.Reason) &&
+			slices.ContainsFunc(pods, func(pod *corev1.Pod) bool { return isAbout(e, pod) })
+	})
+	if len(events) == 0 {
+		return nil
+	}
+	return []string{"the autoscaler of nodes says: " + events[len(events)-1].Message}
+}
