@@ -13,7 +13,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/spec/deletioncost"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -41,7 +40,7 @@ func keepStatus(obj any) (any, error) {
 	kept.CreationTimestamp, kept.DeletionTimestamp = pod.CreationTimestamp, pod.DeletionTimestamp
 	kept.DeletionGracePeriodSeconds, kept.Spec.NodeName = pod.DeletionGracePeriodSeconds, pod.Spec.NodeName
 	deletioncost.Copy(kept, pod)
-	if volcano.IsWaiting(pod) { // Its gang and its requests say why.
+	if pod.Spec.NodeName == "" { // Its gang and its requests say why it waits.
 		kept.Annotations, kept.Spec = pod.Annotations, pod.Spec
 	}
 	return kept, nil

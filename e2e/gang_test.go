@@ -72,7 +72,7 @@ func TestGangThatDoesNotFitStaysPending(t *testing.T) {
 	checkUnscheduled(t, ms)
 	gangwaytesting.Eventually(t, "the pending gang is reported", func(context.Context) error {
 		out := kubectl(t, "get", "ms", "-n", ms.Namespace, ms.Name)
-		for _, want := range []string{"GangPending", "8 minAvailable"} {
+		for _, want := range []string{"GangPending", "it needs 8 Pods with 8 nvidia.com/gpu each"} {
 			if !strings.Contains(out, want) {
 				return fmt.Errorf("%q is missing in the output of kubectl get ms:\n%s", want, out)
 			}

@@ -129,8 +129,6 @@ var variable = []struct {
 	{regexp.MustCompile(`-[2456789bcdfghjklmnpqrstvwxz]{8,10}(-[2456789bcdfghjklmnpqrstvwxz]{5})?\b`), "-HASH"},
 	{regexp.MustCompile(`\bnode-\d+\b`), "NODE"},
 	{regexp.MustCompile(`\b\d+[KM]i\b`), "SIZE"},
-	// Volcano names the first Pod that it could not place, and how many it has tried.
-	{regexp.MustCompile(`\d+/\d+ tasks in gang unschedulable: .*`), "tasks in gang unschedulable"},
 	// The width of a column depends on the values above.
 	{regexp.MustCompile(`(\S) {2,}`), "$1  "},
 	{regexp.MustCompile(`(?m) +$`), ""},

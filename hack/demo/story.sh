@@ -11,14 +11,14 @@ scheduled() { kubectl get pods -l "modelserving.volcano.sh/name=$1" -o 'jsonpath
 
 gang() {
   title "The Pods of a large model start together, or not at all"
-  say "Two models need three nodes each, and the cluster has four. Their Pods are simulated."
-  run kubectl apply -f hack/demo/llama.yaml
+  say "The simulated model llama runs on three of the four nodes. deepseek needs three too, so it leaves the free node to others."
+  quietly kubectl apply -f hack/demo/llama.yaml
   await_reason llama AllGroupsAvailable
   run kubectl apply -f hack/demo/deepseek.yaml
   await_reason deepseek GangPending
-  run kubectl get pods -l modelserving.volcano.sh/role=engine
   (($(scheduled llama) == 3 && $(scheduled deepseek) == 0)) || fail "only the 3 Pods of llama should have a node"
-  say "deepseek waits as a whole, and does not block the free node with a third of a model."
+  prints "ms/llama holds 24" kubectl gangway why ms/deepseek
+  prints "3 Pods with 8 nvidia.com/gpu each" kubectl gangway gpus
 }
 
 refusal() {
@@ -53,7 +53,6 @@ await_rollout() {
 change_context() {
   run "sed -i '/ctx-size/s/4096/8192/' .cluster/assistant.yaml && kubectl apply -f .cluster/assistant.yaml"
   await_rollout 2
-  prints "args changed" kubectl gangway history ms/assistant
 }
 
 rollout() {

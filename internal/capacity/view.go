@@ -1,7 +1,6 @@
 package capacity
 
 import (
-	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -28,7 +27,7 @@ type Account struct {
 // Explain says whether some Pods, at least one, have room.
 func (v View) Explain(pods []*corev1.Pod) Account {
 	if v.Cluster == nil {
-		return v.withoutNodes(pods)
+		return Account{Why: append(v.holders(pods), "you may not list nodes, so it is not known what is free")}
 	}
 	namespace, e := pods[0].Namespace, v.Cluster.Estimate(pods)
 	var a Account
@@ -42,6 +41,9 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 		case len(ways) > 0:
 			a.Ways = []string{a.Ways[0] + " and " + ways[0]}
 		}
+	}
+	if v.Cluster.IsPartial && len(e.Shortages) == 0 {
+		a.Why = v.holders(pods)
 	}
 	switch {
 	case v.Cluster.IsPartial:
@@ -57,18 +59,18 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 	return a
 }
 
-// withoutNodes names the holders of the scarcest resource that the Pods need.
-func (v View) withoutNodes(pods []*corev1.Pod) Account {
-	a := Account{Why: []string{"you may not list nodes, so it is not known what is free"}}
+// holders names those that the user can see of the scarcest resource that the Pods need.
+func (v View) holders(pods []*corev1.Pod) []string {
 	resource := sumOfRequests(pods).names()[0]
 	var visible []*corev1.Pod
 	for i := range v.Pods {
 		visible = append(visible, &v.Pods[i])
 	}
-	if holders := Holders(visible, resource); len(holders) > 0 && resource != corev1.ResourcePods {
-		a.Why = slices.Insert(a.Why, 0, "of "+string(resource)+", "+DescribeHolders(holders, resource, pods[0].Namespace))
+	holders := Holders(visible, resource)
+	if len(holders) == 0 || resource == corev1.ResourcePods {
+		return nil
 	}
-	return a
+	return []string{"of " + string(resource) + ", " + DescribeHolders(holders, resource, pods[0].Namespace)}
 }
 
 // Advice joins ways to one sentence.

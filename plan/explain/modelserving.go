@@ -264,6 +264,9 @@ var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
 
 // advice returns what a user can do about a problem, with the names of the Pod and the container.
 func advice(reason, message string) string {
+	if isIgnoredByScheduler(message) {
+		return "install and start that scheduler, or name another one in schedulerName"
+	}
 	text := cmp.Or(volcano.Advice(message), problems[reason].advice)
 	if match := quoted.FindStringSubmatch(message); len(match) > 2 && match[1] != "" {
 		text = strings.NewReplacer("POD", match[1], "CONTAINER", match[2]).Replace(text)

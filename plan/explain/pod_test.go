@@ -78,7 +78,7 @@ func TestPod(t *testing.T) {
 				Pod ms-0-a-1-0: Pending
 				  why: ServingGroup "ms-0": 1 of the 2 Pods that its gang requires are scheduled: scheduler "volcano" has not processed them; check that it is running, and that queue "default" exists and is open
 				  next: waits for the scheduler to place all required Pods of the gang
-				  advice: add nodes or free resources, or lower the requests or gangPolicy.minRoleReplicas
+				  advice: install and start that scheduler, or name another one in schedulerName
 				Pod ms-0-a-1-0: recreated 60s ago
 				  why: a recovery has deleted it: recreating role replica ms-0/a-1: Pod "ms-0-a-1-0" is in phase Failed Evicted
 			`,

@@ -40,7 +40,7 @@ type waiter struct {
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
-	if g.Problem == nil || !slices.Contains(noNodeReasons, g.Problem.Reason) {
+	if g.Problem == nil || !slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message) {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
@@ -60,6 +60,11 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	}
 	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
 	return w, true
+}
+
+// isIgnoredByScheduler reports whether a problem is that no scheduler has looked at the Pods, which room would not mend.
+func isIgnoredByScheduler(message string) bool {
+	return strings.Contains(message, `" has not processed `)
 }
 
 // firstReplicas returns the Pods of the first replica of each role.
