@@ -17,7 +17,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
-	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -51,19 +50,17 @@ func (w *waiting) apply(replicas int32, spec corev1.PodSpec) {
 // edit changes the model with the function for its kind.
 func (w *waiting) edit(ms func(*workloadv1alpha1.ModelServing), v func(*aiinfrav1alpha1.VLLMService)) {
 	w.Helper()
-	err := retry.RetryOnConflict(retry.DefaultBackoff, func() error {
-		if err := k8s.Get(w.Context(), client.ObjectKeyFromObject(w.object), w.object); err != nil {
-			return err
-		}
-		switch o := w.object.(type) {
-		case *workloadv1alpha1.ModelServing:
-			ms(o)
-		case *aiinfrav1alpha1.VLLMService:
-			v(o)
-		}
-		return k8s.Update(w.Context(), w.object)
-	})
-	if err != nil {
+	if err := k8s.Get(w.Context(), client.ObjectKeyFromObject(w.object), w.object); err != nil {
+		w.Fatal(err)
+	}
+	before := client.MergeFrom(w.object.DeepCopyObject().(client.Object))
+	switch o := w.object.(type) {
+	case *workloadv1alpha1.ModelServing:
+		ms(o)
+	case *aiinfrav1alpha1.VLLMService:
+		v(o)
+	}
+	if err := k8s.Patch(w.Context(), w.object, before); err != nil {
 		w.Fatal(err)
 	}
 }

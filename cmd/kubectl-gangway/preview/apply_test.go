@@ -167,7 +167,9 @@ func TestReviewerWithoutWritePermission(t *testing.T) {
 	}
 	c.AwaitPermission(t, "reviewer", namespace, "pods")
 	got := c.plan(t, namespace, "-f", "testdata/new-image/input.yaml", "--as=reviewer")
-	if note := "note: you may not apply ModelServing \"llama\", so the webhooks and policies of the cluster did not check it\n"; got.stderr != note {
+	const note = "note: you may not list nodes, so the plan does not say whether the new Pods have room\n" +
+		"note: you may not apply ModelServing \"llama\", so the webhooks and policies of the cluster did not check it\n"
+	if got.stderr != note {
 		t.Errorf("stderr: %q, want %q", got.stderr, note)
 	}
 	got.stderr = ""

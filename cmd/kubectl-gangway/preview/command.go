@@ -146,7 +146,7 @@ func (o *options) plan(ctx context.Context, p *planner, input []*unstructured.Un
 		return plan, err
 	}
 	if p.applier.cluster != nil {
-		if err := addRoom(ctx, p.applier.cluster, plan.Objects); err != nil {
+		if err := o.addRoom(ctx, p.applier.cluster, plan.Objects); err != nil {
 			return plan, err
 		}
 	}

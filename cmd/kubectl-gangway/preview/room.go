@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -106,13 +107,23 @@ func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out dema
 }
 
 // addRoom says for each object with new Pods whether those have room now. It reads the nodes only if there is such an object.
-func addRoom(ctx context.Context, cluster client.Reader, objects []Object) error {
+func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []Object) error {
 	first := slices.IndexFunc(objects, func(o Object) bool { return len(o.demands.atEnd.pods) > 0 })
 	if first < 0 {
 		return nil
 	}
+	var nodes corev1.NodeList
+	switch err := cluster.List(ctx, &nodes, client.Limit(1)); {
+	case apierrors.IsForbidden(err):
+		o.note("you may not list nodes, so the plan does not say whether the new Pods have room")
+		return nil
+	case err != nil:
+		return fmt.Errorf("list nodes: %w", err)
+	case len(nodes.Items) == 0: // An API server that only checks manifests runs no Pods.
+		return nil
+	}
 	found, err := inventory.Read(ctx, cluster, objects[first].Namespace)
-	if err != nil || found.Cluster != nil && len(found.Cluster.Nodes) == 0 { // An API server alone runs no Pods at all.
+	if err != nil {
 		return err
 	}
 	view := capacity.View{Cluster: found.Cluster, Pods: found.Pods}
