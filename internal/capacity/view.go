@@ -16,6 +16,8 @@ type View struct {
 
 // Account is an estimate in words, for a user in the namespace of the Pods.
 type Account struct {
+	// HasRoom is true if the verdict is Fits.
+	HasRoom bool
 	// Lack names what the Pods wait for, such as "GPUs". It is empty unless the estimate has found a shortage.
 	Lack string
 	// Why has a sentence for each finding.
@@ -30,7 +32,7 @@ func (v View) Explain(pods []*corev1.Pod) Account {
 		return Account{Why: append(v.holders(pods), "you may not list nodes, so it is not known what is free")}
 	}
 	namespace, e := pods[0].Namespace, v.Cluster.Estimate(pods)
-	var a Account
+	a := Account{HasRoom: e.Verdict == Fits}
 	for i, s := range e.Shortages {
 		a.Why = append(a.Why, s.Why(namespace)...)
 		switch ways := s.Ways(namespace); {

@@ -40,7 +40,7 @@ type waiter struct {
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
-	if g.Problem == nil || !slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message) {
+	if !g.Wanted || g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message)) {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
@@ -55,8 +55,12 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 			w.pods = append(w.pods, unscheduled.OfReplica(r)...)
 		}
 	}
-	if len(w.pods) == 0 {
+	reason, message, _ := status.DiagnosePods(w.pods)
+	switch {
+	case len(w.pods) == 0, g.Problem == nil && reason != workloadv1alpha1.ReasonUnschedulable:
 		return waiter{}, false
+	case g.Problem == nil: // The group is available without the further replica of a role.
+		w.finding.Why, w.finding.Advice = []string{message}, advice(reason, message)
 	}
 	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
 	return w, true
@@ -155,16 +159,8 @@ func (x *explanation) explainWaiters(waiters []waiter, available int) (findings 
 func (x *explanation) explainSet(set []waiter, available int) []Finding {
 	w := set[0]
 	account := x.Capacity.Explain(w.pods)
-	if account.Lack == "" { // The scheduler knows more than the estimate, so its reason stands first.
-		var findings []Finding
-		for _, w := range set {
-			w.finding.Why = slices.Concat(w.finding.Why, account.Why)
-			if x.Capacity.Cluster != nil && x.Capacity.Cluster.HasRoom(set[0].pods) && volcano.Advice(w.finding.Why[0]) == "" {
-				w.finding.Advice = adviceBesideRoom(w)
-			}
-			findings = append(findings, w.finding)
-		}
-		return findings
+	if account.Lack == "" {
+		return afterTheScheduler(set, account)
 	}
 	f, pods, subject := w.finding, w.pods, "it needs"
 	for _, other := range set[1:] {
@@ -190,12 +186,22 @@ func (x *explanation) explainSet(set []waiter, available int) []Finding {
 	return []Finding{f}
 }
 
-// adviceBesideRoom is for Pods that have room, where more of the same nodes would not help.
-func adviceBesideRoom(w waiter) string {
-	if slices.ContainsFunc(w.obstacles, volcano.IsTopology) {
-		return "raise highestTierAllowed, use the mode soft, or free nodes that are close to each other"
+// afterTheScheduler explains replicas for which the estimate finds no shortage. The scheduler knows more than the
+// estimate, so its reason stands first.
+func afterTheScheduler(set []waiter, account capacity.Account) (findings []Finding) {
+	for _, w := range set {
+		f := w.finding
+		f.Why = slices.Concat(f.Why, account.Why)
+		switch {
+		case !account.HasRoom, volcano.Advice(f.Why[0]) != "": // The usual advice holds.
+		case slices.ContainsFunc(w.obstacles, volcano.IsTopology):
+			f.Advice = "raise highestTierAllowed, use the mode soft, or free nodes that are close to each other"
+		default:
+			f.Advice = "correct what the scheduler's reason names"
+		}
+		findings = append(findings, f)
 	}
-	return "correct what the scheduler's reason names"
+	return findings
 }
 
 // surgeWays advises a rollout without a further replica, if the new replica fits in place of an old one.

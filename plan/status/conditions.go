@@ -19,6 +19,9 @@ import (
 func (r *report) setConditions() {
 	r.st.Conditions = slices.Clone(r.old.Conditions)
 	found := r.diagnose(r.Groups)
+	if found == nil && r.rollout.rolling {
+		found = r.roleSurgeWithoutNodes()
+	}
 	update := r.updateInProgress(found)
 	// During a rollout the transient problems are those of the rollout itself.
 	if found != nil && found.transient && r.rollout.rolling {

@@ -157,6 +157,18 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 	return found
 }
 
+// roleSurgeWithoutNodes reports the further replica of a role that a rollout waits for. Its group is available without it.
+func (d *diagnoser) roleSurgeWithoutNodes() *problem {
+	for i := range d.Groups {
+		if g := &d.Groups[i]; g.Kept && g.AwaitsUpdate {
+			if found := d.unschedulable(g); found != nil {
+				return found
+			}
+		}
+	}
+	return nil
+}
+
 func unschedulable(p *state.Pod) *problem {
 	c := p.Condition(corev1.PodScheduled)
 	if c == nil || c.Status != corev1.ConditionFalse || c.Reason != corev1.PodReasonUnschedulable {
