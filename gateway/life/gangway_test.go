@@ -146,6 +146,9 @@ func (w *world) runControlPlane() {
 			idle.Status = metav1.ConditionTrue
 		}
 		parent.Conditions = append(slices.Clone(parent.Conditions), idle, report.Condition())
+		if c := w.turn.Condition(); c != nil {
+			parent.Conditions = append(parent.Conditions, *c)
+		}
 		reported.Status.Parents = append(reported.Status.Parents, parent)
 	}
 	if !reflect.DeepEqual(route.Status, reported.Status) {

@@ -7,8 +7,9 @@
 //  1. Each name and alias that a Ready model lists is answered, or wakes it, unless the model has zero replicas.
 //  2. A name that is answered stays so, until the user drops it, its rollout ends, or its Pods fail or are scaled away by the user.
 //  3. A Pod is replaced only for a cause that the user would name, and kubectl gangway plan foretells that.
-//  4. A round trip restores names, revisions and replicas: sleep and wake, zero replicas and back, pause and resume, an edit
-//     that never starts and its undo.
+//  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
+//     and resume, an edit that never starts and its undo.
+//  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again. That is in turns_test.go.
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
 // left to the simulation in package plan.

@@ -98,6 +98,13 @@ var features = []feature{
 			m.v.Spec.GatewayRef.ScaleToZero = &aiinfrav1alpha1.ScaleToZero{}
 		}
 	}},
+	{"gives-way", "", 25, func(m manifest) {
+		if m.ms != nil {
+			m.ms.Spec.GatewayRef.ScaleToZero = &workloadv1alpha1.ScaleToZero{YieldSeconds: 5}
+		} else {
+			m.v.Spec.GatewayRef.ScaleToZero = &aiinfrav1alpha1.ScaleToZero{YieldSeconds: 5}
+		}
+	}},
 	{"four-replicas", "", 30, func(m manifest) { *m.replicas = new(int32(4)) }},
 	{"rolls-roles", modelServing, 25, func(m manifest) {
 		m.strategy().Type, *m.replicas = workloadv1alpha1.RoleRollingUpdate, new(**m.replicas/2)

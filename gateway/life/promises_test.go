@@ -327,8 +327,8 @@ func (w *world) checkForecast(foretold map[string]string) {
 	}
 }
 
-// roundTrip has promise 4: a round trip restores names, revisions and replicas. Any other argument than sleep, zero and pause
-// is an edit that never starts.
+// roundTrip has promise 4: a round trip restores names, revisions and replicas. Any other argument than sleep, give-way, zero
+// and pause is an edit that never starts.
 func (w *world) roundTrip(kind string) {
 	w.wake()
 	w.play("rest")
@@ -347,6 +347,8 @@ func (w *world) roundTrip(kind string) {
 		w.tell("# The requests come back.")
 		w.load = load
 		w.wake()
+	case "give-way":
+		w.takeTurns()
 	case "zero":
 		w.play("scale 0")
 		isWarned := slices.ContainsFunc(w.warnings, func(warning validating.Warning) bool { return warning.Rule == "zero-replicas-loses-revisions" })

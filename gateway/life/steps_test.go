@@ -114,6 +114,7 @@ func steps() []step {
 		}},
 		{"load", 5, []string{"first=1", "first=18", "second=1", "second=18", "chat=10", "lora-sql=10"}, (*world).setLoad},
 		{"idle", 3, nil, func(w *world, _ string) { w.idle() }},
+		{"give-way", 5, nil, func(w *world, _ string) { w.takeTurns() }},
 		{"lose", 3, []string{"one", "last", "all"}, (*world).lose},
 		{"cluster", 2, []string{"full", "full", "has-room"}, (*world).setRoom},
 		{"hour", 1, nil, func(w *world, _ string) {
@@ -121,7 +122,7 @@ func steps() []step {
 			w.now = w.now.Add(time.Hour)
 			w.round()
 		}},
-		{"trip", 5, []string{"sleep", "sleep", "zero", "pause"}, (*world).roundTrip},
+		{"trip", 5, []string{"sleep", "sleep", "give-way", "zero", "pause"}, (*world).roundTrip},
 		{"trip", 2, brokenVersions, (*world).roundTrip},
 		// The generator puts one of these after most other steps.
 		{"rest", 0, nil, func(w *world, _ string) {

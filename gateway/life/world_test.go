@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/webhooks/validating"
@@ -43,6 +44,8 @@ type world struct {
 	// load has the open requests by name. isIdle says that there were none for scaleToZero.idleSeconds.
 	load   map[string]int
 	isIdle bool
+	// turn is stored in the route while the model takes turns with a neighbor.
+	turn turn.Turn
 
 	// warnings are those of the last admission.
 	warnings []validating.Warning
