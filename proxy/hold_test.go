@@ -123,3 +123,12 @@ func TestReserveOfASleepingModel(t *testing.T) {
 		t.Errorf("with an operation that the reserve does not have: %v %s", r.Header, got)
 	}
 }
+
+func TestModelThatGivesWayGetsNoNewRequest(t *testing.T) {
+	s := sleepingModel(time.Millisecond, backend(t, http.HandlerFunc(echo)))
+	z := &s.Backends[0].ScaleToZero
+	z.Yield, z.HoldsRequests, z.WaitsForTurn = time.Second, true, true
+	if _, got := newBed(t, s).expectChat(t, http.StatusServiceUnavailable, "{}"); !strings.Contains(got, "a busy model keeps the GPUs") {
+		t.Errorf("got %s", got)
+	}
+}

@@ -3,6 +3,7 @@ package life_test
 import (
 	"maps"
 	"slices"
+	"testing"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -47,16 +48,17 @@ func (w *world) takeTurns() {
 	w.isFull, w.room = true, w.usedRoom()
 	n := newNeighbor(w.room)
 	if w.awaitTurn(n, demand.Spare, func() bool { return !n.IsAsleep }) && w.turn.Phase == turn.GaveWay {
+		w.gaveWay++
 		w.returnFrom(n)
 		return
 	}
 	asleep := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionAsleep)
-	if n.IsAsleep && asleep.Reason != turn.ReasonCannotGiveWay && w.isReadyAndQuiet() {
+	if n.IsAsleep && asleep.Reason != turn.ReasonCannotGiveWay && w.hasOnlyReadyPods() {
 		w.violate("no turn: the neighbor is %s, and the model is %q and says: %s", n.Turn.Phase, w.turn.Phase, asleep.Message)
 	}
 }
 
-func (w *world) isReadyAndQuiet() bool {
+func (w *world) hasOnlyReadyPods() bool {
 	return len(w.pods()) > 0 && !slices.ContainsFunc(w.pods(), func(p *corev1.Pod) bool { return !isReady(p) })
 }
 
@@ -76,13 +78,13 @@ func (w *world) returnFrom(n *neighbor) {
 	w.tell("# The neighbor becomes idle.")
 	n.Use = demand.Spare
 	isScheduled := func() bool { return !w.isIdle && w.turn.Phase == turn.None }
-	if !w.awaitTurn(n, demand.Wanted, isScheduled) && (w.isIdle || w.workload().Replicas == 1 && w.requiresAllPods()) {
+	if !w.awaitTurn(n, demand.Wanted, isScheduled) && (w.isIdle || w.workload().Replicas == 1 && w.hasAllPods()) {
 		w.violate("no turn back: the model is %q with %d Pods, for a room of %d", w.turn.Phase, len(w.pods()), w.room)
 	}
 }
 
-// requiresAllPods is false while the manager creates no Pods, as before a download has ended.
-func (w *world) requiresAllPods() bool { return len(w.pods()) >= len(w.workload().Replica) }
+// hasAllPods is false while the manager creates no Pods, as before a download has ended.
+func (w *world) hasAllPods() bool { return len(w.pods()) >= len(w.workload().Replica) }
 
 func newNeighbor(size int) *neighbor {
 	n := &neighbor{size: size, Model: sharing.Model{
@@ -165,4 +167,23 @@ func (w *world) sharedCluster(n *neighbor) *sharing.Cluster {
 		}
 	}
 	return &sharing.Cluster{Cluster: capacity.New([]corev1.Node{node}, pods), Pods: pods}
+}
+
+// A step that does not apply does nothing, so the lives alone would not show that any model gives way.
+func TestModelsGiveWayUnlessARolloutKeepsThem(t *testing.T) {
+	l := newLives(t)
+	paused := []string{"ModelServing gives-way four-replicas surge", "edit image=v0.36.1", "rounds 5", "gangway pause", "rest", "give-way"}
+	for _, test := range []struct {
+		script life
+		turns  int
+	}{
+		{life{"VLLMService gives-way", "trip give-way"}, 1},
+		{life{"ModelServing pair workers gives-way", "trip give-way"}, 1},
+		{paused, 0},
+		{slices.Concat(paused, []string{"gangway resume", "rest", "trip give-way"}), 1},
+	} {
+		if w, _ := l.live(test.script); w.violation != nil || w.gaveWay != test.turns {
+			t.Errorf("the model gave way %d times, want %d: %s", w.gaveWay, test.turns, l.describe(test.script))
+		}
+	}
 }

@@ -46,6 +46,8 @@ type world struct {
 	isIdle bool
 	// turn is stored in the route while the model takes turns with a neighbor.
 	turn turn.Turn
+	// gaveWay counts how often it has made room for that neighbor.
+	gaveWay int
 
 	// warnings are those of the last admission.
 	warnings []validating.Warning
