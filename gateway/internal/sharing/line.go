@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -70,16 +71,21 @@ func (p *pass) findRoom(m *member, present *capacity.Cluster) {
 		return
 	}
 	p.enter(m, turn.Waiting)
-	if m.AreMissing {
+	if m.Turn.Phase == turn.Next && p.hasPlacedSince(m.Turn.Began) {
+		m.next.Turn.Helped = time.Time{} // Its room went to another model that takes turns, so nobody has slept in vain.
+	}
+	switch helped := m.next.Turn.Helped; {
+	case m.AreMissing:
 		m.next.Why = whyMissing
-		return
-	}
-	if helped := m.next.Turn.Helped; !helped.IsZero() && p.now.Sub(helped) < helpTime {
+	case !helped.IsZero() && p.now.Sub(helped) < helpTime:
 		m.next.Why = "other Pods have taken the GPUs that were freed for it, and no further model gives way"
-		return
+	default:
+		p.askOrWait(m, sharers, p.rivalsOf(m, present))
 	}
+}
 
-	rivals := p.rivalsOf(m, present)
+// askOrWait asks the idle ones among the models that share with a waiting model, if they can make room for it.
+func (p *pass) askOrWait(m *member, sharers []*member, rivals []rival) {
 	holders := slices.DeleteFunc(sharers, func(other *member) bool { return !other.hasReplica() })
 	equals := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority })
 	isImpatient := p.now.Sub(m.next.Turn.WaitsSince) >= m.Hold/2

@@ -114,6 +114,16 @@ func (m *member) pending() (replicas [][]*corev1.Pod) {
 	return replicas
 }
 
+// hasPlacedSince reports whether a model with yieldSeconds has a Pod on a node that was created since some time.
+func (p *pass) hasPlacedSince(t time.Time) bool {
+	for pod := range p.owners {
+		if capacity.IsHolding(pod) && !pod.CreationTimestamp.Time.Before(t.Truncate(time.Second)) {
+			return true
+		}
+	}
+	return false
+}
+
 // present returns the cluster as it is, without the part of a replica that a model in the line has on the nodes.
 func (p *pass) present() *capacity.Cluster {
 	return p.cluster.Without(func(pod *corev1.Pod) bool {

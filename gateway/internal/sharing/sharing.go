@@ -186,7 +186,7 @@ func (p *pass) join(m *member) {
 	}
 	// The routes of the others are written first, and the leader may have changed before that of this model was.
 	for _, other := range p.members {
-		if gave := other.next.Turn; gave.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Helped) {
+		if gave := other.next.Turn; gave.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {
 			t.Helped = gave.Began
 		}
 	}

@@ -124,6 +124,21 @@ func TestNobodyElseGivesWayForAModelThatIsNotScheduled(t *testing.T) {
 	j.expectWhy(refused, "no further model gives way")
 }
 
+func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
+	j := newWorld(1, 1)
+	holder, waiter := j.add("holder", 1, 1), j.add("waiter", 1, 1)
+	judge(t, j).start(holder)
+	j.judge = func([]Decision) {}
+	j.request(waiter)
+	j.run(2)
+	// The estimate has not foreseen this Pod.
+	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now}}
+	holder.Turn, holder.IsAsleep, holder.HasSlept = turn.Turn{}, false, false
+	if j.run(30); !j.isScheduled(waiter) {
+		t.Errorf("the model still waits:\n%s", strings.Join(j.log, "\n"))
+	}
+}
+
 func TestLargeModelBesideSmallOnes(t *testing.T) {
 	for _, staysBusy := range []bool{false, true} {
 		j := judge(t, newWorld(1, 1, 1))

@@ -42,10 +42,10 @@ type simulated struct {
 
 // replica is a gang. Its nodes are nil until it is scheduled.
 type replica struct {
-	of      *simulated
-	name    string
-	nodes   []int
-	readyAt time.Time
+	of                 *simulated
+	name               string
+	nodes              []int
+	createdAt, readyAt time.Time
 	// goneAt is set once it terminates.
 	goneAt time.Time
 }
@@ -219,6 +219,7 @@ func (w *world) cluster() *Cluster {
 	for _, r := range w.replicas {
 		for i := range r.of.size {
 			pod := r.of.pod(r.name)
+			pod.CreationTimestamp.Time = r.createdAt
 			if r.nodes != nil {
 				pod.Spec.NodeName = fmt.Sprint(r.nodes[i])
 			} else {
@@ -238,7 +239,7 @@ func (w *world) runManager(m *simulated) {
 	if !m.HasSlept {
 		for range m.Replicas - len(w.staying(m)) {
 			w.created++
-			w.replicas = append(w.replicas, &replica{of: m, name: fmt.Sprint(w.created)})
+			w.replicas = append(w.replicas, &replica{of: m, name: fmt.Sprint(w.created), createdAt: w.now})
 		}
 		return
 	}
