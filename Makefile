@@ -290,6 +290,10 @@ bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Comp
 bench-console: need-assets ## The first view, changes and the memory of the console, with 500 models and 10,000 Pods
 	go test -vet=off -run='^$$' -bench=Console -benchtime=1x -timeout=30m ./cmd/kubectl-gangway/internal/console
 
+.PHONY: bench-gpus
+bench-gpus: need-assets ## kubectl gangway gpus with 1,000 nodes and 30,000 Pods, and with a tenth of that
+	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m ./cmd/kubectl-gangway
+
 .PHONY: bench-weights
 bench-weights: need-root vllm programs build need-iproute ## The time from a download to the first Pod, and vLLM's start with its compile cache on the volume; requires root
 	@hack/need.sh g++ g++

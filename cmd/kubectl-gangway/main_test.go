@@ -31,7 +31,7 @@ type outcome struct {
 }
 
 // run runs the plugin with the kubeconfig of an administrator.
-func run(t *testing.T, args ...string) outcome {
+func run(t testing.TB, args ...string) outcome {
 	t.Helper()
 	dir := t.TempDir()
 	kubeconfig := filepath.Join(dir, "kubeconfig")

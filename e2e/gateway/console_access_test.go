@@ -89,11 +89,9 @@ func TestConsoleSaysSinceWhenItsFiguresAreOld(t *testing.T) {
 	p.await(t, ".legend", "^2 ready$")
 }
 
-func TestConsoleWithRightsForOneNamespace(t *testing.T) {
-	t.Parallel()
-	m := newEcho(t, 0)
-	ns := m.Namespace
-	m.deploy(t)
+// viewerOf returns the kubeconfig of the new ServiceAccount viewer, which has the ClusterRole view in one namespace.
+func viewerOf(t *testing.T, ns string) string {
+	t.Helper()
 	kubectl(t, "create", "serviceaccount", "--namespace="+ns, "viewer")
 	kubectl(t, "create", "rolebinding", "--namespace="+ns, "viewer", "--clusterrole=view", "--serviceaccount="+ns+":viewer")
 	config, err := clientcmd.LoadFromFile(local.Kubeconfig())
@@ -111,7 +109,15 @@ func TestConsoleWithRightsForOneNamespace(t *testing.T) {
 	gangwaytesting.Eventually(t, "the RoleBinding counts", func(ctx context.Context) error {
 		return exec.CommandContext(ctx, filepath.Join(root, "bin/kubectl-gangway"), "status", "--kubeconfig="+kubeconfig).Run()
 	})
-	p := openConsole(t, "--kubeconfig="+kubeconfig)
+	return kubeconfig
+}
+
+func TestConsoleWithRightsForOneNamespace(t *testing.T) {
+	t.Parallel()
+	m := newEcho(t, 0)
+	ns := m.Namespace
+	m.deploy(t)
+	p := openConsole(t, "--kubeconfig="+viewerOf(t, ns))
 
 	p.await(t, ".models tbody", "^llm "+ns+" · ModelServing Ready 1/1[ –]*$")
 	p.await(t, ".gaps", "^Only namespace "+ns+" is shown.* Traffic is not shown: .* --role=gangway-gateway-viewer")

@@ -107,6 +107,11 @@ func store(t testing.TB, namespace, name string, groups, podsOfGroup int32, isFa
 		f.Pod(name+"-0-server-0-0").Starting(f.Now).Waiting("ImagePullBackOff", "no such image")
 		f.Reconcile()
 	}
+	storeFixture(t, f)
+}
+
+func storeFixture(t testing.TB, f *fixture.Fixture) {
+	t.Helper()
 	for _, revision := range f.Revisions {
 		server.Store(t, revision)
 	}
@@ -173,7 +178,7 @@ func TestTenTabsAskNoMoreThanOne(t *testing.T) {
 	var requests counter
 	c := run(t, requests.start(t, ns+"/llm")...)
 	model := "/models/" + ns + "/ms/llm"
-	views := map[string]string{"/": "correct the image", model: "192.0.2.1:80", "/usage": "alice", "/chat": "give it a gatewayRef"}
+	views := map[string]string{"/": "correct the image", model: "192.0.2.1:80", "/usage": "alice", "/gpus": "Waiting", "/chat": "give it a gatewayRef"}
 	for path, text := range views {
 		c.await(t, path, text)
 	}
