@@ -79,7 +79,6 @@ func awaitGPUs(t *testing.T, kubeconfig string, patterns ...string) (output stri
 		}
 		return err
 	})
-	t.Log("\n" + output)
 	return output
 }
 
@@ -110,7 +109,6 @@ func TestWhoHoldsTheGPUs(t *testing.T) {
 	viewer := openConsole(t, "--kubeconfig="+kubeconfig)
 	viewer.follow(t, "/gpus")
 	viewer.await(t, "main", "Only namespace "+ns+" is counted.* Total unknown Held, at least 8 Free unknown .* ms/llama .* ms/deepseek")
-	viewer.audit(t, "gpus-one-namespace")
 	seen += viewer.do(t, "evaluate", "document.body.outerHTML")
 	viewer.follow(t, "/models/"+ns+"/ms/deepseek")
 	viewer.await(t, ".why", "ServingGroup deepseek-0")

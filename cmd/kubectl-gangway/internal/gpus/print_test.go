@@ -2,6 +2,7 @@ package gpus
 
 import (
 	"bytes"
+	"os"
 	"strings"
 	"testing"
 
@@ -32,9 +33,16 @@ func TestOutput(t *testing.T) {
 	mixed.Pod("chat/vllm/rerank", "sliced", "nvidia.com/mig-1g.10gb", 1)
 	mixed.Pod("chat/ms/gemma", "amd", "amd.com/gpu", 2)
 	for file, got := range map[string]string{
-		"small.txt": output(t, gpustest.Small(), ""), "small.json": output(t, gpustest.Small(), "json"), "mixed-wide.txt": output(t, mixed, "wide"),
+		"small.json": output(t, gpustest.Small(), "json"), "mixed-wide.txt": output(t, mixed, "wide"),
 	} {
 		gangwaytesting.Golden(t, "testdata/"+file, []byte(got))
+	}
+}
+
+func TestTheManualHasTheOutput(t *testing.T) {
+	page, err := os.ReadFile("../../../../docs/gpus.md")
+	if got := output(t, gpustest.Small(), ""); err != nil || !strings.Contains(string(page), "$ kubectl gangway gpus\n"+got+"```") {
+		t.Errorf("docs/gpus.md (error: %v) lacks:\n%s", err, got)
 	}
 }
 

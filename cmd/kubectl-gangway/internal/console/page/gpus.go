@@ -165,7 +165,8 @@ func (v GPUs) poolCard(pool census.Pool, marks map[census.Owner]mark) poolCard {
 	if card.IsDense = len(rows) > maxNodeRows/2; card.IsDense {
 		card.Bar = poolBar(pool, marks)
 	}
-	if !v.ShowsAll && v.Holder == "" && (len(rows) > maxNodeRows || len(pool.Holders) == 0) {
+	isUnusedShares := pool.Part != "" && len(pool.Holders) == 0
+	if !v.ShowsAll && v.Holder == "" && (len(rows) > maxNodeRows || isUnusedShares) {
 		rows = joinAlike(rows)
 		card.IsJoined = len(rows) < len(nodes)
 		for _, row := range rows[min(len(rows), maxNodeRows):] {
