@@ -18,6 +18,10 @@ const ConditionType = "gangway.dev/Turn"
 // sleep now, as during a rollout.
 const ReasonCannotGiveWay = "CannotGiveWay"
 
+// ReasonSpare is the reason of a route's condition gangway.dev/Idle, which is then False, while the model is awake and has had no
+// request for yieldSeconds. It decides nothing, and lets kubectl gangway gpus show the model as idle.
+const ReasonSpare = "Spare"
+
 // Phase is a step in the turns.
 type Phase string
 

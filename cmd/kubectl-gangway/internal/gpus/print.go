@@ -8,8 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/duration"
-
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 )
@@ -81,8 +79,7 @@ func (p *printer) waiters(waiters []census.Waiter) {
 	t := cli.Table{cli.Cells("WAITING", "NAMESPACE", "SINCE", "STATE", "NEEDS")}
 	shown := p.limit(len(waiters))
 	for _, w := range waiters[:shown] {
-		since := duration.HumanDuration(max(p.now.Sub(w.Since.Time), 0))
-		t.Add(append(cli.Cells(w.String(), w.Namespace, since), cli.Cell{Text: w.State(), Paint: p.style.Warn}, cli.Cell{Text: w.Needs()})...)
+		t.Add(append(cli.Cells(w.String(), w.Namespace, w.Age(p.now)), cli.Cell{Text: w.State(), Paint: p.style.Warn}, cli.Cell{Text: w.Needs()})...)
 	}
 	if shown < len(waiters) {
 		t.Add(cli.Cell{Text: more(len(waiters) - shown)})

@@ -7,7 +7,6 @@ import (
 	"net/url"
 	"slices"
 
-	"k8s.io/apimachinery/pkg/util/duration"
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
@@ -112,7 +111,7 @@ func (v GPUs) View(frame Frame) View {
 	shown := v.limit(len(c.Waiting), maxWaiters)
 	out.MoreWaiters = len(c.Waiting) - shown
 	for _, w := range c.Waiting[:shown] {
-		row := waiterRow{Waiter: w, mark: marks[w.Owner], Age: duration.HumanDuration(max(frame.Now.Sub(w.Since.Time), 0))}
+		row := waiterRow{Waiter: w, mark: marks[w.Owner], Age: w.Age(frame.Now)}
 		for _, gpus := range w.GPUsOfPods[:min(len(w.GPUsOfPods), maxGangPods)] {
 			row.Pods = append(row.Pods, make([]struct{}, min(gpus, maxCells)))
 		}

@@ -22,7 +22,7 @@ func TestGPUsOfFourNodes(t *testing.T) {
 	s.wantText(t, v.View(s.frame), "5 of 32 GPUs free NVIDIA-H100-80GB-HBM3 nvidia.com/gpu on 4 nodes Total 32 Held 20 Unavailable 7 Free 5 Largest Pod that fits 4 ",
 		"A ms/llama-70b chat 12 B job/finetune research 4 C ms/qwen3-coder chat idle 2 D vllm/embeddings chat 2 ",
 		"gpu-0 A llama-70b gpu-1 A llama-70b C qwen3-coder D embeddings 1 free gpu-2 B finetune 4 free gpu-3 cordoned D embeddings 7 unavailable Waiting",
-		"job/sweep research not scheduled · 120m 1 Pod with 6 ", "ms/mistral chat asleep until its turn", "ms/deepseek chat not scheduled · 5m 3 Pods with 8 nvidia.com/gpu each")
+		"job/sweep research not scheduled · 120m 1 Pod with 6 ", "ms/mistral chat asleep until its turn · 20s", "ms/deepseek chat not scheduled · 5m 3 Pods with 8 nvidia.com/gpu each")
 	html := s.html(t, v.View(s.frame))
 	if strings.Count(html, `href="/models/`) != 1 || !strings.Contains(html, `href="/models/chat/ms/llama-70b"`) {
 		t.Errorf("only the model that the console covers should have a link:\n%s", html)

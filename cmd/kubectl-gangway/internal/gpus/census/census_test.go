@@ -87,6 +87,20 @@ func TestTheFreeGPUsAreThoseThatTheEstimateFinds(t *testing.T) {
 	}
 }
 
+func TestWhichModelsAreIdle(t *testing.T) {
+	for report, want := range map[string]bool{"False Spare": true, "True Idle": true, "True WaitingForTurn": false, "False Active": false, "False ReportMissing": false} {
+		c := &gpustest.Cluster{}
+		c.Node("a", nvidia, 8)
+		c.Pod("chat/ms/llama", "a", nvidia, 2)
+		c.Pod("chat/vllm/llama", "a", nvidia, 1)
+		status, reason, _ := strings.Cut(report, " ")
+		c.Route("chat", "llama", metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionStatus(status), Reason: reason})
+		if holders := census.Of(c.Input()).Pools[0].Holders; holders[0].IsIdle != want || holders[1].IsIdle {
+			t.Errorf("%s for the ModelServing: %+v", report, holders)
+		}
+	}
+}
+
 func TestWaiters(t *testing.T) {
 	c := &gpustest.Cluster{}
 	for _, group := range []string{"llama-0", "llama-0", "llama-1", "llama-1", "llama-2"} {

@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -35,21 +36,23 @@ func reports(routes []gatewayv1.HTTPRoute) map[Owner][]metav1.Condition {
 func idleModels(in Input) map[Owner]bool {
 	idle := map[Owner]bool{}
 	for model, conditions := range reports(in.Routes) {
-		idle[model] = meta.IsStatusConditionTrue(conditions, names.ConditionIdle)
+		c := meta.FindStatusCondition(conditions, names.ConditionIdle)
+		idle[model] = c.Reason == turn.ReasonSpare || c.Status == metav1.ConditionTrue && c.Reason != workloadv1alpha1.ReasonWaitingForTurn
 	}
 	return idle
 }
 
 // sleepers returns the models that have no Pods while they wait for their turn.
 func sleepers(in Input) []Waiter {
-	waiters := []Waiter{}
+	waiters, reported := []Waiter{}, reports(in.Routes)
 	add := func(kind string, model client.Object, conditions []metav1.Condition) {
 		asleep := meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionAsleep)
 		if asleep == nil || asleep.Reason != workloadv1alpha1.ReasonWaitingForTurn {
 			return
 		}
 		if pods := podsWithGPUs(model); len(pods) > 0 {
-			waiters = append(waiters, newWaiter(Owner{model.GetNamespace(), kind, model.GetName()}, WaitingForTurn, pods, asleep.LastTransitionTime.Time))
+			owner := Owner{model.GetNamespace(), kind, model.GetName()}
+			waiters = append(waiters, newWaiter(owner, WaitingForTurn, pods, turn.Read(reported[owner]).WaitsSince))
 		}
 	}
 	for i := range in.ModelServings {

@@ -10,6 +10,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -34,8 +35,9 @@ type Waiter struct {
 	// GPUs is the sum for all Gangs, by resource.
 	GPUs map[corev1.ResourceName]int64 `json:"gpus"`
 	// Products are those that the nodeSelectors of the Pods ask for.
-	Products []string    `json:"products,omitempty"`
-	Since    metav1.Time `json:"since"`
+	Products []string `json:"products,omitempty"`
+	// Since is zero for a model that waits for its turn, if the user may not read its route.
+	Since metav1.Time `json:"since"`
 	// GPUsOfPods has the number for each Pod of one gang, the largest first.
 	GPUsOfPods []int64 `json:"-"`
 }
@@ -46,6 +48,14 @@ func (w Waiter) State() string {
 		return "asleep until its turn"
 	}
 	return "not scheduled"
+}
+
+// Age returns how long it has waited.
+func (w Waiter) Age(now time.Time) string {
+	if w.Since.IsZero() {
+		return "unknown"
+	}
+	return duration.HumanDuration(max(now.Sub(w.Since.Time), 0))
 }
 
 // Needs returns the Need with the Gangs and the Products.

@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -85,9 +86,9 @@ func (c *Cluster) Route(namespace, model string, conditions ...metav1.Condition)
 	})
 }
 
-// Idle says that the Gateway sees no requests for a ModelServing.
+// Idle says that a ModelServing has had no request for its yieldSeconds.
 func (c *Cluster) Idle(namespace, model string) {
-	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: "Idle"})
+	c.Route(namespace, model, metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionFalse, Reason: turn.ReasonSpare})
 }
 
 // Sleeper adds a ModelServing of two Pods that fell asleep an hour ago, and has waited for its turn for 20 seconds.
@@ -97,6 +98,8 @@ func (c *Cluster) Sleeper(namespace, name, gpusOfPod string) {
 	}
 	role := gangwaytesting.MakeRole("server").Workers(1).Limit(NVIDIA, gpusOfPod)
 	c.Models = append(c.Models, *gangwaytesting.MakeModelServing(name).Namespace(namespace).Role(role.Obj()).Condition(asleep).Obj())
+	waiting := turn.Turn{Phase: turn.Waiting, Began: Now, WaitsSince: Now.Add(-20 * time.Second)}
+	c.Route(namespace, name, *waiting.Condition(), metav1.Condition{Type: names.ConditionIdle, Status: metav1.ConditionTrue, Reason: asleep.Reason})
 }
 
 // Input returns what an administrator reads.
