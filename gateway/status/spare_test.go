@@ -1,0 +1,24 @@
+package status
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/gateway/internal/sharing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/turn"
+)
+
+func TestAModelIsSpareOnlyIfAllDataPlanesSaySo(t *testing.T) {
+	for other, want := range map[demand.Use]bool{demand.Spare: true, demand.Released: true, demand.Busy: false, demand.Quiet: false, "": false} {
+		planes := []witness{
+			{name: "a", state: demand.Active, use: demand.Spare.Since(time.Now()), replica: "leader", configured: true},
+			{name: "b", state: demand.Active, use: string(other), replica: "leader", configured: true},
+		}
+		if c := turnCondition(sharing.Decision{}, planes, time.Hour); c.Status != metav1.ConditionFalse || want != (c.Reason == turn.ReasonSpare) {
+			t.Errorf("beside a data plane that says %q: %+v", other, c)
+		}
+	}
+}
