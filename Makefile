@@ -292,7 +292,7 @@ bench-console: need-assets ## The first view, changes and the memory of the cons
 
 .PHONY: bench-gpus
 bench-gpus: need-assets ## kubectl gangway gpus with 1,000 nodes and 30,000 Pods, and with a tenth of that
-	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m ./cmd/kubectl-gangway
+	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m -p=1 ./cmd/kubectl-gangway/internal/gpus ./cmd/kubectl-gangway
 
 .PHONY: bench-weights
 bench-weights: need-root vllm programs build need-iproute ## The time from a download to the first Pod, and vLLM's start with its compile cache on the volume; requires root

@@ -14,7 +14,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// BenchmarkGPUs runs the whole command. The API server is another process, so the CPU time is what the command adds to its lists.
+// BenchmarkGPUs runs the whole command. The API server is another process, so the CPU time is that of the command,
+// which includes receiving and decoding the lists.
 func BenchmarkGPUs(b *testing.B) {
 	for _, nodes := range []int{100, 1000} {
 		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {

@@ -10,18 +10,23 @@ import (
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 )
 
-// inventoryAge is how long all views share one count of the nodes and Pods, which takes a while in a large cluster.
-const inventoryAge = 2 * time.Second
+// All views share one inventory for inventoryAge, and for ageOfPod longer with each Pod that it has. So making inventories
+// takes a small part of a core in a cluster of any size.
+const (
+	inventoryAge = 2 * time.Second
+	ageOfPod     = 200 * time.Microsecond
+)
 
 // Inventory implements inventory.Sharer. Only this method watches the Pods of other programs. So the console has them only
 // while it shows the GPUs, or explains a model that is not scheduled.
 func (r *Reader) Inventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
+	age := inventoryAge + time.Duration(r.inventoryPods.Load())*ageOfPod
 	// For a user who may list all Pods, the namespace makes no difference.
-	all, err := r.inventories.Get(ctx, "", inventoryAge)
+	all, err := r.inventories.Get(ctx, "", age)
 	if err != nil || all.AllPods {
 		return all, err
 	}
-	return r.inventories.Get(ctx, namespace, inventoryAge)
+	return r.inventories.Get(ctx, namespace, age)
 }
 
 // slimReader lists from watches of its own, which keep only what bears on scheduling.
@@ -31,7 +36,9 @@ type slimReader struct {
 }
 
 func (r *Reader) readInventory(ctx context.Context, namespace string) (inventory.Inventory, error) {
-	return inventory.Read(ctx, slimReader{Reader: r, watches: r}, namespace)
+	found, err := inventory.Read(ctx, slimReader{Reader: r, watches: r}, namespace)
+	r.inventoryPods.Store(int64(len(found.Pods)))
+	return found, err
 }
 
 func (s slimReader) List(ctx context.Context, list client.ObjectList, opts ...client.ListOption) error {

@@ -9,6 +9,7 @@ import (
 	"context"
 	"reflect"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -35,6 +36,8 @@ type Reader struct {
 	gets   *recent.Cache[object, client.Object]
 	// inventories are by the namespace to which they fall back.
 	inventories *recent.Cache[string, inventory.Inventory]
+	// inventoryPods is the size of the latest one.
+	inventoryPods atomic.Int64
 
 	mu      sync.Mutex
 	watches map[scope]*collection

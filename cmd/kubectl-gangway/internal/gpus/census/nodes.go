@@ -54,6 +54,9 @@ func nodesOfPods(in Input, idle map[Owner]bool) map[Type][]Node {
 func holdersOf(pods []*corev1.Pod, idle map[Owner]bool) map[corev1.ResourceName][]Holder {
 	holders := map[corev1.ResourceName][]Holder{}
 	for _, pod := range pods {
+		if !namesGPU(pod) {
+			continue
+		}
 		for resource, gpus := range capacity.Requests(pod) {
 			if gpus <= 0 || !capacity.IsGPU(resource) {
 				continue
@@ -67,6 +70,20 @@ func holdersOf(pods []*corev1.Pod, idle map[Owner]bool) map[corev1.ResourceName]
 		}
 	}
 	return holders
+}
+
+// namesGPU spares most Pods of a cluster the costly sum of their requests. A container cannot request a GPU without a limit.
+func namesGPU(pod *corev1.Pod) bool {
+	for _, containers := range [][]corev1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
+		for i := range containers {
+			for resource := range containers[i].Resources.Limits {
+				if capacity.IsGPU(resource) {
+					return true
+				}
+			}
+		}
+	}
+	return false
 }
 
 func newNode(name string, holders []Holder) Node {

@@ -56,7 +56,9 @@ func (c *Cluster) Pod(owner, node string, gpu corev1.ResourceName, gpus int64) *
 	namespace, kind, name := parts[0], parts[1], parts[2]
 	requests := corev1.ResourceList{gpu: *resource.NewQuantity(gpus, resource.DecimalSI)}
 	pod := corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: fmt.Sprintf("%s-%d", name, len(c.Pods)), CreationTimestamp: metav1.NewTime(Now.Add(-5 * time.Minute))},
+		ObjectMeta: metav1.ObjectMeta{
+			Namespace: namespace, Name: fmt.Sprintf("%s-%d", name, len(c.Pods)), ResourceVersion: "1", CreationTimestamp: metav1.NewTime(Now.Add(-5 * time.Minute)),
+		},
 		Spec: corev1.PodSpec{NodeName: node, Containers: []corev1.Container{
 			{Name: "main", Image: "registry.example/" + name, Resources: corev1.ResourceRequirements{Requests: requests, Limits: requests}},
 		}},
