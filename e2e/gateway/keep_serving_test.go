@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"testing"
 	"time"
@@ -11,6 +12,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/rand"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -174,7 +176,7 @@ func (m *model) waitGroups(t *testing.T, serving, available int32) {
 	})
 }
 
-// reservedFor is the label and the taint of nodes that only one model uses, so that a drain disturbs no other test.
+// reservedFor is the label and the taint of nodes that only one namespace uses, so that a drain or a lack of GPUs disturbs no other test.
 const reservedFor = "test.gangway.dev/reserved-for"
 
 func (m *model) useReservedNodes() {
@@ -182,22 +184,33 @@ func (m *model) useReservedNodes() {
 		role := &m.Spec.Template.Roles[i]
 		for _, template := range []*workloadv1alpha1.PodTemplateSpec{&role.EntryTemplate, role.WorkerTemplate} {
 			if template != nil {
-				template.Spec.NodeSelector = map[string]string{reservedFor: m.Namespace}
-				template.Spec.Tolerations = []corev1.Toleration{{Key: reservedFor, Operator: corev1.TolerationOpExists}}
+				template.Spec.NodeSelector, template.Spec.Tolerations = onReservedNodes(m.Namespace)
 			}
 		}
 	}
 }
 
-// addNode creates a reserved node, and returns its name.
+func onReservedNodes(namespace string) (selector map[string]string, _ []corev1.Toleration) {
+	return map[string]string{reservedFor: namespace}, []corev1.Toleration{{Key: reservedFor, Operator: corev1.TolerationOpExists}}
+}
+
 func (m *model) addNode(t *testing.T) string {
+	t.Helper()
+	return addReservedNode(t, m.Namespace, nil)
+}
+
+// addReservedNode returns the name of a new node. It has the resources of the other nodes, except for the given ones.
+func addReservedNode(t testing.TB, namespace string, resources corev1.ResourceList) string {
 	t.Helper()
 	var first corev1.Node
 	if err := k8s.Get(t.Context(), client.ObjectKey{Name: cluster.NodeName(0)}, &first); err != nil {
 		t.Fatal(err)
 	}
+	maps.Copy(first.Status.Capacity, resources)
+	maps.Copy(first.Status.Allocatable, resources)
+	name := namespace + "-" + rand.String(5)
 	n := &corev1.Node{
-		ObjectMeta: metav1.ObjectMeta{GenerateName: m.Namespace + "-", Labels: map[string]string{reservedFor: m.Namespace}},
+		ObjectMeta: metav1.ObjectMeta{Name: name, Labels: map[string]string{reservedFor: namespace, corev1.LabelHostname: name}},
 		Spec:       corev1.NodeSpec{Taints: []corev1.Taint{{Key: reservedFor, Effect: corev1.TaintEffectNoSchedule}}},
 		Status:     corev1.NodeStatus{Capacity: first.Status.Capacity, Allocatable: first.Status.Allocatable},
 	}

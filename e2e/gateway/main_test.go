@@ -77,7 +77,7 @@ func run(m *testing.M) (code int, err error) {
 	}
 	// Only Gangway's Gateway wakes models, and the benchmarks of weights send no requests.
 	benchmarks := flag.Lookup("test.bench").Value.String()
-	compare := benchmarks != "" && benchmarks != "Wake" && !strings.HasPrefix(benchmarks, "Weights")
+	compare := benchmarks != "" && !strings.HasPrefix(benchmarks, "Wake") && !strings.HasPrefix(benchmarks, "Weights")
 	options := node.Options{Traefik: *implementation == traefik || compare, Out: os.Stderr}
 	if err := node.Check(options); err != nil {
 		return 1, err

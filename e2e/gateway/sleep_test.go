@@ -172,6 +172,10 @@ func BenchmarkWake(b *testing.B) {
 		times["request-to-Pod"] = append(times["request-to-Pod"], created[0])
 		times["Ready-to-answer"] = append(times["Ready-to-answer"], answered-slices.Max(ready))
 	}
+	reportMedians(b, times)
+}
+
+func reportMedians(b *testing.B, times map[string][]time.Duration) {
 	for name, all := range times {
 		slices.Sort(all)
 		b.ReportMetric(float64(all[len(all)/2].Milliseconds()), "ms-median-"+name)

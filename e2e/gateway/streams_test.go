@@ -41,7 +41,7 @@ func newChatClient(t *testing.T, g *gatewayv1.Gateway, address, model string) *c
 	return chatClientOf(t, httpClient(g, nil), address, model)
 }
 
-func chatClientOf(t *testing.T, c *http.Client, address, model string) *chatClient {
+func chatClientOf(t testing.TB, c *http.Client, address, model string) *chatClient {
 	c.Transport.(*http.Transport).DisableKeepAlives = false
 	t.Cleanup(c.CloseIdleConnections)
 	one := func(content string) int { return min(1, len(content)) }
