@@ -47,7 +47,7 @@ type turns struct {
 	awaitsPods atomic.Bool
 	// replaced has the resourceVersion that each route had before the last pass wrote it.
 	replaced map[types.UID]string
-	// restsUntil keeps a large cluster from being listed without a break.
+	// restsUntil keeps a cluster that takes more than a second to list from being listed without a break.
 	restsUntil time.Time
 }
 
@@ -90,7 +90,7 @@ func (w *Writer) reconcileTurns(ctx context.Context, _ reconcile.Request) (resul
 			return reconcile.Result{}, err
 		}
 		took := time.Since(start)
-		w.turns.restsUntil, result.RequeueAfter = time.Now().Add(took), turnInterval+4*took
+		w.turns.restsUntil, result.RequeueAfter = time.Now().Add(took-time.Second), turnInterval+4*took
 	}
 	decisions := sharing.Decide(all, cluster, time.Now())
 	w.turns.awaitsPods.Store(slices.ContainsFunc(decisions, func(d sharing.Decision) bool {

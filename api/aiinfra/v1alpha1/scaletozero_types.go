@@ -10,7 +10,7 @@ type ScaleToZero struct {
 
 	// YieldSeconds lets models take turns on GPUs. After this time without open requests, the model falls asleep early if
 	// that makes room for another model with this field, for which requests wait. In return, such models give way to this
-	// one. It must not exceed idleSeconds. Default: the model neither gives way nor is given way to.
+	// one. It must not exceed idleSeconds. Default: the model neither gives way nor is given way to. Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	YieldSeconds int32 `json:"yieldSeconds,omitempty"`

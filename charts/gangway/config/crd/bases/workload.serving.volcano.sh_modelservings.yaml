@@ -326,8 +326,8 @@ spec:
                           early if that makes room for another model with this field,
                           for which requests wait. In return, such models give way
                           to this one. It must not exceed idleSeconds. Default: the
-                          model neither gives way nor is given way to. Limits: 1 or
-                          more.'
+                          model neither gives way nor is given way to. Since: Gangway
+                          0.6.0. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
