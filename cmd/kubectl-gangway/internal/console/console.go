@@ -9,6 +9,7 @@
 //	fleet    the models, and what status and why say of them
 //	page     the HTML, with plot, picture and snippets
 //	chat     the way to a model, through a tunnel
+//	markdown the HTML of its answers
 //	guard    who may ask
 package console
 
@@ -22,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/chat"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/markdown"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
@@ -59,6 +61,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 	mux.Handle("GET /chat", frame.serve(chatView(relay)))
 	mux.Handle("GET /chat/{namespace}/{kind}/{name}", frame.serve(chatView(relay)))
 	mux.Handle("POST /chat/{namespace}/{kind}/{name}", ask(lister, relay))
+	mux.HandleFunc("POST /markdown", markdown.Serve)
 	mux.Handle("GET /", frame.serve(func(*http.Request, page.Frame) page.View { return page.NoSuchPage() }))
 	return mux, nil
 }

@@ -1,4 +1,5 @@
-// Draws the messages of the chat. Whatever a model says is added as text, never as markup.
+// Draws the messages of the chat. Whatever a model says is added as text or as Markdown, never as markup.
+import { Markdown } from './markdown.js'
 
 /**
  * Adds an element to a parent.
@@ -36,12 +37,17 @@ export class Answer {
     this.#reasoning = Object.assign(add(this.#element, 'details', 'reasoning'), { hidden: true, open: true })
     add(this.#reasoning, 'summary', '', 'Reasoning')
     this.#thoughts = add(this.#reasoning, 'p', '').appendChild(new Text())
-    this.#content = add(this.#element, 'p', 'content').appendChild(new Text())
+    this.#content = new Markdown(add(this.#element, 'div', 'content'), thread)
     this.#footer = add(this.#element, 'p', 'meta waiting', waiting)
   }
 
   get text() {
-    return this.#content.data
+    return this.#content.text
+  }
+
+  /** Resolves when all that has arrived is shown. */
+  drawn() {
+    return this.#content.drawn()
   }
 
   /** @param {number} milliseconds A wait that other clients of the model do not have. */
@@ -61,7 +67,7 @@ export class Answer {
     this.#firstToken ||= this.#lastToken
     this.#reasoning.hidden &&= !thought
     this.#thoughts.appendData(thought)
-    this.#content.appendData(this.text ? (delta.content ?? '') : (delta.content ?? '').trimStart())
+    this.#content.append(delta.content ?? '')
     for (const call of delta.tool_calls ?? []) {
       const element = this.#callAt(call.index ?? 0)
       element.firstElementChild?.append(call.function?.name ?? '')

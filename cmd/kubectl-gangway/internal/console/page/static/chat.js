@@ -1,6 +1,7 @@
 // Runs the chat. Each model has a form of its own, which morph.js remembers. The key is only in its field.
 import { Answer, add } from './answer.js'
 import { navigate } from './live.js'
+import { following } from './scroll.js'
 import { chunksOf } from './stream.js'
 import { authorization } from './token.js'
 
@@ -30,7 +31,7 @@ export function startChat() {
     }
   })
   document.addEventListener('click', ({ target }) => {
-    if (!(target instanceof HTMLButtonElement) || !target.form || target.name === 'send') return
+    if (!(target instanceof HTMLButtonElement) || !target.form || !['stop', 'clear'].includes(target.name)) return
     conversations.get(target.form)?.running?.abort()
     if (target.name === 'clear') {
       conversations.delete(target.form)
@@ -39,7 +40,7 @@ export function startChat() {
     field(target.form, 'question').focus()
   })
   document.addEventListener('change', ({ target }) => {
-    if (target instanceof HTMLSelectElement) void navigate(`/chat/${target.value}`)
+    if (target instanceof HTMLSelectElement && target.id === 'partner') void navigate(`/chat/${target.value}`)
   })
 }
 
@@ -66,16 +67,18 @@ async function ask(form) {
   add(thread, 'p', 'message question', question.content)
   const answer = new Answer(thread, 'asleep' in model ? 'Waking the model. The Gateway holds the question until it has started.' : 'Waiting for the first token')
   thread.scrollTop = thread.scrollHeight
+  let end = {}
   try {
     const response = await send(model.url ?? '', requestOf(form, model.name ?? '', [...conversation.messages, question]), running.signal)
     answer.discount(Number(response.headers.get('X-Gangway-Setup')))
     for await (const chunk of chunksOf(response)) following(thread, () => answer.take(chunk))
-    following(thread, () => answer.finish({}))
   } catch (error) {
-    following(thread, () => answer.finish(running.signal.aborted ? { isStopped: true } : { error: describe(error) }))
+    end = running.signal.aborted ? { isStopped: true } : { error: describe(error) }
     if (!running.signal.aborted) field(form, 'question').value ||= question.content // It can be sent again with the right key.
   }
   running.abort() // After an error in the stream, the engine may still be writing.
+  await answer.drawn()
+  following(thread, () => answer.finish(end))
   // Many templates of models refuse two questions in a row, so one without an answer is left out.
   if (answer.text) conversation.messages.push(question, { role: 'assistant', content: answer.text })
   conversation.running = undefined
@@ -127,15 +130,4 @@ function showRunning(form, isRunning) {
   if (document.activeElement instanceof HTMLButtonElement && document.activeElement.form === form) field(form, 'question').focus()
   field(form, 'send').hidden = isRunning
   field(form, 'stop').hidden = !isRunning
-}
-
-/**
- * Keeps the end of a thread in view through a change, unless the user has scrolled away from it.
- * @param {HTMLElement} thread
- * @param {() => void} change
- */
-function following(thread, change) {
-  const isAtEnd = thread.scrollHeight - thread.scrollTop - thread.clientHeight < 40
-  change()
-  if (isAtEnd) thread.scrollTop = thread.scrollHeight
 }

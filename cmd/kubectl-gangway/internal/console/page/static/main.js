@@ -11,7 +11,7 @@ startChat()
 document.addEventListener('click', event => {
   const target = /** @type {Element} */ (event.target)
   const link = target.closest('a')
-  const wantsAnotherTab = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey
+  const wantsAnotherTab = event.ctrlKey || event.metaKey || event.shiftKey || event.altKey || link?.target === '_blank'
   if (link && !wantsAnotherTab) {
     event.preventDefault()
     void navigate(link.href)
