@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -105,4 +106,37 @@ data: {"error":{"message":"the engine has failed"}}
 	p.ask(t, "How is the weather?")
 	p.await(t, lastAnswer, `^Reasoning It asks for Zürich\. Calls get_weather ?\{"city": "<b>"\} the engine has failed first token`)
 	p.audit(t, "tools")
+}
+
+func TestConsoleFormatsAnAnswer(t *testing.T) {
+	t.Parallel()
+	m := newEcho(t, 0)
+	m.deploy(t)
+	p := openConsole(t, "--namespace="+m.Namespace)
+	p.follow(t, "/chat")
+	// The browser reports each request for another host, and each dialog.
+	p.ask(t, "**See** ![a cat](http://pictures.example/cat.png), [this](javascript:alert(1)) and "+markup)
+	p.await(t, lastAnswer, regexp.QuoteMeta("See Image: a cat (http://pictures.example/cat.png), this (javascript:alert(1)) and "+markup+" first token"))
+	p.await(t, lastAnswer+" strong", "^See$")
+	p.await(t, lastAnswer+" a[target=_blank][rel~=noreferrer]", "^http://pictures.example/cat.png$")
+
+	// The fake engine writes no line breaks, so the test writes this answer itself.
+	p.do(t, "evaluate", `const real = fetch
+		window.fetch = (url, init) => !url.startsWith("/chat/") ? real(url, init) : new Response(new ReadableStream({start(c) { window.engine = c }})); 0`)
+	p.ask(t, "How do I call it?")
+	write := func(text, finishReason string) {
+		p.awaitTrue(t, `"engine" in window`)
+		chunk := fmt.Sprintf(`data: {"choices":[{"delta":{"content":%q},"finish_reason":%q}]}`+"\n\n", text, finishReason)
+		p.do(t, "evaluate", fmt.Sprintf("engine.enqueue(new TextEncoder().encode(%q))", chunk))
+	}
+	write("## Call the model\n1. Install `openai`\n2. Set the key\n   - or any text\n\n```python\nif a < b:\n    pri", "")
+	p.await(t, lastAnswer+"[aria-busy=true] pre", "^if a < b: pri$")
+	p.await(t, lastAnswer+" ol ul li", "^or any text$")
+	p.do(t, "evaluate", "getSelection().selectAllChildren(document.querySelector('.answer h4'))")
+	write("nt(client.models.list())\n```\n> It may sleep.\n\n| Model | Quantization | Architecture | Tokens |\n|---|---|---|--:|\n| qwen | compressed-tensors | Qwen3ForCausalLM | 32,768 |", "stop")
+	p.do(t, "evaluate", "engine.close()")
+	p.await(t, lastAnswer+"[aria-busy=false] td[align=right]", "^32,768$")
+	p.awaitTrue(t, `getSelection().toString() === "Call the model"`)
+	p.do(t, "evaluate", "getSelection().empty()")
+	p.audit(t, "markdown")
 }

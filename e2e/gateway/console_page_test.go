@@ -154,8 +154,11 @@ func (p *consolePage) awaitWordsOfWhy(t *testing.T, selector, namespace, model s
 	})
 }
 
-func allWords(a explain.Answer) []string {
-	words := []string{a.Summary}
+// allWords has the summary only where no finding says the same.
+func allWords(a explain.Answer) (words []string) {
+	if len(a.Findings) == 0 {
+		return []string{a.Summary}
+	}
 	for _, f := range a.Findings {
 		words = append(append(words, f.State, f.Advice), f.Why...)
 	}

@@ -295,5 +295,7 @@ func TestVLLMWeightsInTheConsole(t *testing.T) {
 	p.follow(t, "/models/"+ns.name+"/ms/modelserving")
 	p.awaitWordsOfWhy(t, ".why", ns.name, "ms/modelserving", func(a explain.Answer) []string { return []string{a.Findings[0].State} })
 	p.await(t, ".weights header", `^Weights [1-9]\d%$`)
+	p.await(t, "#log-pod option:checked", "weights")
+	p.await(t, ".lines", `\S`)
 	p.audit(t, "download")
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"net/http"
@@ -45,6 +46,8 @@ const stateFile = "environment.json"
 type Container struct {
 	// Port is the port to listen on.
 	Port int
+	// Log gets the bodies of POST /log.
+	Log io.Writer
 
 	options               Options
 	getenv                func(string) string
@@ -81,7 +84,7 @@ func NewContainer(args []string, getenv func(string) string) (*Container, error)
 	if err != nil {
 		return nil, err
 	}
-	c := &Container{Port: port, options: o, engine: newEngine(), exited: make(chan exit, 1)}
+	c := &Container{Log: os.Stdout, Port: port, options: o, engine: newEngine(), exited: make(chan exit, 1)}
 	c.getenv = func(name string) string {
 		if state.Has(name) {
 			return state.Get(name)
@@ -258,6 +261,7 @@ func (c *Container) handler() http.Handler {
 	mux := http.NewServeMux()
 	mux.Handle("/", newHandler(c.options, c.engine))
 	mux.HandleFunc("POST /crash", c.handleCrash)
+	mux.HandleFunc("POST /log", func(_ http.ResponseWriter, r *http.Request) { _, _ = io.Copy(c.Log, r.Body) })
 	mux.HandleFunc("GET /resolve", handleResolve)
 	mux.HandleFunc("GET /env", c.handleEnv)
 	return mux

@@ -30,6 +30,7 @@
 //	POST /engine/freeze     let the engine freeze
 //	POST /crash?code=1      exit with this code (default: 1). All other parameters are environment variables for the
 //	                        next containers of the Pod, for example MODELSERVER_START_DELAY=5s
+//	POST /log               write the body to the log
 //	GET /resolve?host=NAME  the addresses of a host, as JSON, or 502 with the error of the resolver
 //	GET /env?name=NAME      the value of an environment variable, or 404
 package modelserver

@@ -134,14 +134,19 @@ func errorIn(line, previous string) string {
 	return ""
 }
 
-// clean returns a line as valid UTF-8, without control characters and headers, and the level in its header.
-func clean(raw string) (line, level string) {
-	line = strings.Map(func(r rune) rune {
+// Plain returns a line of a log as valid UTF-8, without colors and control characters.
+func Plain(raw string) string {
+	return strings.Map(func(r rune) rune {
 		if unicode.IsPrint(r) {
 			return r
 		}
 		return ' '
 	}, escape.ReplaceAllString(raw, ""))
+}
+
+// clean returns a Plain line without its headers, and the level in its header.
+func clean(raw string) (line, level string) {
+	line = Plain(raw)
 	for m := header.FindStringSubmatch(line); m != nil; m = header.FindStringSubmatch(line) {
 		line, level = line[len(m[0]):], cmp.Or(strings.Join(m[1:], ""), level)
 	}

@@ -62,6 +62,7 @@ func (c *container) startModelServer(args []string) (*process, error) {
 		_, _ = fmt.Fprintln(c.output, err)
 		return exitedProcess(invalidArguments), nil
 	}
+	server.Log = c.output
 	l, err := net.Listen("tcp", net.JoinHostPort(c.pod.Status.PodIP, strconv.Itoa(server.Port)))
 	if err != nil {
 		return nil, fmt.Errorf("listen on the Pod's address: %w", err)

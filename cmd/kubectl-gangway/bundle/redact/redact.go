@@ -83,14 +83,11 @@ func (r *Redactor) find(value any) any {
 		}
 	case []any:
 		for i := range v {
-			// The value of a flag can be the next argument.
-			if flag, ok := previous(v, i); ok {
-				if secret, ok := v[i].(string); ok && isSecret(flag, secret) {
-					v[i] = r.remove("the value of "+flag, secret)
-					continue
-				}
+			if flag, value := flagOf(v, i); flag != "" && isSecret(flag, value) {
+				v[i] = strings.TrimSuffix(v[i].(string), value) + r.removeList("the value of "+flag, value)
+			} else {
+				v[i] = r.find(v[i])
 			}
-			v[i] = r.find(v[i])
 		}
 	case string:
 		return r.findInText(v)
@@ -98,13 +95,36 @@ func (r *Redactor) find(value any) any {
 	return value
 }
 
-// previous returns the flag before an argument.
-func previous(arguments []any, i int) (string, bool) {
-	if i == 0 {
-		return "", false
+// flagOf returns the value in an argument, and the flag that it belongs to, or "" for none.
+func flagOf(arguments []any, i int) (flag, value string) {
+	value, _ = arguments[i].(string)
+	if strings.HasPrefix(value, "--") {
+		flag, value, _ = strings.Cut(value, "=")
+		if strings.Contains(flag, " ") {
+			return "", ""
+		}
+		return flag, value
 	}
-	flag, ok := arguments[i-1].(string)
-	return flag, ok && strings.HasPrefix(flag, "-") && !strings.ContainsAny(flag, "= ")
+	for j := i - 1; j >= 0; j-- {
+		flag, _ = arguments[j].(string)
+		if !strings.HasPrefix(flag, "-") {
+			continue
+		}
+		// vLLM takes all arguments up to the next flag as API keys.
+		if !strings.ContainsAny(flag, "= ") && (j == i-1 || isAPIKeyFlag(flag)) {
+			return flag, value
+		}
+		break
+	}
+	return "", ""
+}
+
+// removeList is remove for a value that can have several secrets, as that of llama.cpp's --api-key.
+func (r *Redactor) removeList(what, secrets string) string {
+	for secret := range strings.SplitSeq(secrets, ",") {
+		r.remember(secret)
+	}
+	return r.remove(what, secrets)
 }
 
 func (r *Redactor) findInMetadata(item any) {
@@ -122,12 +142,16 @@ func (r *Redactor) findInMetadata(item any) {
 // remove remembers a secret and returns its replacement.
 func (r *Redactor) remove(what, secret string) string {
 	r.removed[what]++
+	r.remember(secret)
+	return Placeholder
+}
+
+func (r *Redactor) remember(secret string) {
 	secret = strings.Trim(secret, `"'`)
 	if len(secret) >= minLength && !r.values[secret] && secret != Placeholder {
 		r.values[secret] = true
 		r.replacer = nil
 	}
-	return Placeholder
 }
 
 // Text removes all known secrets from a text, and what looks like a secret.

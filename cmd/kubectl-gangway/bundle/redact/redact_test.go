@@ -1,6 +1,7 @@
 package redact
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -97,6 +98,25 @@ spec:
 	}
 }
 
+func TestArguments(t *testing.T) {
+	for given, want := range map[string]string{
+		"--api-key first second --port 80":    "--api-key REDACTED REDACTED --port 80",
+		"--api-key=first,second model":        "--api-key=REDACTED model",
+		"--api-key 1234":                      "--api-key REDACTED",
+		"--hf-token abc model":                "--hf-token REDACTED model",
+		"--hf-token --port 80 --api-key $(A)": "--hf-token --port 80 --api-key $(A)",
+	} {
+		var arguments []any
+		for word := range strings.FieldsSeq(given) {
+			arguments = append(arguments, word)
+		}
+		New().Object(&unstructured.Unstructured{Object: map[string]any{"args": arguments}})
+		if got := strings.TrimSpace(fmt.Sprintln(arguments...)); got != want {
+			t.Errorf("%s\n got %s\nwant %s", given, got, want)
+		}
+	}
+}
+
 func TestText(t *testing.T) {
 	r := New()
 	r.remove("the value of X", `a"b<c-s3cr3t`)
@@ -115,6 +135,9 @@ func TestText(t *testing.T) {
 		"x\n-----BEGIN RSA PRIVATE KEY-----\nabc\n-----END RSA PRIVATE KEY-----\ny": "x\nREDACTED\ny",
 		`plain a"b<c-s3cr3t`:                                                        "plain REDACTED",
 		`json "a\"b\u003cc-s3cr3t"`:                                                 `json "REDACTED"`,
+		"git clone https://abcdefgh@git.example/a":                                  "git clone https://REDACTED@git.example/a",
+		"https://s3.example/a?X-Amz-Signature=abcdefgh&b=c":                         "https://s3.example/a?X-Amz-Signature=REDACTED&b=c",
+		`args: {'api_key': ['abcdefgh']}`:                                           `args: {'api_key': ['REDACTED']}`,
 		"base64 YSJiPGMtczNjcjN0":                                                   "base64 REDACTED",
 	} {
 		if want == "" {

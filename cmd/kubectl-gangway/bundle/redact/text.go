@@ -15,8 +15,11 @@ var secretWords = map[string]bool{
 
 // isSecret reports whether a value with that name is a secret.
 func isSecret(name, value string) bool {
-	if value == "" || value == Placeholder || strings.HasPrefix(value, "$(") || isNumber(value) && len(value) < minLength {
+	if value == "" || value == Placeholder || strings.HasPrefix(value, "$(") {
 		return false
+	}
+	if isNumber(value) && len(value) < minLength {
+		return isAPIKeyFlag(name)
 	}
 	for _, word := range words(name) {
 		if secretWords[word] {
@@ -25,6 +28,8 @@ func isSecret(name, value string) bool {
 	}
 	return false
 }
+
+func isAPIKeyFlag(name string) bool { return name == "--api-key" || name == "--api_key" }
 
 func isNumber(value string) bool {
 	_, err := strconv.ParseFloat(value, 64)
@@ -52,7 +57,7 @@ const value = `("(?:[^"\\]|\\.)*"|'[^']*'|[^\s,;&"'\\})\]]+)`
 // another field. Arbitrary text contains many words before a colon, so "key" alone is no name there.
 var assignments = []*regexp.Regexp{
 	// token=..., "api_key": "...", --password ...
-	regexp.MustCompile(`(?i)([\w.-]*(?:token|passw(?:or)?d|passphrase|secret|credentials?|api[_-]?key|access[_-]?key|private[_-]?key|cookie)(?:[_.-][\w.-]*)?)(\\?["']?[ \t]*[=:][ \t]*(?:\\["'])?)` + value),
+	regexp.MustCompile(`(?i)([\w.-]*(?:token|passw(?:or)?d|passphrase|secret|credentials?|api[_-]?key|access[_-]?key|private[_-]?key|cookie)(?:[_.-][\w.-]*)?)(\\?["']?[ \t]*[=:][ \t]*\[?(?:\\["'])?)` + value),
 	regexp.MustCompile(`(?i)(--?[\w.-]*(?:token|passw(?:or)?d|passphrase|secret|credentials?|key)(?:[_.-][\w.-]*)?)([ \t]+)` + value),
 	// LICENSE_KEY=...
 	regexp.MustCompile(`\b([A-Z0-9_]*KEY)(=)` + value),
@@ -65,6 +70,8 @@ var formats = []struct {
 }{
 	{"an HTTP authorization", regexp.MustCompile(`(?i)(\b(?:authorization\\?["']?\s*[:=]\s*\\?["']?(?:bearer|basic)|bearer)\s+)[\w.~+/=-]{6,}`)},
 	{"a password in a URL", regexp.MustCompile(`(://[^/\s:@"']*:)[^/\s@"']+@`)},
+	{"a token in a URL", regexp.MustCompile(`(https?://)[^/\s:@"'?#]+@`)},
+	{"a signature in a URL", regexp.MustCompile(`(?i)(://[^\s"']*?[?&](?:[\w-]*signature|sig|key|auth)=)[^\s&"']+`)},
 	{"a token of Hugging Face", regexp.MustCompile(`()\bhf_[A-Za-z0-9]{16,}`)},
 	{"a token of GitHub", regexp.MustCompile(`()\bgh[pousr]_[A-Za-z0-9]{20,}`)},
 	{"a JSON Web Token", regexp.MustCompile(`()\beyJ[\w-]{10,}\.[\w-]{10,}\.[\w-]*`)},

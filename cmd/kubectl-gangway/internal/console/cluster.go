@@ -4,14 +4,17 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"io"
 	"net"
 
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/discovery"
+	corev1client "k8s.io/client-go/kubernetes/typed/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/tunnel"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
 	"github.com/gangway-serving/gangway/controllers/gather"
@@ -22,6 +25,7 @@ type cluster struct {
 	config    *rest.Config
 	client    client.WithWatch
 	discovery discovery.DiscoveryInterface
+	core      corev1client.CoreV1Interface
 	logs      diagnosis.Logs
 	// context and namespace are those of the kubeconfig, or of the flags.
 	context, namespace string
@@ -41,18 +45,23 @@ func connect(o *cli.Options) (c cluster, err error) {
 	if err != nil {
 		return c, err
 	}
-	var errs [4]error
+	var errs [5]error
 	// Unlike the client of the other commands, this one finds a CRD that is installed later.
 	c.client, errs[0] = client.NewWithWatch(c.config, client.Options{Scheme: scheme})
 	c.discovery, errs[1] = discovery.NewDiscoveryClientForConfig(c.config)
 	c.logs, errs[2] = diagnosis.NewLogs(o)
 	c.namespace, errs[3] = o.Namespace()
+	c.core, errs[4] = corev1client.NewForConfig(c.config)
 	return c, cmp.Or(errs[:]...)
 }
 
 // ping asks for the smallest thing that needs valid credentials.
 func (c cluster) ping(ctx context.Context) error {
 	return c.discovery.RESTClient().Get().AbsPath("/api").MaxRetries(0).Do(ctx).Error()
+}
+
+func (c cluster) openLog(ctx context.Context, run podlog.Run) (io.ReadCloser, error) {
+	return c.core.Pods(run.Namespace).GetLogs(run.Pod, run.Options()).Stream(ctx)
 }
 
 func (c cluster) dial(ctx context.Context, pod types.NamespacedName, port int32) (net.Conn, error) {

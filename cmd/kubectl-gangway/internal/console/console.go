@@ -6,7 +6,8 @@
 //	watched  the objects of the cluster, from watches, and whether these are current
 //	meter    the traffic of the last minutes
 //	recent   all other answers, for a few seconds
-//	fleet    the models, and what status and why say of them
+//	fleet    the models, and what status and why say of them, with description
+//	podlog   the log of a Pod, without its secrets
 //	page     the HTML, with plot, picture and snippets
 //	chat     the way to a model, through a tunnel
 //	markdown the HTML of its answers
@@ -26,6 +27,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/markdown"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watched"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
@@ -55,7 +57,7 @@ func start(ctx context.Context, o *cli.Options, connection admin.Connection) (ht
 
 	mux := http.NewServeMux()
 	mux.Handle("GET /{$}", frame.serve(modelsView(inspections, traffic)))
-	mux.Handle("GET /models/{namespace}/{kind}/{name}", frame.serve(modelView(inspections, traffic, recent.New(ctx, api.load))))
+	mux.Handle("GET /models/{namespace}/{kind}/{name}", frame.serve(modelView(inspections, traffic, recent.New(ctx, api.load), podlog.NewFollower(ctx, c.openLog))))
 	mux.Handle("GET /gpus", frame.serve(gpusView(ctx, objects, c.namespace)))
 	mux.Handle("GET /usage", frame.serve(usageView(recent.New(ctx, api.usage))))
 	mux.Handle("GET /chat", frame.serve(chatView(relay)))

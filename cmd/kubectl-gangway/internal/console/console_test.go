@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 )
@@ -211,6 +212,7 @@ func TestTenTabsAskNoMoreThanOne(t *testing.T) {
 	limits := map[string]int{
 		"/api": every(2*time.Second) + discovery, "/apis": discovery, "/v1/top": every(2 * time.Second), "/v1/backends": every(loadAge),
 		"/v1/summary": every(usageAge), "/v1/usage": 3 * every(usageAge),
+		"/api/v1/namespaces/" + ns + "/pods/llm-0-server-0-1/log": every(podlog.RetryTime),
 	}
 	for path, n := range counts {
 		// A watch may have begun late.

@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/guard"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/page"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/watched"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
@@ -95,7 +96,7 @@ func modelsView(inspections *recent.Cache[fleet.ID, fleet.Inspection], traffic *
 	}
 }
 
-func modelView(inspections *recent.Cache[fleet.ID, fleet.Inspection], traffic *meter.Meter, loads *recent.Cache[string, []adminapi.Backend]) view {
+func modelView(inspections *recent.Cache[fleet.ID, fleet.Inspection], traffic *meter.Meter, loads *recent.Cache[string, []adminapi.Backend], logs *podlog.Follower) view {
 	return func(r *http.Request, frame page.Frame) page.View {
 		m, exists := frame.Find(idOf(r))
 		if !exists {
@@ -103,7 +104,11 @@ func modelView(inspections *recent.Cache[fleet.ID, fleet.Inspection], traffic *m
 		}
 		v := page.Model{Model: m, Traffic: traffic.Read()}
 		var both sync.WaitGroup
-		both.Go(func() { v.Inspection, v.InspectionErr = inspections.Get(r.Context(), m.ID, shownModelAge) })
+		both.Go(func() {
+			v.Inspection, v.InspectionErr = inspections.Get(r.Context(), m.ID, shownModelAge)
+			v.Log.Choice = podlog.Choose(v.Inspection.PodsWithLogs, page.WishOf(r.URL.Query()))
+			v.Log.Tail = logs.Read(r.Context(), v.Log.Choice)
+		})
 		if v.Traffic.Latest().Models[m.Meter] != nil {
 			both.Go(func() { v.Backends, v.BackendsErr = loads.Get(r.Context(), m.Meter, loadAge) })
 		}

@@ -13,11 +13,13 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/description"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -37,6 +39,9 @@ type Inspection struct {
 	Weights *metav1.Condition
 	// Pods are by their name.
 	Pods map[string]Pod
+	// PodsWithLogs are the model's own and those of its downloads. They belong to a watch, and must not be changed.
+	PodsWithLogs []*corev1.Pod
+	Description  description.Model
 }
 
 // Pod is what Status does not say of a Pod.
@@ -76,11 +81,14 @@ func Inspect(ctx context.Context, from client.Reader, observed evidence.Model) (
 	var isEarlier func(*corev1.Pod) bool
 	if s := observed.ModelServing; s != nil {
 		obj, conditions = s.ModelServing, s.ModelServing.Status.Conditions
+		out.Description, out.PodsWithLogs = description.OfModelServing(s), withDownloads(s.Pods, s.Weights)
 		isEarlier = func(pod *corev1.Pod) bool {
 			return out.Status.Rollout != "" && names.Revision(obj.GetName(), pod.Labels[names.LabelRevision]) != s.ModelServing.Status.UpdateRevision
 		}
 	} else {
 		obj, conditions = observed.VLLMService.VLLMService, observed.VLLMService.VLLMService.Status.Conditions
+		out.Description = description.OfVLLMService(observed.VLLMService)
+		out.PodsWithLogs = withDownloads(observed.VLLMService.Pods, observed.VLLMService.Weights)
 		current := currentTemplate(ctx, from, obj)
 		isEarlier = func(pod *corev1.Pod) bool {
 			return current != "" && pod.Labels[appsv1.DefaultDeploymentUniqueLabelKey] != current
@@ -93,6 +101,16 @@ func Inspect(ctx context.Context, from client.Reader, observed evidence.Model) (
 	out.Weights = meta.FindStatusCondition(conditions, workloadv1alpha1.ConditionWeightsReady)
 	out.Events = eventsOf(&out.Status, observed.Events)
 	return out, err
+}
+
+func withDownloads(pods []*corev1.Pod, download weightsjob.Observed) []*corev1.Pod {
+	pods = slices.Clone(pods)
+	for _, job := range append([]weightsjob.Observed{download}, download.NodeJobs()...) {
+		if job.JobPod != nil {
+			pods = append(pods, job.JobPod)
+		}
+	}
+	return pods
 }
 
 // currentTemplate returns the hash on the Pods that the Deployment of a VLLMService rolls out, or "" if that cannot be read.

@@ -11,6 +11,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/description"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/picture"
@@ -38,6 +39,7 @@ type Model struct {
 	InspectionErr error
 	Backends      []adminapi.Backend
 	BackendsErr   error
+	Log           Log
 }
 
 type modelValues struct {
@@ -47,6 +49,9 @@ type modelValues struct {
 	Gaps                  []string
 	Findings              []finding
 	MoreFindings          int
+	Description           description.Model
+	IsRollingOut          bool
+	Log                   *logValues
 	Download              *download
 	Picture               picture.Picture
 	Charts                []chart
@@ -76,6 +81,8 @@ func (a autoscaler) IsMeasured() bool { return a.Chart.Series[0].Line != "" }
 type event struct {
 	explain.Entry
 	Age string
+	// Others are the further objects with the same Event.
+	Others []string
 }
 
 // View arranges the values.
@@ -84,7 +91,8 @@ func (v Model) View(frame Frame) View {
 	out := modelValues{
 		Model: v.Model, Summary: cmp.Or(found.Why.Summary, v.Phase.Message), Rollout: found.Status.Rollout, Gaps: v.gaps(frame),
 		Download: downloadOf(found.Weights), Servers: serversOf(v.Backends, v.BackendsErr, found.Pods), Commands: v.commands(frame),
-		Picture: picture.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
+		Picture:     picture.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
+		Description: found.Description, IsRollingOut: found.Status.Rollout != "", Log: v.Log.values(frame),
 		Clients: clientRows(v.Traffic, func(model string) bool { return model == v.Meter }),
 	}
 	if v.Since != nil {
@@ -107,8 +115,9 @@ func (v Model) View(frame Frame) View {
 		out.Gaps = append(out.Gaps, "Its plots begin with its first request through Gangway's own Gateway.")
 	}
 	for _, e := range found.Events {
-		out.Events = append(out.Events, event{e, ageOf(e.Time.Time, frame.Now)})
+		out.Events = withEvent(out.Events, event{Entry: e, Age: ageOf(e.Time.Time, frame.Now)})
 	}
+	out.dropRepeats(found.Why.Answer)
 	return View{Tab: "models", Title: v.Name, template: "model.html", values: out}
 }
 

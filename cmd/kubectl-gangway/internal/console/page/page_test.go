@@ -62,7 +62,7 @@ func TestAModelInAStalledRollout(t *testing.T) {
 	for _, sequences := range []int{3, 4} { // It is on two Gateways.
 		v.Backends = append(v.Backends, adminapi.Backend{Load: []adminapi.ServerLoad{{Server: "[fd00::1]:80", Sequences: sequences, Avoided: sequences == 3}}})
 	}
-	s.wantText(t, v.View(s.frame), "60 Pods 50 ready, earlier revision 10 without a node Rollout the rollout has made no progress .* 0 of 6", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
+	s.wantText(t, v.View(s.frame), "Why the rollout has made no progress .* 0 of 6 .* 60 Pods 50 ready, earlier revision 10 without a node deepseek-v3-0", "deepseek-v3-4 Outdated .* deepseek-v3-5 Starting",
 		"open sequences deepseek-v3-0-decode-0-0 avoided 7 ")
 }
 

@@ -1,5 +1,6 @@
 // Fetches the current view again and again. A stream would be quicker, but a browser has only six connections for all tabs.
 import { morph } from './morph.js'
+import { following } from './scroll.js'
 import { authorization } from './token.js'
 
 const interval = 700
@@ -60,7 +61,7 @@ function show(html) {
     shown = html
     const next = new DOMParser().parseFromString(html, 'text/html')
     document.title = next.title
-    morph(document.body, next.body)
+    following('.log .lines', () => morph(document.body, next.body))
   }
   const url = document.querySelector('main')?.dataset.url
   if (url && url !== location.pathname) history.replaceState(null, '', url)

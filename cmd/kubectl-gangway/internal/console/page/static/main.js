@@ -1,11 +1,13 @@
 // The script of the console. The server renders all views; this keeps them current, and runs the chat.
 import { startChat } from './chat.js'
 import { navigate, startUpdates } from './live.js'
+import { startLog } from './log.js'
 import { takeToken } from './token.js'
 
 takeToken()
 startUpdates()
 startChat()
+startLog()
 
 // Links do not load a new page, so a conversation and its key stay in memory.
 document.addEventListener('click', event => {

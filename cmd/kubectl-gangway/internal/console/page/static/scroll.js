@@ -2,11 +2,14 @@
 
 /**
  * Keeps the end of an element in view through a change, unless the user has scrolled away from it.
- * @param {Element} element
+ * @param {Element | string} target With a selector, the change may add or replace the element, which then shows its end.
  * @param {() => void} change
  */
-export function following(element, change) {
-  const isAtEnd = element.scrollHeight - element.scrollTop - element.clientHeight < 40
+export function following(target, change) {
+  const find = () => (typeof target === 'string' ? document.querySelector(target) : target)
+  const before = find()
+  const wasAtEnd = before && before.scrollHeight - before.scrollTop - before.clientHeight < 40
   change()
-  if (isAtEnd) element.scrollTop = element.scrollHeight
+  const after = find()
+  if (after && (wasAtEnd || after !== before)) after.scrollTop = after.scrollHeight
 }

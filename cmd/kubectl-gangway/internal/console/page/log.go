@@ -1,0 +1,94 @@
+package page
+
+import (
+	"errors"
+	"fmt"
+	"net/url"
+	"slices"
+
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/podlog"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/recent"
+)
+
+// Log is the part of a model's view that follows a Pod.
+type Log struct {
+	podlog.Choice
+	podlog.Tail
+}
+
+type logValues struct {
+	Log
+	Notes                        []string
+	PodOptions, ContainerOptions []option
+	// Command prints all of the log.
+	Command string
+}
+
+// option is an entry of a list that leads to another log. Query is that of its URL.
+type option struct {
+	Label, Query string
+	IsChosen     bool
+}
+
+// WishOf returns the log that the query of a URL asks for.
+func WishOf(query url.Values) podlog.Wish {
+	return podlog.Wish{Pod: query.Get("pod"), Container: query.Get("container"), IsPrevious: query.Has("previous")}
+}
+
+func queryOf(wish podlog.Wish) string {
+	query := url.Values{"pod": {wish.Pod}}
+	if wish.Container != "" {
+		query.Set("container", wish.Container)
+	}
+	if wish.IsPrevious {
+		query.Set("previous", "1")
+	}
+	return "?" + query.Encode()
+}
+
+// values returns nil for a model without Pods.
+func (l Log) values(frame Frame) *logValues {
+	if len(l.Pods) == 0 {
+		return nil
+	}
+	out := &logValues{Log: l, Notes: slices.Concat(l.Notes, l.gaps())}
+	for _, pod := range l.Pods {
+		out.PodOptions = append(out.PodOptions, option{pod, queryOf(podlog.Wish{Pod: pod}), pod == l.Pod})
+	}
+	for _, c := range l.Containers {
+		label, wish := c.Name, podlog.Wish{Pod: l.Pod, Container: c.Name}
+		if c.IsInit {
+			label += " (init)"
+		}
+		out.ContainerOptions = append(out.ContainerOptions, option{label, queryOf(wish), c.Name == l.Container && !l.IsPrevious})
+		if c.HasPrevious {
+			wish.IsPrevious = true
+			out.ContainerOptions = append(out.ContainerOptions, option{label + ", previous run", queryOf(wish), c.Name == l.Container && l.IsPrevious})
+		}
+	}
+	args := []string{"logs", l.Pod, "-c", l.Container}
+	if l.IsPrevious {
+		args = append(args, "--previous")
+	}
+	out.Command = frame.Kubectl(l.Namespace, args...)
+	return out
+}
+
+func (l Log) gaps() []string {
+	switch {
+	case errors.Is(l.Err, recent.ErrPending):
+		return []string{"The log is being read."}
+	case apierrors.IsForbidden(l.Err):
+		// The refusal can also be that of a node, so its own words follow.
+		return []string{fmt.Sprintf("You may not read this log. That takes the right to get pods/log in namespace %s, "+
+			"which the ClusterRole \"view\" has. The API server says: %s", l.Namespace, l.Err)}
+	case l.Err != nil:
+		return []string{fmt.Sprintf("The log cannot be read (%s). The console keeps trying.", l.Err)}
+	case l.HasStarted && len(l.Lines) == 0:
+		return []string{"The container has written nothing."}
+	default:
+		return nil
+	}
+}

@@ -1,0 +1,90 @@
+package page
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/plan/explain"
+)
+
+// A status quotes the cause of a problem in each condition that it affects, and in an Event, because each of these is read alone.
+// A page shows them side by side. There, a cause stands in the finding about its own object, and all other texts leave it out.
+
+// minQuote is the length from which a cause in another text is a quote, and no chance.
+const minQuote = 30
+
+// causes are the sentences under "Why" on a page.
+type causes []string
+
+func causesOf(findings []finding) (all causes) {
+	for _, f := range findings {
+		all = append(all, slices.DeleteFunc(slices.Clone(f.Why), func(why string) bool { return len(why) < minQuote })...)
+	}
+	return all
+}
+
+// cutFrom returns a text without the causes that it quotes beside words of its own.
+func (c causes) cutFrom(text string) string {
+	const separators = ":;,. "
+	for _, cause := range c {
+		if before, after, isQuoted := strings.Cut(text, cause); isQuoted && text != cause {
+			text = strings.Trim(strings.TrimRight(before, separators)+"; "+strings.TrimLeft(after, separators), "; ")
+		}
+	}
+	return text
+}
+
+// cover reports whether a text is one of the causes, or a part of one, or quotes one.
+func (c causes) cover(text string) bool {
+	return slices.ContainsFunc(c, func(cause string) bool {
+		return strings.Contains(text, cause) || len(text) >= minQuote && strings.Contains(cause, text)
+	})
+}
+
+// isSummarized reports whether the summary of an answer only shortens its findings. That of a model that is not Ready is
+// the first of its problems, each of which has a finding.
+func isSummarized(a explain.Answer) bool {
+	isProblem := func(f explain.Finding) bool { return f.Subject == "ServingGroup" || f.Subject == "Pod" }
+	return !a.Healthy && slices.ContainsFunc(a.Findings, isProblem)
+}
+
+// dropRepeats leaves each cause in one place of the view.
+func (v *modelValues) dropRepeats(a explain.Answer) {
+	said := causesOf(v.Findings)
+	if isSummarized(a) || said.cover(v.Summary) {
+		v.Summary = ""
+	}
+	if said.cover(v.Rollout) {
+		v.Rollout = ""
+	}
+	if v.Download != nil && said.cover(v.Download.Message) {
+		v.Download.Message = ""
+	}
+	for i := range v.Findings {
+		f := &v.Findings[i]
+		f.Why = slices.Clone(f.Why) // All tabs share the inspection.
+		for j := range f.Why {
+			f.Why[j] = said.cutFrom(f.Why[j])
+		}
+	}
+	said = append(said, v.Summary)
+	said = slices.DeleteFunc(said, func(text string) bool { return len(text) < minQuote })
+	for i := range v.Events {
+		if e := &v.Events[i]; said.cover(e.Message) {
+			e.Message = ""
+		}
+	}
+}
+
+// withEvent adds an Event to a list. Those that say the same of several objects, such as of each Pod of a gang, share an entry.
+func withEvent(events []event, e event) []event {
+	i := slices.IndexFunc(events, func(other event) bool { return other.Reason == e.Reason && other.Message == e.Message })
+	if i < 0 {
+		return append(events, e)
+	}
+	events[i].Count += e.Count
+	if e.Object != events[i].Object && !slices.Contains(events[i].Others, e.Object) {
+		events[i].Others = append(events[i].Others, e.Object)
+	}
+	return events
+}

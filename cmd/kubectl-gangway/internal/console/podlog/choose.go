@@ -1,0 +1,158 @@
+package podlog
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/plan/state"
+)
+
+// maxPods is the number of Pods from which a user can choose. Those with the most to tell are among them.
+const maxPods = 200
+
+// Wish is what a user has chosen. What is empty follows the model: from the download to the engine, and to a Pod that fails.
+type Wish struct {
+	Pod, Container string
+	IsPrevious     bool
+}
+
+// Choice is the log that is shown.
+type Choice struct {
+	Run
+	// HasStarted is false while the container has no log.
+	HasStarted bool
+	// Notes are sentences on the state of the run, and on a Wish that cannot be met.
+	Notes []string
+	// Pods and Containers are the other choices, and this one. Pods is empty for a model without any.
+	Pods       []string
+	Containers []Container
+
+	spec *corev1.PodSpec
+}
+
+// Container is one of the chosen Pod.
+type Container struct {
+	Name                string
+	IsInit, HasPrevious bool
+}
+
+// Choose selects among the Pods of a model, so no Wish can lead to the log of any other Pod.
+func Choose(pods []*corev1.Pod, wish Wish) (c Choice) {
+	if len(pods) == 0 {
+		return c
+	}
+	pods = slices.Clone(pods)
+	slices.SortFunc(pods, func(a, b *corev1.Pod) int {
+		return cmp.Or(cmp.Compare(rankOf(a), rankOf(b)), cmp.Compare(a.Name, b.Name))
+	})
+	pod := pods[max(0, slices.IndexFunc(pods, func(p *corev1.Pod) bool { return p.Name == wish.Pod }))]
+	if wish.Pod != "" && wish.Pod != pod.Name {
+		c.Notes = append(c.Notes, fmt.Sprintf("The model has no Pod %.253q now, so this is another of its Pods.", wish.Pod))
+	}
+	c.Pods = []string{pod.Name}
+	for _, other := range pods[:min(len(pods), maxPods)] {
+		c.Pods = append(c.Pods, other.Name)
+	}
+	slices.Sort(c.Pods)
+	c.Pods, c.Containers, c.spec = slices.Compact(c.Pods), containersOf(pod), &pod.Spec
+
+	if !slices.ContainsFunc(c.Containers, func(other Container) bool { return other.Name == wish.Container }) {
+		wish.Container, wish.IsPrevious = containerAtWork(pod), false
+	}
+	status := statusOf(pod, wish.Container)
+	hasPrevious := status.LastTerminationState.Terminated != nil
+	c.Run = Run{Namespace: pod.Namespace, Pod: pod.Name, UID: pod.UID, Container: wish.Container, Restarts: status.RestartCount}
+	c.IsPrevious = wish.IsPrevious && hasPrevious
+	c.HasStarted = status.State.Running != nil || exitlog.Last(&status) != nil
+	c.HasEnded = c.IsPrevious || status.State.Running == nil
+	if note := noteOn(pod, &status, c.IsPrevious); note != "" {
+		c.Notes = append(c.Notes, note)
+	}
+	return c
+}
+
+// rankOf is lowest for the Pod whose log has the most to tell someone who waits for the model.
+func rankOf(pod *corev1.Pod) int {
+	hasFailed := func(c corev1.ContainerStatus) bool {
+		exit := exitlog.Last(&c)
+		return !c.Ready && exit != nil && exit.ExitCode != 0
+	}
+	switch {
+	case pod.DeletionTimestamp != nil || pod.Status.Phase == corev1.PodSucceeded:
+		return 5
+	case pod.Labels[weightsjob.Label] != "":
+		return 0
+	case pod.Spec.NodeName == "" || pod.Status.Phase == corev1.PodFailed:
+		return 4
+	case state.IsReady(pod):
+		return 3
+	case slices.ContainsFunc(statusesOf(pod), hasFailed):
+		return 1
+	default:
+		return 2
+	}
+}
+
+func containersOf(pod *corev1.Pod) (all []Container) {
+	for i, c := range slices.Concat(pod.Spec.InitContainers, pod.Spec.Containers) {
+		all = append(all, Container{c.Name, i < len(pod.Spec.InitContainers), statusOf(pod, c.Name).LastTerminationState.Terminated != nil})
+	}
+	return all
+}
+
+// containerAtWork returns the init container that the Pod waits for, or else the container of the engine.
+func containerAtWork(pod *corev1.Pod) string {
+	for _, c := range pod.Spec.InitContainers {
+		status := statusOf(pod, c.Name)
+		isSidecar := ptr.Deref(c.RestartPolicy, "") == corev1.ContainerRestartPolicyAlways
+		isDone := status.State.Terminated != nil && status.State.Terminated.ExitCode == 0
+		if !isDone && (!isSidecar || !ptr.Deref(status.Started, false)) {
+			return c.Name
+		}
+	}
+	return engine.Read(&pod.Spec).Container().Name
+}
+
+func statusesOf(pod *corev1.Pod) []corev1.ContainerStatus {
+	return slices.Concat(pod.Status.InitContainerStatuses, pod.Status.ContainerStatuses)
+}
+
+// statusOf returns an empty status for a container of which the node has reported nothing.
+func statusOf(pod *corev1.Pod, container string) corev1.ContainerStatus {
+	for _, status := range statusesOf(pod) {
+		if status.Name == container {
+			return status
+		}
+	}
+	return corev1.ContainerStatus{}
+}
+
+// noteOn leaves out why a container waits or has failed, because the findings of the page say that.
+func noteOn(pod *corev1.Pod, c *corev1.ContainerStatus, isPrevious bool) string {
+	last := c.LastTerminationState.Terminated
+	switch {
+	case isPrevious:
+		return fmt.Sprintf("This is the previous run, which has ended with exit code %d.", last.ExitCode)
+	case c.State.Running != nil && last != nil:
+		return "The container has been restarted. Its previous run is among the choices."
+	case c.State.Running != nil:
+		return ""
+	case c.State.Terminated != nil:
+		return fmt.Sprintf("This run has ended with exit code %d.", c.State.Terminated.ExitCode)
+	case last != nil:
+		return fmt.Sprintf("This run has ended with exit code %d, and the container waits for its restart.", last.ExitCode)
+	case pod.Status.Phase == corev1.PodFailed:
+		return "The Pod has ended before this container started."
+	case pod.Spec.NodeName == "":
+		return "The Pod has no node yet. Its log appears here when it starts."
+	default:
+		return "The container has not started yet. Its log appears here when it does."
+	}
+}

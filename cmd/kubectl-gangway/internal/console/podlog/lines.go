@@ -1,0 +1,105 @@
+package podlog
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/secrets"
+	"github.com/gangway-serving/gangway/internal/exitlog"
+)
+
+const (
+	// MaxLines and maxBytes limit what is kept of a log. The page gets all of it with each update.
+	MaxLines = 1000
+	maxBytes = 256 << 10
+	// maxLineBytes is enough for the line in which vLLM lists its configuration.
+	maxLineBytes = 8 << 10
+)
+
+// Line is a line of plain text.
+type Line struct {
+	// Number stays the same while earlier lines are dropped.
+	Number int
+	Text   string
+}
+
+// lines keeps the end of a log as a terminal would show it. It is safe for concurrent use.
+type lines struct {
+	mu sync.Mutex
+	// kept are the complete lines. Only those that someone reads are cleaned, so a log that floods costs little.
+	kept    []line
+	bytes   int
+	dropped int
+	// open is the line that has not ended yet.
+	open  []byte
+	isCut bool
+	// hasReturned says that the next character begins the open line again, as a progress bar does.
+	hasReturned bool
+}
+
+type line struct {
+	text     string
+	rawBytes int
+	isClean  bool
+}
+
+func (l *lines) Write(p []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, b := range p {
+		switch {
+		case b == '\n':
+			l.endLine()
+		case b == '\r':
+			l.hasReturned = true
+		case l.hasReturned:
+			l.open, l.isCut, l.hasReturned = append(l.open[:0], b), false, false
+		case len(l.open) < maxLineBytes:
+			l.open = append(l.open, b)
+		default:
+			l.isCut = true
+		}
+	}
+	return len(p), nil
+}
+
+func (l *lines) endLine() {
+	l.kept, l.bytes = append(l.kept, line{text: l.openText(), rawBytes: len(l.open)}), l.bytes+len(l.open)
+	l.open, l.isCut, l.hasReturned = l.open[:0], false, false
+	for len(l.kept) > MaxLines || l.bytes > maxBytes {
+		l.bytes, l.dropped = l.bytes-l.kept[0].rawBytes, l.dropped+1
+		l.kept[0], l.kept = line{}, l.kept[1:]
+	}
+}
+
+func (l *lines) openText() string {
+	if l.isCut {
+		return string(l.open) + " …"
+	}
+	return string(l.open)
+}
+
+// read returns the lines, and whether the log may have earlier ones. It asks for a new filter each time, because a filter
+// remembers all secrets that it has seen.
+func (l *lines) read(newFilter func() secrets.Filter) (all []Line, hasEarlier bool) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	filter := sync.OnceValue(newFilter)
+	clean := func(raw string) string { return filter().Text(plain(raw)) }
+	all = slices.Grow(all, len(l.kept)+1)
+	for i := range l.kept {
+		if kept := &l.kept[i]; !kept.isClean {
+			kept.text, kept.isClean = clean(kept.text), true
+		}
+		all = append(all, Line{l.dropped + i, l.kept[i].text})
+	}
+	if len(l.open) > 0 {
+		all = append(all, Line{l.dropped + len(l.kept), clean(l.openText())})
+	}
+	return all, l.dropped > 0 || len(l.kept) == MaxLines
+}
+
+func plain(raw string) string {
+	return strings.TrimRight(exitlog.Plain(strings.ReplaceAll(raw, "\t", "    ")), " ")
+}
