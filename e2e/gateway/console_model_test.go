@@ -35,7 +35,7 @@ func TestConsoleFollowsALog(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t, nil)
 	v := vllmService(t, ns, "llm", nil).Object.(*aiinfrav1alpha1.VLLMService)
-	v.Spec.ExtraArgs, v.Spec.InitContainers = []string{"--api-key", "sk-s3cr3t"}, []corev1.Container{{Name: "fetch", Image: "registry.example.com/fetch:v1"}}
+	v.Spec.ExtraArgs, v.Spec.InitContainers = []string{"--api-key", "sk-s3cr3t"}, []corev1.Container{{Name: "fetch", Image: "registry.example.com/mock:v1"}}
 	create(t, v, simulated(ns, "other", func(*workloadv1alpha1.PodTemplateSpec) {}))
 	kubectl(t, "create", "role", "--namespace="+ns, "models", "--verb=get,list,watch", "--resource=modelservings,vllmservices,pods,deployments,services,persistentvolumeclaims")
 	kubectl(t, "create", "rolebinding", "--namespace="+ns, "models", "--role=models", "--user=jane")
@@ -88,7 +88,7 @@ func TestConsoleDescribesModelsThatWait(t *testing.T) {
 	v := vllmService(t, ns, "single", nil).Object.(*aiinfrav1alpha1.VLLMService)
 	v.Spec.Resources, v.Spec.Replicas = tooMany, new(int32(2))
 	server := vllm("deepseek")
-	server.Resources, server.Args = tooMany, append(server.Args, "--hf-token=s3cr3t")
+	server.Resources, server.Args = tooMany, append(server.Args, "--tensor-parallel-size=192", "--hf-token=s3cr3t")
 	ms := gangwaytesting.MakeModelServing("gang").Namespace(ns).UID("").Role(workloadv1alpha1.Role{Name: "serve", EntryTemplate: template(server), WorkerReplicas: 2}).Obj()
 	ms.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: "vllm"}}
 	create(t, v, ms)

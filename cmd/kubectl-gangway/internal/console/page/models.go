@@ -120,12 +120,16 @@ func (v Models) View(frame Frame) View {
 func (v Models) stoppedOperator() (_ explain.Finding, found bool) {
 	for _, findings := range v.Causes {
 		for _, f := range findings {
-			if f.Subject == "Gangway" && f.State == "not running" {
+			if isStoppedOperator(f) {
 				return f, true
 			}
 		}
 	}
 	return explain.Finding{}, false
+}
+
+func isStoppedOperator(f explain.Finding) bool {
+	return f.Subject == "Gangway" && f.State == "not running"
 }
 
 func (v Models) gaps(frame Frame) (gaps []string) {
@@ -207,13 +211,13 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		r.Why = m.Phase.Message
 	}
 	// The first findings explain the others, but one with advice says more.
-	findings := v.Causes[m.ID]
+	findings := slices.DeleteFunc(slices.Clone(v.Causes[m.ID]), isStoppedOperator) // That stands above the table.
 	if len(findings) == 0 || m.Phase.Tone > fleet.Changing {
 		return r
 	}
 	f := findings[max(0, slices.IndexFunc(findings, func(f explain.Finding) bool { return f.Advice != "" }))]
 	if isRollout := m.Phase.Word == fleet.Words(workloadv1alpha1.ReasonRollingUpdate); len(f.Why) > 0 && !isRollout {
-		r.Why = f.Why[0]
+		r.Why = strings.Join(f.Why, "; ")
 	}
 	if f.Advice != "" {
 		r.WayOutLabel, r.WayOut = "You can", f.Advice

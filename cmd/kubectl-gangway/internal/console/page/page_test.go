@@ -53,6 +53,12 @@ func TestReadyModelsAreNoComfortWithoutGangway(t *testing.T) {
 	f.Leader = &coordinationv1.Lease{Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NewMicroTime(f.Now.Add(-time.Hour)))}}
 	s.add(t, f)
 	s.wantText(t, s.models().View(s.frame), "Gangway is not running, so these states may be old No replica has renewed Lease .* kubectl get pods")
+
+	f.Pod("llm-0-server-0-0").Starting(f.Now).Waiting("ImagePullBackOff", "no such image")
+	f.Reconcile()
+	s.frame.Models = nil
+	s.add(t, f)
+	s.wantText(t, s.models().View(s.frame), "No replica has renewed Lease .* Image pull failed .* You can correct the image")
 }
 
 func TestAModelInAStalledRollout(t *testing.T) {
