@@ -42,7 +42,7 @@ func TestConsoleFollowsALog(t *testing.T) {
 	p := openConsole(t, "--namespace="+ns, "--as=jane")
 	page := "/models/" + ns + "/vllm/llm"
 	p.follow(t, page)
-	p.await(t, ".description", "Weights claim:llm/llm Engine vLLM Image registry.example.com/vllm-openai:v1 GPUs 1 nvidia.com/gpu for each Pod Flags .*--api-key REDACTED")
+	p.await(t, ".description", "Weights /data/models/llm, from claim llm/llm Engine vLLM Image registry.example.com/vllm-openai:v1 GPUs 1 nvidia.com/gpu for each Pod Flags .*--api-key REDACTED")
 	p.await(t, ".log .note", "^You may not read this log. That takes the right to get pods/log in namespace "+ns)
 	kubectl(t, "create", "rolebinding", "--namespace="+ns, "view", "--clusterrole=view", "--user=jane")
 	p.await(t, ".lines", "^A stand-in for the model server starts")
@@ -52,12 +52,16 @@ func TestConsoleFollowsALog(t *testing.T) {
 	if err := k8s.Get(t.Context(), client.ObjectKey{Namespace: ns, Name: p.do(t, "text", "#log-pod option:checked")}, pod); err != nil {
 		t.Fatal(err)
 	}
-	const lines = "document.querySelector('.lines')"
-	postToPod(t, pod, "/log", strings.Repeat("INFO 01-02 03:04:05 [loader.py:7] Reading a shard of the weights\n", 1200)+
-		"\x1b[1;36m(Engine)\x1b[0m uses sk-s3cr3t\n\rLoading  10%|█         |\rLoading 100%|██████████|\n"+markup+"\n")
-	p.await(t, ".lines", `^For earlier lines: kubectl logs .* \(Engine\) uses REDACTED Loading 100%\|█+\| `+regexp.QuoteMeta(markup)+"$")
-	p.awaitTrue(t, fmt.Sprintf("%[1]s.children.length === 1001 && %[1]s.scrollHeight - %[1]s.scrollTop - %[1]s.clientHeight < 2", lines))
+	const lines, shard = "document.querySelector('.lines')", "INFO 01-02 03:04:05 [loader.py:7] Reading a shard of the weights\n"
+	postToPod(t, pod, "/log", strings.Repeat(shard, 30)+"\x1b[1;36m(Engine)\x1b[0m uses sk-s3cr3t\n\rLoading  10%|█         |\rLoading 100%|██████████|\n"+markup+"\n")
+	p.await(t, ".lines", `the weights \(Engine\) uses REDACTED Loading 100%\|█+\| `+regexp.QuoteMeta(markup)+"$")
 	p.awaitTrue(t, "!document.documentElement.outerHTML.includes('s3cr3t')")
+	p.audit(t, "log")
+
+	p.do(t, "evaluate", lines+".lastChild.scrollIntoView()") // The audit has changed the width.
+	postToPod(t, pod, "/log", strings.Repeat(shard, 1200))
+	p.await(t, ".lines p:first-child", "^For earlier lines: kubectl logs "+pod.Name)
+	p.awaitTrue(t, fmt.Sprintf("%[1]s.children.length === 1001 && %[1]s.scrollHeight - %[1]s.scrollTop - %[1]s.clientHeight < 2", lines))
 
 	// Someone who has scrolled up keeps the place, while lines are added and dropped.
 	p.do(t, "evaluate", "window.read = "+lines+".children[500]; read.scrollIntoView(); window.place = read.getBoundingClientRect().top")
@@ -70,7 +74,6 @@ func TestConsoleFollowsALog(t *testing.T) {
 	p.do(t, "choose", "#log-container", "vllm, previous run")
 	p.await(t, ".log .note", "^This is the previous run, which has ended with exit code 3")
 	p.await(t, ".lines p:last-child", "^last words$")
-	p.audit(t, "log")
 	p.do(t, "choose", "#log-container", "fetch (init)")
 	p.await(t, ".lines", "^This container is simulated")
 

@@ -2,18 +2,22 @@ package modelstatus
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
-// Merge joins findings that differ only in the name of the object.
+// age matches the time for which a Pod has been in its state. The Pods of one model are often created a second apart.
+var age = regexp.MustCompile(` \(for \w+\)`)
+
+// Merge joins findings that differ only in the name of the object and in its age.
 func Merge(findings []explain.Finding) []explain.Finding {
 	var out []explain.Finding
 	index := map[string]int{}
 	for _, f := range findings {
-		key := fmt.Sprint(f.Subject, f.State, f.Why, f.Next, f.Advice)
+		key := age.ReplaceAllString(fmt.Sprint(f.Subject, f.State, f.Why, f.Next, f.Advice), "")
 		if len(f.Names) > 0 {
 			key = strings.ReplaceAll(key, f.Names[0], "NAME")
 		}

@@ -76,7 +76,7 @@ spec:
   resources: {limits: {nvidia.com/mig-1g.10gb: 1}}
 `)
 	s := &vllm.Snapshot{VLLMService: v, Deployment: vllm.Deployment(v)}
-	wantParts(t, OfVLLMService(s), "Engine:vLLM Image:registry.example/own:1 Weights:claim:models/qwen GPUs:[1 nvidia.com/mig-1g.10gb]",
+	wantParts(t, OfVLLMService(s), "Engine:vLLM Image:registry.example/own:1 Weights:/data/qwen, from claim models/qwen GPUs:[1 nvidia.com/mig-1g.10gb]",
 		"[--max-model-len 4096]", "[--api-key REDACTED]")
 
 	// The Deployment keeps its template until the new weights are there.

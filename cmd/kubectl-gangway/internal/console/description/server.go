@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
@@ -44,10 +45,21 @@ func serverOf(s *engine.Server, pods int) Server {
 	if s.Engine != nil {
 		out.Engine = cmp.Or(engineNames[s.Engine], s.Engine.Name)
 	}
-	if weights := cmp.Or(s.Weights(), s.WrittenModel()); weights != commandline.Unreadable {
-		out.Weights = filter.Text(weights)
-	}
+	out.Weights = filter.Text(weightsOfServer(s))
 	return out
+}
+
+// weightsOfServer returns the model of the command line with its revision, or with the volume that has it.
+func weightsOfServer(s *engine.Server) string {
+	written, identity := s.WrittenModel(), s.Weights()
+	switch {
+	case written == commandline.Unreadable:
+		return ""
+	case identity == "" || strings.HasPrefix(identity, written):
+		return cmp.Or(identity, written)
+	default:
+		return written + ", from " + strings.Replace(identity, ":", " ", 1)
+	}
 }
 
 // argumentsOf prefers the words as they are written, because $(WORKER_INDEX) says more than that its value is unknown.

@@ -13,14 +13,15 @@ import (
 // minQuote is the length from which a cause in another text is a quote, and no chance.
 const minQuote = 30
 
-// causes are the sentences under "Why" on a page.
+// causes are sentences that a page has, such as those under "Why".
 type causes []string
 
-func causesOf(findings []finding) (all causes) {
-	for _, f := range findings {
-		all = append(all, slices.DeleteFunc(slices.Clone(f.Why), func(why string) bool { return len(why) < minQuote })...)
+func (c *causes) add(texts ...string) {
+	for _, text := range texts {
+		if len(text) >= minQuote {
+			*c = append(*c, text)
+		}
 	}
-	return all
 }
 
 // cutFrom returns a text without the causes that it quotes beside words of its own.
@@ -50,7 +51,10 @@ func isSummarized(a explain.Answer) bool {
 
 // dropRepeats leaves each cause in one place of the view.
 func (v *modelValues) dropRepeats(a explain.Answer) {
-	said := causesOf(v.Findings)
+	var said causes
+	for _, f := range v.Findings {
+		said.add(f.Why...)
+	}
 	if isSummarized(a) || said.cover(v.Summary) {
 		v.Summary = ""
 	}
@@ -67,12 +71,21 @@ func (v *modelValues) dropRepeats(a explain.Answer) {
 			f.Why[j] = said.cutFrom(f.Why[j])
 		}
 	}
-	said = append(said, v.Summary)
-	said = slices.DeleteFunc(said, func(text string) bool { return len(text) < minQuote })
-	for i := range v.Events {
-		if e := &v.Events[i]; said.cover(e.Message) {
+	said.add(v.Summary)
+	dropRepeatsOfEvents(v.Events, said)
+}
+
+func dropRepeatsOfEvents(events []event, said causes) {
+	var ofEvents causes
+	for i := range events {
+		e := &events[i]
+		if said.cover(e.Message) {
 			e.Message = ""
 		}
+		ofEvents.add(e.Message)
+	}
+	for i := range events {
+		events[i].Message = ofEvents.cutFrom(events[i].Message)
 	}
 }
 
