@@ -87,7 +87,7 @@ func modelsView(inspections *recent.Cache[fleet.ID, fleet.Inspection], traffic *
 				mu.Lock()
 				defer mu.Unlock()
 				if err == nil && found.Phase.Word == m.Phase.Word {
-					v.Causes[m.ID] = found.Status.Findings
+					v.Causes[m.ID] = found.Why.Findings
 				}
 			})
 		}

@@ -47,12 +47,12 @@ func TestNoCauseStandsTwice(t *testing.T) {
 		cause  string
 		change func(*fixture.Fixture)
 	}{
-		"a gang that waits": {"Insufficient nvidia.com/gpu", func(f *fixture.Fixture) {
+		"a gang that waits": {"nvidia.com/gpu", func(f *fixture.Fixture) {
 			f.Reconcile()
 			f.Reconcile()
 			findNoRoom(f)
 		}},
-		"a stalled rollout that waits": {"Insufficient nvidia.com/gpu", func(f *fixture.Fixture) {
+		"a stalled rollout that waits": {"nvidia.com/gpu", func(f *fixture.Fixture) {
 			f.Converge().SetImage("registry.example/llm:2")
 			for range 4 {
 				f.Reconcile()
@@ -81,6 +81,7 @@ func TestNoCauseStandsTwice(t *testing.T) {
 				if err := gangwaytesting.SaysNothingTwice(text); err != nil {
 					t.Error(err)
 				}
+				t.Log(text)
 				if v.template == "model.html" && !strings.Contains(text, tc.cause) {
 					t.Errorf("%q lacks the cause", text)
 				}

@@ -211,7 +211,10 @@ func (v Models) row(m fleet.Model, now time.Time) row {
 		r.Why = m.Phase.Message
 	}
 	// The first findings explain the others, but one with advice says more.
-	findings := slices.DeleteFunc(slices.Clone(v.Causes[m.ID]), isStoppedOperator) // That stands above the table.
+	findings := slices.DeleteFunc(slices.Clone(v.Causes[m.ID]), func(f explain.Finding) bool {
+		// That Gangway is not running stands above the table, and an autoscaler does not explain the model's state.
+		return isStoppedOperator(f) || f.Subject == "ModelAutoscaler"
+	})
 	if len(findings) == 0 || m.Phase.Tone > fleet.Changing {
 		return r
 	}

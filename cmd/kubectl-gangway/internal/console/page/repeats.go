@@ -24,12 +24,11 @@ func (c *causes) add(texts ...string) {
 	}
 }
 
-// cutFrom returns a text without the causes that it quotes beside words of its own.
+// cutFrom puts an ellipsis in place of the causes that a text quotes beside words of its own.
 func (c causes) cutFrom(text string) string {
-	const separators = ":;,. "
 	for _, cause := range c {
-		if before, after, isQuoted := strings.Cut(text, cause); isQuoted && text != cause {
-			text = strings.Trim(strings.TrimRight(before, separators)+"; "+strings.TrimLeft(after, separators), "; ")
+		if text != cause {
+			text = strings.ReplaceAll(text, cause, "…")
 		}
 	}
 	return text

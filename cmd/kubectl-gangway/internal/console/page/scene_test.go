@@ -2,6 +2,7 @@ package page
 
 import (
 	"cmp"
+	"context"
 	"math"
 	"net/http"
 	"net/http/httptest"
@@ -10,10 +11,15 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
+
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/meter"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/fixture"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
@@ -65,9 +71,20 @@ func newScene(t *testing.T) *scene {
 	return s
 }
 
+// smallCluster has one node with two GPUs.
+type smallCluster struct{ *gangwaytesting.Cache }
+
+func (smallCluster) Inventory(context.Context, string) (inventory.Inventory, error) {
+	node := corev1.Node{Status: corev1.NodeStatus{
+		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
+		Allocatable: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("2"), corev1.ResourcePods: resource.MustParse("110")},
+	}}
+	return inventory.Inventory{Cluster: capacity.New([]corev1.Node{node}, nil), AllPods: true}, nil
+}
+
 func (s *scene) add(t testing.TB, f *fixture.Fixture) {
 	t.Helper()
-	found, err := fleet.Inspect(t.Context(), &gangwaytesting.Cache{}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
+	found, err := fleet.Inspect(t.Context(), smallCluster{&gangwaytesting.Cache{}}, evidence.Model{ModelServing: &f.Snapshot, Observed: f.Observed})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,7 +116,7 @@ func (s *scene) measure(samples int) {
 func (s *scene) models() Models {
 	v := Models{Traffic: s.traffic, Causes: map[fleet.ID][]explain.Finding{}}
 	for _, m := range s.frame.Models {
-		v.Causes[m.ID] = s.inspections[m.Name].Status.Findings
+		v.Causes[m.ID] = s.inspections[m.Name].Why.Findings
 	}
 	return v
 }
