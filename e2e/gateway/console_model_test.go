@@ -84,6 +84,7 @@ func TestConsoleFollowsALog(t *testing.T) {
 }
 
 func TestConsoleDescribesModelsThatWait(t *testing.T) {
+	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	ns := namespace(t, nil)

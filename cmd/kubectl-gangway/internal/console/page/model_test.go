@@ -81,7 +81,6 @@ func TestNoCauseStandsTwice(t *testing.T) {
 				if err := gangwaytesting.SaysNothingTwice(text); err != nil {
 					t.Error(err)
 				}
-				t.Log(text)
 				if v.template == "model.html" && !strings.Contains(text, tc.cause) {
 					t.Errorf("%q lacks the cause", text)
 				}
