@@ -84,7 +84,8 @@ func TestChoose(t *testing.T) {
 		default:
 			got += " once"
 		}
-		if got += ": " + strings.Join(c.Notes, " "); !strings.HasPrefix(got, tc.want) {
+		got += ": " + strings.Join(c.Notes, " ")
+		if !strings.HasPrefix(got, tc.want) {
 			t.Errorf("%+v\n got %s\nwant %s", tc.wish, got, tc.want)
 		}
 	}
