@@ -5,7 +5,6 @@ package description
 import (
 	"cmp"
 	"fmt"
-	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -72,10 +71,9 @@ func OfVLLMService(s *vllm.Snapshot) Model {
 	return out
 }
 
-// readVLLM needs no sign of the engine, because a VLLMService always runs vLLM.
+// readVLLM needs no sign of the engine, because a VLLMService always runs vLLM, as its only container.
 func readVLLM(pod *corev1.PodSpec) *engine.Server {
-	index := slices.IndexFunc(pod.Containers, func(c corev1.Container) bool { return c.Name == vllm.ContainerName })
-	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, max(0, index), engine.Place{})
+	return engine.VLLM.Read(&workloadv1alpha1.PodTemplateSpec{Spec: *pod}, 0, engine.Place{})
 }
 
 func (m *Model) add(s *engine.Server, pods int) {
