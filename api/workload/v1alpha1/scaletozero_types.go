@@ -8,9 +8,9 @@ type ScaleToZero struct {
 	// +kubebuilder:validation:Minimum=1
 	IdleSeconds int32 `json:"idleSeconds,omitempty"`
 
-	// YieldSeconds lets models take turns on GPUs. After this time without open requests, the model falls asleep early if
-	// that makes room for another model with this field, for which requests wait. In return, such models give way to this
-	// one. It must not exceed idleSeconds. Default: the model neither gives way nor is given way to. Since: Gangway 0.6.0.
+	// YieldSeconds lets models take turns on GPUs: after this time without open requests, the model falls asleep early if that
+	// makes room for another model with this field, for which requests wait. It must not exceed idleSeconds.
+	// Since: Gangway 0.6.0.
 	// +optional
 	// +kubebuilder:validation:Minimum=1
 	YieldSeconds int32 `json:"yieldSeconds,omitempty"`

@@ -1554,13 +1554,11 @@ spec:
                         minimum: 1
                         type: integer
                       yieldSeconds:
-                        description: 'YieldSeconds lets models take turns on GPUs.
-                          After this time without open requests, the model falls asleep
+                        description: 'YieldSeconds lets models take turns on GPUs:
+                          after this time without open requests, the model falls asleep
                           early if that makes room for another model with this field,
-                          for which requests wait. In return, such models give way
-                          to this one. It must not exceed idleSeconds. Default: the
-                          model neither gives way nor is given way to. Since: Gangway
-                          0.6.0. Limits: 1 or more.'
+                          for which requests wait. It must not exceed idleSeconds.
+                          Since: Gangway 0.6.0. Limits: 1 or more.'
                         format: int32
                         minimum: 1
                         type: integer
