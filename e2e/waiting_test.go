@@ -104,7 +104,8 @@ func (w *waiting) why(ctx context.Context, flags ...string) (a explain.Answer, e
 	if err != nil {
 		return a, fmt.Errorf("kubectl gangway why: %w", err)
 	}
-	return a, json.Unmarshal([]byte(w.short(string(out))), &a)
+	err = json.Unmarshal([]byte(w.short(string(out))), &a)
+	return a, err
 }
 
 // waitFinding waits until why has a finding whose state, causes and advice have each of some texts, and returns it.

@@ -116,7 +116,8 @@ func TestConsoleDescribesModelsThatWait(t *testing.T) {
 		p.await(t, ".events", "FailedScheduling")
 		saysItOnce(".why, .rollout, .events")
 		p.await(t, ".log .note", "^The Pod has no node yet")
-		p.audit(t, "waiting-"+model[:strings.Index(model, "/")])
+		kind, _, _ := strings.Cut(model, "/")
+		p.audit(t, "waiting-"+kind)
 	}
 	p.await(t, ".description", `Role serve 1 Pod in each ServingGroup Weights /data/models/deepseek Engine vLLM Image \S+ GPUs 64 nvidia.com/gpu for each Pod `+
 		"Flags .*--hf-token=REDACTED .* Workers of role serve 2 Pods .*--headless")

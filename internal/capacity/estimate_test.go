@@ -113,64 +113,87 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 	}{
 		"no node has the resource": {nodes: nodes(2, ""), gang: gang(1, "gpu=1"), want: []string{
 			"GPUs", "no node offers nvidia.com/gpu",
-			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware"}},
+			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware",
+		}},
 		"there is no node": {gang: gang(1, "gpu=1"), want: []string{
 			"GPUs", "no node offers nvidia.com/gpu",
-			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware"}},
+			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware",
+		}},
 		"no node is large enough": {nodes: nodes(4, "gpu=4"), gang: gang(1, "gpu=8"), want: []string{
 			"GPUs", "no node is large enough: a Pod needs 8 nvidia.com/gpu, and the largest node for it has 4",
-			"add nodes with 8 nvidia.com/gpu | spread the model over several Pods with at most 4 each"}},
+			"add nodes with 8 nvidia.com/gpu | spread the model over several Pods with at most 4 each",
+		}},
 		"only nodes without GPUs have the memory": {nodes: slices.Concat(nodes(1, "gpu=1 memory=64Gi"), nodes(1, "")), gang: gang(1, "gpu=1 memory=100Gi"), want: []string{
 			"memory", "no node is large enough: a Pod needs 100Gi memory, and the largest node for it has 64Gi",
-			"add nodes with 1 nvidia.com/gpu and 100Gi memory | lower the Pods' requests of memory to 64Gi"}},
+			"add nodes with 1 nvidia.com/gpu and 100Gi memory | lower the Pods' requests of memory to 64Gi",
+		}},
 		"a selector": {nodes: nodes(2, "gpu=8", inPool("a")), gang: gang(1, "gpu=1", forPool("b")), want: []string{
 			"GPUs", "no node matches", "the nodeSelector or node affinity excludes 2 nodes that would be large enough",
-			"change the nodeSelector or node affinity | add nodes with 1 nvidia.com/gpu that the Pods may use"}},
+			"change the nodeSelector or node affinity | add nodes with 1 nvidia.com/gpu that the Pods may use",
+		}},
 		"a toleration would not be enough beside a selector": {nodes: nodes(2, "gpu=8", tainted("team")), gang: gang(1, "gpu=1", forPool("b")), want: []string{
 			"GPUs", "no node matches", "the nodeSelector or node affinity excludes 2 nodes that would be large enough",
-			"add nodes with 1 nvidia.com/gpu that the Pods may use"}},
+			"add nodes with 1 nvidia.com/gpu that the Pods may use",
+		}},
 		"a taint, a cordon and a lost node": {
 			nodes: slices.Concat(nodes(1, "gpu=8"), nodes(1, "gpu=8", tainted("team")), nodes(1, "gpu=8", cordoned), nodes(1, "gpu=8", notReady)),
 			gang:  gang(2, "gpu=8"), want: []string{
 				"GPUs", "the only node that matches has 8 nvidia.com/gpu in all, and 16 are needed",
 				"the state NotReady excludes 1 node, a cordon excludes 1 node and the taint team:NoSchedule excludes 1 node that would be large enough",
-				"repair the nodes that are not Ready | uncordon the nodes | add a toleration for team:NoSchedule | add 1 node like node-0"}},
+				"repair the nodes that are not Ready | uncordon the nodes | add a toleration for team:NoSchedule | add 1 node like node-0",
+			},
+		},
 		"too few nodes": {nodes: nodes(2, "gpu=8"), pods: running("llama", "gpu=8", 0), gang: gang(3, "gpu=8"), want: []string{
-			"GPUs", "the 2 nodes that match have 16 nvidia.com/gpu in all, and 24 are needed", "add 2 nodes like node-0"}},
+			"GPUs", "the 2 nodes that match have 16 nvidia.com/gpu in all, and 24 are needed", "add 2 nodes like node-0",
+		}},
 		"others hold them": {nodes: nodes(4, "gpu=8"), pods: running("llama", "gpu=8", 0, 1, 2), gang: gang(3, "gpu=8"), want: []string{
 			"GPUs", "the 4 nodes that match have 8 of 32 nvidia.com/gpu free, and 24 are needed", "ms/llama holds 24",
-			"add 2 nodes like node-0 | scale down ms/llama"}},
+			"add 2 nodes like node-0 | scale down ms/llama",
+		}},
 		"the largest holder is not the one to remove": {
 			nodes: nodes(2, "gpu=8"), pods: slices.Concat(running("large", "gpu=8", 0), running("small", "gpu=1", 1)), gang: gang(1, "gpu=8"), want: []string{
 				"GPUs", "the 2 nodes that match have 7 of 16 nvidia.com/gpu free, and 8 are needed", "ms/large holds 8 and ms/small holds 1",
-				"add 1 node like node-0 | scale down ms/small"}},
+				"add 1 node like node-0 | scale down ms/small",
+			},
+		},
 		"a model is not told to remove itself": {nodes: nodes(1, "gpu=8"), pods: running("new", "gpu=8", 0), gang: gang(1, "gpu=8"), want: []string{
-			"GPUs", "the only node that matches has 0 of 8 nvidia.com/gpu free, and 8 are needed", "ms/new holds 8", "add 1 node like node-0"}},
+			"GPUs", "the only node that matches has 0 of 8 nvidia.com/gpu free, and 8 are needed", "ms/new holds 8", "add 1 node like node-0",
+		}},
 		"scattered": {
 			nodes: nodes(4, "gpu=8"), gang: gang(1, "gpu=8"),
 			pods: each(running("chat", "gpu=2", 0, 1, 2, 3), func(p *corev1.Pod) { p.Namespace = "other" }), want: []string{
 				"GPUs", "the 4 nodes that match have 24 nvidia.com/gpu free, but scattered: a Pod needs 8 on one node, and no node has more than 6 free",
-				"ms/chat in namespace other holds 8", "add 1 node like node-0 | scale down ms/chat in namespace other"}},
+				"ms/chat in namespace other holds 8", "add 1 node like node-0 | scale down ms/chat in namespace other",
+			},
+		},
 		"CPU lacks beside free GPUs": {nodes: nodes(1, "gpu=8"), pods: running("batch", "cpu=29500m", 0), gang: gang(1, "gpu=1 cpu=8"), want: []string{
 			"CPU", "the only node that matches has 2500m of 32 cpu free, and 8 are needed", "ms/batch holds 29500m",
-			"add 1 node like node-0 | scale down ms/batch | lower the Pods' requests of cpu to 2500m"}},
+			"add 1 node like node-0 | scale down ms/batch | lower the Pods' requests of cpu to 2500m",
+		}},
 		"the free memory is on another node than the free GPUs": {
 			nodes: nodes(2, "gpu=1"), pods: slices.Concat(running("chat", "gpu=1", 0), running("cache", "memory=250Gi", 1)), gang: gang(1, "gpu=1 memory=16Gi"), want: []string{
 				"memory", "the 2 nodes that match have 262Gi memory free, but scattered: too few nodes have 16Gi free beside the rest that a Pod needs", "ms/cache holds 250Gi",
-				"add 1 node like node-0 | scale down ms/cache | lower the Pods' requests of memory to 6Gi"}},
+				"add 1 node like node-0 | scale down ms/cache | lower the Pods' requests of memory to 6Gi",
+			},
+		},
 		"disk": {nodes: nodes(1, "gpu=8"), pods: running("chat", "ephemeral-storage=80Gi", 0), gang: gang(1, "gpu=1 ephemeral-storage=30Gi"), want: []string{
 			"disk", "the only node that matches has 20Gi of 100Gi ephemeral-storage free, and 30Gi are needed", "ms/chat holds 80Gi",
-			"add 1 node like node-0 | scale down ms/chat | lower the Pods' requests of ephemeral-storage to 20Gi"}},
+			"add 1 node like node-0 | scale down ms/chat | lower the Pods' requests of ephemeral-storage to 20Gi",
+		}},
 		"terminating Pods": {
 			nodes: nodes(1, "gpu=8"), gang: gang(1, "gpu=8"),
 			pods: each(running("old", "gpu=8", 0), func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} }), want: []string{
-				"GPUs", "the only node that matches has 0 of 8 nvidia.com/gpu free, and Pods that are terminating will free enough", "ms/old holds 8", ""}},
+				"GPUs", "the only node that matches has 0 of 8 nvidia.com/gpu free, and Pods that are terminating will free enough", "ms/old holds 8", "",
+			},
+		},
 		"two pools lack nodes": {
 			nodes: slices.Concat(nodes(1, "gpu=8", inPool("a")), nodes(1, "gpu=4", inPool("b"))),
 			gang:  slices.Concat(gang(2, "gpu=8", forPool("a")), gang(3, "gpu=4", forPool("b")), gang(1, "cpu=1")), want: []string{
 				"GPUs", "the only node that matches has 8 nvidia.com/gpu in all, and 16 are needed", "add 1 node like node-0",
 				"GPUs", "the only node that matches has 4 nvidia.com/gpu in all, and 12 are needed",
-				"the nodeSelector or node affinity excludes 1 node that would be large enough", "add 2 nodes like node-1"}},
+				"the nodeSelector or node affinity excludes 1 node that would be large enough", "add 2 nodes like node-1",
+			},
+		},
 	} {
 		t.Run(name, func(t *testing.T) {
 			e := clusterOf(c.nodes, c.pods).Estimate(c.gang)
@@ -200,10 +223,12 @@ func TestVerdicts(t *testing.T) {
 	}{
 		"no Pods": {want: capacity.Fits},
 		"a placement that a greedy search misses": {
-			nodes: slices.Concat(nodes(1, "gpu=4"), nodes(1, "gpu=3")), gang: slices.Concat(gang(1, "gpu=3"), gang(2, "gpu=2")), want: capacity.Fits},
+			nodes: slices.Concat(nodes(1, "gpu=4"), nodes(1, "gpu=3")), gang: slices.Concat(gang(1, "gpu=3"), gang(2, "gpu=2")), want: capacity.Fits,
+		},
 		"a finished Pod holds nothing": {
 			nodes: nodes(1, "gpu=1"), pods: each(running("a", "gpu=1", 0), func(p *corev1.Pod) { p.Status.Phase = corev1.PodFailed }),
-			gang: gang(1, "gpu=1"), want: capacity.Fits},
+			gang: gang(1, "gpu=1"), want: capacity.Fits,
+		},
 		"a Pod without a request fits on an overcommitted node": {nodes: nodes(1, ""), pods: running("a", "gpu=1", 0), gang: gang(1, "gpu=0"), want: capacity.Fits},
 		"the node's limit of Pods":                              {nodes: nodes(1, "pods=1"), gang: gang(2, ""), want: capacity.DoesNotFit},
 		"an absurd request":                                     {nodes: nodes(1, ""), gang: gang(1000, "cpu=9E memory=8Ei"), want: capacity.DoesNotFit},
@@ -217,13 +242,15 @@ func TestVerdicts(t *testing.T) {
 		})},
 		"only the scheduler knows the memory of a shared GPU": {
 			nodes: nodes(1, "volcano.sh/vgpu-number=10"), gang: gang(1, "volcano.sh/vgpu-number=1 volcano.sh/vgpu-memory=3000"),
-			want: capacity.Fits, notCounted: []string{"volcano.sh/vgpu-memory"}},
+			want: capacity.Fits, notCounted: []string{"volcano.sh/vgpu-memory"},
+		},
 		"a claim": {nodes: nodes(1, ""), want: capacity.Fits, notCounted: []string{"volumes"}, gang: gang(1, "", func(p *corev1.Pod) {
 			p.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
 		})},
 		"a priority may preempt": {
 			nodes: nodes(1, "gpu=1"), pods: running("a", "gpu=1", 0), gang: gang(1, "gpu=1", urgent),
-			want: capacity.Unknown, notCounted: []string{"preemption of Pods with a lower priority"}},
+			want: capacity.Unknown, notCounted: []string{"preemption of Pods with a lower priority"},
+		},
 		"an equal priority does not":      {nodes: nodes(1, "gpu=1"), pods: each(running("a", "gpu=1", 0), urgent), gang: gang(1, "gpu=1", urgent), want: capacity.DoesNotFit},
 		"unseen Pods may hold the GPUs":   {nodes: nodes(1, "gpu=1"), gang: gang(1, "gpu=1"), isPartial: true, want: capacity.Unknown},
 		"unseen Pods cannot add any room": {nodes: nodes(1, "gpu=1"), gang: gang(2, "gpu=1"), isPartial: true, want: capacity.DoesNotFit},

@@ -89,10 +89,11 @@ func TestRoom(t *testing.T) {
 				answer.Summary = ""
 				rest := format(answer)
 				for want := range strings.SplitSeq(tc.want, "|") {
-					var found bool
-					if _, rest, found = strings.Cut(rest, want); !found {
+					_, after, found := strings.Cut(rest, want)
+					if !found {
 						t.Fatalf("%q is missing, or out of order:\n%s", want, format(answer))
 					}
+					rest = after
 				}
 			}
 		})
