@@ -10,18 +10,21 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
+	"github.com/gangway-serving/gangway/internal/capacity"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// BenchmarkGPUs runs the whole command. The API server is another process, so the CPU time is that of the command,
+// BenchmarkGPUs runs the whole commands gpus and why. The API server is another process, so the CPU time is that of the command,
 // which includes receiving and decoding the lists.
 func BenchmarkGPUs(b *testing.B) {
 	for _, nodes := range []int{100, 1000} {
 		b.Run(fmt.Sprint("nodes=", nodes), func(b *testing.B) {
 			small := server
 			var err error
-			if server, err = gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{}); err != nil {
+			server, err = gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{})
+			if err != nil {
 				b.Fatal(err)
 			}
 			b.Cleanup(func() {
@@ -31,21 +34,43 @@ func BenchmarkGPUs(b *testing.B) {
 				server = small
 			})
 			c := gpustest.Large(nodes)
+			addWaitingModel(c)
 			for i := range c.Pods {
 				inflate(&c.Pods[i])
 			}
 			for _, obj := range c.Objects() {
 				server.Store(b, obj)
 			}
-			before := gangwaytesting.CPUTime()
-			for b.Loop() {
-				if got := run(b, "gpus", "-o", "wide"); strings.Count(got.Stdout, ".compute.internal") != nodes {
-					b.Fatalf("not each node has a line: %s", got.Stderr)
-				}
+			server.Store(b, &aiinfrav1alpha1.VLLMService{
+				ObjectMeta: metav1.ObjectMeta{Namespace: "team-0", Name: "large"},
+				Spec:       aiinfrav1alpha1.VLLMServiceSpec{Image: "registry.example/large", ModelName: "large", ModelPath: "/model"},
+			})
+			measure := func(want string, times int, args ...string) {
+				b.Run(args[0], func(b *testing.B) {
+					before := gangwaytesting.CPUTime()
+					for b.Loop() {
+						if got := run(b, args...); strings.Count(got.Stdout, want) != times {
+							b.Fatalf("the output does not have %q %d times: %s%s", want, times, got.Stdout, got.Stderr)
+						}
+					}
+					gangwaytesting.ReportCPU(b, before)
+				})
 			}
-			gangwaytesting.ReportCPU(b, before)
+			measure(".compute.internal", nodes, "gpus", "-o", "wide")
+			measure("but scattered", 1, "why", "vllm/large", "-n", "team-0")
 		})
 	}
+}
+
+// addWaitingModel adds a model that needs a whole node, and takes a GPU of each node that is empty.
+func addWaitingModel(c *gpustest.Cluster) {
+	for i, node := range capacity.New(c.Nodes, c.Pods).Nodes {
+		if node.Free.GPUs() == 8 {
+			c.Pod(fmt.Sprint("team-0/job/small-", i), node.Name, gpustest.NVIDIA, 1)
+		}
+	}
+	pod := c.Pod("team-0/vllm/large", "", gpustest.NVIDIA, 8)
+	pod.Status.Conditions = []corev1.PodCondition{{Type: corev1.PodScheduled, Status: corev1.ConditionFalse, Reason: corev1.PodReasonUnschedulable}}
 }
 
 // inflate gives a Pod the size of a real one, which has about 4 kB.

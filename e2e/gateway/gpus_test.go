@@ -112,7 +112,8 @@ func TestWhoHoldsTheGPUs(t *testing.T) {
 	seen += viewer.do(t, "evaluate", "document.body.outerHTML")
 	viewer.follow(t, "/models/"+ns+"/ms/deepseek")
 	viewer.await(t, ".why", "ServingGroup deepseek-0")
-	if seen += viewer.do(t, "evaluate", "document.body.outerHTML"); strings.Contains(seen, other) || strings.Contains(seen, "notebook") {
+	seen += viewer.do(t, "evaluate", "document.body.outerHTML")
+	if strings.Contains(seen, other) || strings.Contains(seen, "notebook") {
 		t.Errorf("a user of one namespace sees a name of another:\n%s", seen)
 	}
 

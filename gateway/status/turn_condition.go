@@ -69,7 +69,8 @@ func turnCondition(d sharing.Decision, planes []witness, idle time.Duration) met
 		if d.IsAsleep {
 			return idleCondition(nil, true, idle)
 		}
-		if c = idleCondition(planes, false, idle); c.Status == metav1.ConditionTrue {
+		c = idleCondition(planes, false, idle)
+		if c.Status == metav1.ConditionTrue {
 			c.Status, c.Reason, c.Message = metav1.ConditionFalse, reasonActive, "it has just woken"
 		} else if use := sumOfUses(planes, idle).Use; use == demand.Spare || use == demand.Released {
 			c.Reason, c.Message = turn.ReasonSpare, fmt.Sprintf("it is idle, and sleeps when another model needs its GPUs, or after %s without a request", idle)

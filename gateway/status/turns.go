@@ -86,7 +86,8 @@ func (w *Writer) reconcileTurns(ctx context.Context, _ reconcile.Request) (resul
 			return reconcile.Result{RequeueAfter: left}, nil
 		}
 		start := time.Now()
-		if cluster, err = w.readCluster(ctx, all); err != nil {
+		cluster, err = w.readCluster(ctx, all)
+		if err != nil {
 			return reconcile.Result{}, err
 		}
 		took := time.Since(start)

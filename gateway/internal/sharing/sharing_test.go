@@ -102,7 +102,8 @@ func TestModelThatTurnsCannotHelpIsLeftToTheScheduler(t *testing.T) {
 	j.start(holder)
 	j.request(large)
 	j.run(60)
-	if j.expect(holder); len(j.staying(large)) != 1 {
+	j.expect(holder)
+	if len(j.staying(large)) != 1 {
 		j.fail("the large model has no Pods for which nodes could be added")
 	}
 	large.held = nil
@@ -134,7 +135,8 @@ func TestTurnThatGoesToAnotherModelIsRepeated(t *testing.T) {
 	// The estimate has not foreseen this Pod.
 	j.replicas = []*replica{{of: holder, name: "again", nodes: []int{0}, createdAt: j.now}}
 	holder.Turn, holder.IsAsleep, holder.HasSlept = turn.Turn{}, false, false
-	if j.run(30); !j.isScheduled(waiter) {
+	j.run(30)
+	if !j.isScheduled(waiter) {
 		t.Errorf("the model still waits:\n%s", strings.Join(j.log, "\n"))
 	}
 }
@@ -183,7 +185,8 @@ func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
 	// A rollout begins in the moment in which it gives way.
 	j.world.judge = func(decisions []Decision) { a.CannotSleep = a.CannotSleep || decisions[0].Turn.Phase == turn.GaveWay }
 	j.run(30)
-	if j.expect(a, waiter); !j.serves(a) {
+	j.expect(a, waiter)
+	if !j.serves(a) {
 		j.fail("the requests of a are still held")
 	}
 }

@@ -161,7 +161,8 @@ func (v GPUs) poolCard(pool census.Pool, marks map[census.Owner]mark) poolCard {
 		})
 	}
 	rows := nodeRows(nodes, marks)
-	if card.IsDense = len(rows) > maxNodeRows/2; card.IsDense {
+	card.IsDense = len(rows) > maxNodeRows/2
+	if card.IsDense {
 		card.Bar = poolBar(pool, marks)
 	}
 	isUnusedShares := pool.Part != "" && len(pool.Holders) == 0

@@ -10,6 +10,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/census"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpus/gpustest"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -116,5 +117,15 @@ func TestWaiters(t *testing.T) {
 	want := []string{"ms/llama lacks 4: 1 Pod with 4 nvidia.com/gpu, on H100", "ms/llama lacks 16: 2 gangs of 2 Pods with 4 nvidia.com/gpu each, on H100"}
 	if err := gangwaytesting.Equal(want, got); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestWorkersWithoutATemplateCount(t *testing.T) {
+	role := gangwaytesting.MakeRole("server").Workers(2).Limit(gpustest.NVIDIA, "8").Obj()
+	role.WorkerTemplate, role.EntryTemplate.Spec.Containers[0].Args = nil, []string{"org/model", "--tensor-parallel-size=24"}
+	ms := gangwaytesting.MakeModelServing("large").Role(role).Obj()
+	ms.Spec.Plugins = []workloadv1alpha1.PluginSpec{{Name: "vllm"}}
+	if got := census.GPUsOfReplica(ms); got != 24 {
+		t.Errorf("got %d GPUs, want 24", got)
 	}
 }

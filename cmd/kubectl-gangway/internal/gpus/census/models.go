@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -91,7 +92,7 @@ type template struct {
 func templates(model client.Object) (all []template) {
 	switch m := model.(type) {
 	case *workloadv1alpha1.ModelServing:
-		for _, role := range m.Spec.Template.Roles {
+		for _, role := range engineplugin.Expand(m).Spec.Template.Roles { // The plugin of an engine writes the template of workers.
 			replicas := int64(ptr.Deref(role.Replicas, 1))
 			all = append(all, template{&corev1.Pod{Spec: role.EntryTemplate.Spec}, replicas})
 			if role.WorkerTemplate != nil {

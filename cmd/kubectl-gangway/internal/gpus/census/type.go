@@ -59,7 +59,8 @@ func typeOf(resource corev1.ResourceName, labels map[string]string) Type {
 	_, profileInName, _ := strings.Cut(name, "/mig-")
 
 	var parts []string
-	if profile = cmp.Or(profileInName, profile, labels["cloud.google.com/gke-gpu-partition-size"]); profile != "" {
+	profile = cmp.Or(profileInName, profile, labels["cloud.google.com/gke-gpu-partition-size"])
+	if profile != "" {
 		parts = append(parts, "MIG slice "+profile)
 	}
 	shares, _ := strconv.Atoi(cmp.Or(labels[name+".replicas"], labels["cloud.google.com/gke-max-shared-clients-per-gpu"]))
