@@ -127,3 +127,26 @@ func TestWhoHoldsTheGPUs(t *testing.T) {
 		t.Errorf("a model that has its GPUs still waits:\n%s", output)
 	}
 }
+
+func TestGPUsShowsModelsThatTakeTurns(t *testing.T) {
+	gangwaytesting.Variant(t)
+	t.Parallel()
+	p := newPool(t, 1)
+	first := p.add(t, "first", volcanoPod)
+	first.waitAwake(t)
+	second := p.add(t, "second", kubernetesVLLM)
+	second.waitAsleep(t)
+	awaitGPUs(t, local.Kubeconfig(), "ms/first "+p.namespace+` 2 1 \S+ idle`)
+
+	stop, answered := first.keepBusy(t), make(chan error, 1)
+	go func() { answered <- second.ask(t.Context(), 0) }()
+	output := awaitGPUs(t, local.Kubeconfig(), "vllm/second "+p.namespace+` \d+s asleep until its turn 1 Pod with 2 nvidia.com/gpu`)
+	if regexp.MustCompile("ms/first +" + p.namespace + " .* idle").MatchString(output) {
+		t.Errorf("a busy model is shown as idle:\n%s", output)
+	}
+	stop()
+	if err := <-answered; err != nil {
+		t.Fatal(err)
+	}
+	awaitGPUs(t, local.Kubeconfig(), "vllm/second "+p.namespace+` 2 1 \S+ idle`)
+}
