@@ -15,3 +15,9 @@
     - 'vllm: objects: Deployment smollm: spec: template: spec: initContainers: gangway-caches: command: adds *'
     - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: drops *'
     - 'data-parallel: objects: Pod *: spec: initContainers: gangway-caches: command: adds *'
+- release: 0.6.0
+  reason: >-
+    No model gives way to one of a lower priority, and a model that sleeps has no Pod that shows its priority. The chart and the
+    kustomization grant the right with the upgrade, and only models with yieldSeconds need it.
+  differences:
+    - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":["scheduling.k8s.io"],"resources":["priorityclasses"],"verbs":["list"]}'
