@@ -60,7 +60,7 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	case len(w.pods) == 0, g.Problem == nil && reason != workloadv1alpha1.ReasonUnschedulable:
 		return waiter{}, false
 	case g.Problem == nil: // The group is available without the further replica of a role.
-		w.finding.Why, w.finding.Advice = []string{message}, advice(reason, message)
+		w.finding.Why, w.finding.Advice = append([]string{message}, f.Why...), advice(reason, message)
 	}
 	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
 	return w, true

@@ -20,4 +20,4 @@ spec:
     cors: {allowOrigins: ["https://chat.example.com"], allowMethods: [POST], allowHeaders: [Authorization], exposeHeaders: [X-Request-Id], allowCredentials: true, maxAge: 600}
     allowedNamespaces: [team-b]
     timeouts: {request: 10m, backendRequest: 5m}
-    scaleToZero: {idleSeconds: 600, holdSeconds: 120, maxHeldRequests: 100}
+    scaleToZero: {idleSeconds: 600, yieldSeconds: 30, holdSeconds: 120, maxHeldRequests: 100}
