@@ -1,7 +1,7 @@
 # The exported Go names that are new since the last release. Each must be kept for ever, so each needs a reason.
 - names: [plan/route.Input.StillAliases]
   reason: The planners of both kinds know which names their Pods have, and only package route can write an alias.
-- names: [plan/explain.Observed.Capacity]
+- names: [plan/explain.Observed.Capacity, cmd/kubectl-gangway/observe.Model.Capacity]
   reason: The answers are pure, so the nodes and Pods that say why a model has no room must be a part of their input.
 - names: [cmd/kubectl-gangway/preview.Object.Room]
   reason: The output of plan -o json has everything that the text has, and this type is its format.
