@@ -119,12 +119,15 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 		return nil
 	case err != nil:
 		return fmt.Errorf("list nodes: %w", err)
-	case len(nodes.Items) == 0: // An API server that only checks manifests runs no Pods.
-		return nil
 	}
 	found, err := inventory.Read(ctx, cluster, objects[first].Namespace)
 	if err != nil {
 		return err
+	}
+	// An API server that only checks manifests has no node that runs Pods.
+	runsPods := func(node capacity.Node) bool { return node.Allocatable[corev1.ResourcePods] > 0 }
+	if found.Cluster == nil || !slices.ContainsFunc(found.Cluster.Nodes, runsPods) {
+		return nil
 	}
 	view := capacity.View{Cluster: found.Cluster, Pods: found.Pods}
 	var earlier demand
