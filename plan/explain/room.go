@@ -40,7 +40,8 @@ type waiter struct {
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
-	if !g.Wanted || g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message)) {
+	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message))
+	if !g.Wanted || hasOtherProblem {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
@@ -177,11 +178,11 @@ func (x *explanation) explainSet(set []waiter, available int) []Finding {
 	case w.isServing:
 		f.State = "serving, but a role replica " + f.State
 	}
-	queue := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
-	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), queue)
+	obstacles := slices.DeleteFunc(slices.Clone(w.obstacles), volcano.IsGuess)
+	f.Why = slices.Concat([]string{need}, account.Why, x.nodeAutoscaler(pods), obstacles)
 	f.Advice = capacity.Advice(slices.Concat(x.surgeWays(w), account.Ways, x.smallerWays(w, available)))
-	if advice := volcano.Advice(strings.Join(queue, "; ")); advice != "" {
-		f.Advice = strings.TrimSuffix(advice+"; and also "+f.Advice, "; and also ")
+	if forQueue := volcano.Advice(strings.Join(obstacles, "; ")); forQueue != "" {
+		f.Advice = strings.TrimSuffix(forQueue+"; and also "+f.Advice, "; and also ")
 	}
 	return []Finding{f}
 }

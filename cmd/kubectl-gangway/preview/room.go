@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -34,9 +33,7 @@ func (d demand) plus(other demand) demand {
 
 func (d demand) explain(v capacity.View) capacity.Account {
 	gone := sets.New(d.gone...)
-	if v.Cluster != nil {
-		v.Cluster = v.Cluster.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
-	}
+	v.Cluster = v.Cluster.Without(func(pod *corev1.Pod) bool { return gone.Has(client.ObjectKeyFromObject(pod)) })
 	return v.Explain(d.pods)
 }
 
@@ -80,7 +77,8 @@ func demandsOfForecast(f *forecast.Forecast) (d demands) {
 			break
 		}
 	}
-	if len(d.duringSurge.gone) >= len(d.atEnd.gone) { // No Pod waits for another one to be created.
+	createsBeforeItDeletes := len(d.duringSurge.gone) < len(d.atEnd.gone)
+	if !createsBeforeItDeletes {
 		d.duringSurge = demand{}
 	}
 	return d
@@ -112,29 +110,22 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 	if first < 0 {
 		return nil
 	}
-	var nodes corev1.NodeList
-	switch err := cluster.List(ctx, &nodes, client.Limit(1)); {
-	case apierrors.IsForbidden(err):
+	found, err := inventory.Read(ctx, cluster, objects[first].Namespace)
+	runsPods := func(node capacity.Node) bool { return node.Allocatable[corev1.ResourcePods] > 0 }
+	switch {
+	case err != nil:
+		return err
+	case found.Cluster == nil:
 		o.note("you may not list nodes, so the plan does not say whether the new Pods have room")
 		return nil
-	case err != nil:
-		return fmt.Errorf("list nodes: %w", err)
-	}
-	found, err := inventory.Read(ctx, cluster, objects[first].Namespace)
-	if err != nil {
-		return err
-	}
-	// An API server that only checks manifests has no node that runs Pods.
-	runsPods := func(node capacity.Node) bool { return node.Allocatable[corev1.ResourcePods] > 0 }
-	if found.Cluster == nil || !slices.ContainsFunc(found.Cluster.Nodes, runsPods) {
+	case !slices.ContainsFunc(found.Cluster.Nodes, runsPods): // This API server only checks manifests.
 		return nil
 	}
-	view := capacity.View{Cluster: found.Cluster, Pods: found.Pods}
 	var earlier demand
 	for i := range objects {
 		if d := objects[i].demands; len(d.atEnd.pods) > 0 {
 			var fits bool
-			objects[i].Room, fits = describeRoom(view, d, earlier)
+			objects[i].Room, fits = describeRoom(found.View, d, earlier)
 			if fits {
 				earlier = earlier.plus(d.atEnd)
 			}

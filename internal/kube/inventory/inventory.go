@@ -16,10 +16,8 @@ import (
 
 // Inventory is what a reader may know of the nodes and their Pods.
 type Inventory struct {
-	// Cluster is nil if the reader may not list nodes.
-	Cluster *capacity.Cluster
-	// Pods have not finished. They include those without a node, and have only what Slim keeps.
-	Pods []corev1.Pod
+	// The Pods of the View have not finished. They include those without a node, and have only what Slim keeps.
+	capacity.View
 	// AllPods is false if Pods are those of one namespace.
 	AllPods bool
 	// Namespace is that one. It is empty with AllPods, and if the reader may list no Pods at all.

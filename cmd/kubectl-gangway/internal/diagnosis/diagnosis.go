@@ -10,7 +10,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
-	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
@@ -63,6 +62,6 @@ func readNodes(ctx context.Context, c client.Reader, m *evidence.Model) error {
 		return nil
 	}
 	found, err := inventory.Read(ctx, c, pods[0].Namespace)
-	m.Capacity, m.Missing = &capacity.View{Cluster: found.Cluster, Pods: found.Pods}, slices.Concat(m.Missing, found.Missing)
+	m.Capacity, m.Missing = &found.View, slices.Concat(m.Missing, found.Missing)
 	return err
 }

@@ -79,7 +79,7 @@ func (smallCluster) Inventory(context.Context, string) (inventory.Inventory, err
 		Conditions:  []corev1.NodeCondition{{Type: corev1.NodeReady, Status: corev1.ConditionTrue}},
 		Allocatable: corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("2"), corev1.ResourcePods: resource.MustParse("110")},
 	}}
-	return inventory.Inventory{Cluster: capacity.New([]corev1.Node{node}, nil), AllPods: true}, nil
+	return inventory.Inventory{View: capacity.View{Cluster: capacity.New([]corev1.Node{node}, nil)}, AllPods: true}, nil
 }
 
 func (s *scene) add(t testing.TB, f *fixture.Fixture) {

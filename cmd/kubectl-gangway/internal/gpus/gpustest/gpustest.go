@@ -107,7 +107,7 @@ func (c *Cluster) Sleeper(namespace, name, gpusOfPod string) {
 // Input returns what an administrator reads.
 func (c *Cluster) Input() census.Input {
 	return census.Input{
-		Inventory:     inventory.Inventory{Cluster: capacity.New(c.Nodes, c.Pods), Pods: c.Pods, AllPods: true},
+		Inventory:     inventory.Inventory{View: capacity.View{Cluster: capacity.New(c.Nodes, c.Pods), Pods: c.Pods}, AllPods: true},
 		ModelServings: c.Models, Routes: c.Routes,
 	}
 }
