@@ -1,12 +1,14 @@
 // Package podlog follows the logs of a model's Pods.
 //
 // A tab holds no stream, because a browser has only six connections for all tabs. The console holds one stream for each log that
-// some tab shows, and keeps its last lines. A tab gets them with each update of its view. The stream ends when no tab has asked
-// for a few seconds.
+// some tab shows, and keeps its last lines. A tab gets them with each update of its view. The stream ends when no tab asks
+// for it any more.
 package podlog
 
 import (
+	"bufio"
 	"context"
+	"errors"
 	"io"
 	"sync"
 	"time"
@@ -19,8 +21,9 @@ import (
 )
 
 const (
-	// idleTime is how long a stream outlives the last view of it.
-	idleTime = 5 * time.Second
+	// idleTime is how long a stream outlives the last view of it. A browser may let a tab in the background ask only once
+	// a minute. With a new stream, that tab would lose its lines and its reader's place.
+	idleTime = 2 * time.Minute
 	// RetryTime is the pause after a stream has failed, or has ended before its container.
 	RetryTime = 5 * time.Second
 	// arrivalTime lets the earlier lines of a new stream arrive before they are shown.
@@ -139,9 +142,18 @@ func (s *stream) copy(ctx context.Context, open Open, run Run) error {
 		return err
 	}
 	defer body.Close() //nolint:errcheck // Read only.
+
+	// The lines from before a break stay until the new stream has some.
+	log, silence := bufio.NewReader(body), time.AfterFunc(arrivalTime, func() { s.show(nil, nil) })
+	_, err = log.Peek(1)
+	silence.Stop()
+	if err != nil && !errors.Is(err, io.EOF) {
+		return err
+	}
+
 	next, ended := &lines{}, make(chan error, 1)
 	go func() {
-		_, err := io.Copy(next, body)
+		_, err := io.Copy(next, log)
 		ended <- err
 	}()
 	select {

@@ -199,20 +199,22 @@ func TestAStreamLastsAsLongAsATabShowsIt(t *testing.T) {
 		watch(time.Second, "", nil)
 		fmt.Fprintln(n.stream(t, 1), "one")
 		watch(time.Minute, "one", nil)
+		time.Sleep(time.Minute) // The tab is in the background.
+		watch(time.Millisecond, "one", nil)
 
 		lost := errors.New("the node is lost")
 		n.refuse(lost)
 		n.stream(t, 1).CloseWithError(lost)
 		watch(time.Minute, "one", lost)
 		n.refuse(nil)
-		watch(2*RetryTime, "", nil)
+		watch(2*RetryTime, "one", nil)
 		fmt.Fprintln(n.stream(t, 2), "one\ntwo")
 		watch(time.Second, "one\ntwo", nil)
 
 		pod.UID = "replaced"
 		watch(time.Second, "", nil)
 		last := n.stream(t, 3)
-		time.Sleep(time.Minute)
+		time.Sleep(2 * idleTime)
 		if _, err := fmt.Fprintln(last, "unread"); err == nil || len(f.streams) > 0 || n.stream(t, 3) != last {
 			t.Errorf("without a tab, %d streams remain, and a write returns %v", len(f.streams), err)
 		}
