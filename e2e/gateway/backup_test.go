@@ -12,6 +12,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/discovery"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -20,8 +21,22 @@ import (
 
 var shellBlock = regexp.MustCompile("(?s)```sh\n(.*?)```")
 
+// awaitOpenAPI lets the API server build the document with which kubectl validates a List. A new API server needs seconds
+// of CPU time for it, which it does not get before kubectl gives up if eight engines start beside it.
+func awaitOpenAPI(t *testing.T) {
+	t.Helper()
+	config, err := local.RESTConfig()
+	if err == nil {
+		_, err = discovery.NewDiscoveryClientForConfigOrDie(config).OpenAPISchema()
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
 // The commands are those of docs/backup.md. The branch of the weights moves between the backup and the restore.
 func TestVLLMWeightsAndACanarySurviveARestore(t *testing.T) {
+	awaitOpenAPI(t)
 	t.Parallel()
 	page, err := os.ReadFile(filepath.Join(root, "docs/backup.md"))
 	blocks := shellBlock.FindAllStringSubmatch(string(page), -1)
