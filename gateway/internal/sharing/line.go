@@ -11,15 +11,36 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
-// serve decides for the models in the line. Those that have got their turn keep it, even against a model that has waited
+// split returns a line for each set of models that compete for nodes, directly or through others. So a turn on some nodes
+// never waits for a turn on other nodes.
+func (p *pass) split(line []*member) (lines [][]*member) {
+	if len(line) == 0 {
+		return nil
+	}
+	cleared := p.soon(p.members)
+	for _, m := range line {
+		m.nodes = m.reach(cleared)
+	}
+	for len(line) > 0 {
+		competitors := []*member{line[0]}
+		for i := 0; i < len(competitors); i++ {
+			for _, m := range line {
+				if !slices.Contains(competitors, m) && m.nodes.Intersection(competitors[i].nodes).Len() > 0 {
+					competitors = append(competitors, m)
+				}
+			}
+		}
+		competes := func(m *member) bool { return slices.Contains(competitors, m) }
+		lines = append(lines, slices.DeleteFunc(slices.Clone(line), func(m *member) bool { return !competes(m) }))
+		line = slices.DeleteFunc(line, competes)
+	}
+	return lines
+}
+
+// serve decides for the models in a line. Those that have got their turn keep it, even against a model that has waited
 // longer: that model was overtaken, and the GPUs were not freed for it.
 func (p *pass) serve(line []*member) {
-	if len(line) == 0 {
-		return
-	}
-	for _, m := range line {
-		m.isInLine = true
-	}
+	p.claims, p.claimants = nil, nil
 	present := p.present()
 	var others []*member
 	for _, m := range line {
@@ -71,7 +92,7 @@ func (p *pass) findRoom(m *member, present *capacity.Cluster) {
 		return
 	}
 	p.enter(m, turn.Waiting)
-	if m.Turn.Phase == turn.Next && p.hasPlacedSince(m.Turn.Began) {
+	if m.Turn.Phase == turn.Next && p.hasPlacedSince(m.Turn.Began, m.nodes) {
 		m.next.Turn.Helped = time.Time{} // Its room went to another model that takes turns, so nobody has slept in vain.
 	}
 	switch helped := m.next.Turn.Helped; {

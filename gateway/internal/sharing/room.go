@@ -7,6 +7,7 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/gangway-serving/gangway/gateway/internal/models"
 	"github.com/gangway-serving/gangway/internal/capacity"
@@ -45,6 +46,8 @@ type member struct {
 	gpus int64
 	// isInLine says that its Pods count for nothing, because it claims the room for a replica instead.
 	isInLine bool
+	// nodes are those on which turns could give room to a Pod of a model in the line.
+	nodes sets.Set[string]
 	// further are the replicas that a model in the line will create beside the one that it has claimed.
 	further [][]*corev1.Pod
 	// crowdsOut says that these would take room that was claimed before.
@@ -114,10 +117,22 @@ func (m *member) pending() (replicas [][]*corev1.Pod) {
 	return replicas
 }
 
-// hasPlacedSince reports whether a model with yieldSeconds has a Pod on a node that was created since some time.
-func (p *pass) hasPlacedSince(t time.Time) bool {
+// reach returns the nodes of a cluster that have room for some Pod of a model.
+func (m *member) reach(cluster *capacity.Cluster) sets.Set[string] {
+	nodes := sets.New[string]()
+	for _, node := range cluster.Nodes {
+		alone := capacity.Cluster{Nodes: []capacity.Node{node}}
+		if slices.ContainsFunc(m.Replica, func(pod *corev1.Pod) bool { return alone.HasRoom([]*corev1.Pod{pod}) }) {
+			nodes.Insert(node.Name)
+		}
+	}
+	return nodes
+}
+
+// hasPlacedSince reports whether a model with yieldSeconds has a Pod on some nodes that was created since some time.
+func (p *pass) hasPlacedSince(t time.Time, nodes sets.Set[string]) bool {
 	for pod := range p.owners {
-		if capacity.IsHolding(pod) && !pod.CreationTimestamp.Time.Before(t.Truncate(time.Second)) {
+		if nodes.Has(pod.Spec.NodeName) && !pod.CreationTimestamp.Time.Before(t.Truncate(time.Second)) {
 			return true
 		}
 	}

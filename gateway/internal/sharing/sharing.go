@@ -109,7 +109,9 @@ func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
 	// A model without requests has no place, and comes last.
 	place := func(m *member) time.Time { return cmp.Or(m.next.Turn.WaitsSince, now.Add(time.Hour)) }
 	slices.SortStableFunc(line, func(a, b *member) int { return place(a).Compare(place(b)) })
-	p.serve(line)
+	for _, competitors := range p.split(line) {
+		p.serve(competitors)
+	}
 
 	decisions := make([]Decision, len(models))
 	for i, m := range p.members {
@@ -177,7 +179,7 @@ func (p *pass) rest(m *member) {
 // join gives a model its place in the line, or keeps the one that it has.
 func (p *pass) join(m *member) {
 	t := &m.next.Turn
-	t.For = time.Time{}
+	m.isInLine, t.For = true, time.Time{}
 	switch {
 	case !m.hasRequests() && !m.AreMissing:
 		t.WaitsSince, t.Helped = time.Time{}, time.Time{}
@@ -186,7 +188,8 @@ func (p *pass) join(m *member) {
 	}
 	// The routes of the others are written first, and the leader may have changed before that of this model was.
 	for _, other := range p.members {
-		if gave := other.next.Turn; gave.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {
+		gave := other.Turn
+		if other.next.Turn.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {
 			t.Helped = gave.Began
 		}
 	}

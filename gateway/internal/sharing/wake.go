@@ -19,7 +19,10 @@ func (p *pass) wake(present *capacity.Cluster) {
 	var starting []*corev1.Pod
 	for i, m := range largestFirst {
 		with := slices.Concat(starting, m.Replica)
-		if m.next.Turn.Phase == turn.Next && present.HasRoom(with) && !p.couldDisplace(m, largestFirst[:i]) {
+		if !present.HasRoom(with) {
+			continue // Even if it is Woken, it takes no room yet.
+		}
+		if m.next.Turn.Phase == turn.Next && !p.couldDisplace(m, largestFirst[:i]) {
 			p.enter(m, turn.Woken)
 		}
 		if m.next.Turn.Phase == turn.Woken {
@@ -40,13 +43,9 @@ func (p *pass) couldDisplace(m *member, others []*member) bool {
 	if len(claims) == 0 {
 		return false
 	}
-	outOfReach := &capacity.Cluster{}
-	for _, node := range p.soon(nil).Nodes {
-		alone := capacity.Cluster{Nodes: []capacity.Node{node}}
-		if !slices.ContainsFunc(m.Replica, func(pod *corev1.Pod) bool { return alone.HasRoom([]*corev1.Pod{pod}) }) {
-			outOfReach.Nodes = append(outOfReach.Nodes, node)
-		}
-	}
+	soon := p.soon(nil)
+	reach := m.reach(soon)
+	outOfReach := capacity.Cluster{Nodes: slices.DeleteFunc(soon.Nodes, func(node capacity.Node) bool { return reach.Has(node.Name) })}
 	return !outOfReach.HasRoom(claims)
 }
 
