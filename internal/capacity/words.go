@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // maxListed is the number of items that a sentence lists. The others are counted.
@@ -31,7 +33,7 @@ func Need(pods []*corev1.Pod) string {
 		parts, rest = append(parts, sh.need()), rest-sh.count
 	}
 	if rest > 0 {
-		parts = append(parts, count(rest, "further Pod"))
+		parts = append(parts, words.Count(rest, "further Pod"))
 	}
 	return strings.Join(parts, ", and ")
 }
@@ -39,11 +41,11 @@ func Need(pods []*corev1.Pod) string {
 func (sh shape) need() string {
 	switch {
 	case len(sh.requests) == 0:
-		return count(sh.count, "Pod") + " without requests"
+		return words.Count(sh.count, "Pod") + " without requests"
 	case sh.count == 1:
 		return "1 Pod with " + sh.requests.String()
 	}
-	return count(sh.count, "Pod") + " with " + sh.requests.String() + " each"
+	return words.Count(sh.count, "Pod") + " with " + sh.requests.String() + " each"
 }
 
 // String returns such as "8 nvidia.com/gpu and 16 cpu". Every Pod takes a place for a Pod, so that goes without saying.
@@ -54,19 +56,19 @@ func (a Amounts) String() string {
 			parts = append(parts, Format(name, a[name])+" "+string(name))
 		}
 	}
-	return cmp.Or(join(parts), "room for a Pod")
+	return cmp.Or(words.Join(parts), "room for a Pod")
 }
 
 // Lack names what the Pods wait for: "GPUs", "CPU", "memory", "disk", or another resource.
 func (s Shortage) Lack() string {
-	words := map[corev1.ResourceName]string{corev1.ResourceCPU: "CPU", corev1.ResourceEphemeralStorage: "disk", corev1.ResourcePods: "nodes"}
+	nouns := map[corev1.ResourceName]string{corev1.ResourceCPU: "CPU", corev1.ResourceEphemeralStorage: "disk", corev1.ResourcePods: "nodes"}
 	switch {
 	case IsGPU(s.Resource):
 		return "GPUs"
 	case s.Cause == Excluded:
 		return "nodes"
-	case words[s.Resource] != "":
-		return words[s.Resource]
+	case nouns[s.Resource] != "":
+		return nouns[s.Resource]
 	}
 	return string(s.Resource)
 }
@@ -129,14 +131,14 @@ func DescribeHolders(holders []Holder, resource corev1.ResourceName, namespace s
 	if rest > 0 {
 		parts = append(parts, fmt.Sprintf("%d others hold %s", len(holders)-maxListed, Format(resource, rest)))
 	}
-	return join(parts)
+	return words.Join(parts)
 }
 
 func (s Shortage) barriers() string {
 	var parts []string
 	all := sortedBarriers(s.Barriers)
 	for _, b := range all[:min(len(all), maxListed+1)] {
-		nodes := count(s.Barriers[b], "node")
+		nodes := words.Count(s.Barriers[b], "node")
 		parts = append(parts, map[BarrierKind]string{
 			Unselected: "the nodeSelector or node affinity excludes " + nodes,
 			NotReady:   "the state NotReady excludes " + nodes,
@@ -144,7 +146,7 @@ func (s Shortage) barriers() string {
 			Tainted:    "the taint " + b.Taint + " excludes " + nodes,
 		}[b.Kind])
 	}
-	return join(parts) + " that would be large enough"
+	return words.Join(parts) + " that would be large enough"
 }
 
 // Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
@@ -162,7 +164,7 @@ func (s Shortage) Ways(namespace string) []string {
 	switch {
 	case s.Cause == Releasing:
 	case s.AddNodes > 0:
-		ways = append(ways, fmt.Sprintf("add %s like %s", count(s.AddNodes, "node"), s.Example))
+		ways = append(ways, fmt.Sprintf("add %s like %s", words.Count(s.AddNodes, "node"), s.Example))
 	case s.Cause == NoResource && isDevice(s.Resource):
 		ways = append(ways, "add nodes with "+one, "start the device plugin on the nodes that have the hardware")
 	case s.Cause == TooLarge && IsGPU(s.Resource):
@@ -190,20 +192,5 @@ func removal(owners []Owner, namespace string) string {
 		}
 		names = append(names, o.SeenFrom(namespace))
 	}
-	return verb + " " + join(names)
-}
-
-// join returns "a", "a and b" or "a, b and c".
-func join(parts []string) string {
-	if len(parts) < 2 {
-		return strings.Join(parts, "")
-	}
-	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1]
-}
-
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	return verb + " " + words.Join(names)
 }

@@ -21,6 +21,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
@@ -98,7 +99,7 @@ func deleting(kind string, obj metav1.Object, pods int, now time.Time) Answer {
 		Next: []Step{{WaitsFor: "the garbage collector of Kubernetes, which deletes its objects"}},
 	}
 	if pods > 0 {
-		f.Why = append(f.Why, "it still has "+count(pods, "Pod"))
+		f.Why = append(f.Why, "it still has "+words.Count(pods, "Pod"))
 	}
 	if finalizers := obj.GetFinalizers(); len(finalizers) > 0 {
 		f.Why = append(f.Why, "it has the finalizers "+strings.Join(finalizers, ", "))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -61,7 +62,7 @@ func countKinds(kinds []string) string {
 				n++
 			}
 		}
-		parts = append(parts, count(n, kind))
+		parts = append(parts, words.Count(n, kind))
 	}
 	return list(parts)
 }

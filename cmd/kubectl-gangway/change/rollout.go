@@ -17,6 +17,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -107,11 +108,11 @@ func describeRollout(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 	case rollout.IsRoleRollingUpdate(&ms.Spec):
 		return "Gangway replaces the changed roles, within the limits of each role"
 	case groups.protected == replicas:
-		return fmt.Sprintf("the partition protects all %s from the rollout", count(replicas, "ServingGroup"))
+		return fmt.Sprintf("the partition protects all %s from the rollout", words.Count(replicas, "ServingGroup"))
 	case groups.replaced == 0:
 		return fmt.Sprintf("Gangway replaces no ServingGroup, and the partition protects %d", groups.protected)
 	}
-	text := "Gangway replaces " + count(groups.replaced, "ServingGroup")
+	text := "Gangway replaces " + words.Count(groups.replaced, "ServingGroup")
 	if groups.protected > 0 {
 		text += fmt.Sprintf(", and the partition protects %d", groups.protected)
 	}
@@ -131,11 +132,4 @@ func describeRestart(ms *workloadv1alpha1.ModelServing, groups *outdatedGroups) 
 		return "no Pod restarts until the weights are on their volume; see kubectl gangway why " + cli.ModelServing.Argument(ms.Name)
 	}
 	return describeRollout(ms, groups)
-}
-
-func count(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }

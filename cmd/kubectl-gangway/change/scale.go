@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/spec/adapters"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/rolescaling"
 )
 
@@ -113,12 +114,12 @@ func scaleRole(ms *workloadv1alpha1.ModelServing, obj *unstructured.Unstructured
 		before := ptr.Deref(role.Replicas, 1)
 		switch {
 		case expected != nil && *expected != before:
-			return outcome{}, fmt.Errorf("role %q has %s instead of %d: nothing was changed", name, count(int(before), "replica"), *expected)
+			return outcome{}, fmt.Errorf("role %q has %s instead of %d: nothing was changed", name, words.Count(int(before), "replica"), *expected)
 		case before == replicas:
-			return outcome{done: fmt.Sprintf("already has %s of role %s", count(int(replicas), "replica"), name)}, nil
+			return outcome{done: fmt.Sprintf("already has %s of role %s", words.Count(int(replicas), "replica"), name)}, nil
 		}
 		roles[i]["replicas"] = int64(replicas)
-		return outcome{"scaled", fmt.Sprintf("role %s has %d instead of %s in each ServingGroup", name, replicas, count(int(before), "replica")), overwritten}, nil
+		return outcome{"scaled", fmt.Sprintf("role %s has %d instead of %s in each ServingGroup", name, replicas, words.Count(int(before), "replica")), overwritten}, nil
 	}
 	return outcome{}, nil
 }

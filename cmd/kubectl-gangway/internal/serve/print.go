@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // printChoices prints the main ones. The manifest has all.
@@ -29,7 +30,7 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	case l.Nodes > 1:
 		row("Engine", "%s on %d nodes, each with %d x %s", c.Image, l.Nodes, c.GPUsOfPod(), sizing.Size(l.Pool.Memory))
 	default:
-		row("Engine", "%s on %s with %s", c.Image, sizing.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
+		row("Engine", "%s on %s with %s", c.Image, words.Count(l.GPUs, "GPU"), sizing.Size(l.Pool.Memory))
 	}
 	if c.ShareGPUs {
 		row("GPUs", "shared: the model sleeps while it is idle and another needs them, and a request wakes it")

@@ -13,6 +13,7 @@ import (
 	"sort"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const (
@@ -169,11 +170,11 @@ func (l Layout) HasRoomForSurge(replicas int) bool {
 func (w Wish) String() string {
 	switch {
 	case w.Nodes == 0:
-		return Count(w.GPUs, "GPU")
+		return words.Count(w.GPUs, "GPU")
 	case w.GPUs == 0:
-		return Count(w.Nodes, "node")
+		return words.Count(w.Nodes, "node")
 	}
-	return Count(w.GPUs, "GPU") + " on " + Count(w.Nodes, "node")
+	return words.Count(w.GPUs, "GPU") + " on " + words.Count(w.Nodes, "node")
 }
 
 func compareTotals(a, b Pool) int { return cmp.Compare(a.Nodes*a.GPUsPerNode, b.Nodes*b.GPUsPerNode) }
@@ -182,11 +183,11 @@ func describeExperts(m *model.Model) string {
 	if m.Experts.Count == 0 {
 		return "experts"
 	}
-	return Count(m.Experts.Count, "expert")
+	return words.Count(m.Experts.Count, "expert")
 }
 
 func describe(p Pool) string {
-	return fmt.Sprintf("the largest set of equal nodes has %s with %s each", Count(p.Nodes, "node"), Count(p.GPUsPerNode, "GPU"))
+	return fmt.Sprintf("the largest set of equal nodes has %s with %s each", words.Count(p.Nodes, "node"), words.Count(p.GPUsPerNode, "GPU"))
 }
 
 // Size returns a number of bytes for people.
@@ -195,12 +196,4 @@ func Size(bytes float64) string {
 		return fmt.Sprintf("%.0f MiB", bytes/(1<<20))
 	}
 	return fmt.Sprintf("%g GiB", math.Round(10*bytes/GiB)/10)
-}
-
-// Count returns a number with its noun.
-func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
 }
