@@ -76,9 +76,10 @@ func (a Amounts) GPUs() (sum int64) {
 	return sum
 }
 
-// gpuResource matches accelerators, their MIG slices and their time slices. Other devices are network cards, or the
-// memory and cores of a shared GPU.
-var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron|neuroncore|gaudi|mig-.*)$|^gpu\.intel\.com/(i915|xe)$`)
+// gpuResource matches accelerators, their MIG slices, partitions and time slices. Other devices are network cards, or
+// the memory and cores of a shared GPU.
+var gpuResource = regexp.MustCompile(`/(v?gpu|gpu\.shared|vgpu-number|tpu|neuron|neuroncore|gaudi|mig-.*)$|^gpu\.intel\.com/(i915|xe)$|` +
+	`^amd\.com/\wpx_nps\d$|^huawei\.com/Ascend\w+$`)
 
 // IsGPU reports whether a resource counts GPUs, or parts of them that one Pod gets.
 func IsGPU(name corev1.ResourceName) bool {

@@ -18,6 +18,8 @@ type Cluster struct {
 	Nodes []Node
 	// IsPartial is set if the nodes can have further Pods, which the reader may not see. Less may be free than is known.
 	IsPartial bool
+	// fromClaims are the extended resources that some Pod gets from a DRA driver, whose devices no node lists.
+	fromClaims map[corev1.ResourceName]bool
 }
 
 // Node is a node with the Pods that hold its resources. A terminating Pod still holds them.
@@ -30,7 +32,7 @@ type Node struct {
 
 // New returns a cluster. It ignores Pods that have finished or have no node, and keeps pointers into both slices.
 func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
-	c := &Cluster{Nodes: make([]Node, len(nodes))}
+	c := &Cluster{Nodes: make([]Node, len(nodes)), fromClaims: map[corev1.ResourceName]bool{}}
 	byName := make(map[string]*Node, len(nodes))
 	for i := range nodes {
 		allocatable := amountsOf(nodes[i].Status.Allocatable)
@@ -43,6 +45,11 @@ func New(nodes []corev1.Node, pods []corev1.Pod) *Cluster {
 			node.Pods = append(node.Pods, pod)
 			node.Free.add(Requests(pod), -1)
 		}
+		if claim := pod.Status.ExtendedResourceClaimStatus; claim != nil {
+			for _, mapping := range claim.RequestMappings {
+				c.fromClaims[corev1.ResourceName(mapping.ResourceName)] = true
+			}
+		}
 	}
 	return c
 }
@@ -52,9 +59,11 @@ func IsHolding(pod *corev1.Pod) bool {
 	return pod.Spec.NodeName != "" && pod.Status.Phase != corev1.PodSucceeded && pod.Status.Phase != corev1.PodFailed
 }
 
+func isTerminating(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil }
+
 // Without returns the cluster as it would be if some Pods had gone.
 func (c *Cluster) Without(gone func(*corev1.Pod) bool) *Cluster {
-	after := &Cluster{Nodes: slices.Clone(c.Nodes), IsPartial: c.IsPartial}
+	after := &Cluster{Nodes: slices.Clone(c.Nodes), IsPartial: c.IsPartial, fromClaims: c.fromClaims}
 	for i := range after.Nodes {
 		node := &after.Nodes[i]
 		if !slices.ContainsFunc(node.Pods, gone) {

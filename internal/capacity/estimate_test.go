@@ -115,10 +115,45 @@ func TestCausesAndTheirAdvice(t *testing.T) {
 			"GPUs", "no node offers nvidia.com/gpu",
 			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware",
 		}},
-		"there is no node": {gang: gang(1, "gpu=1"), want: []string{
-			"GPUs", "no node offers nvidia.com/gpu",
-			"add nodes with 1 nvidia.com/gpu | start the device plugin on the nodes that have the hardware",
+		"there is no node": {gang: gang(1, "gpu=1"), want: []string{"GPUs", "the cluster has no nodes", "add nodes with 1 nvidia.com/gpu"}},
+		"smaller Pods would have no room either": {nodes: nodes(1, "gpu=4"), gang: gang(1, "gpu=8"), want: []string{
+			"GPUs", "no node is large enough: a Pod needs 8 nvidia.com/gpu, and the largest node for it has 4", "add nodes with 8 nvidia.com/gpu",
 		}},
+		"a further node would have another name": {
+			nodes: nodes(1, "gpu=1", func(n *corev1.Node) { n.Labels = map[string]string{corev1.LabelHostname: "a"} }), pods: running("chat", "gpu=1", 0),
+			gang: gang(1, "gpu=1", func(p *corev1.Pod) { p.Spec.NodeSelector = map[string]string{corev1.LabelHostname: "a"} }), want: []string{
+				"GPUs", "the only node that matches has 0 of 1 nvidia.com/gpu free, and 1 is needed", "ms/chat holds 1",
+				"add nodes with 1 nvidia.com/gpu that the Pods may use | scale down ms/chat",
+			},
+		},
+		"a full disk is not to be tolerated": {nodes: nodes(1, "gpu=8", tainted(corev1.TaintNodeDiskPressure)), gang: gang(1, "gpu=8"), want: []string{
+			"GPUs", "no node matches", "the taint node.kubernetes.io/disk-pressure:NoSchedule excludes 1 node that would be large enough",
+			"wait until the nodes lose the taint node.kubernetes.io/disk-pressure:NoSchedule | add nodes with 8 nvidia.com/gpu that the Pods may use",
+		}},
+		"a static Pod is on each node, and cannot be stopped": {
+			nodes: nodes(1, ""), gang: gang(1, "cpu=32"), pods: each(running("", "cpu=100m", 0), func(p *corev1.Pod) {
+				p.Name, p.OwnerReferences = "kube-proxy", []metav1.OwnerReference{{Kind: "Node", Controller: ptr.To(true)}}
+			}), want: []string{
+				"CPU", "the only node that matches has 31900m of 32 cpu free, and 32 are needed", "pod/kube-proxy holds 100m",
+				"add nodes with 32 cpu that the Pods may use | lower the Pods' requests of cpu to 31900m",
+			},
+		},
+		"a model that terminates is scaled down already": {
+			nodes: nodes(1, "gpu=8"), gang: gang(1, "gpu=8"),
+			pods: slices.Concat(running("chat", "gpu=4", 0), each(running("old", "gpu=4", 0), func(p *corev1.Pod) { p.DeletionTimestamp = &metav1.Time{} })), want: []string{
+				"GPUs", "the only node that matches has 0 of 8 nvidia.com/gpu free, and 8 are needed", "ms/chat holds 4 and ms/old holds 4",
+				"add 1 node like node-0 | scale down ms/chat",
+			},
+		},
+		"GPUs that only a Pod without GPUs may use do not match": {
+			nodes: slices.Concat(nodes(1, "gpu=8", inPool("a")), nodes(1, "gpu=8", tainted("team"), inPool("b")), nodes(1, "")),
+			gang: slices.Concat(gang(1, "gpu=8"), gang(1, "gpu=8", forPool("a")), gang(1, "cpu=1", func(p *corev1.Pod) {
+				p.Spec.Tolerations = []corev1.Toleration{{Key: "team", Operator: corev1.TolerationOpExists}}
+			})), want: []string{
+				"GPUs", "the only node that matches has 8 nvidia.com/gpu in all, and 16 are needed", "the taint team:NoSchedule excludes 1 node that would be large enough",
+				"add a toleration for team:NoSchedule | add 1 node like node-0",
+			},
+		},
 		"no node is large enough": {nodes: nodes(4, "gpu=4"), gang: gang(1, "gpu=8"), want: []string{
 			"GPUs", "no node is large enough: a Pod needs 8 nvidia.com/gpu, and the largest node for it has 4",
 			"add nodes with 8 nvidia.com/gpu | spread the model over several Pods with at most 4 each",
@@ -244,6 +279,25 @@ func TestVerdicts(t *testing.T) {
 			nodes: nodes(1, "volcano.sh/vgpu-number=10"), gang: gang(1, "volcano.sh/vgpu-number=1 volcano.sh/vgpu-memory=3000"),
 			want: capacity.Fits, notCounted: []string{"volcano.sh/vgpu-memory"},
 		},
+		"a DRA driver gives the GPUs that no node lists": {
+			nodes: nodes(1, ""), gang: gang(1, "gpu=1"), want: capacity.Fits, notCounted: []string{gpu},
+			pods: each(running("a", "gpu=1", 0), func(p *corev1.Pod) {
+				p.Status.ExtendedResourceClaimStatus = &corev1.PodExtendedResourceClaimStatus{RequestMappings: []corev1.ContainerExtendedResourceRequest{{ResourceName: gpu}}}
+			}),
+		},
+		"a request names a DeviceClass": {
+			nodes: nodes(1, ""), gang: gang(1, "deviceclass.resource.kubernetes.io/a=1"), want: capacity.Fits, notCounted: []string{"deviceclass.resource.kubernetes.io/a"},
+		},
+		"a sidecar and the overhead add to the containers": {nodes: nodes(1, ""), want: capacity.DoesNotFit, gang: gang(1, "cpu=30", func(p *corev1.Pod) {
+			p.Spec.InitContainers, p.Spec.Overhead = podOf("", "cpu=2").Spec.Containers, resources("cpu=1")
+			p.Spec.InitContainers[0].RestartPolicy = ptr.To(corev1.ContainerRestartPolicyAlways)
+		})},
+		"matchFields names one node": {nodes: nodes(2, "gpu=1"), want: capacity.DoesNotFit, gang: gang(2, "gpu=1", func(p *corev1.Pod) {
+			term := corev1.NodeSelectorTerm{MatchFields: []corev1.NodeSelectorRequirement{{Key: "metadata.name", Operator: corev1.NodeSelectorOpIn, Values: []string{"node-1"}}}}
+			p.Spec.Affinity = &corev1.Affinity{NodeAffinity: &corev1.NodeAffinity{
+				RequiredDuringSchedulingIgnoredDuringExecution: &corev1.NodeSelector{NodeSelectorTerms: []corev1.NodeSelectorTerm{term}},
+			}}
+		})},
 		"a claim": {nodes: nodes(1, ""), want: capacity.Fits, notCounted: []string{"volumes"}, gang: gang(1, "", func(p *corev1.Pod) {
 			p.Spec.Volumes = []corev1.Volume{{VolumeSource: corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{}}}}
 		})},
@@ -355,6 +409,17 @@ func TestNeed(t *testing.T) {
 	} {
 		if got := capacity.Need(pods); got != want {
 			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+func TestIsGPU(t *testing.T) {
+	for name, want := range map[corev1.ResourceName]bool{
+		"nvidia.com/gpu.shared": true, "nvidia.com/mig-1g.10gb": true, "amd.com/gpu": true, "amd.com/cpx_nps4": true, "huawei.com/Ascend910": true,
+		"nvidia.com/gpumem": false, "huawei.com/Ascend910B-memory": false, "rdma/hca": false, "cpu": false,
+	} {
+		if got := capacity.IsGPU(name); got != want {
+			t.Errorf("IsGPU(%s) = %t, want %t", name, got, want)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
 // Remedies are changes of which each one alone gives the Pods room, as the estimate has tried.
@@ -20,6 +21,8 @@ type Remedies struct {
 	Lift []Barrier
 	// Lower is a request for the resource with which each Pod has room; 0 for none.
 	Lower int64
+	// Spread says that the GPUs have room in more Pods, of which each has those of the Largest node.
+	Spread bool
 }
 
 // remedies tries changes that could end a shortage. self is the owner of the Pods that wait.
@@ -37,11 +40,25 @@ func (c *Cluster) remedies(q question, s Shortage, self Owner) Remedies {
 			r.Lift = append(r.Lift, barrier)
 		}
 	}
+	r.Spread = s.Cause == TooLarge && IsGPU(s.Resource) && s.Largest > 0 && q.spreading(s.Resource, s.Largest).answer() == Fits
 	// The size of a model fixes its number of GPUs, but other requests are often generous.
 	if !isDevice(s.Resource) && s.Resource != corev1.ResourcePods {
 		r.Lower = q.largestRequestThatFits(s.Resource, s.NeededByOne)
 	}
 	return r
+}
+
+// spreading asks the question for Pods that are split into parts with at most so much of a resource. It counts no other
+// resource of those Pods, because it is not known what the parts would request.
+func (q question) spreading(resource corev1.ResourceName, most int64) question {
+	q.shapes = slices.Clone(q.shapes)
+	for i := range q.shapes {
+		if sh := &q.shapes[i]; sh.requests[resource] > most {
+			sh.count *= int((sh.requests[resource] + most - 1) / most)
+			sh.requests = Amounts{resource: most}
+		}
+	}
+	return q
 }
 
 func sortedBarriers(barriers map[Barrier]int) []Barrier {
@@ -59,7 +76,7 @@ func (c *Cluster) lifting(q question, lifted Barrier) question {
 	return q
 }
 
-// nodesToAdd returns how many copies of the best matching node make room. A new node has only the Pods of DaemonSets.
+// nodesToAdd returns how many copies of the best matching node make room.
 func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example string) {
 	best, bestSlots, pods := 0, 0, 0
 	for _, node := range matching {
@@ -77,39 +94,51 @@ func (c *Cluster) nodesToAdd(q question, matching []int) (count int, example str
 	for _, sh := range q.shapes {
 		pods += sh.count
 	}
-	isWorkload := func(pod *corev1.Pod) bool { return !isDaemon(OwnerOf(pod)) }
-	fresh := (&Cluster{Nodes: c.Nodes[best : best+1]}).Without(isWorkload).Nodes[0]
-	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(best, fresh.Free, n).answer() == Fits })
+	fresh := c.Nodes[best].newCopy()
+	count = sort.Search(pods+1, func(n int) bool { return q.withCopies(fresh, n).answer() == Fits })
 	if count > pods {
 		return 0, ""
 	}
-	return count, fresh.Name
+	return count, c.Nodes[best].Name
 }
 
-func (q question) withCopies(node int, free Amounts, n int) question {
-	q.free = slices.Concat(q.free, slices.Repeat([]Amounts{free}, n))
+// newCopy returns a further node of the same pool. It has another name, and only the Pods that each such node has.
+func (n *Node) newCopy() Node {
+	fresh := (&Cluster{Nodes: []Node{*n}}).Without(func(pod *corev1.Pod) bool { return !belongsToNode(pod) }).Nodes[0]
+	fresh.Node = n.DeepCopy()
+	fresh.Name += "-copy"
+	metav1.SetMetaDataLabel(&fresh.ObjectMeta, corev1.LabelHostname, fresh.Name)
+	return fresh
+}
+
+func (q question) withCopies(node Node, n int) question {
+	q.free = slices.Concat(q.free, slices.Repeat([]Amounts{node.Free}, n))
 	q.shapes = slices.Clone(q.shapes)
 	for i := range q.shapes {
-		barriers := q.shapes[i].barriers
-		q.shapes[i].barriers = slices.Concat(barriers, slices.Repeat(barriers[node:node+1], n))
+		sh := &q.shapes[i]
+		sh.barriers = slices.Concat(sh.barriers, slices.Repeat(barriers(sh.example, sh.requests, []Node{node}, Barrier{}), n))
 	}
 	return q
 }
 
-func isDaemon(o Owner) bool { return o.Kind == "daemonset" }
+// belongsToNode reports whether a Pod is a static Pod, such as kube-proxy, or is a DaemonSet's.
+func belongsToNode(pod *corev1.Pod) bool {
+	controller := metav1.GetControllerOfNoCopy(pod)
+	return controller != nil && (controller.Kind == "Node" || controller.Kind == "DaemonSet")
+}
 
 // maxRemovals is the number of owners that are tried. Nobody follows advice to remove more.
 const maxRemovals = 16
 
 // ownersToRemove returns owners whose removal makes room, and of which none can be spared. It begins with the nodes on
-// which the most is free already.
+// which the most is free already. Terminating Pods count as gone, since their owner has been scaled down already.
 func (c *Cluster) ownersToRemove(q question, resource corev1.ResourceName, matching []int, self Owner) []Owner {
-	matching = slices.Clone(matching)
+	c, matching = c.Without(isTerminating), slices.Clone(matching)
 	slices.SortStableFunc(matching, func(a, b int) int { return cmp.Compare(c.Nodes[b].Free[resource], c.Nodes[a].Free[resource]) })
 	var owners []Owner
 	for _, node := range matching {
-		for _, h := range Holders(c.Nodes[node].Pods, resource) {
-			if len(owners) < maxRemovals && h.Owner != self && !isDaemon(h.Owner) && !slices.Contains(owners, h.Owner) {
+		for _, h := range Holders(slices.DeleteFunc(slices.Clone(c.Nodes[node].Pods), belongsToNode), resource) {
+			if len(owners) < maxRemovals && h.Owner != self && !slices.Contains(owners, h.Owner) {
 				owners = append(owners, h.Owner)
 			}
 		}

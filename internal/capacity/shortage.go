@@ -13,8 +13,10 @@ type Cause int
 
 // The causes, from that which the least can be done about. The first that applies is reported.
 const (
+	// NoNodes means that the cluster has no node at all, as when all of its pools are at zero.
+	NoNodes Cause = iota + 1
 	// NoResource means that no node offers the resource.
-	NoResource Cause = iota + 1
+	NoResource
 	// TooLarge means that a Pod needs more of the resource than any node has.
 	TooLarge
 	// Excluded means that barriers keep the Pods off the nodes that they need.
@@ -70,7 +72,7 @@ func (c *Cluster) shortage(q question) Shortage {
 	if s.Cause == TooLarge && s.Largest >= s.NeededByOne {
 		s.Largest = c.largestWithScarcer(q, s.Resource)
 	}
-	matching, barriers := c.matching(q)
+	matching, barriers := c.matching(q, s.Resource)
 	s.matching, s.Barriers = matching, barriers
 	var pods []*corev1.Pod
 	for _, i := range matching {
@@ -88,6 +90,9 @@ func (c *Cluster) shortage(q question) Shortage {
 
 // cause asks the question again under better and better conditions, to find the first one that is not met.
 func (c *Cluster) cause(q question) (Cause, corev1.ResourceName) {
+	if len(c.Nodes) == 0 {
+		return NoNodes, q.resources()[0]
+	}
 	empty := q.onEmpty(c)
 	for _, name := range q.resources() {
 		if !slices.ContainsFunc(empty.free, func(offered Amounts) bool { return offered[name] > 0 }) {
@@ -101,13 +106,13 @@ func (c *Cluster) cause(q question) (Cause, corev1.ResourceName) {
 		}
 	}
 	if empty.answer() == DoesNotFit {
-		matching, _ := c.matching(q)
+		lacking := empty.lacking()
+		matching, _ := c.matching(q, lacking)
 		if len(matching) == 0 || q.withoutBarriers().answer() == Fits {
-			return Excluded, empty.lacking()
+			return Excluded, lacking
 		}
-		return TooFewNodes, empty.lacking()
+		return TooFewNodes, lacking
 	}
-	isTerminating := func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil }
 	if q.on(c.Without(isTerminating)).answer() == Fits {
 		return Releasing, q.lacking()
 	}
@@ -140,15 +145,15 @@ func (c *Cluster) largestWithScarcer(q question, resource corev1.ResourceName) (
 	return largest
 }
 
-// matching returns the nodes that could take one of the Pods if they were empty, and what excludes the other nodes that
-// are large enough.
-func (c *Cluster) matching(q question) (nodes []int, barriers map[Barrier]int) {
+// matching returns the nodes that could take one of the Pods that request a resource if they were empty, and what
+// excludes the other nodes that are large enough.
+func (c *Cluster) matching(q question, resource corev1.ResourceName) (nodes []int, barriers map[Barrier]int) {
 	barriers = map[Barrier]int{}
 	for i := range c.Nodes {
 		var barrier Barrier
 		matches := false
 		for _, sh := range q.shapes {
-			if c.Nodes[i].Allocatable.holds(sh.requests) > 0 {
+			if sh.requests[resource] > 0 && c.Nodes[i].Allocatable.holds(sh.requests) > 0 {
 				barrier, matches = cmp.Or(barrier, sh.barriers[i]), matches || sh.barriers[i] == Barrier{}
 			}
 		}

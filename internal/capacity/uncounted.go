@@ -3,8 +3,10 @@ package capacity
 import (
 	"regexp"
 	"slices"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	resourcev1 "k8s.io/api/resource/v1"
 )
 
 // uncounted lists what a scheduler considers and the estimate does not, and whether it concerns a Pod.
@@ -55,5 +57,8 @@ var partOfGPU = regexp.MustCompile(`^volcano\.sh/vgpu-(memory|memory-percentage|
 
 // isLeftToScheduler reports whether a Pod can get a resource although no node offers it.
 func (c *Cluster) isLeftToScheduler(name corev1.ResourceName) bool {
+	if c.fromClaims[name] || strings.HasPrefix(string(name), resourcev1.ResourceDeviceClassPrefix) {
+		return true
+	}
 	return partOfGPU.MatchString(string(name)) && !slices.ContainsFunc(c.Nodes, func(n Node) bool { return n.Allocatable[name] > 0 })
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -65,7 +66,7 @@ func (s Shortage) Lack() string {
 	switch {
 	case IsGPU(s.Resource):
 		return "GPUs"
-	case s.Cause == Excluded:
+	case s.Cause == NoNodes, s.Cause == Excluded:
 		return "nodes"
 	case nouns[s.Resource] != "":
 		return nouns[s.Resource]
@@ -79,7 +80,7 @@ func (s Shortage) Why(namespace string) []string {
 	if s.Cause >= Releasing && len(s.Holders) > 0 {
 		why = append(why, DescribeHolders(s.Holders, s.Resource, namespace))
 	}
-	if s.Cause == Excluded || s.Cause == TooFewNodes && len(s.Barriers) > 0 || len(s.Lift) > 0 {
+	if len(s.Barriers) > 0 && (s.Cause == Excluded || s.Cause == TooFewNodes || len(s.Lift) > 0) {
 		why = append(why, s.barriers())
 	}
 	return why
@@ -95,7 +96,13 @@ func (s Shortage) cause() string {
 	if len(s.matching) == 1 {
 		matching = "the only node that matches has"
 	}
+	needed := amount(s.Needed) + " are needed"
+	if amount(s.Needed) == "1" {
+		needed = "1 is needed"
+	}
 	switch {
+	case s.Cause == NoNodes:
+		return "the cluster has no nodes"
 	case s.Cause == NoResource:
 		return fmt.Sprintf("no node offers %s", s.Resource)
 	case s.Cause == TooLarge:
@@ -103,7 +110,7 @@ func (s Shortage) cause() string {
 	case len(s.matching) == 0:
 		return "no node matches"
 	case s.Cause <= TooFewNodes && s.Offered < s.Needed:
-		return fmt.Sprintf("%s %s %s in all, and %s are needed", matching, amount(s.Offered), s.Resource, amount(s.Needed))
+		return fmt.Sprintf("%s %s %s in all, and %s", matching, amount(s.Offered), s.Resource, needed)
 	case s.Cause <= TooFewNodes:
 		return fmt.Sprintf("%s %s %s in all, but too few of the Pods fit on each node, even if it is empty", matching, amount(s.Offered), s.Resource)
 	case s.Cause == Releasing:
@@ -114,7 +121,7 @@ func (s Shortage) cause() string {
 	case s.Cause == Scattered:
 		return fmt.Sprintf("%s %s %s free, but scattered: too few nodes have %s free beside the rest that a Pod needs", matching, free, s.Resource, amount(s.NeededByOne))
 	}
-	return fmt.Sprintf("%s %s of %s %s free, and %s are needed", matching, free, amount(s.Offered), s.Resource, amount(s.Needed))
+	return fmt.Sprintf("%s %s of %s %s free, and %s", matching, free, amount(s.Offered), s.Resource, needed)
 }
 
 // DescribeHolders returns such as "ms/llama holds 24, and job/train in namespace research holds 4".
@@ -149,10 +156,18 @@ func (s Shortage) barriers() string {
 	return words.Join(parts) + " that would be large enough"
 }
 
+// passingTaint matches the taints of a node that is ill, still starts, or is about to be removed. A model that tolerated
+// them would be evicted, or would not start.
+var passingTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
+
 // Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
 func (s Shortage) Ways(namespace string) []string {
 	var ways []string
 	for _, b := range s.Lift {
+		if passingTaint.MatchString(b.Taint) {
+			ways = append(ways, "wait until the nodes lose the taint "+b.Taint)
+			continue
+		}
 		ways = append(ways, map[BarrierKind]string{
 			Unselected: "change the nodeSelector or node affinity",
 			NotReady:   "repair the nodes that are not Ready",
@@ -167,12 +182,13 @@ func (s Shortage) Ways(namespace string) []string {
 		ways = append(ways, fmt.Sprintf("add %s like %s", words.Count(s.AddNodes, "node"), s.Example))
 	case s.Cause == NoResource && isDevice(s.Resource):
 		ways = append(ways, "add nodes with "+one, "start the device plugin on the nodes that have the hardware")
-	case s.Cause == TooLarge && IsGPU(s.Resource):
-		ways = append(ways, "add nodes with "+one, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
 	case s.Cause <= TooLarge:
 		ways = append(ways, "add nodes with "+one)
 	default:
 		ways = append(ways, "add nodes with "+one+" that the Pods may use")
+	}
+	if s.Spread {
+		ways = append(ways, fmt.Sprintf("spread the model over several Pods with at most %d each", s.Largest))
 	}
 	if len(s.Remove) > 0 {
 		ways = append(ways, removal(s.Remove, namespace))
