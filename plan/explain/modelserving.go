@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/arbiter"
 	"github.com/gangway-serving/gangway/plan/internal/facts"
+	"github.com/gangway-serving/gangway/plan/internal/unscheduled"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -265,7 +266,7 @@ var quoted = regexp.MustCompile(`(?:Pod "([^"]+)".*?)?container "([^"]+)"`)
 
 // advice returns what a user can do about a problem, with the names of the Pod and the container.
 func advice(reason, message string) string {
-	if isIgnoredByScheduler(message) {
+	if unscheduled.IsIgnored(message) {
 		return "install and start that scheduler, or name another one in schedulerName"
 	}
 	text := cmp.Or(volcano.Advice(message), problems[reason].advice)

@@ -36,15 +36,18 @@ type waiter struct {
 	replaced []*corev1.Pod
 	// isServing is true for a ServingGroup that lacks only some of its role replicas.
 	isServing bool
+	// isInRollout is true while the model has replicas of several revisions.
+	isInRollout bool
 }
 
 // groupWaiter returns false for a group with another problem than a lack of nodes.
 func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) {
-	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || isIgnoredByScheduler(g.Problem.Message))
+	hasOtherProblem := g.Problem != nil && (!slices.Contains(noNodeReasons, g.Problem.Reason) || unscheduled.IsIgnored(g.Problem.Message))
 	if !g.Wanted || hasOtherProblem {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, isServing: g.Serving}
+	w.isInRollout = slices.ContainsFunc(x.plan.Groups, func(g plan.GroupState) bool { return g.Outdated })
 	installed := schedulers.Of(gang.Support(x.snapshot.Gang))
 	if main := installed.Main(g.Name, g.PodGroup); main != nil {
 		scheduler := installed.Named(schedulers.APIOf(main).SchedulerName())
@@ -65,11 +68,6 @@ func (x *explanation) groupWaiter(g *plan.GroupState, f Finding) (waiter, bool) 
 	}
 	w.replaced = x.replacedBy(g, w.pods[0].Labels[names.LabelRole])
 	return w, true
-}
-
-// isIgnoredByScheduler reports whether a problem is that no scheduler has looked at the Pods, which room would not mend.
-func isIgnoredByScheduler(message string) bool {
-	return strings.Contains(message, `" has not processed `)
 }
 
 // firstReplicas returns the Pods of the first replica of each role.
@@ -121,12 +119,15 @@ func podWaiter(s vllm.Snapshot, pod *corev1.Pod, f Finding) (waiter, bool) {
 		return waiter{}, false
 	}
 	w := waiter{finding: f, pods: []*corev1.Pod{pod}, obstacles: volcano.Obstacles(f.Why[0])}
-	if d := s.Deployment; d == nil || d.Spec.Strategy.RollingUpdate == nil || !isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge) {
-		return w, true
-	}
+	d := s.Deployment
+	hasSurge := d != nil && d.Spec.Strategy.RollingUpdate != nil && isPositive(d.Spec.Strategy.RollingUpdate.MaxSurge)
 	const hash = appsv1.DefaultDeploymentUniqueLabelKey
 	for _, old := range s.Pods {
-		if capacity.IsHolding(old) && old.DeletionTimestamp == nil && old.Labels[hash] != pod.Labels[hash] {
+		if !capacity.IsHolding(old) || old.DeletionTimestamp != nil || old.Labels[hash] == pod.Labels[hash] {
+			continue
+		}
+		w.isInRollout = true
+		if hasSurge {
 			w.replaced = []*corev1.Pod{old}
 		}
 	}
@@ -225,7 +226,8 @@ func (x *explanation) smallerWays(w waiter, available int) (ways []string) {
 		}
 		ways = append(ways, "start with fewer role replicas: set gangPolicy.minRoleReplicas to {"+strings.Join(slices.Compact(roles), ", ")+"}")
 	}
-	if available > 0 && w.replaced == nil && !w.isServing {
+	// With fewer replicas, a rollout would stop one of those that run, and its successor could wait in the same way.
+	if available > 0 && !w.isInRollout && !w.isServing {
 		ways = append(ways, fmt.Sprintf("lower replicas to %d", available))
 	}
 	return ways

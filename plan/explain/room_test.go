@@ -50,7 +50,22 @@ func TestRoom(t *testing.T) {
 				f.AddEvent(f.Pod("ms-0-a-0-0").Obj(), "Pod", "", "TriggeredScaleUp", "pod triggered scale-up: [{gpus 0->1 (max: 4)}]")
 				return "ms-0-a-0-0"
 			},
-			want: `waits for GPUs|no node offers nvidia.com/gpu|the autoscaler of nodes says: pod triggered scale-up`,
+			want: `waits for GPUs|the cluster has no nodes|the autoscaler of nodes says: pod triggered scale-up`,
+		},
+		"fewer replicas would not end a rollout whose new Pods are too large": {
+			ms: withoutGangs(role().Obj()).Replicas(2), nodes: 2,
+			change: func(f *fixture.Fixture) string {
+				f.ChangeSpec(func(spec *workloadv1alpha1.ModelServingSpec) {
+					spec.Template.Roles[0] = role().Request(gpu, "16").Obj()
+				})
+				for range 3 {
+					f.Reconcile()
+				}
+				f.Pod("ms-0-a-0-0").Spec.NodeName = "node-0"
+				refuse(f, "ms-1-a-0-0", "2 Insufficient nvidia.com/gpu")
+				return "ms-1-a-0-0"
+			},
+			want: "no node is large enough|advice: add nodes with 16 nvidia.com/gpu\n",
 		},
 		"the further replica of a role": {
 			ms: withoutGangs(func() workloadv1alpha1.Role {
@@ -81,7 +96,7 @@ func TestRoom(t *testing.T) {
 				pods = append(pods, *pod)
 			}
 			f.Capacity = &capacity.View{Cluster: capacity.New(nodes, pods), Pods: pods}
-			if summary := explain.ModelServing(f.Snapshot, f.Observed).Summary; !strings.Contains(summary, "it needs 8 nvidia.com/gpu") {
+			if summary := explain.ModelServing(f.Snapshot, f.Observed).Summary; !strings.Contains(summary, "it needs "+capacity.Requests(f.Pod(waitingPod).Obj()).String()) {
 				t.Errorf("the status does not have the need: %s", summary)
 			}
 			ofPod, _ := explain.Pod(f.Snapshot, f.Observed, waitingPod)

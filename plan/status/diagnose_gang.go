@@ -86,7 +86,7 @@ func (d *diagnoser) gangPending(g *Group) *problem {
 		message = withNeed(withObstacles(volcano.Reason(message), obstacles), waiting)
 	}
 	if p := d.notProcessed(g); message == "" && p != nil {
-		message = fmt.Sprintf("scheduler %q has not processed them; check that it is running", p.Spec.SchedulerName)
+		message = fmt.Sprintf("scheduler %q"+unscheduled.Ignored+"them; check that it is running", p.Spec.SchedulerName)
 		if queue := scheduler.State(main).Queue; queue != "" {
 			message += fmt.Sprintf(", and that queue %q exists and is open", queue)
 		}
@@ -143,7 +143,7 @@ func (d *diagnoser) unschedulable(g *Group) *problem {
 	found := eachPod(unschedulable)(d, g)
 	if p := d.notProcessed(g); found == nil && p != nil {
 		found = &problem{reason: workloadv1alpha1.ReasonUnschedulable, message: fmt.Sprintf(
-			"Pod %q: scheduler %q has not processed it; check that the scheduler is running", p.Name, p.Spec.SchedulerName)}
+			"Pod %q: scheduler %q"+unscheduled.Ignored+"it; check that the scheduler is running", p.Name, p.Spec.SchedulerName)}
 	}
 	main, scheduler := d.gangOf(g)
 	if found == nil || main == nil {

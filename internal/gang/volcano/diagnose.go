@@ -52,22 +52,24 @@ func (s *Scheduler) whyNoPreemption(hasTopology bool) string {
 	}
 }
 
+const requiresHyperNode = " requires one HyperNode of at most tier "
+
 // constraint describes a hard topology constraint; "" for none.
 func constraint(t *schedulingv1beta1.NetworkTopologySpec, policy, unit string) string {
 	switch {
 	case t == nil || t.Mode != schedulingv1beta1.HardNetworkTopologyMode:
 		return ""
 	case t.HighestTierAllowed != nil:
-		return fmt.Sprintf("%s requires one HyperNode of at most tier %d for %s", policy, *t.HighestTierAllowed, unit)
+		return fmt.Sprintf("%s"+requiresHyperNode+"%d for %s", policy, *t.HighestTierAllowed, unit)
 	case t.HighestTierName != "":
-		return fmt.Sprintf("%s requires one HyperNode of at most tier %q for %s", policy, t.HighestTierName, unit)
+		return fmt.Sprintf("%s"+requiresHyperNode+"%q for %s", policy, t.HighestTierName, unit)
 	default:
 		return ""
 	}
 }
 
 // IsTopology reports whether an obstacle is a constraint.
-func IsTopology(obstacle string) bool { return strings.Contains(obstacle, " requires one HyperNode ") }
+func IsTopology(obstacle string) bool { return strings.Contains(obstacle, requiresHyperNode) }
 
 // unschedulableMessage returns the message of the condition Unschedulable, unless a later condition
 // replaced it.

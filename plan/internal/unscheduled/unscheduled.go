@@ -2,6 +2,8 @@
 package unscheduled
 
 import (
+	"strings"
+
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/gang"
@@ -43,3 +45,9 @@ func OfReplica(r *state.Replica) (pods []*corev1.Pod) {
 	}
 	return pods
 }
+
+// Ignored follows the quoted name of a scheduler in the message about Pods that the scheduler has not looked at.
+const Ignored = " has not processed "
+
+// IsIgnored reports whether a message is about such Pods, which room would not help.
+func IsIgnored(message string) bool { return strings.Contains(message, `"`+Ignored) }
