@@ -221,7 +221,7 @@ func TestWhyAndPlanTellEachUserWhatTheyMayKnow(t *testing.T) {
 	surge.Spec.RolloutStrategy = &workloadv1alpha1.RolloutStrategy{RollingUpdateConfiguration: &workloadv1alpha1.RollingUpdateConfiguration{
 		MaxSurge: new(intstr.FromInt32(1)), MaxUnavailable: new(intstr.FromInt32(0)),
 	}}
-	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Room: none now for the further replicas of the rollout", "set maxSurge to 0")
+	mustContain(t, pluginOutput(t, "plan", "-f", writeManifest(t, surge)), "Room: none now for the first step of the rollout", "set maxSurge to 0")
 
 	user := w.namespace + "-member"
 	kubectl(t, "create", "rolebinding", "member", "-n", w.namespace, "--clusterrole=edit", "--user="+user)

@@ -43,8 +43,8 @@ type Deployment struct {
 
 	// unavailable is the number of Pods that are replaced at the same time.
 	unavailable int
-	// template is that of the new Pods.
-	template *corev1.PodTemplateSpec
+	// after is the spec of the Deployment after the change.
+	after *appsv1.DeploymentSpec
 }
 
 func (p *planner) vllmService(ctx context.Context, result applied, o *Object) error {
@@ -127,7 +127,7 @@ func (d *Deployment) countPods(s vllm.Snapshot, after *appsv1.Deployment) {
 	}
 	desired := int(ptr.Deref(after.Spec.Replicas, 1))
 	same := min(before, desired)
-	d.template = &after.Spec.Template
+	d.after = &after.Spec
 	d.Created, d.Deleted = desired-same, before-same
 	if s.Deployment == nil || equality.Semantic.DeepEqual(s.Deployment.Spec.Template, after.Spec.Template) {
 		d.Kept = same

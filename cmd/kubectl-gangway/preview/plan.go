@@ -187,12 +187,13 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	}
 	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups))
 	assumeClaim(&snapshot.Weights)
-	f, err := forecast.Run(forecast.Input{Snapshot: snapshot, Now: p.now})
+	in := forecast.Input{Snapshot: snapshot, Now: p.now}
+	f, err := forecast.Run(in)
 	if err != nil {
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
-	o.demands = demandsOfForecast(&f)
+	o.demands = demandsOfModelServing(in, &f)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

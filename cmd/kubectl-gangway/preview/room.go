@@ -8,14 +8,17 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/intstr"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // demand is what a change asks of the nodes at one moment: room for new Pods, after some Pods have gone.
@@ -24,8 +27,12 @@ type demand struct {
 	gone []client.ObjectKey
 }
 
-// demands are those at the end of a change, and while a rollout has further replicas.
-type demands struct{ atEnd, duringSurge demand }
+// demands are what a change asks of the nodes at its end, and in the first step of a rollout, while old Pods still run.
+type demands struct {
+	atEnd, atFirst demand
+	// withoutSurge returns atFirst as it would be with maxSurge 0 and maxUnavailable 1. It can take a second forecast.
+	withoutSurge func() demand
+}
 
 func (d demand) plus(other demand) demand {
 	return demand{slices.Concat(d.pods, other.pods), slices.Concat(d.gone, other.gone)}
@@ -39,10 +46,42 @@ func (d demand) explain(v capacity.View) capacity.Account {
 
 // newPod returns a Pod that is yet to be created.
 func newPod(namespace string, labels map[string]string, spec corev1.PodSpec) *corev1.Pod {
+	spec.NodeName = ""
 	return &corev1.Pod{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Labels: labels}, Spec: spec}
 }
 
-// demandsOfForecast returns what the change of a ModelServing asks of the nodes.
+// demandsOfModelServing returns what a change asks of the nodes. f is the forecast for its input.
+func demandsOfModelServing(in forecast.Input, f *forecast.Forecast) demands {
+	d := demandsOfForecast(f)
+	d.withoutSurge = func() demand {
+		in.Snapshot.ModelServing = in.Snapshot.ModelServing.DeepCopy()
+		removeSurge(&in.Snapshot.ModelServing.Spec)
+		other, err := forecast.Run(in)
+		if err != nil {
+			return demand{} // Such a rollout would never end, so it is not advised.
+		}
+		after := demandsOfForecast(&other)
+		if len(after.atFirst.pods) == 0 {
+			return after.atEnd
+		}
+		return after.atFirst
+	}
+	return d
+}
+
+// removeSurge sets maxSurge to 0 and maxUnavailable to 1 wherever a spec has a maxSurge.
+func removeSurge(spec *workloadv1alpha1.ModelServingSpec) {
+	zero, one := intstr.FromInt32(0), intstr.FromInt32(1)
+	if s := spec.RolloutStrategy; s != nil && s.RollingUpdateConfiguration != nil && s.RollingUpdateConfiguration.MaxSurge != nil {
+		s.RollingUpdateConfiguration.MaxSurge, s.RollingUpdateConfiguration.MaxUnavailable = &zero, &one
+	}
+	for i := range spec.Template.Roles {
+		if role := &spec.Template.Roles[i]; role.MaxSurge != nil {
+			role.MaxSurge, role.MaxUnavailable = &zero, &one
+		}
+	}
+}
+
 func demandsOfForecast(f *forecast.Forecast) (d demands) {
 	ms := f.End.ModelServing
 	key := func(name string) client.ObjectKey { return client.ObjectKey{Namespace: ms.Namespace, Name: name} }
@@ -56,9 +95,11 @@ func demandsOfForecast(f *forecast.Forecast) (d demands) {
 	for _, simulated := range f.End.Pods {
 		if isNew.Has(simulated.Name) {
 			pod := newPod(ms.Namespace, simulated.Labels, simulated.Spec)
-			pod.Spec.NodeName = ""
 			d.atEnd.pods, byKind[kindOf(simulated.Name)] = append(d.atEnd.pods, pod), pod
 		}
+	}
+	if len(d.atEnd.pods) > 0 {
+		d.atEnd.pods = append(d.atEnd.pods, waiting(f.End.Pods, isNew)...)
 	}
 	for _, name := range slices.Concat(f.Deleted, f.Recreated) {
 		d.atEnd.gone = append(d.atEnd.gone, key(name))
@@ -68,39 +109,52 @@ func demandsOfForecast(f *forecast.Forecast) (d demands) {
 			switch pod := byKind[kindOf(w.Name)]; {
 			case w.Kind != "Pod":
 			case w.Verb == action.Create && pod != nil:
-				d.duringSurge.pods = append(d.duringSurge.pods, pod)
+				d.atFirst.pods = append(d.atFirst.pods, pod)
 			case w.Verb == action.Delete:
-				d.duringSurge.gone = append(d.duringSurge.gone, key(w.Name))
+				d.atFirst.gone = append(d.atFirst.gone, key(w.Name))
 			}
 		}
-		if len(d.duringSurge.pods) > 0 {
+		if len(d.atFirst.pods) > 0 {
 			break
 		}
 	}
-	createsBeforeItDeletes := len(d.duringSurge.gone) < len(d.atEnd.gone)
+	createsBeforeItDeletes := len(d.atFirst.gone) < len(d.atEnd.gone)
 	if !createsBeforeItDeletes {
-		d.duringSurge = demand{}
+		d.atFirst = demand{}
 	}
 	return d
 }
 
+// waiting returns the Pods that exist already and have no node. Room for the new Pods alone would go to them.
+func waiting(pods []*corev1.Pod, isNew sets.Set[string]) []*corev1.Pod {
+	return slices.DeleteFunc(slices.Clone(pods), func(pod *corev1.Pod) bool {
+		return pod.Spec.NodeName != "" || pod.DeletionTimestamp != nil || isNew.Has(pod.Name)
+	})
+}
+
 // demands returns what the Deployment controller asks of the nodes. existing are the Pods of the VLLMService.
 func (d *Deployment) demands(namespace string, existing []*corev1.Pod) (out demands) {
-	if d.template == nil {
+	if d.Created+d.Recreated == 0 {
 		return out
 	}
-	pod := []*corev1.Pod{newPod(namespace, d.template.Labels, d.template.Spec)}
+	existing = slices.DeleteFunc(slices.Clone(existing), func(pod *corev1.Pod) bool { return (&state.Pod{Pod: pod}).IsFinished() })
+	pod := []*corev1.Pod{newPod(namespace, d.after.Template.Labels, d.after.Template.Spec)}
+	if d.after.Paused && len(existing) > 0 { // A paused Deployment adds Pods like those that it has.
+		pod[0] = newPod(namespace, existing[0].Labels, existing[0].Spec)
+	}
 	out.atEnd.pods = slices.Repeat(pod, d.Created+d.Recreated)
 	if d.Recreated == 0 {
+		out.atEnd.pods = append(out.atEnd.pods, waiting(existing, nil)...)
 		return out
 	}
 	for _, old := range existing {
 		out.atEnd.gone = append(out.atEnd.gone, client.ObjectKeyFromObject(old))
 	}
-	if d.Surge > 0 {
-		stopped := min(d.unavailable+d.Deleted, len(existing))
-		out.duringSurge = demand{slices.Repeat(pod, d.Created+min(d.Surge+d.unavailable, d.Recreated)), out.atEnd.gone[:stopped]}
+	firstStep := func(surge, unavailable int) demand {
+		stopped := min(unavailable+d.Deleted, len(existing))
+		return demand{slices.Repeat(pod, d.Created+min(surge+unavailable, d.Recreated)), out.atEnd.gone[:stopped]}
 	}
+	out.atFirst, out.withoutSurge = firstStep(d.Surge, d.unavailable), func() demand { return firstStep(0, 1) }
 	return out
 }
 
@@ -111,15 +165,15 @@ func (o *options) addRoom(ctx context.Context, cluster client.Reader, objects []
 		return nil
 	}
 	found, err := inventory.Read(ctx, cluster, objects[first].Namespace)
-	runsPods := func(node capacity.Node) bool { return node.Allocatable[corev1.ResourcePods] > 0 }
+	hasReported := func(node capacity.Node) bool { return len(node.Allocatable) > 0 }
 	switch {
 	case err != nil:
 		return err
 	case found.Cluster == nil:
 		o.note("you may not list nodes, so the plan does not say whether the new Pods have room")
 		return nil
-	case !slices.ContainsFunc(found.Cluster.Nodes, runsPods): // This API server only checks manifests.
-		return nil
+	case len(found.Cluster.Nodes) > 0 && !slices.ContainsFunc(found.Cluster.Nodes, hasReported):
+		return nil // No kubelet has said what its node offers, so nothing is known of room.
 	}
 	var earlier demand
 	for i := range objects {
@@ -153,11 +207,13 @@ func describeRoom(view capacity.View, d demands, earlier demand) (lines []string
 			return noRoom("none now beside the new Pods of the models above", together), false
 		}
 	}
-	if len(d.duringSurge.pods) > 0 {
-		surge := d.duringSurge.explain(view)
-		if surge.Lack != "" {
-			surge.Ways = slices.Insert(surge.Ways, 0, "set maxSurge to 0 and maxUnavailable to 1")
-			return noRoom("none now for the further replicas of the rollout: "+capacity.Need(d.duringSurge.pods), surge), true
+	if len(d.atFirst.pods) > 0 {
+		first := d.atFirst.explain(view)
+		if first.Lack != "" {
+			if other := d.withoutSurge(); len(other.pods) > 0 && other.explain(view).Lack == "" {
+				first.Ways = slices.Insert(first.Ways, 0, "set maxSurge to 0 and maxUnavailable to 1")
+			}
+			return noRoom("none now for the first step of the rollout: "+capacity.Need(d.atFirst.pods), first), true
 		}
 	}
 	return []string{strings.Join(alone.Why, "; ")}, true
