@@ -38,13 +38,13 @@ func (p *pass) split(line []*member) (lines [][]*member) {
 }
 
 // serve decides for the models in a line. Those that have got their turn keep it, even against a model that has waited
-// longer: that model was overtaken, and the GPUs were not freed for it.
+// longer: that model was overtaken, and the GPUs were not freed for it. A model in a rollout keeps the room of its old Pods.
 func (p *pass) serve(line []*member) {
 	p.claims, p.claimants = nil, nil
 	present := p.present()
 	var others []*member
 	for _, m := range line {
-		hasTurn := m.Turn.Phase == turn.Next || m.Turn.Phase == turn.Woken || m.next.Turn.Helped.After(m.Turn.Began)
+		hasTurn := m.Turn.Phase == turn.Next || m.Turn.Phase == turn.Woken || m.next.Turn.Helped.After(m.Turn.Began) || m.CannotSleep
 		if !hasTurn || !p.giveRoom(m, present) {
 			others = append(others, m)
 		}
@@ -107,7 +107,7 @@ func (p *pass) findRoom(m *member, present *capacity.Cluster) {
 
 // askOrWait asks the idle ones among the models that share with a waiting model, if they can make room for it.
 func (p *pass) askOrWait(m *member, sharers []*member, rivals []rival) {
-	holders := slices.DeleteFunc(sharers, func(other *member) bool { return !other.hasReplica() })
+	holders := slices.DeleteFunc(sharers, func(other *member) bool { return !other.hasReplica() && !other.CannotSleep })
 	equals := slices.DeleteFunc(slices.Clone(holders), func(other *member) bool { return other.Priority > m.Priority })
 	isImpatient := p.now.Sub(m.next.Turn.WaitsSince) >= m.Hold/2
 	willing := slices.DeleteFunc(slices.Clone(equals), func(other *member) bool {

@@ -99,11 +99,11 @@ func withoutNode(pods []*corev1.Pod) []*corev1.Pod {
 	return slices.DeleteFunc(slices.Clone(pods), capacity.IsHolding)
 }
 
-// hasReplica reports whether the required Pods of a replica are scheduled, and stay.
+// hasReplica reports whether a replica serves or has its required Pods scheduled, and stays.
 func (m *member) hasReplica() bool {
 	return !m.isLeaving() && slices.ContainsFunc(m.replicas, func(pods []*corev1.Pod) bool {
 		waiting := len(withoutNode(pods))
-		return waiting == 0 || len(pods)-waiting >= max(1, len(m.Replica))
+		return m.Serves || waiting == 0 || len(pods)-waiting >= max(1, len(m.Replica))
 	})
 }
 
@@ -175,6 +175,9 @@ func (p *pass) rivalsOf(m *member, present *capacity.Cluster) (rivals []rival) {
 			replicas = slices.DeleteFunc(other.pending(), func(pods []*corev1.Pod) bool {
 				return models.AreUnschedulable(pods) && present.HasRoom(pods)
 			})
+			if other.CannotSleep { // A rollout without a surge creates a replica only when the old Pods have gone.
+				replicas = append(replicas, slices.Repeat([][]*corev1.Pod{other.Replica}, max(0, other.Replicas-len(other.replicas)))...)
+			}
 		}
 		for _, pods := range replicas {
 			rivals = append(rivals, rival{other, pods})

@@ -148,7 +148,7 @@ func (p *pass) followManager(m *member) {
 // needsRoom reports whether a model is in the line: it has no replica on the nodes, and wants one.
 func (p *pass) needsRoom(m *member) bool {
 	switch {
-	case p.cluster == nil, m.hasReplica():
+	case p.cluster == nil, m.Replicas == 0, m.hasReplica():
 		return false
 	case m.next.Turn.Phase == turn.GaveWay && !m.HasSlept:
 		return false // Its requests are held until the manager has put it to sleep.
@@ -157,7 +157,7 @@ func (p *pass) needsRoom(m *member) bool {
 	case m.next.IsAsleep:
 		return m.hasRequests()
 	default:
-		// A model that has no Pods for another reason, such as a download, has no use for GPUs yet.
+		// A model that has no Pods for another reason, such as a quota, has no use for GPUs yet.
 		return m.next.Turn.Phase == turn.Woken || len(m.pending()) > 0
 	}
 }

@@ -1,6 +1,7 @@
 package sharing
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,8 +13,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/yaml"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 )
 
@@ -188,6 +191,84 @@ func TestModelThatTheManagerKeepsAwakeIsLetGo(t *testing.T) {
 	j.expect(a, waiter)
 	if !j.serves(a) {
 		j.fail("the requests of a are still held")
+	}
+}
+
+func TestNobodyGivesWayForAModelThatWouldGetNoPods(t *testing.T) {
+	j := judge(t, newWorld(1, 1))
+	holder, empty := j.add("holder", 1, 1), j.add("empty", 1, 1)
+	j.start(holder)
+	empty.Replicas = 0
+	j.request(empty)
+	j.run(60)
+	j.expect(holder)
+	// Its download has ended, or someone has scaled it up.
+	empty.Replicas = 1
+	j.run(20)
+	j.expect(empty)
+}
+
+// One of two replicas of a role has lost its node, and the other answers. The request for another model starts a pass.
+func TestModelThatServesWithAPartOfItsPodsStaysAwake(t *testing.T) {
+	for _, use := range []demand.Use{demand.Busy, demand.Spare} {
+		w := newWorld(1, 1, 1)
+		partial, holder := w.add("partial", 2, 1), w.add("holder", 1, 1)
+		w.replicas = []*replica{{of: partial, name: "partial", nodes: []int{0, 0}}, {of: holder, name: "holder", nodes: []int{1}}}
+		for _, m := range w.models {
+			m.IsAsleep, m.HasSlept, m.Serves, m.Use = false, false, true, use
+		}
+		cluster := w.cluster()
+		cluster.Pods[1].Spec.NodeName = ""
+		cluster.Cluster = capacity.New([]corev1.Node{*cluster.Nodes[0].Node, *cluster.Nodes[1].Node}, cluster.Pods)
+		for i, d := range Decide([]Model{partial.Model, holder.Model}, cluster, w.now) {
+			if d != (Decision{}) {
+				t.Errorf("while the models are %s, %s gets %+v, want it to stay as it is", use, w.models[i].Name, d)
+			}
+		}
+	}
+}
+
+func TestRolloutWithoutASurgeKeepsItsGPUs(t *testing.T) {
+	// A Deployment creates the new Pod at once, and the manager when the old Pod has gone.
+	for createsAtOnce, why := range map[bool]string{false: "as during a rollout: ms/rolling", true: "come first"} {
+		j := judge(t, newWorld(1, 1))
+		rolling, waiter := j.add("rolling", 1, 1), j.add("waiter", 1, 1)
+		j.start(rolling)
+		rolling.CannotSleep = true
+		j.request(waiter)
+		j.run(5)
+		j.replicas[0].goneAt = j.now.Add(5 * time.Second)
+		if createsAtOnce {
+			j.runManager(rolling)
+		}
+		for range 2 {
+			j.runLeader()
+			j.expectWhy(waiter, why)
+			j.replicas = j.staying(rolling)
+		}
+		j.run(20)
+		j.expect(rolling)
+		rolling.CannotSleep = false
+		j.run(20)
+		j.expect(waiter)
+	}
+}
+
+func TestReplicasWithWhichAModelWakes(t *testing.T) {
+	for model, want := range map[string]int{
+		`{spec: {replicas: 0}}`:                                                     0,
+		`{metadata: {deletionTimestamp: "2026-01-01T00:00:00Z"}}`:                   0,
+		`{spec: {weights: {model: a/b}}, status: {weights: [{model: a/b}]}}`:        0,
+		`{spec: {weights: {model: a/b}}, status: {weights: [{commit: c}]}}`:         1,
+		`{spec: {weights: {model: a/b}}, status: {weights: [{}, {commit: other}]}}`: 1,
+	} {
+		ms, v := &workloadv1alpha1.ModelServing{}, &aiinfrav1alpha1.VLLMService{}
+		if err := errors.Join(yaml.UnmarshalStrict([]byte(model), ms), yaml.UnmarshalStrict([]byte(model), v)); err != nil {
+			t.Fatal(err)
+		}
+		if got := []int{OfModelServing(ms, nil).Replicas, OfVLLMService(v, nil).Replicas}; !slices.Equal(got, []int{want, want}) {
+			t.Errorf("both kinds of %s wake with %v replicas, want %d", model, got, want)
+		}
 	}
 }
 

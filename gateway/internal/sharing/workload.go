@@ -2,6 +2,7 @@ package sharing
 
 import (
 	"math"
+	"slices"
 
 	corev1 "k8s.io/api/core/v1"
 	schedulingv1 "k8s.io/api/scheduling/v1"
@@ -27,6 +28,8 @@ type Workload struct {
 	Priority int32
 	// HasSlept says that the manager has put the model to sleep, and CannotSleep that it would not.
 	HasSlept, CannotSleep bool
+	// Serves says that a ServingGroup answers requests. It can do so while some of its required Pods have no node.
+	Serves bool
 }
 
 // OfModelServing returns the Workload of a ModelServing, with what its plugins add to the Pods.
@@ -40,18 +43,32 @@ func OfModelServing(ms *workloadv1alpha1.ModelServing, classes []schedulingv1.Pr
 			}
 		}
 	}
-	return newWorkload(pods, ms.Spec.Replicas, ms.Status.Conditions, classes)
+	w := newWorkload(pods, ms.Status.Conditions, classes)
+	w.Replicas, w.Serves = replicasOnWaking(ms, ms.Spec.Replicas, ms.Spec.Weights, ms.Status.Weights), ms.Status.ServingReplicas > 0
+	return w
 }
 
 // OfVLLMService returns the Workload of a VLLMService.
 func OfVLLMService(v *aiinfrav1alpha1.VLLMService, classes []schedulingv1.PriorityClass) Workload {
 	template := vllm.Deployment(v).Spec.Template
 	template.Namespace = v.Namespace
-	return newWorkload([]*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}}, v.Spec.Replicas, v.Status.Conditions, classes)
+	w := newWorkload([]*corev1.Pod{{ObjectMeta: template.ObjectMeta, Spec: template.Spec}}, v.Status.Conditions, classes)
+	w.Replicas = replicasOnWaking(v, v.Spec.Replicas, v.Spec.Weights, v.Status.Weights)
+	return w
 }
 
-func newWorkload(pods []*corev1.Pod, replicas *int32, conditions []metav1.Condition, classes []schedulingv1.PriorityClass) Workload {
-	w := Workload{Replica: pods, Replicas: int(ptr.Deref(replicas, 1)), Priority: math.MinInt32}
+// replicasOnWaking is 0 for a model that is being deleted, or whose first download has not ended. During a later download, a
+// model wakes with its earlier weights.
+func replicasOnWaking(model metav1.Object, replicas *int32, weights *workloadv1alpha1.WeightsSpec, downloads []workloadv1alpha1.WeightsStatus) int {
+	hasEnded := func(download workloadv1alpha1.WeightsStatus) bool { return download.Commit != "" }
+	if model.GetDeletionTimestamp() != nil || weights != nil && !slices.ContainsFunc(downloads, hasEnded) {
+		return 0
+	}
+	return int(ptr.Deref(replicas, 1))
+}
+
+func newWorkload(pods []*corev1.Pod, conditions []metav1.Condition, classes []schedulingv1.PriorityClass) Workload {
+	w := Workload{Replica: pods, Priority: math.MinInt32}
 	for _, pod := range pods {
 		w.Priority = max(w.Priority, priorityOf(pod, classes))
 	}
