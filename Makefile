@@ -291,7 +291,7 @@ bench-console: need-assets ## The first view, changes and the memory of the cons
 	go test -vet=off -run='^$$' -bench=Console -benchtime=1x -timeout=30m ./cmd/kubectl-gangway/internal/console
 
 .PHONY: bench-gpus
-bench-gpus: need-assets ## kubectl gangway gpus with 1,000 nodes and 30,000 Pods, and with a tenth of that
+bench-gpus: need-assets ## kubectl gangway gpus and why with 1,000 nodes and 30,000 Pods, and with a tenth of that
 	go test -vet=off -run='^$$' -bench=GPUs -benchtime=3x -timeout=30m -p=1 ./cmd/kubectl-gangway/internal/gpus ./cmd/kubectl-gangway
 
 .PHONY: bench-weights
