@@ -9,6 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/turn"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -87,4 +88,17 @@ func TestAGangThatAwaitsItsOldPodsDelaysNoOtherTurn(t *testing.T) {
 	j.request(waiter)
 	j.run(12)
 	j.expect(waiter)
+}
+
+// A model that counts as helped gets no help for ten minutes.
+func TestAModelWithoutRequestsDoesNotCountAsHelped(t *testing.T) {
+	w := newWorld(1, 1)
+	gave, unneeded, holder := w.add("gave", 1, 1), w.add("unneeded", 1, 1), w.add("holder", 1, 1)
+	gave.Turn, gave.Use = turn.Turn{Phase: turn.GaveWay, Began: w.now, For: w.now.Add(-time.Minute)}, demand.Wanted
+	unneeded.IsAsleep, unneeded.HasSlept, holder.IsAsleep, holder.HasSlept = false, false, false, false
+	w.replicas = []*replica{{of: unneeded, name: "pending"}, {of: holder, name: "placed", nodes: []int{0}}}
+	got := Decide([]Model{gave.Model, unneeded.Model, holder.Model}, w.cluster(), w.now)[1].Turn
+	if diff := cmp.Diff(turn.Turn{Phase: turn.Unneeded, Began: w.now}, got); diff != "" {
+		t.Errorf("the turn (-want +got):\n%s", diff)
+	}
 }
