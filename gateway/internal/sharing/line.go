@@ -14,38 +14,51 @@ import (
 // split returns a line for each set of models that compete for nodes, directly or through others. So a turn on some nodes
 // never waits for a turn on other nodes.
 func (p *pass) split(line []*member) (lines [][]*member) {
-	if len(line) == 0 {
-		return nil
-	}
 	cleared := p.soon(p.members)
 	for _, m := range line {
 		m.nodes = m.reach(cleared)
 	}
 	for len(line) > 0 {
-		competitors := []*member{line[0]}
-		for i := 0; i < len(competitors); i++ {
-			for _, m := range line {
-				if !slices.Contains(competitors, m) && m.nodes.Intersection(competitors[i].nodes).Len() > 0 {
-					competitors = append(competitors, m)
-				}
-			}
-		}
-		competes := func(m *member) bool { return slices.Contains(competitors, m) }
-		lines = append(lines, slices.DeleteFunc(slices.Clone(line), func(m *member) bool { return !competes(m) }))
-		line = slices.DeleteFunc(line, competes)
+		var together []*member
+		together, line = cutCompetitors(line)
+		lines = append(lines, together)
 	}
 	return lines
 }
 
+// cutCompetitors separates the first model of a line and its competitors from the rest. Both parts keep their order.
+func cutCompetitors(line []*member) (together, rest []*member) {
+	found := []*member{line[0]}
+	for i := 0; i < len(found); i++ {
+		for _, m := range line {
+			if !slices.Contains(found, m) && m.sharesNodeWith(found[i]) {
+				found = append(found, m)
+			}
+		}
+	}
+	for _, m := range line {
+		if slices.Contains(found, m) {
+			together = append(together, m)
+		} else {
+			rest = append(rest, m)
+		}
+	}
+	return together, rest
+}
+
+func (m *member) sharesNodeWith(other *member) bool {
+	return m.nodes.Intersection(other.nodes).Len() > 0
+}
+
 // serve decides for the models in a line. Those that have got their turn keep it, even against a model that has waited
 // longer: that model was overtaken, and the GPUs were not freed for it. A model in a rollout keeps the room of its old Pods.
-func (p *pass) serve(line []*member) {
+func (p *pass) serve(line []*member, present *capacity.Cluster) {
 	p.claims, p.claimants = nil, nil
-	present := p.present()
 	var others []*member
 	for _, m := range line {
-		hasTurn := m.Turn.Phase == turn.Next || m.Turn.Phase == turn.Woken || m.next.Turn.Helped.After(m.Turn.Began) || m.CannotSleep
-		if !hasTurn || !p.giveRoom(m, present) {
+		hasTurn := m.Turn.Phase == turn.Next || m.Turn.Phase == turn.Woken || m.next.Turn.Helped.After(m.Turn.Began)
+		comesFirst := hasTurn || m.CannotSleep
+		if !comesFirst || !p.giveRoom(m, present) {
 			others = append(others, m)
 		}
 	}

@@ -129,7 +129,7 @@ func (m *member) reach(cluster *capacity.Cluster) sets.Set[string] {
 	return nodes
 }
 
-// hasPlacedSince reports whether a model with yieldSeconds has a Pod on some nodes that was created since some time.
+// hasPlacedSince reports whether one of the nodes has a Pod of a model with yieldSeconds that was created at t or later.
 func (p *pass) hasPlacedSince(t time.Time, nodes sets.Set[string]) bool {
 	for pod := range p.owners {
 		if nodes.Has(pod.Spec.NodeName) && !pod.CreationTimestamp.Time.Before(t.Truncate(time.Second)) {

@@ -6,8 +6,8 @@
 // sleeps for a turn that does not come about.
 //
 // A model for which requests wait passes through Waiting, Next and Woken. It has no Pods before Woken, so it cannot take
-// GPUs that were freed for another model. Each pass walks the line from the longest wait to the shortest, and each model
-// that gets room claims it before the next one is looked at:
+// GPUs that were freed for another model. Models that compete for nodes stand in one line. Each pass walks a line from the
+// longest wait to the shortest, and each model that gets room claims it before the next one is looked at:
 //
 //  1. If one replica has room once the Pods that are leaving have stopped, the model is Next. It is Woken as soon as that room
 //     is free, which can be in the same pass.
@@ -109,8 +109,11 @@ func Decide(models []Model, cluster *Cluster, now time.Time) []Decision {
 	// A model without requests has no place, and comes last.
 	place := func(m *member) time.Time { return cmp.Or(m.next.Turn.WaitsSince, now.Add(time.Hour)) }
 	slices.SortStableFunc(line, func(a, b *member) int { return place(a).Compare(place(b)) })
-	for _, competitors := range p.split(line) {
-		p.serve(competitors)
+	if len(line) > 0 {
+		present := p.present()
+		for _, competitors := range p.split(line) {
+			p.serve(competitors, present)
+		}
 	}
 
 	decisions := make([]Decision, len(models))
@@ -188,7 +191,7 @@ func (p *pass) join(m *member) {
 	}
 	// The routes of the others are written first, and the leader may have changed before that of this model was.
 	for _, other := range p.members {
-		gave := other.Turn
+		gave := other.Turn // Its next turn has lost For if the other model has joined the line too.
 		if other.next.Turn.Phase == turn.GaveWay && gave.For.Equal(t.WaitsSince) && gave.Began.After(t.Began) {
 			t.Helped = gave.Began
 		}
