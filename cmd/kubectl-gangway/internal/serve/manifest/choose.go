@@ -6,19 +6,16 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"path"
 	"regexp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/labels"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
-	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
 	"github.com/gangway-serving/gangway/internal/naming"
 )
@@ -146,75 +143,6 @@ func objectName(repository string) string {
 	return name
 }
 
-// agentContext is the least with which coding agents work well.
-const agentContext = 32768
-
-func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
-	pools, err := sizing.Pools(nodes, c.Hardware)
-	if err != nil {
-		return err
-	}
-	size := c.Size
-	size.Context = c.context()
-	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
-		ranks, _ := sizes.Product()
-		size.GPUs = cmp.Or(size.GPUs, ranks)
-	}
-	m := c.Model
-	l, err := sizing.Fit(m, pools, size)
-	if err != nil {
-		return err
-	}
-	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
-	c.HasSurge = !l.Pool.IsAssumed && l.HasRoomForSurge(c.replicas())
-	c.addRequests(l.GPUs/l.Nodes, 6*l.GPUs/l.Nodes)
-
-	if l.Pool.IsAssumed {
-		c.note("no node with GPUs is known, so this assumes nodes with up to %d x %s; --gpu-vendor, --gpus and --nodes change that", l.Pool.GPUsPerNode, l.Pool.Resource)
-	}
-	switch tokens := l.Context(m); {
-	case !l.Holds(m, cmp.Or(size.Context, 1)):
-		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))
-	case m.IsLocked:
-		c.note("without a token, only the size of the files is known, so the number of GPUs is a guess; set HF_TOKEN, or --gpus")
-	case !m.Shape.IsKnown():
-		c.note("the configuration states no layers and heads, so the number of GPUs is a guess; --gpus changes it")
-	case m.Task == model.Chat && size.Context == 0 && tokens < min(agentContext, m.Shape.Context):
-		c.note("the GPUs have room for a context of about %d tokens; if your clients need more, as coding agents do, add --context-length=%d",
-			tokens/1000*1000, min(agentContext, m.Shape.Context))
-	}
-	return nil
-}
-
-func (c *Choices) chooseCPU(nodes []corev1.Node) error {
-	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, c.context())
-	if err != nil {
-		return err
-	}
-	c.CacheGiB, c.HasSurge = cpu.CacheGiB, true
-	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
-	c.addRequests(1, cpu.TotalGiB)
-	return nil
-}
-
-// context returns the number of tokens that the user has fixed, or 0.
-func (c *Choices) context() int {
-	return cmp.Or(commandline.Number(c.writtenValue(c.contextFlag())), c.Size.Context)
-}
-
-func (c *Choices) replicas() int {
-	if c.Replicas == nil {
-		return 1
-	}
-	return int(*c.Replicas)
-}
-
-func (c *Choices) addRequests(cpus, memoryGiB int) {
-	requests := map[string]string{"cpu": fmt.Sprint(cpus), "memory": fmt.Sprintf("%dGi", memoryGiB)}
-	maps.Copy(requests, c.Requests)
-	c.Requests = requests
-}
-
 // The images are those of the versions whose flags and parsers are tested.
 const (
 	vllmVersion = "v0.36.0"
@@ -254,40 +182,6 @@ func (c *Choices) chooseScheduler(cluster Cluster) {
 	if !c.HasGang {
 		c.note("the %d Pods are scheduled one by one, so some can hold GPUs while the others wait; Volcano would start all or none", c.Layout.Nodes)
 	}
-}
-
-// costlyDownload is the size from which users should know what a download into each Pod costs.
-const costlyDownload = 20e9
-
-func (c *Choices) explainWeights(nodes []corev1.Node) {
-	size := sizing.Size(c.Model.FileBytes)
-	switch {
-	case c.Claim != "":
-		c.WeightsReason = size + ", downloaded once to the claim " + c.Claim
-	case c.HostPath != "":
-		c.WeightsReason = size + ", downloaded once for each node"
-	default:
-		c.WeightsReason = size + ", downloaded into each Pod"
-		if disk := c.largestDisk(nodes); disk > 0 && disk < c.Model.FileBytes {
-			c.note("the Pods will stay Pending, because the weights have %s, and the nodes offer at most %s of ephemeral storage; "+
-				"add --claim, or --host-path with a folder on a larger disk", size, sizing.Size(disk))
-		} else if c.Model.FileBytes > costlyDownload && !c.ShareGPUs { // That flag has its own note.
-			c.note("each new Pod downloads %s to its node's disk, and holds its GPUs meanwhile (%.0f minutes at 100 MB/s); "+
-				"--claim or --host-path keeps the files", size, c.Model.FileBytes/100e6/60)
-		}
-	}
-}
-
-// largestDisk returns the most room that a Pod of the model can request, or 0 if that is not known.
-func (c *Choices) largestDisk(nodes []corev1.Node) (bytes float64) {
-	selector := labels.SelectorFromSet(c.NodeSelector())
-	for i := range nodes {
-		offers := nodes[i].Status.Allocatable
-		if _, hasGPUs := offers[c.Layout.Pool.Resource]; (hasGPUs || c.CPU) && selector.Matches(labels.Set(nodes[i].Labels)) {
-			bytes = max(bytes, offers.StorageEphemeral().AsApproximateFloat64())
-		}
-	}
-	return bytes
 }
 
 // Paths returns the prefixes that clients need. Clients of rerankers follow Jina's or Cohere's API, which have their own.
