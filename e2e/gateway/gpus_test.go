@@ -33,7 +33,7 @@ spec:
   template:
     metadata: {labels: {app: notebook}}
     spec:
-      nodeSelector: {` + productLabel + `: ` + product + `}
+      nodeSelector: {kubernetes.io/hostname: gpu-1}
       tolerations: [{key: ` + productTaint + `, operator: Exists}]
       containers: [{name: main, image: registry.example/notebook, resources: {limits: {nvidia.com/gpu: 6}}}]
 `
@@ -86,9 +86,11 @@ func TestWhoHoldsTheGPUs(t *testing.T) {
 	t.Parallel()
 	ns, other := namespace(t, nil), namespace(t, nil)
 	addProductNode(t, "gpu-0")
-	addProductNode(t, "gpu-1")
 	llama := onProduct(ns, "llama", 0)
 	create(t, llama)
+	// Two schedulers can give the same GPUs away at once, and no kubelet here refuses the second Pod. So each has its own node.
+	awaitGPUs(t, local.Kubeconfig(), "ms/llama "+ns+" 8 1 ")
+	addProductNode(t, "gpu-1")
 	applyIn(t, other, notebook)
 	const figures = product + ` \(nvidia.com/gpu\) `
 	awaitGPUs(t, local.Kubeconfig(), figures+"16 14 2 2 ", "ms/llama "+ns+" 8 1 ", "deployment/notebook "+other+" 6 1 ")
