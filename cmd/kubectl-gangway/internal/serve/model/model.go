@@ -31,6 +31,7 @@ type Model struct {
 	ChatTemplate string
 	Shape        Shape
 	Experts      Experts
+	Needs        Needs
 
 	// FileBytes is the size of one copy of the weights, and MemoryBytes what they take once they are loaded.
 	FileBytes, MemoryBytes float64
@@ -60,6 +61,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
 		Architecture:        name(config.Get("architectures.0")),
 		Shape:               shapeOf(config),
+		Needs:               needsOf(config),
 		FileBytes:           weightBytes(r),
 		HasMistralTokenizer: hasFile(r, "tekken.json") || hasFile(r, "tokenizer.model.v*"),
 		HasMistralWeights:   hasFile(r, mistralWeights) && r.Has("params.json"),
