@@ -16,10 +16,6 @@ import (
 const agentContext = 32768
 
 func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
-	pools, err := sizing.Pools(nodes, c.Hardware)
-	if err != nil {
-		return err
-	}
 	size := c.Size
 	size.Context = c.context()
 	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
@@ -27,17 +23,13 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
 		size.GPUs = cmp.Or(size.GPUs, ranks)
 	}
 	m := c.Model
-	l, err := sizing.Fit(m, pools, size)
+	l, err := c.chooseNodes(nodes, size)
 	if err != nil {
 		return err
 	}
 	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
-	c.HasSurge = !l.Pool.IsAssumed && l.HasRoomForSurge(c.replicas())
 	c.addRequests(l.GPUs/l.Nodes, 6*l.GPUs/l.Nodes)
 
-	if l.Pool.IsAssumed {
-		c.note("no node with GPUs is known, so this assumes nodes with up to %d x %s; --gpu-vendor, --gpus and --nodes change that", l.Pool.GPUsPerNode, l.Pool.Resource)
-	}
 	switch tokens := l.Context(m); {
 	case !l.Holds(m, cmp.Or(size.Context, 1)):
 		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))

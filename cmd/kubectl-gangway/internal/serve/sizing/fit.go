@@ -94,9 +94,7 @@ func layouts(m *model.Model, pools []Pool, wish Wish) (all []Layout) {
 		}
 	}
 	all = slices.DeleteFunc(all, func(l Layout) bool { return m.Shape.IsKnown() && l.Pipeline > m.Shape.Layers })
-	slices.SortStableFunc(all, func(a, b Layout) int {
-		return cmp.Or(cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
-	})
+	slices.SortStableFunc(all, wish.prefer)
 	return all
 }
 
@@ -159,12 +157,6 @@ func (l Layout) Arithmetic(m *model.Model, tokens int) string {
 	}
 	return fmt.Sprintf("%s of weights + %s %s + %s for the engine = %s, where %d x %s give %s",
 		Size(weights), Size(cache), ofCache, Size(engine), Size(weights+cache+engine), l.GPUs, Size(l.Pool.Memory), Size(l.usable()))
-}
-
-// HasRoomForSurge reports whether the nodes could run a further replica beside some.
-func (l Layout) HasRoomForSurge(replicas int) bool {
-	pods := l.Pool.Nodes * (l.Pool.GPUsPerNode / (l.GPUs / l.Nodes))
-	return pods/l.Nodes > replicas
 }
 
 func (w Wish) String() string {
