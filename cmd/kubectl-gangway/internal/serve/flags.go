@@ -41,6 +41,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringVar(&w.ToolParser, "tool-parser", "", "The engine's parser for tool calls, or none. Default: that of the model's family.")
 	flags.StringVar(&w.ReasoningParser, "reasoning-parser", "", "The engine's parser for reasoning, or none. Default: that of the model's family.")
 	flags.IntVar(&w.Size.Context, "context-length", 0, "Tokens in the longest request. Default: what fits.")
+	env := flags.StringArray("env", nil, "A variable of the engine, as NAME=VALUE. Repeat the flag for more.")
 
 	flags.BoolVar(&w.CPU, "cpu", false, "Run vLLM without a GPU.")
 	flags.IntVar(&w.Size.GPUs, "gpus", 0, "GPUs of one replica, on all of its nodes. Default: the fewest that fit.")
@@ -75,6 +76,9 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 			if err != nil {
 				return fmt.Errorf("--gpu-memory=%+q is invalid: %w", *memory, err)
 			}
+		}
+		if w.Env, err = parseEnv(*env); err != nil {
+			return err
 		}
 		for _, name := range []string{"gpus", "nodes", "context-length"} {
 			if n, _ := flags.GetInt(name); flags.Changed(name) && n < 1 {

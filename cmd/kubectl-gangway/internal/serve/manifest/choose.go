@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
@@ -27,6 +28,8 @@ type Wish struct {
 	Engine, Image    string
 	// EngineArgs go to the engine as they are. They replace the flags that would be chosen.
 	EngineArgs []string
+	// Env begins with the user's variables, which replace those that would be chosen.
+	Env []Variable
 	// ToolParser and ReasoningParser can also be "none".
 	ToolParser, ReasoningParser string
 
@@ -69,8 +72,6 @@ type Choices struct {
 	SizeReason, SchedulerReason, WeightsReason string
 	// Tools and Reasoning are the parsers in effect.
 	Tools, Reasoning string
-	// CacheGiB is the size of the cache on the CPU.
-	CacheGiB int
 	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.
 	HasGang, HasSurge bool
 
@@ -81,6 +82,10 @@ type Choices struct {
 // Choose returns the choices, or why the model cannot be served.
 func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c := &Choices{Wish: wish, Model: m, Namespace: cluster.Namespace}
+	c.Env = slices.Clone(c.Env)
+	if c.Endpoint != "" {
+		c.setEnv("HF_ENDPOINT", c.Endpoint, "The download uses it too.")
+	}
 	c.written = engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
 		Name: c.Engine, Command: []string{c.Engine, "serve", m.Model}, Args: c.EngineArgs,
 	}}})

@@ -49,7 +49,8 @@ func (c *Choices) chooseCPU(nodes []corev1.Node) error {
 	if err != nil {
 		return err
 	}
-	c.CacheGiB, c.HasSurge = cpu.CacheGiB, true
+	c.HasSurge = true
+	c.setEnv("VLLM_CPU_KVCACHE_SPACE", fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
 	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
 	c.addRequests(1, cpu.TotalGiB)
 	return nil

@@ -20,6 +20,8 @@ spec:
     host: llm.team.internal
     models: [Qwen/Qwen3-8B]
     paths: [/v1] # The engine's other paths stay closed.
+  # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
+  recoveryPolicy: None
   # After a change, the old Pods serve until the new ones are Ready. That needs room for one more replica.
   rolloutStrategy:
     rollingUpdateConfiguration: {maxSurge: 1, maxUnavailable: 0}

@@ -25,6 +25,8 @@ spec:
     # Otherwise it stays awake for a day. A request waits up to holdSeconds for its turn and the start.
     scaleToZero: {idleSeconds: 86400, yieldSeconds: 30, holdSeconds: 600}
     drainSeconds: 5 # A Pod that stops keeps its GPUs for this long. The default is 30.
+  # After a crash, the kubelet starts the engine again in the same Pod, which keeps its files.
+  recoveryPolicy: None
   template:
     roles:
     - name: server
