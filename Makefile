@@ -587,6 +587,11 @@ need-keycloak:
 need-nginx:
 	@PATH="$$PATH:/usr/sbin" hack/need.sh nginx nginx
 
+# Debian's package squid cannot open TLS, so the program alone does not tell.
+.PHONY: need-squid
+need-squid:
+	@hack/need.sh /usr/lib/squid/security_file_certgen squid-openssl
+
 .PHONY: need-browser
 need-browser: need-chromium e2e/console/node_modules/.package-lock.json
 

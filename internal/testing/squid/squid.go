@@ -1,0 +1,217 @@
+// Package squid runs the real squid for a test, as the proxy of a company: it asks for a password, and can open TLS with an
+// authority of its own. It reaches only the servers that the test names, and asks no name server.
+package squid
+
+import (
+	"cmp"
+	"context"
+	"crypto/md5"
+	"crypto/rand"
+	"crypto/tls"
+	"crypto/x509"
+	_ "embed"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/url"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"text/template"
+	"time"
+
+	certutil "k8s.io/client-go/util/cert"
+	"k8s.io/client-go/util/keyutil"
+
+	"github.com/gangway-serving/gangway/internal/pki"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+//go:embed squid.conf.tmpl
+var configuration string
+
+// Options say what a Proxy reaches.
+type Options struct {
+	// Servers has the handler for each name, such as hub.example.test. Only squid can resolve these names.
+	Servers map[string]http.Handler
+	// Intercepts makes squid open each TLS connection, and show the client a certificate of its own authority.
+	Intercepts bool
+	// IP is the address of this machine on which squid listens. Default: 127.0.0.1.
+	IP string
+}
+
+// Proxy is a squid that runs until the end of the test.
+type Proxy struct {
+	// URL has no user and no password.
+	URL string
+	// Password has characters that a URL must escape.
+	User, Password string
+	// Authority is the certificate, in PEM, that a client must trust: squid's own if it intercepts, and otherwise that of the servers.
+	Authority []byte
+
+	options Options
+	dir     string
+	address string
+	// service is a name that keeps the shared memory of several squids apart.
+	service string
+	// ports are those of the servers, by scheme.
+	ports   map[string]string
+	process *exec.Cmd
+}
+
+// Start runs the servers on loopback, with and without TLS, and a squid that accepts connections.
+func Start(t testing.TB, o Options) *Proxy {
+	t.Helper()
+	_, port, _ := net.SplitHostPort(gangwaytesting.FreeAddress(t))
+	p := &Proxy{User: "gangway", Password: "p@ss/" + rand.Text(), options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
+	p.URL, p.service = "http://"+p.address, rand.Text()
+
+	// A squid that root starts becomes another user, who cannot enter a TempDir.
+	var err error
+	p.dir, err = os.MkdirTemp("", "squid") //nolint:usetesting // See above.
+	check(t, err)
+	t.Cleanup(func() { _ = os.RemoveAll(p.dir) })
+	check(t, os.Chmod(p.dir, 0o777))
+
+	ofServers, ofSquid := newAuthority(t, "servers"), newAuthority(t, "company")
+	p.startServers(t, ofServers)
+	p.Authority = certificateOf(t, ofServers)
+	p.write(t, "servers.pem", string(p.Authority))
+	if o.Intercepts {
+		p.Authority = certificateOf(t, ofSquid)
+		key, err := keyutil.MarshalPrivateKeyToPEM(ofSquid.Key)
+		check(t, err)
+		p.write(t, "company.pem", string(p.Authority)+string(key))
+	}
+	p.write(t, "hosts", "127.0.0.1 "+strings.Join(p.names(), " ")+"\n")
+	var text strings.Builder
+	check(t, template.Must(template.New("").Parse(configuration)).Execute(&text, map[string]any{
+		"Dir": p.dir, "Address": p.address, "Intercepts": o.Intercepts, "Names": p.names(), "Ports": p.ports,
+	}))
+	p.write(t, "squid.conf", text.String())
+	t.Cleanup(p.Stop)
+	p.Restart(t)
+	return p
+}
+
+// URLWithPassword returns what a program needs as HTTPS_PROXY.
+func (p *Proxy) URLWithPassword() string {
+	return (&url.URL{Scheme: "http", User: url.UserPassword(p.User, p.Password), Host: p.address}).String()
+}
+
+// HTTPS returns the URL of a server. For a name that is not among the Servers, squid responds with status 403.
+func (p *Proxy) HTTPS(name string) string {
+	return "https://" + net.JoinHostPort(name, p.ports["https"])
+}
+
+// HTTP returns the URL of a server without TLS.
+func (p *Proxy) HTTP(name string) string { return "http://" + net.JoinHostPort(name, p.ports["http"]) }
+
+// AccessLog has a line for each request that has ended, such as "gangway GET https://hub.example.test:4711/a 200". A tunnel that
+// squid does not open has the method CONNECT.
+func (p *Proxy) AccessLog() string { return p.read("access.log") }
+
+// Restart starts squid again, with the Password that the Proxy has now.
+func (p *Proxy) Restart(t testing.TB) {
+	t.Helper()
+	p.Stop()
+	p.write(t, "passwords", fmt.Sprintf("%s:%x\n", p.User, md5.Sum([]byte(p.Password))))
+	program, err := exec.LookPath("squid")
+	if err != nil {
+		program = "/usr/sbin/squid"
+	}
+	process := exec.CommandContext(t.Context(), program, "-N", "-n", p.service, "-f", filepath.Join(p.dir, "squid.conf"))
+	if err := process.Start(); err != nil {
+		t.Fatalf("%v; make need-squid installs it", err)
+	}
+	p.process = process
+	gangwaytesting.Eventually(t, "squid accepts connections", func(ctx context.Context) error {
+		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", p.address)
+		if err != nil {
+			return fmt.Errorf("%w; its log:\n%s", err, p.read("cache.log"))
+		}
+		return conn.Close()
+	})
+}
+
+// Stop ends squid and its connections at once. An orderly end would take two seconds.
+func (p *Proxy) Stop() {
+	if p.process == nil {
+		return
+	}
+	_ = p.process.Process.Kill() // It may have ended.
+	_ = p.process.Wait()
+	p.process = nil
+	sharedMemory, _ := filepath.Glob("/dev/shm/" + p.service + "-*")
+	for _, file := range sharedMemory {
+		_ = os.Remove(file)
+	}
+}
+
+func (p *Proxy) names() (names []string) {
+	for name := range p.options.Servers {
+		names = append(names, name)
+	}
+	return names
+}
+
+func (p *Proxy) startServers(t testing.TB, authority pki.CA) {
+	t.Helper()
+	byName := http.NewServeMux()
+	for name, handler := range p.options.Servers {
+		byName.Handle(name+"/", handler)
+	}
+	certificate, key, err := authority.Issue(pki.Leaf{CommonName: "server", Usage: x509.ExtKeyUsageServerAuth, Hosts: p.names(), Validity: validity()})
+	pair, pairErr := tls.X509KeyPair(certificate, key)
+	check(t, errors.Join(err, pairErr))
+
+	plain, encrypted := httptest.NewServer(byName), httptest.NewUnstartedServer(byName)
+	encrypted.EnableHTTP2 = true
+	encrypted.TLS = &tls.Config{Certificates: []tls.Certificate{pair}, NextProtos: []string{"h2", "http/1.1"}}
+	encrypted.StartTLS()
+	p.ports = map[string]string{}
+	for scheme, server := range map[string]*httptest.Server{"http": plain, "https": encrypted} {
+		t.Cleanup(server.Close)
+		_, p.ports[scheme], _ = net.SplitHostPort(server.Listener.Addr().String())
+	}
+}
+
+func (p *Proxy) write(t testing.TB, name, content string) {
+	t.Helper()
+	file := filepath.Join(p.dir, name)
+	check(t, errors.Join(os.WriteFile(file, []byte(content), 0o600), os.Chmod(file, 0o644)))
+}
+
+func (p *Proxy) read(name string) string {
+	content, _ := os.ReadFile(filepath.Join(p.dir, name)) // squid may not have written it yet.
+	return string(content)
+}
+
+func validity() pki.Validity {
+	return pki.Validity{From: time.Now().Add(-time.Hour), Until: time.Now().Add(24 * time.Hour)}
+}
+
+func newAuthority(t testing.TB, name string) pki.CA {
+	t.Helper()
+	authority, err := pki.NewCA(name, validity())
+	check(t, err)
+	return authority
+}
+
+func certificateOf(t testing.TB, authority pki.CA) []byte {
+	t.Helper()
+	certificate, err := certutil.EncodeCertificates(authority.Certificate)
+	check(t, err)
+	return certificate
+}
+
+func check(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
