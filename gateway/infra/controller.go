@@ -38,6 +38,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/internal/scope"
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/kube/served"
+	"github.com/gangway-serving/gangway/internal/spec/poduser"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -230,7 +231,7 @@ func (r *reconciler) run(ctx context.Context, gateway *gatewayv1.Gateway, class 
 	if err := r.gateways.Get(ctx, client.ObjectKey{Name: gateway.Namespace}, namespace); err != nil {
 		return time.Time{}, fmt.Errorf("read namespace %s: %w", gateway.Namespace, err)
 	}
-	d.user = userIn(namespace)
+	d.user = poduser.In(namespace)
 	if err := r.joinStore(ctx, &d, secret); err != nil {
 		return time.Time{}, err
 	}

@@ -23,6 +23,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/infra/envoy"
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/spec/poduser"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -40,7 +41,7 @@ type dataPlane struct {
 	// listenerSets are those that the Gateway has accepted.
 	listenerSets        []gatewayv1.ListenerSet
 	parameters          Parameters
-	user                podUser
+	user                poduser.User
 	controlPlaneAddress string
 	certificate         map[string][]byte
 	// secretUID is that of the Secret from which the certificate may come. If that is deleted, its key must not return.
@@ -187,7 +188,7 @@ func (d dataPlane) pod() corev1.PodSpec {
 		Affinity:                      d.parameters.Affinity,
 		PriorityClassName:             d.parameters.PriorityClassName,
 		SecurityContext: &corev1.PodSecurityContext{
-			RunAsNonRoot: ptr.To(true), RunAsUser: &d.user.id, RunAsGroup: &d.user.group, FSGroup: &d.user.group,
+			RunAsNonRoot: ptr.To(true), RunAsUser: &d.user.ID, RunAsGroup: &d.user.Group, FSGroup: &d.user.Group,
 			SeccompProfile: &corev1.SeccompProfile{Type: corev1.SeccompProfileTypeRuntimeDefault},
 			// Listeners use their own ports, such as 80, without privileges.
 			Sysctls: []corev1.Sysctl{{Name: "net.ipv4.ip_unprivileged_port_start", Value: "0"}},

@@ -14,6 +14,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/internal/spec/poduser"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
@@ -53,7 +54,7 @@ func TestObjects(t *testing.T) {
 			var out []string
 			for _, object := range (dataPlane{
 				gateway: gateway, listenerSets: listenerSets, parameters: parameters, controlPlaneAddress: "gangway-gateway.gangway-system.svc:18080",
-				user:        userIn(&corev1.Namespace{}),
+				user:        poduser.In(&corev1.Namespace{}),
 				certificate: map[string][]byte{corev1.TLSCertKey: []byte("certificate"), corev1.TLSPrivateKeyKey: []byte("key"), "ca.crt": []byte("CA")},
 			}).objects() {
 				gvk, err := apiutil.GVKForObject(object, gangwaytesting.Scheme())

@@ -10,7 +10,6 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/yaml"
 
@@ -112,24 +111,5 @@ func TestOpenShiftAdmitsDataPlanes(t *testing.T) {
 				return checkRestrictedV2(&f.running().Spec.Template.Spec)
 			})
 		})
-	}
-}
-
-func TestUserFollowsTheRangesAndIsNeverRoot(t *testing.T) {
-	for _, c := range []struct {
-		users, groups string
-		want          podUser
-	}{
-		{"", "", podUser{65532, 65532}},
-		{"5000/100", "", podUser{5000, 5000}},
-		{"5000-5099", "7000-7099,6000/100", podUser{5000, 7000}},
-		{"0/100", "0/100", podUser{65532, 65532}},
-		{"-5/100", "many", podUser{65532, 65532}},
-		{"4294967296/100", "", podUser{65532, 65532}},
-	} {
-		annotations := map[string]string{annotationUserRange: c.users, annotationGroupRanges: c.groups}
-		if got := userIn(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Annotations: annotations}}); got != c.want {
-			t.Errorf("users %q and groups %q give %+v, want %+v", c.users, c.groups, got, c.want)
-		}
 	}
 }

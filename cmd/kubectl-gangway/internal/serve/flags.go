@@ -53,6 +53,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringToStringVar(&w.Hardware.NodeSelector, "node-selector", nil, "Use only the nodes with these labels, as KEY=VALUE.")
 	flags.StringSliceVar(&w.Hardware.Tolerated, "tolerate", nil, "Keys of further taints that the Pods tolerate.")
 	flags.StringToStringVar(&w.Requests, "requests", nil, "Requests of each Pod, such as cpu=4,memory=32Gi.")
+	flags.StringToStringVar(&w.Limits, "limits", nil, "Limits of each Pod, in the same form, for a quota or a LimitRange. Default: only the GPUs.")
+	flags.BoolVar(&w.Restricted, "restricted", false, "Run without root, as Pod Security's level restricted asks. Default: if the namespace has that label.")
 	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Take turns on the GPUs with other such models: an idle one sleeps to make room. Add --host-path or --claim.")
 	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if the cluster has it.")
 
@@ -125,10 +127,31 @@ func (r *runner) checkFlags() error {
 			return fmt.Errorf("--tolerate=%+q is invalid: use only the key of a taint, such as dedicated", key)
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(w.Requests)) {
-		if _, err := resource.ParseQuantity(w.Requests[name]); err != nil || !slices.Contains([]string{"cpu", "memory", "ephemeral-storage"}, name) {
-			return fmt.Errorf("--requests=%+q is invalid: use quantities of cpu, memory or ephemeral-storage, such as cpu=4,memory=32Gi", name+"="+w.Requests[name])
+	return checkResources(w.Requests, w.Limits)
+}
+
+func checkResources(requests, limits map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(requests)) {
+		request, err := parseResource("--requests", name, requests[name])
+		if err != nil {
+			return err
+		}
+		if limit, err := resource.ParseQuantity(limits[name]); err == nil && request.Cmp(limit) > 0 {
+			return fmt.Errorf("--requests=%s=%s is above --limits=%[1]s=%[3]s: lower the request, or raise the limit", name, &request, &limit)
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(limits)) {
+		if _, err := parseResource("--limits", name, limits[name]); err != nil {
+			return err
 		}
 	}
 	return nil
+}
+
+func parseResource(flag, name, text string) (resource.Quantity, error) {
+	quantity, err := resource.ParseQuantity(text)
+	if err != nil || !slices.Contains([]string{"cpu", "memory", "ephemeral-storage"}, name) {
+		return quantity, fmt.Errorf("%s=%+q is invalid: use quantities of cpu, memory or ephemeral-storage, such as cpu=4,memory=32Gi", flag, name+"="+text)
+	}
+	return quantity, nil
 }

@@ -19,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/poduser"
 )
 
 // Wish has the user's flags. What is zero is chosen.
@@ -37,7 +38,10 @@ type Wish struct {
 	Size      sizing.Wish
 	Hardware  sizing.Hardware
 	Requests  map[string]string
+	Limits    map[string]string
 	Scheduler string
+	// Restricted runs the Pods as the level of Pod Security with that name asks.
+	Restricted bool
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
 	ShareGPUs bool
 
@@ -52,6 +56,8 @@ type Wish struct {
 type Cluster struct {
 	listener.Cluster
 	Nodes []corev1.Node
+	// User is one other than root that the namespace admits.
+	User poduser.User
 	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
 	HasVolcano, HasKubernetesGangs bool
 }
@@ -65,6 +71,8 @@ type Choices struct {
 	// Layout is zero on the CPU.
 	Layout sizing.Layout
 	Flags  []Flags
+	// User runs Pods that are Restricted.
+	User poduser.User
 	// Notes are what the user must know: each guess, and each thing that will not work.
 	Notes []string
 
@@ -113,6 +121,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.chooseScheduler(cluster)
+	c.fitNamespace(cluster)
 	c.explainWeights(cluster.Nodes)
 	c.chooseFlags()
 	return c, nil

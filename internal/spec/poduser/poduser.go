@@ -1,4 +1,5 @@
-package infra
+// Package poduser chooses a user other than root that a namespace admits.
+package poduser
 
 import (
 	"cmp"
@@ -17,15 +18,14 @@ const (
 	annotationGroupRanges = "openshift.io/sa.scc.supplemental-groups"
 )
 
-// podUser is the user of the data planes, and the group that can read their volumes.
-type podUser struct{ id, group int64 }
+// User runs a Pod. Group can read its volumes.
+type User struct{ ID, Group int64 }
 
-// userIn returns the user for data planes in a namespace. Their Pods must name one, because the image is a parameter, and
-// that of Envoy starts as root. OpenShift admits only a user in the range of the namespace, and only the first of its groups
-// as fsGroup.
-func userIn(namespace *corev1.Namespace) podUser {
+// In returns the user for Pods in a namespace. Pods must name one if their image may start as root, as those of Envoy and
+// the engines do. OpenShift admits only a user in the range of the namespace, and only the first of its groups as fsGroup.
+func In(namespace *corev1.Namespace) User {
 	id := cmp.Or(firstOfRanges(namespace.Annotations[annotationUserRange]), defaultUser)
-	return podUser{id: id, group: cmp.Or(firstOfRanges(namespace.Annotations[annotationGroupRanges]), id)}
+	return User{ID: id, Group: cmp.Or(firstOfRanges(namespace.Annotations[annotationGroupRanges]), id)}
 }
 
 // firstOfRanges returns where ranges of the form START/SIZE or START-END begin, or 0 for any other text.

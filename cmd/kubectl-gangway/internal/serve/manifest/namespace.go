@@ -1,0 +1,25 @@
+package manifest
+
+import (
+	"k8s.io/apimachinery/pkg/api/resource"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+)
+
+const enforcedLevel = "pod-security.kubernetes.io/enforce"
+
+// fitNamespace adapts the Pods to the level of Pod Security, and to the limits that a quota or a LimitRange may ask for.
+func (c *Choices) fitNamespace(cluster Cluster) {
+	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User
+	if c.Restricted && c.Layout.Pool.Resource == sizing.AMD {
+		c.note("without root, the engine reaches AMD's GPUs only if the nodes' container runtime has device_ownership_from_security_context; " +
+			"otherwise add the nodes' group render to supplementalGroups in the manifest")
+	}
+	for name, text := range c.Limits {
+		// The flags are checked, and a request that is absent counts as zero.
+		limit, _ := resource.ParseQuantity(text)
+		if request, _ := resource.ParseQuantity(c.Requests[name]); request.Cmp(limit) > 0 {
+			c.Requests[name] = text
+		}
+	}
+}
