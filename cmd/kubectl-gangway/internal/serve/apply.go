@@ -40,6 +40,11 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	if len(changes) > 0 && !r.overwrite {
 		return fmt.Errorf("%s exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
 	}
+	if before == nil || len(changes) > 0 {
+		if err := r.checkNamespace(ctx, d, before); err != nil {
+			return err
+		}
+	}
 
 	r.printChoices(d.Choices)
 	r.printNotes(d.Notes)

@@ -101,6 +101,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	}
 	if r.dryRun {
 		r.printNotes(d.Notes)
+		r.noteNamespace(ctx, d)
 		_, err := r.Out.Write(d.manifest)
 		return err
 	}

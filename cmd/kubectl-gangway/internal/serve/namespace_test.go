@@ -1,0 +1,122 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/yaml"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/naming"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// awaitNote waits for the API server's caches, until a dry run says a text.
+func (w *world) awaitNote(text string, args ...string) {
+	w.Helper()
+	gangwaytesting.Eventually(w, "a dry run says "+text, func(context.Context) error {
+		if notes := w.serve(append(args, qwen, "--dry-run")...).succeeds("kind: ModelServing").stderr.String(); !strings.Contains(notes, text) {
+			return errors.New(notes)
+		}
+		return nil
+	})
+}
+
+func (w *world) wantNoModel() {
+	w.Helper()
+	var models workloadv1alpha1.ModelServingList
+	w.must(server.Client.List(w.Context(), &models, client.InNamespace(w.namespace)))
+	w.must(gangwaytesting.Equal(0, len(models.Items)))
+}
+
+// setQuota does the work of the quota's controller, which does not run here.
+func (w *world) setQuota(hard, used string) {
+	w.Helper()
+	quota := &corev1.ResourceQuota{ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "team"}}
+	w.must(client.IgnoreNotFound(server.Client.Delete(w.Context(), quota)))
+	w.must(yaml.Unmarshal([]byte(hard), &quota.Spec.Hard))
+	w.must(server.Client.Create(w.Context(), quota))
+	quota.Status.Hard = quota.Spec.Hard
+	w.must(yaml.Unmarshal([]byte(used), &quota.Status.Used))
+	w.must(server.Client.Status().Update(w.Context(), quota))
+}
+
+func TestRestrictedNamespace(t *testing.T) {
+	w := newWorld(t)
+	w.must(server.Client.Patch(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}}, client.RawPatch(types.MergePatchType,
+		[]byte(`{"metadata": {"labels": {"pod-security.kubernetes.io/enforce": "restricted"}, "annotations": {"openshift.io/sa.scc.uid-range": "5000/10"}}}`))))
+	w.awaitNote("violates PodSecurity", "--host-path=/mnt/models")
+	w.serve(qwen, "--host-path=/mnt/models").fails("would refuse the model's Pods", "use --claim in place of --host-path")
+
+	// A user who cannot read the namespace learns of its level only from the API server.
+	w.create(`
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: {name: team}
+rules: [{apiGroups: ["*"], resources: [modelservings, gateways, services, pods], verbs: ["*"]}]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: {name: team}
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: Role, name: team}
+subjects: [{apiGroup: rbac.authorization.k8s.io, kind: User, name: jane}]`)
+	server.AwaitPermission(t, "jane", w.namespace, "pods")
+	w.serve(qwen, "--as=jane", "--gpu-memory=80Gi").fails(`violates PodSecurity "restricted:latest"`, "add --restricted")
+	w.wantNoModel()
+	w.serve(qwen, "--as=jane", "--gpu-memory=80Gi", "--wait=false", "--restricted", "--name=of-jane", "--served-name=jane").succeeds("created").lacks("PodSecurity")
+
+	for _, args := range [][]string{nil, {"--claim=models"}, {"--nodes=2"}, {"--engine=sglang"}} {
+		w.serve(append(args, qwen, "--wait=false", "--overwrite")...).succeeds().lacks("PodSecurity")
+		w.must(gangwaytesting.Equal(5000, *w.model().Spec.Template.Roles[0].EntryTemplate.Spec.SecurityContext.RunAsUser))
+	}
+}
+
+func TestLimitRange(t *testing.T) {
+	w := newWorld(t)
+	w.create(`
+apiVersion: v1
+kind: LimitRange
+metadata: {name: small}
+spec: {limits: [{type: Container, default: {memory: 1Gi}, max: {memory: 4Gi}}, {type: Pod, max: {ephemeral-storage: 10Gi}}]}`)
+	w.awaitNote("would refuse the model's Pods")
+	w.serve(qwen).fails("memory", "--limits=")
+	w.serve(qwen, "--limits=memory=8Gi,ephemeral-storage=1Gi", "--claim=models").fails("maximum memory usage per Container is 4Gi", "set --requests and --limits")
+	w.serve(qwen, "--limits=memory=4Gi,ephemeral-storage=1Gi").fails("maximum ephemeral-storage usage per Pod is 10Gi", "add --claim")
+	w.serve(qwen, "--limits=memory=4Gi", "--requests=memory=5Gi").fails("--requests=memory=5Gi is above --limits=memory=4Gi")
+	w.serve(qwen, "--limits=nvidia.com/gpu=1").fails(`--limits="nvidia.com/gpu=1" is invalid`)
+	w.wantNoModel()
+	w.serve(qwen, "--limits=memory=4Gi,ephemeral-storage=1Gi", "--claim=models", "--wait=false").succeeds("created").lacks("would re")
+	w.must(gangwaytesting.Equal("4Gi", engineOf(w.model()).Resources.Requests.Memory().String()))
+}
+
+func TestQuota(t *testing.T) {
+	w := newWorld(t)
+	w.setQuota("{limits.cpu: 64, requests.nvidia.com/gpu: 4}", "{limits.cpu: 0, requests.nvidia.com/gpu: 1}")
+	w.awaitNote("must specify limits.cpu")
+	serve := func(args ...string) *call { return w.serve(append(args, qwen, "--wait=false", "--limits=cpu=8")...) }
+	w.serve(qwen).fails("must specify limits.cpu", "--limits=cpu=")
+	// Each Pod alone would pass.
+	serve("--gpus=4", "--nodes=2").fails("quota team has 3 of requests.nvidia.com/gpu left, and 2 Pods would take 4", "have the quota raised")
+	serve("--replicas=4").fails("and 4 Pods would take 4")
+	serve("--gpus=8", "--share-gpus").fails("has 4 of requests.nvidia.com/gpu left, and 1 Pod would take 8")
+	w.wantNoModel()
+	serve("--gpus=2").succeeds("created")
+
+	ms := w.model()
+	w.must(server.Client.Create(t.Context(), &corev1.Pod{
+		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "server", Labels: map[string]string{naming.LabelModelServing: ms.Name}},
+		Spec:       ms.Spec.Template.Roles[0].EntryTemplate.Spec,
+	}))
+	w.setQuota("{limits.cpu: 64, requests.nvidia.com/gpu: 4}", "{limits.cpu: 8, requests.nvidia.com/gpu: 3}")
+	serve("--gpus=2").succeeds("unchanged")
+	serve("--gpus=4", "--overwrite").fails("has 3 of requests.nvidia.com/gpu left")
+	serve("--gpus=2", "--name=second", "--served-name=second").fails("has 1 of requests.nvidia.com/gpu left")
+	serve("--gpus=2", "--name=second", "--served-name=second", "--share-gpus").succeeds("created")
+	serve("--gpus=1", "--overwrite").succeeds("configured")
+}

@@ -1,0 +1,92 @@
+package tenancy
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/client-go/rest"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+// attempts is how often admission is asked. It gives up on a Pod after a second, which a busy API server can take.
+const attempts = 3
+
+// checkPolicies asks Gangway's webhook, which tries a Pod also for a user who may not create one, and warns of a refusal.
+func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) error {
+	var heard warnings
+	config = rest.CopyConfig(config)
+	config.WarningHandler = &heard
+	c, err := client.New(config, client.Options{Scheme: c.Scheme(), Mapper: c.RESTMapper(), DryRun: new(true)})
+	if err != nil {
+		return fmt.Errorf("create a client: %w", err)
+	}
+	for range attempts {
+		heard = nil
+		if err := tryModel(ctx, c, change); err != nil {
+			return fmt.Errorf("try the model's Pods: %w", err)
+		}
+		if why := heard.of("pod-rejected"); why != "" && !mayPass(why, change) {
+			return &Refusal{change.Model.Namespace, why, wayPast(why)}
+		}
+		if heard.of("pod-not-checked") == "" {
+			break
+		}
+	}
+	return nil
+}
+
+// tryModel tries a change as a new model too, since admission checks only the templates that differ from the stored ones.
+func tryModel(ctx context.Context, c client.Client, change Change) error {
+	ms := change.Model.DeepCopy()
+	ms.ResourceVersion, ms.UID = "", ""
+	// The API server looks for the name only after admission.
+	return client.IgnoreAlreadyExists(c.Create(ctx, ms))
+}
+
+// mayPass reports whether the cause can be a quota that other Pods are about to release. checkQuotas judges those.
+func mayPass(why string, change Change) bool {
+	isHidden := strings.Contains(why, "not allowed to create Pods")
+	return (change.Exists || takesTurns(change.Model)) && (strings.HasPrefix(why, "exceeded quota") || isHidden)
+}
+
+// wayPast returns advice for the words of the API server.
+func wayPast(why string) string {
+	has := func(words ...string) bool {
+		return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(why, word) })
+	}
+	switch {
+	case has("hostPath"):
+		return "use --claim in place of --host-path, or another namespace"
+	case has("runAsNonRoot", "allowPrivilegeEscalation"):
+		return "add --restricted"
+	case has("ephemeral-storage"):
+		return "add --claim, since weights in a Pod count as its ephemeral-storage"
+	case has("cpu", "memory"):
+		return "set --requests and --limits to what it allows, as in --limits=cpu=4,memory=32Gi"
+	case has("gpu", "pods"):
+		return "ask for less with --replicas, --gpus or a smaller model"
+	}
+	return "resolve that, or edit and apply the manifest of --dry-run"
+}
+
+// warnings are those of the API server for one request.
+type warnings []string
+
+// HandleWarningHeader implements rest.WarningHandler.
+func (w *warnings) HandleWarningHeader(_ int, _, text string) { *w = append(*w, text) }
+
+// of returns what follows the requirement of one of admission's rules, or "" if that has not warned.
+func (w *warnings) of(ruleID string) string {
+	rules := validating.Rules()
+	rule := rules[slices.IndexFunc(rules, func(r validating.Rule) bool { return r.ID == ruleID })]
+	for _, text := range *w {
+		if _, detail, found := strings.Cut(text, rule.Requirement+": "); found {
+			return detail
+		}
+	}
+	return ""
+}
