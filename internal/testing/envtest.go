@@ -67,6 +67,8 @@ type APIServerOptions struct {
 	Webhooks envtest.WebhookInstallOptions
 	// Issuer is the URL in the tokens of ServiceAccounts. The default is the address of the API server.
 	Issuer string
+	// FeatureGates are those of the API server, as in "ImageVolume=true".
+	FeatureGates string
 }
 
 // APIServer is a running etcd and kube-apiserver. There is no garbage collector, scheduler or kubelet.
@@ -127,6 +129,9 @@ func StartAPIServer(opts APIServerOptions) (*APIServer, error) {
 	}
 	if opts.Issuer != "" {
 		env.ControlPlane.GetAPIServer().Configure().Set("service-account-issuer", opts.Issuer)
+	}
+	if opts.FeatureGates != "" {
+		env.ControlPlane.GetAPIServer().Configure().Set("feature-gates", opts.FeatureGates)
 	}
 	config, err := env.Start()
 	if err != nil {

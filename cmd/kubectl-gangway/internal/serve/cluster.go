@@ -38,7 +38,7 @@ func (r *runner) readCluster(ctx context.Context) (c manifest.Cluster, err error
 		return c, err
 	}
 	for _, read := range []func(context.Context, *manifest.Cluster) error{
-		r.readModels, r.readNamespace, r.readNodes, r.readSchedulers, r.readGateways, r.readPolicies,
+		r.readModels, r.readNamespace, r.readNodes, r.readSchedulers, r.readGateways, r.readPolicies, r.readClaim,
 	} {
 		if err := read(ctx, &c); err != nil {
 			return c, err

@@ -20,17 +20,21 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-const long = `Serve a model from Hugging Face, and print a request that it answers.
+const long = `Serve a model from Hugging Face or your own weights, and print a request that it answers.
 
 The command reads the model's metadata, and the GPUs, Gateways and schedulers of the cluster. From these it writes an
 ordinary ModelServing: the number of GPUs, the parsers for tools and reasoning, the image and the route. Each choice has a
 flag, and the arguments after -- go to the engine.
 
-MODEL is OWNER/NAME, or the URL of its page. HF_TOKEN and HF_ENDPOINT work as with Hugging Face's own tools.`
+MODEL is OWNER/NAME, or the URL of its page. HF_TOKEN and HF_ENDPOINT work as with Hugging Face's own tools.
+
+For your own weights, MODEL is s3://BUCKET/FOLDER, gs://BUCKET/FOLDER, az://CONTAINER/FOLDER, pvc://CLAIM/FOLDER or
+oci://IMAGE:TAG, and --like says where the metadata is.`
 
 const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 
@@ -43,6 +47,9 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
   # Keep the weights on the nodes, and give the engine a flag
   kubectl gangway serve Qwen/Qwen3-32B --host-path=/var/lib/models -- --kv-cache-dtype=fp8
 
+  # Your own fine-tune, from a bucket
+  kubectl gangway serve s3://models/support-8b --like=Qwen/Qwen3-8B --secret=s3
+
   # One of many models that take turns on few GPUs
   kubectl gangway serve Qwen/Qwen3-8B --share-gpus --host-path=/var/lib/models`
 
@@ -50,7 +57,7 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 type runner struct {
 	*cli.Options
 	wish                                manifest.Wish
-	task, revision                      string
+	task, revision, like                string
 	dryRun, overwrite, storeToken, wait bool
 	timeout                             time.Duration
 
@@ -138,7 +145,11 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
-	return r.choose(m, cluster)
+	d, err := r.choose(m, cluster)
+	if err != nil {
+		return decision{}, err
+	}
+	return d, r.checkAccess(ctx, d.Choices)
 }
 
 // choose reads nothing.
@@ -152,7 +163,7 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	if err != nil {
 		return decision{}, err
 	}
-	if r.dryRun && d.Secret != "" {
+	if r.dryRun && d.DownloadSecret() != "" {
 		d.Notes = append(d.Notes, "the download needs a Secret: "+r.secretCommand(d.Choices))
 	}
 	d.manifest, err = d.YAML()
@@ -170,6 +181,24 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 }
 
 func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model, err error) {
+	r.wish.Source, err = source.Parse(argument)
+	if err != nil {
+		return nil, err
+	}
+	if err := r.checkSource(argument); err != nil {
+		return nil, err
+	}
+	if r.wish.Source.IsOwn() {
+		return r.readLike(ctx)
+	}
+	repository, err := r.readHub(ctx, argument)
+	if err != nil {
+		return nil, err
+	}
+	return model.Describe(repository, model.Task(r.task))
+}
+
+func (r *runner) readHub(ctx context.Context, argument string) (_ *hub.Repository, err error) {
 	r.hub, err = hub.FromEnvironment()
 	if err != nil {
 		return nil, err
@@ -179,11 +208,7 @@ func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model
 		return nil, err
 	}
 	name.Revision = cmp.Or(r.revision, name.Revision)
-	repository, err := r.hub.Read(ctx, name)
-	if err != nil {
-		return nil, err
-	}
-	return model.Describe(repository, model.Task(r.task))
+	return r.hub.Read(ctx, name)
 }
 
 func (r *runner) printNotes(notes []string) {

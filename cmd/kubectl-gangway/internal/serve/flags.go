@@ -30,7 +30,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.DurationVar(&r.timeout, "timeout", 0, "How long to wait. Default: no limit.")
 
 	flags.StringVar(&w.Name, "name", "", "Name of the ModelServing. Default: from the model.")
-	flags.StringVar(&w.ServedName, "served-name", "", "The model in requests. Default: its name on the hub.")
+	flags.StringVar(&w.ServedName, "served-name", "", "The model in requests. Default: its name on the hub, or the end of its URL.")
 	flags.StringVar(&r.revision, "revision", "", "A branch, tag or commit of the model. Default: main.")
 	replicas := flags.Int32("replicas", 1, "Number of copies. A model that exists keeps its own.")
 	cli.AddChoiceFlag(cmd, &r.task, "task", "", "One of "+strings.Join(model.Tasks, ", ")+". Default: from the model's card.", model.Tasks...)
@@ -58,9 +58,11 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.BoolVar(&w.ShareGPUs, "share-gpus", false, "Take turns on the GPUs with other such models: an idle one sleeps to make room. Add --host-path or --claim.")
 	flags.StringVar(&w.Scheduler, "scheduler", "", "Name of the scheduler. Default: volcano if the cluster has it.")
 
+	flags.StringVar(&r.like, "like", "", "For your own weights: their base model on the hub, or a local folder with their config.json.")
+	flags.StringVar(&w.ServiceAccount, "service-account", "", "ServiceAccount of the Pods, such as one that may read the bucket.")
 	flags.StringVar(&w.Claim, "claim", "", "Download the weights once, to this PersistentVolumeClaim. Default: into each Pod.")
 	flags.StringVar(&w.HostPath, "host-path", "", "Download the weights once for each node, to this folder.")
-	flags.StringVar(&w.Secret, "secret", "", "The Secret with HF_TOKEN. Default: "+defaultSecret+", if the model needs a token.")
+	flags.StringVar(&w.Secret, "secret", "", "The Secret with HF_TOKEN, or with the key of a bucket or registry. Default: "+defaultSecret+", if the hub needs a token.")
 	flags.BoolVar(&r.storeToken, "store-token", false, "Write your token for the hub into that Secret.")
 
 	flags.StringVar(&w.Route.Gateway, "gateway", "", "NAME or NAMESPACE/NAME of the Gateway. Default: the only one, or that of the namespace's models.")

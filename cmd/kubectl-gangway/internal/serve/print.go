@@ -22,7 +22,7 @@ func (r *runner) printChoices(c *manifest.Choices) {
 	row := func(label, format string, args ...any) {
 		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", manifest.Printable(fmt.Sprintf(format, args...)))
 	}
-	row("Model", "%s, for %s", c.Model.Model, c.Model.Task)
+	row("Model", "%s, for %s", c.Title(), c.Model.Task)
 	row("Weights", "%s", c.WeightsReason)
 	switch l := c.Layout; {
 	case c.CPU:

@@ -26,6 +26,9 @@ const (
 // withAccess returns the wish with what the download needs to reach the model.
 func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
 	wish := r.wish
+	if wish.Source.IsOwn() {
+		return wish, nil // The Pods never ask the hub.
+	}
 	if r.storeToken && r.hub.Credentials() == nil {
 		return wish, errors.New("--store-token has no token to store: set HF_TOKEN, or run hf auth login")
 	}
@@ -49,7 +52,7 @@ func (r *runner) secretCommand(c *manifest.Choices) string {
 
 // secretToWrite returns the Secret that --store-token asks for, or nil if the cluster has what the download needs.
 func (r *runner) secretToWrite(ctx context.Context, c *manifest.Choices) (*corev1.Secret, error) {
-	if c.Secret == "" {
+	if c.DownloadSecret() == "" {
 		return nil, nil
 	}
 	secret := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: c.Namespace, Name: c.Secret}}

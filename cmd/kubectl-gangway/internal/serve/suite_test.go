@@ -55,6 +55,8 @@ func TestMain(m *testing.M) {
 func runTests(m *testing.M) (err error) {
 	server, err = gangwaytesting.StartAPIServer(gangwaytesting.APIServerOptions{
 		Webhooks: envtest.WebhookInstallOptions{Paths: []string{"../../../../config/webhook/manifests.yaml"}},
+		// It is on by default from Kubernetes 1.35.
+		FeatureGates: "ImageVolume=true",
 	})
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-// Package hub reads the metadata of a model from Hugging Face, or from a mirror of it.
+// Package hub reads the metadata of a model from Hugging Face, from a mirror of it, or from a local folder.
 //
 // The hub and the authors of models are strangers. Each answer has a limit of size and time, and errors repeat none of
 // their words.

@@ -54,7 +54,7 @@ func (h *Hub) ParseName(text string) (Name, error) {
 func (h *Hub) parseURL(text string) (Name, error) {
 	page, err := url.Parse(text)
 	if err != nil || page.Host != h.endpoint.Host && !slices.Contains(publicHosts, page.Host) {
-		return Name{}, fmt.Errorf("the URL is no page of %s: use a name such as Qwen/Qwen3-8B, and set HF_ENDPOINT for a mirror", h.Endpoint())
+		return Name{}, fmt.Errorf("the URL is no page of %s: use a name such as Qwen/Qwen3-8B, and set HF_ENDPOINT for a mirror; a bucket is written as s3://, gs:// or az://", h.Endpoint())
 	}
 	path := page.EscapedPath()
 	if page.Host == h.endpoint.Host {

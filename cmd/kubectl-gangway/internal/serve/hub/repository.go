@@ -2,7 +2,6 @@ package hub
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -28,6 +27,8 @@ type Repository struct {
 	NeedsToken bool
 	// IsLocked says that only Info and Files could be read, because the user has no token.
 	IsLocked bool
+	// IsFolder says that the files are those of a local folder, which has no Commit and no Info, and may lack any but the Config.
+	IsFolder bool
 }
 
 // Has reports whether the repository has a file.
@@ -36,14 +37,34 @@ func (r *Repository) Has(file string) bool {
 	return has
 }
 
+const templateFile = "chat_template.jinja"
+
+// fileError is an error with one file of a repository.
+type fileError struct {
+	file string
+	error
+}
+
+func (e fileError) Unwrap() error { return e.error }
+
+func inFile(file string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fileError{file, err}
+}
+
 // maxPages ends a list of files that never ends. The hub has 1,000 files on a page.
 const maxPages = 100
 
 var (
 	commitForm = regexp.MustCompile(`^[0-9a-f]{40}$`)
-	// pythonNumber matches the numbers that Python writes and JSON does not have. Models with Mamba layers use them.
-	pythonNumber = regexp.MustCompile(`([:,\[]\s*)(-?Infinity|NaN)\b`)
 
+	// Of each list, the first file that a repository has is read.
+	configFiles       = []string{"config.json", "params.json", "adapter_config.json"}
+	filesWithTemplate = []string{"chat_template.json", "tokenizer_config.json"}
+
+	errNotJSON = errors.New("an answer is not JSON")
 	errNotAHub = errors.New("it does not answer as Hugging Face does")
 )
 
@@ -108,7 +129,7 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 }
 
 func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
-	for _, file := range []string{"config.json", "params.json", "adapter_config.json"} {
+	for _, file := range configFiles {
 		if !r.Has(file) {
 			continue
 		}
@@ -117,12 +138,12 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 			anonymous := &Hub{Timeout: h.Timeout, endpoint: h.endpoint}
 			r.Config, _, err = anonymous.getJSON(ctx, r.pathOf(file), "")
 			if refused, _ := errors.AsType[refusal](err); !refused.isDenial() {
-				return err
+				return inFile(file, err)
 			}
 			r.NeedsToken = true
 		}
 		r.Config, _, err = h.getJSON(ctx, r.pathOf(file), "")
-		return err
+		return inFile(file, err)
 	}
 	return nil
 }
@@ -131,16 +152,16 @@ func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
 	if r.ChatTemplate != "" || r.IsLocked {
 		return nil
 	}
-	if r.Has("chat_template.jinja") {
-		text, _, err := h.get(ctx, r.pathOf("chat_template.jinja"), "")
-		r.ChatTemplate = string(text)
-		return err
+	if r.Has(templateFile) {
+		text, _, err := h.get(ctx, r.pathOf(templateFile), "")
+		r.ChatTemplate = string(asUTF8(text))
+		return inFile(templateFile, err)
 	}
-	for _, file := range []string{"chat_template.json", "tokenizer_config.json"} {
+	for _, file := range filesWithTemplate {
 		if r.Has(file) {
 			config, _, err := h.getJSON(ctx, r.pathOf(file), "")
 			r.ChatTemplate = templates(config.Get("chat_template"))
-			return err
+			return inFile(file, err)
 		}
 	}
 	return nil
@@ -164,30 +185,34 @@ func (h *Hub) getJSON(ctx context.Context, path, query string) (_ gjson.Result, 
 	if err != nil {
 		return gjson.Result{}, "", err
 	}
-	if !json.Valid(body) {
-		body = pythonNumber.ReplaceAll(body, []byte("${1}null"))
+	value, err := parseJSON(body)
+	if err != nil {
+		return gjson.Result{}, "", errNotJSON
 	}
-	if !json.Valid(body) { // Unlike gjson, this limits the depth.
-		return gjson.Result{}, "", errors.New("an answer is not JSON")
-	}
-	return gjson.ParseBytes(body), nextQuery, nil
+	return value, nextQuery, nil
 }
 
 // explain returns an error with the way out.
 func (h *Hub) explain(r *Repository, err error) error {
 	refused, _ := errors.AsType[refusal](err)
-	isFound := r.Commit != ""
+	isFound, what := r.Commit != "", r.Model
+	failed, isOfFile := errors.AsType[fileError](err)
+	if isOfFile {
+		what = failed.file + " of " + r.Model
+	}
 	switch {
 	case refused.code == "RevisionNotFound":
 		return fmt.Errorf("%s has no branch, tag or commit %+.100q: correct the revision, or leave it out", r.Model, r.revision())
 	case refused.isDenial() && isFound:
-		return fmt.Errorf("your token may not read %s: accept its terms at %s/%[1]s, and set HF_TOKEN to a token of that account", r.Model, h.Endpoint())
+		return fmt.Errorf("your token may not read %s: accept its terms at %s/%s, and set HF_TOKEN to a token of that account", what, h.Endpoint(), r.Model)
 	case refused.status == http.StatusUnauthorized && h.Credentials() != nil:
 		return fmt.Errorf("%s does not accept your credentials: correct HF_TOKEN or the password in HF_ENDPOINT, or remove them", h.Endpoint())
 	case refused.isDenial(), refused.status == http.StatusNotFound && !isFound:
 		return fmt.Errorf("%s has no model %s that you may read: correct the name, or set HF_TOKEN if the model is private", h.Endpoint(), r.Model)
 	case refused.status == http.StatusTooManyRequests:
 		return fmt.Errorf("%s limits your requests: try again in some minutes, or set HF_TOKEN", h.Endpoint())
+	case isOfFile && errors.Is(err, errNotJSON):
+		return fmt.Errorf("%s is not JSON at %s: use another revision, or ask its authors to correct the file", what, h.Endpoint())
 	}
-	return fmt.Errorf("cannot read %s from %s: %w; try again, or set HF_ENDPOINT to a mirror", r.Model, h.Endpoint(), err)
+	return fmt.Errorf("cannot read %s from %s: %w; try again, or set HF_ENDPOINT to a mirror", what, h.Endpoint(), err)
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/gateway/implementations"
 	"github.com/gangway-serving/gangway/internal/naming"
@@ -45,7 +46,9 @@ type Wish struct {
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
 	ShareGPUs bool
 
-	Claim, HostPath, Secret string
+	// Source is where the user's own weights are.
+	Source                                  source.Source
+	Claim, HostPath, Secret, ServiceAccount string
 	// Endpoint is that of a mirror, if the manifest may show it.
 	Endpoint string
 
@@ -58,6 +61,8 @@ type Cluster struct {
 	Nodes []corev1.Node
 	// User is one other than root that the namespace admits.
 	User poduser.User
+	// ClaimModes are those of the claim with the user's own weights, if they are known.
+	ClaimModes []corev1.PersistentVolumeAccessMode
 	// HasVolcano and HasKubernetesGangs say which kinds of PodGroups are served.
 	HasVolcano, HasKubernetesGangs bool
 }
@@ -73,6 +78,9 @@ type Choices struct {
 	Flags  []Flags
 	// User runs Pods that are Restricted.
 	User poduser.User
+	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
+	Volumes               []Volume
+	EnvSecret, PullSecret string
 	// Notes are what the user must know: each guess, and each thing that will not work.
 	Notes []string
 
@@ -97,8 +105,8 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	c.written = engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
 		Name: c.Engine, Command: []string{c.Engine, "serve", m.Model}, Args: c.EngineArgs,
 	}}})
-	c.Name = cmp.Or(c.Name, objectName(m.Model))
-	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, m.Model)
+	c.Name = cmp.Or(c.Name, objectName(c.defaultName()))
+	c.ServedName = cmp.Or(c.writtenValue(engine.ServedNameFlag), c.ServedName, c.defaultName())
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
@@ -122,7 +130,9 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	}
 	c.chooseScheduler(cluster)
 	c.fitNamespace(cluster)
-	c.explainWeights(cluster.Nodes)
+	if err := c.chooseWeights(cluster); err != nil {
+		return nil, err
+	}
 	c.chooseFlags()
 	return c, nil
 }
@@ -160,6 +170,7 @@ func objectName(repository string) string {
 // The images are those of the versions whose flags and parsers are tested.
 const (
 	vllmVersion = "v0.36.0"
+	cpuImage    = "vllm/vllm-openai-cpu:" + vllmVersion
 	sglangImage = "lmsysorg/sglang:v1.0.1"
 )
 
@@ -172,7 +183,7 @@ func (c *Choices) chooseImage() error {
 	case !c.isVLLM():
 		c.Image = sglangImage
 	case c.CPU:
-		c.Image = "vllm/vllm-openai-cpu:" + vllmVersion
+		c.Image = cpuImage
 	case isNVIDIA:
 		c.Image = "vllm/vllm-openai:" + vllmVersion
 	default:

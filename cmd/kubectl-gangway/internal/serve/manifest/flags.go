@@ -40,12 +40,16 @@ func (c *Choices) chooseFlags() {
 			c.note("vLLM reads audio only with the packages of vllm[audio]; if its image lacks them, name one that has them with --image")
 		}
 	}
-	if !c.Listener.Gateway.IsGangways() && c.ServedName != c.Model.Model {
+	if !c.Listener.Gateway.IsGangways() && (c.Source.IsOwn() || c.ServedName != c.Model.Model) {
 		c.add("The name in requests.", engine.ServedNameFlag+"="+c.ServedName)
 	}
 	if family.NeedsRemoteCode(c.Model) && !c.written.Has("--trust-remote-code") {
-		c.note("the model brings its own Python code, without which the engine will probably not start; " +
-			"if you trust its authors, pin --revision and end the command with: -- --trust-remote-code")
+		pin := "pin --revision and "
+		if c.Source.IsOwn() {
+			pin = ""
+		}
+		c.note("the model brings its own Python code, without which the engine will probably not start; "+
+			"if you trust its authors, %send the command with: -- --trust-remote-code", pin)
 	}
 	if len(c.EngineArgs) > 0 {
 		c.Flags = append(c.Flags, Flags{"Your own.", c.EngineArgs})
@@ -106,12 +110,13 @@ func (c *Choices) addContext() {
 	}
 }
 
-// addMistralFormat names the format, and does not let vLLM detect it, because the download follows these flags.
+// addMistralFormat names the format, and does not let vLLM detect it, because the download follows these flags. The user's
+// own weights may have another format than the model that they are like, and a bucket allows no --load-format.
 func (c *Choices) addMistralFormat() {
 	const tokenizer, config, load = "--tokenizer-mode", "--config-format", "--load-format"
 	m := c.Model
 	switch {
-	case !c.isVLLM() || !m.HasMistralTokenizer || c.written.Has(tokenizer, config, load):
+	case !c.isVLLM() || c.Source.IsOwn() || !m.HasMistralTokenizer || c.written.Has(tokenizer, config, load):
 	case m.HasMistralWeights:
 		c.add("Mistral's own format, as its recipes have it.", tokenizer+"=mistral", config+"=mistral", load+"=mistral")
 	case m.ChatTemplate == "":

@@ -24,7 +24,7 @@ func (c *Choices) chooseSharing() error {
 	}
 	// No model gives way to the further replica of a rollout, and a model whose rollout waits for GPUs does not give way either.
 	c.HasSurge = false
-	if c.Claim == "" && c.HostPath == "" {
+	if c.Claim == "" && c.HostPath == "" && !c.Source.IsOwn() {
 		c.note("the weights should be on the nodes or on a claim, or the model downloads %s each time it wakes, while requests wait; "+
 			"add --host-path=/mnt/models, or --claim", sizing.Size(c.Model.FileBytes))
 	}

@@ -10,7 +10,23 @@ import (
 // costlyDownload is the size from which users should know what a download into each Pod costs.
 const costlyDownload = 20e9
 
-func (c *Choices) explainWeights(nodes []corev1.Node) {
+func (c *Choices) chooseWeights(cluster Cluster) error {
+	if c.Source.IsOwn() {
+		return c.chooseOwnWeights(cluster)
+	}
+	c.explainDownload(cluster.Nodes)
+	return nil
+}
+
+// DownloadSecret returns the name of the Secret with which the weights are downloaded from the hub, or "".
+func (c *Choices) DownloadSecret() string {
+	if c.Source.IsOwn() {
+		return ""
+	}
+	return c.Secret
+}
+
+func (c *Choices) explainDownload(nodes []corev1.Node) {
 	size := sizing.Size(c.Model.FileBytes)
 	switch {
 	case c.Claim != "":

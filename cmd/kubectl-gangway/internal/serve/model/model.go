@@ -41,6 +41,8 @@ type Model struct {
 	HasOwnCode bool
 	// NeedsToken and IsLocked are those of the repository.
 	NeedsToken, IsLocked bool
+	// IsSizeEstimated and IsTemplateUnknown say that a local folder has only a part of the model's files.
+	IsSizeEstimated, IsTemplateUnknown bool
 }
 
 var identifier = regexp.MustCompile(`^\w[-.\w]{0,63}$`)
@@ -73,6 +75,11 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 			m.Types = append(m.Types, t)
 		}
 	}
+	if r.IsFolder {
+		if err := m.completeFolder(r); err != nil {
+			return nil, err
+		}
+	}
 	if m.FileBytes == 0 {
 		return nil, fmt.Errorf("%s has no weights in the formats safetensors or PyTorch at its top: use a repository that has", r.Model)
 	}
@@ -87,6 +94,20 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 			r.Model, cmp.Or(name(r.Info.Get("pipeline_tag")), "nothing"), cmp.Or(m.Architecture, "unknown"))
 	}
 	return m, nil
+}
+
+// completeFolder guesses what the files that a user has not copied to a folder would say.
+func (m *Model) completeFolder(r *hub.Repository) error {
+	hasTokenizer := r.Has("tokenizer.json") || r.Has("tokenizer.model") || r.Has("vocab.json") || m.HasMistralTokenizer
+	m.IsTemplateUnknown = m.ChatTemplate == "" && !hasTokenizer
+	if m.FileBytes == 0 {
+		m.FileBytes, m.IsSizeEstimated = estimatedBytes(r.Config), true
+	}
+	if m.FileBytes == 0 {
+		return fmt.Errorf("the folder %s has no weights, and its config.json states no layers and width from which their size follows: "+
+			"add the weights or model.safetensors.index.json to the folder", r.Model)
+	}
+	return nil
 }
 
 // checkFormat refuses the repositories that hold something else than a whole model for the engines.

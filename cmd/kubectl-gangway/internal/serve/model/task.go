@@ -59,7 +59,7 @@ func (m *Model) Generates() bool { return generativeArchitecture.MatchString(m.A
 
 // canChat is also true for the models whose chats the engines encode without a template.
 func canChat(r *hub.Repository, m *Model) bool {
-	if m.ChatTemplate != "" || hasTag(r, "conversational") || r.Has("chat_template.jinja") {
+	if m.ChatTemplate != "" || m.IsTemplateUnknown || hasTag(r, "conversational") || r.Has("chat_template.jinja") {
 		return true
 	}
 	isEncodedByEngine := m.HasMistralTokenizer || m.IsOfType("deepseek_v32", "deepseek_v4*", "kimi_k3*", "gpt_oss", "inkling*", "qwen4", "qwen4_moe")

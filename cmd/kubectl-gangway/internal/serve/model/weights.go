@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/tidwall/gjson"
+
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 )
 
@@ -58,6 +60,10 @@ func isFloat32(r *hub.Repository) bool {
 	if counted := r.Info.Get("safetensors"); counted.Exists() {
 		return counted.Get("parameters.F32").Float() > 0.9*counted.Get("total").Float()
 	}
-	isDeclared := r.Config.Get("torch_dtype").Str == "float32" || r.Config.Get("dtype").Str == "float32"
-	return isDeclared && !r.Config.Get("quantization_config").Exists()
+	return declaresFloat32(r.Config)
+}
+
+func declaresFloat32(config gjson.Result) bool {
+	isDeclared := config.Get("torch_dtype").Str == "float32" || config.Get("dtype").Str == "float32"
+	return isDeclared && !config.Get("quantization_config").Exists()
 }

@@ -1,0 +1,178 @@
+package hub
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
+
+// maxFileBytes limits a file of a folder. The largest real ones are the indexes of models with many experts.
+const maxFileBytes = 128 << 20
+
+var (
+	// pointer matches what a clone without Git LFS has in place of a large file.
+	pointer = regexp.MustCompile(`(?s)^version https://git-lfs.*\nsize (\d+)`)
+	// shard matches a part of the weights. Its groups are what all parts have in common.
+	shard = regexp.MustCompile(`^(.+)-\d+-of-(\d+)(\.\w+)$`)
+)
+
+// folder is a copy of a repository on this machine.
+type folder string
+
+// ReadFolder returns what the files of a local folder say about a model. It needs only the configuration. The Files have the
+// weights if the folder has them all, or their index.
+func ReadFolder(path string) (*Repository, error) {
+	f := folder(path)
+	absolute, _ := filepath.Abs(path) // Without a working directory, the folder cannot be read either.
+	r := &Repository{Name: Name{Model: unquoted(filepath.Base(absolute))}, IsFolder: true, Files: map[string]int64{}}
+	for _, read := range []func(*Repository) error{f.readSizes, f.readConfig, f.readTemplate, f.readIndexes} {
+		if err := read(r); err != nil {
+			return nil, err
+		}
+	}
+	return r, nil
+}
+
+// unquoted returns a text with escapes for what a terminal would not show.
+func unquoted(text string) string { return strings.Trim(strconv.Quote(text), `"`) }
+
+func (f folder) readSizes(r *Repository) error {
+	entries, err := os.ReadDir(string(f))
+	if err != nil {
+		return fmt.Errorf("cannot read the folder %q: %w; name a folder with the model's config.json", f, withoutPath(err))
+	}
+	for _, entry := range entries {
+		// In Hugging Face's cache, each file is a link.
+		info, err := os.Stat(filepath.Join(string(f), entry.Name()))
+		if err != nil || !info.Mode().IsRegular() || strings.HasPrefix(entry.Name(), ".") {
+			continue
+		}
+		r.Files[entry.Name()] = info.Size()
+		const maxPointerBytes = 1024
+		if info.Size() < maxPointerBytes {
+			text, _ := f.read(entry.Name()) // A file that matters is read again.
+			if match := pointer.FindSubmatch(text); match != nil {
+				r.Files[entry.Name()], _ = strconv.ParseInt(string(match[1]), 10, 64)
+			}
+		}
+	}
+	dropIncompleteShards(r.Files)
+	return nil
+}
+
+// dropIncompleteShards keeps a part of the weights from counting as all of them.
+func dropIncompleteShards(files map[string]int64) {
+	sets := map[[3]string][]string{}
+	for file := range files {
+		if match := shard.FindStringSubmatch(file); match != nil {
+			set := [3]string(match[1:])
+			sets[set] = append(sets[set], file)
+		}
+	}
+	for set, present := range sets {
+		if count, _ := strconv.Atoi(set[1]); len(present) < count {
+			for _, file := range present {
+				delete(files, file)
+			}
+		}
+	}
+}
+
+func (f folder) readConfig(r *Repository) (err error) {
+	i := slices.IndexFunc(configFiles, r.Has)
+	if i < 0 {
+		return fmt.Errorf("the folder %q has no config.json: copy that file of your model into it, or name the base model on Hugging Face, as in --like=Qwen/Qwen3-8B", f)
+	}
+	r.Config, err = f.readObject(configFiles[i])
+	return err
+}
+
+func (f folder) readTemplate(r *Repository) error {
+	if r.Has(templateFile) {
+		text, err := f.read(templateFile)
+		r.ChatTemplate = string(asUTF8(text))
+		return err
+	}
+	i := slices.IndexFunc(filesWithTemplate, r.Has)
+	if i < 0 {
+		return nil
+	}
+	config, err := f.readObject(filesWithTemplate[i])
+	r.ChatTemplate = templates(config.Get("chat_template"))
+	return err
+}
+
+// readIndexes adds the weights that only their index shows, as one file.
+func (f folder) readIndexes(r *Repository) error {
+	for _, whole := range []string{"model.safetensors", "consolidated.safetensors", "pytorch_model.bin"} {
+		if !r.Has(whole+".index.json") || r.Files[whole] > 0 {
+			continue
+		}
+		index, err := f.readObject(whole + ".index.json")
+		if err != nil {
+			return err
+		}
+		shards := index.Get("weight_map").Map()
+		isComplete := len(shards) > 0
+		for _, file := range shards {
+			isComplete = isComplete && r.Files[file.Str] > 0
+		}
+		if isComplete {
+			continue
+		}
+		for _, file := range shards {
+			delete(r.Files, file.Str)
+		}
+		r.Files[whole] = index.Get("metadata.total_size").Int()
+	}
+	return nil
+}
+
+func (f folder) readObject(file string) (gjson.Result, error) {
+	text, err := f.read(file)
+	if err != nil {
+		return gjson.Result{}, err
+	}
+	object, err := parseJSON(text)
+	if err == nil && !object.IsObject() {
+		err = errors.New("no JSON object")
+	}
+	if err != nil {
+		return gjson.Result{}, fmt.Errorf("%q is %w: correct it, or copy it from your model again; JSON has no comments, single quotes or commas before a closing bracket",
+			filepath.Join(string(f), file), err)
+	}
+	return object, nil
+}
+
+func (f folder) read(file string) ([]byte, error) {
+	path := filepath.Join(string(f), file)
+	opened, err := os.Open(path)
+	if err != nil {
+		return nil, fmt.Errorf("cannot read %q: %w; copy it to a folder that you may read", path, withoutPath(err))
+	}
+	defer opened.Close()
+	text, err := io.ReadAll(io.LimitReader(opened, maxFileBytes+1))
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("cannot read %q: %w; copy it from your model again", path, withoutPath(err))
+	case len(text) > maxFileBytes:
+		return nil, fmt.Errorf("%q has more than %d MiB, which is too much for metadata: copy it from your model again", path, maxFileBytes>>20)
+	}
+	return text, nil
+}
+
+func withoutPath(err error) error {
+	if ofPath, has := errors.AsType[*fs.PathError](err); has {
+		return ofPath.Err
+	}
+	return err
+}

@@ -1,0 +1,138 @@
+package manifest
+
+import (
+	"fmt"
+	"path"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+)
+
+// This file has the choices for a user's own weights. Gangway downloads nothing for them: the engine streams a bucket, and the
+// kubelet mounts a claim or an image.
+
+const (
+	weightsPath = "/mnt/weights"
+	// GoogleKey is the key of a Secret with the file of Google's credentials. Its clients take no key from a variable.
+	GoogleKey     = "key.json"
+	googleKeyPath = "/var/run/secrets/bucket"
+)
+
+// Volume is one that the engine's container mounts read-only.
+type Volume struct {
+	Name, Path string
+	// Source is a member of the volume in YAML, whose values have passed through scalar.
+	Source string
+}
+
+// Title returns the model as the user has named it.
+func (c *Choices) Title() string {
+	if c.Source.IsOwn() {
+		return fmt.Sprintf("%s, like %s", c.Source, c.Model.Model)
+	}
+	return c.Model.Model
+}
+
+// defaultName returns the name of the model in requests, from which the name of the object follows too.
+func (c *Choices) defaultName() string {
+	if c.Source.IsOwn() {
+		return c.Source.Name()
+	}
+	return c.Model.Model
+}
+
+func (c *Choices) chooseOwnWeights(cluster Cluster) error {
+	if c.written.Has("--model", "--model-path") {
+		return fmt.Errorf("the engine's flag for the model would replace %s: remove it", c.Source)
+	}
+	c.noteGuesses()
+	if c.Source.IsBucket() {
+		c.chooseBucket()
+		return nil
+	}
+	size, volume := sizing.Size(c.Model.FileBytes), Volume{Name: "weights", Path: weightsPath}
+	if c.Source.Scheme == source.Image {
+		volume.Source = fmt.Sprintf("image: {reference: %s}", scalar(c.Source.Holder))
+		c.WeightsReason, c.PullSecret = size+", pulled once for each node as an image", c.Secret
+	} else {
+		volume.Source = fmt.Sprintf("persistentVolumeClaim: {claimName: %s, readOnly: true}", scalar(c.Source.Holder))
+		c.WeightsReason = size + ", read from the claim " + c.Source.Holder
+	}
+	// The whole volume is mounted. With a subPath, the kubelet would try to create a wrong folder, and links in the folder,
+	// as Hugging Face's cache has them, would lead nowhere.
+	c.Volumes = append(c.Volumes, volume)
+	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{path.Join(weightsPath, c.Source.Folder)}})
+	c.setEnv("HF_HUB_OFFLINE", "1", "The engine does not look for a missing file on the hub.")
+	return c.fitClaimModes(cluster.ClaimModes)
+}
+
+// noteGuesses says what a folder has left open.
+func (c *Choices) noteGuesses() {
+	m := c.Model
+	if m.IsSizeEstimated {
+		c.note("the folder has no weights, so their size of %s is an estimate from config.json; add model.safetensors.index.json to the folder, or set --gpus",
+			sizing.Size(m.FileBytes))
+	}
+	if m.IsTemplateUnknown && m.Task == model.Chat {
+		c.note("the folder has no chat template, so the task and the parsers are a guess; " +
+			"add the model's tokenizer_config.json and chat_template.jinja to the folder, or set --task and --tool-parser")
+	}
+}
+
+// chooseBucket needs no --load-format, since both engines choose their streamer by the scheme.
+func (c *Choices) chooseBucket() {
+	c.WeightsReason = sizing.Size(c.Model.FileBytes) + ", streamed from the bucket at each start"
+	c.Flags = append(c.Flags, Flags{c.WeightsReason + ".", []string{c.Source.String()}})
+	// Any other limit fails for a model with a larger tensor.
+	c.setEnv("RUNAI_STREAMER_MEMORY_LIMIT", "0", "A buffer for the largest tensor. The default takes up to 40 GB for each GPU.")
+	switch {
+	case c.Secret == "":
+	case c.Source.Scheme == source.Google:
+		c.Volumes = append(c.Volumes, Volume{"bucket-key", googleKeyPath, fmt.Sprintf("secret: {secretName: %s}", scalar(c.Secret))})
+		c.setEnv("GOOGLE_APPLICATION_CREDENTIALS", path.Join(googleKeyPath, GoogleKey), "")
+	default:
+		c.EnvSecret = c.Secret
+	}
+
+	if c.Secret == "" && c.ServiceAccount == "" {
+		c.note("the Pods have no key for the bucket, so they read it with the identity of their node or namespace; --secret or --service-account gives them one")
+	}
+	if c.Source.Scheme == source.Azure && c.Secret == "" && !c.hasEnv("AZURE_STORAGE_ACCOUNT_NAME") {
+		c.note("the engine will not start without the name of the storage account: add --env=AZURE_STORAGE_ACCOUNT_NAME=NAME")
+	}
+	if c.Image == cpuImage {
+		c.note("vLLM's image for the CPU may lack the packages of vllm[runai], which read a bucket; if the engine says so, name an image that has them with --image")
+	}
+	if c.ShareGPUs {
+		c.note("the model streams %s each time it wakes, while requests wait; from pvc:// or oci:// it can start sooner", sizing.Size(c.Model.FileBytes))
+	}
+}
+
+// fitClaimModes keeps a Pod from waiting for ever for a claim that another Pod holds. Unknown modes restrict nothing.
+func (c *Choices) fitClaimModes(modes []corev1.PersistentVolumeAccessMode) error {
+	if len(modes) == 0 || slices.Contains(modes, corev1.ReadOnlyMany) || slices.Contains(modes, corev1.ReadWriteMany) {
+		return nil
+	}
+	const fix = "copy the weights to a claim with ReadOnlyMany or ReadWriteMany"
+	claim := fmt.Sprintf("the claim %s is %s", c.Source.Holder, modes[0])
+	isForOnePod := modes[0] == corev1.ReadWriteOncePod
+	switch {
+	case c.Layout.Nodes > 1:
+		return fmt.Errorf("%s, and a replica takes %d nodes: %s", claim, c.Layout.Nodes, fix)
+	case isForOnePod && c.replicas() > 1:
+		return fmt.Errorf("%s, so only one of the %d replicas could start: remove --replicas, or %s", claim, c.replicas(), fix)
+	case !isForOnePod && c.Hardware.NodeSelector[corev1.LabelHostname] != "":
+		return nil // All Pods are on one node.
+	case c.replicas() > 1:
+		c.note("%s, so the replicas on other nodes than the first will not start; %s, or select one node with --node-selector=%s=NAME", claim, fix, corev1.LabelHostname)
+	}
+	if c.HasSurge {
+		c.HasSurge = false
+		c.note("%s, so a change stops the old Pod before the new one starts, also if the new path is wrong; to avoid that, %s", claim, fix)
+	}
+	return nil
+}

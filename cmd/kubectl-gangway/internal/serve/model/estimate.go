@@ -1,0 +1,90 @@
+package model
+
+import (
+	"cmp"
+
+	"github.com/tidwall/gjson"
+)
+
+// estimatedBytes returns the size of the weights for a configuration that comes without them, or 0 if it states too little.
+// It counts the large matrices of an ordinary transformer, and adds a margin for the others.
+func estimatedBytes(config gjson.Result) float64 {
+	const margin = 1.02
+	text := languageModel(config)
+	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
+	hidden, layers := size("hidden_size", "dim", "n_embd", "d_model"), size("num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers")
+	layers = cmp.Or(layers, float64(len(text.Get("layers_block_type").Array())))
+	if hidden == 0 || layers == 0 {
+		return 0
+	}
+	const largeVocabulary = 262144 // That of Gemma, whose configurations leave it out.
+	embeddings := hidden * cmp.Or(size("vocab_size"), largeVocabulary)
+	if !text.Get("tie_word_embeddings").Bool() && !config.Get("tie_word_embeddings").Bool() {
+		embeddings *= 2
+	}
+	layers += size("num_nextn_predict_layers")
+	inLayers := layers*attentionParameters(text, hidden) + feedForwardParameters(text, hidden, layers)
+
+	// Quantizations spare the embeddings and the encoder for images.
+	plain := 2.0
+	if declaresFloat32(config) {
+		plain = 4
+	}
+	quantized := cmp.Or(quantizedBytes(config), quantizedBytes(text), plain)
+	return margin * (quantized*inLayers + plain*(embeddings+visionParameters(config)))
+}
+
+// attentionParameters returns those of one layer. A layer with a state has about as many as the larger of the two formulas.
+func attentionParameters(text gjson.Result, hidden float64) float64 {
+	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
+	heads := size("num_attention_heads", "n_heads", "n_head")
+	if heads == 0 {
+		return 6 * hidden * hidden // As in Mamba.
+	}
+	if rank := size("kv_lora_rank"); rank > 0 {
+		key, value, queryRank := size("qk_nope_head_dim")+size("qk_rope_head_dim"), size("v_head_dim"), size("q_lora_rank")
+		query := cmp.Or(queryRank*(hidden+heads*key), hidden*heads*key)
+		return query + rank*(hidden+heads*(key+value)) + heads*value*hidden
+	}
+	headSize, cacheHeads := cmp.Or(size("head_dim", "attention_head_dim", "kv_channels"), hidden/heads), cmp.Or(size("num_key_value_heads", "n_kv_heads"), heads)
+	linear := 2*size("linear_num_key_heads")*size("linear_key_head_dim") + 3*size("linear_num_value_heads")*size("linear_value_head_dim")
+	return hidden * max(2*headSize*(heads+cacheHeads), linear, 3*hidden*size("mamba_expand"))
+}
+
+// feedForwardParameters returns those of all layers, with the experts.
+func feedForwardParameters(text gjson.Result, hidden, layers float64) float64 {
+	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
+	width := cmp.Or(size("intermediate_size", "hidden_dim", "ffn_hidden_size", "n_inner"), 4*hidden)
+	experts := size("n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts")
+	if experts <= 1 {
+		return 3 * hidden * width * layers
+	}
+	expertWidth := cmp.Or(size("moe_intermediate_size", "moe.expert_hidden_dim"), width)
+	shared := cmp.Or(size("shared_expert_intermediate_size", "shared_intermediate_size"), expertWidth*size("n_shared_experts", "moe.num_shared_experts"))
+	dense := min(layers, size("first_k_dense_replace", "moe.first_k_dense_replace"))
+	sparse := (layers - dense) / max(1, size("interleave_moe_layer_step", "decoder_sparse_step", "expert_layer_period"))
+	return 3 * hidden * ((layers-sparse)*width + sparse*(experts*expertWidth+shared))
+}
+
+func visionParameters(config gjson.Result) float64 {
+	vision := config.Get("vision_config")
+	hidden := float64(number(vision, "embed_dim", "hidden_size"))
+	return 12 * hidden * hidden * float64(number(vision, "num_hidden_layers", "depth"))
+}
+
+// quantizedBytes returns the size of a quantized weight with its share of the scales, or 0 for a model that has none.
+func quantizedBytes(config gjson.Result) float64 {
+	q := config.Get("quantization_config")
+	bits := number(q, "bits", "w_bit", "config_groups.*.weights.num_bits")
+	switch method := q.Get("quant_method").Str; {
+	case bits > 0:
+	case method == "mxfp4", method == "awq", q.Get("load_in_4bit").Bool(), q.Get("quant_algo").Str == "NVFP4":
+		bits = 4
+	case method == "fp8", q.Get("load_in_8bit").Bool(), q.Get("quant_algo").Str == "FP8":
+		bits = 8
+	}
+	if bits > 0 && bits < 8 {
+		return (float64(bits) + 0.5) / 8
+	}
+	return float64(bits) / 8
+}

@@ -1,0 +1,96 @@
+package serve
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+)
+
+// secretForms say what the Secret for each source has: a key that matches, which the arguments of kubectl create secret give it.
+var secretForms = map[source.Scheme]struct {
+	key             *regexp.Regexp
+	kind, arguments string
+}{
+	source.S3: {
+		regexp.MustCompile(`^(AWS|RUNAI_STREAMER)_`), "generic",
+		`--from-literal=AWS_ACCESS_KEY_ID="$AWS_ACCESS_KEY_ID" --from-literal=AWS_SECRET_ACCESS_KEY="$AWS_SECRET_ACCESS_KEY"`,
+	},
+	source.Google: {
+		regexp.MustCompile(`^` + regexp.QuoteMeta(manifest.GoogleKey) + `$`), "generic",
+		`--from-file=` + manifest.GoogleKey + `="$GOOGLE_APPLICATION_CREDENTIALS"`,
+	},
+	source.Azure: {
+		regexp.MustCompile(`^AZURE_`), "generic",
+		`--from-literal=AZURE_STORAGE_ACCOUNT_NAME="$AZURE_STORAGE_ACCOUNT_NAME" --from-literal=AZURE_STORAGE_ACCOUNT_KEY="$AZURE_STORAGE_ACCOUNT_KEY"`,
+	},
+	source.Image: {
+		regexp.MustCompile(`^\.docker(configjson|cfg)$`), "docker-registry",
+		`--docker-server="$REGISTRY" --docker-username="$REGISTRY_USER" --docker-password="$REGISTRY_PASSWORD"`,
+	},
+}
+
+// readClaim reads how many nodes can mount the claim of the user's own weights.
+func (r *runner) readClaim(ctx context.Context, c *manifest.Cluster) error {
+	if r.wish.Source.Scheme != source.Claim {
+		return nil
+	}
+	var claim corev1.PersistentVolumeClaim
+	err := r.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: r.wish.Source.Holder}, &claim)
+	c.ClaimModes = claim.Spec.AccessModes
+	return ifAllowed("the claim", err)
+}
+
+// checkAccess refuses a model whose Pods would wait for ever. A dry run only has notes, since its manifest may be applied later.
+func (r *runner) checkAccess(ctx context.Context, c *manifest.Choices) error {
+	missing, err := r.missingAccess(ctx, c)
+	if len(missing) > 0 && !r.dryRun {
+		return errors.New(strings.Join(missing, "; and "))
+	}
+	c.Notes = append(c.Notes, missing...)
+	return err
+}
+
+// missingAccess returns a sentence for each object that the Pods need to reach their weights, and that the namespace is known to lack.
+func (r *runner) missingAccess(ctx context.Context, c *manifest.Choices) (missing []string, _ error) {
+	isMissing := func(name string, obj client.Object) (bool, error) {
+		err := r.client.Get(ctx, client.ObjectKey{Namespace: c.Namespace, Name: name}, obj)
+		return apierrors.IsNotFound(err), ifAllowed(name, err)
+	}
+	form, secret := secretForms[c.Source.Scheme], &corev1.Secret{}
+	create := r.kubectl(c.Namespace, "create", "secret", form.kind, c.Secret) + " " + form.arguments
+	for _, needed := range []struct {
+		isNeeded        bool
+		kind, name, fix string
+		object          client.Object
+	}{
+		{c.ServiceAccount != "", "ServiceAccount", c.ServiceAccount, "create it, or correct --service-account", &corev1.ServiceAccount{}},
+		{c.Source.Scheme == source.Claim, "PersistentVolumeClaim", c.Source.Holder, "correct the URL or --namespace", &corev1.PersistentVolumeClaim{}},
+		{c.Source.IsOwn() && c.Secret != "", "Secret", c.Secret, "correct --secret, or run " + create, secret},
+	} {
+		if !needed.isNeeded {
+			continue
+		}
+		lacks, err := isMissing(needed.name, needed.object)
+		if err != nil {
+			return nil, err
+		}
+		if lacks {
+			missing = append(missing, fmt.Sprintf("the namespace %s has no %s %q: %s", c.Namespace, needed.kind, needed.name, needed.fix))
+		}
+	}
+	if secret.Name != "" && !slices.ContainsFunc(slices.Collect(maps.Keys(secret.Data)), form.key.MatchString) {
+		missing = append(missing, fmt.Sprintf("the Secret %q has no key that %s:// reads: name another with --secret, or delete it and run %s", c.Secret, c.Source.Scheme, create))
+	}
+	return missing, nil
+}
