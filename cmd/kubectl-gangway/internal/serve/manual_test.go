@@ -25,6 +25,8 @@ func TestCommandsOfTheManual(t *testing.T) {
 				found++
 				t.Run(filepath.Base(page), func(t *testing.T) {
 					w := newWorld(t)
+					w.create(ownObjects)
+					t.Chdir(filepath.Dir(qwenFolder(t)))
 					t.Setenv("HF_TOKEN", token)
 					w.serve(append([]string{"--wait=false"}, strings.Fields(match[1])...)...).succeeds(match[2])
 				})

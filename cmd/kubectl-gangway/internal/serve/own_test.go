@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
@@ -70,13 +69,6 @@ func qwenFolder(t *testing.T, namesAndTexts ...string) string {
 		t.Fatal(err)
 	}
 	return folder
-}
-
-func (w *world) wantNoModel() {
-	w.Helper()
-	var models workloadv1alpha1.ModelServingList
-	w.must(server.Client.List(w.Context(), &models, client.InNamespace(w.namespace)))
-	w.must(gangwaytesting.Equal(0, len(models.Items)))
 }
 
 func TestManifestsForOwnWeights(t *testing.T) {

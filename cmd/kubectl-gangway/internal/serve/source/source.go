@@ -64,14 +64,17 @@ func (s Source) String() string {
 	}
 }
 
-// Name returns the last part of the path. For an image, that is its name without the tag, so a new tag is the same model.
+// notInName matches what the name of a model cannot have. SGLang takes what follows a colon for an adapter.
+var notInName = regexp.MustCompile(`[^-.\w@+]+`)
+
+// Name returns the last part of the path, as the name of a model. For an image, that is its name without the tag, so a new tag is the same model.
 func (s Source) Name() string {
 	if s.Scheme == Image {
 		name, _, _ := strings.Cut(path.Base(s.Holder), "@")
 		name, _, _ = strings.Cut(name, ":")
 		return name
 	}
-	return path.Base(path.Join(s.Holder, s.Folder))
+	return notInName.ReplaceAllString(path.Base(path.Join(s.Holder, s.Folder)), "-")
 }
 
 const quotes = "\"'`‘’“”„«»"
