@@ -112,14 +112,6 @@ func ModelFlags() []string {
 	return flags
 }
 
-// RepositoryFlags returns the flags of all engines that can name an adapter, a draft model or a tokenizer on the hub.
-func RepositoryFlags() (flags []string) {
-	for _, e := range engines {
-		flags = slices.Concat(flags, e.adapterFlag, e.repositoryFlags)
-	}
-	return flags
-}
-
 // argumentsStart returns the index of the word after the engine's program, or 0 if the words do not call it.
 func (e *Engine) argumentsStart(words []string) int {
 	for i, word := range words {

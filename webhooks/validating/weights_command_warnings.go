@@ -10,7 +10,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
@@ -39,9 +38,6 @@ var (
 )
 
 var (
-	// repositoryInJSON matches the member of an adapter or of a speculative config that says where its files are. The words of
-	// a script have lost their quotes.
-	repositoryInJSON = regexp.MustCompile(`\b(?:model|path|lora_path)"?\s*:\s*"?([^\s",}]+)`)
 	// shellModelPath matches an argument in which only a shell would replace the variable.
 	shellModelPath = regexp.MustCompile(`^(-\S+=)?\$(MODEL_PATH\b|\{MODEL_PATH\})`)
 )
@@ -63,7 +59,7 @@ func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container
 			warnings = append(warnings, warnWeightsUnused.warn(path, "replace %q with $(MODEL_PATH)", clip(model)))
 		}
 		warnings = append(warnings, downloadFlagWarnings(w, command, path)...)
-		if others := otherRepositories(command); isOffline && len(others) > 0 {
+		if others := engine.OtherRepositories(command); isOffline && len(others) > 0 {
 			warnings = append(warnings, warnWeightsOffline.warn(path, "the engine cannot get %s: %s", quotedList(others), warnWeightsOffline.Fix))
 		}
 	}
@@ -84,14 +80,11 @@ func remoteModel(command commandline.Command, downloaded string, isOffline bool)
 		return downloaded // The entrypoint of vLLM's image takes the model as its first argument.
 	}
 	name, _, _ := strings.Cut(model, ":") // llama.cpp takes a quantization after the name.
-	if name == downloaded || isOffline && isRepository(name) || objectStorage.MatchString(model) {
+	if name == downloaded || isOffline && engine.IsRepository(name) || objectStorage.MatchString(model) {
 		return withoutCredentials(model)
 	}
 	return ""
 }
-
-// isRepository requires an owner, because a single word is more often a mode or a folder.
-func isRepository(text string) bool { return strings.Contains(text, "/") && download.IsHubName(text) }
 
 func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.Command, path *field.Path) []Warning {
 	var warnings []Warning
@@ -104,23 +97,4 @@ func downloadFlagWarnings(w *workloadv1alpha1.WeightsSpec, command commandline.C
 		warnings = append(warnings, warnWeightsFlag.warn(path, "--download-dir has no effect on the model: remove it"))
 	}
 	return warnings
-}
-
-// otherRepositories returns the adapters, draft models and tokenizers that a command names on the hub.
-func otherRepositories(command commandline.Command) []string {
-	var candidates, values []string
-	names := engine.RepositoryFlags()
-	for flag := range command.Flags() {
-		if slices.Contains(names, flag.Name) {
-			values = append(values, command.List(flag)...)
-		}
-	}
-	for _, match := range repositoryInJSON.FindAllStringSubmatch(strings.Join(values, " "), maxErrors) {
-		candidates = append(candidates, match[1])
-	}
-	for _, value := range values {
-		candidates = append(candidates, value[strings.LastIndex(value, "=")+1:]) // An adapter is NAME=PATH.
-	}
-	slices.Sort(candidates)
-	return slices.DeleteFunc(slices.Compact(candidates), func(text string) bool { return !isRepository(text) })
 }

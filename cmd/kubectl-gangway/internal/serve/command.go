@@ -7,6 +7,7 @@ package serve
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"time"
 
@@ -57,7 +58,7 @@ const examples = `  kubectl gangway serve Qwen/Qwen3-8B
 type runner struct {
 	*cli.Options
 	wish                                manifest.Wish
-	task, revision, like                string
+	task, revision, like, baseModel     string
 	dryRun, overwrite, storeToken, wait bool
 	timeout                             time.Duration
 
@@ -141,6 +142,9 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
+	if r.baseModel != "" && m.Adapter == nil {
+		return decision{}, errors.New("--base-model is set, and MODEL is no LoRA adapter on the hub: remove the flag")
+	}
 	cluster, err := r.readCluster(ctx)
 	if err != nil {
 		return decision{}, err
@@ -194,6 +198,9 @@ func (r *runner) readModel(ctx context.Context, argument string) (_ *model.Model
 	repository, err := r.readHub(ctx, argument)
 	if err != nil {
 		return nil, err
+	}
+	if repository.IsAdapter() {
+		return r.readAdapter(ctx, repository)
 	}
 	return model.Describe(repository, model.Task(r.task))
 }

@@ -32,6 +32,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringVar(&w.Name, "name", "", "Name of the ModelServing. Default: from the model.")
 	flags.StringVar(&w.ServedName, "served-name", "", "The model in requests. Default: its name on the hub, or the end of its URL.")
 	flags.StringVar(&r.revision, "revision", "", "A branch, tag or commit of the model. Default: main.")
+	flags.StringVar(&r.baseModel, "base-model", "", "For a LoRA adapter: its base model, as OWNER/NAME[@REVISION]. Default: the one that it names.")
 	replicas := flags.Int32("replicas", 1, "Number of copies. A model that exists keeps its own.")
 	cli.AddChoiceFlag(cmd, &r.task, "task", "", "One of "+strings.Join(model.Tasks, ", ")+". Default: from the model's card.", model.Tasks...)
 

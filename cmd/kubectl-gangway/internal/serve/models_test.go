@@ -182,7 +182,6 @@ func TestRefusals(t *testing.T) {
 	weights := map[string]float64{"model.safetensors": 1}
 	for _, f := range []facts{
 		{Name: "org/gguf", Files: map[string]float64{"model-Q4_K_M.gguf": 5}},
-		{Name: "org/lora", ConfigFile: "adapter_config.json", Config: map[string]any{"base_model_name_or_path": "Qwen/Qwen3-8B"}},
 		{Name: "org/diffusion", ConfigFile: "model_index.json", Files: weights},
 		{Name: "org/onnx", Files: map[string]float64{"model.onnx": 1}},
 		{Name: "org/bert", Tag: "fill-mask", Files: weights, Config: map[string]any{"architectures": []string{"BertForMaskedLM"}}},
@@ -193,7 +192,6 @@ func TestRefusals(t *testing.T) {
 	}
 	for args, want := range map[string]string{
 		"org/gguf":      "only GGUF files",
-		"org/lora":      "is a LoRA adapter: serve Qwen/Qwen3-8B",
 		"org/diffusion": "neither config.json nor params.json",
 		"org/onnx":      "no weights",
 		"org/bert":      "its card says fill-mask, and its architecture is BertForMaskedLM): if the engine can serve it all the same, add --task",

@@ -62,7 +62,7 @@ func (r *runner) readLike(ctx context.Context) (*model.Model, error) {
 	if err != nil {
 		return nil, fmt.Errorf("--like: %w", err)
 	}
-	if !repository.Has("config.json") && repository.Has("adapter_config.json") {
+	if repository.IsAdapter() {
 		return nil, fmt.Errorf("--like: %s is a LoRA adapter, and the URL must have a whole model: merge the adapter into its base model, and name the result", repository.Model)
 	}
 	m, err := model.Describe(repository, model.Task(r.task))

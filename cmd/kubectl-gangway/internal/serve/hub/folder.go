@@ -88,6 +88,7 @@ func dropIncompleteShards(files map[string]int64) {
 }
 
 func (f folder) readConfig(r *Repository) (err error) {
+	configFiles := r.configFiles()
 	i := slices.IndexFunc(configFiles, r.Has)
 	if i < 0 {
 		return fmt.Errorf("the folder %q has no config.json: copy that file of your model into it, or name the base model on Hugging Face, as in --like=Qwen/Qwen3-8B", f)

@@ -7,6 +7,7 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
+	"strings"
 
 	"github.com/tidwall/gjson"
 )
@@ -19,7 +20,7 @@ type Repository struct {
 	Info gjson.Result
 	// Files has the sizes of the files by their paths. A size is 0 if the hub does not state it.
 	Files map[string]int64
-	// Config is config.json, or else Mistral's params.json, or else an adapter's adapter_config.json.
+	// Config is config.json, Mistral's params.json, or an adapter's adapter_config.json.
 	Config gjson.Result
 	// ChatTemplate has the text of all chat templates.
 	ChatTemplate string
@@ -35,6 +36,28 @@ type Repository struct {
 func (r *Repository) Has(file string) bool {
 	_, has := r.Files[file]
 	return has
+}
+
+const adapterFile = "adapter_config.json"
+
+var wholeWeights = regexp.MustCompile(`^[^/]*\.safetensors$|^(pytorch_model|model|consolidated)[^/]*\.(bin|pth?)$`)
+
+// IsAdapter reports whether the repository has a LoRA adapter, and no whole model beside it.
+func (r *Repository) IsAdapter() bool {
+	for file := range r.Files {
+		if wholeWeights.MatchString(file) && !strings.HasPrefix(file, "adapter_model.") {
+			return false
+		}
+	}
+	return r.Has(adapterFile)
+}
+
+// configFiles returns the candidates for the Config. The first that the repository has is read.
+func (r *Repository) configFiles() []string {
+	if r.IsAdapter() {
+		return []string{adapterFile}
+	}
+	return []string{"config.json", "params.json"}
 }
 
 const templateFile = "chat_template.jinja"
@@ -60,8 +83,7 @@ const maxPages = 100
 var (
 	commitForm = regexp.MustCompile(`^[0-9a-f]{40}$`)
 
-	// Of each list, the first file that a repository has is read.
-	configFiles       = []string{"config.json", "params.json", "adapter_config.json"}
+	// The first of these that a repository has is read.
 	filesWithTemplate = []string{"chat_template.json", "tokenizer_config.json"}
 
 	errNotJSON = errors.New("an answer is not JSON")
@@ -129,7 +151,7 @@ func (h *Hub) readSizes(ctx context.Context, r *Repository) error {
 }
 
 func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
-	for _, file := range configFiles {
+	for _, file := range r.configFiles() {
 		if !r.Has(file) {
 			continue
 		}
@@ -149,7 +171,7 @@ func (h *Hub) readConfig(ctx context.Context, r *Repository) (err error) {
 }
 
 func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
-	if r.ChatTemplate != "" || r.IsLocked {
+	if r.ChatTemplate != "" || r.IsLocked || r.IsAdapter() {
 		return nil
 	}
 	if r.Has(templateFile) {

@@ -130,7 +130,11 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	}
 	c.chooseScheduler(cluster)
 	c.fitNamespace(cluster)
+	c.allowOtherRepositories()
 	if err := c.chooseWeights(cluster); err != nil {
+		return nil, err
+	}
+	if err := c.chooseAdapters(); err != nil {
 		return nil, err
 	}
 	c.chooseFlags()

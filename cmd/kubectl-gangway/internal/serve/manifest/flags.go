@@ -40,7 +40,7 @@ func (c *Choices) chooseFlags() {
 			c.note("vLLM reads audio only with the packages of vllm[audio]; if its image lacks them, name one that has them with --image")
 		}
 	}
-	if !c.Listener.Gateway.IsGangways() && (c.Source.IsOwn() || c.ServedName != c.Model.Model) {
+	if !c.Listener.Gateway.IsGangways() && c.Model.Adapter == nil && (c.Source.IsOwn() || c.ServedName != c.Model.Model) {
 		c.add("The name in requests.", engine.ServedNameFlag+"="+c.ServedName)
 	}
 	if family.NeedsRemoteCode(c.Model) && !c.written.Has("--trust-remote-code") {

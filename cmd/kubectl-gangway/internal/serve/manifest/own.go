@@ -34,6 +34,9 @@ func (c *Choices) Title() string {
 	if c.Source.IsOwn() {
 		return fmt.Sprintf("%s, like %s", c.Source, c.Model.Model)
 	}
+	if a := c.Model.Adapter; a != nil {
+		return fmt.Sprintf("%s, an adapter of %s", a.Model, c.Model.Model)
+	}
 	return c.Model.Model
 }
 
@@ -41,6 +44,9 @@ func (c *Choices) Title() string {
 func (c *Choices) defaultName() string {
 	if c.Source.IsOwn() {
 		return c.Source.Name()
+	}
+	if a := c.Model.Adapter; a != nil {
+		return a.Model
 	}
 	return c.Model.Model
 }

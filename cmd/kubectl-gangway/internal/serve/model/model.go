@@ -15,7 +15,6 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
-	"github.com/gangway-serving/gangway/internal/download"
 )
 
 // Model is what the metadata says about a model.
@@ -31,7 +30,9 @@ type Model struct {
 	ChatTemplate string
 	Shape        Shape
 	Experts      Experts
-	Needs        Needs
+	// Adapter is the one that the user has asked for, if this is its base model.
+	Adapter *Adapter
+	Needs   Needs
 
 	// FileBytes is the size of one copy of the weights, and MemoryBytes what they take once they are loaded.
 	FileBytes, MemoryBytes float64
@@ -114,8 +115,8 @@ func (m *Model) completeFolder(r *hub.Repository) error {
 func checkFormat(r *hub.Repository) error {
 	hasConfig := r.Has("config.json") || r.Has("params.json")
 	switch {
-	case r.Has("adapter_config.json") && (!hasConfig || weightBytes(r) == 0):
-		return fmt.Errorf("%s is a LoRA adapter: serve %s, and add the adapter to that with the engine's flags", r.Model, baseModel(r))
+	case r.IsAdapter():
+		return fmt.Errorf("%s is a LoRA adapter: name a whole model, such as %s", r.Model, baseModel(r))
 	case weightBytes(r) == 0 && (hasFile(r, "*.gguf") || hasTag(r, "gguf")):
 		return fmt.Errorf("%s has only GGUF files, which are for llama.cpp: serve %s, or an FP8 or AWQ version of it", r.Model, baseModel(r))
 	case r.Info.Get("library_name").Str == "mlx":
@@ -128,13 +129,7 @@ func checkFormat(r *hub.Repository) error {
 
 // baseModel returns the name of the model from which a repository was made, or words for it.
 func baseModel(r *hub.Repository) string {
-	card := r.Info.Get("cardData.base_model")
-	for _, base := range []gjson.Result{r.Config.Get("base_model_name_or_path"), card, card.Get("0")} {
-		if download.IsHubName(base.Str) {
-			return base.Str
-		}
-	}
-	return "its base model"
+	return cmp.Or(baseOf(r).Model, "its base model")
 }
 
 func hasTag(r *hub.Repository, tag string) bool {

@@ -44,7 +44,7 @@ func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
 		}
 		if name, left := lack(quota.Status, need, released); name != "" {
 			why := fmt.Sprintf("quota %s has %s of %s left, and %s would take %s", quota.Name, &left, name, words.Count(count, "Pod"), new(need[name]))
-			return &Refusal{ms.Namespace, why, "have the quota raised, or "+wayPast(string(name))}
+			return &Refusal{ms.Namespace, why, "have the quota raised, or " + wayPast(string(name))}
 		}
 	}
 	return nil

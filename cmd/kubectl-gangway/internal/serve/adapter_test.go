@@ -1,0 +1,95 @@
+package serve
+
+import (
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// serveAdapter adds a repository as PEFT saves it, with some settings changed.
+func (w *world) serveAdapter(name string, settings map[string]any, files ...string) {
+	f := facts{Name: name, ConfigFile: "adapter_config.json", Markers: "{{ messages }}", Files: map[string]float64{"adapter_model.safetensors": 0.2}, Config: map[string]any{
+		"peft_type": "LORA", "base_model_name_or_path": qwen, "revision": nil, "r": 24, "rank_pattern": map[string]int{}, "bias": "none",
+		"init_lora_weights": true, "modules_to_save": nil, "use_dora": false, "layer_replication": nil,
+	}}
+	maps.Copy(f.Config, settings)
+	for _, file := range files {
+		f.Files[file] = 1e-6
+	}
+	serveFacts(w.hub, f)
+}
+
+func TestAdapter(t *testing.T) {
+	w := newWorld(t)
+	w.serveAdapter("org/sql", nil)
+	c := w.serve("org/sql", "--dry-run", "--node-selector=pool=80").succeeds()
+	if calls := w.hubCalls.Load(); calls > 5 {
+		t.Errorf("%d calls to the hub, want at most 5", calls)
+	}
+	c.admitted()
+	stable := strings.NewReplacer(w.namespace, "team", w.hubURL, "https://mirror.example.com")
+	gangwaytesting.Golden(t, "testdata/adapter.yaml", []byte(stable.Replace(c.stdout.String())))
+
+	// The base model and a second adapter can be served beside it.
+	w.serveAdapter("org/chat", map[string]any{"base_model_name_or_path": "openai-community/gpt2", "rank_pattern": map[string]int{"q_proj": 100}}, "chat_template.jinja")
+	for _, args := range [][]string{{"org/sql"}, {qwen}, {"org/sql", "--name=copy", "--served-name=copy", "--nodes=2", "--restricted", "--limits=cpu=2"}} {
+		w.serve(append(args, "--wait=false")...).succeeds("created").lacks("Warning: spec.template")
+	}
+	w.serve("org/chat", "--dry-run").succeeds("for chat", "--max-lora-rank=128", "--chat-template=/mnt/adapter/chat_template.jinja").admitted()
+
+	w.serveAdapter("org/local", map[string]any{"base_model_name_or_path": "/home/me/base"})
+	t.Setenv("HF_TOKEN", token)
+	ms := w.serve("org/local", "--dry-run", "--base-model=meta-llama/Llama-3.1-8B-Instruct@v2", "--env=HF_HUB_OFFLINE=1").succeeds("revision: v2").admitted()
+	download := ms.Spec.Template.Roles[0].EntryTemplate.Spec.InitContainers[0]
+	w.must(gangwaytesting.Equal(defaultSecret, download.EnvFrom[0].SecretRef.Name))
+	if len(engineOf(ms).EnvFrom) > 0 || slices.Contains(download.Env, corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "1"}) {
+		t.Errorf("the engine has the token, or the download is offline: %+v", ms.Spec.Template.Roles[0].EntryTemplate.Spec)
+	}
+}
+
+func TestAdaptersThatCannotBeServed(t *testing.T) {
+	w := newWorld(t)
+	for name, settings := range map[string]map[string]any{
+		"org/sql": nil, "org/dora": {"use_dora": true}, "org/prefix": {"peft_type": "PREFIX_TUNING"}, "org/head": {"modules_to_save": []string{"lm_head"}},
+		"org/pissa": {"init_lora_weights": "pissa_niter_4"}, "org/wide": {"r": 1024}, "org/local": {"base_model_name_or_path": "./base"},
+		"org/orphan": {"base_model_name_or_path": "org/gone"}, "org/stacked": {"base_model_name_or_path": "org/sql"},
+	} {
+		w.serveAdapter(name, settings)
+	}
+	for args, want := range map[string]string{
+		"org/dora":    "because of use_dora in its adapter_config.json: merge the adapter",
+		"org/prefix":  "because of peft_type",
+		"org/head":    "because of modules_to_save",
+		"org/pissa":   "because of init_lora_weights",
+		"org/wide":    "has the rank 1024, and vLLM takes 1 to 512",
+		"org/local":   "names no base model on the hub: add it, as in --base-model=",
+		"org/orphan":  "has no model org/gone",
+		"org/stacked": "the base model of org/stacked: org/sql is a LoRA adapter",
+
+		"org/sql --engine=sglang":            "remove --engine",
+		"org/sql --served-name=a=b":          "cannot name an adapter",
+		"org/sql --served-name=" + qwen:      "cannot name an adapter",
+		"org/sql -- --lora-modules a=/a":     "would replace the adapter org/sql",
+		"org/sql -- --served-model-name=sql": "name the adapter with --served-name",
+		qwen + " --base-model=org/sql":       "is no LoRA adapter on the hub: remove the flag",
+	} {
+		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).fails(want)
+	}
+}
+
+func TestAdaptersInTheEnginesFlags(t *testing.T) {
+	w := newWorld(t)
+	ms := w.serve(qwen, "--dry-run", "--", "--lora-modules", "sql=org/sql-lora", `{"name": "chat", "path": "/adapters/chat"}`).
+		succeeds("- --enable-lora", "downloads org/sql-lora at each start").admitted()
+	w.must(gangwaytesting.Equal([]string{qwen, "chat", "sql"}, *ms.Spec.GatewayRef.Models))
+	if !slices.Contains(engineOf(ms).Env, corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"}) {
+		t.Errorf("the engine may not download its adapter: %v", engineOf(ms).Env)
+	}
+	w.serve(qwen, "--dry-run", "--", `--speculative-config={"model": "org/draft"}`).succeeds("downloads org/draft at each start").lacks("lora")
+	w.serve(qwen, "--dry-run", "--", "--lora-modules=sql=/adapters/sql").succeeds("sql]").lacks("HF_HUB_OFFLINE")
+}

@@ -1,0 +1,83 @@
+package manifest
+
+import (
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
+)
+
+const (
+	adapterPath    = "/mnt/adapter"
+	adapterFlag    = "--lora-modules"
+	offlineSetting = "HF_HUB_OFFLINE"
+)
+
+// RoutedNames returns the models that clients may ask for. The base model of an adapter is not among them, so that it and
+// its other adapters can be served at the same host.
+func (c *Choices) RoutedNames() []string {
+	adapters, _ := c.written.Adapters()
+	return slices.Concat([]string{c.ServedName}, slices.DeleteFunc(adapters, func(name string) bool { return name == c.ServedName }))
+}
+
+// chooseAdapters serves the adapter that the user has named as the model, or those in the engine's flags.
+func (c *Choices) chooseAdapters() error {
+	a := c.Model.Adapter
+	if a == nil {
+		if len(c.RoutedNames()) > 1 {
+			c.add("The engine loads your adapters.", engine.EnableAdaptersFlag)
+		}
+		return nil
+	}
+	switch {
+	case !c.isVLLM():
+		return fmt.Errorf("%s is a LoRA adapter, and SGLang would answer for its name with the base model: remove --engine", a.Model)
+	case c.written.Has(adapterFlag):
+		return fmt.Errorf("%s would replace the adapter %s: serve %s, and name all adapters in that flag", adapterFlag, a.Model, c.Model.Model)
+	case c.written.Has(engine.ServedNameFlag):
+		return errors.New("the engine's --served-model-name would name the base model: name the adapter with --served-name, before --")
+	case c.ServedName == c.Model.Model || strings.ContainsAny(c.ServedName, "=,{$"):
+		return fmt.Errorf("--served-name=%+.100q cannot name an adapter: use another name than its base model has, without any of =,{$", c.ServedName)
+	}
+	c.Volumes = append(c.Volumes, Volume{Name: "adapter", Path: adapterPath, Source: "emptyDir: {}"})
+	c.add("The adapter answers under its own name.", engine.EnableAdaptersFlag, adapterFlag+"="+c.ServedName+"="+adapterPath, fmt.Sprint("--max-lora-rank=", a.Rank))
+	if a.HasTemplate() {
+		c.add("The adapter was trained with this template.", "--chat-template="+path.Join(adapterPath, model.AdapterTemplate))
+	}
+	return nil
+}
+
+// AdapterCommand downloads the adapter. The engine could do so, but only from its newest commit, again after each crash, and
+// with the token in its own environment.
+func (c *Choices) AdapterCommand() []string {
+	a := c.Model.Adapter
+	const script = "import sys, huggingface_hub as hub; hub.snapshot_download(sys.argv[1], revision=sys.argv[2], local_dir=sys.argv[3], allow_patterns=sys.argv[4:])"
+	return slices.Concat([]string{"python3", "-c", script, a.Model, a.Commit, adapterPath}, a.Files)
+}
+
+// AdapterEnv returns the variables of that download, which reaches the hub as the engine would.
+func (c *Choices) AdapterEnv() []Variable {
+	own := []Variable{
+		{"HF_HOME", path.Join(adapterPath, ".cache"), "Any user can write here."},
+		{"NVIDIA_VISIBLE_DEVICES", "void", "The image would give this container all GPUs of the node."},
+	}
+	isReplaced := func(v Variable) bool {
+		return v.Name == offlineSetting || slices.ContainsFunc(own, func(o Variable) bool { return o.Name == v.Name })
+	}
+	return slices.Concat(slices.DeleteFunc(slices.Clone(c.Env), isReplaced), own)
+}
+
+// allowOtherRepositories lets the engine download the adapters, draft models and tokenizers that the user's flags name.
+func (c *Choices) allowOtherRepositories() {
+	others := engine.OtherRepositories(c.written.Arguments())
+	if len(others) == 0 || c.hasEnv(offlineSetting) {
+		return
+	}
+	c.setEnv(offlineSetting, "0", "The engine downloads what your flags name.")
+	c.note("the engine downloads %s at each start, and without a token, so it needs the hub also after a crash", words.Join(others))
+}

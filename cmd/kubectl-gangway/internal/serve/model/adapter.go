@@ -1,0 +1,110 @@
+package model
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+	"github.com/gangway-serving/gangway/internal/download"
+)
+
+// Adapter is what the metadata says about a LoRA adapter.
+type Adapter struct {
+	hub.Name
+	Commit string
+	// Base is the model that it was trained on. It is zero if the metadata names none on the hub.
+	Base hub.Name
+	// Rank is the least value of vLLM's --max-lora-rank with which it loads.
+	Rank int
+	// Files are those that the engine reads.
+	Files      []string
+	NeedsToken bool
+
+	bytes float64
+}
+
+// AdapterTemplate is the file of an adapter that has a chat template of its own.
+const AdapterTemplate = "chat_template.jinja"
+
+// vllmRanks are the values that --max-lora-rank takes.
+var vllmRanks = []int{1, 8, 16, 32, 64, 128, 256, 320, 512}
+
+// DescribeAdapter returns the facts, or why vLLM cannot load the adapter.
+func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
+	if r.IsLocked {
+		return nil, fmt.Errorf("%s is a gated LoRA adapter, whose rank and base model only its files state: accept its terms, and set HF_TOKEN", r.Model)
+	}
+	a := &Adapter{Name: r.Name, Commit: r.Commit, Base: baseOf(r), NeedsToken: r.NeedsToken}
+	formats := []string{"adapter_model.safetensors", "adapter_model.bin"}
+	format := slices.IndexFunc(formats, r.Has)
+	if format < 0 {
+		return nil, fmt.Errorf("%s is a LoRA adapter without %s at its top: use a repository that has the file", r.Model, formats[0])
+	}
+	a.Files, a.bytes = []string{"adapter_config.json", formats[format]}, float64(max(r.Files[formats[format]], 0))
+	if r.Has(AdapterTemplate) {
+		a.Files = append(a.Files, AdapterTemplate)
+	}
+	const merge = "merge the adapter into its base model with PEFT's merge_and_unload, and serve the result"
+	if setting := unsupportedSetting(r.Config); setting != "" {
+		return nil, fmt.Errorf("vLLM cannot load %s, because of %s in its adapter_config.json: %s", r.Model, setting, merge)
+	}
+	rank := r.Config.Get("r").Int()
+	for _, ofModule := range r.Config.Get("rank_pattern").Map() {
+		rank = max(rank, ofModule.Int())
+	}
+	i := slices.IndexFunc(vllmRanks, func(allowed int) bool { return int64(allowed) >= rank })
+	if rank < 1 || i < 0 {
+		return nil, fmt.Errorf("%s has the rank %d, and vLLM takes 1 to %d: %s", r.Model, rank, slices.Max(vllmRanks), merge)
+	}
+	a.Rank = vllmRanks[i]
+	return a, nil
+}
+
+// unsupportedSetting returns the name of a setting of PEFT for which vLLM refuses an adapter, or "".
+func unsupportedSetting(config gjson.Result) string {
+	isOtherThan := func(value gjson.Result, allowed ...string) bool {
+		return value.Str != "" && !slices.Contains(allowed, strings.ToLower(value.Str))
+	}
+	switch {
+	case isOtherThan(config.Get("peft_type"), "lora"):
+		return "peft_type"
+	case isOtherThan(config.Get("bias"), "none"):
+		return "bias"
+	case isOtherThan(config.Get("init_lora_weights"), "gaussian", "eva", "orthogonal", "mica", "lora_ga"):
+		return "init_lora_weights"
+	case slices.ContainsFunc(config.Get("modules_to_save").Array(), func(m gjson.Result) bool { return isOtherThan(m, "classifier", "score") }):
+		return "modules_to_save"
+	}
+	for _, name := range []string{"use_dora", "lora_bias", "alora_invocation_tokens", "layer_replication", "use_bdlora", "use_qalora"} {
+		if value := config.Get(name); value.Bool() || len(value.Map()) > 0 || value.IsArray() && len(value.Array()) > 0 {
+			return name
+		}
+	}
+	return ""
+}
+
+// baseOf returns the model from which a repository was made. The configuration of an adapter often has only the folder of
+// its training, and the card then has the name.
+func baseOf(r *hub.Repository) hub.Name {
+	if base := r.Config.Get("base_model_name_or_path").Str; download.IsHubName(base) {
+		return hub.Name{Model: base, Revision: name(r.Config.Get("revision"))}
+	}
+	card := r.Info.Get("cardData.base_model")
+	if base := cmp.Or(card.Str, card.Get("0").Str); download.IsHubName(base) {
+		return hub.Name{Model: base}
+	}
+	return hub.Name{}
+}
+
+// HasTemplate reports whether the adapter was trained with a chat template that its repository has.
+func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, AdapterTemplate) }
+
+// Apply makes a model the base of the adapter.
+func (a *Adapter) Apply(base *Model) {
+	base.Adapter, base.NeedsToken = a, base.NeedsToken || a.NeedsToken
+	base.MemoryBytes += a.bytes
+}

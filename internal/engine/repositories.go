@@ -1,0 +1,42 @@
+package engine
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/download"
+	"github.com/gangway-serving/gangway/internal/engine/commandline"
+)
+
+// repositoryInJSON matches the member of an adapter or of a speculative config that says where its files are. The words of
+// a script have lost their quotes.
+var repositoryInJSON = regexp.MustCompile(`\b(?:model|path|lora_path)"?\s*:\s*"?([^\s",}]+)`)
+
+// maxRepositories limits the work for a command of any length.
+const maxRepositories = 100
+
+// IsRepository reports whether a text names a model on the hub. It requires an owner, because a single word is more often a
+// mode or a folder.
+func IsRepository(text string) bool { return strings.Contains(text, "/") && download.IsHubName(text) }
+
+// OtherRepositories returns the adapters, draft models and tokenizers that a command of any engine names on the hub.
+func OtherRepositories(command commandline.Command) []string {
+	var names, values, candidates []string
+	for _, e := range engines {
+		names = slices.Concat(names, e.adapterFlag, e.repositoryFlags)
+	}
+	for flag := range command.Flags() {
+		if slices.Contains(names, flag.Name) {
+			values = append(values, command.List(flag)...)
+		}
+	}
+	for _, match := range repositoryInJSON.FindAllStringSubmatch(strings.Join(values, " "), maxRepositories) {
+		candidates = append(candidates, match[1])
+	}
+	for _, value := range values {
+		candidates = append(candidates, value[strings.LastIndex(value, "=")+1:]) // An adapter is NAME=PATH.
+	}
+	slices.Sort(candidates)
+	return slices.DeleteFunc(slices.Compact(candidates), func(text string) bool { return !IsRepository(text) })
+}
