@@ -26,6 +26,7 @@ func TestCommandsOfTheManual(t *testing.T) {
 				t.Run(filepath.Base(page), func(t *testing.T) {
 					w := newWorld(t)
 					w.create(ownObjects)
+					w.serveAdapter("my-team/qwen3-sql", nil)
 					t.Chdir(filepath.Dir(qwenFolder(t)))
 					t.Setenv("HF_TOKEN", token)
 					w.serve(append([]string{"--wait=false"}, strings.Fields(match[1])...)...).succeeds(match[2])
