@@ -17,7 +17,10 @@ func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloa
 	if err != nil {
 		return fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	change := tenancy.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes)}
+	change := tenancy.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes), Attempts: 10}
+	if r.dryRun {
+		change.Attempts = 1
+	}
 	if before != nil {
 		change.Model, change.Exists = withManifest(before, d), true
 	}

@@ -13,9 +13,6 @@ import (
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
-// attempts is how often admission is asked. It gives up on a Pod after a second, which a busy API server can take.
-const attempts = 3
-
 // checkPolicies asks Gangway's webhook, which tries a Pod also for a user who may not create one, and warns of a refusal.
 func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) error {
 	var heard warnings
@@ -25,7 +22,7 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 	if err != nil {
 		return fmt.Errorf("create a client: %w", err)
 	}
-	for range attempts {
+	for range change.Attempts {
 		heard = nil
 		if err := tryModel(ctx, c, change); err != nil {
 			return fmt.Errorf("try the model's Pods: %w", err)
@@ -38,7 +35,7 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 		if hasImageVolume && heard.of("field-dropped") != "" {
 			return &Refusal{change.Model.Namespace, "the cluster has no image volumes", "turn on the feature gate ImageVolume, or copy the weights to a bucket or a claim"}
 		}
-		if heard.of("pod-not-checked") == "" {
+		if wasSlow := strings.Contains(heard.of("pod-not-checked"), "did not respond"); !wasSlow {
 			break
 		}
 	}

@@ -22,6 +22,8 @@ type Change struct {
 	Exists bool
 	// FileBytes is the size of the weights.
 	FileBytes int64
+	// Attempts is how often admission may be asked. It gives up on a Pod after a second, which a busy API server can take.
+	Attempts int
 }
 
 // Refusal says why the Pods would not be created, and what the user can do.
