@@ -46,6 +46,10 @@ func TestPopularModels(t *testing.T) {
 			for name, parsers := range map[string]string{"vllm": f.VLLM, "sglang": f.SGLang} {
 				r.wish = manifest.Wish{Engine: name, Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool.name}}}
 				d, err := r.choose(m, cluster)
+				if isTooLarge(err) {
+					row += map[string]string{"vllm": "\t-"}[name]
+					continue
+				}
 				w.must(err)
 				// The layouts of both engines are the same, so one of SGLang's stands for all.
 				if name == "vllm" || pool.name == "80" {

@@ -119,11 +119,11 @@ func createNodes(ctx context.Context) (err error) {
 
 // facts are an entry of testdata/models.yaml.
 type facts struct {
-	Name, Tag, ConfigFile, Markers string
-	Files                          map[string]float64
-	Config                         map[string]any
-	Gated                          bool
-	Task, VLLM, SGLang             string
+	Name, Tag, ConfigFile, Markers, Source string
+	Files                                  map[string]float64
+	Config                                 map[string]any
+	Gated                                  bool
+	Task, VLLM, SGLang                     string
 }
 
 func popularModels(t *testing.T) (models []facts) {

@@ -91,6 +91,8 @@ type Choices struct {
 	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.
 	HasGang, HasSurge bool
 
+	// sequences is how many requests of a model with a state have room at once, or 0.
+	sequences int
 	// written has the EngineArgs.
 	written *engine.Server
 }
@@ -110,11 +112,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err := c.checkExpertParallel(); err != nil {
 		return nil, err
 	}
-	size := c.chooseGPUs
-	if c.CPU {
-		size = c.chooseCPU
-	}
-	if err := size(cluster.Nodes); err != nil {
+	if err := c.chooseSize(cluster.Nodes); err != nil {
 		return nil, err
 	}
 	if err := c.chooseImage(); err != nil {

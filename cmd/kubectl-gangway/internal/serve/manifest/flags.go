@@ -27,6 +27,7 @@ const (
 func (c *Choices) chooseFlags() {
 	c.addParallelSizes()
 	c.addContext()
+	c.addSequences()
 	c.addMistralFormat()
 	switch c.Model.Task {
 	case model.Chat:
@@ -76,7 +77,12 @@ func (c *Choices) addParallelSizes() {
 		c.addExpertParallel()
 	}
 	if l.Tensor > 1 {
-		c.add("Each layer is divided among GPUs of one node.", fmt.Sprint("--tensor-parallel-size=", l.Tensor))
+		reason := "Each layer is divided among GPUs of one node."
+		if l.Tensor > c.GPUsOfPod() {
+			reason = "Each layer is divided among all GPUs, since vLLM has no pipeline for this model."
+			c.note("the GPUs of several nodes exchange data in each layer, which is slow without RDMA: add the resource of your device plugin to the manifest")
+		}
+		c.add(reason, fmt.Sprint("--tensor-parallel-size=", l.Tensor))
 	}
 	if l.Pipeline > 1 {
 		reason := "Each node has a part of the layers."
@@ -107,6 +113,13 @@ func (c *Choices) addContext() {
 	isEncoder := (m.Task == model.Embedding || m.Task == model.Reranking) && m.IsOfType("*bert*", "mpnet")
 	if c.isVLLM() && !isEncoder && !m.IsOfType("whisper") {
 		c.add("vLLM takes the longest context that fits.", c.contextFlag()+"=auto")
+	}
+}
+
+// addSequences needs nothing for SGLang, which lowers its limit to the states that have room.
+func (c *Choices) addSequences() {
+	if c.sequences > 0 && c.isVLLM() {
+		c.add("The state of this many requests has room. With a limit that is much higher, vLLM exits.", fmt.Sprint(sequencesFlag, "=", c.sequences))
 	}
 }
 

@@ -9,15 +9,31 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
-	"github.com/gangway-serving/gangway/internal/engine/commandline"
 )
 
 // agentContext is the least with which coding agents work well.
 const agentContext = 32768
 
-func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
+// chooseSize lets the user's flags of the engine enter the estimate.
+func (c *Choices) chooseSize(nodes []corev1.Node) (err error) {
+	c.addKernelNeeds()
+	c.noteArchitecture()
 	size := c.Size
-	size.Context = c.context()
+	size.Context, size.NoPipeline = c.context(), c.Model.Shape.Support.LacksPipeline && c.runsKnownCode()
+	size.Settings, err = c.readSettings()
+	if err != nil {
+		return err
+	}
+	if err := c.checkParallelSizes(size.Settings); err != nil {
+		return err
+	}
+	if c.CPU {
+		return c.chooseCPU(nodes, size)
+	}
+	return c.chooseGPUs(nodes, size)
+}
+
+func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 	if sizes := c.written.Layout().Sizes; len(sizes) > 0 {
 		ranks, _ := sizes.Product()
 		size.GPUs = cmp.Or(size.GPUs, ranks)
@@ -29,7 +45,17 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
 	}
 	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
 	c.addRequests(l.GPUs/l.Nodes, 6*l.GPUs/l.Nodes)
+	c.sequences = l.Sequences(m)
+	c.explainEstimate(size)
+	return nil
+}
 
+// explainEstimate has a note for what the estimate does not know, and one for what has no room.
+func (c *Choices) explainEstimate(size sizing.Wish) {
+	m, l, wanted := c.Model, c.Layout, size.Settings.Sequences
+	if m.Shape.IsGuess {
+		c.note("it is not known how much the layers of this model keep of a request, so the size of the cache is a generous guess; --gpus changes the number of GPUs")
+	}
 	switch tokens := l.Context(m); {
 	case !l.Holds(m, cmp.Or(size.Context, 1)):
 		c.note("the model will probably not start: %s", l.Arithmetic(m, size.Context))
@@ -37,19 +63,20 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node) error {
 		c.note("without a token, only the size of the files is known, so the number of GPUs is a guess; set HF_TOKEN, or --gpus")
 	case !m.Shape.IsKnown():
 		c.note("the configuration states no layers and heads, so the number of GPUs is a guess; --gpus changes it")
+	case c.sequences > 0 && c.sequences < min(wanted, l.DefaultSequences()):
+		c.note("the GPUs have room for the state of about %d sequences, so fewer than your %d will run at once; more --gpus change that", c.sequences, wanted)
 	case m.Task == model.Chat && size.Context == 0 && tokens < min(agentContext, m.Shape.Context):
 		c.note("the GPUs have room for a context of about %d tokens; if your clients need more, as coding agents do, add --context-length=%d",
 			tokens/1000*1000, min(agentContext, m.Shape.Context))
 	}
-	return nil
 }
 
-func (c *Choices) chooseCPU(nodes []corev1.Node) error {
-	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, c.context())
+func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
+	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, size)
 	if err != nil {
 		return err
 	}
-	c.HasSurge = true
+	c.HasSurge, c.sequences = true, cpu.Sequences
 	c.setEnv("VLLM_CPU_KVCACHE_SPACE", fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
 	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
 	c.addRequests(1, cpu.TotalGiB)
@@ -58,7 +85,10 @@ func (c *Choices) chooseCPU(nodes []corev1.Node) error {
 
 // context returns the number of tokens that the user has fixed, or 0.
 func (c *Choices) context() int {
-	return cmp.Or(commandline.Number(c.writtenValue(c.contextFlag())), c.Size.Context)
+	if tokens, err := parseNumber(c.writtenValue(c.contextFlag())); err == nil && tokens >= 1 && tokens <= 1<<30 {
+		return int(tokens)
+	}
+	return c.Size.Context
 }
 
 func (c *Choices) replicas() int {

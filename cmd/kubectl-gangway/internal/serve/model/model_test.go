@@ -12,25 +12,84 @@ import (
 func TestCache(t *testing.T) {
 	const common = `"num_hidden_layers": 4, "num_attention_heads": 8, "num_key_value_heads": 2, "hidden_size": 80`
 	const layer = 2 * 2 * 10 * 2 // Keys and values of 2 heads with 10 numbers of 2 bytes.
+	const mamba = `"mamba_num_heads": 4, "mamba_head_dim": 8, "ssm_state_size": 16, "n_groups": 2`
+	// These are the bytes in all layers of a kind.
+	type sizes struct{ token, windowToken, state float64 }
 	for _, tt := range []struct {
 		more       string
 		tensorSize int
-		want       float64
+		want       sizes
+		isGuess    bool
 	}{
-		{`"head_dim": null`, 1, 4 * 100 * layer},
-		{`"head_dim": 20`, 2, 4 * 100 * layer},
-		{`"head_dim": 20`, 8, 4 * 100 * layer},
-		{`"sliding_window": 7`, 1, 4 * 100 * layer},
-		{`"sliding_window": 7, "sliding_window_pattern": 4`, 1, (100 + 3*7) * layer},
-		{`"sliding_window": 7, "layer_types": ["sliding_attention", "full_attention", "mamba", "conv"]`, 1, (100 + 7) * layer},
-		{`"hybrid_override_pattern": "M*M-"`, 1, 100 * layer},
-		{`"full_attention_interval": 2`, 1, 2 * 100 * layer},
-		{`"kv_lora_rank": 512, "qk_rope_head_dim": 64`, 8, 4 * 100 * 576 * 2},
+		{`"head_dim": null`, 1, sizes{token: 4 * layer}, false},
+		{`"head_dim": 20`, 2, sizes{token: 4 * layer}, false},
+		{`"head_dim": 20`, 8, sizes{token: 4 * layer}, false},
+		{`"multi_query": true`, 1, sizes{token: 2 * layer}, false},
+		{`"kv_lora_rank": 512, "qk_rope_head_dim": 64`, 8, sizes{token: 4 * 576 * 2}, false},
+		{`"kv_lora_rank": 512, "index_head_dim": 128`, 8, sizes{token: 4 * (512*2 + 132)}, false},
+		{`"sliding_window": 7`, 1, sizes{windowToken: 4 * layer}, false},
+		{`"sliding_window": 7, "use_sliding_window": false`, 1, sizes{token: 4 * layer}, false},
+		{`"sliding_window": 7, "sliding_window_pattern": 4`, 1, sizes{layer, 3 * layer, 0}, false},
+		{`"model_type": "mistral"`, 1, sizes{windowToken: 4 * layer}, false},
+		{`"model_type": "mistral", "sliding_window": null`, 1, sizes{token: 4 * layer}, false},
+		{`"model_type": "gemma2", "head_dim": 10`, 1, sizes{2 * layer, 2 * layer, 0}, false},
+		{`"hybrid_override_pattern": "M*M-", ` + mamba, 1, sizes{layer, 0, 2 * (32*16 + 3*(32+2*32)) * 2}, false},
+		{`"hybrid_override_pattern": "M*M-", ` + mamba, 4, sizes{layer / 2, 0, 2 * (8*16 + 3*(8+32)) * 2}, false},
+
+		{`"sliding_window": 7, "local_layer_ids": [1]`, 1, sizes{token: 4 * layer * guessMargin}, true},
+		{`"sliding_window": 7, "layer_types": ["sliding_attention", "novel", "moe", "moe"]`, 1, sizes{token: 2 * layer * guessMargin}, true},
+		{`"full_attention_interval": 2`, 1, sizes{2 * layer * guessMargin, 0, 2 * 10 << 20}, true},
 	} {
 		for _, config := range []string{"{" + common + ", " + tt.more + "}", `{"text_config": {` + common + ", " + tt.more + "}}"} {
-			if got := shapeOf(gjson.Parse(config)).CacheBytes(100, tt.tensorSize); got != tt.want {
-				t.Errorf("%s on %d GPUs: %v bytes, want %v", config, tt.tensorSize, got, tt.want)
+			s := shapeOf(gjson.Parse(config))
+			c, all := s.Cache(tt.tensorSize, Precision{}), func(l Layers) float64 { return float64(l.Count) * l.Bytes }
+			if got := (sizes{all(c.Full), all(c.Sliding), all(c.State)}); got != tt.want || s.IsGuess != tt.isGuess {
+				t.Errorf("%s on %d GPUs: %+v and a guess is %v, want %+v and %v", config, tt.tensorSize, got, s.IsGuess, tt.want, tt.isGuess)
 			}
+		}
+	}
+}
+
+// vLLM says that the architecture has a state, and the configuration has it in no words that are known.
+func TestStateInUnknownWordsIsGuessed(t *testing.T) {
+	for _, more := range []string{`"novel": 1`, `"layer_types": ["novel", "full_attention"]`} {
+		s := shapeOf(gjson.Parse(`{"architectures": ["ZayaForCausalLM"], "num_hidden_layers": 4, "num_attention_heads": 8, "hidden_size": 80, ` + more + "}"))
+		if !s.IsGuess || !s.Cache(1, Precision{}).HasState() {
+			t.Errorf("%s: got %+v, want a guess with a state", more, s)
+		}
+	}
+}
+
+func TestSupport(t *testing.T) {
+	for architecture, want := range map[string]Support{
+		"Qwen3ForCausalLM":               {IsListed: true},
+		"Qwen3Model":                     {IsListed: true},
+		"Qwen3ForSequenceClassification": {IsListed: true},
+		"Zamba2ForCausalLM":              {IsListed: true, HasState: true, LacksPipeline: true},
+		"JambaForCausalLM":               {RemovedAfter: "0.34.0"},
+		"MPNetForMaskedLM":               {},
+		"":                               {},
+	} {
+		if got := supportOf(architecture); got != want {
+			t.Errorf("%q: got %+v, want %+v", architecture, got, want)
+		}
+	}
+}
+
+func TestNeeds(t *testing.T) {
+	const quantized = `"quantization_config": {"quant_method": `
+	for config, want := range map[string]float64{
+		`"model_type": "llama"`:                          0,
+		`"model_type": "gemma3"`:                         8,
+		`"text_config": {"index_topk": 2048}`:            9,
+		`"index_topk": 512, ` + quantized + `"fp8"}`:     9,
+		quantized + `"mxfp4"}`:                           8,
+		quantized + `"modelopt", "quant_algo": "FP8"}`:   8,
+		quantized + `"modelopt", "quant_algo": "NVFP4"}`: 7.5,
+		quantized + `"compressed-tensors", "config_groups": {"a": {"weights": {"num_bits": 4, "type": "int"}, "input_activations": {"type": "float"}}}}`: 9,
+	} {
+		if got := needsOf(gjson.Parse("{" + config + "}")); got.Capability != want || (got.For == "") != (want == 0) {
+			t.Errorf("%s: got %+v, want the capability %v", config, got, want)
 		}
 	}
 }

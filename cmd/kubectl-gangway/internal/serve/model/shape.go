@@ -3,7 +3,6 @@ package model
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/tidwall/gjson"
 )
@@ -15,36 +14,30 @@ type Shape struct {
 	// Context is the greatest number of tokens in a request.
 	Context int
 	// HasVision says that the model also has an encoder for images.
-	HasVision bool
+	HasVision   bool
+	IsQuantized bool
+	Support     Support
+	// IsGuess says that layers keep something whose size is not known. The Cache is then meant to be too large.
+	IsGuess bool
 
 	heads, cacheHeads, headSize int
-	// latentSize is what latent attention (MLA) keeps of a token in a layer, in place of keys and values.
-	latentSize int
-	// Full layers keep all tokens of a request, and sliding layers those of a window. Other layers, such as Mamba's, keep none.
-	fullLayers, slidingLayers, window int
-	// otherHeads are those of the encoder for images and of linear attention.
+	// Full layers keep all tokens of a request, and sliding layers those of a window.
+	full, sliding attention
+	window        int
+	state         state
+	// readsEncoder says that the layers also keep the output of an encoder, as in Whisper.
+	readsEncoder bool
+	// cacheNumberBytes is set if the weights come with scales for a quantized cache, which vLLM then uses.
+	cacheNumberBytes float64
+	// otherHeads are those of the encoder for images, of layers with a state, and of layers that differ from the others.
 	otherHeads []int
 	// widths are those of the feed-forward layers. Quantization stores them in blocks, which a GPU must have whole.
 	widths []int
 	block  int
 }
 
-// cacheNumberBytes is the size of a number in the cache.
-const cacheNumberBytes = 2
-
 // IsKnown reports whether the configuration states the layers and the heads.
 func (s Shape) IsKnown() bool { return s.Layers > 0 && s.heads > 0 }
-
-// CacheBytes returns what the cache of a request takes on each of the GPUs among which tensor parallelism divides it.
-func (s Shape) CacheBytes(tokens, tensorSize int) float64 {
-	// A head is not divided. Each GPU has the whole latent vector.
-	numbers := float64(s.latentSize)
-	if s.latentSize == 0 {
-		numbers = 2 * float64(s.headSize) * float64(max(s.cacheHeads/tensorSize, 1))
-	}
-	kept := float64(s.fullLayers)*float64(tokens) + float64(s.slidingLayers)*float64(min(tokens, s.window))
-	return kept * numbers * cacheNumberBytes
-}
 
 // Divides reports whether the engines accept a size of tensor parallelism.
 func (s Shape) Divides(tensorSize int) bool {
@@ -56,9 +49,14 @@ func (s Shape) Divides(tensorSize int) bool {
 	}
 	isUneven := func(heads int) bool { return heads%tensorSize != 0 }
 	cutsBlock := func(width int) bool { return s.block > 0 && width%(tensorSize*s.block) != 0 || width%tensorSize != 0 }
+	return s.DividesAttention(tensorSize) && !slices.ContainsFunc(s.otherHeads, isUneven) && !slices.ContainsFunc(s.widths, cutsBlock)
+}
+
+// DividesAttention is the part of Divides that no flag of an engine can lift. It is true for a shape that is not known.
+func (s Shape) DividesAttention(tensorSize int) bool {
 	// With fewer heads in the cache than GPUs, each head is repeated on several.
-	dividesCache := s.latentSize > 0 || !isUneven(s.cacheHeads) || tensorSize%s.cacheHeads == 0
-	return dividesCache && !isUneven(s.heads) && !slices.ContainsFunc(s.otherHeads, isUneven) && !slices.ContainsFunc(s.widths, cutsBlock)
+	divides := func(cacheHeads int) bool { return cacheHeads%tensorSize == 0 || tensorSize%cacheHeads == 0 }
+	return s.heads%tensorSize == 0 && divides(s.full.heads) && divides(s.sliding.heads)
 }
 
 // languageModel returns the part of a configuration that describes the layers for text.
@@ -83,79 +81,42 @@ func number(config gjson.Result, keys ...string) int {
 
 // shapeOf knows the names of Transformers, the older ones of GPT-2 and Whisper, and those of Mistral's params.json.
 func shapeOf(config gjson.Result) Shape {
-	text := languageModel(config)
+	text, quantization := withDefaults(languageModel(config)), quantizationOf(config)
 	s := Shape{
-		Layers:     number(text, "num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers"),
-		Context:    number(text, "max_position_embeddings", "max_seq_len", "n_positions", "seq_length", "max_target_positions"),
-		HasVision:  config.Get("vision_config").IsObject() || config.Get("vision_encoder").IsObject(),
-		heads:      number(text, "num_attention_heads", "n_heads", "n_head", "decoder_attention_heads"),
-		cacheHeads: number(text, "num_key_value_heads", "n_kv_heads", "num_kv_heads", "multi_query_group_num"),
-		headSize:   number(text, "head_dim", "attention_head_dim", "kv_channels"),
-		window:     number(text, "sliding_window", "attention_chunk_size"),
-		otherHeads: []int{
-			number(config, "vision_config.num_heads", "vision_config.num_attention_heads", "vision_encoder.num_attention_heads"),
-			number(text, "linear_num_key_heads", "mamba_n_heads", "mamba_num_heads"),
-		},
-		widths: []int{
-			number(text, "intermediate_size", "hidden_dim"),
-			number(text, "moe_intermediate_size", "moe.expert_hidden_dim"),
-			number(text, "shared_expert_intermediate_size"),
-		},
-		block: cmp.Or(quantizationBlock(config), quantizationBlock(text)),
+		Context:     number(text, "max_position_embeddings", "max_seq_len", "n_positions", "seq_length", "max_target_positions"),
+		HasVision:   config.Get("vision_config").IsObject() || config.Get("vision_encoder").IsObject(),
+		IsQuantized: quantization.IsObject(),
+		Support:     supportOf(name(config.Get("architectures.0"))),
 	}
-	fullEach := number(text, "sliding_window_pattern")
-	if text.Get("model_type").Str == "gemma3_text" {
-		// Its makers leave out what equals the defaults of Transformers.
-		s.heads, s.cacheHeads, s.headSize = cmp.Or(s.heads, 8), cmp.Or(s.cacheHeads, 4), cmp.Or(s.headSize, 256)
-		s.Context, fullEach = cmp.Or(s.Context, 131072), cmp.Or(fullEach, 6)
+	layers := number(text, "num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers", "layers_block_type.#")
+	heads := number(text, "num_attention_heads", "n_heads", "n_head", "decoder_attention_heads")
+	if layers == 0 || layers > maxLayers || heads == 0 {
+		return s
 	}
-	if !s.IsKnown() {
-		return Shape{Context: s.Context, HasVision: s.HasVision}
+	s.Layers, s.heads = layers, heads
+	s.cacheHeads = cmp.Or(number(text, "num_key_value_heads", "n_kv_heads", "num_kv_heads", "multi_query_group_num", "num_attention_groups"), heads)
+	if text.Get("multi_query").Bool() && !text.Get("new_decoder_architecture").Bool() {
+		s.cacheHeads = 1
 	}
-	s.cacheHeads = cmp.Or(s.cacheHeads, s.heads)
-	s.headSize = cmp.Or(s.headSize, number(text, "hidden_size", "dim", "n_embd", "d_model")/s.heads)
-	if rank := number(text, "kv_lora_rank"); rank > 0 {
-		s.latentSize = rank + number(text, "qk_rope_head_dim")
+	s.headSize = cmp.Or(number(text, "head_dim", "attention_head_dim", "kv_channels"), number(text, "hidden_size", "dim", "n_embd", "d_model")/heads)
+	s.readsEncoder = config.Get("is_encoder_decoder").Bool()
+	s.readLayers(text)
+	if quantization.Get("quant_method").Str == "modelopt" && quantization.Get("kv_cache_scheme.num_bits").Num == 8 {
+		s.cacheNumberBytes = 1
 	}
-	s.fullLayers, s.slidingLayers = attentionLayers(text, s.Layers, fullEach)
-	if s.window == 0 {
-		s.fullLayers, s.slidingLayers = s.fullLayers+s.slidingLayers, 0
+	s.otherHeads = []int{
+		number(config, "vision_config.num_heads", "vision_config.num_attention_heads", "vision_encoder.num_attention_heads"),
+		s.state.heads, number(text, "linear_num_key_heads"), number(text, "swa_num_attention_heads", "attention_other_setting.num_attention_heads"),
 	}
+	for _, ofLayer := range text.Get("num_attention_heads_per_layer").Array() {
+		s.otherHeads = append(s.otherHeads, number(ofLayer, "@this"))
+	}
+	s.widths = []int{
+		number(text, "intermediate_size", "hidden_dim"),
+		number(text, "moe_intermediate_size", "moe.expert_hidden_dim"),
+		number(text, "shared_expert_intermediate_size"),
+	}
+	// This many weights of a row share a scale, with FP8, AWQ, GPTQ or compressed-tensors.
+	s.block = number(quantization, "weight_block_size.0", "group_size", "config_groups.*.weights.block_structure.0", "config_groups.*.weights.group_size")
 	return s
-}
-
-// attentionLayers counts the layers with a cache. If fullEach is set, one in that many layers is full, and the others slide.
-// A sliding_window alone says nothing, since many models state one that they do not use.
-func attentionLayers(text gjson.Result, layers, fullEach int) (full, sliding int) {
-	for _, key := range []string{"layer_types", "layers_block_type"} {
-		kinds := text.Get(key).Array()
-		for _, kind := range kinds {
-			switch kind.Str {
-			case "sliding_attention", "chunked_attention":
-				sliding++
-			case "linear_attention", "mamba", "conv", "mlp", "moe":
-			default:
-				full++
-			}
-		}
-		if len(kinds) > 0 {
-			return full, sliding
-		}
-	}
-	if pattern := text.Get("hybrid_override_pattern").Str; pattern != "" {
-		return strings.Count(pattern, "*"), 0
-	}
-	if period := number(text, "full_attention_interval", "attn_layer_period"); period > 0 {
-		return layers / period, 0
-	}
-	if fullEach > 0 {
-		return layers / fullEach, layers - layers/fullEach
-	}
-	return layers, 0
-}
-
-// quantizationBlock returns how many weights of a row share a scale, with FP8, AWQ, GPTQ or compressed-tensors.
-func quantizationBlock(config gjson.Result) int {
-	return number(config.Get("quantization_config"),
-		"weight_block_size.0", "group_size", "config_groups.*.weights.block_structure.0", "config_groups.*.weights.group_size")
 }

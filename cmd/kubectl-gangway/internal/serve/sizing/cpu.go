@@ -13,17 +13,25 @@ import (
 const (
 	// cpuContext is short, since a CPU takes minutes to read a long prompt.
 	cpuContext = 8192
+	// cpuSequences and cpuTokensInFlight are vLLM's defaults.
+	cpuSequences, cpuTokensInFlight = 128, 4096
 	// processGiB is for vLLM's processes, without the weights and the cache.
 	processGiB = 3
 )
 
 // CPU is the memory of a model that runs without a GPU.
-type CPU struct{ CacheGiB, TotalGiB int }
+type CPU struct {
+	CacheGiB, TotalGiB int
+	// Sequences is how many requests of a model with a state have room at once. It is 0 for other models.
+	Sequences int
+}
 
 // FitCPU refuses a model for which no node has the memory. Without any nodes, it cannot tell.
-func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, context int) (CPU, error) {
-	tokens := limited(m, cmp.Or(context, cpuContext))
-	cache, weights := max(math.Ceil(m.Shape.CacheBytes(tokens, 1)/GiB), 1), math.Ceil(m.MemoryBytes/GiB)
+func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, error) {
+	l := Layout{Tensor: 1, Settings: wish.Settings}
+	c := l.Cache(m)
+	bytes := c.RequestBytes(limited(m, cmp.Or(wish.Context, cpuContext)), cpuTokensInFlight) + l.stateBytes(c) + c.BlockBytes()
+	cache, weights := max(math.Ceil(cmp.Or(wish.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil(wish.Settings.weights(m)/GiB)
 	total, largest := weights+cache+processGiB, 0.0
 	for i := range nodes {
 		if h.selects(&nodes[i]) {
@@ -34,5 +42,5 @@ func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, context int) (CPU, 
 		return CPU{}, fmt.Errorf("%s does not fit: %s of weights + %s of cache + %d GiB for the engine = %s, where the largest node has %s; use a smaller model",
 			m.Model, Size(weights*GiB), Size(cache*GiB), processGiB, Size(total*GiB), Size(largest))
 	}
-	return CPU{CacheGiB: int(cache), TotalGiB: int(total)}, nil
+	return CPU{CacheGiB: int(cache), TotalGiB: int(total), Sequences: sequences(c, cache*GiB, cpuSequences)}, nil
 }

@@ -1,7 +1,7 @@
 // Package sizing estimates how many GPUs a model needs, and how to divide it among them.
 //
 // A layout fits if each GPU has room for its part of the weights, for the engine's own needs, and for the cache of one
-// long request. Of those that fit, the one with the fewest nodes and then the fewest GPUs wins. The engine gives all
+// long request. A model with a state also needs that of a few sequences. Of those that fit, the one with the fewest nodes and then the fewest GPUs wins. The engine gives all
 // further memory to its cache.
 package sizing
 
@@ -10,36 +10,32 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"sort"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-const (
-	// usableShare is the part of a GPU's memory that vLLM takes by default.
-	usableShare = 0.92
-	// engineBytes are for activations, graphs and buffers on each GPU. An encoder for images takes as much again.
-	engineBytes = 1.5 * GiB
-	// A model gets more GPUs until usefulContext fits. It is refused if not even leastContext does.
-	usefulContext, leastContext = 16384, 4096
-	// unknownCacheShare stands for the cache of a model without a known shape, as a part of its weights.
-	unknownCacheShare = 0.1
-)
+// A model gets more GPUs until usefulContext fits. It is refused if not even leastContext does.
+const usefulContext, leastContext = 16384, 4096
 
 // Layout is how one replica of a model runs.
 type Layout struct {
 	Pool Pool
 	// Nodes is the number of Pods, and GPUs what they have together.
 	Nodes, GPUs int
-	// Tensor and Pipeline are the parallel sizes.
-	Tensor, Pipeline int
-	// IsExpertParallel says that each GPU is a data-parallel rank, and that only the experts are divided. Both sizes are then 1.
+	// Tensor, Pipeline and Data are the parallel sizes.
+	Tensor, Pipeline, Data int
+	// IsExpertParallel says that each GPU is a data-parallel rank, and that only the experts are divided.
 	IsExpertParallel bool
+	Settings         Settings
 }
 
 // Wish has what the user has fixed. A field is 0 if the choice is free.
 type Wish struct {
+	Settings Settings
+	// NoPipeline says that the engine cannot divide the layers of the model among stages.
+	NoPipeline bool
+
 	GPUs, Nodes, Context int
 	ExpertParallel       bool
 }
@@ -51,6 +47,10 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 	if len(candidates) == 0 && wish.ExpertParallel {
 		return Layout{}, fmt.Errorf("the nodes cannot give one replica several GPUs with equal parts of its %s, since %s: change or leave out --gpus, --nodes and --expert-parallel",
 			describeExperts(m), describe(slices.MaxFunc(pools, compareTotals)))
+	}
+	if len(candidates) == 0 && wish.NoPipeline && wish.GPUs+wish.Nodes > 0 {
+		return Layout{}, fmt.Errorf("%s cannot run on %s, since vLLM has no pipeline for it, the heads must be divided evenly, and %s: change or leave out --gpus and --nodes",
+			m.Model, wish, describe(slices.MaxFunc(pools, compareTotals)))
 	}
 	if len(candidates) == 0 {
 		return Layout{}, fmt.Errorf("the nodes cannot give one replica %s in equal parts, since %s: change or leave out --gpus, --nodes and the parallel sizes",
@@ -65,12 +65,18 @@ func Fit(m *model.Model, pools []Pool, wish Wish) (Layout, error) {
 			return candidates[i], nil
 		}
 	}
-	largest := slices.MaxFunc(candidates, func(a, b Layout) int { return cmp.Compare(a.usable(), b.usable()) })
+	largest := slices.MaxFunc(candidates, func(a, b Layout) int {
+		return cmp.Compare(a.usable(m)*float64(a.GPUs), b.usable(m)*float64(b.GPUs))
+	})
 	if wish.GPUs > 0 {
 		return largest, nil
 	}
-	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower --context-length, or more nodes, or insist with --gpus",
-		m.Model, largest.Arithmetic(m, contexts[len(contexts)-1]), describe(largest.Pool))
+	lower := "--context-length"
+	if wish.Settings.Sequences > 0 && largest.Cache(m).HasState() {
+		lower += " or number of sequences"
+	}
+	return Layout{}, fmt.Errorf("%s does not fit: %s, and %s; use a quantized or smaller model, a lower %s, or more nodes, or insist with --gpus",
+		m.Model, largest.Arithmetic(m, contexts[len(contexts)-1]), describe(largest.Pool), lower)
 }
 
 // layouts returns those that the nodes and the user allow, the smallest first.
@@ -82,81 +88,45 @@ func layouts(m *model.Model, pools []Pool, wish Wish) (all []Layout) {
 				isUsual := each == pool.GPUsPerNode || (nodes == 1 || wish.Nodes > 0) && each&(each-1) == 0
 				isWished := wish.GPUs == nodes*each || wish.GPUs == 0 && isUsual
 				if isWished && cmp.Or(wish.Nodes, nodes) == nodes {
-					all = append(all, divide(m, pool, nodes, each))
+					all = append(all, wish.divide(m, pool, nodes, each))
 				}
 			}
 		}
 	}
-	if wish.ExpertParallel {
-		all = slices.DeleteFunc(all, func(l Layout) bool { return l.GPUs == 1 || m.Experts.Count%l.GPUs != 0 })
-		for i := range all {
-			all[i].Tensor, all[i].Pipeline, all[i].IsExpertParallel = 1, 1, true
-		}
-	}
-	all = slices.DeleteFunc(all, func(l Layout) bool { return m.Shape.IsKnown() && l.Pipeline > m.Shape.Layers })
+	all = slices.DeleteFunc(all, func(l Layout) bool { return !l.isAccepted(m) })
 	slices.SortStableFunc(all, wish.prefer)
 	return all
 }
 
 // divide keeps tensor parallelism within a node, where the links are fast. A pipeline takes the rest.
-func divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
-	tensor := gpusOfNode
-	for gpusOfNode%tensor != 0 || !m.Shape.Divides(tensor) {
-		tensor--
+func (w Wish) divide(m *model.Model, pool Pool, nodes, gpusOfNode int) Layout {
+	l := Layout{Pool: pool, Nodes: nodes, GPUs: nodes * gpusOfNode, Tensor: 1, Pipeline: 1, Data: 1, Settings: w.Settings}
+	switch {
+	case w.Settings.Tensor > 0:
+		l.Tensor, l.Pipeline, l.Data = w.Settings.Tensor, w.Settings.Pipeline, w.Settings.Data
+	case w.ExpertParallel:
+		l.Data, l.IsExpertParallel, l.Settings.CopiesExperts = l.GPUs, true, false
+	case w.NoPipeline:
+		l.Tensor = l.GPUs
+	default:
+		l.Tensor = gpusOfNode
+		for gpusOfNode%l.Tensor != 0 || !m.Shape.Divides(l.Tensor) {
+			l.Tensor--
+		}
+		l.Pipeline = l.GPUs / l.Tensor
 	}
-	gpus := nodes * gpusOfNode
-	return Layout{Pool: pool, Nodes: nodes, GPUs: gpus, Tensor: tensor, Pipeline: gpus / tensor}
+	return l
 }
 
-// Holds reports whether the layout has room for a request of that many tokens, or for the longest that the model takes.
-func (l Layout) Holds(m *model.Model, tokens int) bool {
-	weights, cache, engine := l.needs(m, tokens)
-	return weights+cache+engine <= l.usable()
-}
-
-// Context returns the number of tokens in the longest request that has room, or 0 if that is not known.
-func (l Layout) Context(m *model.Model) int {
-	if !m.Shape.IsKnown() {
-		return 0
+// isAccepted reports whether the engines can divide the model in this way. The user answers for sizes of their own.
+func (l Layout) isAccepted(m *model.Model) bool {
+	switch {
+	case l.Settings.Tensor > 0:
+		return true
+	case l.IsExpertParallel:
+		return l.GPUs > 1 && m.Experts.Count%l.GPUs == 0
 	}
-	return sort.Search(m.Shape.Context, func(tokens int) bool { return !l.Holds(m, tokens+1) })
-}
-
-func (l Layout) usable() float64 { return usableShare * l.Pool.Memory * float64(l.GPUs) }
-
-// needs returns bytes for all GPUs together, as if each were the fullest one.
-func (l Layout) needs(m *model.Model, tokens int) (weights, cache, engine float64) {
-	engine = engineBytes * float64(l.GPUs)
-	if m.Shape.HasVision {
-		engine *= 2
-	}
-	if !m.Shape.IsKnown() {
-		return m.MemoryBytes, unknownCacheShare * m.MemoryBytes, engine
-	}
-	if l.IsExpertParallel {
-		ranks := float64(l.GPUs)
-		return m.MemoryBytes + min(m.Experts.OtherBytes, m.MemoryBytes)*(ranks-1), m.Shape.CacheBytes(limited(m, tokens), 1) * ranks, engine
-	}
-	layersOfStage := float64(m.Shape.Layers) / float64(l.Pipeline)
-	unevenness := math.Ceil(layersOfStage) / layersOfStage
-	cache = m.Shape.CacheBytes(limited(m, tokens), l.Tensor) * float64(l.Tensor)
-	return m.MemoryBytes * unevenness, cache * unevenness, engine
-}
-
-func limited(m *model.Model, tokens int) int { return min(tokens, cmp.Or(m.Shape.Context, tokens)) }
-
-// Arithmetic shows the estimate for a request of that many tokens; 0 stands for the usual length.
-func (l Layout) Arithmetic(m *model.Model, tokens int) string {
-	tokens = limited(m, cmp.Or(tokens, usefulContext))
-	weights, cache, engine := l.needs(m, tokens)
-	ofCache := fmt.Sprintf("of cache for %d tokens", tokens)
-	if !m.Shape.IsKnown() {
-		ofCache = "as a guess for the cache"
-	} else if l.IsExpertParallel {
-		ofCache += " on each rank"
-	}
-	return fmt.Sprintf("%s of weights + %s %s + %s for the engine = %s, where %d x %s give %s",
-		Size(weights), Size(cache), ofCache, Size(engine), Size(weights+cache+engine), l.GPUs, Size(l.Pool.Memory), Size(l.usable()))
+	return m.Shape.Divides(l.Tensor) && (!m.Shape.IsKnown() || l.Pipeline <= m.Shape.Layers)
 }
 
 func (w Wish) String() string {

@@ -47,7 +47,7 @@ spec:
             env:
             - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
             # An estimate: 922.4 GiB of weights + 17.2 GiB of cache for 16384 tokens on each rank + 24 GiB for the
-            # engine = 963.5 GiB, where 16 x 79.6 GiB give 1172.4 GiB.
+            # engine = 963.6 GiB, where 16 x 79.6 GiB give 1172.4 GiB.
             resources:
               requests:
                 cpu: "8"

@@ -50,7 +50,7 @@ spec:
             - --kv-cache-dtype=fp8
             env:
             - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
-            # An estimate: 651.8 GiB of weights + 8.7 GiB of cache for 16384 tokens + 24 GiB for the engine = 684.5 GiB,
+            # An estimate: 651.8 GiB of weights + 4.4 GiB of cache for 16384 tokens + 24 GiB for the engine = 680.2 GiB,
             # where 16 x 79.6 GiB give 1172.4 GiB.
             resources:
               requests:

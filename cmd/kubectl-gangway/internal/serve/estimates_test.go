@@ -1,0 +1,170 @@
+package serve
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"k8s.io/cli-runtime/pkg/genericiooptions"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// estimate is what serve believes of a model with some flags of vLLM. The sizes are the bytes on one GPU that has all layers.
+type estimate struct {
+	Model string `json:"model"`
+	Flags string `json:"flags"`
+	// Token is the size in all layers that keep each token, and WindowToken in all that keep a window.
+	Token       int `json:"token"`
+	WindowToken int `json:"windowToken,omitempty"`
+	State       int `json:"state,omitempty"`
+	// Request is the size of a request with Tokens, and Block is that of a block.
+	Tokens  int `json:"tokens"`
+	Request int `json:"request"`
+	Block   int `json:"block"`
+	// IsGuess and IsUnlisted say that serve has such a note.
+	IsGuess    bool `json:"isGuess,omitempty"`
+	IsUnlisted bool `json:"isUnlisted,omitempty"`
+}
+
+// ownFlags are tried beside the flags that serve chooses.
+var ownFlags = map[string][]string{
+	"Qwen/Qwen3-8B":                              {"--kv-cache-dtype=fp8", "--dtype=float32"},
+	"Qwen/Qwen3.8-27B":                           {"--kv-cache-dtype=fp8", "--mamba-ssm-cache-dtype=bfloat16"},
+	"deepseek-ai/DeepSeek-V3.1":                  {"--kv-cache-dtype=fp8"},
+	"nvidia/NVIDIA-Nemotron-3-Nano-30B-A3B-BF16": {"--mamba-ssm-cache-dtype=float16"},
+}
+
+// TestServeAgreesWithVLLM in e2e/engines holds each line of estimates.golden against the real vLLM.
+func TestEstimates(t *testing.T) {
+	w := newWorld(t)
+	t.Setenv("HF_TOKEN", token)
+	r := &runner{Options: cli.NewOptions(genericiooptions.NewTestIOStreamsDiscard())}
+	r.Config.Namespace, r.Config.CacheDir = &w.namespace, &home
+	cluster, err := r.readCluster(t.Context())
+	w.must(err)
+
+	var golden bytes.Buffer
+	for _, f := range popularModels(t) {
+		m, err := r.readModel(t.Context(), f.Name)
+		w.must(err)
+		hasSizes := map[string]bool{}
+		add := func(pool, flags string) {
+			r.wish = manifest.Wish{Engine: "vllm", EngineArgs: strings.Fields(flags), Hardware: sizing.Hardware{NodeSelector: map[string]string{"pool": pool}}}
+			d, err := r.choose(m, cluster)
+			if isTooLarge(err) {
+				return
+			}
+			w.must(err)
+			flags = fmt.Sprintf("-tp=%d -pp=%d %s", d.Layout.Tensor, d.Layout.Pipeline, flags)
+			if !hasSizes[flags] {
+				hasSizes[flags] = true
+				w.must(json.NewEncoder(&golden).Encode(estimateOf(d.Choices, flags)))
+			}
+		}
+		for _, pool := range []string{"80", "24", "141"} {
+			add(pool, "")
+		}
+		for _, flags := range ownFlags[f.Name] {
+			add("80", flags)
+		}
+		if len(hasSizes) == 0 {
+			t.Errorf("%s fits no pool", f.Name)
+		}
+	}
+	gangwaytesting.Golden(t, "testdata/estimates.golden", golden.Bytes())
+}
+
+func isTooLarge(err error) bool { return err != nil && strings.Contains(err.Error(), "does not fit") }
+
+func estimateOf(c *manifest.Choices, flags string) estimate {
+	l, notes := c.Layout, strings.Join(c.Notes, "\n")
+	cache, tokens := l.Cache(c.Model), min(32768, cmp.Or(c.Model.Shape.Context, 32768))
+	flags = strings.TrimSpace(flags)
+	if cache.Sliding.Count > 0 || c.Model.Task == model.Transcription {
+		// The size of the cache depends on the size of a step, for which vLLM takes its default from the memory of the GPU.
+		flags += fmt.Sprint(" --max-num-batched-tokens=", l.TokensInFlight()/(l.Pipeline+1))
+	}
+	return estimate{
+		Model:       c.Model.Model,
+		Flags:       flags,
+		Token:       cache.Full.Count * int(cache.Full.Bytes),
+		WindowToken: cache.Sliding.Count * int(cache.Sliding.Bytes),
+		State:       cache.State.Count * int(cache.State.Bytes),
+		Tokens:      tokens, Request: int(cache.RequestBytes(tokens, l.TokensInFlight())), Block: int(cache.BlockBytes()),
+		IsGuess: strings.Contains(notes, "guess"), IsUnlisted: strings.Contains(notes, "through Transformers"),
+	}
+}
+
+func TestNotesAndFlagsOfTheEstimate(t *testing.T) {
+	w := newWorld(t)
+	for _, f := range []facts{
+		{Name: "org/dropped", Config: map[string]any{"architectures": []string{"JambaForCausalLM"}}},
+		{Name: "org/no-pipeline", Config: map[string]any{"architectures": []string{"Zamba2ForCausalLM"}}},
+	} {
+		f.Tag, f.Files = "text-generation", map[string]float64{"model.safetensors": 1}
+		serveFacts(w.hub, f)
+	}
+	const hybrid, dense, mpnet = "Qwen/Qwen3.8-27B --node-selector=pool=80", "Qwen/QwQ-32B --node-selector=pool=80", "sentence-transformers/all-mpnet-base-v2"
+	const experts = "Qwen/Qwen3-30B-A3B-Instruct-2507 --node-selector=pool=24"
+	for args, want := range map[string]struct{ has, lacks string }{
+		hybrid:                                                     {"- --max-num-seqs=88\n", "guess"},
+		hybrid + " --engine=sglang":                                {"and the state of 8 sequences", "--max-num-seqs"},
+		hybrid + " -- --max-num-seqs=64":                           {"nvidia.com/gpu: 1", "--max-num-seqs=88"},
+		hybrid + " -- --max-num-seqs=200":                          {"fewer than your 200 will run at once", "will probably not start"},
+		hybrid + " -- --max_num_seqs 1024":                         {"nvidia.com/gpu: 2", "will probably not start"},
+		hybrid + " --gpus=1 -- --max-num-seqs=1024":                {"will probably not start: 51.8 GiB of weights", "will run at once"},
+		hybrid + " --engine=sglang -- --max-running-requests=1024": {"nvidia.com/gpu: 2", "--max-num-seqs"},
+		"LiquidAI/LFM2.5-1.2B-Thinking --cpu":                      {"- --max-num-seqs=128", "guess"},
+		"deepseek-ai/DeepSeek-V4-Flash":                            {"the size of the cache is a generous guess", "--max-num-seqs"},
+
+		dense: {"nvidia.com/gpu: 1", "--max-num-seqs"},
+		dense + " -- --gpu-memory-utilization 0.5":              {"nvidia.com/gpu: 2", "will probably not start"},
+		dense + " -- --kv-cache-dtype=fp8":                      {"+ 2 GiB of cache for 16384 tokens", "gpu: 2"},
+		dense + " -- --dtype=float32":                           {"122 GiB of weights + 8 GiB of cache", "gpu: 1"},
+		dense + " -- -q fp8":                                    {"36.6 GiB of weights", "gpu: 2"},
+		dense + " -- --cpu-offload-gb=10":                       {"51 GiB of weights", "gpu: 2"},
+		dense + " -- --max-model-len=40K":                       {"10 GiB of cache for 40960 tokens", "=auto"},
+		dense + " -- --kv-cache-memory-bytes=20G":               {"nvidia.com/gpu: 2", "will probably not start"},
+		dense + " -- -dp 2":                                     {"122 GiB of weights + 8 GiB of cache for 16384 tokens on each rank", "will probably not start"},
+		dense + " --gpus=4 -- -tp $(SIZE)":                      {"nvidia.com/gpu: 4", "will probably not start"},
+		dense + " --engine=sglang -- --mem-fraction-static=0.5": {"nvidia.com/gpu: 2", "will probably not start"},
+		experts + " -- -dp 4":                                   {"nvidia.com/gpu: 4", "will probably not start"},
+		experts + " --engine=sglang -- --dp-size=4":             {"will probably not start", "--tensor-parallel-size"},
+		experts + " --engine=sglang -- --tp 4 --attn-dp-size 4": {"on each rank", "will probably not start"},
+		"Qwen/QwQ-32B --node-selector=pool=24 -- -dp 8":         {"will probably not start", "--tensor-parallel-size"},
+		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8":       {"it accepts a tensor size of 1, 2 or 4", "--pipeline-parallel-size"},
+		"Qwen/Qwen3-235B-A22B-Thinking-2507-FP8 -- -tp 8 -ep":   {"nvidia.com/gpu: 8", "will probably refuse"},
+
+		mpnet:                                {"does not list the architecture MPNetForMaskedLM", "dropped"},
+		mpnet + " --image=example/vllm":      {"image: example/vllm", "MPNetForMaskedLM"},
+		mpnet + " --engine=sglang":           {"only if your SGLang knows it", "--image"},
+		"org/dropped":                        {"has dropped the architecture JambaForCausalLM after version 0.34.0", "does not list"},
+		"org/no-pipeline --gpus=2 --nodes=2": {"- --tensor-parallel-size=2", "--pipeline-parallel-size"},
+		qwen:                                 {"vllm/vllm-openai:v" + model.VLLMVersion(), "architecture"},
+	} {
+		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).succeeds(want.has).lacks(want.lacks).admitted()
+	}
+	for args, want := range map[string]string{
+		"Qwen/Qwen2.5-7B-Instruct -- -tp 8":       "among 8 GPUs: use a tensor size of 1, 2 or 4",
+		qwen + " --engine=sglang -- --tp-size=3":  "cannot divide the attention heads",
+		qwen + " -- -pp 40":                       "has only 36 layers",
+		qwen + " -- --gpu-memory-utilization=90":  "--gpu-memory-utilization=90: use a part of the GPU's memory above 0 and up to 1",
+		qwen + " -- --gpu-memory-utilization=nan": "--gpu-memory-utilization=nan",
+		qwen + " -- --max-num-seqs=many":          "--max-num-seqs=many: use a whole number",
+		hybrid + " -- --max-num-seqs=900000":      "a lower --context-length or number of sequences",
+		"org/no-pipeline -- -pp 2":                "no pipeline for the architecture Zamba2ForCausalLM",
+		"org/no-pipeline --gpus=3":                "vLLM has no pipeline for it",
+	} {
+		c := w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...)
+		c.fails(want)
+		c.lacks("apiVersion")
+	}
+}

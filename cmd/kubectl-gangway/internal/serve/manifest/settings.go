@@ -1,0 +1,159 @@
+package manifest
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine"
+)
+
+const sequencesFlag = "--max-num-seqs"
+
+// settingsReader reads the user's flags of the engine, and collects what is wrong with them.
+type settingsReader struct {
+	*engine.Server
+	errs []error
+}
+
+// readSettings returns what the user's flags of the engine say about memory.
+func (c *Choices) readSettings() (sizing.Settings, error) {
+	r := &settingsReader{Server: c.written}
+	read := r.sglang
+	if c.isVLLM() {
+		read = r.vllm
+	}
+	s := read()
+	s.Precision.Model, s.Precision.Cache = r.numberBytes("--dtype"), r.numberBytes("--kv-cache-dtype")
+	s.WeightBits, s.OffloadedBytes = bitsOf(r.text("--quantization", "-q")), r.number(0, 1<<20, "a number of GiB, such as 10", "--cpu-offload-gb")*sizing.GiB
+	sizes := c.written.Layout().Sizes
+	if _, isExact := sizes.Product(); isExact && len(sizes) > 0 {
+		s.Tensor, s.Pipeline, s.Data = max(s.Tensor, 1), max(s.Pipeline, 1), max(s.Data, 1)
+	} else {
+		s.Tensor, s.Pipeline, s.Data = 0, 0, 0
+	}
+	return s, cmp.Or(r.errs...)
+}
+
+func (r *settingsReader) vllm() sizing.Settings {
+	return sizing.Settings{
+		Tensor: r.count("--tensor-parallel-size", "-tp"), Pipeline: r.count("--pipeline-parallel-size", "-pp"),
+		// For the memory, the ranks of a prompt's parts are like data-parallel ones.
+		Data:        max(r.count(engine.VLLMDataSizeFlag, "-dp"), 1) * max(r.count(engine.VLLMContextSizeFlag, "-pcp"), 1),
+		CacheParts:  r.count("--decode-context-parallel-size", "-dcp"),
+		Share:       r.share("--gpu-memory-utilization", "--device-memory-utilization"),
+		CacheBytes:  r.number(0, 1<<50, "a number of bytes, such as 8G", "--kv-cache-memory-bytes"),
+		Precision:   model.Precision{State: cmp.Or(r.numberBytes("--mamba-ssm-cache-dtype"), r.numberBytes("--mamba-cache-dtype"))},
+		SkipsVision: r.Has("--language-model-only"),
+		Sequences:   r.count(sequencesFlag), BatchTokens: r.count("--max-num-batched-tokens"),
+	}
+}
+
+func (r *settingsReader) sglang() sizing.Settings {
+	s := sizing.Settings{
+		Tensor: r.count("--tp-size", "--tensor-parallel-size"), Pipeline: r.count("--pp-size", "--pipeline-parallel-size"),
+		Data: r.count("--dp-size", "--data-parallel-size", "--dp"), CopiesExperts: true,
+		Share: r.share("--mem-fraction-static"), SparesEngine: true,
+		Precision: model.Precision{State: r.numberBytes("--mamba-ssm-dtype")},
+		Sequences: r.count("--max-running-requests"),
+	}
+	// The ranks of data-parallel attention are among the tensor-parallel ones.
+	ranks := r.count("--attn-dp-size", "--attention-data-parallel-size")
+	if r.Has("--enable-dp-attention") {
+		ranks, s.Data = cmp.Or(ranks, s.Data), 0
+	}
+	if ranks > 1 && s.Tensor%ranks == 0 {
+		s.Tensor, s.Data, s.CopiesExperts = s.Tensor/ranks, ranks, false
+	}
+	return s
+}
+
+// text returns "" also for a value with a variable, which only the Pod knows.
+func (r *settingsReader) text(names ...string) string {
+	if value, _ := r.Value(names...); engine.IsReadable(value) {
+		return value
+	}
+	return ""
+}
+
+// number returns 0 if there is no such flag, or if its value is wrong.
+func (r *settingsReader) number(least, most float64, rule string, names ...string) float64 {
+	value := r.text(names...)
+	if value == "" {
+		return 0
+	}
+	n, err := parseNumber(value)
+	if isInRange := n >= least && n <= most; err != nil || !isInRange {
+		r.errs = append(r.errs, fmt.Errorf("the engine would refuse %s=%s: use %s", names[0], Printable(value), rule))
+		return 0
+	}
+	return n
+}
+
+func (r *settingsReader) count(names ...string) int {
+	return int(r.number(1, 1<<30, "a whole number from 1 on", names...))
+}
+
+func (r *settingsReader) share(names ...string) float64 {
+	return r.number(math.SmallestNonzeroFloat64, 1, "a part of the GPU's memory above 0 and up to 1, such as 0.9", names...)
+}
+
+// numberBytes returns the size of a number of the type that a flag names, or 0 if the flag leaves the choice to the engine.
+func (r *settingsReader) numberBytes(flag string) float64 {
+	value := r.text(flag)
+	switch bits := bitsOf(value); {
+	case value == "float", strings.HasSuffix(value, "32"):
+		return 4
+	case value == "half", strings.HasSuffix(value, "16"):
+		return 2
+	case bits == 8 && strings.Contains(value, "_ds_mla"), bits == 8 && strings.Contains(value, "per_token"):
+		return 1.15 // These have scales among the numbers.
+	case bits == 4:
+		return 0.625
+	default:
+		return float64(bits) / 8
+	}
+}
+
+var eightBits, fourBits = regexp.MustCompile(`fp8|int8|w8a|k8`), regexp.MustCompile(`fp4|int4|[34]bit|k3v|bitsandbytes`)
+
+// bitsOf returns the bits of a number in a quantized format, or 0 if the name does not show them.
+func bitsOf(format string) int {
+	switch {
+	case eightBits.MatchString(format):
+		return 8
+	case fourBits.MatchString(format):
+		return 4
+	}
+	return 0
+}
+
+// parseNumber also reads vLLM's units, in which 32k is 32,000 and 32K is 32,768.
+func parseNumber(text string) (float64, error) {
+	digits := strings.TrimRight(strings.TrimSpace(text), "kKmMgGtT")
+	units := map[string]float64{"": 1, "k": 1e3, "K": 1 << 10, "m": 1e6, "M": 1 << 20, "g": 1e9, "G": 1 << 30, "t": 1e12, "T": 1 << 40}
+	unit, isKnown := units[strings.TrimSpace(text)[len(digits):]]
+	if !isKnown {
+		return 0, errors.New("unknown unit")
+	}
+	n, err := strconv.ParseFloat(strings.ReplaceAll(digits, "_", ""), 64)
+	return n * unit, err
+}
+
+// addKernelNeeds replaces the Model with one that also needs the kernels for the user's flags.
+func (c *Choices) addKernelNeeds() {
+	m, r := *c.Model, settingsReader{Server: c.written}
+	if r.text("--dtype") == "bfloat16" {
+		m.Needs = m.Needs.And(model.BFloat16)
+	}
+	if !m.Shape.IsQuantized {
+		m.Needs = m.Needs.And(model.QuantizationNeeds(r.text("--quantization", "-q")))
+	}
+	c.Model = &m
+}

@@ -1,0 +1,66 @@
+package manifest
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+)
+
+// runsKnownCode reports whether the model runs with the code that the pinned vLLM has for its architecture.
+func (c *Choices) runsKnownCode() bool {
+	isPinned := c.Image == "" || strings.HasSuffix(c.Image, ":v"+model.VLLMVersion())
+	isReplaced := c.writtenValue("--model-impl") == "transformers" || strings.Contains(c.writtenValue("--hf-overrides"), "architectures")
+	return c.isVLLM() && isPinned && !isReplaced
+}
+
+// noteArchitecture is no refusal, because vLLM can run many models through their code in Transformers.
+func (c *Choices) noteArchitecture() {
+	architecture, support, version := c.Model.Architecture, c.Model.Shape.Support, model.VLLMVersion()
+	switch {
+	case support.IsListed, architecture == "":
+	case !c.isVLLM():
+		c.note("the architecture %s is rare or new, since vLLM %s does not list it; the model starts only if your SGLang knows it", architecture, version)
+	case !c.runsKnownCode():
+	case support.RemovedAfter != "":
+		c.note("vLLM has dropped the architecture %s after version %s, so the model starts only if vLLM can run it through Transformers; "+
+			"otherwise name that version with --image", architecture, support.RemovedAfter)
+	default:
+		c.note("vLLM %s does not list the architecture %s, so the model starts only if vLLM can run it through Transformers; "+
+			"otherwise name a newer vLLM with --image, or try --engine=sglang", version, architecture)
+	}
+}
+
+// checkParallelSizes refuses the user's sizes with which the engine is known to exit.
+func (c *Choices) checkParallelSizes(s sizing.Settings) error {
+	m, written := c.Model, Printable(c.written.Layout().Sizes.String())
+	switch {
+	case s.Tensor == 0:
+	case !m.Shape.DividesAttention(s.Tensor):
+		return fmt.Errorf("the engine would refuse %s, since it cannot divide the attention heads of %s among %d GPUs: use a tensor size of %s, or leave the sizes out",
+			written, m.Model, s.Tensor, tensorSizes(m))
+	case m.Shape.IsKnown() && s.Pipeline > m.Shape.Layers:
+		return fmt.Errorf("the engine would refuse %s, since %s has only %d layers for the stages: use fewer stages", written, m.Model, m.Shape.Layers)
+	case s.Pipeline > 1 && m.Shape.Support.LacksPipeline && c.runsKnownCode():
+		return fmt.Errorf("vLLM would refuse %s, since it has no pipeline for the architecture %s: use only a tensor size, of %s", written, m.Architecture, tensorSizes(m))
+	case m.Shape.IsKnown() && !m.Shape.Divides(s.Tensor) && !c.written.Has("--enable-expert-parallel", "-ep", "--ep-size"):
+		c.note("the engine will probably refuse %s, since that cuts heads or blocks of quantized weights; it accepts a tensor size of %s", written, tensorSizes(m))
+	}
+	return nil
+}
+
+// tensorSizes lists the sizes that fit the model and a node, as in "1, 2 or 4".
+func tensorSizes(m *model.Model) string {
+	var sizes []string
+	for size := 1; size <= 8; size++ {
+		if m.Shape.Divides(size) {
+			sizes = append(sizes, strconv.Itoa(size))
+		}
+	}
+	if last := len(sizes) - 1; last > 0 {
+		return strings.Join(sizes[:last], ", ") + " or " + sizes[last]
+	}
+	return sizes[0]
+}

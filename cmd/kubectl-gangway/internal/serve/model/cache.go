@@ -1,0 +1,113 @@
+package model
+
+import (
+	"cmp"
+	"math"
+	"slices"
+)
+
+// Precision has the bytes of a number where flags of the engine set them. The other fields are 0.
+type Precision struct{ Model, Cache, State float64 }
+
+// Cache is what one GPU keeps of the requests.
+//
+// vLLM divides the memory into equal blocks. It sorts the layers of each kind into groups of one size, and fills up the last
+// group of a kind with layers that are not there. A block holds some tokens, or the state of one sequence, for one group.
+type Cache struct {
+	// Full and Sliding have the bytes of a token, and State has the bytes of a sequence.
+	Full, Sliding, State Layers
+
+	window       int
+	readsEncoder bool
+	// tokenStep divides the number of tokens in a block.
+	tokenStep float64
+}
+
+// Layers are those of one kind, with the bytes in each.
+type Layers struct {
+	Count int
+	Bytes float64
+}
+
+// guessMargin makes up for what the layers of an unknown kind may keep beside keys and values.
+const guessMargin = 1.25
+
+// Cache returns the part on each of the GPUs among which tensor parallelism divides the model.
+func (s Shape) Cache(tensorSize int, p Precision) Cache {
+	p.Model = cmp.Or(p.Model, 2)
+	numberBytes := cmp.Or(p.Cache, s.cacheNumberBytes, p.Model)
+	tokensOf := func(a attention) Layers {
+		bytes := float64(max(a.heads/tensorSize, 1))*float64(a.numbers)*numberBytes + a.indexBytes
+		if s.IsGuess {
+			bytes *= guessMargin
+		}
+		return Layers{a.layers, bytes}
+	}
+	c := Cache{
+		Full: tokensOf(s.full), Sliding: tokensOf(s.sliding), State: Layers{s.state.layers, s.state.bytes(tensorSize, p)},
+		window: s.window, readsEncoder: s.readsEncoder, tokenStep: 64,
+	}
+	if s.full.isLatent && c.HasState() {
+		c.tokenStep = 128
+	}
+	return c
+}
+
+// HasState reports whether each sequence takes a state, so that the memory limits the number of sequences.
+func (c Cache) HasState() bool { return c.State.Count > 0 }
+
+// GroupSize returns the number of layers that share a block.
+func (c Cache) GroupSize() int {
+	counts := slices.DeleteFunc([]int{c.Full.Count, c.Sliding.Count, c.State.Count}, func(n int) bool { return n == 0 })
+	if len(counts) == 0 {
+		return 1
+	}
+	least, most := slices.Min(counts), slices.Max(counts)
+	if 2*most < 3*least {
+		return most
+	}
+	return least
+}
+
+// pageBytes returns the part of a block that one layer has. A page is large enough for a state.
+func (c Cache) pageBytes() float64 {
+	var step float64
+	for _, l := range []Layers{c.Full, c.Sliding} {
+		if l.Count > 0 {
+			step = max(step, c.tokenStep*l.Bytes)
+		}
+	}
+	if !c.HasState() {
+		return step
+	}
+	if step == 0 {
+		return c.State.Bytes
+	}
+	return math.Ceil(c.State.Bytes/step) * step
+}
+
+// BlockBytes returns the size of a block. vLLM exits if a model with a state has fewer blocks than --max-num-seqs.
+func (c Cache) BlockBytes() float64 { return float64(c.GroupSize()) * c.pageBytes() }
+
+// RequestBytes returns the most that a request of that many tokens takes. Sliding layers keep the tokens that are in flight
+// beside their window. For the prefix cache, vLLM counts three states.
+func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
+	if c.readsEncoder {
+		tokens += tokensInFlight / 2 // The encoder may fill a whole step, and two steps are in flight.
+	}
+	return c.BlockBytes() * (c.blocks(c.Full, tokens) + c.blocks(c.Sliding, min(tokens, c.window+tokensInFlight)) + 3*c.groups(c.State))
+}
+
+// SequenceBytes returns the least that a running request takes: its state, and a block for its first tokens.
+func (c Cache) SequenceBytes() float64 {
+	return c.BlockBytes() * (c.groups(c.Full) + c.groups(c.Sliding) + c.groups(c.State))
+}
+
+func (c Cache) groups(l Layers) float64 { return math.Ceil(float64(l.Count) / float64(c.GroupSize())) }
+
+func (c Cache) blocks(l Layers, tokens int) float64 {
+	if l.Count == 0 || l.Bytes == 0 {
+		return 0
+	}
+	return c.groups(l) * math.Ceil(float64(tokens)*l.Bytes/c.pageBytes())
+}
