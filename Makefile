@@ -156,7 +156,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 
 .PHONY: e2e-vllm lint-python vllm
 e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-browser ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket
 	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 .PHONY: e2e-routers
@@ -578,6 +578,10 @@ need-npm:
 .PHONY: need-sdks need-agents
 need-sdks: vllm e2e/sdks/node_modules/.package-lock.json
 need-agents: e2e/agents/node_modules/.package-lock.json
+
+.PHONY: need-bucket
+need-bucket: vllm
+	@e2e/bucket/install.sh
 
 .PHONY: need-keycloak
 need-keycloak:

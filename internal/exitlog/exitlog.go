@@ -117,7 +117,26 @@ func scan(log string) findings {
 		}
 		previous = line
 	}
-	return findings{cause: shorten(f.cause), effect: shorten(f.effect), last: shorten(previous)}
+	return findings{cause: shorten(explain(f.cause)), effect: shorten(f.effect), last: shorten(previous)}
+}
+
+// explanations are for errors that mislead: the engines take a folder that they cannot use for a name on the hub.
+var explanations = []struct {
+	error   *regexp.Regexp
+	meaning string
+}{
+	{regexp.MustCompile(`(local directory specified: '|Unrecognized model in )/\S*/model_streamer/`), "the folder in the bucket has no config.json"},
+	{regexp.MustCompile(`local directory specified: '/`), "that folder has no config.json"},
+	{regexp.MustCompile(`Repo id must be in the form .*: '/`), "the container has no such folder"},
+}
+
+func explain(cause string) string {
+	for _, e := range explanations {
+		if e.error.MatchString(cause) {
+			return cause + " (" + e.meaning + ")"
+		}
+	}
+	return cause
 }
 
 // errorIn returns the error that a line reports; "" for none.

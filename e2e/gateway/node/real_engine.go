@@ -23,6 +23,9 @@ import (
 // repositoryInPod is the place where the root directory of an engine has a part of the repository.
 const repositoryInPod = "/opt/gangway"
 
+// streamerInPod has the packages with which an engine reads a bucket.
+const streamerInPod = "/opt/streamer"
+
 // mountAndEnter is a script. Its arguments are the root directory and its options; a source, a target and options for each
 // mount; "--"; and the arguments of chroot.
 const mountAndEnter = `root=$1 options=$2; shift 2
@@ -33,12 +36,13 @@ mount -o "remount,bind,$options" "$root"
 exec chroot "$@"`
 
 // realEngineOf returns the engine of a Pod's image if the Pod's model is on this machine: it names a random model, it has
-// a hostPath, or Gangway has downloaded its weights. Otherwise it returns nil. The samples have the same images, but their
-// models need GPUs.
+// a hostPath, Gangway has downloaded its weights, or it has vLLM's image for the CPU. Otherwise it returns nil. The samples have
+// the same images, but their models need GPUs.
 func realEngineOf(pod *corev1.Pod) *realengine.Engine {
 	namesRandomModel := strings.Contains(strings.Join(commandOf(pod), " "), realengine.RandomModel)
 	hasHostPath := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.HostPath != nil })
-	if !namesRandomModel && !hasHostPath && !hasWeights(pod) {
+	isForCPU := strings.Contains(pod.Spec.Containers[0].Image, "-cpu:")
+	if !namesRandomModel && !hasHostPath && !hasWeights(pod) && !isForCPU {
 		return nil
 	}
 	return realengine.OfImage(pod.Spec.Containers[0].Image)
@@ -70,6 +74,12 @@ func (c *container) startIn(engine *realengine.Engine) (*process, error) {
 		return nil, err
 	}
 	env := append([]string{"HOME=/root", "GLOO_SOCKET_IFNAME=eth0"}, engine.Env...)
+	if slices.ContainsFunc(commandOf(c.pod), func(word string) bool { return strings.HasPrefix(word, "s3://") }) {
+		// Without `make need-bucket`, the engine says that it lacks the streamer.
+		if streamer, err := filepath.EvalSymlinks(filepath.Join(c.options.Programs, "bucket/streamer")); err == nil {
+			installation, env = append(installation, mount{streamer, streamerInPod, false}), append(env, "PYTHONPATH="+streamerInPod)
+		}
+	}
 	if c.hasMachineNetwork() {
 		networkEnv, err := c.copyNetworkSettings()
 		if err != nil {
