@@ -30,11 +30,10 @@ type trainer struct {
 
 func newTrainer(t *testing.T, hubURL string) *trainer {
 	t.Helper()
-	source, err := hub.NewClient(os.Stdout)
+	source, err := hub.NewClientOf(realHub, os.Stdout)
 	if err != nil {
 		t.Fatal(err)
 	}
-	source.Endpoint = realHub
 	folder, err := source.Get(t.Context(), hub.SmolLM2)
 	if err != nil {
 		t.Fatal(err)

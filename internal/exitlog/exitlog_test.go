@@ -86,6 +86,23 @@ func TestDescribe(t *testing.T) {
 				"  Input should be 8 or 16 [type=literal_error, input_value=7, input_type=int]\n    For further information visit https://example.com\n",
 			"exit code 1: Error: block_size: Input should be 8 or 16 (input_value=7)",
 		},
+		"a wrong folder in a bucket": {
+			1, "Error", "  Value error, Invalid repository ID or local directory specified: '/root/.cache/vllm/assets/model_streamer/decfcada'.\nPlease verify\n",
+			"exit code 1: Error: Invalid repository ID or local directory specified: '/root/.cache/vllm/assets/model_streamer/decfcada'. " +
+				"(the folder in the bucket has no config.json)",
+		},
+		"a folder without a model": {
+			1, "Error", "  Value error, Invalid repository ID or local directory specified: '/mnt/weights'.\nPlease verify\n",
+			"exit code 1: Error: Invalid repository ID or local directory specified: '/mnt/weights'. (that folder has no config.json)",
+		},
+		"a missing folder": {
+			1, "Error", "OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': '/mnt/a'.\n",
+			"exit code 1: Error: OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': '/mnt/a'. (the container has no such folder)",
+		},
+		"a wrong name on the hub": {
+			1, "Error", "OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': 'a/b/c'.\n",
+			"exit code 1: Error: OSError: Repo id must be in the form 'repo_name' or 'namespace/repo_name': 'a/b/c'.",
+		},
 		"SGLang kills itself": {
 			137, "Error", "[2026-12-26 08:00:00 TP0] Scheduler hit an exception: " + traceback + "torch.OutOfMemoryError: CUDA out of memory.\n\n" +
 				"[2026-12-26 08:00:01] Received sigquit from a child process. It usually means the child failed.\n",

@@ -47,11 +47,16 @@ type Client struct {
 // NewClient returns a client that reports its progress to out. It reads HF_ENDPOINT and HF_HUB_OFFLINE as
 // Hugging Face's own client does.
 func NewClient(out io.Writer) (*Client, error) {
+	return NewClientOf(cmp.Or(os.Getenv("HF_ENDPOINT"), "https://huggingface.co"), out)
+}
+
+// NewClientOf is NewClient for the hub at an address.
+func NewClientOf(address string, out io.Writer) (*Client, error) {
 	cache, err := os.UserCacheDir()
 	if err != nil {
 		return nil, fmt.Errorf("find a folder for models: %w; set XDG_CACHE_HOME to an absolute path", err)
 	}
-	endpoint, err := url.Parse(cmp.Or(os.Getenv("HF_ENDPOINT"), "https://huggingface.co"))
+	endpoint, err := url.Parse(address)
 	if err != nil || endpoint.Host == "" || !slices.Contains([]string{"http", "https"}, endpoint.Scheme) {
 		// The value is not shown, because it can have a password.
 		return nil, errors.New("HF_ENDPOINT is no URL; unset it, or give it the form https://HOST")
