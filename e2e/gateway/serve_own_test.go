@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -82,14 +83,22 @@ func (tr *trainer) wantChat(t *testing.T, request string) {
 }
 
 // wantCause starts a model that cannot load. Then why must show the engine's sentence, and the words for it that the page has.
-func (tr *trainer) wantCause(t *testing.T, command, name, sentence, words string) {
+func (tr *trainer) wantCause(t *testing.T, command, sentence, words string) {
 	t.Helper()
 	if !strings.Contains(tr.page, "| `"+words+"` |") {
 		t.Errorf("the page does not explain %q", words)
 	}
-	tr.run(t, command+" --cpu --wait=false --name="+name)
-	gangwaytesting.EventuallyWithin(t, engineWaitLimit, "why shows the cause", func(context.Context) error {
-		output, _ := tr.gangway(t, "why", "ms/"+name) // Its exit code says that the model is not Ready.
+	tr.run(t, command+" --cpu --wait=false")
+	gangwaytesting.EventuallyWithin(t, engineWaitLimit, "the status has the cause", func(ctx context.Context) error {
+		var ms workloadv1alpha1.ModelServing
+		err := k8s.Get(ctx, client.ObjectKey{Namespace: tr.namespace, Name: "support-8b"}, &ms)
+		if conditions := fmt.Sprint(ms.Status.Conditions); !strings.Contains(conditions, words) {
+			return errors.Join(err, fmt.Errorf("want %q in %s", words, conditions))
+		}
+		return nil
+	})
+	gangwaytesting.Eventually(t, "why shows the cause", func(context.Context) error {
+		output, _ := tr.gangway(t, "why", "ms/support-8b") // Its exit code says that the model is not Ready.
 		if text := strings.Join(strings.Fields(output), " "); !strings.Contains(text, sentence) || !strings.Contains(text, words) || strings.Contains(text, bucketKey) {
 			return fmt.Errorf("want %q and %q, and no key, in:\n%s", sentence, words, output)
 		}
@@ -97,11 +106,15 @@ func (tr *trainer) wantCause(t *testing.T, command, name, sentence, words string
 	})
 }
 
-func TestVLLMFineTuneInABucket(t *testing.T) {
-	gangwaytesting.Variant(t)
-	requiresVLLM(t)
-	t.Parallel()
+// newTrainerWithBucket has uploaded the model, and has stored a key as the page does. The hub has a base model of the same shape.
+func newTrainerWithBucket(t *testing.T, key string) *trainer {
+	t.Helper()
 	base := hubtest.Start(t)
+	t.Cleanup(func() {
+		if downloads := base.Downloads("model.safetensors"); downloads != 0 {
+			t.Errorf("the weights of the base model were downloaded %d times", downloads)
+		}
+	})
 	tr := newTrainer(t, base.URL)
 	folder, files := filepath.Join(tr.home, "support-8b"), hubtest.Files{"model.safetensors": make([]byte, 1000)}
 	for _, name := range []string{"config.json", "tokenizer_config.json"} {
@@ -115,25 +128,28 @@ func TestVLLMFineTuneInABucket(t *testing.T) {
 	endpoint := startBucket(t, tr.namespace, "support-8b", folder)
 	// With these, the engine's client has no reason to ask anyone but that server.
 	const onlyThisServer = " --from-literal=RUNAI_STREAMER_S3_USE_VIRTUAL_ADDRESSING=0 --from-literal=AWS_EC2_METADATA_DISABLED=true --from-literal=AWS_REGION=us-east-1"
-	storeKey := func(key string) {
-		tr.run(t, "kubectl delete secret s3 --ignore-not-found")
-		tr.run(t, tr.command(t, "create secret")+onlyThisServer, "AWS_ACCESS_KEY_ID="+bucketUser, "AWS_SECRET_ACCESS_KEY="+key, "AWS_ENDPOINT_URL="+endpoint)
-	}
-	serve := tr.command(t, "serve s3://")
+	tr.run(t, tr.command(t, "create secret")+onlyThisServer, "AWS_ACCESS_KEY_ID="+bucketUser, "AWS_SECRET_ACCESS_KEY="+key, "AWS_ENDPOINT_URL="+endpoint)
+	return tr
+}
 
-	storeKey("wrong-" + bucketKey)
-	tr.wantCause(t, serve, "support-8b", "The request signature we calculated does not match", "SignatureDoesNotMatch")
-	tr.run(t, "kubectl delete ms/support-8b --cascade=foreground")
-
-	storeKey(bucketKey)
-	request := tr.serve(t, serve)
+func TestVLLMFineTuneInABucket(t *testing.T) {
+	gangwaytesting.Variant(t)
+	requiresVLLM(t)
+	t.Parallel()
+	tr := newTrainerWithBucket(t, bucketKey)
+	request := tr.serve(t, tr.command(t, "serve s3://"))
 
 	// Nobody has uploaded the next version.
-	tr.wantCause(t, tr.command(t, "--overwrite"), "support-8b", "Invalid repository ID or local directory", "the folder in the bucket has no config.json")
+	tr.wantCause(t, tr.command(t, "--overwrite"), "Invalid repository ID or local directory", "the folder in the bucket has no config.json")
 	tr.wantChat(t, request)
-	if downloads := base.Downloads("model.safetensors"); downloads != 0 {
-		t.Errorf("the weights of the base model were downloaded %d times", downloads)
-	}
+}
+
+func TestVLLMFineTuneWithAWrongKey(t *testing.T) {
+	gangwaytesting.Variant(t)
+	requiresVLLM(t)
+	t.Parallel()
+	tr := newTrainerWithBucket(t, "wrong-"+bucketKey)
+	tr.wantCause(t, tr.command(t, "serve s3://"), "The request signature we calculated does not match", "SignatureDoesNotMatch")
 }
 
 func TestVLLMFineTuneOnAClaim(t *testing.T) {
@@ -146,11 +162,11 @@ func TestVLLMFineTuneOnAClaim(t *testing.T) {
 	request := tr.serve(t, serve)
 
 	wrong := strings.Replace(serve, "models/support-8b", "models/suport-8b", 1) + " --served-name=support-8b --overwrite"
-	tr.wantCause(t, wrong, "support-8b", "'/mnt/weights/suport-8b'", "the container has no such folder")
+	tr.wantCause(t, wrong, "'/mnt/weights/suport-8b'", "the container has no such folder")
 	tr.wantChat(t, request)
 }
 
-// Up to Kubernetes 1.34, the API server would give the Pods an empty folder in place of the image.
+// Up to Kubernetes 1.34, the API server would leave the image out of the Pods.
 func TestFineTuneInAnImage(t *testing.T) {
 	gangwaytesting.Variant(t)
 	requiresGangway(t)
@@ -163,7 +179,7 @@ func TestFineTuneInAnImage(t *testing.T) {
 		Volumes:    []corev1.Volume{{Name: "image", VolumeSource: corev1.VolumeSource{Image: &corev1.ImageVolumeSource{Reference: fakeEngineImage}}}},
 	}}
 	gangwaytesting.Eventually(t, "the namespace admits Pods", func(ctx context.Context) error { return k8s.Create(ctx, pod, client.DryRunAll) })
-	hasImageVolumes := pod.Spec.Volumes[0].Image != nil
+	hasImageVolumes := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil })
 
 	output, _ := runWith(t, n.env, "bash", "-c", `"$@" 2>&1`, "bash", filepath.Join(root, "bin/kubectl-gangway"), "serve", "oci://registry.example/support-8b:3",
 		"--like=org/base", "--cpu", "--image="+fakeEngineImage, "--wait=false", "--namespace="+n.namespace)

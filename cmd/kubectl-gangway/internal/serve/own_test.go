@@ -87,15 +87,13 @@ func TestManifestsForOwnWeights(t *testing.T) {
 		}
 		gangwaytesting.Golden(t, "testdata/"+file+".yaml", []byte(strings.ReplaceAll(c.stdout.String(), w.namespace, "team")))
 
-		// An API server that does not know a kind of volume would put an emptyDir in its place.
+		// An API server that does not know a kind of volume would drop it in silence.
 		template := c.admitted().Spec.Template.Roles[0].EntryTemplate
 		pod := &corev1.Pod{Spec: *template.Spec.DeepCopy()}
 		pod.Namespace, pod.Name = w.namespace, file
 		w.must(server.Client.Create(t.Context(), pod, client.DryRunAll))
-		for _, v := range pod.Spec.Volumes {
-			if v.EmptyDir != nil {
-				t.Errorf("%s: the API server has dropped the source of the volume %s", file, v.Name)
-			}
+		if hasImage := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil }); hasImage != (file == "own-image") {
+			t.Errorf("%s: the API server has kept the volumes %+v", file, pod.Spec.Volumes)
 		}
 	}
 }

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -30,9 +29,7 @@ func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, ch
 		if why := heard.of("pod-rejected"); why != "" && !mayPass(why, change) {
 			return &Refusal{change.Model.Namespace, why, wayPast(why)}
 		}
-		// The API server puts an empty folder in the place of a volume that it does not know.
-		hasImageVolume := slices.ContainsFunc(podOf(change.Model).Volumes, func(v corev1.Volume) bool { return v.Image != nil })
-		if hasImageVolume && heard.of("field-dropped") != "" {
+		if dropsImageVolume(ctx, c, change.Model, heard) {
 			return &Refusal{change.Model.Namespace, "the cluster has no image volumes", "turn on the feature gate ImageVolume, or copy the weights to a bucket or a claim"}
 		}
 		if wasSlow := strings.Contains(heard.of("pod-not-checked"), "did not respond"); !wasSlow {
