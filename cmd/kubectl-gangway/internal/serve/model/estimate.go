@@ -2,6 +2,7 @@ package model
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/tidwall/gjson"
 )
@@ -14,7 +15,8 @@ func estimatedBytes(config gjson.Result) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	hidden, layers := size("hidden_size", "dim", "n_embd", "d_model"), size("num_hidden_layers", "n_layers", "n_layer", "num_layers", "decoder_layers")
 	layers = cmp.Or(layers, float64(len(text.Get("layers_block_type").Array())))
-	if hidden == 0 || layers == 0 {
+	hasUncountedExperts := size("moe_intermediate_size", "num_experts_per_tok") > 1 && size(expertCounts...) == 0
+	if hidden == 0 || layers == 0 || hasUncountedExperts {
 		return 0
 	}
 	const largeVocabulary = 262144 // That of Gemma, whose configurations leave it out.
@@ -22,8 +24,8 @@ func estimatedBytes(config gjson.Result) float64 {
 	if !text.Get("tie_word_embeddings").Bool() && !config.Get("tie_word_embeddings").Bool() {
 		embeddings *= 2
 	}
-	layers += size("num_nextn_predict_layers")
-	inLayers := layers*attentionParameters(text, hidden) + feedForwardParameters(text, hidden, layers)
+	embeddings += layers * size("vocab_size_per_layer_input") * size("hidden_size_per_layer_input")
+	inLayers := layerParameters(text, hidden, layers+size("num_nextn_predict_layers"))
 
 	// Quantizations spare the embeddings and the encoder for images.
 	plain := 2.0
@@ -34,7 +36,7 @@ func estimatedBytes(config gjson.Result) float64 {
 	return margin * (quantized*inLayers + plain*(embeddings+visionParameters(config)))
 }
 
-// attentionParameters returns those of one layer. A layer with a state has about as many as the larger of the two formulas.
+// attentionParameters returns those of one layer. If some layers have a state, all count as the larger kind.
 func attentionParameters(text gjson.Result, hidden float64) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	heads := size("num_attention_heads", "n_heads", "n_head")
@@ -51,19 +53,31 @@ func attentionParameters(text gjson.Result, hidden float64) float64 {
 	return hidden * max(2*headSize*(heads+cacheHeads), linear, 3*hidden*size("mamba_expand"))
 }
 
-// feedForwardParameters returns those of all layers, with the experts.
-func feedForwardParameters(text gjson.Result, hidden, layers float64) float64 {
+var expertCounts = []string{"n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts"}
+
+// layerParameters returns those of all layers, with the experts.
+func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }
 	width := cmp.Or(size("intermediate_size", "hidden_dim", "ffn_hidden_size", "n_inner"), 4*hidden)
-	experts := size("n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts")
-	if experts <= 1 {
-		return 3 * hidden * width * layers
-	}
 	expertWidth := cmp.Or(size("moe_intermediate_size", "moe.expert_hidden_dim"), width)
-	shared := cmp.Or(size("shared_expert_intermediate_size", "shared_intermediate_size"), expertWidth*size("n_shared_experts", "moe.num_shared_experts"))
-	dense := min(layers, size("first_k_dense_replace", "moe.first_k_dense_replace"))
-	sparse := (layers - dense) / max(1, size("interleave_moe_layer_step", "decoder_sparse_step", "expert_layer_period"))
-	return 3 * hidden * ((layers-sparse)*width + sparse*(experts*expertWidth+shared))
+	shared := cmp.Or(size("shared_expert_intermediate_size", "moe_shared_expert_intermediate_size", "shared_intermediate_size"),
+		expertWidth*size("n_shared_experts", "moe.num_shared_experts"))
+	attention, dense := attentionParameters(text, hidden), hidden*width
+	sparse := cmp.Or(size("moe_latent_size", "routed_expert_hidden_size"), hidden)*size(expertCounts...)*expertWidth + hidden*shared
+
+	if text.Get("model_type").Str == "nemotron_h" {
+		// Each of its layers has only one part, and a feed-forward part has two matrices in place of three.
+		pattern, kinds := text.Get("hybrid_override_pattern").Str, text.Get("layers_block_type").Raw
+		denseLayers := float64(max(strings.Count(pattern, "-"), strings.Count(kinds, `"mlp"`)))
+		sparseLayers := float64(max(strings.Count(pattern, "E"), strings.Count(kinds, `"moe"`)))
+		return max(0, layers-denseLayers-sparseLayers)*max(attention, 6*hidden*hidden) + 2*(denseLayers*dense+sparseLayers*sparse)
+	}
+	var sparseLayers float64
+	if size(expertCounts...) > 1 {
+		sparseLayers = max(0, layers-size("first_k_dense_replace", "moe.first_k_dense_replace")) /
+			max(1, size("interleave_moe_layer_step", "decoder_sparse_step", "expert_layer_period"))
+	}
+	return layers*attention + 3*((layers-sparseLayers)*dense+sparseLayers*sparse)
 }
 
 func visionParameters(config gjson.Result) float64 {
@@ -78,7 +92,7 @@ func quantizedBytes(config gjson.Result) float64 {
 	bits := number(q, "bits", "w_bit", "config_groups.*.weights.num_bits")
 	switch method := q.Get("quant_method").Str; {
 	case bits > 0:
-	case method == "mxfp4", method == "awq", q.Get("load_in_4bit").Bool(), q.Get("quant_algo").Str == "NVFP4":
+	case config.Get("expert_dtype").Str == "fp4", method == "mxfp4", method == "awq", q.Get("load_in_4bit").Bool(), q.Get("quant_algo").Str == "NVFP4":
 		bits = 4
 	case method == "fp8", q.Get("load_in_8bit").Bool(), q.Get("quant_algo").Str == "FP8":
 		bits = 8

@@ -105,7 +105,7 @@ func (m *Model) completeFolder(r *hub.Repository) error {
 		m.FileBytes, m.IsSizeEstimated = estimatedBytes(r.Config), true
 	}
 	if m.FileBytes == 0 {
-		return fmt.Errorf("the folder %s has no weights, and its config.json states no layers and width from which their size follows: "+
+		return fmt.Errorf("the folder %s has no weights, and its config.json lacks the numbers from which their size follows: "+
 			"add the weights or model.safetensors.index.json to the folder", r.Model)
 	}
 	return nil
