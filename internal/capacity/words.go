@@ -160,11 +160,14 @@ func (s Shortage) barriers() string {
 // them would be evicted, or would not start.
 var passingTaint = regexp.MustCompile(`^(node\.(cloudprovider\.)?kubernetes\.io/|karpenter\.sh/|ToBeDeletedByClusterAutoscaler)|/agent-not-ready`)
 
+// IsPassingTaint reports whether a taint says that its node is ill, still starts, or is about to be removed.
+func IsPassingTaint(taint string) bool { return passingTaint.MatchString(taint) }
+
 // Ways returns what a reader in a namespace can do. Each way alone ends the shortage.
 func (s Shortage) Ways(namespace string) []string {
 	var ways []string
 	for _, b := range s.Lift {
-		if passingTaint.MatchString(b.Taint) {
+		if IsPassingTaint(b.Taint) {
 			ways = append(ways, "wait until the nodes lose the taint "+b.Taint)
 			continue
 		}

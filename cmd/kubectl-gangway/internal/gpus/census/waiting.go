@@ -12,6 +12,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/duration"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -117,7 +118,7 @@ func newWaiter(owner Owner, reason string, pods []*corev1.Pod, since time.Time) 
 		for resource, gpus := range requests {
 			if gpus > 0 && capacity.IsGPU(resource) {
 				w.GPUs[resource] += gpus
-				products[productOf(resource, pod.Spec.NodeSelector)] = true
+				products[gpulabels.Read(resource, pod.Spec.NodeSelector).Product] = true
 			}
 		}
 	}

@@ -13,6 +13,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/listener"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
@@ -90,11 +91,15 @@ type Choices struct {
 	Tools, Reasoning string
 	// HasGang asks the scheduler of Kubernetes for a gang, and HasSurge keeps the old Pods until the new ones are Ready.
 	HasGang, HasSurge bool
+	// LacksNodes says that even empty nodes do not hold all replicas, as a note tells.
+	LacksNodes bool
 
 	// sequences is how many requests of a model with a state have room at once, or 0.
 	sequences int
 	// written has the EngineArgs.
 	written *engine.Server
+	// terms select the nodes of the Layout.
+	terms []gpulabels.Term
 }
 
 // Choose returns the choices, or why the model cannot be served.
@@ -177,7 +182,7 @@ const (
 )
 
 func (c *Choices) chooseImage() error {
-	isNVIDIA := c.Layout.Pool.Resource == sizing.NVIDIA
+	isNVIDIA := c.Layout.Pool.Vendor() == sizing.NVIDIA
 	switch {
 	case c.Image != "":
 	case !c.isVLLM() && !isNVIDIA:

@@ -11,7 +11,7 @@ const enforcedLevel = "pod-security.kubernetes.io/enforce"
 // fitNamespace adapts the Pods to the level of Pod Security, and to the limits that a quota or a LimitRange may ask for.
 func (c *Choices) fitNamespace(cluster Cluster) {
 	c.Restricted, c.User = c.Restricted || cluster.NamespaceLabels[enforcedLevel] == "restricted", cluster.User
-	if c.Restricted && c.Layout.Pool.Resource == sizing.AMD {
+	if c.Restricted && c.Layout.Pool.Vendor() == sizing.AMD {
 		c.note("without root, the engine reaches AMD's GPUs only if the nodes' container runtime has device_ownership_from_security_context; " +
 			"otherwise add the nodes' group render to supplementalGroups in the manifest")
 	}

@@ -1,24 +1,111 @@
 package manifest
 
 import (
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+
 	corev1 "k8s.io/api/core/v1"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
+// shareFlag has the part of a GPU's whole memory that vLLM takes.
+const shareFlag = "--gpu-memory-utilization"
+
 // chooseNodes returns the best layout that the nodes allow.
-func (c *Choices) chooseNodes(nodes []corev1.Node, size sizing.Wish) (sizing.Layout, error) {
-	pools, err := sizing.Pools(nodes, c.Hardware)
+func (c *Choices) chooseNodes(nodes []corev1.Node, size sizing.Wish) (l sizing.Layout, err error) {
+	hardware := c.Hardware
+	hardware.HasOwnShare, size.Replicas = c.written.Has(shareFlag), c.replicas()
+	l, c.terms, err = sizing.Place(c.Model, nodes, hardware, size)
 	if err != nil {
-		return sizing.Layout{}, err
+		return l, err
 	}
-	l, err := sizing.Fit(c.Model, pools, size)
-	if err != nil {
-		return sizing.Layout{}, err
-	}
-	c.HasSurge = !l.Pool.IsAssumed && l.HasRoomForSurge(c.replicas())
-	if l.Pool.IsAssumed {
-		c.note("no node with GPUs is known, so this assumes nodes with up to %d x %s; --gpu-vendor, --gpus and --nodes change that", l.Pool.GPUsPerNode, l.Pool.Resource)
-	}
+	c.HasSurge = l.HasRoomForSurge(c.replicas())
+	c.explainNodes(l)
+	c.explainGeneration(l.Pool)
+	c.adaptToSharedGPU(l.Pool.GPU)
 	return l, nil
+}
+
+func (c *Choices) explainNodes(l sizing.Layout) {
+	p := l.Pool
+	switch {
+	case p.IsAssumed:
+		c.note("no node with such GPUs is known, so this assumes nodes with up to %d x %s, as an autoscaler would add them; "+
+			"--node-selector, --gpu-vendor, --gpus and --nodes change that", p.GPUsPerNode, p.Resource)
+	case p.IsClosed:
+		c.note("the model must wait, because nodes that it needs are cordoned or not Ready")
+	case l.Replicas() < c.replicas():
+		c.note("the nodes hold only %d of the %s, so the others must wait until you or an autoscaler add nodes", l.Replicas(), words.Count(c.replicas(), "replica"))
+	}
+	c.LacksNodes = l.Replicas() < c.replicas()
+	if p.GPU.MiB == 0 && !p.IsAssumed && len(c.Hardware.NodeSelector) == 0 {
+		c.note("the nodes do not state the memory of their GPUs; if some have less than %s, choose the others with --node-selector", sizing.Size(c.Hardware.GPUMemory))
+	}
+}
+
+func (c *Choices) explainGeneration(p sizing.Pool) {
+	switch needs := sizing.NeedsOf(c.Model); {
+	case p.LacksKernels:
+		c.note("the model will probably not start: the engine has kernels for %s only from compute capability %.1f on, and the GPUs have %.1f; use newer GPUs",
+			needs.For, needs.Capability, p.GPU.Capability)
+	case p.IsDoubtful:
+		c.note("the engine has kernels for %s only from compute capability %.1f on, and the nodes do not state theirs; "+
+			"if some have older GPUs, choose the others with --node-selector", needs.For, needs.Capability)
+	}
+}
+
+// adaptToSharedGPU keeps the engine from asking for memory that other Pods have.
+func (c *Choices) adaptToSharedGPU(gpu gpulabels.GPU) {
+	switch hasOwnShare := c.written.Has(shareFlag); {
+	case gpu.Sharing == gpulabels.TimeSlicing && !hasOwnShare:
+		flag := "--mem-fraction-static"
+		if c.isVLLM() {
+			flag = shareFlag
+		}
+		c.note("the GPUs are time-sliced, which does not divide their memory, so the model starts only on a GPU that no other Pod uses; "+
+			"to give it a part, end the command with: -- %s=0.3", flag)
+	case gpu.Sharing != gpulabels.MPS || gpu.Shares == 0:
+	case hasOwnShare:
+		c.note("MPS gives a Pod 1/%d of a GPU's memory, so the model starts only if %s is below that", gpu.Shares, shareFlag)
+	case c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
+		share := math.Floor(1000*sizing.DefaultShare/float64(gpu.Shares)) / 1000
+		c.add(fmt.Sprintf("MPS gives a Pod 1/%d of a GPU's memory.", gpu.Shares), fmt.Sprint(shareFlag, "=", share))
+	}
+}
+
+// NodeSelector returns the user's labels, and those that all chosen nodes have.
+func (c *Choices) NodeSelector() map[string]string {
+	selector := map[string]string{}
+	if len(c.terms) == 1 {
+		for _, r := range c.terms[0] {
+			if r.Operator == corev1.NodeSelectorOpIn {
+				selector[r.Key] = r.Values[0]
+			}
+		}
+	}
+	maps.Copy(selector, c.Hardware.NodeSelector)
+	return selector
+}
+
+// NodeAffinity returns what a nodeSelector cannot express: several sets of nodes, and labels that a node must not have.
+func (c *Choices) NodeAffinity() []gpulabels.Term {
+	terms := c.terms
+	if len(terms) == 1 {
+		terms = []gpulabels.Term{slices.DeleteFunc(slices.Clone(terms[0]), func(r corev1.NodeSelectorRequirement) bool { return r.Operator == corev1.NodeSelectorOpIn })}
+	}
+	// An empty term stands for all nodes here, and for none in Kubernetes.
+	if slices.ContainsFunc(terms, func(t gpulabels.Term) bool { return len(t) == 0 }) {
+		return nil
+	}
+	return terms
+}
+
+// Tolerated returns the keys of the taints that the Pods tolerate.
+func (c *Choices) Tolerated() []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(c.Hardware.Tolerated, c.Layout.Pool.Taints()))))
 }

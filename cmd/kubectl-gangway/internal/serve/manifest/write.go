@@ -4,9 +4,7 @@ import (
 	"bytes"
 	_ "embed" // For the template.
 	"fmt"
-	"maps"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"text/template"
@@ -34,25 +32,6 @@ func (c *Choices) Workers() int { return c.Layout.Nodes - 1 }
 
 // GPUsOfPod returns what each Pod requests.
 func (c *Choices) GPUsOfPod() int { return c.Layout.GPUs / c.Layout.Nodes }
-
-// NodeSelector returns the user's, and the label of the chosen GPUs.
-func (c *Choices) NodeSelector() map[string]string {
-	selector := map[string]string{}
-	if pool := c.Layout.Pool; pool.Label != "" {
-		selector[pool.Label] = pool.LabelValue
-	}
-	maps.Copy(selector, c.Hardware.NodeSelector)
-	return selector
-}
-
-// Tolerated returns the keys of the taints that the Pods tolerate. Nodes that do not exist yet may have the usual one.
-func (c *Choices) Tolerated() []string {
-	keys := slices.Clone(c.Hardware.Tolerated)
-	if pool := c.Layout.Pool; pool.IsTainted || pool.IsAssumed {
-		keys = append(keys, string(pool.Resource))
-	}
-	return slices.Compact(slices.Sorted(slices.Values(keys)))
-}
 
 // plain matches the texts that need no quotes, also within brackets.
 var plain = regexp.MustCompile(`^(--)?[\w/][-\w./=@]*(:[-\w./=@]+)*$`)

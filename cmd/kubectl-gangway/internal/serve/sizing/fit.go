@@ -38,6 +38,8 @@ type Wish struct {
 
 	GPUs, Nodes, Context int
 	ExpertParallel       bool
+	// Replicas is how many the nodes should hold.
+	Replicas int
 }
 
 // Fit returns the smallest layout that fits. If the user has fixed the GPUs, it returns one also if it does not fit, because

@@ -4,164 +4,184 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 )
 
-// The resources of GPUs.
-const (
-	NVIDIA corev1.ResourceName = "nvidia.com/gpu"
-	AMD    corev1.ResourceName = "amd.com/gpu"
-)
-
-// GiB is the unit of memory. It is also what the makers of GPUs call a GB.
-const GiB = 1 << 30
-
-// memoryLabels have the memory of one GPU, as the vendors' operators write it: NVIDIA's in MiB, and AMD's as in 192G.
-var memoryLabels = map[corev1.ResourceName][]string{
-	NVIDIA: {"nvidia.com/gpu.memory"},
-	AMD:    {"amd.com/gpu.vram", "beta.amd.com/gpu.vram"},
-}
-
-// Pool is a set of nodes with the same GPUs.
+// Pool is a set of nodes on which a model can run.
 type Pool struct {
 	Resource corev1.ResourceName
-	// Memory is that of one GPU, in bytes.
-	Memory      float64
-	GPUsPerNode int
-	// Nodes is their number. For a pool that IsAssumed, it is the most that a model may take.
-	Nodes     int
-	IsAssumed bool
-	// Label and LabelValue select these nodes. They are empty if the cluster has no other GPUs of the vendor.
-	Label, LabelValue string
-	// IsTainted says that nodes have a taint with the name of the Resource.
-	IsTainted bool
+	// Memory is what an engine has of one GPU, in bytes.
+	Memory float64
+	// GPUsPerNode and Nodes are the most that one replica can take.
+	GPUsPerNode, Nodes int
+	// GPU is what the labels say of the smallest GPUs.
+	GPU gpulabels.GPU
+	// IsAssumed says that no such node is known, and IsClosed that the pool counts on nodes that are cordoned or not Ready.
+	IsAssumed, IsClosed bool
+	// LacksKernels says that the GPUs are too old for the model, and IsDoubtful that they may be.
+	LacksKernels, IsDoubtful bool
+
+	kinds []*kind
+	// open has the number of GPUs of each node that takes new Pods.
+	open []int
 }
 
-// Hardware is what the user says about the nodes.
-type Hardware struct {
-	// Resource limits the choice to one vendor.
-	Resource corev1.ResourceName
-	// GPUMemory overrides what the nodes state, in bytes.
-	GPUMemory    float64
-	NodeSelector map[string]string
-	// Tolerated are keys of taints.
-	Tolerated []string
-}
+// Vendor returns NVIDIA or AMD, also for a part of a GPU.
+func (p Pool) Vendor() corev1.ResourceName { return vendorOf(p.Resource) }
 
-// Pools returns the pools on which a model may run. It looks at what the nodes have, and not at what is free, so that the
-// choice is the same tomorrow. With GPUMemory and without such nodes it assumes some, as an autoscaler would add them.
-func Pools(nodes []corev1.Node, h Hardware) ([]Pool, error) {
-	var pools []Pool
-	var obstacle error
-	for _, resource := range []corev1.ResourceName{NVIDIA, AMD} {
-		if h.Resource != "" && h.Resource != resource {
-			continue
-		}
-		found, err := poolsOf(resource, nodes, h)
-		pools, obstacle = append(pools, found...), cmp.Or(obstacle, err)
+// Taints returns the keys of the taints with which the nodes are kept for Pods with GPUs. Nodes that do not exist yet may
+// have the usual one.
+func (p Pool) Taints() (keys []string) {
+	if p.IsAssumed {
+		return []string{string(p.Resource)}
 	}
+	for _, k := range p.kinds {
+		for _, node := range k.nodes {
+			for _, taint := range node.Spec.Taints {
+				if isForGPUs(taint) {
+					keys = append(keys, taint.Key)
+				}
+			}
+		}
+	}
+	return keys
+}
+
+// Place returns the best layout that the nodes allow, and terms that select its nodes beside the user's NodeSelector. It
+// looks at what the nodes have, and not at what is free, so that the choice is the same tomorrow.
+func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
+	s := newSurvey(m, nodes, h)
+	kinds, hint := s.kinds()
+	if len(kinds) == 0 && hint != nil {
+		return Layout{}, nil, hint
+	}
+	if len(kinds) == 0 {
+		assumed, err := s.assume()
+		if err != nil {
+			return Layout{}, nil, err
+		}
+		kinds = []*kind{assumed}
+	}
+	capable := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return s.lacksKernels(k.gpu) })
+	if len(capable) > 0 && len(capable) < len(kinds) {
+		kinds, hint = capable, fmt.Errorf("GPUs before compute capability %.1f do not count, since they lack the kernels for %s", s.needs.Capability, s.needs.For)
+	}
+	if slices.ContainsFunc(kinds, func(k *kind) bool { return k.gpu.IsPart() }) {
+		hint = cmp.Or(hint, errors.New("slices and shares of GPUs cannot be joined"))
+	}
+	l, err := Fit(m, s.pools(kinds), wish)
 	switch {
-	case len(pools) > 0:
-		return pools, nil
-	case obstacle != nil:
-		return nil, obstacle
-	case h.GPUMemory > 0:
-		return []Pool{{Resource: cmp.Or(h.Resource, NVIDIA), Memory: h.GPUMemory, GPUsPerNode: 8, Nodes: 8, IsAssumed: true}}, nil
+	case err != nil && hint != nil:
+		return Layout{}, nil, fmt.Errorf("%w; %w", err, hint)
+	case err != nil:
+		return Layout{}, nil, err
+	}
+	return l, s.selector(m, l, wish), nil
+}
+
+// assume returns nodes that an autoscaler would add. GPUMemory or the NodeSelector must say which GPUs they have.
+func (s survey) assume() (*kind, error) {
+	resource, selector := cmp.Or(s.Resource, NVIDIA), labels.Set(s.NodeSelector)
+	gpu := gpulabels.Read(resource, selector)
+	switch stated := float64(gpu.MiB) * mib; {
+	case stated > 0 && stated < statedShare*s.GPUMemory:
+		return nil, fmt.Errorf("--node-selector=%s selects GPUs with %s, and --gpu-memory asks for %s: remove one of them", selector, Size(stated), Size(s.GPUMemory))
+	case stated > 0 || s.GPUMemory > 0:
+		return &kind{resource: resource, gpu: gpu}, nil
 	}
 	which := "no node"
-	if len(h.NodeSelector) > 0 {
-		which += " with " + labels.Set(h.NodeSelector).String()
+	if len(selector) > 0 {
+		which += " with " + selector.String()
 	}
 	return nil, fmt.Errorf("%s offers %s: add --cpu to run a small model without a GPU, or --gpu-memory if an autoscaler adds such nodes",
-		which, cmp.Or(h.Resource, NVIDIA+" or "+AMD))
+		which, cmp.Or(s.Resource, NVIDIA+" or "+AMD))
 }
 
-// poolsOf also returns why it has left out a node, if the user can change that.
-func poolsOf(resource corev1.ResourceName, nodes []corev1.Node, h Hardware) (pools []Pool, obstacle error) {
-	counts, memories, isTainted := map[Pool]int{}, map[float64]bool{}, false
-	for i := range nodes {
-		node := &nodes[i]
-		gpus := node.Status.Allocatable[resource]
-		if gpus.Value() <= 0 || !h.selects(node) {
+// pools returns those of each kind alone, and those in which larger kinds help a kind to hold many replicas.
+func (s survey) pools(kinds []*kind) (pools []Pool) {
+	for i, k := range kinds {
+		pool := s.poolOf(k)
+		if len(k.nodes) == 0 {
+			pool.GPUsPerNode, pool.Nodes, pool.IsAssumed = 8, 8, true
+			pools = append(pools, pool.unjoined())
 			continue
 		}
-		pool := Pool{Resource: resource, GPUsPerNode: int(min(gpus.Value(), 1024)), Memory: h.GPUMemory}
-		if shares, _ := strconv.Atoi(node.Labels["nvidia.com/gpu.replicas"]); shares > 1 {
-			pool.GPUsPerNode = 1 // With time slicing, two units of the resource can be the same GPU.
+		pools = append(pools, pool.byGPUsPerNode(pool.open)...)
+		if len(pool.open) < len(k.nodes) {
+			closed := pool
+			closed.IsClosed = true
+			pools = append(pools, closed.byGPUsPerNode(k.gpusOfNodes(func(*corev1.Node) bool { return true }))...)
 		}
-		if pool.Memory == 0 {
-			pool.Label, pool.LabelValue, pool.Memory = statedMemory(node, resource)
-		}
-		memories[pool.Memory] = true
-		switch taint := h.untolerated(node); {
-		case taint != "":
-			obstacle = fmt.Errorf("the nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
-		case pool.Memory == 0:
-			obstacle = cmp.Or(obstacle, fmt.Errorf("no node states the memory of its GPUs in the label %s: add it for one GPU, as in --gpu-memory=80Gi",
-				memoryLabels[resource][0]))
-		default:
-			counts[pool]++
-			isTainted = isTainted || slices.ContainsFunc(node.Spec.Taints, func(t corev1.Taint) bool { return t.Key == string(resource) })
+		if len(pool.open) > 0 && k.gpu.MiB > 0 {
+			pools = append(pools, s.widened(pool, slices.Concat(kinds[:i], kinds[i+1:]))...)
 		}
 	}
-	for _, pool := range slices.SortedFunc(maps.Keys(counts), comparePools) {
-		pool.Nodes, pool.IsTainted = counts[pool], isTainted
-		if len(memories) == 1 {
-			pool.Label, pool.LabelValue = "", ""
-		}
-		pools = append(pools, pool)
+	return pools
+}
+
+// poolOf leaves GPUsPerNode and Nodes to the caller.
+func (s survey) poolOf(k *kind) Pool {
+	p := Pool{
+		Resource: k.resource, Memory: s.memoryOf(k), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
+		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu),
 	}
-	return pools, obstacle
-}
-
-func comparePools(a, b Pool) int {
-	return cmp.Or(cmp.Compare(a.Memory, b.Memory), cmp.Compare(a.GPUsPerNode, b.GPUsPerNode), cmp.Compare(a.Label, b.Label))
-}
-
-func (h Hardware) selects(node *corev1.Node) bool {
-	return labels.SelectorFromSet(h.NodeSelector).Matches(labels.Set(node.Labels))
-}
-
-// untolerated returns the key of a taint that reserves a node for others. Those of Kubernetes, as in a drain, pass.
-func (h Hardware) untolerated(node *corev1.Node) string {
-	for _, taint := range node.Spec.Taints {
-		isForGPUs := taint.Key == string(NVIDIA) || taint.Key == string(AMD)
-		passes := taint.Effect == corev1.TaintEffectPreferNoSchedule || strings.HasPrefix(taint.Key, "node.kubernetes.io/")
-		if !isForGPUs && !passes && !slices.Contains(h.Tolerated, taint.Key) {
-			return taint.Key
-		}
+	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
+		p.Memory /= float64(max(1, k.gpu.Shares))
 	}
-	return ""
+	return p
 }
 
-func statedMemory(node *corev1.Node, resource corev1.ResourceName) (label, value string, bytes float64) {
-	for _, label := range memoryLabels[resource] {
-		value := node.Labels[label]
-		text := value
-		if resource == NVIDIA {
-			text += "Mi"
-		}
-		if bytes, err := ParseMemory(text); err == nil {
-			return label, value, bytes
+// memoryOf returns the less of what the labels and the user say of a GPU or slice.
+func (s survey) memoryOf(k *kind) float64 {
+	stated := float64(k.gpu.MiB) * mib
+	return min(cmp.Or(stated, s.GPUMemory), cmp.Or(s.GPUMemory, stated))
+}
+
+func (k *kind) gpusOfNodes(counts func(*corev1.Node) bool) (gpus []int) {
+	for _, node := range k.nodes {
+		if counts(node) {
+			gpus = append(gpus, k.gpusOf(node))
 		}
 	}
-	return "", "", 0
+	return gpus
 }
 
-// ParseMemory reads the memory of a GPU, such as 80, 80GB, 80Gi or 81559Mi.
-func ParseMemory(text string) (bytes float64, err error) {
-	digits := strings.TrimRight(text, "GMiBgmb ")
-	units := map[string]float64{"": GiB, "g": GiB, "m": 1 << 20}
-	n, err := strconv.ParseFloat(digits, 64)
-	bytes = n * units[strings.Trim(strings.ToLower(text[len(digits):]), "ib ")]
-	if isPlausible := bytes >= GiB && bytes <= 4096*GiB; err != nil || !isPlausible {
-		return 0, errors.New("use the memory of one GPU, such as 24Gi or 80Gi")
+// byGPUsPerNode returns a pool for each number of GPUs that some node has, with the nodes that have at least as many.
+func (p Pool) byGPUsPerNode(gpusOfNodes []int) (pools []Pool) {
+	sorted := slices.Sorted(slices.Values(gpusOfNodes))
+	for i, gpus := range sorted {
+		if i == 0 || gpus > sorted[i-1] {
+			p.GPUsPerNode, p.Nodes = gpus, len(sorted)-i
+			pools = append(pools, p.unjoined())
+		}
 	}
-	return bytes, nil
+	return pools
+}
+
+// unjoined gives a replica only one slice or share. A process sees only one MIG slice, and two shares can be the same GPU.
+func (p Pool) unjoined() Pool {
+	if p.GPU.IsPart() {
+		p.GPUsPerNode, p.Nodes = 1, 1
+	}
+	return p
+}
+
+// widened adds one other kind after the other to a pool. A replica stays on one node, so that all of its GPUs are equal.
+func (s survey) widened(p Pool, others []*kind) (pools []Pool) {
+	first := p.kinds[0]
+	for _, k := range others {
+		open := k.gpusOfNodes(isOpen)
+		if k.resource == first.resource && k.gpu.MiB >= first.gpu.MiB && s.canStandIn(k.gpu, first) && len(open) > 0 {
+			p.kinds, p.open = append(slices.Clip(p.kinds), k), slices.Concat(p.open, open)
+			p.GPUsPerNode, p.Nodes = slices.Max(p.open), 1
+			pools = append(pools, p.unjoined())
+		}
+	}
+	return pools
 }

@@ -1,14 +1,51 @@
 package sizing
 
-import "cmp"
+import (
+	"cmp"
 
-// prefer orders layouts, the best first.
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+)
+
+// prefer orders layouts, the best first. Size decides only among layouts with the same flaws.
 func (w Wish) prefer(a, b Layout) int {
-	return cmp.Or(cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs), cmp.Compare(a.Pool.Memory, b.Pool.Memory))
+	flawsOfB := w.flaws(b)
+	for i, hasFlaw := range w.flaws(a) {
+		switch {
+		case hasFlaw == flawsOfB[i]:
+		case hasFlaw:
+			return 1
+		default:
+			return -1
+		}
+	}
+	return cmp.Or(cmp.Compare(a.Nodes, b.Nodes), cmp.Compare(a.GPUs, b.GPUs), cmp.Compare(len(a.Pool.kinds), len(b.Pool.kinds)),
+		cmp.Compare(a.Pool.Memory, b.Pool.Memory))
 }
 
-// HasRoomForSurge reports whether the nodes could run a further replica beside some.
+// flaws has the gravest first.
+func (w Wish) flaws(l Layout) [6]bool {
+	p := l.Pool
+	return [...]bool{
+		p.IsClosed,   // The model does not start now.
+		p.IsDoubtful, // It may never start.
+		!p.IsAssumed && l.Replicas() < w.Replicas,
+		p.GPU.MiB == 0,                         // Only the user says how large the GPUs are.
+		p.GPU.Sharing == gpulabels.TimeSlicing, // Other Pods can take the memory.
+		isOutdated(p.GPU),                      // The model is slow, and can overflow in float16.
+	}
+}
+
+// Replicas returns how many the nodes of the pool hold if they are empty. Those that take no new Pods do not count.
+func (l Layout) Replicas() int {
+	pods := 0
+	for _, gpus := range l.Pool.open {
+		pods += gpus / (l.GPUs / l.Nodes)
+	}
+	return pods / l.Nodes
+}
+
+// HasRoomForSurge reports whether the nodes could run a further replica beside some. A further time slice can be on the GPU
+// whose memory the old replica has.
 func (l Layout) HasRoomForSurge(replicas int) bool {
-	pods := l.Pool.Nodes * (l.Pool.GPUsPerNode / (l.GPUs / l.Nodes))
-	return pods/l.Nodes > replicas
+	return l.Replicas() > replicas && l.Pool.GPU.Sharing != gpulabels.TimeSlicing
 }

@@ -1,0 +1,85 @@
+package sizing
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/gangway-serving/gangway/internal/capacity"
+)
+
+// The resources of whole GPUs. They also stand for their vendors.
+const (
+	NVIDIA corev1.ResourceName = "nvidia.com/gpu"
+	AMD    corev1.ResourceName = "amd.com/gpu"
+)
+
+// GiB is the unit of memory. It is also what the makers of GPUs call a GB.
+const GiB = 1 << 30
+
+const mib = 1 << 20
+
+// Hardware is what the user says about the nodes.
+type Hardware struct {
+	// Resource limits the choice to one vendor.
+	Resource corev1.ResourceName
+	// GPUMemory is that of one GPU, in bytes. It holds for nodes that state none, and excludes the nodes that state less.
+	GPUMemory    float64
+	NodeSelector map[string]string
+	// Tolerated are keys of taints.
+	Tolerated []string
+	// HasOwnShare says that a flag of the engine has the model's part of a GPU's whole memory.
+	HasOwnShare bool
+}
+
+// vendorOf returns NVIDIA or AMD for a resource that counts their GPUs or parts of them, and "" for other resources.
+func vendorOf(resource corev1.ResourceName) corev1.ResourceName {
+	domain, name, _ := strings.Cut(string(resource), "/")
+	vendor := corev1.ResourceName(domain + "/gpu")
+	if vendor != NVIDIA && vendor != AMD || !capacity.IsGPU(resource) || strings.HasPrefix(name, "vgpu") {
+		return ""
+	}
+	return vendor
+}
+
+func (h Hardware) selects(node *corev1.Node) bool {
+	return labels.SelectorFromSet(h.NodeSelector).Matches(labels.Set(node.Labels))
+}
+
+// untolerated returns the key of a taint that reserves a node for others.
+func (h Hardware) untolerated(node *corev1.Node) string {
+	for _, taint := range node.Spec.Taints {
+		passes := taint.Effect == corev1.TaintEffectPreferNoSchedule || capacity.IsPassingTaint(taint.Key)
+		if !isForGPUs(taint) && !passes && !slices.Contains(h.Tolerated, taint.Key) {
+			return taint.Key
+		}
+	}
+	return ""
+}
+
+func isForGPUs(taint corev1.Taint) bool { return vendorOf(corev1.ResourceName(taint.Key)) != "" }
+
+// isOpen reports whether a node takes new Pods: it is Ready, and neither cordoned nor about to be removed.
+func isOpen(node *corev1.Node) bool {
+	isClosing := func(taint corev1.Taint) bool {
+		// The taint for a node that is not Ready only follows its condition.
+		return capacity.IsPassingTaint(taint.Key) && taint.Key != corev1.TaintNodeNotReady && taint.Effect != corev1.TaintEffectPreferNoSchedule
+	}
+	return (&capacity.Node{Node: node}).IsUsable() && !slices.ContainsFunc(node.Spec.Taints, isClosing)
+}
+
+// ParseMemory reads the memory of a GPU, such as 80, 80GB, 80Gi or 81559Mi.
+func ParseMemory(text string) (bytes float64, err error) {
+	digits := strings.TrimRight(text, "GMiBgmb ")
+	units := map[string]float64{"": GiB, "g": GiB, "m": mib}
+	n, err := strconv.ParseFloat(digits, 64)
+	bytes = n * units[strings.Trim(strings.ToLower(text[len(digits):]), "ib ")]
+	if isPlausible := bytes >= GiB && bytes <= 4096*GiB; err != nil || !isPlausible {
+		return 0, errors.New("use the memory of one GPU, such as 24Gi or 80Gi")
+	}
+	return bytes, nil
+}

@@ -1,0 +1,137 @@
+package sizing
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/gpulabels"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
+)
+
+const (
+	// statedShare is the least part of its nominal memory that a GPU states: an L4 with 24 GB has 22.5 GiB.
+	statedShare = 0.93
+	// leastCapability is the oldest generation of NVIDIA's GPUs that the images of the engines are built for.
+	leastCapability = 7.5
+	// modernCapability is the first with bfloat16, in which nearly all models are trained.
+	modernCapability = 8.0
+)
+
+// kind is the nodes that have the same GPUs, as far as their labels tell.
+type kind struct {
+	resource corev1.ResourceName
+	gpu      gpulabels.GPU
+	// like selects the nodes, if they state their memory.
+	like  gpulabels.Term
+	nodes []*corev1.Node
+}
+
+// survey finds the nodes that a model can use.
+type survey struct {
+	Hardware
+	nodes []corev1.Node
+	needs model.Needs
+}
+
+func newSurvey(m *model.Model, nodes []corev1.Node, h Hardware) survey {
+	return survey{Hardware: h, nodes: nodes, needs: NeedsOf(m)}
+}
+
+// DefaultShare is the part of a GPU that the estimate counts on.
+const DefaultShare = usableShare
+
+// NeedsOf returns the oldest generation of NVIDIA's GPUs on which a model starts.
+func NeedsOf(m *model.Model) model.Needs {
+	if m.Needs.Capability > leastCapability {
+		return m.Needs
+	}
+	return model.Needs{Capability: leastCapability, For: "any model"}
+}
+
+// kinds returns those that the user's flags allow, the smallest GPUs first. If a flag could add further nodes, hint says so.
+func (s survey) kinds() (kinds []*kind, hint error) {
+	byLabels := map[string]*kind{}
+	for i := range s.nodes {
+		node := &s.nodes[i]
+		for _, resource := range s.resourcesOf(node) {
+			k := s.kindOf(resource, node)
+			switch taint := s.untolerated(node); {
+			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory:
+			case taint != "":
+				hint = fmt.Errorf("nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
+			case k.gpu.MiB == 0 && s.GPUMemory == 0:
+				hint = cmp.Or(hint, fmt.Errorf("no label of %s states the memory of its GPUs: add it for one GPU, as in --gpu-memory=80Gi", node.Name))
+			default:
+				key := fmt.Sprint(resource, k.like, k.gpu.Slice, k.gpu.Sharing, k.gpu.Shares, k.gpu.Capability, k.gpu.MiB > 0)
+				known := cmp.Or(byLabels[key], k)
+				known.gpu.MiB, known.nodes = min(known.gpu.MiB, k.gpu.MiB), append(known.nodes, node)
+				byLabels[key] = known
+			}
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(byLabels)) {
+		kinds = append(kinds, byLabels[key])
+	}
+	slices.SortStableFunc(kinds, func(a, b *kind) int { return cmp.Compare(a.gpu.MiB, b.gpu.MiB) })
+	return kinds, hint
+}
+
+// resourcesOf returns the GPUs that a node offers, if the user has selected the node and their vendor.
+func (s survey) resourcesOf(node *corev1.Node) (resources []corev1.ResourceName) {
+	for resource, units := range node.Status.Allocatable {
+		if vendor := vendorOf(resource); vendor != "" && vendor == cmp.Or(s.Resource, vendor) && units.Sign() > 0 && s.selects(node) {
+			resources = append(resources, resource)
+		}
+	}
+	return resources
+}
+
+func (s survey) kindOf(resource corev1.ResourceName, node *corev1.Node) *kind {
+	k := &kind{resource: resource, gpu: gpulabels.OfNode(resource, node)}
+	if k.gpu.MiB > 0 {
+		k.like = gpulabels.Like(resource, node, s.needs.Capability > leastCapability)
+	}
+	return k
+}
+
+// lacksKernels is false for a GPU that does not state its generation.
+func (s survey) lacksKernels(gpu gpulabels.GPU) bool {
+	return gpu.Capability > 0 && gpu.Capability < s.needs.Capability
+}
+
+// isDoubtful reports whether the model needs a newer generation than most models, and a GPU does not state its generation.
+func (s survey) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
+	return s.needs.Capability > leastCapability && vendorOf(resource) == NVIDIA && gpu.Capability == 0
+}
+
+func isOutdated(gpu gpulabels.GPU) bool {
+	return gpu.Capability > 0 && gpu.Capability < modernCapability
+}
+
+// canStandIn reports whether a Pod that was sized for a kind runs as well on another GPU, if that has the memory.
+func (s survey) canStandIn(other gpulabels.GPU, k *kind) bool {
+	for _, hasFlaw := range []func(gpulabels.GPU) bool{
+		s.lacksKernels, isOutdated,
+		func(gpu gpulabels.GPU) bool { return s.isDoubtful(k.resource, gpu) },
+		func(gpu gpulabels.GPU) bool { return gpu.Slice != "" },
+	} {
+		if hasFlaw(other) && !hasFlaw(k.gpu) {
+			return false
+		}
+	}
+	return other.Sharing == k.gpu.Sharing && other.Shares == k.gpu.Shares
+}
+
+// gpusOf returns how many GPUs or slices of a node can each hold an engine. Time slices of one GPU have the same memory.
+func (k *kind) gpusOf(node *corev1.Node) int {
+	units := node.Status.Allocatable[k.resource]
+	gpus := int(min(units.Value(), 1024))
+	if k.gpu.Sharing == gpulabels.TimeSlicing {
+		return max(1, gpus/cmp.Or(k.gpu.Shares, gpus))
+	}
+	return gpus
+}
