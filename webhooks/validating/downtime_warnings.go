@@ -32,6 +32,10 @@ func stopsAll(limits rollout.Limits, replicas int) bool {
 
 // downtimeWarnings leaves out invalid limits, which are reported as errors.
 func downtimeWarnings(ms *workloadv1alpha1.ModelServing, spec *field.Path) (warnings []Warning) {
+	// No model gives way to the further replica of a surge, and a model that takes turns is often without Pods anyway.
+	if ref := ms.Spec.GatewayRef; ref != nil && ref.ScaleToZero != nil && ref.ScaleToZero.YieldSeconds > 0 {
+		return nil
+	}
 	groups := int(ptr.Deref(ms.Spec.Replicas, 1))
 	if limits, err := rollout.GroupLimits(&ms.Spec, groups); err != nil || !stopsAll(limits, groups) {
 		return nil

@@ -17,6 +17,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -120,12 +121,8 @@ func markManifest(obj *unstructured.Unstructured) error {
 // not be read.
 func (p *planner) assumeController(in *route.Input) {
 	readable := !slices.ContainsFunc(p.observer.Missing(), func(message string) bool { return strings.HasPrefix(message, "gateway") })
-	if in.Ref == nil || in.ControllerName != "" || p.applier.cluster != nil && readable {
-		return
-	}
-	in.ControllerName = "gangway.dev/assumed"
-	if in.HTTPRoute != nil && len(in.HTTPRoute.Status.Parents) > 0 {
-		in.ControllerName = in.HTTPRoute.Status.Parents[0].ControllerName
+	if p.applier.cluster == nil || !readable {
+		room.AssumeController(in)
 	}
 }
 
@@ -136,7 +133,7 @@ func (p *planner) addPods(ctx context.Context, old *workloadv1alpha1.ModelServin
 		return err
 	}
 	p.assumeController(&before.Route)
-	assumeClaim(&before.Weights)
+	room.AssumeClaim(&before.Weights)
 	f, err := forecast.Run(forecast.Input{Snapshot: before, Now: p.now.Add(-manifestAge)})
 	if err != nil {
 		return fmt.Errorf("forecast the Pods of the earlier ModelServing %q: %w", old.Name, err)

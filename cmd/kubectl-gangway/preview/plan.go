@@ -14,6 +14,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/fields"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
@@ -74,7 +75,7 @@ type Object struct {
 	Room []string `json:"room,omitempty"`
 
 	steps   []*step
-	demands demands
+	demands room.Demands
 	// failsRequests is true if requests can fail beside Pods that serve. A warning says why.
 	failsRequests bool
 }
@@ -186,14 +187,14 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 		}
 	}
 	o.failsRequests = old != nil && failsRequests(admission.ModelServing(ms, old, observed, snapshot.Gang.PodGroups))
-	assumeClaim(&snapshot.Weights)
+	room.AssumeClaim(&snapshot.Weights)
 	in := forecast.Input{Snapshot: snapshot, Now: p.now}
 	f, err := forecast.Run(in)
 	if err != nil {
 		return fmt.Errorf("forecast the rollout of ModelServing %q: %w", ms.Name, err)
 	}
 	o.Forecast, o.steps = &f, steps(&f, rollsOutPairs(snapshot, p.now))
-	o.demands = demandsOfModelServing(in, &f)
+	o.demands = room.OfModelServing(in, &f)
 	o.setCapacity(snapshot, old, p.now)
 	o.Commands, err = engineCommands(snapshot)
 	return err

@@ -14,6 +14,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -28,7 +29,7 @@ func roleWithGPUs(gpus string) workloadv1alpha1.Role {
 }
 
 // roomOn returns the lines about room on nodes with 8 GPUs each, which are named node-0 and so on.
-func roomOn(t *testing.T, nodes int, pods []*corev1.Pod, d demands) string {
+func roomOn(t *testing.T, nodes int, pods []*corev1.Pod, d room.Demands) string {
 	t.Helper()
 	list := make([]corev1.Node, nodes)
 	for i := range list {
@@ -115,7 +116,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			got := roomOn(t, tc.nodes, f.Pods, demandsOfModelServing(in, &result))
+			got := roomOn(t, tc.nodes, f.Pods, room.OfModelServing(in, &result))
 			if !strings.HasPrefix(got, tc.first+"\n") || !strings.HasSuffix(got, "\n"+tc.last) {
 				t.Errorf("got:\n%s\nwant %q first, and %q last", got, tc.first, tc.last)
 			}
@@ -124,7 +125,7 @@ func TestRoomOfAModelServing(t *testing.T) {
 }
 
 func TestPausedDeploymentAddsPodsLikeThoseThatItHas(t *testing.T) {
-	old := newPod("team", nil, roleWithGPUs("4").EntryTemplate.Spec)
+	old := room.NewPod("team", nil, roleWithGPUs("4").EntryTemplate.Spec)
 	old.Name, old.Spec.NodeName = "old", "node-0"
 	d := Deployment{Created: 1, Kept: 1, after: &appsv1.DeploymentSpec{Paused: true}}
 	d.after.Template.Spec = roleWithGPUs("8").EntryTemplate.Spec

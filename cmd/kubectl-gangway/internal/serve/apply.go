@@ -41,7 +41,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 		return fmt.Errorf("%s exists and differs in %s: add --overwrite to replace it, or --name to serve a second model", name, describe(changes))
 	}
 	if before == nil || len(changes) > 0 {
-		if err := r.checkNamespace(ctx, d, before); err != nil {
+		if err := r.checkPods(ctx, &d, before, after); err != nil {
 			return err
 		}
 	}
@@ -70,6 +70,16 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	}
 	fmt.Fprintln(r.Out, name, outcome)
 	return nil
+}
+
+// checkPods returns an error if the namespace or the nodes stand in the way of a change, and notes what it must wait for.
+func (r *runner) checkPods(ctx context.Context, d *decision, before, after *workloadv1alpha1.ModelServing) error {
+	if err := r.checkNamespace(ctx, *d, before); err != nil {
+		return err
+	}
+	notes, err := r.checkRoom(ctx, *d, before, after)
+	d.Notes = append(d.Notes, notes...)
+	return err
 }
 
 // strict keeps an earlier release of Gangway from dropping a field in silence.

@@ -110,6 +110,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	if r.dryRun {
 		r.printNotes(d.Notes)
 		r.noteNamespace(ctx, d)
+		r.noteRoom(ctx, d)
 		_, err := r.Out.Write(d.manifest)
 		return err
 	}
@@ -134,6 +135,8 @@ type decision struct {
 	manifest []byte
 	// object is read from the manifest.
 	object *workloadv1alpha1.ModelServing
+	// neighbours are the models of its namespace.
+	neighbours []route.Input
 }
 
 // decide changes nothing.
@@ -162,7 +165,7 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	if err != nil {
 		return decision{}, err
 	}
-	d := decision{object: &workloadv1alpha1.ModelServing{}}
+	d := decision{object: &workloadv1alpha1.ModelServing{}, neighbours: cluster.Models}
 	d.Choices, err = manifest.Choose(m, cluster, wish)
 	if err != nil {
 		return decision{}, err

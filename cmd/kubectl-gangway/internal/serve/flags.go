@@ -26,6 +26,7 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 
 	flags.BoolVar(&r.dryRun, "dry-run", false, "Print the manifest, and change nothing.")
 	flags.BoolVar(&r.overwrite, "overwrite", false, "Replace a model or a Secret of the same name that differs, and show the plan.")
+	flags.BoolVar(&w.AllowDowntime, "allow-downtime", false, "In a change, stop an old replica before its new one starts, so that no further room is needed.")
 	flags.BoolVar(&r.wait, "wait", true, "Wait until the model is Ready.")
 	flags.DurationVar(&r.timeout, "timeout", 0, "How long to wait. Default: no limit.")
 

@@ -103,10 +103,13 @@ var pools = []struct {
 }{{"24", "23034", 8}, {"80", "81559", 2}, {"141", "143771", 2}}
 
 func createNodes(ctx context.Context) (err error) {
-	resources := corev1.ResourceList{"nvidia.com/gpu": resource.MustParse("8"), "memory": resource.MustParse("64Gi"), "ephemeral-storage": resource.MustParse("500Gi")}
+	resources := corev1.ResourceList{
+		"nvidia.com/gpu": resource.MustParse("8"), "cpu": resource.MustParse("64"), "memory": resource.MustParse("64Gi"),
+		"ephemeral-storage": resource.MustParse("500Gi"), "pods": resource.MustParse("110"),
+	}
 	for _, pool := range pools {
 		for i := range pool.nodes {
-			err = errors.Join(err, server.Client.Create(ctx, &corev1.Node{
+			err = errors.Join(err, createReadyNode(ctx, &corev1.Node{
 				ObjectMeta: metav1.ObjectMeta{
 					Name: fmt.Sprintf("gpu-%s-%d", pool.name, i), Labels: map[string]string{"pool": pool.name, "nvidia.com/gpu.memory": pool.memory},
 				},
@@ -115,6 +118,15 @@ func createNodes(ctx context.Context) (err error) {
 		}
 	}
 	return err
+}
+
+// createReadyNode removes the taint with which each node begins, as the controller of nodes would.
+func createReadyNode(ctx context.Context, node *corev1.Node) error {
+	if err := server.Client.Create(ctx, node); err != nil {
+		return err
+	}
+	node.Spec.Taints = nil
+	return server.Client.Update(ctx, node)
 }
 
 // facts are an entry of testdata/models.yaml.

@@ -46,6 +46,8 @@ type Wish struct {
 	Restricted bool
 	// ShareGPUs lets the model take turns on its GPUs with other such models.
 	ShareGPUs bool
+	// AllowDowntime does without a surge.
+	AllowDowntime bool
 
 	// Source is where the user's own weights are.
 	Source                                  source.Source
@@ -131,6 +133,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 	if err := c.chooseSharing(); err != nil {
 		return nil, err
 	}
+	c.HasSurge = c.HasSurge && !c.AllowDowntime
 	c.chooseScheduler(cluster)
 	c.fitNamespace(cluster)
 	c.allowOtherRepositories()

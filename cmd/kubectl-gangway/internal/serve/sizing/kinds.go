@@ -60,7 +60,7 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 		for _, resource := range s.resourcesOf(node) {
 			k := s.kindOf(resource, node)
 			switch taint := s.untolerated(node); {
-			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory:
+			case k.gpu.MiB > 0 && s.memoryOf(k) < statedShare*s.GPUMemory:
 			case taint != "":
 				hint = fmt.Errorf("nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
 			case k.gpu.MiB == 0 && s.GPUMemory == 0:
@@ -96,6 +96,15 @@ func (s survey) kindOf(resource corev1.ResourceName, node *corev1.Node) *kind {
 		k.like = gpulabels.Like(resource, node, s.needs.Capability > leastCapability)
 	}
 	return k
+}
+
+// memoryOf returns what an engine has of one GPU, by the labels or else by the user's word.
+func (s survey) memoryOf(k *kind) float64 {
+	memory := cmp.Or(float64(k.gpu.MiB)*mib, s.GPUMemory)
+	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
+		return memory / float64(max(1, k.gpu.Shares))
+	}
+	return memory
 }
 
 // lacksKernels is false for a GPU that does not state its generation.

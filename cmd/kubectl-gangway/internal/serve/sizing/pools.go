@@ -127,20 +127,11 @@ func (s survey) pools(kinds []*kind) (pools []Pool) {
 
 // poolOf leaves GPUsPerNode and Nodes to the caller.
 func (s survey) poolOf(k *kind) Pool {
-	p := Pool{
-		Resource: k.resource, Memory: s.memoryOf(k), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
+	memory := s.memoryOf(k)
+	return Pool{
+		Resource: k.resource, Memory: min(memory, cmp.Or(s.GPUMemory, memory)), GPU: k.gpu, kinds: []*kind{k}, open: k.gpusOfNodes(isOpen),
 		LacksKernels: s.lacksKernels(k.gpu), IsDoubtful: s.isDoubtful(k.resource, k.gpu),
 	}
-	if k.gpu.Sharing == gpulabels.MPS && !s.HasOwnShare {
-		p.Memory /= float64(max(1, k.gpu.Shares))
-	}
-	return p
-}
-
-// memoryOf returns the less of what the labels and the user say of a GPU or slice.
-func (s survey) memoryOf(k *kind) float64 {
-	stated := float64(k.gpu.MiB) * mib
-	return min(cmp.Or(stated, s.GPUMemory), cmp.Or(s.GPUMemory, stated))
 }
 
 func (k *kind) gpusOfNodes(counts func(*corev1.Node) bool) (gpus []int) {

@@ -15,8 +15,8 @@ import (
 // if all nodes are equal now, since other nodes can be added later.
 func (s survey) selector(m *model.Model, l Layout, wish Wish) (terms []gpulabels.Term) {
 	first := l.Pool.kinds[0]
-	least := int(s.memoryOf(first) / mib)
-	if first.gpu.MiB == 0 {
+	least := first.gpu.MiB
+	if least == 0 {
 		least = s.leastStated(m, l, wish)
 	}
 	for _, k := range l.Pool.kinds {

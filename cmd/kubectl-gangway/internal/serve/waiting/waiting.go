@@ -1,0 +1,159 @@
+// Package waiting says what the Pods of a model from serve must wait for in a full cluster.
+//
+// A wait that harms nobody gets a note. A change that would replace running Pods and then not finish is refused, unless the
+// user accepts a downtime: with a surge it would never take effect, and without one it would leave the model down.
+package waiting
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/internal/capacity"
+	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/size"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// Change is a model that is about to be written, with at least one new Pod.
+type Change struct {
+	Model   *workloadv1alpha1.ModelServing
+	Demands room.Demands
+	// Neighbours are the models of its namespace.
+	Neighbours []route.Input
+	// QuotaForSurge says what a quota lacks for the Pods of Surge, or is empty.
+	QuotaForSurge  string
+	AllowsDowntime bool
+	// IsNoted says that the user knows already that the nodes are too few.
+	IsNoted bool
+}
+
+// Refusal says what a change needs, and how to get on.
+type Refusal string
+
+func (r Refusal) Error() string { return string(r) }
+
+// mostPods is more than any cluster has room for. It bounds the memory for a mistyped --replicas.
+const mostPods = 100_000
+
+// OfNewModel returns the demands of a model that does not exist yet. serve writes one role, whose workers are like its entry.
+func OfNewModel(ms *workloadv1alpha1.ModelServing) room.Demands {
+	pod := room.NewPod(ms.Namespace, map[string]string{naming.LabelModelServing: ms.Name}, ms.Spec.Template.Roles[0].EntryTemplate.Spec)
+	count := min(size.TotalPods(&ms.Spec, ptr.Deref(ms.Spec.Replicas, 1)), mostPods)
+	return room.Demands{AtEnd: room.Demand{Pods: slices.Repeat([]*corev1.Pod{pod}, int(count))}}
+}
+
+// Surge returns the Pods that the rollout starts before it stops any.
+func (c Change) Surge() []*corev1.Pod {
+	if len(c.Demands.AtFirst.Gone) > 0 || c.AllowsDowntime {
+		return nil
+	}
+	return c.Demands.AtFirst.Pods
+}
+
+// Judge returns notes, or a Refusal.
+func Judge(c Change, view capacity.View) (notes []string, refusal error) {
+	atEnd, atFirst := c.Demands.AtEnd, c.Demands.AtFirst
+	if takesTurns(c.Model) { // Other models give way to only one replica.
+		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(size.PodsPerGroup(&c.Model.Spec)))], room.Demand{}
+	}
+	explain := c.explainer(view)
+	end, first := explain(atEnd), explain(atFirst)
+	mayRefuse := !c.AllowsDowntime && c.stopsRunningPods(view)
+	switch {
+	case end.Lack != "" && mayRefuse:
+		return nil, c.refuse(describe(end, atEnd, "it needs"), "to stop the old Pods all the same", end.Ways)
+	case end.Lack != "" && c.IsNoted:
+		return nil, nil
+	case end.Lack != "":
+		return note(describe(end, atEnd, "it needs"), end.Ways), nil
+	case first.Lack != "" && mayRefuse:
+		return nil, c.refuse(describe(first, atFirst, "beside the old Pods, its rollout needs"), "to stop an old replica first", first.Ways)
+	case first.Lack != "":
+		return note(describe(first, atFirst, "its rollout first needs"), first.Ways), nil
+	}
+	return c.judgeSurge(first.HasRoom)
+}
+
+// judgeSurge is for a change for which the nodes lack nothing, as far as is known.
+func (c Change) judgeSurge(hasRoom bool) (notes []string, refusal error) {
+	switch surge := c.Surge(); {
+	case c.QuotaForSurge != "":
+		cause := fmt.Sprintf("for its quota: beside the old Pods, its rollout needs %s; %s", capacity.Need(surge), c.QuotaForSurge)
+		return nil, c.refuse(cause, "to stop an old replica first", []string{"have the quota raised"})
+	case len(surge) > 0 && !hasRoom:
+		return []string{"beside the old Pods, the rollout needs " + capacity.Need(surge) +
+			", and it is not known whether the nodes have room; if it waits, run the command again with --allow-downtime"}, nil
+	}
+	return nil, nil
+}
+
+// explainer returns the estimate for a demand, which is empty if nothing is known. It leaves out the Pods that go by
+// themselves. It also leaves out the nodes that serve has not selected, or it would advise GPUs that are too small.
+func (c Change) explainer(view capacity.View) func(room.Demand) capacity.Account {
+	if view.Cluster == nil || room.IsUnreported(view.Cluster) {
+		return func(room.Demand) capacity.Account { return capacity.Account{} }
+	}
+	view.Cluster = view.Cluster.Without(func(pod *corev1.Pod) bool { return pod.DeletionTimestamp != nil || c.givesWay(pod) })
+	affinity := nodeaffinity.GetRequiredNodeAffinity(c.Demands.AtEnd.Pods[0])
+	selected := slices.DeleteFunc(slices.Clone(view.Cluster.Nodes), func(node capacity.Node) bool {
+		matches, _ := affinity.Match(node.Node) // Admission has checked the terms.
+		return !matches
+	})
+	if len(selected) > 0 {
+		view.Cluster.Nodes = selected
+	}
+	return func(d room.Demand) capacity.Account {
+		if len(d.Pods) == 0 {
+			return capacity.Account{HasRoom: true}
+		}
+		return d.Explain(view)
+	}
+}
+
+func takesTurns(ms *workloadv1alpha1.ModelServing) bool {
+	ref := ms.Spec.GatewayRef
+	return ref != nil && ref.ScaleToZero != nil && ref.ScaleToZero.YieldSeconds > 0
+}
+
+// givesWay reports whether a Pod belongs to a model that takes turns with this model.
+func (c Change) givesWay(pod *corev1.Pod) bool {
+	if pod.Namespace != c.Model.Namespace || !takesTurns(c.Model) {
+		return false
+	}
+	labelOf := map[string]string{workloadv1alpha1.ModelServingKind: naming.LabelModelServing, aiinfrav1alpha1.VLLMServiceKind: naming.LabelVLLMService}
+	return slices.ContainsFunc(c.Neighbours, func(m route.Input) bool {
+		return pod.Labels[labelOf[m.Owner.Kind]] == m.Owner.Name && m.ScaleToZero != nil && m.ScaleToZero.YieldSeconds > 0
+	})
+}
+
+func (c Change) stopsRunningPods(view capacity.View) bool {
+	for i := range view.Pods {
+		if pod := &view.Pods[i]; capacity.IsHolding(pod) && slices.Contains(c.Demands.AtEnd.Gone, client.ObjectKeyFromObject(pod)) {
+			return true
+		}
+	}
+	return false
+}
+
+// describe completes "the model must wait".
+func describe(a capacity.Account, d room.Demand, needs string) string {
+	return fmt.Sprintf("for %s: %s %s; %s", a.Lack, needs, capacity.Need(d.Pods), strings.Join(a.Why, "; "))
+}
+
+func note(cause string, ways []string) []string {
+	return []string{"the model must wait " + cause + "; you can " + capacity.Advice(append(ways, "choose other nodes with --node-selector"))}
+}
+
+func (c Change) refuse(cause, effect string, ways []string) error {
+	ways = slices.Insert(ways, 0, "add --allow-downtime "+effect)
+	return Refusal(fmt.Sprintf("ms/%s stays as it is, because the change would wait %s; %s", c.Model.Name, cause, capacity.Advice(ways)))
+}
