@@ -31,6 +31,7 @@ spec:
             persistentVolumeClaim: {claimName: models, readOnly: true}
           # The estimate holds for these nodes.
           nodeSelector:
+            nvidia.com/gpu.memory: "81559"
             pool: "80"
           containers:
           - name: vllm

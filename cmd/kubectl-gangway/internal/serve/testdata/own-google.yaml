@@ -32,6 +32,7 @@ spec:
             secret: {secretName: google}
           # The estimate holds for these nodes.
           nodeSelector:
+            nvidia.com/gpu.memory: "81559"
             pool: "80"
           containers:
           - name: vllm

@@ -33,6 +33,7 @@ spec:
             image: {reference: registry.example:5000/models/support-8b:3}
           # The estimate holds for these nodes.
           nodeSelector:
+            nvidia.com/gpu.memory: "81559"
             pool: "80"
           containers:
           - name: vllm

@@ -34,6 +34,7 @@ spec:
         spec:
           # The estimate holds for these nodes.
           nodeSelector:
+            nvidia.com/gpu.memory: "81559"
             pool: "80"
           containers:
           - name: vllm
