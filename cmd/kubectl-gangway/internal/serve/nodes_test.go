@@ -109,10 +109,10 @@ func TestFullCluster(t *testing.T) {
 	const now = qwen + " --wait=false"
 	w := newWorld(t)
 	node := w.addNode("full", "nvidia.com/gpu", 2, "nvidia.com/gpu.memory=81559")
-	manifest := w.onOwnNodes(qwen + " --dry-run").succeeds("maxSurge: 1").stdout.String()
 	w.onOwnNodes(now).succeeds("created").lacks("must wait")
 	w.onOwnNodes(now+" --name=turns --served-name=turns --share-gpus").succeeds("created").lacks("downtime", "maxSurge")
 	w.onOwnNodes(qwen + " --dry-run --name=many --replicas=3").succeeds("the nodes hold only 2 of the 3 replicas").lacks("the model must wait")
+	manifest := w.onOwnNodes(qwen + " --dry-run").succeeds("maxSurge: 1").stdout.String()
 
 	w.hold(node, "turns")
 	w.onOwnNodes(now).succeeds("unchanged")

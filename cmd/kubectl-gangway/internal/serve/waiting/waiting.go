@@ -23,7 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
-// Change is a model that is about to be written, with at least one new Pod.
+// Change is a model that is about to be written.
 type Change struct {
 	Model   *workloadv1alpha1.ModelServing
 	Demands room.Demands
@@ -62,6 +62,9 @@ func (c Change) Surge() []*corev1.Pod {
 // Judge returns notes, or a Refusal.
 func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	atEnd, atFirst := c.Demands.AtEnd, c.Demands.AtFirst
+	if len(atEnd.Pods) == 0 {
+		return nil, nil
+	}
 	if takesTurns(c.Model) { // Other models give way to only one replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(size.PodsPerGroup(&c.Model.Spec)))], room.Demand{}
 	}
