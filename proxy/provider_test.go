@@ -62,7 +62,7 @@ func newProviderBed(t *testing.T, s *ir.Snapshot, options ...func(*Options)) *ob
 	return b
 }
 
-func dialProvider(ctx context.Context, address string) (net.Conn, error) {
+func dialProvider(ctx context.Context, address string, _ egress.Control) (net.Conn, error) {
 	if _, port, _ := net.SplitHostPort(address); port != "443" {
 		return (&net.Dialer{}).DialContext(ctx, "tcp", "127.0.0.1:"+port)
 	}

@@ -31,6 +31,20 @@ gateway:
   shareGPUs:
     # Namespaces whose models also give way to those of the other namespaces in this list.
     namespaces: []
+  # The HTTP proxy of your company, through which Gangway reaches issuers, providers and Wasm modules.
+  httpProxy:
+    # Its URL, without a password, such as http://proxy.example.com:3128. Empty: no proxy, whatever the environment of the Pods has.
+    url: ""
+    # A Secret in Gangway's namespace with the keys username and password. Empty: the proxy asks for none.
+    secret: ""
+    # Namespaces whose data planes get that password, and so can reach providers. Their teams can read it.
+    namespaces: []
+    # Domains, addresses and ranges that are reached directly, besides names in the cluster and allowedPrivateRanges.
+    bypass: []
+    # Domains whose names go to the proxy although Gangway cannot resolve them, and so cannot check their addresses.
+    resolves: []
+    # A ConfigMap in Gangway's namespace with the certificates of further authorities. It also works without a url.
+    caConfigMap: ""
   # Parameters of the GatewayClass, such as replicas, preStop or rateLimitStore. A value is a string, a number, a boolean, a list or a map.
   parameters: {}
   # A Valkey that keeps limits, budgets and usage, for the Gateways that name no rateLimitStore of their own.

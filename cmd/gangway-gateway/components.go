@@ -63,6 +63,7 @@ func addComponents(mgr ctrl.Manager, o options, gate *startGate, certificates *i
 	objects, err := source.SetupWithManager(mgr, source.Options{
 		Translate:   translate.Options{ControllerName: controllerName, Limits: translate.Limits(o.Limits)},
 		Namespace:   o.namespace,
+		HTTPProxy:   o.httpProxy,
 		SettleDelay: o.SettleDelay.Duration,
 		SettleMax:   o.SettleMax.Duration,
 		Store:       configurations,

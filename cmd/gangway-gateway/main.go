@@ -15,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/config"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
 )
 
@@ -39,6 +40,7 @@ type options struct {
 	insecure      bool
 	metricsSecure bool
 	shareGPUs     []string
+	httpProxy     httpproxy.Settings
 	logging       command.Logging
 	config.Config
 }
@@ -76,6 +78,8 @@ func (o *options) flags() cliflag.NamedFlagSets {
 		"The `name` of the namespace of the Lease, the CA and the Service of the control plane. Default: the namespace of the Pod, or "+
 			cluster.DefaultNamespace+" outside a Pod.")
 
+	o.httpProxy.AddFlags(sets.FlagSet("HTTP proxy"))
+
 	fs = sets.FlagSet("observability")
 	fs.BoolVar(&o.metricsSecure, "metrics-secure", o.metricsSecure,
 		"Serve the metrics over TLS, with the certificate of the xDS server, and only to clients whose token has permission to get /metrics.")
@@ -85,7 +89,7 @@ func (o *options) flags() cliflag.NamedFlagSets {
 
 // complete reads the configuration and returns all errors.
 func (o *options) complete() error {
-	errs := o.logging.Validate()
+	errs := append(o.logging.Validate(), o.httpProxy.Validate()...)
 	if o.namespace == "" {
 		o.namespace = cluster.Namespace()
 	}

@@ -58,7 +58,7 @@ func (s *Source) wantedIssuers(r *translate.Resources, result *translate.Result,
 			for _, issuer := range result.Issuers[gateway] {
 				w := wanted[issuer.KeySetID]
 				if w == nil {
-					w = &issuers.Wanted{Issuer: issuer, Gateways: sets.New[types.NamespacedName]()}
+					w = &issuers.Wanted{Issuer: issuer, Proxy: r.HTTPProxy, Gateways: sets.New[types.NamespacedName]()}
 					wanted[issuer.KeySetID] = w
 				}
 				w.Gateways.Insert(gateway)

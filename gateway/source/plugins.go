@@ -36,6 +36,9 @@ func (s *Source) pluginRequests(r *translate.Resources) []plugins.Request {
 		if ref := p.Spec.Wasm.ConfigMap; ref != nil {
 			request.ConfigMap = findConfigMap(r, types.NamespacedName{Namespace: p.Namespace, Name: ref.Name})
 		}
+		if p.Spec.Wasm.URL != "" {
+			request.Proxy = r.HTTPProxy
+		}
 		if allowed {
 			requests = append(requests, request)
 		}

@@ -25,6 +25,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -44,6 +45,8 @@ type Options struct {
 	SettleDelay, SettleMax time.Duration
 	// Namespace is that of the control plane, with the parameters of GatewayClasses and the keys of issuers.
 	Namespace string
+	// HTTPProxy is the way out for issuers, providers and Wasm modules.
+	HTTPProxy httpproxy.Settings
 	// Store receives the configurations.
 	Store *store.Store
 	// OnResult is called after each translation, with the versions of the configurations. A Gateway has none if its
@@ -64,6 +67,7 @@ type Source struct {
 	translator *translate.Translator
 	plugins    *plugins.Loader
 	issuers    *issuers.Keeper
+	proxy      readProxy
 	kinds      []watcher
 	objects
 	published map[types.NamespacedName]*xds.Resources
@@ -225,6 +229,7 @@ func (s *Source) build(ctx context.Context) error {
 	for id := range keySetIDs {
 		references.Insert(reference{"ConfigMap", s.issuers.NameOf(id)})
 	}
+	references.Insert(s.proxyReferences())
 	if r.Secrets, err = s.secrets.objects(ctx, references); err != nil {
 		return err
 	}
@@ -233,6 +238,7 @@ func (s *Source) build(ctx context.Context) error {
 	}
 	r.Parameters = parameters(r, s.options.Namespace)
 	r.KeySets = s.keySets(r)
+	s.addHTTPProxy(ctx, r)
 	clusterRanges := s.addClusterRanges(r)
 	s.plugins.SetClusterRanges(clusterRanges)
 	r.Plugins = s.plugins.Load(ctx, s.pluginRequests(r))

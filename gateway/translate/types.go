@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -63,6 +64,8 @@ type Resources struct {
 	AutoscaledModels sets.Set[string]
 	// KeySets have the keys of the issuers of TokenPolicies, by ID.
 	KeySets map[string]policies.KeySet
+	// HTTPProxy is the way out for the requests to providers.
+	HTTPProxy egress.Proxy
 }
 
 // Options configure the translation.

@@ -1,4 +1,5 @@
-// Package egress decides which addresses Gangway connects to when a URL comes from a user.
+// Package egress decides which addresses Gangway connects to when a URL comes from a user, and whether through the HTTP proxy of
+// a company. Transport has the rules.
 package egress
 
 import (

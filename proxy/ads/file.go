@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"strings"
 
 	discoveryv3 "github.com/envoyproxy/go-control-plane/envoy/service/discovery/v3"
 	"google.golang.org/protobuf/proto"
+
+	"github.com/gangway-serving/gangway/internal/egress"
 )
 
 // load applies the resources of the File, if there are any.
@@ -66,7 +69,10 @@ func (c *Client) save() {
 	all := &discoveryv3.DeltaDiscoveryResponse{}
 	for _, items := range c.current {
 		for _, i := range items {
-			all.Resources = append(all.Resources, i.Resource)
+			// The password of the HTTP proxy is the company's and not the team's. The control plane sends it again after a restart.
+			if !strings.HasPrefix(i.GetName(), egress.LoginFilter+"/") {
+				all.Resources = append(all.Resources, i.Resource)
+			}
 		}
 	}
 	b, err := proto.Marshal(all)

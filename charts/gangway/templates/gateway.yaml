@@ -18,6 +18,7 @@
 {{- with (.Values.gateway.shareGPUs | default dict).namespaces }}
 {{- $_ := set $container "args" (append $container.args (printf "--share-gpus-namespaces=%s" (join "," .))) }}
 {{- end }}
+{{- $_ := set $container "args" (concat $container.args (fromJsonArray (include "gangway.httpProxyFlags" .))) }}
 {{- if .Values.gateway.metricsSecure }}
 {{- $_ := set $container "args" (append $container.args "--metrics-secure") }}
 {{- end }}

@@ -121,6 +121,9 @@ func get(ctx context.Context, c *http.Client, address string) (document []byte, 
 // explain adds the way out. It leaves out the addresses of connections and the time, because each new text is a write of
 // the status.
 func explain(err error) string {
+	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
+		return ofProxy.Error()
+	}
 	if withURL, ok := errors.AsType[*url.Error](err); ok {
 		err = withURL.Err
 	}

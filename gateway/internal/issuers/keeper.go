@@ -35,6 +35,7 @@ const firstRetry = 2 * time.Second
 type Wanted struct {
 	policies.Issuer
 	Guard    egress.Guard
+	Proxy    egress.Proxy
 	Gateways sets.Set[types.NamespacedName]
 }
 
@@ -98,7 +99,7 @@ type follower struct {
 
 // isOutdated reports whether the user has changed something that may mend a failure, and so deserves a fetch at once.
 func (f follower) isOutdated(now *Wanted) bool {
-	return now == nil || now.Issuer != f.Issuer || !slices.Equal(now.Guard.Private, f.Guard.Private)
+	return now == nil || now.Issuer != f.Issuer || !slices.Equal(now.Guard.Private, f.Guard.Private) || !now.Proxy.Equal(f.Proxy)
 }
 
 // Start follows the wanted issuers, and deletes the keys of those that no policy names, until ctx ends.
@@ -169,6 +170,9 @@ func (k *Keeper) fetchRegularly(ctx context.Context, w *Wanted) (succeeded bool)
 		}
 		if r.setResult(keys, failure) {
 			err = k.save(ctx, r)
+			if failure != nil {
+				ctrl.LoggerFrom(ctx).Info("Cannot fetch the keys of an issuer", "issuer", w.URL, "reason", failure.Error())
+			}
 		}
 		succeeded = err == nil && failure == nil
 	}

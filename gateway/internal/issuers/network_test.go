@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/gangway-serving/gangway/internal/egress"
 )
 
 // hosts has the address of each name, and servers the place on loopback of each address with its port.
@@ -22,8 +24,11 @@ var hosts, servers sync.Map
 
 // No test of this package opens a connection to another machine, whatever the guard allows.
 func init() {
-	dial = func(ctx context.Context, address string, check control) (net.Conn, error) {
+	dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
 		host, port, _ := net.SplitHostPort(address)
+		if isProxy := check == nil; isProxy && host == "127.0.0.1" {
+			return (&net.Dialer{}).DialContext(ctx, "tcp", address)
+		}
 		if resolved, found := hosts.Load(host); found {
 			host = resolved.(string)
 		}

@@ -2,8 +2,6 @@ package issuers
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"errors"
 	"fmt"
 	"math/rand/v2"
@@ -12,7 +10,6 @@ import (
 	"net/netip"
 	"net/url"
 	"strings"
-	"syscall"
 	"time"
 
 	discoveryv1 "k8s.io/api/discovery/v1"
@@ -29,13 +26,8 @@ const (
 	maxRedirects   = 5
 )
 
-// control is that of a net.Dialer.
-type control = func(network, address string, c syscall.RawConn) error
-
 // dial is replaced by tests, whose servers have addresses that no guard allows.
-var dial = func(ctx context.Context, address string, check control) (net.Conn, error) {
-	return (&net.Dialer{Timeout: connectTimeout, Control: check}).DialContext(ctx, "tcp", address)
-}
+var dial = egress.DialWithin(connectTimeout)
 
 // transport decides where each request of a fetch goes, so the same rules hold for the issuer, its jwks_uri and redirects.
 type transport struct {
@@ -52,15 +44,17 @@ func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error
 		return nil, fmt.Errorf("%w; correct the issuer", err)
 	}
 	t := &transport{issuer: issuer, serviceScheme: w.Service.Scheme}
-	t.guarded = newTransport(w.Authorities, func(ctx context.Context, _, address string) (net.Conn, error) {
-		return dial(ctx, address, w.Guard.Control)
-	})
+	t.guarded = egress.NewTransport(egress.Way{Guard: w.Guard, Proxy: w.Proxy, Authorities: w.Authorities, Dial: dial}, limits())
 	if w.Service.Name != "" {
 		endpoints, err := f.endpointsOf(ctx, w.Service)
 		if err != nil {
 			return nil, err
 		}
-		t.toService = newTransport(w.Authorities, func(ctx context.Context, _, _ string) (net.Conn, error) { return dialAny(ctx, endpoints) })
+		toEndpoints := func(ctx context.Context, _ string, _ egress.Control) (net.Conn, error) {
+			return dialAny(ctx, endpoints)
+		}
+		withoutProxy := egress.Proxy{Authorities: w.Proxy.Authorities}
+		t.toService = egress.NewTransport(egress.Way{Proxy: withoutProxy, Authorities: w.Authorities, Dial: toEndpoints}, limits())
 	}
 	return &http.Client{Transport: t, CheckRedirect: func(_ *http.Request, before []*http.Request) error {
 		if len(before) > maxRedirects {
@@ -85,16 +79,8 @@ func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	return t.guarded.RoundTrip(r)
 }
 
-// newTransport uses no proxy, which would resolve names without the guard.
-func newTransport(authorities string, dial func(ctx context.Context, network, address string) (net.Conn, error)) *http.Transport {
-	config := &tls.Config{MinVersion: tls.VersionTLS12}
-	if authorities != "" {
-		config.RootCAs = x509.NewCertPool()
-		config.RootCAs.AppendCertsFromPEM([]byte(authorities))
-	}
-	return &http.Transport{
-		DialContext: dial, TLSClientConfig: config, TLSHandshakeTimeout: fetchTimeout, DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10,
-	}
+func limits() *http.Transport {
+	return &http.Transport{TLSHandshakeTimeout: fetchTimeout, DisableKeepAlives: true, MaxResponseHeaderBytes: 64 << 10}
 }
 
 // endpointsOf returns the ready ones in a random order. Unlike the address of a Service, they can be checked.

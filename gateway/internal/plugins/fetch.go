@@ -4,9 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"net/http"
-	"net/netip"
 	"net/url"
 	"time"
 
@@ -18,22 +16,20 @@ const (
 	maxRedirects                 = 5
 )
 
-// guardedTransport uses no proxy, which would resolve names without the guard.
-func (l *Loader) guardedTransport(private []netip.Prefix) http.RoundTripper {
-	guard := egress.Guard{Private: private, Cluster: *l.cluster.Load()}
-	return &http.Transport{
-		DialContext:         (&net.Dialer{Timeout: connectTimeout, Control: guard.Control}).DialContext,
+func (l *Loader) guardedTransport(r Request) http.RoundTripper {
+	way := egress.Way{Guard: egress.Guard{Private: r.Private, Cluster: *l.cluster.Load()}, Proxy: r.Proxy, Dial: egress.DialWithin(connectTimeout)}
+	return egress.NewTransport(way, &http.Transport{
 		TLSHandshakeTimeout: connectTimeout, ResponseHeaderTimeout: connectTimeout, DisableKeepAlives: true, DisableCompression: true,
-	}
+	})
 }
 
 func (l *Loader) fetch(ctx context.Context, r Request) ([]byte, error) {
-	file, err := get(ctx, &http.Client{Transport: l.transport(r.Private), Timeout: fetchTimeout, CheckRedirect: checkRequest}, r.Spec.Wasm.URL)
+	file, err := get(ctx, &http.Client{Transport: l.transport(r), Timeout: fetchTimeout, CheckRedirect: checkRequest}, r.Spec.Wasm.URL)
 	if withURL, ok := errors.AsType[*url.Error](err); ok {
 		err = withURL.Err // A URL can have credentials.
 	}
-	switch {
-	case err == nil, errors.Is(err, errTooLarge):
+	switch _, isOfProxy := errors.AsType[*egress.ProxyError](err); {
+	case err == nil, errors.Is(err, errTooLarge), isOfProxy:
 		return file, err
 	case errors.Is(err, egress.ErrRefused):
 		return nil, fmt.Errorf("%w (here only the parameters of the GatewayClass count)", err)

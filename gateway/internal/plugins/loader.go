@@ -15,9 +15,11 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/log"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -39,10 +41,13 @@ type Request struct {
 	ConfigMap *corev1.ConfigMap
 	// Private are the ranges of private addresses that its URL may have.
 	Private []netip.Prefix
+	// Proxy is the way to its URL.
+	Proxy egress.Proxy
 }
 
 func (r Request) same(other Request) bool {
-	return r.UID == other.UID && r.Generation == other.Generation && r.ConfigMap == other.ConfigMap && slices.Equal(r.Private, other.Private)
+	return r.UID == other.UID && r.Generation == other.Generation && r.ConfigMap == other.ConfigMap &&
+		slices.Equal(r.Private, other.Private) && r.Proxy.Equal(other.Proxy)
 }
 
 // wasAccepted reports whether a control plane has given this spec to data planes.
@@ -60,7 +65,7 @@ func (r Request) name() types.NamespacedName {
 // Loader keeps the modules of the current plugins, as far as they have room. Of the others it keeps only the size.
 type Loader struct {
 	changed   func()
-	transport func(private []netip.Prefix) http.RoundTripper
+	transport func(Request) http.RoundTripper
 	cluster   atomic.Pointer[[]netip.Prefix]
 	// Both take much memory.
 	fetches, checks *turns
@@ -214,6 +219,9 @@ func (l *Loader) run(ctx context.Context, j *job, known []byte) {
 			retry, result.Kept = time.After(delay), j.inherited
 		}
 		if l.record(j, result) {
+			if retry != nil {
+				log.FromContext(ctx).Info("Cannot fetch the module of a WasmPlugin", "plugin", j.name(), "reason", result.Message)
+			}
 			l.progress.send()
 			l.changed()
 		}

@@ -8,7 +8,6 @@ import (
 	"fmt"
 	"net/http"
 	"net/http/httptest"
-	"net/netip"
 	"strings"
 	"testing"
 	"time"
@@ -45,7 +44,7 @@ func compress(file []byte) []byte {
 func serve(t *testing.T, changed func(), h http.HandlerFunc) (string, *Loader) {
 	server, l := httptest.NewTLSServer(h), NewLoader(changed)
 	t.Cleanup(server.Close)
-	l.transport = func([]netip.Prefix) http.RoundTripper { return server.Client().Transport }
+	l.transport = func(Request) http.RoundTripper { return server.Client().Transport }
 	return server.URL, l
 }
 

@@ -34,7 +34,8 @@ func Has(name string) bool { return slices.Contains(Known, name) || slices.Conta
 // Features returns the client features of xDS that announce the filters.
 func Features() []string {
 	const prefix = "gangway.dev/filter/"
-	features := []string{prefix + egress.ClusterFilter, prefix + balancing.CheckKeyFilter} // They are no steps of a request.
+	// These are no steps of a request.
+	features := []string{prefix + egress.ClusterFilter, prefix + egress.ProxyFilter, prefix + egress.LoginFilter, prefix + balancing.CheckKeyFilter}
 	for _, name := range slices.Concat(Known, Guards) {
 		features = append(features, prefix+name)
 	}

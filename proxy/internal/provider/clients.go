@@ -3,8 +3,6 @@ package provider
 
 import (
 	"context"
-	"crypto/tls"
-	"crypto/x509"
 	"encoding/json"
 	"net"
 	"net/http"
@@ -12,7 +10,6 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -32,10 +29,10 @@ const (
 
 // Clients has a Client for each AIService.
 type Clients struct {
-	// Dial opens the connections that the Guard allows.
-	Dial func(ctx context.Context, address string) (net.Conn, error)
+	// Dial opens the connections to providers and to the HTTP proxy.
+	Dial egress.Dial
 
-	guard               atomic.Pointer[egress.Guard]
+	exit                atomic.Pointer[exit]
 	attempts, fallbacks *prometheus.CounterVec
 
 	mu sync.Mutex
@@ -56,31 +53,18 @@ func NewClients(guard egress.Guard, registry prometheus.Registerer) *Clients {
 			Help: "Number of requests that an AIService (NAMESPACE/NAME) got because another backend failed.",
 		}, []string{"aiservice"}),
 	}
-	c.guard.Store(&guard)
-	c.Dial = tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: c.control}.Dial
-	return c
-}
-
-func (c *Clients) control(network, address string, conn syscall.RawConn) error {
-	return c.guard.Load().Control(network, address, conn)
-}
-
-// setClusterRanges applies to new connections, and so to all requests after connectionAge.
-func (c *Clients) setClusterRanges(t *routing.Table) {
-	guard := egress.Guard{Private: c.guard.Load().Private}
-	for _, f := range t.Filters {
-		if f.Name == egress.ClusterFilter && json.Unmarshal(f.Config, &guard.Cluster) != nil {
-			return // The last ones are better than none.
-		}
+	c.exit.Store(&exit{guard: guard})
+	c.Dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
+		return tcp.Dialer{Timeout: connectTimeout, LostAfter: tcp.LostAfter, Control: check}.Dial(ctx, address)
 	}
-	c.guard.Store(&guard)
+	return c
 }
 
 // Configure makes the Clients those of a Table. Open requests continue.
 func (c *Clients) Configure(t *routing.Table) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.setClusterRanges(t)
+	c.exit.Store(c.exit.Load().after(t))
 	next := map[string]*Client{}
 	for _, f := range t.Filters {
 		if old := c.clients[f.Policy]; old != nil && old.filter == f {
@@ -120,11 +104,12 @@ type Client struct {
 	filter  *routing.Filter
 	name    string
 	base    *url.URL
-	roots   *x509.CertPool
 
 	mu        sync.Mutex
-	transport *http.Transport
-	renewAt   time.Time
+	transport *egress.Transport
+	// exit is the one for which the transport was made.
+	exit    *exit
+	renewAt time.Time
 }
 
 // newClient returns nil for a configuration that it cannot read.
@@ -137,10 +122,6 @@ func (c *Clients) newClient(f *routing.Filter) *Client {
 	if err != nil {
 		return nil
 	}
-	if len(client.Authorities) > 0 {
-		client.roots = x509.NewCertPool()
-		client.roots.AppendCertsFromPEM(client.Authorities)
-	}
 	_, client.name, _ = strings.Cut(f.Policy, "/")
 	client.Fallbacks = c.fallbacks.WithLabelValues(client.name)
 	c.attempts.WithLabelValues(client.name, "none")
@@ -150,26 +131,26 @@ func (c *Clients) newClient(f *routing.Filter) *Client {
 // Host returns that of the endpoint.
 func (c *Client) Host() string { return c.base.Host }
 
-// connections returns the transport for new requests. It uses no proxy, behind which the Guard would see no address.
-func (c *Client) connections(now time.Time) *http.Transport {
+// connections returns the transport for new requests.
+func (c *Client) connections(now time.Time) *egress.Transport {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if now.Before(c.renewAt) {
+	exit := c.clients.exit.Load()
+	if now.Before(c.renewAt) && exit == c.exit {
 		return c.transport
 	}
 	if c.transport != nil {
 		go c.transport.CloseIdleConnections()
 	}
-	c.renewAt = now.Add(connectionAge)
-	c.transport = &http.Transport{
-		DialContext:            func(ctx context.Context, _, address string) (net.Conn, error) { return c.clients.Dial(ctx, address) },
-		TLSClientConfig:        &tls.Config{RootCAs: c.roots, MinVersion: tls.VersionTLS12},
+	c.renewAt, c.exit = now.Add(connectionAge), exit
+	way := egress.Way{Guard: exit.guard, Proxy: exit.proxy, Authorities: string(c.Authorities), Dial: c.clients.Dial}
+	c.transport = egress.NewTransport(way, &http.Transport{
 		TLSHandshakeTimeout:    connectTimeout,
 		ForceAttemptHTTP2:      true,
 		DisableCompression:     true,
 		MaxIdleConnsPerHost:    256,
 		IdleConnTimeout:        connectionAge / 2,
 		MaxResponseHeaderBytes: 64 << 10,
-	}
+	})
 	return c.transport
 }

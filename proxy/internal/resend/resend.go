@@ -166,6 +166,9 @@ func ByRoute(policy *routing.Retry, retries int, response *http.Response, err er
 
 // ByProvider reports whether the retries of an AIService apply to a result.
 func ByProvider(response *http.Response, err error) bool {
+	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
+		return !ofProxy.IsRefusal
+	}
 	if err != nil {
 		_, untrusted := errors.AsType[*tls.CertificateVerificationError](err)
 		return !untrusted && !errors.Is(err, egress.ErrRefused)

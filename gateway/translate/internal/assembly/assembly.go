@@ -147,10 +147,19 @@ func (in Input) filters(name types.NamespacedName, g *listeners.Gateway) *[]ir.F
 	if g.UID != "" {
 		add(ir.Filter{Name: balancing.ResponsesFilter, Secret: []byte(g.UID)})
 	}
+	if !slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter }) {
+		return &all
+	}
 	// No provider may have an address of the cluster.
-	hasProviders := slices.ContainsFunc(all, func(f ir.Filter) bool { return f.Name == aiservice.Filter })
-	if ranges := in.Cluster.Parameter(name, egress.ClusterParameter); hasProviders && ranges != "" {
+	if ranges := in.Cluster.Parameter(name, egress.ClusterParameter); ranges != "" {
 		add(policy.NewFilter(egress.ClusterFilter, egress.ParseRanges(ranges), nil))
+	}
+	proxy := in.Cluster.HTTPProxy(name)
+	if proxy.URL != "" || proxy.Authorities != "" {
+		add(policy.NewFilter(egress.ProxyFilter, proxy, nil))
+	}
+	if proxy.Login != "" {
+		add(ir.Filter{Name: egress.LoginFilter, Secret: []byte(proxy.Login)})
 	}
 	return &all
 }

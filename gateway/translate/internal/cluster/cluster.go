@@ -15,6 +15,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
@@ -52,6 +53,7 @@ type Cluster struct {
 	pods       *memo.Table[podLabel, []*corev1.Pod]
 	parameters *memo.Table[parameter, string]
 	autoscaled *memo.Table[string, bool]
+	httpProxy  *memo.Table[struct{}, egress.Proxy]
 
 	// loaders each take one field of Objects to its Table.
 	loaders []func(*Objects)
@@ -96,6 +98,7 @@ func New() *Cluster {
 	c.FrontendValidations = fromMap(c, frontendValidationsOf)
 	c.parameters = fromMap(c, parametersOf)
 	c.autoscaled = fromMap(c, autoscaledOf)
+	c.httpProxy = fromMap(c, func(o *Objects) map[struct{}]egress.Proxy { return map[struct{}]egress.Proxy{{}: o.HTTPProxy} })
 	return c
 }
 
@@ -118,6 +121,11 @@ func (c *Cluster) NamespaceLabels(name string) map[string]string {
 // Parameter returns a parameter of a Gateway, which may be empty or not valid.
 func (c *Cluster) Parameter(gateway types.NamespacedName, key string) string {
 	return c.parameters.Get(parameter{gateway, key})
+}
+
+// HTTPProxy returns what the data planes of a Gateway get of it.
+func (c *Cluster) HTTPProxy(gateway types.NamespacedName) egress.Proxy {
+	return c.httpProxy.Get(struct{}{}).For(gateway.Namespace)
 }
 
 // RunsEnvoy reports whether the data planes of a Gateway run Envoy instead of gangway-proxy.

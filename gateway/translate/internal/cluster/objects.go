@@ -13,6 +13,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/egress"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 )
 
@@ -46,4 +47,5 @@ type Objects struct {
 	FrontendValidations map[*gatewayv1.Gateway][]gatewayv1.SectionName
 	AutoscaledModels    sets.Set[string]
 	KeySets             map[string]policies.KeySet
+	HTTPProxy           egress.Proxy
 }

@@ -78,6 +78,9 @@ func answerAlone(req *request.Request, client *provider.Client, r *http.Request)
 }
 
 func forClient(err error) error {
+	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
+		return &request.Error{Status: http.StatusBadGateway, Code: "provider_proxy_failed", Message: ofProxy.Reason, Cause: ofProxy}
+	}
 	switch refusal, refused := errors.AsType[*anthropic.FieldError](err); {
 	case refused:
 		return untranslatable(refusal)

@@ -58,6 +58,7 @@ func translate(c *cluster.Cluster, s *gangwayv1alpha1.AIService, gateway types.N
 			result.Note = "Its credential is sent without TLS; use an endpoint with https"
 		}
 	}
+	result.Note = cmp.Or(proxyNote(c, endpoint, gateway), result.Note)
 	result.Filters = []ir.Filter{policy.NewFilter(aiservice.Filter, config, []byte(value))}
 	return result
 }
@@ -84,16 +85,29 @@ func endpointOf(c *cluster.Cluster, text string, gateway types.NamespacedName) (
 		return nil, "localhost is the data plane itself; use another host"
 	}
 	if address, err := netip.ParseAddr(u.Hostname()); err == nil {
-		// An invalid range allows nothing, and the Gateway reports it.
-		guard := egress.Guard{
-			Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
-			Cluster: egress.ParseRanges(c.Parameter(gateway, egress.ClusterParameter)),
-		}
-		if err := guard.Check(address); err != nil {
+		if err := guardOf(c, gateway).Check(address); err != nil {
 			return nil, err.Error()
 		}
 	}
 	return u, ""
+}
+
+// guardOf returns that of the data planes. An invalid range allows nothing, and the Gateway reports it.
+func guardOf(c *cluster.Cluster, gateway types.NamespacedName) egress.Guard {
+	return egress.Guard{
+		Private: egress.ParseRanges(c.Parameter(gateway, "allowedPrivateRanges")),
+		Cluster: egress.ParseRanges(c.Parameter(gateway, egress.ClusterParameter)),
+	}
+}
+
+// proxyNote says why the data planes cannot use the HTTP proxy. The AIService stays accepted, because its name may have an address
+// that bypasses the proxy.
+func proxyNote(c *cluster.Cluster, endpoint *url.URL, gateway types.NamespacedName) string {
+	proxy := c.HTTPProxy(gateway)
+	if proxy.Problem == "" || gateway.Name == "" || proxy.IsBypassedBy(endpoint.Hostname(), guardOf(c, gateway)) {
+		return ""
+	}
+	return "Unless its address bypasses the HTTP proxy, its requests fail: " + proxy.Problem
 }
 
 // configOf relies on the CRD for valid durations.

@@ -1,0 +1,162 @@
+package egress
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"net"
+	"net/http"
+	"net/http/httptrace"
+	"net/url"
+	"strings"
+	"sync/atomic"
+	"time"
+)
+
+// handshakeTimeout limits the TLS handshake with a proxy whose URL has https.
+const handshakeTimeout = 10 * time.Second
+
+// ProxyError says why a request has not passed the proxy. It has no text that the proxy has sent, which could quote the password.
+type ProxyError struct {
+	// Reason has the way out. It names no address, so the clients of a Gateway may see it.
+	Reason string
+	// IsRefusal says that another attempt would fail too. Repeating a wrong password can lock the account.
+	IsRefusal bool
+
+	host string
+	// detail is what has happened to the connection to the proxy.
+	detail string
+}
+
+func (e *ProxyError) Error() string {
+	if e.detail != "" {
+		return fmt.Sprintf("%s (%s)", e.Reason, e.detail)
+	}
+	return fmt.Sprintf("%s (the host is %.100s)", e.Reason, e.host)
+}
+
+// tunnels sends requests through the proxy, and tells the failures of the proxy from those of the servers.
+type tunnels struct {
+	way       Way
+	transport *http.Transport
+}
+
+func newTunnels(w Way, template *http.Transport) *tunnels {
+	t := &tunnels{way: w, transport: template.Clone()}
+	t.transport.TLSClientConfig = Trusting(w.Authorities, w.Proxy.Authorities)
+	proxy, err := w.Proxy.urlWithLogin()
+	if err != nil {
+		t.transport.Proxy = func(*http.Request) (*url.URL, error) { return nil, err }
+		return t
+	}
+	// net/http would give the proxy's own TLS the authorities and the protocols that are meant for the server. So it is told of
+	// a plain proxy, and dial adds the TLS.
+	plain := *proxy
+	plain.Scheme = "http"
+	t.transport.Proxy = http.ProxyURL(&plain)
+	t.transport.DialContext = func(ctx context.Context, _, _ string) (net.Conn, error) { return t.dial(ctx, proxy) }
+	t.transport.OnProxyConnectResponse = func(_ context.Context, _ *url.URL, connect *http.Request, response *http.Response) error {
+		if response.StatusCode == http.StatusOK {
+			return nil
+		}
+		return t.errorFor(response.StatusCode, connect.Host)
+	}
+	return t
+}
+
+// dial needs no Guard, because the address comes from the chart.
+func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
+	address := net.JoinHostPort(proxy.Hostname(), cmp.Or(proxy.Port(), proxy.Scheme))
+	conn, err := t.way.Dial(ctx, address, nil)
+	if err == nil && proxy.Scheme == "https" {
+		conn, err = t.encrypt(ctx, conn, proxy.Hostname())
+	}
+	if err != nil {
+		return nil, &ProxyError{
+			Reason: "the HTTP proxy cannot be reached; check that it runs, and the chart's value gateway.httpProxy.url",
+			detail: proxy.Host + ": " + steadyText(err),
+		}
+	}
+	return conn, nil
+}
+
+func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.Conn, error) {
+	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
+	defer cancel()
+	config := Trusting("", t.way.Proxy.Authorities)
+	config.ServerName = name
+	encrypted := tls.Client(conn, config)
+	if err := encrypted.HandshakeContext(ctx); err != nil {
+		conn.Close()
+		return nil, err
+	}
+	return encrypted, nil
+}
+
+func (t *tunnels) roundTrip(r *http.Request) (*http.Response, error) {
+	var hasPassed atomic.Bool
+	response, err := t.transport.RoundTrip(r.WithContext(httptrace.WithClientTrace(r.Context(), &httptrace.ClientTrace{
+		TLSHandshakeStart: func() { hasPassed.Store(true) },
+		GotConn:           func(httptrace.GotConnInfo) { hasPassed.Store(true) },
+	})))
+	if err != nil {
+		return nil, explain(r, err, hasPassed.Load())
+	}
+	if isFromProxy(response) {
+		response.Body.Close()
+		return nil, t.errorFor(response.StatusCode, r.URL.Host)
+	}
+	return response, nil
+}
+
+// isFromProxy reports whether the proxy has answered in place of the server. It does so for a URL without TLS. A squid that opens
+// TLS even accepts the tunnel to a forbidden host, and refuses the request in it.
+func isFromProxy(r *http.Response) bool {
+	return r.StatusCode == http.StatusProxyAuthRequired || r.StatusCode >= http.StatusBadRequest && r.Header.Get("X-Squid-Error") != ""
+}
+
+func (t *tunnels) errorFor(status int, host string) error {
+	var reason string
+	switch {
+	case status == http.StatusProxyAuthRequired && t.way.Proxy.Login == "":
+		reason = "asks for a password (status %d); name a Secret in the chart's value gateway.httpProxy.secret"
+	case status == http.StatusProxyAuthRequired:
+		reason = "refuses the user or the password (status %d); correct the Secret of the chart's value gateway.httpProxy.secret"
+	case status < http.StatusInternalServerError:
+		reason = "refuses the request (status %d); ask its operators to allow the host"
+	default:
+		reason = "cannot reach the host (status %d); check the host, or read the log of the proxy"
+	}
+	return &ProxyError{Reason: "the HTTP proxy " + fmt.Sprintf(reason, status), IsRefusal: status < http.StatusInternalServerError, host: host}
+}
+
+// explain returns a *ProxyError for what the proxy has caused. hasPassed says that the proxy has opened the way to the server.
+func explain(r *http.Request, err error, hasPassed bool) error {
+	if ofProxy, ok := errors.AsType[*ProxyError](err); ok {
+		return ofProxy
+	}
+	if _, isUnknown := errors.AsType[x509.UnknownAuthorityError](err); isUnknown {
+		return &ProxyError{IsRefusal: true, host: r.URL.Host, Reason: "the certificate that came through the HTTP proxy is of an unknown authority; " +
+			"add the authority of the proxy or the server to the ConfigMap of the chart's value gateway.httpProxy.caConfigMap"}
+	}
+	if hasPassed || errors.Is(context.Cause(r.Context()), context.Canceled) {
+		return err
+	}
+	return &ProxyError{host: r.URL.Host, Reason: "the HTTP proxy gives no valid answer in time; check the chart's value gateway.httpProxy.url, " +
+		"or read the log of the proxy"}
+}
+
+// steadyText leaves out local ports, name servers and the time, because each new text is a write of a status.
+func steadyText(err error) string {
+	if _, ok := errors.AsType[*net.DNSError](err); ok {
+		return "the name cannot be resolved"
+	}
+	if withAddresses, ok := errors.AsType[*net.OpError](err); ok {
+		err = withAddresses.Err
+	}
+	text, _, _ := strings.Cut(err.Error(), ": current time")
+	return text
+}
