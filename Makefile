@@ -116,7 +116,7 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 	cd hack/release && PATH="$(ASSETS):$$PATH" $(GOTEST) -count=1 ./...
 
 # Go's test cache does not notice changes of the CRDs that TestMain reads.
-envtest: need-assets need-redis ## Tests against a real API server
+envtest: need-assets need-redis need-squid ## Tests against a real API server
 	$(GOTEST) -count=1 $(call part_of,$(ENVTEST))
 
 .PHONY: behavior
@@ -139,7 +139,7 @@ e2e-oldest: need-root programs build need-iproute ## The main end-to-end tests o
 	$(GOTEST) -count=1 -v ./e2e/gateway $(OLDEST) $(MAIN_GATEWAY_TESTS)
 
 NEWEST := $(CURDIR)/bin/newest
-e2e-newest: need-root need-prometheus need-redis programs build need-iproute ## The tests of envtest and e2e, and the Gateway's main ones, on Kubernetes 1.37, which may have to be built; requires root
+e2e-newest: need-root need-prometheus need-redis need-squid programs build need-iproute ## The tests of envtest and e2e, and the Gateway's main ones, on Kubernetes 1.37, which may have to be built; requires root
 	@$(PROVIDE) cert-manager helm
 	@$(PROVIDE) -newest $(PROGRAMS)
 	KUBEBUILDER_ASSETS=$(NEWEST) $(GOTEST) -count=1 $(ENVTEST)
@@ -150,8 +150,8 @@ e2e-gateway: e2e-gangway-gateway e2e-traefik-gateway ## End-to-end tests of HTTP
 
 REAL_ENGINE_TESTS := ^Test(VLLM|SGLang)
 e2e-gangway-gateway: need-root programs build need-redis need-python need-iproute need-browser llama-server ## Only those through Gangway's Gateway
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) bin/smollm2.gguf
-	@$(PROVIDE) cert-manager
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) bin/smollm2.gguf need-squid
+	@$(PROVIDE) cert-manager helm
 	$(GOTEST) -count=1 -parallel=5 -v $(call part_of,./e2e/gateway,$(REAL_ENGINE_TESTS))
 
 .PHONY: e2e-vllm lint-python vllm
@@ -353,7 +353,7 @@ FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)
 	@hack/fuzz.sh $(FUZZ)
 
-deflake: need-gcc need-redis need-python need-assets ## Find flaky tests: ten runs in random order
+deflake: need-gcc need-redis need-squid need-python need-assets ## Find flaky tests: ten runs in random order
 	$(RACETEST) -count=10 -shuffle=on -failfast $(call unit_packages,all)
 	$(GOTEST) -count=10 -shuffle=on -failfast $$(go list $(ENVTEST) | grep -v '/controllers$$')
 	for run in $$(seq 10); do $(GOTEST) -count=1 -shuffle=on -failfast ./controllers -watch-lag=300ms || exit 1; done

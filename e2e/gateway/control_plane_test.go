@@ -165,6 +165,12 @@ func restart(t *testing.T, d *appsv1.Deployment) {
 	edit(t, d, func(d *appsv1.Deployment) {
 		metav1.SetMetaDataAnnotation(&d.Spec.Template.ObjectMeta, "kubectl.kubernetes.io/restartedAt", metav1.Now().String())
 	})
+	awaitRollout(t, d)
+}
+
+// awaitRollout waits until a Deployment has only the Pods of its template.
+func awaitRollout(t *testing.T, d *appsv1.Deployment) {
+	t.Helper()
 	gangwaytesting.Eventually(t, "the restart", func(ctx context.Context) error {
 		if err := k8s.Get(ctx, client.ObjectKeyFromObject(d), d); err != nil {
 			return err

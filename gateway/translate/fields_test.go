@@ -40,6 +40,9 @@ var notForTranslation = sets.New(
 func TestEachFieldIsTranslatedOrUnsupported(t *testing.T) {
 	open, unsupported := sets.New[string](), unsupportedFields(t)
 	for list := range reflect.TypeFor[Resources]().Fields() {
+		if list.Type.Kind() != reflect.Slice {
+			continue
+		}
 		if item := list.Type.Elem(); item.Kind() == reflect.Pointer && isOfGatewayAPI(item.Elem()) {
 			kind := item.Elem()
 			spec, _ := kind.FieldByName("Spec")

@@ -14,6 +14,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/internal/egress"
 )
 
 // TestMixturesOfTheTestCasesGiveTheSameResultAsNewTranslation moves the objects of all test cases into one cluster and out of it,
@@ -85,6 +86,7 @@ func (m *mixture) change() string {
 		parameters := map[string]string{"proxy": pick(m.randomWorld, "gangway", "gangway", "envoy"), "clusterRanges": pick(m.randomWorld, "", "1.2.3.4/32")}
 		m.Parameters = map[types.NamespacedName]map[string]string{cluster.NameOf(pick(m.randomWorld, m.Gateways...)): parameters}
 		m.AutoscaledModels = sets.New(pick(m.randomWorld, "ModelServing/demo/llm", "VLLMService/demo/a", "VLLMService/demo/m1"))
+		m.HTTPProxy = pick(m.randomWorld, egress.Proxy{}, proxyFor("demo"), proxyFor("other"))
 		return "the parameters changed"
 	case 1:
 		target := pick(m.randomWorld, "Gateway/models", "Gateway/models/b", "Gateway/models/gone", "HTTPRoute/m1", "HTTPRoute/m2/gone")

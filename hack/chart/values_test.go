@@ -49,6 +49,12 @@ func TestValues(t *testing.T) {
 		"gateway.metricsSecure":            {values: "gateway: {enabled: true, metricsSecure: true}", object: "Deployment gangway-gateway", path: container + "args.1", want: "--metrics-secure"},
 		"gateway.metricsSecure, monitor":   {values: "{monitoring: true, gateway: {enabled: true, metricsSecure: true}}", object: "ServiceMonitor gangway-gateway", path: "spec.endpoints.0.scheme", want: "https"},
 		"gateway.shareGPUs.namespaces":     {values: "gateway: {enabled: true, shareGPUs: {namespaces: [a, b]}}", object: "Deployment gangway-gateway", path: container + "args.1", want: "--share-gpus-namespaces=a,b"},
+		"gateway.httpProxy.url":            {values: withProxy("url: 'https://[fd00::1]:3128/'"), object: "Deployment gangway-gateway", path: container + "args.1", want: "--http-proxy=https://[fd00::1]:3128/"},
+		"gateway.httpProxy.secret":         {values: withProxy("url: 'http://p', secret: login"), object: "Deployment gangway-gateway", path: container + "args.2", want: "--http-proxy-secret=login"},
+		"gateway.httpProxy.namespaces":     {values: withProxy("url: 'http://p', namespaces: [a, b]"), object: "Deployment gangway-gateway", path: container + "args.2", want: "--http-proxy-namespaces=a,b"},
+		"gateway.httpProxy.bypass":         {values: withProxy("url: 'http://p', bypass: [.Example.com, 10.0.0.0/8, 'fd00::/8']"), object: "Deployment gangway-gateway", path: container + "args.2", want: "--http-proxy-bypass=.Example.com,10.0.0.0/8,fd00::/8"},
+		"gateway.httpProxy.resolves":       {values: withProxy("url: 'http://p', resolves: [openai.com, '*.a.test']"), object: "Deployment gangway-gateway", path: container + "args.2", want: "--http-proxy-resolves=openai.com,*.a.test"},
+		"gateway.httpProxy.caConfigMap":    {values: withProxy("caConfigMap: ca"), object: "Deployment gangway-gateway", path: container + "args.1", want: "--http-proxy-ca-configmap=ca"},
 		"gateway.parameters":               {values: "gateway: {enabled: true, parameters: {clusterRanges: 1.2.3.0/24}}", object: "ConfigMap gangway-gateway-parameters", path: "data.clusterRanges", want: "1.2.3.0/24"},
 		"gateway.parameters, class":        {values: "gateway: {enabled: true, parameters: {replicas: '3'}}", object: "GatewayClass gangway", path: "spec.parametersRef", want: "group: \"\"\nkind: ConfigMap\nname: gangway-gateway-parameters\nnamespace: gangway-system"},
 		"gateway.store.enabled":            {values: "gateway: {enabled: true, store: {enabled: true}, parameters: {replicas: 3}}", object: "ConfigMap gangway-gateway-parameters", path: "data", want: "rateLimitStore: " + storeURL + "\nreplicas: \"3\""},
@@ -157,32 +163,42 @@ func TestStoreIsTheSameWithoutItsDefaults(t *testing.T) {
 	}
 }
 
+func withProxy(values string) string { return "gateway: {enabled: true, httpProxy: {" + values + "}}" }
+
 func TestWrongValuesAreRefused(t *testing.T) {
 	tests := map[string]struct{ values, want string }{
-		"unknown value":            {"replica: 3", "additional properties 'replica' not allowed"},
-		"unknown value of image":   {"image: {name: x}", "at '/image': additional properties 'name' not allowed"},
-		"value removed with null":  {"logLevel: null", "missing property 'logLevel'"},
-		"image without repository": {"image: {repository: null}", "at '/image': missing property 'repository'"},
-		"unknown parameter":        {"gateway: {enabled: true, parameters: {replica: 3}}", "gateway.parameters.replica: is not a parameter; use affinity, allowedInGateways,"},
-		"store without Gateway":    {"gateway: {store: {enabled: true}}", "set gateway.enabled=true too"},
-		"two stores":               {"gateway: {enabled: true, store: {enabled: true}, parameters: {rateLimitStore: 'redis://a'}}", "names another store"},
-		"store with Envoy":         {"gateway: {enabled: true, store: {enabled: true}, parameters: {proxy: envoy}}", "the proxy envoy uses no store"},
-		"size without a unit":      {withStore("size: '8'"), "at '/gateway/store/size'"},
-		"unknown mode":             {"certificates: {mode: manual}", "at '/certificates/mode': value must be one of 'auto', 'cert-manager', 'self-managed'"},
-		"number in quotes":         {"replicas: '3'", "at '/replicas': got string, want integer"},
-		"no replicas":              {"replicas: 0", "at '/replicas': minimum: got 0, want 1"},
-		"registry with repository": {"image: {registry: r.example/llm}", "at '/image/registry'"},
-		"repository with tag":      {"image: {repository: 'gangway:v1'}", "at '/image/repository'"},
-		"digest without algorithm": {"image: {digest: 4f0c}", "at '/image/digest'"},
-		"argument without dashes":  {"extraArgs: [log-format=console]", "at '/extraArgs/0'"},
-		"budget without evictions": {"podDisruptionBudget: {minAvailable: 2}", "podDisruptionBudget.minAvailable: 2 of 2 replicas permits no eviction"},
-		"percentage of all Pods":   {"podDisruptionBudget: {minAvailable: 51%}", "podDisruptionBudget.minAvailable: 51% of 2 replicas permits no eviction"},
+		"unknown value":               {"replica: 3", "additional properties 'replica' not allowed"},
+		"unknown value of image":      {"image: {name: x}", "at '/image': additional properties 'name' not allowed"},
+		"value removed with null":     {"logLevel: null", "missing property 'logLevel'"},
+		"image without repository":    {"image: {repository: null}", "at '/image': missing property 'repository'"},
+		"unknown parameter":           {"gateway: {enabled: true, parameters: {replica: 3}}", "gateway.parameters.replica: is not a parameter; use affinity, allowedInGateways,"},
+		"store without Gateway":       {"gateway: {store: {enabled: true}}", "set gateway.enabled=true too"},
+		"two stores":                  {"gateway: {enabled: true, store: {enabled: true}, parameters: {rateLimitStore: 'redis://a'}}", "names another store"},
+		"store with Envoy":            {"gateway: {enabled: true, store: {enabled: true}, parameters: {proxy: envoy}}", "the proxy envoy uses no store"},
+		"password in the proxy's URL": {withProxy("url: 'http://a:hunter2@p'"), "gateway.httpProxy.url: must have no user and no password"},
+		"proxy without a scheme":      {withProxy("url: 'p:3128'"), "gateway.httpProxy.url: must be http:// or https://"},
+		"proxy with a wrong port":     {withProxy("url: 'http://p:65536'"), "a port from 1 to 65535"},
+		"password as a value":         {withProxy("password: hunter2"), "additional properties 'password' not allowed"},
+		"Secret without a proxy":      {withProxy("secret: login"), "gateway.httpProxy.url: is empty"},
+		"NO_PROXY as one entry":       {withProxy("url: 'http://p', bypass: ['a.test,b.test']"), `bypass: "a.test,b.test" must be one domain`},
+		"range that is none":          {withProxy("url: 'http://p', bypass: [10.0.0.0/33]"), `bypass: "10.0.0.0/33" must be one domain, address or range`},
+		"all names for the proxy":     {withProxy("url: 'http://p', resolves: ['*']"), `resolves: "*" must be one domain`},
+		"size without a unit":         {withStore("size: '8'"), "at '/gateway/store/size'"},
+		"unknown mode":                {"certificates: {mode: manual}", "at '/certificates/mode': value must be one of 'auto', 'cert-manager', 'self-managed'"},
+		"number in quotes":            {"replicas: '3'", "at '/replicas': got string, want integer"},
+		"no replicas":                 {"replicas: 0", "at '/replicas': minimum: got 0, want 1"},
+		"registry with repository":    {"image: {registry: r.example/llm}", "at '/image/registry'"},
+		"repository with tag":         {"image: {repository: 'gangway:v1'}", "at '/image/repository'"},
+		"digest without algorithm":    {"image: {digest: 4f0c}", "at '/image/digest'"},
+		"argument without dashes":     {"extraArgs: [log-format=console]", "at '/extraArgs/0'"},
+		"budget without evictions":    {"podDisruptionBudget: {minAvailable: 2}", "podDisruptionBudget.minAvailable: 2 of 2 replicas permits no eviction"},
+		"percentage of all Pods":      {"podDisruptionBudget: {minAvailable: 51%}", "podDisruptionBudget.minAvailable: 51% of 2 replicas permits no eviction"},
 	}
 	for name, test := range tests {
 		t.Run(name, func(t *testing.T) {
 			_, err := release{values: test.values}.render(t)
-			if err == nil || !strings.Contains(err.Error(), test.want) {
-				t.Errorf("want the error %q, got: %v", test.want, err)
+			if err == nil || !strings.Contains(err.Error(), test.want) || strings.Contains(err.Error(), "hunter2") {
+				t.Errorf("want the error %q without a password, got: %v", test.want, err)
 			}
 		})
 	}

@@ -5,3 +5,5 @@
   reason: The answers are pure, so the nodes and Pods that say why a model has no room must be a part of their input.
 - names: [cmd/kubectl-gangway/preview.Object.Room]
   reason: The output of plan -o json has everything that the text has, and this type is its format.
+- names: [gateway/source.Options.HTTPProxy, gateway/translate.Resources.HTTPProxy]
+  reason: The flags of the control plane name the proxy, the source reads its Secret, and the translator gives it to data planes.

@@ -8,6 +8,9 @@ import (
 	"strings"
 )
 
+// squidWithTLS is a program that only a squid which can open TLS has.
+const squidWithTLS = "/usr/lib/squid/security_file_certgen"
+
 // prerequisites has, for each program, its Debian packages and the target that installs them.
 var prerequisites = map[string]struct{ packages, target string }{
 	"chromium":        {"chromium", "need-chromium"},
@@ -20,6 +23,7 @@ var prerequisites = map[string]struct{ packages, target string }{
 	"prometheus":      {"prometheus", "need-prometheus"},
 	"python3":         {"python3", "need-python"},
 	"redis-server":    {"redis-server", "need-redis"},
+	squidWithTLS:      {"squid-openssl", "need-squid"},
 }
 
 // networkCapabilities are the bits of CAP_NET_ADMIN and CAP_SYS_ADMIN, see capabilities(7).

@@ -76,7 +76,7 @@ var tests = []phase{
 	},
 
 	{name: "e2e", split: true, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
-	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server"}},
+	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm", squidWithTLS}},
 	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
 	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
 	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},

@@ -22,6 +22,11 @@ const (
 	lookupTimeout, lookupTimeoutOfListed = 5 * time.Second, 2 * time.Second
 )
 
+// lookUp is replaced by tests.
+var lookUp = func(ctx context.Context, host string) ([]netip.Addr, error) {
+	return net.DefaultResolver.LookupNetIP(ctx, "ip", host)
+}
+
 // Dial opens a TCP connection, with the Control of a net.Dialer, which can be nil.
 type Dial func(ctx context.Context, address string, check Control) (net.Conn, error)
 
@@ -75,9 +80,9 @@ func NewTransport(w Way, template *http.Transport) *Transport {
 		return w.Dial(ctx, address, w.Guard.Control)
 	}
 	// Nobody stands in the middle of a direct connection, so the company's authorities do not join those that an author names.
-	t.direct.TLSClientConfig = Trusting(w.Authorities, "")
+	t.direct.TLSClientConfig = trusting(w.Authorities, "")
 	if w.Authorities == "" {
-		t.direct.TLSClientConfig = Trusting("", w.Proxy.Authorities)
+		t.direct.TLSClientConfig = trusting("", w.Proxy.Authorities)
 	}
 	if w.Proxy.URL != "" {
 		t.proxied = newTunnels(w, template)
@@ -85,8 +90,8 @@ func NewTransport(w Way, template *http.Transport) *Transport {
 	return t
 }
 
-// Trusting returns a configuration that trusts some authorities, or those of the system if there are none, and further ones.
-func Trusting(authorities, further string) *tls.Config {
+// trusting returns a configuration that trusts some authorities, or those of the system if there are none, and further ones.
+func trusting(authorities, further string) *tls.Config {
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if authorities == "" && further == "" {
 		return config
@@ -175,7 +180,7 @@ func (p Proxy) resolve(ctx context.Context, host string) ([]netip.Addr, error) {
 	}
 	limited, cancel := context.WithTimeout(ctx, timeout)
 	defer cancel()
-	addresses, err := net.DefaultResolver.LookupNetIP(limited, "ip", host)
+	addresses, err := lookUp(limited, host)
 	switch {
 	case errors.Is(ctx.Err(), context.Canceled):
 		return nil, context.Cause(ctx)

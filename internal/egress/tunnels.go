@@ -46,7 +46,7 @@ type tunnels struct {
 
 func newTunnels(w Way, template *http.Transport) *tunnels {
 	t := &tunnels{way: w, transport: template.Clone()}
-	t.transport.TLSClientConfig = Trusting(w.Authorities, w.Proxy.Authorities)
+	t.transport.TLSClientConfig = trusting(w.Authorities, w.Proxy.Authorities)
 	proxy, err := w.Proxy.urlWithLogin()
 	if err != nil {
 		t.transport.Proxy = func(*http.Request) (*url.URL, error) { return nil, err }
@@ -86,7 +86,7 @@ func (t *tunnels) dial(ctx context.Context, proxy *url.URL) (net.Conn, error) {
 func (t *tunnels) encrypt(ctx context.Context, conn net.Conn, name string) (net.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, handshakeTimeout)
 	defer cancel()
-	config := Trusting("", t.way.Proxy.Authorities)
+	config := trusting("", t.way.Proxy.Authorities)
 	config.ServerName = name
 	encrypted := tls.Client(conn, config)
 	if err := encrypted.HandshakeContext(ctx); err != nil {

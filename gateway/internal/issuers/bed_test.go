@@ -36,6 +36,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/source"
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
+	"github.com/gangway-serving/gangway/internal/gateway/httpproxy"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/proxy"
 	"github.com/gangway-serving/gangway/proxy/ads"
@@ -53,6 +54,8 @@ type bed struct {
 	namespace string
 	// config has the permissions of the control plane and no others.
 	config *rest.Config
+	// httpProxy is for the replicas that start from now on.
+	httpProxy httpproxy.Settings
 }
 
 const admitted = http.StatusFound
@@ -160,7 +163,7 @@ func (b *bed) startReplica() *replica {
 	r, configurations := &replica{bed: b}, store.New(prometheus.NewRegistry())
 	r.Source, err = source.SetupWithManager(mgr, source.Options{
 		Translate: translate.Options{ControllerName: gatewayv1.GatewayController("gangway.dev/" + b.namespace)},
-		Namespace: b.namespace, SettleDelay: time.Millisecond, SettleMax: time.Millisecond, Store: configurations,
+		Namespace: b.namespace, SettleDelay: time.Millisecond, SettleMax: time.Millisecond, Store: configurations, HTTPProxy: b.httpProxy,
 		OnResult: func(result *translate.Result, versions map[types.NamespacedName]string) {
 			r.version.Store(versions[b.gateway()])
 			r.result.Store(result)

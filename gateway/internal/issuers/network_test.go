@@ -24,6 +24,7 @@ var hosts, servers sync.Map
 
 // No test of this package opens a connection to another machine, whatever the guard allows.
 func init() {
+	net.DefaultResolver = &net.Resolver{PreferGo: true, Dial: func(context.Context, string, string) (net.Conn, error) { return nil, syscall.ECONNREFUSED }}
 	dial = func(ctx context.Context, address string, check egress.Control) (net.Conn, error) {
 		host, port, _ := net.SplitHostPort(address)
 		if isProxy := check == nil; isProxy && host == "127.0.0.1" {

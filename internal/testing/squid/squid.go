@@ -10,6 +10,7 @@ import (
 	"crypto/tls"
 	"crypto/x509"
 	_ "embed"
+	"encoding/base64"
 	"errors"
 	"fmt"
 	"net"
@@ -53,6 +54,8 @@ type Proxy struct {
 	// Authority is the certificate, in PEM, that a client must trust: squid's own if it intercepts, and otherwise that of the servers.
 	Authority []byte
 
+	// secret is the part of the password that no escaping changes.
+	secret  string
 	options Options
 	dir     string
 	address string
@@ -67,7 +70,8 @@ type Proxy struct {
 func Start(t testing.TB, o Options) *Proxy {
 	t.Helper()
 	_, port, _ := net.SplitHostPort(gangwaytesting.FreeAddress(t))
-	p := &Proxy{User: "gangway", Password: "p@ss/" + rand.Text(), options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
+	secret := rand.Text()
+	p := &Proxy{User: "gangway", Password: "p@ss/" + secret, secret: secret, options: o, address: net.JoinHostPort(cmp.Or(o.IP, "127.0.0.1"), port)}
 	p.URL, p.service = "http://"+p.address, rand.Text()
 
 	// A squid that root starts becomes another user, who cannot enter a TempDir.
@@ -101,6 +105,11 @@ func Start(t testing.TB, o Options) *Proxy {
 // URLWithPassword returns what a program needs as HTTPS_PROXY.
 func (p *Proxy) URLWithPassword() string {
 	return (&url.URL{Scheme: "http", User: url.UserPassword(p.User, p.Password), Host: p.address}).String()
+}
+
+// HasPassword reports whether a text has the password: plain, escaped for a URL, or encoded for a header.
+func (p *Proxy) HasPassword(text string) bool {
+	return strings.Contains(text, p.secret) || strings.Contains(text, base64.StdEncoding.EncodeToString([]byte(p.User+":"+p.Password)))
 }
 
 // HTTPS returns the URL of a server. For a name that is not among the Servers, squid responds with status 403.

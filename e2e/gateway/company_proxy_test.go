@@ -1,0 +1,213 @@
+package gateway
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	appsv1 "k8s.io/api/apps/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/oidctest"
+	"github.com/gangway-serving/gangway/internal/testing/squid"
+	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
+)
+
+// proxyPage follows docs/guides/company-proxy.md. The Pods of the Gateway reach only the cluster, so squid is their only way out.
+type proxyPage struct {
+	squid *squid.Proxy
+	// namespace stands for the page's default.
+	namespace string
+	// dir is where the commands run.
+	dir string
+}
+
+// This cluster has the Gateway from kustomize, so the page's make only renders the chart, whose flags the control plane then gets.
+const renderInsteadOfMake = `make() { helm template gangway "$CHART" --namespace=gangway-system --set=gateway.enabled=true --values=- >chart.yaml; }`
+
+// follow runs the commands under a heading.
+func (p *proxyPage) follow(t *testing.T, heading string) {
+	t.Helper()
+	page := string(readRepositoryFile(t, "docs/guides/company-proxy.md"))
+	block := regexp.MustCompile("(?s)\n## " + heading + "\n.*?```sh\n(.*?)```").FindStringSubmatch(page)
+	if block == nil {
+		t.Fatalf("the page has no commands under %q", heading)
+	}
+	commands := strings.NewReplacer("http://proxy.example.com:3128", p.squid.URL, "[default]", "["+p.namespace+"]").Replace(block[1])
+	env := append(os.Environ(), "KUBECONFIG="+local.Kubeconfig(), "PATH="+filepath.Join(root, "bin/assets")+":"+os.Getenv("PATH"),
+		"CHART="+filepath.Join(root, "charts/gangway"), "PROXY_PASSWORD="+p.squid.Password)
+	if _, err := runWith(t, env, "bash", "-eo", "pipefail", "-c", fmt.Sprintf("cd %q\n%s\n%s", p.dir, renderInsteadOfMake, commands)); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// installChart gives the control plane the flags of the rendered chart. It returns the chart, and a function that takes the flags back.
+func (p *proxyPage) installChart(t *testing.T) (rendered string, restore func()) {
+	t.Helper()
+	chart, err := os.ReadFile(filepath.Join(p.dir, "chart.yaml"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	var flags []string
+	for document := range strings.SplitSeq(string(chart), "\n---\n") {
+		var d appsv1.Deployment
+		if yaml.Unmarshal([]byte(document), &d) == nil && d.Kind == "Deployment" && d.Name == controlPlane.Name {
+			flags = d.Spec.Template.Spec.Containers[0].Args
+		}
+	}
+	d := &appsv1.Deployment{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: controlPlane.Name}}
+	var before []string
+	edit(t, d, func(d *appsv1.Deployment) {
+		before, d.Spec.Template.Spec.Containers[0].Args = d.Spec.Template.Spec.Containers[0].Args, flags
+	})
+	awaitRollout(t, d)
+	return string(chart), func() {
+		edit(t, d, func(d *appsv1.Deployment) { d.Spec.Template.Spec.Containers[0].Args = before })
+		awaitRollout(t, d)
+	}
+}
+
+// It is not parallel, because it replaces the control plane.
+func TestGuideToACompanysProxy(t *testing.T) {
+	gangwaytesting.Variant(t)
+	requiresGangway(t)
+	key, issuer, module := oidctest.NewKey("a", "ES256"), &oidctest.Issuer{}, wasmtest.Module(t, "deny-text")
+	issuer.Publish(key.Public())
+	p := &proxyPage{namespace: namespace(t, nil), dir: t.TempDir()}
+	// The addresses of Pods are those of this machine, and no Pod gets the last one.
+	p.squid = squid.Start(t, squid.Options{IP: "10.244.255.254", Intercepts: true, Servers: map[string]http.Handler{
+		"login.example.com":   issuer,
+		"plugins.example.com": http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = w.Write(module) }),
+		"api.openai.com": http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set("Content-Type", "text/event-stream")
+			fmt.Fprint(w, `data: {"choices":[{"delta":{"content":"from outside"}}]}`+"\n\ndata: [DONE]\n\n")
+		}),
+	}})
+	issuer.URL = p.squid.HTTPS("login.example.com")
+	g, ns := makeGateway(p.namespace, listener(nil)), p.namespace
+	create(t, g)
+	objects := fmt.Sprintf(behindProxy, g.Name, issuer.URL, p.squid.HTTPS("api.openai.com"), p.squid.HTTPS("plugins.example.com"), sha256.Sum256(module))
+	if err := errors.Join(os.WriteFile(filepath.Join(p.dir, "company-ca.pem"), p.squid.Authority, 0o600),
+		os.WriteFile(filepath.Join(p.dir, "objects.yaml"), []byte(objects), 0o600)); err != nil {
+		t.Fatal(err)
+	}
+	kubectl(t, "-n", ns, "apply", "-f", filepath.Join(p.dir, "objects.yaml"))
+	c, token := httpClient(g, nil), key.Sign(nil, oidctest.Claims(issuer.URL, "llm", "alice"))
+	awaitAnswer := func(prompt, want string) {
+		t.Helper()
+		awaitText(t, want, func(ctx context.Context) string { return chatWithToken(ctx, c, token, prompt) })
+	}
+	awaitStatus := func(want string) {
+		t.Helper()
+		awaitText(t, want, func(context.Context) string { return kubectl(t, "-n", ns, "get", "tokenpolicies", "-o", "json") })
+	}
+	awaitStatus("the name login.example.com cannot be resolved")
+	dataPlanes := func() string {
+		return kubectl(t, "-n", ns, "get", "deployments", "-o", "jsonpath={.items[*].metadata.generation}")
+	}
+	before := dataPlanes()
+
+	p.follow(t, "Name the proxy")
+	defer kubectl(t, "-n", controlPlane.Namespace, "delete", "secret/http-proxy", "configmap/company-ca")
+	chart, restore := p.installChart(t)
+	defer restore()
+	awaitAnswer("hello", `200 data: {"choices":[{"delta":{"content":"from outside"}}]}`)
+	awaitAnswer("my github_pat_1", "400 ")
+	if after := dataPlanes(); after != before {
+		t.Errorf("the Deployment of the data planes had the generation %s, and now has %s", before, after)
+	}
+
+	p.squid.Stop()
+	awaitAnswer("hello", "the HTTP proxy cannot be reached")
+	p.squid.Password += "-new"
+	p.squid.Restart(t)
+	awaitAnswer("hello", "refuses the user or the password (status 407)")
+	p.follow(t, "Change the password")
+	awaitAnswer("hello", "from outside")
+
+	plugin := func(args ...string) string { return command(t, "bin/kubectl-gangway", append(args, "-n", ns)...) }
+	bundle := filepath.Join(p.dir, "bundle.tar.gz")
+	plugin("bundle", "--output="+bundle)
+	unpacked, err := exec.CommandContext(t.Context(), "tar", "--extract", "--to-stdout", "--file="+bundle).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for name, tc := range map[string]struct{ text, has string }{
+		"the chart":                    {chart, p.squid.URL},
+		"the objects":                  {kubectl(t, "get", "-A", "-o", "yaml", "pods,events,configmaps,gateways,tokenpolicies,wasmplugins,aiservices"), p.squid.URL},
+		"the log of the control plane": {kubectl(t, "-n", controlPlane.Namespace, "logs", "--tail=-1", "-l", "app.kubernetes.io/component=gateway"), "Starting"},
+		"the log of the data planes":   {kubectl(t, "-n", ns, "logs", "--tail=-1", "-l", "gateway.networking.k8s.io/gateway-name"), "(status 407)"},
+		"the admin API":                {plugin("gateway", "SNAPSHOT", "--output=json"), "http-proxy-login"},
+		"the bundle":                   {string(unpacked), "(status 407)"},
+	} {
+		if p.squid.HasPassword(tc.text) || !strings.Contains(tc.text, tc.has) {
+			t.Errorf("%s has the password, or lacks %q:\n%.3000s", name, tc.has, tc.text)
+		}
+	}
+}
+
+const behindProxy = `
+apiVersion: gangway.dev/v1alpha1
+kind: TokenPolicy
+metadata: {name: clients}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: %[1]s}]
+  jwt: [{issuer: %[2]q, audiences: [llm], allowUnlisted: true}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: AIService
+metadata: {name: gpt}
+spec: {provider: openai, model: gpt, endpoint: %[3]q}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata: {name: api}
+spec:
+  parentRefs: [{name: %[1]s}]
+  rules: [{backendRefs: [{group: gangway.dev, kind: AIService, name: gpt}]}]
+---
+apiVersion: gangway.dev/v1alpha1
+kind: WasmPlugin
+metadata: {name: no-credentials}
+spec:
+  targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: api}]
+  wasm: {url: %[4]q, sha256: "%[5]x"}
+  hooks: [onRequest]
+  config: github_pat_
+  sandbox: {maxExecutionTimeMs: 1000}
+`
+
+func awaitText(t *testing.T, want string, read func(context.Context) string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "the text "+want, func(ctx context.Context) error {
+		if got := read(ctx); !strings.Contains(got, want) {
+			return fmt.Errorf("got %s", got)
+		}
+		return nil
+	})
+}
+
+// chatWithToken returns the status and the body of the answer, or the error.
+func chatWithToken(ctx context.Context, c *http.Client, token, prompt string) string {
+	chat := fmt.Sprintf(`{"model":"gpt","stream":true,"messages":[{"role":"user","content":%q}]}`, prompt)
+	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, hostURL("api.example.local")+"/v1/chat/completions", strings.NewReader(chat))
+	r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
+	response, err := c.Do(r)
+	if err != nil {
+		return err.Error()
+	}
+	defer response.Body.Close()
+	body, err := io.ReadAll(response.Body)
+	return fmt.Sprint(response.StatusCode, " ", string(body), err)
+}
