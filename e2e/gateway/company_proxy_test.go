@@ -3,9 +3,11 @@ package gateway
 import (
 	"context"
 	"crypto/sha256"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"io"
+	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -15,9 +17,12 @@ import (
 	"testing"
 
 	appsv1 "k8s.io/api/apps/v1"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/e2e/modelserver"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/oidctest"
 	"github.com/gangway-serving/gangway/internal/testing/squid"
@@ -106,7 +111,10 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	c, token := httpClient(g, nil), key.Sign(nil, oidctest.Claims(issuer.URL, "llm", "alice"))
 	awaitAnswer := func(prompt, want string) {
 		t.Helper()
-		awaitText(t, want, func(ctx context.Context) string { return chatWithToken(ctx, c, token, prompt) })
+		chat := fmt.Sprintf(`{"model":"gpt","stream":true,"messages":[{"role":"user","content":%q}]}`, prompt)
+		awaitText(t, want, func(ctx context.Context) string {
+			return sendWithToken(ctx, c, token, http.MethodPost, hostURL("api.example.local")+"/v1/chat/completions", chat)
+		})
 	}
 	awaitStatus := func(want string) {
 		t.Helper()
@@ -136,9 +144,8 @@ func TestGuideToACompanysProxy(t *testing.T) {
 	p.follow(t, "Change the password")
 	awaitAnswer("hello", "from outside")
 
-	plugin := func(args ...string) string { return command(t, "bin/kubectl-gangway", append(args, "-n", ns)...) }
 	bundle := filepath.Join(p.dir, "bundle.tar.gz")
-	plugin("bundle", "--output="+bundle)
+	command(t, "bin/kubectl-gangway", "debug", "-n", ns, "--file="+bundle)
 	unpacked, err := exec.CommandContext(t.Context(), "tar", "--extract", "--to-stdout", "--file="+bundle).Output()
 	if err != nil {
 		t.Fatal(err)
@@ -148,8 +155,8 @@ func TestGuideToACompanysProxy(t *testing.T) {
 		"the objects":                  {kubectl(t, "get", "-A", "-o", "yaml", "pods,events,configmaps,gateways,tokenpolicies,wasmplugins,aiservices"), p.squid.URL},
 		"the log of the control plane": {kubectl(t, "-n", controlPlane.Namespace, "logs", "--tail=-1", "-l", "app.kubernetes.io/component=gateway"), "Starting"},
 		"the log of the data planes":   {kubectl(t, "-n", ns, "logs", "--tail=-1", "-l", "gateway.networking.k8s.io/gateway-name"), "(status 407)"},
-		"the admin API":                {plugin("gateway", "SNAPSHOT", "--output=json"), "http-proxy-login"},
-		"the bundle":                   {string(unpacked), "(status 407)"},
+		"the admin API":                {snapshotInAdminAPI(t, ns), "http-proxy-login"},
+		"the bundle":                   {string(unpacked), p.squid.URL},
 	} {
 		if p.squid.HasPassword(tc.text) || !strings.Contains(tc.text, tc.has) {
 			t.Errorf("%s has the password, or lacks %q:\n%.3000s", name, tc.has, tc.text)
@@ -188,6 +195,27 @@ spec:
   sandbox: {maxExecutionTimeMs: 1000}
 `
 
+// snapshotInAdminAPI returns what a user with full access sees of the configuration in a namespace.
+func snapshotInAdminAPI(t *testing.T, ns string) string {
+	t.Helper()
+	kubectl(t, "create", "clusterrolebinding", ns, "--clusterrole=gangway-gateway-api-full", "--serviceaccount="+ns+":default")
+	token := strings.TrimSpace(kubectl(t, "-n", ns, "create", "token", "default"))
+	service, authority := &corev1.Service{}, &corev1.Secret{}
+	if err := errors.Join(k8s.Get(t.Context(), controlPlane, service),
+		k8s.Get(t.Context(), client.ObjectKey{Namespace: controlPlane.Namespace, Name: "gangway-gateway-ca"}, authority)); err != nil {
+		t.Fatal(err)
+	}
+	roots := x509.NewCertPool()
+	roots.AppendCertsFromPEM(authority.Data[corev1.TLSCertKey])
+	c := modelserver.NewHTTPClient(roots, func(port string) string { return net.JoinHostPort(service.Spec.ClusterIP, port) })
+	var answer string
+	awaitText(t, "200 ", func(ctx context.Context) string {
+		answer = sendWithToken(ctx, c, token, http.MethodGet, "https://gangway-gateway.gangway-system.svc:18081/v1/snapshot?namespace="+ns, "")
+		return answer
+	})
+	return answer
+}
+
 func awaitText(t *testing.T, want string, read func(context.Context) string) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the text "+want, func(ctx context.Context) error {
@@ -198,10 +226,9 @@ func awaitText(t *testing.T, want string, read func(context.Context) string) {
 	})
 }
 
-// chatWithToken returns the status and the body of the answer, or the error.
-func chatWithToken(ctx context.Context, c *http.Client, token, prompt string) string {
-	chat := fmt.Sprintf(`{"model":"gpt","stream":true,"messages":[{"role":"user","content":%q}]}`, prompt)
-	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, hostURL("api.example.local")+"/v1/chat/completions", strings.NewReader(chat))
+// sendWithToken returns the status and the body of the answer, or the error.
+func sendWithToken(ctx context.Context, c *http.Client, token, method, url, content string) string {
+	r, _ := http.NewRequestWithContext(ctx, method, url, strings.NewReader(content))
 	r.Header = http.Header{"Authorization": {"Bearer " + token}, "Content-Type": {"application/json"}}
 	response, err := c.Do(r)
 	if err != nil {

@@ -24,7 +24,7 @@ func TestRangesOfTheClusterFollowTheConfiguration(t *testing.T) {
 		if err := c.exit.Load().guard.Control("tcp", "34.118.224.1:80", nil); errors.Is(err, egress.ErrRefused) != step.refused {
 			t.Errorf("%+v: got %v", step, err)
 		}
-		if err := c.control("tcp", "34.118.224.9:80", nil); err != nil {
+		if err := c.exit.Load().guard.Control("tcp", "34.118.224.9:80", nil); err != nil {
 			t.Errorf("%+v: an allowed address gets %v", step, err)
 		}
 	}
