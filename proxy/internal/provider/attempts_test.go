@@ -32,6 +32,7 @@ func TestTimeUntilARetry(t *testing.T) {
 		{1, 429, "NaN", nil, 1},
 		{1, 0, "", io.EOF, 1},
 		{1, 0, "", egress.ErrRefused, 0},
+		{1, 0, "", &egress.ProxyError{IsRefusal: true}, 0},
 	} {
 		response := &http.Response{StatusCode: c.status, Header: http.Header{"Retry-After": {c.retryAfter}}}
 		wait, again := (&Call{client: client, Attempts: c.attempts}).retryAfter(response, c.err, now)
@@ -42,7 +43,7 @@ func TestTimeUntilARetry(t *testing.T) {
 }
 
 func TestConnectionsAreRenewed(t *testing.T) {
-	var c Client
+	c := Client{clients: NewClients(egress.Guard{}, nil)}
 	now := time.Now()
 	if first := c.connections(now); c.connections(now.Add(connectionAge-1)) != first || c.connections(now.Add(connectionAge)) == first {
 		t.Error("new requests must share connections for one minute, and then resolve the name again")
