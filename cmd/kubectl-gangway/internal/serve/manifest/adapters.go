@@ -63,11 +63,12 @@ func (c *Choices) AdapterCommand() []string {
 // AdapterEnv returns the variables of that download, which reaches the hub as the engine would.
 func (c *Choices) AdapterEnv() []Variable {
 	own := []Variable{
+		{offlineSetting, "0", "An image may be offline by default."},
 		{"HF_HOME", path.Join(adapterPath, ".cache"), "Any user can write here."},
 		{"NVIDIA_VISIBLE_DEVICES", "void", "The image would give this container all GPUs of the node."},
 	}
 	isReplaced := func(v Variable) bool {
-		return v.Name == offlineSetting || slices.ContainsFunc(own, func(o Variable) bool { return o.Name == v.Name })
+		return slices.ContainsFunc(own, func(o Variable) bool { return o.Name == v.Name })
 	}
 	return slices.Concat(slices.DeleteFunc(slices.Clone(c.Env), isReplaced), own)
 }

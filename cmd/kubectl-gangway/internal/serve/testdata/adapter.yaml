@@ -53,6 +53,7 @@ spec:
             - {name: adapter, mountPath: /mnt/adapter}
             env:
             - {name: HF_ENDPOINT, value: https://mirror.example.com} # The download uses it too.
+            - {name: HF_HUB_OFFLINE, value: "0"} # An image may be offline by default.
             - {name: HF_HOME, value: /mnt/adapter/.cache} # Any user can write here.
             - {name: NVIDIA_VISIBLE_DEVICES, value: void} # The image would give this container all GPUs of the node.
             resources:
