@@ -125,7 +125,7 @@ var explanations = []struct {
 	error   *regexp.Regexp
 	meaning string
 }{
-	{regexp.MustCompile(`(local directory specified: '|Unrecognized model in )/\S*/model_streamer/`), "the folder in the bucket has no config.json"},
+	{regexp.MustCompile(`local directory specified: '/\S*/model_streamer/`), "the folder in the bucket has no config.json"},
 	{regexp.MustCompile(`local directory specified: '/`), "that folder has no config.json"},
 	{regexp.MustCompile(`Repo id must be in the form .*: '/`), "the container has no such folder"},
 }
