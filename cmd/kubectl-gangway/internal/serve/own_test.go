@@ -80,9 +80,9 @@ func TestManifestsForOwnWeights(t *testing.T) {
 		"own-claim":  {"pvc://models/tuned/support-8b"},
 		"own-image":  {"oci://registry.example:5000/models/support-8b:3//models", "--secret=registry"},
 	} {
-		calls := w.hubCalls.Load()
+		before := w.hubCalls.Load()
 		c := w.serve(append([]string{"--dry-run", likeQwen, "--node-selector=pool=80"}, args...)...).succeeds("maxSurge: 1").lacks(bucketKey, "note:", w.hubURL)
-		if calls = w.hubCalls.Load() - calls; calls > 5 {
+		if calls := w.hubCalls.Load() - before; calls > 5 {
 			t.Errorf("%s took %d calls to the hub, want at most 5", file, calls)
 		}
 		gangwaytesting.Golden(t, "testdata/"+file+".yaml", []byte(strings.ReplaceAll(c.stdout.String(), w.namespace, "team")))
