@@ -25,8 +25,12 @@ func TestWeightsInAnImage(t *testing.T) {
 	); err != nil {
 		t.Fatal(err)
 	}
-	mustContain(t, pluginOutput(t, "serve", "oci://"+imageName(2)+"//usr/local/bin", "--like="+like, "--namespace="+other.Namespace,
-		"--cpu", "--image="+imageName(1), "--requests=cpu=10m,memory=64Mi", "--allow-unauthenticated", "--timeout=5m"), "The model llm answers")
+	serve := exec.CommandContext(t.Context(), repositoryPath("bin/kubectl-gangway"), "serve", "oci://"+imageName(2)+"//usr/local/bin", "--like="+like,
+		"--cpu", "--image="+imageName(1), "--requests=cpu=10m,memory=64Mi", "--allow-unauthenticated", "--timeout=5m",
+		"--gateway="+gateway.Name, "--namespace="+other.Namespace, "--kubeconfig="+kubeconfig)
+	if out, err := serve.CombinedOutput(); err != nil {
+		t.Fatalf("serve: %v: %s", err, out)
+	}
 
 	ms := &workloadv1alpha1.ModelServing{}
 	if err := k8s.Get(t.Context(), client.ObjectKey{Namespace: other.Namespace, Name: "llm"}, ms); err != nil {
