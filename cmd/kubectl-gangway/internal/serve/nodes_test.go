@@ -93,6 +93,13 @@ func TestPartsOfGPUs(t *testing.T) {
 	}
 }
 
+func TestOwnShareUnderMPS(t *testing.T) {
+	w := newWorld(t)
+	w.addNode("mps", "nvidia.com/gpu", 2, "nvidia.com/gpu.memory=81559,nvidia.com/gpu.replicas=2,nvidia.com/gpu.sharing-strategy=mps")
+	w.onOwnNodes(qwen+" --dry-run -- --gpu-memory-utilization=0.4").succeeds().lacks("not start", "=0.46")
+	w.onOwnNodes(qwen + " --dry-run -- --gpu-memory-utilization=0.9").succeeds("lower --gpu-memory-utilization to 0.46")
+}
+
 // hold runs a Pod of a model that takes all GPUs of a node.
 func (w *world) hold(node *corev1.Node, model string) {
 	w.Helper()

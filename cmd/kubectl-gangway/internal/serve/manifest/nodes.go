@@ -3,7 +3,6 @@ package manifest
 import (
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -13,13 +12,10 @@ import (
 	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// shareFlag has the part of a GPU's whole memory that vLLM takes.
-const shareFlag = "--gpu-memory-utilization"
-
 // chooseNodes returns the best layout that the nodes allow.
 func (c *Choices) chooseNodes(nodes []corev1.Node, size sizing.Wish) (l sizing.Layout, err error) {
 	hardware := c.Hardware
-	hardware.HasOwnShare, size.Replicas = c.written.Has(shareFlag), c.replicas()
+	hardware.HasOwnShare, size.Replicas = size.Settings.Share > 0 && c.isVLLM(), c.replicas()
 	l, c.terms, err = sizing.Place(c.Model, nodes, hardware, size)
 	if err != nil {
 		return l, err
@@ -27,7 +23,7 @@ func (c *Choices) chooseNodes(nodes []corev1.Node, size sizing.Wish) (l sizing.L
 	c.HasSurge = l.HasRoomForSurge(c.replicas())
 	c.explainNodes(l)
 	c.explainGeneration(l.Pool)
-	c.adaptToSharedGPU(l.Pool.GPU)
+	c.adaptToSharedGPU(l.Pool, size.Settings.Share)
 	return l, nil
 }
 
@@ -59,22 +55,22 @@ func (c *Choices) explainGeneration(p sizing.Pool) {
 	}
 }
 
-// adaptToSharedGPU keeps the engine from asking for memory that other Pods have.
-func (c *Choices) adaptToSharedGPU(gpu gpulabels.GPU) {
-	switch hasOwnShare := c.written.Has(shareFlag); {
-	case gpu.Sharing == gpulabels.TimeSlicing && !hasOwnShare:
-		flag := "--mem-fraction-static"
-		if c.isVLLM() {
-			flag = shareFlag
-		}
+// adaptToSharedGPU keeps the engine from asking for memory that other Pods have. ownShare is from the user's flags, or 0.
+func (c *Choices) adaptToSharedGPU(p sizing.Pool, ownShare float64) {
+	flag := "--mem-fraction-static"
+	if c.isVLLM() {
+		flag = "--gpu-memory-utilization"
+	}
+	switch gpu := p.GPU; {
+	case gpu.Sharing == gpulabels.TimeSlicing && ownShare == 0:
 		c.note("the GPUs are time-sliced, which does not divide their memory, so the model starts only on a GPU that no other Pod uses; "+
 			"to give it a part, end the command with: -- %s=0.3", flag)
 	case gpu.Sharing != gpulabels.MPS || gpu.Shares == 0:
-	case hasOwnShare:
-		c.note("MPS gives a Pod 1/%d of a GPU's memory, so the model starts only if %s is below that", gpu.Shares, shareFlag)
-	case c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
-		share := math.Floor(1000*sizing.DefaultShare/float64(gpu.Shares)) / 1000
-		c.add(fmt.Sprintf("MPS gives a Pod 1/%d of a GPU's memory.", gpu.Shares), fmt.Sprint(shareFlag, "=", share))
+	case !c.isVLLM(): // SGLang takes a part of what is free, and vLLM a part of the whole GPU.
+	case ownShare == 0:
+		c.add(fmt.Sprintf("MPS gives a Pod 1/%d of a GPU's memory.", gpu.Shares), fmt.Sprint(flag, "=", p.ShareUnderMPS()))
+	case ownShare*float64(gpu.Shares) >= 1:
+		c.note("the model will probably not start: MPS gives a Pod 1/%d of a GPU's memory; lower %s to %g", gpu.Shares, flag, p.ShareUnderMPS())
 	}
 }
 

@@ -19,6 +19,8 @@ const (
 	leastCapability = 7.5
 	// modernCapability is the first with bfloat16, in which nearly all models are trained.
 	modernCapability = 8.0
+	// largestOutdated is the most memory that a GPU before modernCapability has.
+	largestOutdated = 48 * GiB
 )
 
 // kind is the nodes that have the same GPUs, as far as their labels tell.
@@ -40,9 +42,6 @@ type survey struct {
 func newSurvey(m *model.Model, nodes []corev1.Node, h Hardware) survey {
 	return survey{Hardware: h, nodes: nodes, needs: NeedsOf(m)}
 }
-
-// DefaultShare is the part of a GPU that the estimate counts on.
-const DefaultShare = usableShare
 
 // NeedsOf returns the oldest generation of NVIDIA's GPUs on which a model starts.
 func NeedsOf(m *model.Model) model.Needs {
@@ -112,9 +111,13 @@ func (s survey) lacksKernels(gpu gpulabels.GPU) bool {
 	return gpu.Capability > 0 && gpu.Capability < s.needs.Capability
 }
 
-// isDoubtful reports whether the model needs a newer generation than most models, and a GPU does not state its generation.
+// isDoubtful reports whether a GPU does not state its generation, and may be too old for the model.
 func (s survey) isDoubtful(resource corev1.ResourceName, gpu gpulabels.GPU) bool {
-	return s.needs.Capability > leastCapability && vendorOf(resource) == NVIDIA && gpu.Capability == 0
+	certain := leastCapability
+	if cmp.Or(float64(gpu.MiB)*mib, s.GPUMemory) > largestOutdated {
+		certain = modernCapability
+	}
+	return s.needs.Capability > certain && vendorOf(resource) == NVIDIA && gpu.Capability == 0
 }
 
 func isOutdated(gpu gpulabels.GPU) bool {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"slices"
 
 	corev1 "k8s.io/api/core/v1"
@@ -34,6 +35,11 @@ type Pool struct {
 
 // Vendor returns NVIDIA or AMD, also for a part of a GPU.
 func (p Pool) Vendor() corev1.ResourceName { return vendorOf(p.Resource) }
+
+// ShareUnderMPS returns the part of a GPU's whole memory that vLLM may ask for, so that it stays within the limit of a Pod.
+func (p Pool) ShareUnderMPS() float64 {
+	return math.Floor(1000*usableShare/float64(p.GPU.Shares)) / 1000
+}
 
 // Taints returns the keys of the taints with which the nodes are kept for Pods with GPUs. Nodes that do not exist yet may
 // have the usual one.
