@@ -25,10 +25,11 @@ type estimate struct {
 	Token       int `json:"token"`
 	WindowToken int `json:"windowToken,omitempty"`
 	State       int `json:"state,omitempty"`
-	// Request is the size of a request with Tokens, and Block is that of a block.
-	Tokens  int `json:"tokens"`
-	Request int `json:"request"`
-	Block   int `json:"block"`
+	// Request is the size of a request with Tokens. Sequence is what --max-num-seqs counts for each sequence.
+	Tokens   int `json:"tokens"`
+	Request  int `json:"request"`
+	Block    int `json:"block"`
+	Sequence int `json:"sequence"`
 	// IsGuess and IsUnlisted say that serve has such a note.
 	IsGuess    bool `json:"isGuess,omitempty"`
 	IsUnlisted bool `json:"isUnlisted,omitempty"`
@@ -88,7 +89,7 @@ func estimateOf(c *manifest.Choices, flags string) estimate {
 	l, notes := c.Layout, strings.Join(c.Notes, "\n")
 	cache, tokens := l.Cache(c.Model), min(32768, cmp.Or(c.Model.Shape.Context, 32768))
 	flags = strings.TrimSpace(flags)
-	if cache.Sliding.Count > 0 || c.Model.Task == model.Transcription {
+	if cache.Sliding.Count > 0 || c.Model.Shape.IsGuess || c.Model.Task == model.Transcription {
 		// The size of the cache depends on the size of a step, for which vLLM takes its default from the memory of the GPU.
 		flags += fmt.Sprint(" --max-num-batched-tokens=", l.TokensInFlight()/(l.Pipeline+1))
 	}
@@ -98,7 +99,7 @@ func estimateOf(c *manifest.Choices, flags string) estimate {
 		Token:       cache.Full.Count * int(cache.Full.Bytes),
 		WindowToken: cache.Sliding.Count * int(cache.Sliding.Bytes),
 		State:       cache.State.Count * int(cache.State.Bytes),
-		Tokens:      tokens, Request: int(cache.RequestBytes(tokens, l.TokensInFlight())), Block: int(cache.BlockBytes()),
+		Tokens:      tokens, Request: int(cache.RequestBytes(tokens, l.TokensInFlight())), Block: int(cache.BlockBytes()), Sequence: int(cache.SequenceBytes()),
 		IsGuess: strings.Contains(notes, "guess"), IsUnlisted: strings.Contains(notes, "through Transformers"),
 	}
 }

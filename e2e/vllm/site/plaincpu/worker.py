@@ -5,6 +5,7 @@ from vllm.v1.core.sched.output import SchedulerOutput
 from vllm.v1.worker import cpu_worker
 from vllm.v1.worker.cpu_worker import CPUWorker
 
+import plaincpu.mamba
 import plaincpu.ops  # noqa: F401
 from plaincpu.transfer import let_idle_agents_sleep
 

@@ -30,12 +30,15 @@ type Layers struct {
 }
 
 // guessMargin makes up for what the layers of an unknown kind may keep beside keys and values.
-const guessMargin = 1.25
+const guessMargin = 1.5
 
 // Cache returns the part on each of the GPUs among which tensor parallelism divides the model.
 func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	p.Model = cmp.Or(p.Model, 2)
 	numberBytes := cmp.Or(p.Cache, s.cacheNumberBytes, p.Model)
+	if numberBytes == 1 && s.full.isLatent && s.full.indexBytes > 0 {
+		numberBytes = 656.0 / 576 // The kernels for sparse attention add scales, and keep 16 bits of the positions.
+	}
 	tokensOf := func(a attention) Layers {
 		bytes := float64(max(a.heads/tensorSize, 1))*float64(a.numbers)*numberBytes + a.indexBytes
 		if s.IsGuess {

@@ -30,7 +30,7 @@ type CPU struct {
 func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, error) {
 	l := Layout{Tensor: 1, Settings: wish.Settings}
 	c := l.Cache(m)
-	bytes := c.RequestBytes(limited(m, cmp.Or(wish.Context, cpuContext)), cpuTokensInFlight) + l.stateBytes(c) + c.BlockBytes()
+	bytes := c.RequestBytes(limited(m, cmp.Or(wish.Context, cpuContext)), cpuTokensInFlight) + l.stateBytes(m) + c.BlockBytes()
 	cache, weights := max(math.Ceil(cmp.Or(wish.Settings.CacheBytes, bytes)/GiB), 1), math.Ceil(wish.Settings.weights(m)/GiB)
 	total, largest := weights+cache+processGiB, 0.0
 	for i := range nodes {

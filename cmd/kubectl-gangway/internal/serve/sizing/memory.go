@@ -160,19 +160,22 @@ func (l Layout) needs(m *model.Model, tokens int) memory {
 		return n
 	}
 	c := l.Cache(m)
-	n.cache = (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(c) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves a block.
+	n.cache = (c.RequestBytes(limited(m, tokens), l.TokensInFlight()) + l.stateBytes(m) + c.BlockBytes()) * l.stageShare(m) // vLLM reserves a block.
 	return n
 }
 
 // stateBytes returns what further sequences need beside one long request.
-func (l Layout) stateBytes(c model.Cache) float64 {
-	switch {
+func (l Layout) stateBytes(m *model.Model) float64 {
+	switch c := l.Cache(m); {
 	case !c.HasState():
 		return 0
-	case l.Settings.Sequences > 0:
+	case l.Settings.Sequences == 0:
+		return (leastSequences - 1) * c.SequenceBytes()
+	case m.Shape.IsGuess: // A block can be larger than it seems.
+		return float64(l.Settings.Sequences) * c.SequenceBytes()
+	default: // With less, vLLM would exit.
 		return float64(l.Settings.Sequences) * c.BlockBytes()
 	}
-	return (leastSequences - 1) * c.SequenceBytes()
 }
 
 func (l Layout) engine(m *model.Model) float64 {

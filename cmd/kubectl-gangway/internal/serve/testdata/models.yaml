@@ -199,7 +199,7 @@
 - name: MiniMaxAI/MiniMax-M2
   tag: text-generation
   files: {model.safetensors: 230.1}
-  config: {model_type: minimax_m2, architectures: [MiniMaxM2ForCausalLM], rotary_dim: 64, num_hidden_layers: 62, num_attention_heads: 48, num_key_value_heads: 8, hidden_size: 3072, intermediate_size: 1536, max_position_embeddings: 196608, head_dim: 128, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}, auto_map: {AutoConfig: configuration.Config}}
+  config: {model_type: minimax_m2, architectures: [MiniMaxM2ForCausalLM], rotary_dim: 64, scoring_func: sigmoid, num_hidden_layers: 62, num_attention_heads: 48, num_key_value_heads: 8, hidden_size: 3072, intermediate_size: 1536, max_position_embeddings: 196608, head_dim: 128, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}, auto_map: {AutoConfig: configuration.Config}}
   markers: "<minimax:tool_call> add_generation_prompt <think>"
   vllm: "minimax_m2 minimax_m2"
   sglang: "minimax-m2 minimax-append-think"
@@ -216,7 +216,7 @@
   sglang: "mistral mistral"
 - name: mistralai/Pixtral-12B-2409
   files: {consolidated.safetensors: 25.4, params.json: 0, tekken.json: 0}
-  config: {dim: 5120, n_layers: 40, n_heads: 32, n_kv_heads: 8, head_dim: 128, hidden_dim: 14336, vision_encoder: {num_attention_heads: 16}}
+  config: {dim: 5120, vocab_size: 131072, norm_eps: 1.0e-05, rope_theta: 1000000000, n_layers: 40, n_heads: 32, n_kv_heads: 8, head_dim: 128, hidden_dim: 14336, vision_encoder: {num_attention_heads: 16, hidden_size: 1024, num_channels: 3, image_size: 1024, patch_size: 16, intermediate_size: 4096, num_hidden_layers: 24, rope_theta: 10000, image_token_id: 10}}
   configFile: params.json
   vllm: "mistral -"
   sglang: "mistral -"
@@ -253,7 +253,7 @@
 - name: Qwen/Qwen3.8-Flash-Next-FP8
   tag: image-text-to-text
   files: {model.safetensors: 185.5}
-  config: {model_type: qwen4_exp, architectures: [Qwen4ExpForConditionalGeneration], vision_config: {num_heads: 16}, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}, text_config: {model_type: qwen4_exp_text, partial_rotary_factor: 0.25, num_hidden_layers: 48, num_attention_heads: 24, num_key_value_heads: 2, hidden_size: 2560, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 48, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32, indexer_n_heads: 4, indexer_kv_heads: 1, indexer_head_dim: 128, indexer_budget: 2048, indexer_compress_ratio: 4, num_experts: 512, moe_intermediate_size: 640, shared_expert_intermediate_size: 640, ple_layer_ids: [2], ple_embed_dim: 2560, eos_token_id: 248044}}
+  config: {model_type: qwen4_exp, architectures: [Qwen4ExpForConditionalGeneration], vision_config: {num_heads: 16}, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}, text_config: {model_type: qwen4_exp_text, output_gate_type: sigmoid, partial_rotary_factor: 0.25, num_hidden_layers: 48, num_attention_heads: 24, num_key_value_heads: 2, hidden_size: 2560, max_position_embeddings: 262144, head_dim: 256, full_attention_interval: 4, linear_num_key_heads: 16, linear_num_value_heads: 48, linear_key_head_dim: 128, linear_value_head_dim: 128, linear_conv_kernel_dim: 4, mamba_ssm_dtype: float32, indexer_n_heads: 4, indexer_kv_heads: 1, indexer_head_dim: 128, indexer_budget: 2048, indexer_compress_ratio: 4, num_experts: 512, moe_intermediate_size: 640, shared_expert_intermediate_size: 640, ple_layer_ids: [2], ple_embed_dim: 2560, eos_token_id: 248044}}
   source: config.json
   markers: "<tool_call> <function= <parameter= enable_thinking"
   vllm: "qwen3_coder qwen3"
@@ -305,7 +305,7 @@
 - name: inclusionAI/Ling-3.0-tiny
   tag: text-generation
   files: {model.safetensors: 15.8}
-  config: {model_type: bailing_hybrid, architectures: [BailingMoeV3ForCausalLM], use_bias: false, first_k_dense_replace: 1, num_experts_per_tok: 8, moe_shared_expert_intermediate_size: 512, n_group: 8, topk_group: 4, no_kda_lora: true, num_hidden_layers: 24, num_attention_heads: 16, num_key_value_heads: 16, hidden_size: 1536, intermediate_size: 4608, max_position_embeddings: 131072, head_dim: 128, layer_group_size: 4, short_conv_kernel_size: 4, kv_lora_rank: 512, qk_rope_head_dim: 64, num_experts: 128, moe_intermediate_size: 512}
+  config: {model_type: bailing_hybrid, architectures: [BailingMoeV3ForCausalLM], use_bias: false, first_k_dense_replace: 1, num_experts_per_tok: 8, moe_shared_expert_intermediate_size: 512, n_group: 8, topk_group: 4, no_kda_lora: true, auto_map: {AutoConfig: configuration.Config}, num_hidden_layers: 24, num_attention_heads: 16, num_key_value_heads: 16, hidden_size: 1536, intermediate_size: 4608, max_position_embeddings: 131072, head_dim: 128, layer_group_size: 4, short_conv_kernel_size: 4, kv_lora_rank: 512, qk_rope_head_dim: 64, num_experts: 128, moe_intermediate_size: 512}
   markers: "<role>ASSISTANT</role> <arg_key> enable_thinking"
   vllm: "ling3 ling3"
   sglang: "ling3 ling3"
@@ -362,7 +362,7 @@
 - name: internlm/Intern-S1-FP8
   tag: image-text-to-text
   files: {model.safetensors: 241}
-  config: {architectures: [InternS1ForConditionalGeneration], downsample_ratio: 0.5, projector_hidden_act: gelu, model_type: interns1, vision_config: {hidden_size: 3200, image_size: [448, 448], patch_size: [14, 14]}, text_config: {model_type: qwen3_moe, architectures: [Qwen3MoeForCausalLM], num_hidden_layers: 94, num_attention_heads: 64, num_key_value_heads: 4, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 65536, head_dim: 128, moe_intermediate_size: 1536}}
+  config: {architectures: [InternS1ForConditionalGeneration], downsample_ratio: 0.5, projector_hidden_act: gelu, model_type: interns1, vision_config: {hidden_size: 3200, intermediate_size: 12800, num_hidden_layers: 45, num_channels: 3, hidden_act: gelu, norm_type: rms_norm, layer_norm_eps: 1.0e-06, layer_scale_init_value: 0.1, attention_bias: false, use_qk_norm: true, use_mask_token: false, use_mean_pooling: true, use_absolute_position_embeddings: true, num_attention_heads: 25, image_size: [448, 448], patch_size: [14, 14]}, text_config: {model_type: qwen3_moe, architectures: [Qwen3MoeForCausalLM], num_hidden_layers: 94, num_attention_heads: 64, num_key_value_heads: 4, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 65536, head_dim: 128, moe_intermediate_size: 1536}}
   markers: "default_thinking_sys <|action_start|> enable_thinking"
   vllm: "internlm deepseek_r1"
   sglang: "interns1 interns1"
@@ -453,7 +453,7 @@
 - name: zai-org/GLM-5.3-Flash
   tag: image-text-to-text
   files: {model.safetensors: 328.6}
-  config: {model_type: glm5_next, architectures: [Glm5NextForConditionalGeneration], vision_config: {}, text_config: {model_type: glm5_next_text, num_hidden_layers: 45, num_attention_heads: 64, num_key_value_heads: 64, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 1048576, kv_lora_rank: 512, qk_rope_head_dim: 0, index_topk: 2048, index_head_dim: 128, index_kpool: 16, layer_types: [linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention], linear_num_heads: 64, linear_head_dim: 128, linear_conv_kernel_dim: 4, n_routed_experts: 288, moe_intermediate_size: 2048}, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}}
+  config: {model_type: glm5_next, architectures: [Glm5NextForConditionalGeneration], vision_config: {}, text_config: {model_type: glm5_next_text, mhc: true, mla_use_nope: true, scoring_func: sigmoid, topk_method: noaux_tc, indexer_rope_interleave: true, num_nextn_predict_layers: 1, num_hidden_layers: 45, num_attention_heads: 64, num_key_value_heads: 64, hidden_size: 4096, intermediate_size: 12288, max_position_embeddings: 1048576, kv_lora_rank: 512, qk_rope_head_dim: 0, index_topk: 2048, index_head_dim: 128, index_kpool: 16, layer_types: [linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention, linear_attention, linear_attention, indexed_attention, linear_attention], linear_num_heads: 64, linear_head_dim: 128, linear_conv_kernel_dim: 4, n_routed_experts: 288, moe_intermediate_size: 2048}, quantization_config: {quant_method: fp8, weight_block_size: [128, 128]}}
   source: defaults
   markers: "[gMASK] <tool_call> <arg_key> enable_thinking"
   vllm: "glm47 glm45"
