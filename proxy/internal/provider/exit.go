@@ -32,10 +32,11 @@ func (e *exit) after(t *routing.Table) *exit {
 		if next.from.login != nil {
 			login = next.from.login.Secret
 		}
-		var err error
-		if next.proxy, err = egress.ReadProxy(f.Config, login); err != nil {
+		proxy, err := egress.ReadProxy(f.Config, login)
+		if err != nil {
 			return e
 		}
+		next.proxy = proxy
 	}
 	return next
 }
