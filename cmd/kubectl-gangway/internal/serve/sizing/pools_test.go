@@ -214,7 +214,8 @@ func TestSelectorKeepsItsPromises(t *testing.T) {
 		tr.about = fmt.Sprintf("seed %d, %s for %d x %s on %q", seed, Size(tr.hardware.GPUMemory), tr.wish.Replicas, Size(tr.m.MemoryBytes), descriptions)
 		tr.nodes = nodesOf(t, descriptions...)
 		var err error
-		if tr.layout, tr.terms, err = Place(tr.m, tr.nodes, tr.hardware, tr.wish); err != nil {
+		tr.layout, tr.terms, err = Place(tr.m, tr.nodes, tr.hardware, tr.wish)
+		if err != nil {
 			continue
 		}
 		placed++
