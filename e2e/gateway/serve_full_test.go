@@ -20,6 +20,7 @@ import (
 
 // Two models come to fill a node. The weights are in a bucket, which the fake engine does not read.
 func TestServeChangesAModelOnAFullNode(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	n := newNewcomer(t, "http://hub.invalid")
 	addReservedNode(t, n.namespace, corev1.ResourceList{gpu: resource.MustParse("2")})
