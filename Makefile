@@ -164,7 +164,7 @@ e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short
 	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m unittest replay.test_replay
 
 .PHONY: e2e-download
-e2e-download: need-linux hub-clients ## Test the download of weights with an old and the current client of Hugging Face; requires root
+e2e-download: need-linux hub-clients need-squid ## Test the download of weights with an old and the current client of Hugging Face; requires root
 	$(GOTEST) -count=1 -parallel=4 -v ./e2e/download
 
 .PHONY: e2e-engines
@@ -444,6 +444,10 @@ verify: generators ## Check that generated files and go.mod are up to date
 	@go -C hack/image mod tidy -diff
 	@go -C hack/release mod tidy -diff
 	@go -C hack/compatibility mod tidy -diff
+
+.PHONY: download-script
+download-script: hub-clients ## Pack the Python in internal/download/script for Pods
+	@internal/download/pack.sh
 
 fmt: golangci-lint ## Format the Go code
 	bin/assets/golangci-lint fmt

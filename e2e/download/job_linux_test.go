@@ -9,7 +9,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -126,11 +125,12 @@ func (j job) start() pod {
 		argv = slices.Replace(slices.Clone(j.releasedCommand), 3, 4, j.volume)
 	}
 	for name, value := range j.constants {
-		assignment := regexp.MustCompile(`(?m)^` + name + ` = .*`)
-		if !assignment.MatchString(argv[2]) {
-			t.Fatalf("the script has no constant %s", name)
+		// The last line of the script runs it. Before that, the constants exist.
+		last := strings.LastIndex(argv[2], "\nmain(")
+		if j.releasedCommand != nil && last < 0 {
+			last = strings.LastIndex(argv[2], "\nif __name__")
 		}
-		argv[2] = assignment.ReplaceAllString(argv[2], name+" = "+value)
+		argv[2] = fmt.Sprintf("%s\ndel %s; %[2]s = %s%s", argv[2][:last], name, value, argv[2][last:])
 	}
 	arguments := append([]string{"-ec", container, "container", python, dir, j.volume, j.tmpfs, strconv.Itoa(j.user)}, argv...)
 	ctx, cancel := context.WithTimeout(t.Context(), gangwaytesting.WaitLimit)

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/download"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )
 
@@ -38,8 +40,24 @@ func TestATokenInAMountedFile(t *testing.T) {
 	j.hub.MakePrivate(model, token)
 	file := filepath.Join(t.TempDir(), "token")
 	must(t, os.WriteFile(file, []byte(token+"\n"), 0o644))
-	j.env = []string{"HF_TOKEN_PATH=" + file}
-	j.start().publishes(commit, smallModel("1"))
+	for _, variable := range []string{"HF_TOKEN_PATH=" + file, "HF_HOME=" + filepath.Dir(file)} {
+		j.env, j.Task = []string{variable}, download.Resolve
+		must(t, gangwaytesting.Equal(commit, j.start().ends(0, "").Commit))
+	}
+}
+
+func TestTheTokenOfTheSecretWinsOverTheEngines(t *testing.T) {
+	j := newJob(t)
+	j.hub.Push(model, smallModel("1"))
+	j.hub.MakePrivate(model, token)
+	j.Task = download.Resolve
+	for _, j.env = range [][]string{
+		{"HF_TOKEN=hf_OfTheEngine", download.PrefixOfSecret + "HF_TOKEN=" + token},
+		{"HF_TOKEN=hf_OfTheEngine", download.PrefixOfSecret + "HUGGING_FACE_HUB_TOKEN=" + token},
+		{"HF_TOKEN=" + token, download.PrefixOfSecret + "HF_TOKEN=\n"},
+	} {
+		j.start().ends(0, "")
+	}
 }
 
 // The hub of the tests lacks Xet, so this asks the real library which buffers it would take.
@@ -73,6 +91,19 @@ func TestBadInputNeverReachesTheHub(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestATracebackNamesTheFunctionsAndShowsTheirLines(t *testing.T) {
+	withEachClient(t, func(t *testing.T, j job) {
+		modules := t.TempDir()
+		must(t, os.WriteFile(filepath.Join(modules, "huggingface_hub.py"), []byte(`raise RuntimeError("broken")`), 0o644))
+		j.env = []string{"PYTHONPATH=" + modules}
+		p := j.start()
+		p.fails(1, "DownloadFailed", "broken")
+		if want := "in load_client\n    from huggingface_hub import HfApi\n"; !strings.Contains(p.read("log"), want) {
+			t.Errorf("the log lacks %q:\n%s", want, p.read("log"))
+		}
+	})
 }
 
 func TestAnImageWithoutAWorkingClient(t *testing.T) {

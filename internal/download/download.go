@@ -1,7 +1,8 @@
 // Package download has the script that downloads a model from Hugging Face to a volume, and all that its callers
 // must know: its command line, where it puts the files, and how to read what it reports.
 //
-// The script runs in the user's image, with the client library of that image. Its modules are in the folder script.
+// The script runs in the user's image, with the client library of that image. Its modules are in the folder script,
+// and pack.py makes them small enough for a Pod.
 package download
 
 import (
@@ -21,6 +22,9 @@ const ExitNeedsUser = 3
 // CacheFolder is a folder in the root of the volume for what engines compile. A download creates it, and lets every
 // user write to it.
 const CacheFolder = "caches"
+
+// PrefixOfSecret begins the variables whose token and proxies the script prefers to those without the prefix.
+const PrefixOfSecret = "GANGWAY_SECRET_"
 
 // Task says what the script does.
 type Task string
@@ -75,6 +79,10 @@ func (r Request) Path() string {
 
 // Command returns the command of a container that has the root of the volume at mountPath.
 func Command(mountPath string, request Request) []string {
+	var folder string
+	if IsHubName(request.Model) {
+		folder = modelFolder(request.Model)
+	}
 	// Strings always have a JSON form.
 	argument, _ := json.Marshal(map[string]any{
 		"model":          request.Model,
@@ -83,7 +91,7 @@ func Command(mountPath string, request Request) []string {
 		"format":         request.Format,
 		"task":           request.Task,
 		"mistral_suffix": mistralSuffix,
-		"model_folder":   modelFolder(request.Model),
+		"model_folder":   folder,
 		"folder_suffix":  folderSuffix(request.Include),
 		"cache_folder":   CacheFolder,
 	})

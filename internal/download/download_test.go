@@ -1,8 +1,11 @@
 package download
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"encoding/json"
-	"io/fs"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -26,22 +29,49 @@ func TestTheKubeletFindsNothingToExpand(t *testing.T) {
 	}
 }
 
-// The modules share one namespace in the script, where a second definition would silently replace the first.
-func TestTheScriptDefinesEachNameOfTheModulesOnce(t *testing.T) {
-	files, err := fs.Glob(modules, "script/*.py")
-	if err != nil || len(files) == 0 {
-		t.Fatalf("the modules are %v: %v", files, err)
+func TestTheCommandTakesAtMost12KB(t *testing.T) {
+	for _, task := range []Task{ToClaim, ToNode, ToPod, Resolve} {
+		request := Request{Model: "meta-llama/Llama-4-Maverick-17B-128E-Instruct-FP8", Revision: commit, Format: HuggingFace, Task: task}
+		if size := len(strings.Join(Command("/gangway/volume", request), " ")); size > 12_000 {
+			t.Errorf("task %q: the command has %d bytes", task, size)
+		}
 	}
-	for _, file := range files {
-		module, err := modules.ReadFile(file)
+}
+
+// sources returns the content of the packer and of all modules, in the order in which pack.py takes their hash.
+func sources(t *testing.T) (contents []string) {
+	t.Helper()
+	modules, err := filepath.Glob("script/*.py")
+	if err != nil || len(modules) == 0 {
+		t.Fatalf("the modules are %v: %v", modules, err)
+	}
+	for _, file := range append([]string{"pack.py"}, modules...) {
+		content, err := os.ReadFile(file)
 		if err != nil {
 			t.Fatal(err)
 		}
-		for _, definition := range regexp.MustCompile(`(?m)^(def \w+\(|class \w+[(:]|\w+ = )`).FindAllString(string(module), -1) {
-			if count := strings.Count(script(), "\n"+definition); count != 1 {
-				t.Errorf("the script has %q of %s %d times", definition, file, count)
-			}
+		contents = append(contents, string(content))
+	}
+	return contents
+}
+
+func TestThePackedScriptIsUpToDate(t *testing.T) {
+	if sum := sha256.Sum256([]byte(strings.Join(sources(t), ""))); !strings.Contains(packed, hex.EncodeToString(sum[:])) {
+		t.Error("the Python has changed since packed.txt was written; run make download-script")
+	}
+}
+
+// The modules share one namespace in the script, where a second definition would silently replace the first.
+func TestTheModulesDefineEachNameOnce(t *testing.T) {
+	isDefined := map[string]bool{}
+	for _, match := range regexp.MustCompile(`(?m)^(?:def |class )?(\w+)(?:[(:]| = )`).FindAllStringSubmatch(strings.Join(sources(t)[1:], ""), -1) {
+		if isDefined[match[1]] {
+			t.Errorf("%s is defined twice", match[1])
 		}
+		isDefined[match[1]] = true
+	}
+	if !isDefined["main"] {
+		t.Errorf("main is not among %v", isDefined)
 	}
 }
 

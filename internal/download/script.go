@@ -1,26 +1,22 @@
 package download
 
 import (
-	"embed"
-	"regexp"
+	_ "embed" // For the script.
 	"strings"
-	"sync"
 )
 
-//go:embed script/*.py
-var modules embed.FS
+// packed has a line that identifies the sources, and a line with the modules of the folder script, as pack.py has shortened
+// and compressed them. It is a file of the repository, so its bytes depend on no version of Go.
+//
+//go:embed packed.txt
+var packed string
 
-// packageImport matches the imports that one text cannot have.
-var packageImport = regexp.MustCompile(`(?m)^from (\.\w+|__future__) import (\([^)]*\)|.*)\n`)
-
-// script returns the modules as one text, because a container gets nothing from Gangway but its command. Each module
-// comes after those that it imports.
-var script = sync.OnceValue(func() string {
-	var text strings.Builder
-	text.WriteString("from __future__ import annotations\n")
-	for _, name := range []string{"request", "choice", "access", "place", "hub", "folders", "room", "steps", "main"} {
-		module, _ := modules.ReadFile("script/" + name + ".py") // A test checks that the script has every module.
-		text.Write(packageImport.ReplaceAll(module, nil))
-	}
-	return text.String()
-})
+// script returns the program of a download. A container gets nothing from Gangway but its command, which each Pod repeats
+// in etcd. So the program is packed, in a way that needs nothing but what huggingface_hub needs too.
+func script() string {
+	_, modules, _ := strings.Cut(strings.TrimSpace(packed), "\n")
+	return `import base64,zlib
+s=zlib.decompress(base64.b85decode('` + modules + `'.translate({46:36,44:38,58:60,47:62}))).decode()
+exec(compile(s,'download','exec'))
+main(s)`
+}

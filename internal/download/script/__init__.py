@@ -1,5 +1,5 @@
-"""Downloads one commit of a model from Hugging Face. Command in download.go joins the modules, and gives the arguments.
+"""Downloads one commit of a model from Hugging Face. Command in download.go gives the arguments, and calls main.
 
-This runs in the user's image, so it must work with Python 3.9 and huggingface_hub 0.34. It is part of a container's
-command, in which the kubelet expands variables, so it has no dollar sign.
+This runs in the user's image, so it must work with Python 3.9 and huggingface_hub 0.34. Pods get it in the form that
+pack.py writes, so run `make download-script` after each change.
 """

@@ -7,39 +7,41 @@ import logging
 import os
 import re
 import sys
+from contextlib import suppress
 from pathlib import Path
 from urllib.parse import unquote
 
+from .network import AROUND_A_SECRET, OF_SECRET, set_proxies, split_url, take_variable
 from .request import NeedsUserError
 
-# A Secret that was made from a file keeps the file's byte order mark, quotes and end of line.
-AROUND_A_SECRET = "\ufeff \t\r\n\"'"
+
+def read_token() -> str:
+    """Prefers the token of weights.secretName, and then looks where the engine's library would."""
+    names = ("HF_TOKEN", "HUGGING_FACE_HUB_TOKEN")
+    token = take_variable(*[OF_SECRET + name for name in names], *names)
+    file = os.environ.get("HF_TOKEN_PATH", os.environ.get("HF_HOME", "~/.cache/huggingface") + "/token")
+    # For a user without a home, expanduser raises a KeyError or a RuntimeError, by the version of Python.
+    with suppress(Exception):
+        return token or Path(file).expanduser().read_text("utf-8", "replace").strip(AROUND_A_SECRET)
+    return ""
+
+
+def encode_login(login: str) -> str:
+    return base64.b64encode(os.fsencode(unquote(login))).decode()
 
 
 class Access:
     """The address of the hub and the credentials for it."""
 
     def __init__(self) -> None:
-        # The library, and so the engine, also knows the token by its earlier name.
-        earlier_token = self.take_variable("HUGGING_FACE_HUB_TOKEN")
-        self.token = self.take_variable("HF_TOKEN") or earlier_token or self.read_token_file()
-        endpoint = self.take_variable("HF_ENDPOINT") or "https://huggingface.co"
+        self.token = read_token()
         # The library prints its URLs, so it gets the user and the password as a header instead.
-        scheme, _, rest = endpoint.partition("://")
-        self.login, _, address = rest.rpartition("@")
+        scheme, self.login, address = split_url(take_variable("HF_ENDPOINT") or "https://huggingface.co")
         self.endpoint = f"{scheme}://{address}".rstrip("/")
-        self.encoded_login = base64.b64encode(os.fsencode(unquote(self.login))).decode()
-
-    @staticmethod
-    def take_variable(name: str) -> str:
-        return os.environ.pop(name, "").strip(AROUND_A_SECRET)
-
-    @staticmethod
-    def read_token_file() -> str:
-        try:
-            return Path(os.environ["HF_TOKEN_PATH"]).read_text("utf-8", "replace").strip(AROUND_A_SECRET)
-        except (KeyError, OSError):
-            return ""
+        self.secrets = [self.token]
+        for login in (self.login, *set_proxies()):
+            password = login.partition(":")[2] or login
+            self.secrets += [encode_login(login), password, unquote(password)]
 
     def check(self) -> None:
         if not re.fullmatch(r"[!-~]*", self.token):
@@ -55,8 +57,7 @@ class Access:
             )
 
     def redact(self, text: str) -> str:
-        password = self.login.partition(":")[2] or self.login
-        for secret in (self.token, self.encoded_login, password, unquote(password)):
+        for secret in self.secrets:
             if secret:
                 text = text.replace(secret, "***")
         # The URL of a proxy may have a password, and that of a large file has a signature in its query.

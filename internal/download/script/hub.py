@@ -15,8 +15,10 @@ from collections.abc import Callable
 from email.utils import parsedate_to_datetime
 from pathlib import Path
 from typing import Any, Protocol, TypeVar
+from urllib.request import proxy_bypass
 
-from .access import Access
+from .access import Access, encode_login
+from .network import share_authorities, split_url
 from .place import PLACES
 from .request import COMMIT, DownloadError, File, NeedsUserError, Request, stays_in_folder
 
@@ -61,6 +63,7 @@ def load_client(access: Access, scratch: Path) -> Any:  # noqa: ANN401 (The libr
     )
     for name, value in XET_BUFFERS.items():
         os.environ.setdefault(name, value)
+    share_authorities()
     try:
         from huggingface_hub import HfApi
     except ImportError as error:
@@ -71,7 +74,7 @@ def load_client(access: Access, scratch: Path) -> Any:  # noqa: ANN401 (The libr
         ) from error
     # Without a handler of its own, the library logs through RedactedLog.
     logging.getLogger("huggingface_hub").handlers.clear()
-    headers = {"authorization": "Basic " + access.encoded_login} if access.login else None
+    headers = {"authorization": "Basic " + encode_login(access.login)} if access.login else None
     return HfApi(token=access.token or False, headers=headers)
 
 
@@ -157,11 +160,25 @@ class Hub:
                 return self.explain_response(response)
             if isinstance(cause, json.JSONDecodeError):
                 return self.invalid_answer("something that is not JSON")
-        return DownloadError(
-            "HubUnavailable",
-            f"The download from {self.access.endpoint} failed: {self.access.quote(repr(chain[-1]))}. "
-            "Check that the Pod can reach the hub, or set HF_ENDPOINT to a mirror",
-        )
+        return self.unavailable(repr(chain[-1]))
+
+    def unavailable(self, cause: str) -> DownloadError:
+        """Explains why no answer has come from the hub."""
+        scheme, _, address = split_url(self.access.endpoint)
+        way, advice = "", "Check that the Pod can reach the hub, or set HF_ENDPOINT to a mirror"
+        proxy = os.environ.get(scheme.upper() + "_PROXY", os.environ.get("ALL_PROXY"))
+        if proxy and not proxy_bypass(address.partition("/")[0]):
+            way = " through the proxy " + split_url(proxy)[2]
+            advice = "Check that the Pod can reach the proxy, and the proxy the hub"
+            if re.search(r"\b407\b", cause):
+                advice = (
+                    f"Set {scheme.upper()}_PROXY with the user and the password in the Secret of weights.secretName"
+                )
+        # A client that cannot open the file of authorities does not say which file it means.
+        if re.search(r"certificate|SSLError|FileNotFound", cause):
+            advice = "Mount the authority in the engine's container, and set SSL_CERT_FILE to its file"
+        message = f"The download from {self.access.endpoint}{way} failed: {self.access.quote(cause)}. {advice}"
+        return DownloadError("HubUnavailable", message)
 
     def explain_response(self, response: Response) -> DownloadError:
         status, headers, url = response.status_code, response.headers, str(response.url)
@@ -175,6 +192,9 @@ class Hub:
         elif self.access.token:
             token_advice = "check that HF_TOKEN is valid and may read it"
 
+        # A proxy that opens TLS refuses with an answer of its own.
+        if status == 407 or "X-Squid-Error" in headers:
+            return self.unavailable(f"status {status}")
         if status == 429:
             advice = "Wait, or use a mirror" if self.access.token else "Wait, or set HF_TOKEN for a higher limit"
             return DownloadError("RateLimited", f"The hub limits requests. {advice} ({answer})", retry_after(headers))

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import linecache
 import logging
 import os
 import queue
@@ -68,7 +69,9 @@ def end(exit_code: int, report: dict[str, object]) -> NoReturn:
     os._exit(exit_code)
 
 
-def main() -> None:
+def main(source: str) -> None:
+    # No file has the source, so a traceback would show none of its lines.
+    linecache.cache["download"] = (0, None, source.splitlines(), "")
     # Jobs of different users and groups share the folders. The claim decides who can reach them.
     os.umask(0)
     access = Access()
@@ -83,7 +86,3 @@ def main() -> None:
     report = download.progress()
     report.update(reason=failure.reason, message=access.redact(str(failure)), retryAfterSeconds=failure.retry_after)
     end(failure.exit_code, report)
-
-
-if __name__ == "__main__":
-    main()

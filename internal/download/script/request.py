@@ -7,7 +7,6 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 COMMIT = re.compile(r"[0-9a-f]{40}")
-MODEL = re.compile(r"(\w[\w.-]{0,95}/)?\w[\w.-]{0,95}", re.ASCII)
 
 
 class Request(NamedTuple):
@@ -49,8 +48,8 @@ class NeedsUserError(DownloadError):
 
 
 def check_names(request: Request) -> None:
-    """Admission checks these too, but it can be turned off."""
-    if not MODEL.fullmatch(request.model) or re.search(r"--|\.\.|[.-](/|\Z)|\.git\Z", request.model):
+    """Admission checks these too, but it can be turned off. Command in download.go gives a wrong name no folder."""
+    if not request.model_folder:
         raise NeedsUserError("InvalidName", f"weights.model must be a name like Qwen/Qwen3-8B, not {request.model!r}")
     if not stays_in_folder(request.revision):
         raise NeedsUserError(

@@ -114,7 +114,11 @@ func serveTree(w http.ResponseWriter, r *http.Request, files map[string]file) {
 	end := min(start+pageSize, len(names))
 	if end < len(names) {
 		query.Set("cursor", strconv.Itoa(end))
-		w.Header().Set("Link", fmt.Sprintf(`<http://%s%s?%s>; rel="next"`, r.Host, r.URL.EscapedPath(), query.Encode()))
+		scheme := "http"
+		if r.TLS != nil {
+			scheme = "https"
+		}
+		w.Header().Set("Link", fmt.Sprintf(`<%s://%s%s?%s>; rel="next"`, scheme, r.Host, r.URL.EscapedPath(), query.Encode()))
 	}
 	page := []any{}
 	for _, name := range names[start:end] {
