@@ -259,6 +259,9 @@ func (r *run) write(ctx context.Context, a action.Action) (written metav1.Object
 				return nil, false, failed(a, err)
 			}
 		}
+		if d, isDeployment := obj.(*appsv1.Deployment); isDeployment {
+			r.fitTemplate(ctx, d)
+		}
 		if err := r.Client.Update(ctx, obj); err != nil {
 			return nil, false, failed(a, err)
 		}

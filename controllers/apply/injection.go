@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	appsv1 "k8s.io/api/apps/v1"
 	batchv1 "k8s.io/api/batch/v1"
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
@@ -19,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/admitted"
 	"github.com/gangway-serving/gangway/internal/gang/kubernetes"
 	"github.com/gangway-serving/gangway/internal/injection"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/action"
 )
 
@@ -47,12 +49,20 @@ func (w *Writer) InjectPods() { w.skips = cache.NewExpiring() }
 
 // send creates an object, and stores the response of the API server in it.
 func (r *run) send(ctx context.Context, obj client.Object) error {
-	if job, isJob := obj.(*batchv1.Job); isJob {
-		*job = *r.admittedForm(ctx, job)
+	switch o := obj.(type) {
+	case *batchv1.Job:
+		*o = *r.admittedForm(ctx, o)
+	case *appsv1.Deployment:
+		r.fitTemplate(ctx, o)
+	case *corev1.Pod:
+		return weightsfetch.UntilAdmitted(o, func(pod *corev1.Pod) error { return r.sendPod(ctx, pod) })
 	}
-	pod, isPod := obj.(*corev1.Pod)
-	if !isPod || r.skips == nil {
-		return r.Client.Create(ctx, obj)
+	return r.Client.Create(ctx, obj)
+}
+
+func (r *run) sendPod(ctx context.Context, pod *corev1.Pod) error {
+	if r.skips == nil {
+		return r.Client.Create(ctx, pod)
 	}
 	for _, key := range []any{r.owner.GetUID(), allOwners} {
 		if reason, skipped := r.skips.Get(key); skipped {

@@ -33,6 +33,9 @@ func addWeights(ms *workloadv1alpha1.ModelServing, t revision.Template, pod *cor
 		if t.Weights.ClaimName != "" && ms.Spec.Weights != nil {
 			scripts.DownloadImage = ms.Spec.Weights.Image // With a claim, it is no part of the revision.
 		}
+		if t.Choice.WithoutShell {
+			weightsfetch.WidenAccess(&pod.Spec, t.Weights.SecretName)
+		}
 		compilecache.SeparateNodes(&pod.Spec, t.Weights.Model, scripts)
 		loranames.AcceptBoth(&pod.Spec, t.Weights.Model, scripts)
 	}

@@ -40,7 +40,8 @@ const (
 	defaultsEngine
 	// defaultsEngineOpenRequests is defaultsEngine with the delay of defaultsOpenRequests.
 	defaultsEngineOpenRequests
-	// defaultsNoShell is defaultsEngine with init containers that need no shell.
+	// defaultsNoShell is defaultsEngine with init containers that need no shell, and with all of the engine's access to the
+	// hub for the download.
 	defaultsNoShell
 	// defaultsNoShellOpenRequests is defaultsNoShell with the delay of defaultsOpenRequests.
 	defaultsNoShellOpenRequests

@@ -17,11 +17,13 @@ import (
 // difference and update the Deployment.
 
 // equalPods compares two specs. Volumes and init containers have too many defaults to set, so these are ignored.
+// So are the resources of Gangway's init containers, which the writer has fitted to the namespace.
 func equalPods(a, b corev1.PodSpec) bool {
 	a, b = weightsfetch.WithoutScript(a), weightsfetch.WithoutScript(b)
 	for _, s := range []*corev1.PodSpec{&a, &b} {
 		parts := (&corev1.PodSpec{Volumes: s.Volumes, InitContainers: s.InitContainers}).DeepCopy()
 		poddefaults.Remove(parts)
+		weightsfetch.RemoveConcessions(parts)
 		for _, v := range parts.Volumes {
 			if v.Image != nil && v.Image.PullPolicy == "" {
 				v.Image.PullPolicy = poddefaults.PullPolicy(v.Image.Reference)

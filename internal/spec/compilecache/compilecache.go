@@ -23,8 +23,7 @@ import (
 var seed string
 
 const (
-	initContainer = "gangway-caches"
-	envNode       = "GANGWAY_NODE_NAME"
+	envNode = "GANGWAY_NODE_NAME"
 	// runAndSucceed runs its first argument as a script. An engine without a cache only starts later, so no failure of the script
 	// may keep it from starting, not even a Python that is too old to read it.
 	runAndSucceed = `import sys, traceback
@@ -84,7 +83,7 @@ func compiles(server *engine.Server) bool {
 }
 
 func seeder(server *corev1.Container, caches corev1.VolumeMount, folder string, scripts weightsfetch.Scripts) corev1.Container {
-	c := weightsfetch.ContainerBefore(server, initContainer)
+	c := weightsfetch.ContainerBefore(server, weightsfetch.CachesContainer)
 	c.Command = []string{"python3", "-c", runAndSucceed}
 	if scripts.UseShell {
 		c.Command = []string{"sh", "-c", `python3 -c "$0" "$@" || true`}

@@ -23,8 +23,7 @@ import (
 var resolver string
 
 const (
-	initContainer = "gangway-adapters"
-	pluginFolder  = weightsmount.ScratchPath + "/plugins"
+	pluginFolder = weightsmount.ScratchPath + "/plugins"
 	// install writes a module to a folder, with the files by which Python finds a plugin.
 	install = `import pathlib, sys
 folder = pathlib.Path(sys.argv[2])
@@ -50,7 +49,7 @@ func AcceptBoth(pod *corev1.PodSpec, model string, scripts weightsfetch.Scripts)
 		return
 	}
 	c.Env = append(withPluginFolder(c), corev1.EnvVar{Name: "GANGWAY_BASE_MODEL_NAMES", Value: model + " " + folder})
-	installer := weightsfetch.ContainerBefore(c, initContainer)
+	installer := weightsfetch.ContainerBefore(c, weightsfetch.AdaptersContainer)
 	if image := scripts.ImageFor(c); image != c.Image {
 		installer.Image, installer.ImagePullPolicy = image, ""
 	}

@@ -18,24 +18,31 @@ func RequestRoom(pod *corev1.PodSpec, bytes int64) {
 	if fetch == nil || bytes <= 0 {
 		return
 	}
-	const name, mebibyte = corev1.ResourceEphemeralStorage, 1 << 20
-	var request, limit int64
-	for _, c := range slices.Concat(pod.InitContainers, pod.Containers) {
-		ownLimit := c.Resources.Limits[name]
-		ownRequest, isSet := c.Resources.Requests[name]
-		if !isSet {
-			ownRequest = ownLimit // The default of the API server.
-		}
-		request += ownRequest.Value()
-		limit += ownLimit.Value()
-	}
+	const mebibyte = 1 << 20
 	withFiles := func(others int64) resource.Quantity {
 		return *resource.NewQuantity((others+bytes+mebibyte-1)/mebibyte*mebibyte, resource.BinarySI)
 	}
-	fetch.Resources.Requests = with(fetch.Resources.Requests, name, withFiles(request))
-	if limit > 0 {
-		fetch.Resources.Limits = with(fetch.Resources.Limits, name, withFiles(max(limit, request)))
+	others := storageOfOthers(pod)
+	fetch.Resources.Requests = with(fetch.Resources.Requests, storage, withFiles(others.request))
+	if others.limit > 0 {
+		fetch.Resources.Limits = with(fetch.Resources.Limits, storage, withFiles(max(others.limit, others.request)))
 	}
+}
+
+type storageBytes struct{ request, limit int64 }
+
+// storageOfOthers returns the ephemeral storage of the user's own containers.
+func storageOfOthers(pod *corev1.PodSpec) (sum storageBytes) {
+	for _, c := range slices.Concat(slices.DeleteFunc(slices.Clone(pod.InitContainers), IsAdded), pod.Containers) {
+		limit := c.Resources.Limits[storage]
+		request, isSet := c.Resources.Requests[storage]
+		if !isSet {
+			request = limit // The default of the API server.
+		}
+		sum.request += request.Value()
+		sum.limit += limit.Value()
+	}
+	return sum
 }
 
 // PreferNodes makes a Pod prefer some nodes. Each needs a term of its own, because a selector of fields takes one value.

@@ -17,8 +17,13 @@ import (
 // The template of a Deployment has this container, so nothing but its command may change with an upgrade of Gangway. A
 // golden file pins it.
 
-// Container is the name of the init container.
-const Container = "gangway-weights"
+// Names of the init containers that Gangway adds to a Pod with weights.
+const (
+	// Container downloads the weights.
+	Container         = "gangway-weights"
+	CachesContainer   = "gangway-caches"
+	AdaptersContainer = "gangway-adapters"
+)
 
 // Give gives a Pod the weights, wherever they are. engineImage is the image of the download for a Pod that runs no
 // engine itself, such as a router that needs the tokenizer.
@@ -43,8 +48,7 @@ func newContainer(pod *corev1.PodSpec, files weightsmount.Files, engineImage str
 	}
 	c.Command = download.Command(weightsmount.ClaimPath, files.Request())
 	c.VolumeMounts = []corev1.VolumeMount{{Name: weightsmount.ClaimVolume, MountPath: weightsmount.ClaimPath}}
-	c.Env, c.EnvFrom = Env(own, files.Spec.SecretName)
-	weightsmount.AddMounts(&c, CertificateMounts(pod, own)...)
+	giveBaseAccess(&c, pod, own, files.Spec.SecretName)
 	return c
 }
 

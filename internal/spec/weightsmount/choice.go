@@ -21,8 +21,8 @@ type Choice struct {
 	Asked download.Format
 	// Found is what the download has reported: Mistral or Usual.
 	Found download.Format
-	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell. A Deployment has
-	// that in the version of its defaults.
+	// WithoutShell is false in the revisions of Gangway 0.5.0, whose Pods prepare the files' use with a shell, and whose
+	// download has only a part of the engine's access to the hub. A Deployment has that in the version of its defaults.
 	WithoutShell bool
 }
 

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"maps"
 	"math"
-	"slices"
 	"strconv"
 
 	batchv1 "k8s.io/api/batch/v1"
@@ -94,6 +93,7 @@ func jobTemplate(in *Input, f form) corev1.PodTemplateSpec {
 	}
 	pod := &template.Spec
 	pod.Containers[0].Resources = f.size.resources(server)
+	f.devices.state(pod.Containers[0].Resources.Limits, server)
 	if f.offGPUs {
 		leaveGPUNodes(pod, server)
 	}
@@ -127,7 +127,7 @@ func jobPod(in *Input) corev1.PodSpec {
 	if c.Image == server.Image {
 		c.ImagePullPolicy = server.ImagePullPolicy
 	}
-	c.Env, c.EnvFrom = weightsfetch.Env(server, in.Spec.SecretName)
+	weightsfetch.GiveAccess(&c, from, in.Spec.SecretName)
 	pod := corev1.PodSpec{
 		Containers:                   []corev1.Container{c},
 		RestartPolicy:                corev1.RestartPolicyNever,
@@ -149,10 +149,8 @@ func jobPod(in *Input) corev1.PodSpec {
 	}
 	pod.Affinity = &corev1.Affinity{PodAffinity: nearServers(&in.OwnerRef), NodeAffinity: nodeAffinityOf(from)}
 	addJobVolume(in, &pod)
-	for _, mount := range weightsfetch.CertificateMounts(from, server) {
-		i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
-		weightsmount.AddVolume(&pod, from.Volumes[i])
-		weightsmount.AddMounts(&pod.Containers[0], mount)
+	for i := 1; i < len(c.VolumeMounts); i++ { // The first mount is that of the weights.
+		shareVolume(&pod, &pod.Containers[0].VolumeMounts[i], from)
 	}
 	return pod
 }

@@ -16,7 +16,8 @@ import (
 // form is one way to write the Job's Pod. The zero value asks least of the cluster. Each other one gives way to a kind of
 // rule that the engine's Pods pass.
 type form struct {
-	size size
+	size    size
+	devices devices
 	// offGPUs neither tolerates nor selects nodes with GPUs, which GKE Autopilot allows only to Pods that request some.
 	offGPUs bool
 	// asEngine has the engine's labels and annotations, for policies that require some, and for NetworkPolicies.
@@ -33,23 +34,56 @@ const (
 	ofEngine
 )
 
+// devices says how the Job's container states the engine's GPUs.
+type devices int
+
+const (
+	unstated devices = iota
+	// zero is for a LimitRange with a maximum, which it gives to each container that states none. A quota may not have that many.
+	zero
+	// allOfEngine is for a LimitRange with a minimum or a ratio.
+	allOfEngine
+)
+
+func (d devices) state(limits corev1.ResourceList, server *corev1.Container) {
+	for _, device := range engine.Devices(server) {
+		switch d {
+		case unstated:
+		case zero:
+			limits[device] = resource.MustParse("0")
+		case allOfEngine:
+			limits[device] = server.Resources.Limits[device]
+		}
+	}
+}
+
 // gateNeverReady keeps a Pod with the engine's labels out of the Services that select those.
 const gateNeverReady = "gangway.dev/is-a-server"
 
 // jobTemplates returns the different forms of the Job's Pod, best first.
 func jobTemplates(in *Input, startsAsEngine bool) (templates []corev1.PodTemplateSpec) {
-	for _, size := range []size{modest, even, ofEngine} {
-		for _, asEngine := range []bool{startsAsEngine, !startsAsEngine} {
-			for _, offGPUs := range []bool{false, true} {
-				template := jobTemplate(in, form{size: size, offGPUs: offGPUs, asEngine: asEngine})
-				isKnown := func(known corev1.PodTemplateSpec) bool { return equality.Semantic.DeepEqual(known, template) }
-				if !slices.ContainsFunc(templates, isKnown) {
-					templates = append(templates, template)
+	for _, f := range allForms(startsAsEngine) {
+		template := jobTemplate(in, f)
+		isKnown := func(known corev1.PodTemplateSpec) bool { return equality.Semantic.DeepEqual(known, template) }
+		if !slices.ContainsFunc(templates, isKnown) {
+			templates = append(templates, template)
+		}
+	}
+	return templates
+}
+
+func allForms(startsAsEngine bool) (forms []form) {
+	for _, devices := range []devices{unstated, zero, allOfEngine} {
+		for _, size := range []size{modest, even, ofEngine} {
+			for _, asEngine := range []bool{startsAsEngine, !startsAsEngine} {
+				forms = append(forms, form{size: size, devices: devices, asEngine: asEngine})
+				if devices == unstated {
+					forms = append(forms, form{size: size, asEngine: asEngine, offGPUs: true})
 				}
 			}
 		}
 	}
-	return templates
+	return forms
 }
 
 // mayNeedLabelsForHub reports whether the next Job should try the engine's labels, by which a NetworkPolicy may open the way

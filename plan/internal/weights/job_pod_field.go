@@ -52,9 +52,22 @@ func mergeResources(into, own *corev1.ResourceRequirements) {
 // addVolumeOfEngine gives the Job's Pod the volume that an init container mounts. The download sees it where the engine
 // does, so an init container can prepare certificates or a token for it.
 func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) {
+	if !shareVolume(pod, mount, from) {
+		return
+	}
+	for _, m := range engine.Read(from).Container().VolumeMounts {
+		if m.Name == mount.Name {
+			weightsmount.AddMounts(&pod.Containers[0], m)
+		}
+	}
+}
+
+// shareVolume gives the Job's Pod the volume of the engine's Pod that a mount names. It returns false if there is none, or if
+// the Job's Pod has that claim already. The mount then gets the name of that volume.
+func shareVolume(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *corev1.PodSpec) bool {
 	i := slices.IndexFunc(from.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
 	if i < 0 {
-		return
+		return false
 	}
 	if claim := from.Volumes[i].PersistentVolumeClaim; claim != nil {
 		// The kubelet may never start a Pod that names one claim twice.
@@ -63,13 +76,9 @@ func addVolumeOfEngine(pod *corev1.PodSpec, mount *corev1.VolumeMount, from *cor
 		}
 		if same := slices.IndexFunc(pod.Volumes, isSame); same >= 0 {
 			mount.Name = pod.Volumes[same].Name
-			return
+			return false
 		}
 	}
 	weightsmount.AddVolume(pod, from.Volumes[i])
-	for _, m := range engine.Read(from).Container().VolumeMounts {
-		if m.Name == mount.Name {
-			weightsmount.AddMounts(&pod.Containers[0], m)
-		}
-	}
+	return true
 }

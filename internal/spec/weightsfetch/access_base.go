@@ -1,0 +1,90 @@
+package weightsfetch
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
+)
+
+// This file has the access to the hub that the Pods of all releases get, so its results never change. access.go adds to it.
+
+const tokenVariable = "HF_TOKEN"
+
+var (
+	proxyVariables       = []string{"HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY"}
+	certificateVariables = []string{"SSL_CERT_FILE", "SSL_CERT_DIR", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"}
+)
+
+// giveBaseAccess gives a download the variables by which the engine would have reached the hub, those of the Secret, and the
+// mounts that such variables name.
+func giveBaseAccess(c *corev1.Container, pod *corev1.PodSpec, engine *corev1.Container, secretName string) {
+	kept := slices.DeleteFunc(slices.Clone(engine.Env), func(v corev1.EnvVar) bool {
+		return v.Name == "HF_HUB_OFFLINE" || v.Name == tokenVariable && secretName != ""
+	})
+	c.Env = append(withReferences(kept, configuresClient),
+		corev1.EnvVar{Name: "HF_HUB_OFFLINE", Value: "0"},
+		// CUDA images set this to "all", which gives a container that requests no GPU every GPU of its node.
+		corev1.EnvVar{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void"},
+	)
+	c.EnvFrom = slices.Clone(engine.EnvFrom)
+	if secretName != "" {
+		c.EnvFrom = append(c.EnvFrom, keysOf(secretName, ""))
+	}
+	weightsmount.AddMounts(c, certificateMounts(pod, engine)...)
+}
+
+func keysOf(secretName, prefix string) corev1.EnvFromSource {
+	return corev1.EnvFromSource{Prefix: prefix, SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: secretName}}}
+}
+
+// withReferences returns the wanted variables, and the earlier ones to which their values refer, such as the password of a proxy.
+func withReferences(all []corev1.EnvVar, isWanted func(name string) bool) (env []corev1.EnvVar) {
+	for _, v := range slices.Backward(all) {
+		if isWanted(v.Name) || slices.ContainsFunc(env, func(later corev1.EnvVar) bool { return refersTo(later.Value, v.Name) }) {
+			env = append(env, v)
+		}
+	}
+	slices.Reverse(env)
+	return env
+}
+
+func refersTo(text, variable string) bool { return strings.Contains(text, "$("+variable+")") }
+
+func configuresClient(name string) bool {
+	return strings.HasPrefix(name, "HF_") || name == "HUGGING_FACE_HUB_TOKEN" || isForProxy(name) || slices.Contains(certificateVariables, name)
+}
+
+func isForProxy(name string) bool { return slices.Contains(proxyVariables, strings.ToUpper(name)) }
+
+func namesFile(variable string) bool {
+	return slices.Contains(certificateVariables, variable) || variable == "HF_TOKEN_PATH"
+}
+
+// certificateMounts returns those mounts of the engine that have the authorities of a proxy or mirror, or the token.
+func certificateMounts(pod *corev1.PodSpec, engine *corev1.Container) (mounts []corev1.VolumeMount) {
+	for _, mount := range engine.VolumeMounts {
+		i := slices.IndexFunc(pod.Volumes, func(v corev1.Volume) bool { return v.Name == mount.Name })
+		if i >= 0 && isConfiguration(&pod.Volumes[i]) && hasCertificates(mount.MountPath, engine.Env) {
+			mounts = append(mounts, mount)
+		}
+	}
+	return mounts
+}
+
+// isConfiguration reports whether a volume has the same content in any Pod, and can be mounted beside the engine.
+func isConfiguration(v *corev1.Volume) bool {
+	return v.ConfigMap != nil || v.Secret != nil || v.Projected != nil || v.HostPath != nil
+}
+
+func hasCertificates(mountPath string, env []corev1.EnvVar) bool {
+	isNamed := slices.ContainsFunc(env, func(v corev1.EnvVar) bool { return namesFile(v.Name) && isWithin(v.Value, mountPath) })
+	return isNamed || isWithin(mountPath, "/etc/ssl") || isWithin(mountPath, "/etc/pki")
+}
+
+func isWithin(file, folder string) bool {
+	return strings.HasPrefix(path.Clean(file)+"/", path.Clean(folder)+"/")
+}
