@@ -19,6 +19,7 @@ import (
 	"k8s.io/client-go/rest"
 	ctrl "sigs.k8s.io/controller-runtime"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -120,7 +121,12 @@ func (d *podDryRun) createPod(ctx context.Context, namespace string, t *podTempl
 	pod := make(chan error, 1)
 	go func() {
 		sent := t.pod()
-		stored, err := d.core.Pods(namespace).Create(warnings.context(ctx), sent, dryRunOptions)
+		var stored *corev1.Pod
+		// As the manager would, so that no warning is about what Gangway's own init containers can concede.
+		err := weightsfetch.UntilAdmitted(sent, func(pod *corev1.Pod) (err error) {
+			stored, err = d.core.Pods(namespace).Create(warnings.context(ctx), pod, dryRunOptions)
+			return err
+		})
 		switch {
 		case err == nil:
 			dropped, err := droppedFields(&sent.Spec, &stored.Spec)

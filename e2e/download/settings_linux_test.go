@@ -100,7 +100,7 @@ func TestATracebackNamesTheFunctionsAndShowsTheirLines(t *testing.T) {
 		j.env = []string{"PYTHONPATH=" + modules}
 		p := j.start()
 		p.fails(1, "DownloadFailed", "broken")
-		if want := "in load_client\n    from huggingface_hub import HfApi\n"; !strings.Contains(p.read("log"), want) {
+		if want := "in load_client\n    try:from huggingface_hub import HfApi\n"; !strings.Contains(p.read("log"), want) {
 			t.Errorf("the log lacks %q:\n%s", want, p.read("log"))
 		}
 	})

@@ -62,8 +62,9 @@ type runner struct {
 	dryRun, overwrite, storeToken, wait bool
 	timeout                             time.Duration
 
-	hub    *hub.Hub
-	client client.Client
+	hub     *hub.Hub
+	client  client.Client
+	network podNetwork
 }
 
 // NewCommand returns the command.
@@ -141,6 +142,9 @@ type decision struct {
 
 // decide changes nothing.
 func (r *runner) decide(ctx context.Context, argument string) (decision, error) {
+	if err := r.readNetwork(ctx); err != nil {
+		return decision{}, err
+	}
 	m, err := r.readModel(ctx, argument)
 	if err != nil {
 		return decision{}, err
@@ -172,6 +176,9 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	}
 	if r.dryRun && d.DownloadSecret() != "" {
 		d.Notes = append(d.Notes, "the download needs a Secret: "+r.secretCommand(d.Choices))
+	}
+	if r.network.missing != "" {
+		d.Notes = append(d.Notes, r.network.missing)
 	}
 	d.manifest, err = d.YAML()
 	if err != nil {
@@ -213,6 +220,7 @@ func (r *runner) readHub(ctx context.Context, argument string) (_ *hub.Repositor
 	if err != nil {
 		return nil, err
 	}
+	r.hub.Transport = r.network.Transport()
 	name, err := r.hub.ParseName(argument)
 	if err != nil {
 		return nil, err

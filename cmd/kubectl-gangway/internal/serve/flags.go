@@ -66,6 +66,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 	flags.StringVar(&w.HostPath, "host-path", "", "Download the weights once for each node, to this folder.")
 	flags.StringVar(&w.Secret, "secret", "", "The Secret with HF_TOKEN, or with the key of a bucket or registry. Default: "+defaultSecret+", if the hub needs a token.")
 	flags.BoolVar(&r.storeToken, "store-token", false, "Write your token for the hub into that Secret.")
+	proxy := flags.String("proxy", "", "URL of the proxy by which the Pods leave the company. With a password, also put it into that Secret as HTTPS_PROXY.")
+	bundle := flags.String("ca-bundle", "", "CONFIGMAP or CONFIGMAP/KEY with the authorities that the Pods trust, in place of the public ones.")
 
 	flags.StringVar(&w.Route.Gateway, "gateway", "", "NAME or NAMESPACE/NAME of the Gateway. Default: the only one, or that of the namespace's models.")
 	flags.StringVar(&w.Route.Listener, "listener", "", "Listener of the Gateway. Default: one that asks for API keys.")
@@ -84,6 +86,9 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 			}
 		}
 		if w.Env, err = parseEnv(*env); err != nil {
+			return err
+		}
+		if w.Network, err = parseNetwork(*proxy, *bundle); err != nil {
 			return err
 		}
 		for _, name := range []string{"gpus", "nodes", "context-length"} {

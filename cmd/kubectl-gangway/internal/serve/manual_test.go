@@ -30,6 +30,7 @@ func TestCommandsOfTheManual(t *testing.T) {
 					folder := qwenFolder(t)
 					t.Chdir(filepath.Dir(folder))
 					w.must(os.Symlink(folder, "qwen3-8b"))
+					w.createProxyObjects()
 					t.Setenv("HF_TOKEN", token)
 					w.serve(append([]string{"--wait=false"}, strings.Fields(match[1])...)...).succeeds(match[2])
 				})

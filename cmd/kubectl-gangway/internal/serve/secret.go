@@ -29,6 +29,7 @@ func (r *runner) withAccess(m *model.Model) (manifest.Wish, error) {
 	if wish.Source.IsOwn() {
 		return wish, nil // The Pods never ask the hub.
 	}
+	wish.Network.Hub = r.hub.Endpoint()
 	if r.storeToken && r.hub.Credentials() == nil {
 		return wish, errors.New("--store-token has no token to store: set HF_TOKEN, or run hf auth login")
 	}

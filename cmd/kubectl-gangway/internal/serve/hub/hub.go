@@ -32,6 +32,8 @@ const (
 type Hub struct {
 	// Timeout limits the time of Read.
 	Timeout time.Duration
+	// Transport can be nil, for the default of Go.
+	Transport http.RoundTripper
 
 	// endpoint has no user, so that it can be shown.
 	endpoint url.URL
@@ -117,7 +119,7 @@ func (h *Hub) get(ctx context.Context, path, query string) (body []byte, nextQue
 	} else if h.token != "" {
 		request.Header.Set("Authorization", "Bearer "+h.token)
 	}
-	response, err := (&http.Client{CheckRedirect: h.checkRedirect}).Do(request)
+	response, err := (&http.Client{Transport: h.Transport, CheckRedirect: h.checkRedirect}).Do(request)
 	if err != nil {
 		return nil, "", h.cause(err)
 	}

@@ -54,6 +54,7 @@ type Wish struct {
 	Claim, HostPath, Secret, ServiceAccount string
 	// Endpoint is that of a mirror, if the manifest may show it.
 	Endpoint string
+	Network  Network
 
 	Route listener.Wish
 }
@@ -84,6 +85,8 @@ type Choices struct {
 	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
 	Volumes               []Volume
 	EnvSecret, PullSecret string
+	// ProxySecret has the ProxyVariable of the engine.
+	ProxySecret string
 	// Notes are what the user must know: each guess, and each thing that will not work.
 	Notes []string
 
@@ -144,7 +147,7 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.chooseFlags()
-	return c, nil
+	return c, c.chooseNetwork()
 }
 
 func (c *Choices) note(format string, args ...any) {

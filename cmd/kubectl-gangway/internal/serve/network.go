@@ -1,0 +1,114 @@
+package serve
+
+import (
+	"cmp"
+	"context"
+	"crypto/x509"
+	"errors"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/validation"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
+)
+
+const defaultBundleKey = "ca.crt"
+
+// parseNetwork reads --proxy and --ca-bundle. No error repeats a URL, which may have a password.
+func parseNetwork(proxy, bundle string) (n manifest.Network, _ error) {
+	if strings.Contains(proxy, "@") {
+		return n, errors.New("--proxy has a user or a password, which everyone who may read the model would see: leave them out, " +
+			"put the whole URL as HTTPS_PROXY into a Secret, and name that with --secret")
+	}
+	if proxy != "" {
+		u, err := url.Parse(strings.TrimSuffix(proxy, "/"))
+		if err != nil || u.Scheme != "http" && u.Scheme != "https" || u.Hostname() == "" || *u != (url.URL{Scheme: u.Scheme, Host: u.Host}) {
+			return n, errors.New("--proxy is no URL of a proxy: write only the scheme, the host and the port, as in --proxy=http://proxy.example.com:3128")
+		}
+		n.Proxy = u.String()
+	}
+	name, key, hasKey := strings.Cut(bundle, "/")
+	if bundle != "" && (len(validation.IsDNS1123Subdomain(name)) > 0 || hasKey && len(validation.IsConfigMapKey(key)) > 0) {
+		return n, fmt.Errorf("--ca-bundle=%+.100q is invalid: name a ConfigMap of the namespace, as in company-ca or company-ca/ca.crt", bundle)
+	}
+	n.Bundle, n.BundleKey = name, key
+	return n, nil
+}
+
+// podNetwork is what the cluster has for --proxy and --ca-bundle.
+type podNetwork struct {
+	hub.Detour
+	// missing is a sentence if the Pods would lack their authorities.
+	missing string
+}
+
+// readNetwork completes the wish. It comes before the calls to the hub, for which the way of the Pods may be the only one.
+func (r *runner) readNetwork(ctx context.Context) error {
+	n := &r.wish.Network
+	if *n == (manifest.Network{}) {
+		return nil
+	}
+	namespace, err := r.Namespace()
+	if err != nil {
+		return err
+	}
+	c, err := r.Client()
+	if err != nil {
+		return err
+	}
+	r.network.Proxy = n.Proxy
+	if n.Proxy != "" && r.wish.Secret != "" {
+		var secret corev1.Secret
+		err := c.Get(ctx, client.ObjectKey{Namespace: namespace, Name: r.wish.Secret}, &secret)
+		if err := ifAllowed("the Secret", err); err != nil {
+			return err
+		}
+		ofSecret := string(secret.Data[manifest.ProxyVariable])
+		n.SecretHasProxy, r.network.Proxy = ofSecret != "", cmp.Or(ofSecret, n.Proxy)
+	}
+	if n.Bundle == "" {
+		return nil
+	}
+	return r.readBundle(ctx, c, client.ObjectKey{Namespace: namespace, Name: n.Bundle})
+}
+
+func (r *runner) readBundle(ctx context.Context, c client.Reader, name client.ObjectKey) error {
+	n := &r.wish.Network
+	var bundle corev1.ConfigMap
+	err := c.Get(ctx, name, &bundle)
+	files := map[string][]byte{}
+	maps.Copy(files, bundle.BinaryData)
+	for key, text := range bundle.Data {
+		files[key] = []byte(text)
+	}
+	keys := slices.Sorted(maps.Keys(files))
+	if len(keys) == 1 {
+		n.BundleKey = cmp.Or(n.BundleKey, keys[0])
+	}
+	n.BundleKey = cmp.Or(n.BundleKey, defaultBundleKey)
+	r.network.Authorities = files[n.BundleKey]
+
+	switch {
+	case apierrors.IsNotFound(err):
+		create := r.kubectl(name.Namespace, "create", "configmap", name.Name, "--from-file="+n.BundleKey+"=FILE")
+		r.network.missing = fmt.Sprintf("the namespace %s has no ConfigMap %q: correct --ca-bundle, or run %s", name.Namespace, name.Name, create)
+	case err != nil:
+		return ifAllowed("the ConfigMap", err)
+	case !slices.Contains(keys, n.BundleKey):
+		r.network.missing = fmt.Sprintf("the ConfigMap %q has no key %q, only %q: name one as in --ca-bundle=%[1]s/KEY", name.Name, n.BundleKey, keys)
+	case !x509.NewCertPool().AppendCertsFromPEM(r.network.Authorities):
+		r.network.missing = fmt.Sprintf("the key %q of the ConfigMap %q has no certificate in PEM: convert the file with openssl x509 -in FILE -out ca.crt", n.BundleKey, name.Name)
+	}
+	if r.network.missing != "" && !r.dryRun {
+		return errors.New(r.network.missing)
+	}
+	return nil
+}
