@@ -22,6 +22,9 @@ const storage = corev1.ResourceEphemeralStorage
 // defaultStorageLimit matches how the API server refuses a request above the limit that a LimitRange has filled in.
 var defaultStorageLimit = regexp.MustCompile(`must be less than or equal to ephemeral-storage limit of ([\d.]+[a-zA-Z]*)`)
 
+// requestWithoutLimit is how it refuses a device of which a LimitRange has filled in only the request. It does not name the device.
+const requestWithoutLimit = "Limit must be set for non overcommitable resources"
+
 // IsAdded reports whether an init container is one of Gangway's.
 func IsAdded(c corev1.Container) bool {
 	return c.Name == Container || c.Name == CachesContainer || c.Name == AdaptersContainer
@@ -61,7 +64,7 @@ func concede(pod *corev1.PodSpec, refusal string) (hasChanged bool) {
 		}
 		for name := range server.Resources.Limits {
 			isDevice := name != corev1.ResourceCPU && name != corev1.ResourceMemory && name != storage
-			if isDevice && strings.Contains(refusal, string(name)) {
+			if isDevice && (strings.Contains(refusal, string(name)) || strings.Contains(refusal, requestWithoutLimit)) {
 				hasChanged = concedeDevice(c, server, name, refusal) || hasChanged
 			}
 		}
