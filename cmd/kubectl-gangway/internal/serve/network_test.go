@@ -90,7 +90,7 @@ func TestWhatBypassesTheProxy(t *testing.T) {
 	}
 }
 
-func TestTheEngineGetsThePasswordOfTheProxyOnlyForABucket(t *testing.T) {
+func TestTheEngineGetsThePasswordOfTheProxyOnlyIfItLeavesTheCompany(t *testing.T) {
 	w := newWorld(t)
 	w.create(`{apiVersion: v1, kind: Secret, metadata: {name: s3}, stringData: {AWS_ACCESS_KEY_ID: a, HTTPS_PROXY: "http://me:hunter2@127.0.0.1:1"}}`)
 	flags := []string{"--dry-run", "--secret=s3", "--proxy=http://127.0.0.1:1"}
@@ -105,6 +105,10 @@ func TestTheEngineGetsThePasswordOfTheProxyOnlyForABucket(t *testing.T) {
 	}
 	w.must(gangwaytesting.Equal(nil, sourceOfProxy(qwen)))
 	w.must(gangwaytesting.Equal("s3", sourceOfProxy("s3://models/support-8b", "--like="+qwen).SecretKeyRef.Name))
+
+	w.serveAdapter("org/sql", nil)
+	w.must(gangwaytesting.Equal(nil, sourceOfProxy("org/sql")))
+	w.serve(append(flags, "org/sql")...).succeeds("{name: HTTPS_PROXY, valueFrom: {secretKeyRef: {name: s3, key: HTTPS_PROXY}}}")
 }
 
 func TestBadFlagsForTheNetwork(t *testing.T) {

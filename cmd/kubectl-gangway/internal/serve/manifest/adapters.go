@@ -63,14 +63,14 @@ func (c *Choices) AdapterCommand() []string {
 // AdapterEnv returns the variables of that download, which reaches the hub as the engine would.
 func (c *Choices) AdapterEnv() []Variable {
 	own := []Variable{
-		{offlineSetting, "0", "An image may be offline by default."},
-		{"HF_HOME", path.Join(adapterPath, ".cache"), "Any user can write here."},
-		{"NVIDIA_VISIBLE_DEVICES", "void", "The image would give this container all GPUs of the node."},
+		{Name: offlineSetting, Value: "0", Reason: "An image may be offline by default."},
+		{Name: "HF_HOME", Value: path.Join(adapterPath, ".cache"), Reason: "Any user can write here."},
+		{Name: "NVIDIA_VISIBLE_DEVICES", Value: "void", Reason: "The image would give this container all GPUs of the node."},
 	}
 	isReplaced := func(v Variable) bool {
 		return slices.ContainsFunc(own, func(o Variable) bool { return o.Name == v.Name })
 	}
-	return slices.Concat(slices.DeleteFunc(slices.Clone(c.Env), isReplaced), own)
+	return c.withProxyPassword(slices.Concat(slices.DeleteFunc(slices.Clone(c.Env), isReplaced), own))
 }
 
 // allowOtherRepositories lets the engine download the adapters, draft models and tokenizers that the user's flags name.

@@ -85,8 +85,6 @@ type Choices struct {
 	// Volumes have the user's own weights, or their key. The Secret can also be the EnvSecret of the engine, or the PullSecret.
 	Volumes               []Volume
 	EnvSecret, PullSecret string
-	// ProxySecret has the ProxyVariable of the engine.
-	ProxySecret string
 	// Notes are what the user must know: each guess, and each thing that will not work.
 	Notes []string
 

@@ -3,12 +3,16 @@ package manifest
 import "slices"
 
 // Variable is one of the engine's environment.
-type Variable struct{ Name, Value, Reason string }
+type Variable struct {
+	Name, Value, Reason string
+	// Secret has a key of that name, which replaces Value.
+	Secret string
+}
 
 // setEnv leaves out a variable that the user has set.
 func (c *Choices) setEnv(name, value, reason string) {
 	if !c.hasEnv(name) {
-		c.Env = append(c.Env, Variable{name, value, reason})
+		c.Env = append(c.Env, Variable{Name: name, Value: value, Reason: reason})
 	}
 }
 

@@ -5,6 +5,8 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
 // Network is the way of the Pods out of a company's network. The download takes all of it from the engine.
@@ -39,10 +41,9 @@ func (c *Choices) chooseNetwork() error {
 	}
 	// The Pods of a model talk to each other by address, in plain HTTP and in gRPC, and httpx knows no ranges in NO_PROXY. So
 	// they get no HTTP_PROXY unless they need it, and no variables in lowercase, which are the ones that gRPC reads.
-	if c.Source.IsBucket() && c.Network.SecretHasProxy {
-		c.ProxySecret = c.Secret // The engine itself reads the bucket.
-	} else {
-		c.setEnv(ProxyVariable, c.Network.Proxy, "The download prefers this key of its Secret, which can have a password.")
+	c.setEnv(ProxyVariable, c.Network.Proxy, "The download prefers this key of its Secret, which can have a password.")
+	if c.Source.IsBucket() || len(engine.OtherRepositories(c.written.Arguments())) > 0 {
+		c.Env = c.withProxyPassword(c.Env) // The engine itself leaves the company.
 	}
 	direct := inCluster
 	switch hub, _ := url.Parse(c.Network.Hub); {
@@ -55,6 +56,14 @@ func (c *Choices) chooseNetwork() error {
 	}
 	c.bypassProxy(direct)
 	return nil
+}
+
+// withProxyPassword takes the proxy from the Secret, if that has one.
+func (c *Choices) withProxyPassword(env []Variable) []Variable {
+	if i := slices.IndexFunc(env, func(v Variable) bool { return v.Name == ProxyVariable }); i >= 0 && c.Network.SecretHasProxy {
+		env[i].Secret = c.Secret
+	}
+	return env
 }
 
 // bypassProxy adds hosts to the user's own NO_PROXY, in either spelling.
