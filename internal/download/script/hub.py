@@ -169,13 +169,13 @@ class Hub:
         proxy = os.environ.get(scheme.upper() + "_PROXY", os.environ.get("ALL_PROXY"))
         if proxy and not proxy_bypass(address.partition("/")[0]):
             way = " through the proxy " + split_url(proxy)[2]
-            advice = "Check that the Pod can reach the proxy, and the proxy the hub"
+            advice = "Check that the Pod can reach the proxy, and that it allows the hub"
             if re.search(r"\b407\b", cause):
                 advice = (
                     f"Set {scheme.upper()}_PROXY with the user and the password in the Secret of weights.secretName"
                 )
         # A client that cannot open the file of authorities does not say which file it means.
-        if re.search(r"certificate|SSLError|FileNotFound", cause):
+        if re.search(r"self.signed|issuer|FileNotFound|TLS CA", cause):
             advice = "Mount the authority in the engine's container, and set SSL_CERT_FILE to its file"
         message = f"The download from {self.access.endpoint}{way} failed: {self.access.quote(cause)}. {advice}"
         return DownloadError("HubUnavailable", message)

@@ -65,10 +65,18 @@ spec:
           value: "0"
         - name: NVIDIA_VISIBLE_DEVICES
           value: void
+        - name: HF_TOKEN
+          valueFrom:
+            secretKeyRef:
+              key: token
+              name: adapters
         envFrom:
         - configMapRef:
             name: site
         - secretRef:
+            name: hub
+        - prefix: GANGWAY_SECRET_
+          secretRef:
             name: hub
         image: vllm/vllm-openai:v0.36.0
         name: download
@@ -86,6 +94,8 @@ spec:
           name: gangway-weights
         - mountPath: /authority
           name: authority
+        - mountPath: /templates
+          name: templates
       enableServiceLinks: false
       imagePullSecrets:
       - name: registry
@@ -110,5 +120,8 @@ spec:
       - configMap:
           name: authority
         name: authority
+      - configMap:
+          name: templates
+        name: templates
   ttlSecondsAfterFinished: 2147483647
 status: {}
