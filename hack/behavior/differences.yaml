@@ -21,3 +21,11 @@
     kustomization grant the right with the upgrade, and only models with yieldSeconds need it.
   differences:
     - 'chart-everything: ClusterRole gangway-gateway: rules: adds {"apiGroups":["scheduling.k8s.io"],"resources":["priorityclasses"],"verbs":["list"]}'
+- release: 0.6.0
+  reason: >-
+    The script of a download is packed into a quarter of its size. Only new Pods and Jobs get it, since no comparison includes it.
+  differences:
+    - '*: objects: Job *: containers: download: command: drops "a long text with the hash *"'
+    - '*: objects: Job *: containers: download: command: adds "a long text with the hash *"'
+    - '*: objects: *: initContainers: gangway-weights: command: drops "a long text with the hash *"'
+    - '*: objects: *: initContainers: gangway-weights: command: adds "a long text with the hash *"'
