@@ -88,7 +88,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 		if w.Env, err = parseEnv(*env); err != nil {
 			return err
 		}
-		if w.Network, err = parseNetwork(*proxy, *bundle); err != nil {
+		w.Network, err = parseNetwork(*proxy, *bundle)
+		if err != nil {
 			return err
 		}
 		for _, name := range []string{"gpus", "nodes", "context-length"} {
