@@ -161,8 +161,8 @@ func TestVLLMFineTuneOnAClaim(t *testing.T) {
 	serve := tr.command(t, "serve pvc://")
 	request := tr.serve(t, serve)
 
-	wrong := strings.Replace(serve, "models/support-8b", "models/suport-8b", 1) + " --served-name=support-8b --overwrite"
-	tr.wantCause(t, wrong, "'/mnt/weights/suport-8b'", "the container has no such folder")
+	wrong := strings.Replace(serve, "models/support-8b", "models/missing", 1) + " --served-name=support-8b --overwrite"
+	tr.wantCause(t, wrong, "'/mnt/weights/missing'", "the container has no such folder")
 	tr.wantChat(t, request)
 }
 

@@ -85,7 +85,8 @@ func (r *runner) addFlags(cmd *cobra.Command) (read func() error) {
 				return fmt.Errorf("--gpu-memory=%+q is invalid: %w", *memory, err)
 			}
 		}
-		if w.Env, err = parseEnv(*env); err != nil {
+		w.Env, err = parseEnv(*env)
+		if err != nil {
 			return err
 		}
 		w.Network, err = parseNetwork(*proxy, *bundle)
