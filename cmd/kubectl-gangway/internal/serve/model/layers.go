@@ -62,8 +62,8 @@ func (s *Shape) readLayers(text gjson.Result) {
 	s.full.indexBytes = indexBytes(text, s.full.layers)
 	s.IsGuess = s.IsGuess || s.Support.hasOwnCache && !slices.Contains(understoodCaches, text.Get("model_type").Str)
 	if s.IsGuess {
-		s.full = attention{layers: s.full.layers + s.sliding.layers, heads: max(s.full.heads, s.sliding.heads),
-			numbers: max(s.full.numbers, s.sliding.numbers), indexBytes: s.full.indexBytes, isLatent: s.full.isLatent}
+		s.full.layers += s.sliding.layers
+		s.full.heads, s.full.numbers = max(s.full.heads, s.sliding.heads), max(s.full.numbers, s.sliding.numbers)
 		s.sliding.layers = 0
 	}
 	if s.Support.HasState && s.state.layers == 0 && (s.IsGuess || len(listedKinds(text)) == 0) {
