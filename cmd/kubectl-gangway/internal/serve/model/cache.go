@@ -17,8 +17,8 @@ type Cache struct {
 	// Full and Sliding have the bytes of a token, and State has the bytes of a sequence.
 	Full, Sliding, State Layers
 
-	window       int
-	readsEncoder bool
+	window                   int
+	readsEncoder, compresses bool
 	// tokenStep divides the number of tokens in a block.
 	tokenStep float64
 }
@@ -29,7 +29,7 @@ type Layers struct {
 	Bytes float64
 }
 
-// guessMargin makes up for what the layers of an unknown kind may keep beside keys and values.
+// guessMargin makes up for what the layers of an unknown kind may keep beside what is known.
 const guessMargin = 1.5
 
 // Cache returns the part on each of the GPUs among which tensor parallelism divides the model.
@@ -39,16 +39,17 @@ func (s Shape) Cache(tensorSize int, p Precision) Cache {
 	if numberBytes == 1 && s.full.isLatent && s.full.indexBytes > 0 {
 		numberBytes = 656.0 / 576 // The kernels for sparse attention add scales, and keep 16 bits of the positions.
 	}
+	margin := 1.0
+	if s.IsGuess {
+		margin = guessMargin
+	}
 	tokensOf := func(a attention) Layers {
 		bytes := float64(max(a.heads/tensorSize, 1))*float64(a.numbers)*numberBytes + a.indexBytes
-		if s.IsGuess {
-			bytes *= guessMargin
-		}
-		return Layers{a.layers, bytes}
+		return Layers{a.layers, margin * bytes}
 	}
 	c := Cache{
-		Full: tokensOf(s.full), Sliding: tokensOf(s.sliding), State: Layers{s.state.layers, s.state.bytes(tensorSize, p)},
-		window: s.window, readsEncoder: s.readsEncoder, tokenStep: 64,
+		Full: tokensOf(s.full), Sliding: tokensOf(s.sliding), State: Layers{s.state.layers, margin * s.state.bytes(tensorSize, p)},
+		window: s.window, readsEncoder: s.readsEncoder, compresses: s.compresses, tokenStep: 64,
 	}
 	if s.full.isLatent && c.HasState() {
 		c.tokenStep = 128
@@ -95,6 +96,9 @@ func (c Cache) BlockBytes() float64 { return float64(c.GroupSize()) * c.pageByte
 // RequestBytes returns the most that a request of that many tokens takes. Sliding layers keep the tokens that are in flight
 // beside their window. For the prefix cache, vLLM counts three states.
 func (c Cache) RequestBytes(tokens, tokensInFlight int) float64 {
+	if c.compresses {
+		tokens += 3 * min(tokens, tokensInFlight) // Until they are merged, they have several vectors of 32 bits.
+	}
 	if c.readsEncoder {
 		tokens += tokensInFlight / 2 // The encoder may fill a whole step, and two steps are in flight.
 	}

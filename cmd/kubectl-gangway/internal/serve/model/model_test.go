@@ -38,7 +38,7 @@ func TestCache(t *testing.T) {
 
 		{`"sliding_window": 7, "local_layer_ids": [1]`, 1, sizes{token: 4 * layer * guessMargin}, true},
 		{`"sliding_window": 7, "layer_types": ["sliding_attention", "novel", "moe", "moe"]`, 1, sizes{token: 2 * layer * guessMargin}, true},
-		{`"full_attention_interval": 2`, 1, sizes{2 * layer * guessMargin, 0, 2 * 10 << 20}, true},
+		{`"full_attention_interval": 2`, 1, sizes{2 * layer * guessMargin, 0, 2 * (10 << 20) * guessMargin}, true},
 	} {
 		for _, config := range []string{"{" + common + ", " + tt.more + "}", `{"text_config": {` + common + ", " + tt.more + "}}"} {
 			s := shapeOf(gjson.Parse(config))

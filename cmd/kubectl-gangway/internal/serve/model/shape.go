@@ -27,6 +27,8 @@ type Shape struct {
 	state         state
 	// readsEncoder says that the layers also keep the output of an encoder, as in Whisper.
 	readsEncoder bool
+	// compresses says that the layers merge tokens, as in DeepSeek V4, and keep much more of those that are in flight.
+	compresses bool
 	// cacheNumberBytes is set if the weights come with scales for a quantized cache, which vLLM then uses.
 	cacheNumberBytes float64
 	// otherHeads are those of the encoder for images, of layers with a state, and of layers that differ from the others.
@@ -99,7 +101,7 @@ func shapeOf(config gjson.Result) Shape {
 		s.cacheHeads = 1
 	}
 	s.headSize = cmp.Or(number(text, "head_dim", "attention_head_dim", "kv_channels"), number(text, "hidden_size", "dim", "n_embd", "d_model")/heads)
-	s.readsEncoder = config.Get("is_encoder_decoder").Bool()
+	s.readsEncoder, s.compresses = config.Get("is_encoder_decoder").Bool(), text.Get("compress_ratios").Exists()
 	s.readLayers(text)
 	if quantization.Get("quant_method").Str == "modelopt" && quantization.Get("kv_cache_scheme.num_bits").Num == 8 {
 		s.cacheNumberBytes = 1
