@@ -145,7 +145,8 @@ func Choose(m *model.Model, cluster Cluster, wish Wish) (*Choices, error) {
 		return nil, err
 	}
 	c.chooseFlags()
-	return c, c.chooseNetwork()
+	err = c.chooseNetwork()
+	return c, err
 }
 
 func (c *Choices) note(format string, args ...any) {
