@@ -12,7 +12,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
-	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -37,7 +36,7 @@ func isJob(pod *corev1.Pod) bool {
 
 // hasMachineNetwork reports whether a container can reach what this machine can, such as Hugging Face.
 func (c *container) hasMachineNetwork() bool {
-	return isJob(c.pod) || c.isInit && c.pod.Spec.Containers[0].Name == weightsfetch.Container
+	return isJob(c.pod) || c.isInit && environmentOf(c.pod)["HF_HUB_OFFLINE"] == "0"
 }
 
 // engineForCommands returns the installation that has the programs of a Pod's image, whatever its tag, or nil.
