@@ -58,6 +58,7 @@ func deploymentUpdate(s Snapshot) (updated *appsv1.Deployment, changed bool) {
 		setDeployment(updated, s.VLLMService, version)
 		recordLeftDefaults(updated, s.VLLMService.Status.PodDefaults, version)
 		recordWeights(updated, s)
+		carryLeftDownload(updated, s)
 	}
 	return updated, !equality.Semantic.DeepEqual(s.Deployment, updated)
 }
