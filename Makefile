@@ -115,8 +115,9 @@ unit-release: need-git ## Test the archives of a release, their installation wit
 	@$(PROVIDE) helm
 	cd hack/release && PATH="$(ASSETS):$$PATH" $(GOTEST) -count=1 ./...
 
-# Go's test cache does not notice changes of the CRDs that TestMain reads.
-envtest: need-assets need-redis need-squid ## Tests against a real API server
+# Go's test cache does not notice changes of the CRDs that TestMain reads. No main scenario needs squid, so that make test
+# also runs where Debian's packages cannot be installed.
+envtest: need-assets need-redis $(if $(filter main,$(PART)),,need-squid) ## Tests against a real API server
 	$(GOTEST) -count=1 $(call part_of,$(ENVTEST))
 
 .PHONY: behavior

@@ -76,11 +76,11 @@ var tests = []phase{
 	},
 
 	{name: "e2e", split: true, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
-	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm", squidWithTLS}},
+	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
 	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
 	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
 	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
-	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, needsVLLM: true},
+	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
@@ -103,7 +103,7 @@ var tests = []phase{
 	},
 	{
 		name: "e2e-newest", suite: allSuite, after: []string{"e2e-oldest"},
-		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus", "redis-server"},
+		clusters: []string{".cluster-e2e", ".cluster-gateway"}, network: true, programs: []string{"ip", "prometheus", "redis-server", squidWithTLS},
 	},
 	{name: "e2e-envoy", suite: allSuite, after: []string{"e2e-newest"}, programs: []string{"npm"}},
 	// It writes dist/release, as unit-release does.

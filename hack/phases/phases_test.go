@@ -12,6 +12,7 @@ func TestChoose(t *testing.T) {
 	all := func(string) bool { return true }
 	onlyApt := func(program string) bool { return program == "apt-get" }
 	noChromium := func(program string) bool { return program != "chromium" }
+	noSquid := func(program string) bool { return program != squidWithTLS }
 	root, user := machine{"linux", true, networkCapabilities, onlyApt}, machine{"linux", false, 0, all}
 	for _, tt := range []struct {
 		name, phases string // after "-all" or "-full" for those suites
@@ -30,6 +31,7 @@ func TestChoose(t *testing.T) {
 		{"user", "-full", user, []string{"e2e()", "conformance(requires root", "e2e-gangway-gateway(requires root"}},
 		{"container", "-full", machine{"linux", true, 1 << 12, all}, []string{"conformance(requires CAP_NET_ADMIN"}},
 		{"macOS", "", machine{"darwin", false, 0, all}, []string{"envtest()", "e2e(requires Linux"}},
+		{"a user without squid", "", machine{"linux", false, 0, noSquid}, []string{"envtest() main"}},
 		{"some phases", "unit lint", user, []string{"unit-go()", "unit-race()", "unit-release()", "lint()", "e2e(not in PHASES)"}},
 		{"named but unsupported", "conformance", user, []string{"error: conformance requires root"}},
 		{"misspelt", "lnit", user, []string{`error: PHASES has "lnit"`, " lint "}},
