@@ -1,7 +1,6 @@
 package download
 
 import (
-	"encoding/base64"
 	"net/http"
 	"net/url"
 	"os"
@@ -37,9 +36,7 @@ func (c company) run(env ...string) pod {
 	c.env = append([]string{"HF_ENDPOINT=" + c.proxy.HTTPS(hubName)}, env...)
 	p := c.start()
 	c.t.Cleanup(func() {
-		_, randomPart, _ := strings.Cut(c.proxy.Password, "/")
-		header := base64.StdEncoding.EncodeToString([]byte(c.proxy.User + ":" + c.proxy.Password))
-		if output := p.read("log") + p.read("termination-log"); strings.Contains(output, randomPart) || strings.Contains(output, header) {
+		if output := p.read("log") + p.read("termination-log"); c.proxy.HasPassword(output) {
 			c.t.Errorf("the output has the proxy's password:\n%s", output)
 		}
 	})

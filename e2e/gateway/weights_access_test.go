@@ -94,7 +94,6 @@ func TestVLLMDownloadBehindACompanysProxy(t *testing.T) {
 	}
 
 	// Each change of the revision starts a Job.
-	_, secretPart, _ := strings.Cut(proxy.Password, "/")
 	expectFailure := func(revision, words string) {
 		kubectl(t, "patch", "ms/qwen3-8b", "--namespace="+n.namespace, "--type=merge", `--patch={"spec": {"weights": {"revision": "`+revision+`"}}}`)
 		gangwaytesting.EventuallyWithin(t, weightsWaitLimit, "the status names the proxy", func(context.Context) error {
@@ -109,7 +108,7 @@ func TestVLLMDownloadBehindACompanysProxy(t *testing.T) {
 		for _, pod := range listPods(t, client.InNamespace(n.namespace), client.HasLabels{weightsjob.Label}) {
 			visible = append(visible, kubectl(t, "logs", pod.Name, "--namespace="+n.namespace))
 		}
-		if i := slices.IndexFunc(visible, func(text string) bool { return strings.Contains(text, secretPart) }); i >= 0 {
+		if i := slices.IndexFunc(visible, proxy.HasPassword); i >= 0 {
 			t.Errorf("the proxy's password is in:\n%s", visible[i])
 		}
 	}

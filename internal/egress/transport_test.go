@@ -15,13 +15,17 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"net/netip"
+	"os"
 	"strings"
 	"testing"
 	"time"
 )
 
-// No test of this package asks a name server.
+// No test of this package asks a name server. All of them have a proxy in their environment, which net/http reads only once.
 func init() {
+	if err := errors.Join(os.Setenv("HTTP_PROXY", "http://environment.test"), os.Unsetenv("NO_PROXY"), os.Unsetenv("no_proxy")); err != nil {
+		panic(err)
+	}
 	lookUp = func(_ context.Context, host string) (addresses []netip.Addr, err error) {
 		for _, p := range ParseRanges(names[Domain(host)]) {
 			addresses = append(addresses, p.Addr())
@@ -119,8 +123,6 @@ func TestTheWayToEachHost(t *testing.T) {
 
 func TestTheEnvironmentNamesNoProxy(t *testing.T) {
 	w := newWay(t, passOn)
-	t.Setenv("HTTP_PROXY", w.Proxy.URL)
-	t.Setenv("NO_PROXY", "")
 	w.Proxy = Proxy{}
 	wantText(t, "without a Proxy", get(t.Context(), w, "http://public.test"), "directly")
 }
