@@ -35,6 +35,7 @@ spec:
             emptyDir: {}
           # The estimate holds for these nodes.
           nodeSelector:
+            nvidia.com/gpu.memory: "81559"
             pool: "80"
           initContainers:
           - name: adapter
