@@ -58,6 +58,12 @@ func Like(resource corev1.ResourceName, node *corev1.Node, withGeneration bool) 
 			t = t.With(key, corev1.NodeSelectorOpIn, value)
 		}
 	}
+	// GKE gives a pool that divides its GPUs the same product, and such a pool may have no nodes now.
+	for _, key := range []string{gkeSlice, gkeShares} {
+		if labels[gkeProduct] != "" && labels[key] == "" {
+			t = t.With(key, corev1.NodeSelectorOpDoesNotExist)
+		}
+	}
 	return t
 }
 

@@ -130,3 +130,19 @@ func TestFullCluster(t *testing.T) {
 	w.onOwnNodes(qwen + " --dry-run --name=next --cpu").succeeds().lacks("must wait")
 	w.onOwnNodes(qwen + " --dry-run --name=next --cpu --requests=cpu=100").succeeds("must wait for CPU")
 }
+
+func TestPoolsOfGKEThatHaveNoNodesYet(t *testing.T) {
+	w := newWorld(t)
+	whole := w.addNode("whole", "nvidia.com/gpu", 8, "cloud.google.com/gke-accelerator=nvidia-h100-80gb")
+	c := w.onOwnNodes(qwen + " --dry-run").succeeds()
+	if !c.admits(whole) {
+		t.Errorf("the manifest does not admit the only node:\n%s", c.stdout.String())
+	}
+	for key, value := range map[string]string{"cloud.google.com/gke-gpu-partition-size": "1g.10gb", "cloud.google.com/gke-max-shared-clients-per-gpu": "4"} {
+		divided := whole.DeepCopy()
+		divided.Labels[key] = value
+		if c.admits(divided) {
+			t.Errorf("the manifest admits a node with %s=%s", key, value)
+		}
+	}
+}
