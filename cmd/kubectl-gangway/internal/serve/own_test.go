@@ -227,3 +227,19 @@ func TestRefusalsOfOwnWeights(t *testing.T) {
 	w.serve(bucketURL, likeQwen, "--secret=s3", "--wait=false").succeeds("ms/support-8b created").lacks(bucketKey)
 	w.serve(bucketURL, likeQwen, "--secret=s3", "--wait=false").succeeds("ms/support-8b unchanged")
 }
+
+func TestBucketWithAnIdentityBehindAProxy(t *testing.T) {
+	w := newWorld(t)
+	w.create(`
+apiVersion: v1
+kind: Secret
+metadata: {name: way-out}
+stringData: {HTTPS_PROXY: "http://me:hunter2@proxy.example.com:3128"}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata: {name: identity}`)
+	args := []string{"s3://models/support-8b", "--like=" + qwenFolder(t), "--proxy=http://proxy.example.com:3128", "--secret=way-out", "--wait=false"}
+	w.serve(args...).fails("has no key that s3:// reads")
+	w.serve(append(args, "--service-account=identity")...).succeeds("created").lacks("hunter2")
+}

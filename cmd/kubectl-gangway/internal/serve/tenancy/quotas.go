@@ -36,7 +36,7 @@ func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
 	count := int(ptr.Deref(ms.Spec.Replicas, 1) * (1 + ms.Spec.Template.Roles[0].WorkerReplicas))
 	need, released := usage(slices.Repeat([]corev1.Pod{{Spec: *podOf(ms)}}, count)), usage(existing.Items)
 	for _, quota := range quotas.Items {
-		if len(quota.Spec.Scopes) > 0 || quota.Spec.ScopeSelector != nil {
+		if !isForAllPods(quota.Spec) {
 			continue
 		}
 		if takesTurns(ms) {
@@ -48,6 +48,10 @@ func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
 		}
 	}
 	return nil
+}
+
+func isForAllPods(quota corev1.ResourceQuotaSpec) bool {
+	return len(quota.Scopes) == 0 && quota.ScopeSelector == nil
 }
 
 // lack returns the first resource of which a quota has less than is needed, and what it has, once some Pods have released theirs.

@@ -24,8 +24,7 @@ func LackBeside(ctx context.Context, c client.Reader, pods []*corev1.Pod) (strin
 		further = append(further, *pod)
 	}
 	for _, quota := range quotas.Items {
-		isForAllPods := len(quota.Spec.Scopes) == 0 && quota.Spec.ScopeSelector == nil
-		if name, left := lack(quota.Status, usage(further), nil); name != "" && isForAllPods {
+		if name, left := lack(quota.Status, usage(further), nil); name != "" && isForAllPods(quota.Spec) {
 			return fmt.Sprintf("quota %s has %s of %s left", quota.Name, &left, name), nil
 		}
 	}
