@@ -45,6 +45,8 @@ def traits_of(name: str) -> list[str]:
         traits.append("noCache")
     if not info.supports_pp:
         traits.append("noPipeline")
+    if not info.supports_lora:
+        traits.append("noAdapters")
     return traits
 
 
@@ -78,7 +80,7 @@ def main(file: str) -> None:
     without_gpu.install()
     import vllm
     from vllm.config import model
-    from vllm.model_executor.layers.quantization import get_quantization_config
+    from vllm.model_executor.layers import quantization
     from vllm.model_executor.models import registry
 
     drafts = registry._SPECULATIVE_DECODING_MODELS.keys() - registry._TEXT_GENERATION_MODELS.keys()
@@ -87,7 +89,7 @@ def main(file: str) -> None:
     tables: dict[str, dict[str, object]] = {
         "architectures": {name: traits_of(name) for name in sorted(architectures)},
         "removedAfter": registry._PREVIOUSLY_SUPPORTED_MODELS,
-        "leastCapability": {name: get_quantization_config(name).get_min_capability() / 10 for name in formats},
+        "leastCapability": {n: quantization.get_quantization_config(n).get_min_capability() / 10 for n in formats},
         "defaults": defaults(architectures),
     }
     members: dict[str, object] = {
@@ -95,6 +97,8 @@ def main(file: str) -> None:
         "version": vllm.__version__,
         "suffixes": [suffix for suffix, _ in model.iter_architecture_defaults()],
         "withoutFloat16": sorted(model._FLOAT16_NOT_SUPPORTED_MODELS),
+        "formats": sorted(quantization.QUANTIZATION_METHODS),
+        "deprecatedFormats": sorted(quantization.DEPRECATED_QUANTIZATION_METHODS),
     }
     # Each entry has its own line, so that the changes of a new version can be read.
     parts = [f'"{name}": {json.dumps(value)}' for name, value in members.items()]

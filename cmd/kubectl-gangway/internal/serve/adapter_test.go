@@ -93,3 +93,41 @@ func TestAdaptersInTheEnginesFlags(t *testing.T) {
 	w.serve(qwen, "--dry-run", "--", `--speculative-config={"model": "org/draft"}`).succeeds("downloads org/draft at each start").lacks("lora")
 	w.serve(qwen, "--dry-run", "--", "--lora-modules=sql=/adapters/sql").succeeds("sql]").lacks("HF_HUB_OFFLINE")
 }
+
+func TestAdaptersOnOtherBaseModels(t *testing.T) {
+	w := newWorld(t)
+	w.serveQuantized("org/base-4bit", "bitsandbytes")
+	serveFacts(w.hub, facts{Name: "org/bloom", Tag: "text-generation", Files: map[string]float64{"model.safetensors": 1}, Config: map[string]any{
+		"architectures": []string{"BloomForCausalLM"},
+	}})
+	serveFacts(w.hub, facts{Name: "org/mistral", Tag: "text-generation", Files: map[string]float64{"model.safetensors": 1, "tekken.json": 1e-6}, Config: map[string]any{
+		"architectures": []string{"MistralForCausalLM"},
+	}})
+	serveFacts(w.hub, facts{Name: "org/experts", Tag: "text-generation", Files: map[string]float64{"model.safetensors": 61}, Config: map[string]any{
+		"architectures": []string{"Qwen3MoeForCausalLM"}, "num_hidden_layers": 48, "num_attention_heads": 32, "num_key_value_heads": 4,
+		"hidden_size": 2048, "num_experts": 128, "moe_intermediate_size": 768,
+	}})
+	const base = "base_model_name_or_path"
+	w.serveAdapter("org/sql", nil)
+	w.serveAdapter("org/qlora", map[string]any{base: "org/base-4bit"})
+	w.serveAdapter("org/on-bloom", map[string]any{base: "org/bloom"})
+	w.serveAdapter("org/on-mistral", map[string]any{base: "org/mistral"}, "chat_template.jinja")
+	w.serveAdapter("org/on-experts", map[string]any{base: "org/experts", "r": 256})
+	w.serveAdapter("org/tokens", map[string]any{"target_modules": []string{"q_proj", "lm_head"}})
+	for args, want := range map[string]struct{ has, lacks string }{
+		"org/qlora":                             {"lacks the format bitsandbytes; name the base model without quantization in --base-model", "AWQ"},
+		"org/qlora --base-model=" + qwen:        {"--enable-lora", "not start"},
+		"org/on-bloom":                          {"loads no adapters for the architecture BloomForCausalLM", "bitsandbytes"},
+		"org/bloom -- --lora-modules=sql=/sql":  {"loads no adapters", "bitsandbytes"},
+		"org/on-bloom --image=example/vllm":     {"--enable-lora", "loads no adapters"},
+		"org/on-mistral":                        {"Mistral's tokenizer takes no chat template", "loads no adapters"},
+		"org/on-mistral -- --tokenizer-mode=hf": {"--chat-template=", "takes no chat template"},
+		// The base model alone fits one such GPU. vLLM reserves 25 GiB in its experts.
+		"org/on-experts --node-selector=pool=80": {"nvidia.com/gpu: 2", "not start"},
+		"org/tokens":                             {"- --enable-lora-embedding-modules", "not start"},
+		"org/sql -- --max-lora-rank=64":          {"--max-lora-rank=64", "embedding-modules"},
+	} {
+		w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...).succeeds(want.has).lacks(want.lacks).admitted()
+	}
+	w.serve("org/sql", "--dry-run", "--", "--max-lora-rank=16").fails("since it needs 32: remove the flag")
+}

@@ -169,3 +169,42 @@ func TestNotesAndFlagsOfTheEstimate(t *testing.T) {
 		c.lacks("apiVersion")
 	}
 }
+
+func (w *world) serveQuantized(name, format string) {
+	serveFacts(w.hub, facts{Name: name, Tag: "text-generation", Files: map[string]float64{"model.safetensors": 1}, Config: map[string]any{
+		"architectures": []string{"LlamaForCausalLM"}, "quantization_config": map[string]string{"quant_method": format},
+	}})
+}
+
+func TestFormatsOfWeights(t *testing.T) {
+	w := newWorld(t)
+	for _, format := range []string{"bitsandbytes", "fbgemm_fp8", "AWQ", "auto-round"} {
+		w.serveQuantized("org/"+format, format)
+	}
+	const lacking, allowing = "lacks the format", "--allow-deprecated-quantization"
+	w.serve("org/bitsandbytes", "--dry-run").succeeds(lacking + " bitsandbytes; serve an FP8 or AWQ version")
+	w.serve(qwen, "--dry-run", "--", "-q", "bitsandbytes").succeeds(lacking)
+	w.serve("org/fbgemm_fp8", "--dry-run").succeeds("- " + allowing).lacks(lacking).admitted()
+	for _, args := range []string{"org/AWQ", "org/auto-round", qwen, "org/bitsandbytes --image=example/vllm", "org/fbgemm_fp8 --engine=sglang"} {
+		w.serve(append(strings.Fields(args), "--dry-run")...).succeeds().lacks(lacking, allowing)
+	}
+}
+
+func TestSequencesFitAStep(t *testing.T) {
+	w := newWorld(t)
+	for _, hardware := range []string{"--node-selector=pool=80", "--cpu"} {
+		w.serve("LiquidAI/LFM2.5-1.2B-Thinking", "--dry-run", hardware, "--", "--max-num-batched-tokens=64").succeeds("- --max-num-seqs=64\n")
+	}
+}
+
+func TestOrdinaryMemory(t *testing.T) {
+	w := newWorld(t)
+	const onCPU, killed = "HuggingFaceTB/SmolLM2-135M-Instruct --cpu", "may be killed"
+	serve := func(args string) *call { return w.serve(append([]string{"--dry-run"}, strings.Fields(args)...)...) }
+	serve(onCPU + " --env=VLLM_CPU_KVCACHE_SPACE=40").succeeds("memory: 44Gi")
+	serve(onCPU + " --env=VLLM_CPU_KVCACHE_SPACE=80").fails("does not fit")
+	serve(onCPU + " --env=VLLM_CPU_KVCACHE_SPACE=0.5").fails("use a whole number of GiB")
+	serve(onCPU+" --limits=memory=2Gi").succeeds("below the estimate of 5Gi", killed)
+	serve(onCPU + " --limits=memory=5Gi").succeeds().lacks(killed)
+	serve(qwen + " --gpus=2 -- --cpu-offload-gb=4").succeeds("memory: 20Gi")
+}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
@@ -15,6 +16,7 @@ import (
 const (
 	adapterPath    = "/mnt/adapter"
 	adapterFlag    = "--lora-modules"
+	rankFlag       = "--max-lora-rank"
 	offlineSetting = "HF_HUB_OFFLINE"
 )
 
@@ -31,9 +33,11 @@ func (c *Choices) chooseAdapters() error {
 	if a == nil {
 		if len(c.RoutedNames()) > 1 {
 			c.add("The engine loads your adapters.", engine.EnableAdaptersFlag)
+			c.noteLackOfAdapters()
 		}
 		return nil
 	}
+	ownRank, _ := strconv.Atoi(c.writtenValue(rankFlag))
 	switch {
 	case !c.isVLLM():
 		return fmt.Errorf("%s is a LoRA adapter, and SGLang would answer for its name with the base model: remove --engine", a.Model)
@@ -41,15 +45,36 @@ func (c *Choices) chooseAdapters() error {
 		return fmt.Errorf("%s would replace the adapter %s: serve %s, and name all adapters in that flag", adapterFlag, a.Model, c.Model.Model)
 	case c.written.Has(engine.ServedNameFlag):
 		return errors.New("the engine's --served-model-name would name the base model: name the adapter with --served-name, before --")
+	case ownRank > 0 && ownRank < a.Rank:
+		return fmt.Errorf("vLLM would refuse %s with %s=%d, since it needs %d: remove the flag", a.Model, rankFlag, ownRank, a.Rank)
 	case c.ServedName == c.Model.Model || strings.ContainsAny(c.ServedName, "=,{$"):
 		return fmt.Errorf("--served-name=%+.100q cannot name an adapter: use another name than its base model has, without any of =,{$", c.ServedName)
 	}
 	c.Volumes = append(c.Volumes, Volume{Name: "adapter", Path: adapterPath, Source: "emptyDir: {}"})
-	c.add("The adapter answers under its own name.", engine.EnableAdaptersFlag, adapterFlag+"="+c.ServedName+"="+adapterPath, fmt.Sprint("--max-lora-rank=", a.Rank))
+	c.add("The adapter answers under its own name.", engine.EnableAdaptersFlag, adapterFlag+"="+c.ServedName+"="+adapterPath, fmt.Sprint(rankFlag, "=", a.Rank))
+	c.noteLackOfAdapters()
+	c.addAdapterParts(a)
+	return nil
+}
+
+// addAdapterParts names what vLLM would otherwise leave out, and still answer.
+func (c *Choices) addAdapterParts(a *model.Adapter) {
+	if a.ChangesEmbeddings && c.runsKnownCode() {
+		c.add("The adapter also changes the first or the last layer.", "--enable-lora-embedding-modules")
+	}
 	if a.HasTemplate() {
 		c.add("The adapter was trained with this template.", "--chat-template="+path.Join(adapterPath, model.AdapterTemplate))
 	}
-	return nil
+	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.written.Has("--tokenizer-mode") {
+		c.note("Mistral's tokenizer takes no chat template; if the adapter was trained with another one than its base model, end the command with: -- --tokenizer-mode=hf")
+	}
+}
+
+func (c *Choices) noteLackOfAdapters() {
+	if c.Model.Shape.Support.LacksAdapters && c.runsKnownCode() {
+		c.note("the model will probably not start: vLLM %s loads no adapters for the architecture %s; merge the adapter into its base model, and serve the result",
+			model.VLLMVersion(), c.Model.Architecture)
+	}
 }
 
 // AdapterCommand downloads the adapter. The engine could do so, but only from its newest commit, again after each crash, and

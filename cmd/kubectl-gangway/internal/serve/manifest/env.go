@@ -19,3 +19,13 @@ func (c *Choices) setEnv(name, value, reason string) {
 func (c *Choices) hasEnv(name string) bool {
 	return slices.ContainsFunc(c.Env, func(v Variable) bool { return v.Name == name })
 }
+
+// envValue returns "" for a variable that is not set.
+func (c *Choices) envValue(name string) string {
+	for _, v := range c.Env {
+		if v.Name == name {
+			return v.Value
+		}
+	}
+	return ""
+}

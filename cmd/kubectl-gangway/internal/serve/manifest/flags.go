@@ -28,6 +28,7 @@ func (c *Choices) chooseFlags() {
 	c.addParallelSizes()
 	c.addContext()
 	c.addSequences()
+	c.adaptToFormat()
 	c.addMistralFormat()
 	switch c.Model.Task {
 	case model.Chat:

@@ -4,15 +4,26 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
+	"strconv"
+	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/engine"
 )
 
-// agentContext is the least with which coding agents work well.
-const agentContext = 32768
+const (
+	// agentContext is the least with which coding agents work well.
+	agentContext = 32768
+	// hostGiBOfGPU is the ordinary memory for the processes that drive one GPU.
+	hostGiBOfGPU = 6
+	// cpuCacheVariable has the GiB of vLLM's cache on the CPU. It overrides the engine's flag.
+	cpuCacheVariable = "VLLM_CPU_KVCACHE_SPACE"
+)
 
 // chooseSize lets the user's flags of the engine enter the estimate.
 func (c *Choices) chooseSize(nodes []corev1.Node) (err error) {
@@ -44,7 +55,8 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 		return err
 	}
 	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
-	c.addRequests(l.GPUs/l.Nodes, 6*l.GPUs/l.Nodes)
+	hostGiB := hostGiBOfGPU + int(math.Ceil(size.Settings.OffloadedBytes/sizing.GiB))
+	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod())
 	c.sequences = l.Sequences(m)
 	c.explainEstimate(size)
 	return nil
@@ -72,12 +84,19 @@ func (c *Choices) explainEstimate(size sizing.Wish) {
 }
 
 func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
+	if own := c.envValue(cpuCacheVariable); own != "" && engine.IsReadable(own) {
+		gib, err := strconv.ParseUint(strings.TrimSpace(own), 10, 20)
+		if err != nil || gib == 0 {
+			return fmt.Errorf("vLLM would refuse --env=%s=%+.20q: use a whole number of GiB from 1 on, such as 4", cpuCacheVariable, own)
+		}
+		size.Settings.CacheBytes = float64(gib) * sizing.GiB
+	}
 	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, size)
 	if err != nil {
 		return err
 	}
 	c.HasSurge, c.sequences = true, cpu.Sequences
-	c.setEnv("VLLM_CPU_KVCACHE_SPACE", fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
+	c.setEnv(cpuCacheVariable, fmt.Sprint(cpu.CacheGiB), "In GiB. vLLM would take nearly all memory of the node.")
 	c.SizeReason = fmt.Sprintf("An estimate for %s of weights, %d GiB of cache, and the engine.", sizing.Size(c.Model.MemoryBytes), cpu.CacheGiB)
 	c.addRequests(1, cpu.TotalGiB)
 	return nil
@@ -100,6 +119,9 @@ func (c *Choices) replicas() int {
 
 func (c *Choices) addRequests(cpus, memoryGiB int) {
 	requests := map[string]string{"cpu": fmt.Sprint(cpus), "memory": fmt.Sprintf("%dGi", memoryGiB)}
+	if limit, err := resource.ParseQuantity(c.Limits["memory"]); err == nil && limit.Value() < int64(memoryGiB)*sizing.GiB {
+		c.note("--limits=memory=%s is below the estimate of %s, so the engine may be killed for lack of memory; raise the limit if it is", &limit, requests["memory"])
+	}
 	maps.Copy(requests, c.Requests)
 	c.Requests = requests
 }

@@ -1,6 +1,7 @@
 package manifest
 
 import (
+	"cmp"
 	"fmt"
 	"strconv"
 	"strings"
@@ -30,6 +31,24 @@ func (c *Choices) noteArchitecture() {
 	default:
 		c.note("vLLM %s does not list the architecture %s, so the model starts only if vLLM can run it through Transformers; "+
 			"otherwise name a newer vLLM with --image, or try --engine=sglang", version, architecture)
+	}
+}
+
+// adaptToFormat is no refusal, because an image can have a plugin for a format, as for bitsandbytes.
+func (c *Choices) adaptToFormat() {
+	r := settingsReader{Server: c.written}
+	format := cmp.Or(r.text("--quantization", "-q"), c.Model.Format)
+	other := "serve an FP8 or AWQ version of the model"
+	if c.Model.Adapter != nil {
+		other = "name the base model without quantization in --base-model"
+	}
+	switch isListed, isDeprecated := model.FormatSupport(format); {
+	case format == "" || !c.runsKnownCode():
+	case isDeprecated:
+		c.add("vLLM still loads the format of these weights, but only on request.", "--allow-deprecated-quantization")
+	case !isListed:
+		c.note("the model will probably not start: vLLM %s lacks the format %s; %s, or name an image that has a plugin for the format with --image",
+			model.VLLMVersion(), format, other)
 	}
 }
 

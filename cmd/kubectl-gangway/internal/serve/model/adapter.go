@@ -23,6 +23,8 @@ type Adapter struct {
 	// Files are those that the engine reads.
 	Files      []string
 	NeedsToken bool
+	// ChangesEmbeddings says that it also has weights for the first or the last layer.
+	ChangesEmbeddings bool
 
 	bytes float64
 }
@@ -61,6 +63,8 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 		return nil, fmt.Errorf("%s has the rank %d, and vLLM takes 1 to %d: %s", r.Model, rank, slices.Max(vllmRanks), merge)
 	}
 	a.Rank = vllmRanks[i]
+	targets := r.Config.Get("target_modules").Raw // A list, or a regular expression.
+	a.ChangesEmbeddings = strings.Contains(targets, "embed_tokens") || strings.Contains(targets, "lm_head")
 	return a, nil
 }
 
@@ -106,5 +110,5 @@ func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, AdapterTe
 // Apply makes a model the base of the adapter.
 func (a *Adapter) Apply(base *Model) {
 	base.Adapter, base.NeedsToken = a, base.NeedsToken || a.NeedsToken
-	base.MemoryBytes += a.bytes
+	base.MemoryBytes += max(a.bytes, float64(a.Rank)*base.Experts.adapterBytes)
 }

@@ -53,8 +53,6 @@ func attentionParameters(text gjson.Result, hidden float64) float64 {
 	return hidden * max(2*headSize*(heads+cacheHeads), linear, 3*hidden*size("mamba_expand"))
 }
 
-var expertCounts = []string{"n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts"}
-
 // layerParameters returns those of all layers, with the experts.
 func layerParameters(text gjson.Result, hidden, layers float64) float64 {
 	size := func(keys ...string) float64 { return float64(number(text, keys...)) }

@@ -15,11 +15,17 @@ type Experts struct {
 	// OtherBytes estimates the weights outside of them: attention, embeddings, shared experts and dense layers. Under expert
 	// parallelism, each GPU has all of these.
 	OtherBytes float64
+
+	// adapterBytes is what vLLM reserves in the experts for each rank of an adapter, also if the adapter leaves them alone.
+	adapterBytes float64
 }
+
+// expertCounts are the members that can have the number of routed experts.
+var expertCounts = []string{"n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts"}
 
 func expertsOf(config gjson.Result, s Shape) Experts {
 	text := languageModel(config)
-	count := number(text, "n_routed_experts", "num_experts", "num_local_experts", "moe_num_experts", "moe.num_experts")
+	count := number(text, expertCounts...)
 	width := number(text, "moe_intermediate_size", "moe.expert_hidden_dim")
 	if count <= 1 && width == 0 {
 		return Experts{}
@@ -35,5 +41,10 @@ func expertsOf(config gjson.Result, s Shape) Experts {
 		bytesEach = 1
 	}
 	embeddings := 2 * 2 * hidden * size("vocab_size")
-	return Experts{Exist: true, Count: count, OtherBytes: bytesEach*(float64(s.Layers)*(attention+shared)+dense) + embeddings}
+	// An expert has three matrices, and an adapter adds a row and a column of 16 bits to each.
+	ofAdapter := 3 * 2 * (hidden + cmp.Or(float64(width), size("intermediate_size")))
+	return Experts{
+		Exist: true, Count: count, OtherBytes: bytesEach*(float64(s.Layers)*(attention+shared)+dense) + embeddings,
+		adapterBytes: float64(s.Layers) * float64(count) * ofAdapter,
+	}
 }

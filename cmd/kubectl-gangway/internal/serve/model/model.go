@@ -26,6 +26,8 @@ type Model struct {
 	Types []string
 	// Architecture is its class in Transformers, such as Qwen3ForCausalLM.
 	Architecture string
+	// Format is that of quantized weights, such as awq, or "".
+	Format string
 	// ChatTemplate is empty if the model has none, or if it could not be read.
 	ChatTemplate string
 	Shape        Shape
@@ -63,6 +65,7 @@ func Describe(r *hub.Repository, task Task) (*Model, error) {
 	m := &Model{
 		Name: r.Name, Commit: r.Commit, ChatTemplate: r.ChatTemplate, NeedsToken: r.NeedsToken, IsLocked: r.IsLocked,
 		Architecture:        name(config.Get("architectures.0")),
+		Format:              name(quantizationOf(config).Get("quant_method")),
 		Shape:               shapeOf(config),
 		Needs:               needsOf(config),
 		FileBytes:           weightBytes(r),

@@ -65,7 +65,7 @@ func TestSupport(t *testing.T) {
 		"Qwen3ForCausalLM":               {IsListed: true},
 		"Qwen3Model":                     {IsListed: true},
 		"Qwen3ForSequenceClassification": {IsListed: true},
-		"Zamba2ForCausalLM":              {IsListed: true, HasState: true, LacksPipeline: true},
+		"Zamba2ForCausalLM":              {IsListed: true, HasState: true, LacksPipeline: true, LacksAdapters: true},
 		"JambaForCausalLM":               {RemovedAfter: "0.34.0"},
 		"MPNetForMaskedLM":               {},
 		"":                               {},

@@ -1,6 +1,7 @@
 package model
 
 import (
+	"cmp"
 	_ "embed"
 	"slices"
 	"strings"
@@ -27,6 +28,8 @@ type Support struct {
 	RemovedAfter string
 	// LacksPipeline says that vLLM refuses to divide the layers among stages.
 	LacksPipeline bool
+	// LacksAdapters says that vLLM exits with --enable-lora.
+	LacksAdapters bool
 	// HasState says that layers keep a state for each sequence.
 	HasState bool
 
@@ -41,7 +44,7 @@ func supportOf(architecture string) Support {
 	for _, candidate := range append([]string{architecture}, conversions(architecture)...) {
 		if traits, isListed := listed[candidate]; isListed {
 			return Support{
-				IsListed: true, LacksPipeline: contains(traits, "noPipeline"),
+				IsListed: true, LacksPipeline: contains(traits, "noPipeline"), LacksAdapters: contains(traits, "noAdapters"),
 				HasState: contains(traits, "state"), hasOwnCache: contains(traits, "ownCache"), isEncoder: contains(traits, "noCache"),
 			}
 		}
@@ -61,6 +64,16 @@ func conversions(architecture string) (candidates []string) {
 		}
 	}
 	return nil
+}
+
+// formatAliases are the names in configurations that vLLM replaces with its own.
+var formatAliases = map[string]string{"auto-round": "inc", "compressed_tensors": "compressed-tensors"}
+
+// FormatSupport reports whether vLLM loads a format of quantized weights without a plugin, and whether it asks for a flag first.
+func FormatSupport(format string) (isListed, isDeprecated bool) {
+	format = strings.ToLower(format)
+	format = cmp.Or(formatAliases[format], format)
+	return contains(gjson.Get(vllmFacts, "formats"), format), contains(gjson.Get(vllmFacts, "deprecatedFormats"), format)
 }
 
 // withDefaults adds the members that the makers of a language model have left out because they equal the defaults of its type.

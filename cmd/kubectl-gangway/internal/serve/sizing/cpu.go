@@ -42,5 +42,5 @@ func FitCPU(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (CPU, er
 		return CPU{}, fmt.Errorf("%s does not fit: %s of weights + %s of cache + %d GiB for the engine = %s, where the largest node has %s; use a smaller model",
 			m.Model, Size(weights*GiB), Size(cache*GiB), processGiB, Size(total*GiB), Size(largest))
 	}
-	return CPU{CacheGiB: int(cache), TotalGiB: int(total), Sequences: sequences(c, cache*GiB, cpuSequences)}, nil
+	return CPU{CacheGiB: int(cache), TotalGiB: int(total), Sequences: l.sequences(c, cache*GiB, cpuSequences)}, nil
 }

@@ -84,7 +84,7 @@ func (l Layout) Sequences(m *model.Model) int {
 	if !m.Shape.IsKnown() && m.Shape.Support.HasState {
 		return unknownSequences
 	}
-	return sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
+	return l.sequences(l.Cache(m), l.room(m)/l.stageShare(m), l.DefaultSequences())
 }
 
 // DefaultSequences returns vLLM's --max-num-seqs for such GPUs.
@@ -95,11 +95,12 @@ func (l Layout) DefaultSequences() int {
 	return 256
 }
 
-// sequences rounds down, so that a small change of the estimate changes no manifest.
-func sequences(c model.Cache, bytes float64, most int) int {
+// sequences rounds down, so that a small change of the estimate changes no manifest. vLLM refuses more sequences than a step has tokens.
+func (l Layout) sequences(c model.Cache, bytes float64, most int) int {
 	if !c.HasState() {
 		return 0
 	}
+	most = min(most, cmp.Or(l.Settings.BatchTokens, most))
 	n := int(min(max(bytes/c.SequenceBytes(), 1), float64(most)))
 	if n > leastSequences {
 		n -= n % leastSequences
