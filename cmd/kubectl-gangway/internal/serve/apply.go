@@ -35,6 +35,7 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 	name, outcome := cli.ModelServing.Argument(d.Name), "created"
 	var changes []fields.Change
 	if before != nil {
+		r.keepEarlierChoices(&d, before, after)
 		changes, outcome = fields.Compare("spec", specOf(before), specOf(after)), "unchanged"
 	}
 	if len(changes) > 0 && !r.overwrite {

@@ -109,10 +109,16 @@ func TestQuota(t *testing.T) {
 	serve("--gpus=2").succeeds("created")
 
 	ms := w.model()
-	w.must(server.Client.Create(t.Context(), &corev1.Pod{
-		ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "server", Labels: map[string]string{naming.LabelModelServing: ms.Name}},
-		Spec:       ms.Spec.Template.Roles[0].EntryTemplate.Spec,
-	}))
+	w.setQuota("{}", "{}")
+	for name, phase := range map[string]corev1.PodPhase{"server": corev1.PodRunning, "evicted": corev1.PodFailed} {
+		pod := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: name, Labels: map[string]string{naming.LabelModelServing: ms.Name}},
+			Spec:       ms.Spec.Template.Roles[0].EntryTemplate.Spec,
+		}
+		gangwaytesting.Eventually(t, "the quota admits the Pod", func(ctx context.Context) error { return server.Client.Create(ctx, pod) })
+		pod.Status.Phase = phase
+		w.must(server.Client.Status().Update(t.Context(), pod))
+	}
 	w.setQuota("{limits.cpu: 64, requests.nvidia.com/gpu: 4}", "{limits.cpu: 8, requests.nvidia.com/gpu: 3}")
 	serve("--gpus=2").succeeds("unchanged")
 	serve("--gpus=4", "--overwrite").fails("has 3 of requests.nvidia.com/gpu left")

@@ -50,7 +50,7 @@ func tryModel(ctx context.Context, c client.Client, change Change) error {
 // mayPass reports whether the cause can be a quota that other Pods are about to release. checkQuotas judges those.
 func mayPass(why string, change Change) bool {
 	isHidden := strings.Contains(why, "not allowed to create Pods")
-	return (change.Exists || takesTurns(change.Model)) && (strings.HasPrefix(why, "exceeded quota") || isHidden)
+	return (change.Exists || TakesTurns(change.Model)) && (strings.HasPrefix(why, "exceeded quota") || isHidden)
 }
 
 // wayPast returns advice for the words of the API server.

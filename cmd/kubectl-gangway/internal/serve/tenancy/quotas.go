@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/words"
+	"github.com/gangway-serving/gangway/plan/state"
 )
 
 // checkQuotas leaves a quota that the user may not read, or that has a scope, to the API server.
@@ -33,13 +34,15 @@ func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
 	if err != nil {
 		return fmt.Errorf("read the quotas: %w", err)
 	}
+	// A Pod that has ended has nothing left to release.
+	existing.Items = slices.DeleteFunc(existing.Items, func(pod corev1.Pod) bool { return (&state.Pod{Pod: &pod}).IsFinished() })
 	count := int(ptr.Deref(ms.Spec.Replicas, 1) * (1 + ms.Spec.Template.Roles[0].WorkerReplicas))
 	need, released := usage(slices.Repeat([]corev1.Pod{{Spec: *podOf(ms)}}, count)), usage(existing.Items)
 	for _, quota := range quotas.Items {
 		if !isForAllPods(quota.Spec) {
 			continue
 		}
-		if takesTurns(ms) {
+		if TakesTurns(ms) {
 			quota.Status.Used, released = nil, nil
 		}
 		if name, left := lack(quota.Status, need, released); name != "" {

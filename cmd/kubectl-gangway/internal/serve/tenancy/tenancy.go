@@ -66,5 +66,8 @@ func podOf(ms *workloadv1alpha1.ModelServing) *corev1.PodSpec {
 	return &ms.Spec.Template.Roles[0].EntryTemplate.Spec
 }
 
-// takesTurns reports whether the model can wait for the room of another one.
-func takesTurns(ms *workloadv1alpha1.ModelServing) bool { return ms.Spec.GatewayRef.ScaleToZero != nil }
+// TakesTurns reports whether the model can wait for the room of another one.
+func TakesTurns(ms *workloadv1alpha1.ModelServing) bool {
+	ref := ms.Spec.GatewayRef
+	return ref != nil && ref.ScaleToZero != nil && ref.ScaleToZero.YieldSeconds > 0
+}

@@ -25,6 +25,7 @@ spec:
     host: llm.team.internal
     models: [deepseek-ai/DeepSeek-V3.1]
     paths: [/v1] # The engine's other paths stay closed.
+  recoveryPolicy: RoleRecreate # If one Pod fails, all Pods of its replica are recreated.
   template:
     roles:
     - name: server

@@ -17,6 +17,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/naming"
 	"github.com/gangway-serving/gangway/internal/spec/size"
@@ -65,7 +66,7 @@ func Judge(c Change, view capacity.View) (notes []string, refusal error) {
 	if len(atEnd.Pods) == 0 {
 		return nil, nil
 	}
-	if takesTurns(c.Model) { // Other models give way to only one replica.
+	if tenancy.TakesTurns(c.Model) { // Other models give way to only one replica.
 		atEnd.Pods, atFirst = atEnd.Pods[:min(len(atEnd.Pods), int(size.PodsPerGroup(&c.Model.Spec)))], room.Demand{}
 	}
 	explain := c.explainer(view)
@@ -122,14 +123,9 @@ func (c Change) explainer(view capacity.View) func(room.Demand) capacity.Account
 	}
 }
 
-func takesTurns(ms *workloadv1alpha1.ModelServing) bool {
-	ref := ms.Spec.GatewayRef
-	return ref != nil && ref.ScaleToZero != nil && ref.ScaleToZero.YieldSeconds > 0
-}
-
 // givesWay reports whether a Pod belongs to a model that takes turns with this model.
 func (c Change) givesWay(pod *corev1.Pod) bool {
-	if pod.Namespace != c.Model.Namespace || !takesTurns(c.Model) {
+	if pod.Namespace != c.Model.Namespace || !tenancy.TakesTurns(c.Model) {
 		return false
 	}
 	labelOf := map[string]string{workloadv1alpha1.ModelServingKind: naming.LabelModelServing, aiinfrav1alpha1.VLLMServiceKind: naming.LabelVLLMService}
