@@ -37,10 +37,8 @@ var (
 	})
 )
 
-var (
-	// shellModelPath matches an argument in which only a shell would replace the variable.
-	shellModelPath = regexp.MustCompile(`^(-\S+=)?\$(MODEL_PATH\b|\{MODEL_PATH\})`)
-)
+// shellModelPath matches an argument in which only a shell would replace the variable.
+var shellModelPath = regexp.MustCompile(`^(-\S+=)?\$(MODEL_PATH\b|\{MODEL_PATH\})`)
 
 // weightsCommandWarnings checks the command line of a container whose Pod gets weights.
 func weightsCommandWarnings(w *workloadv1alpha1.WeightsSpec, c *corev1.Container, path *field.Path) []Warning {
