@@ -32,7 +32,7 @@ class Plan(TypedDict, total=False):
     block: int
 
 
-def attention_backend(_platform: object, _selected: object, attn_selector_config: Any, **_more: object) -> str:  # noqa: ANN401
+def attention_backend(_platform: object, /, _selected: object, attn_selector_config: Any, **_more: object) -> str:  # noqa: ANN401
     """Returns a backend for NVIDIA's GPUs whose module needs no compiled library."""
     backends = "vllm.v1.attention.backends."
     if attn_selector_config.use_mla and attn_selector_config.use_sparse:
@@ -62,7 +62,7 @@ def plan_as_for_a_gpu(directory: str) -> None:
         setattr(type(current_platform), name, value)
     for name in ["cuda.Event", "cuda.Stream", "Event", "Stream"]:
         mock.patch("torch." + name, without_gpu.Anything(name, (), {})).start()
-    torch.ops._C.gelu_new = mock.Mock()
+    mock.patch.object(torch.ops._C, "gelu_new", create=True).start()
     mock.patch("vllm.config.model.processor_has_attr", return_value=False).start()
     # Quantized layers choose their kernels when they are built. The type of the cache follows the format all the same.
     mock.patch.object(VllmConfig, "_get_quantization_config", return_value=None).start()

@@ -105,6 +105,7 @@ func estimateOf(c *manifest.Choices, flags string) estimate {
 }
 
 func TestNotesAndFlagsOfTheEstimate(t *testing.T) {
+	gangwaytesting.Variant(t)
 	w := newWorld(t)
 	for _, f := range []facts{
 		{Name: "org/dropped", Config: map[string]any{"architectures": []string{"JambaForCausalLM"}}},

@@ -141,6 +141,7 @@ func TestFolderNeedsNoHub(t *testing.T) {
 }
 
 func TestOwnWeightsWithOtherFlags(t *testing.T) {
+	gangwaytesting.Variant(t)
 	w := newWorld(t)
 	w.create(ownObjects)
 	t.Setenv("HF_TOKEN", token)
