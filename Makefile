@@ -304,7 +304,7 @@ bench-weights: need-root vllm programs build need-iproute ## The time from a dow
 .PHONY: bench-autoscaling bench-picking bench-first-token bench-queue bin/random.gguf
 bench-autoscaling: ## Replicas and waiting under the autoscaler, an HPA and Knative, with their picture; TRACE=FILE.jsonl adds a day
 	@mkdir -p bin
-	go test -vet=off -count=1 -v ./proxy/internal/load/scaling -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
+	go test -vet=off -count=1 -v ./proxy/internal/waiting/load/scaling -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
 bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
@@ -335,7 +335,7 @@ bench-first-token: llama-server bin/random.gguf ## Time to the first token of ll
 
 bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
 	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'
-	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/queue
+	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/waiting/queue
 	go test -vet=off -run='^$$' -bench=Queue -benchtime=1x ./cmd/gangway-proxy
 	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
 // AccessLog writes a line of JSON for each request, each forwarded connection and each UDP session. Requests do not wait for it: if the writer is blocked, lines are

@@ -3,8 +3,7 @@ package proxy
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/links/alias"
 	"github.com/gangway-serving/gangway/proxy/internal/links/allowed"
 	"github.com/gangway-serving/gangway/proxy/internal/links/auth"
@@ -36,8 +35,9 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/links/timeout"
 	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/links/usageoption"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 )
 
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.

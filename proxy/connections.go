@@ -9,8 +9,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

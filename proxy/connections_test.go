@@ -23,7 +23,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
 // tcpBackend starts a server that handles connections, with TLS if it has a configuration.

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 )
 

@@ -6,11 +6,11 @@ import (
 
 	"golang.org/x/net/http/httpguts"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/keepalive"
-	"github.com/gangway-serving/gangway/proxy/internal/modelhost"
-	"github.com/gangway-serving/gangway/proxy/internal/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

@@ -5,11 +5,11 @@ import (
 	"net/http"
 	"sync/atomic"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
-	"github.com/gangway-serving/gangway/proxy/internal/readahead"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 var errSlowSender = &request.Error{

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 )
 
 func TestMatchingAndForwardingAgreeOnThePath(t *testing.T) {

@@ -15,7 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/accesslog"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
 // recordedTasks has the recordings of calls that e2e/engines makes for each engine.

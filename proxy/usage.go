@@ -10,7 +10,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
-	"github.com/gangway-serving/gangway/proxy/internal/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
 )
 
 // ServeUsage answers the control plane with the usage of the Gateway in the query. The caller must know who asks.

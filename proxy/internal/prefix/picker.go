@@ -19,7 +19,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 )
 
 const (

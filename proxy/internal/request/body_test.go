@@ -4,8 +4,8 @@ import (
 	"errors"
 	"testing"
 
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 func TestEachVersionOfABodyIsScannedOnceAndReleased(t *testing.T) {

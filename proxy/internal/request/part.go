@@ -1,6 +1,6 @@
 package request
 
-import "github.com/gangway-serving/gangway/proxy/internal/accesslog"
+import "github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 
 // partsSent is the result of Sent for an attempt that is sent in parts.
 type partsSent struct {

@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
 // IDHeader has the ID of a request.

@@ -4,8 +4,8 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/modelmetrics"
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/modelmetrics"
 )
 
 // Usage is what is known of the tokens of a request.

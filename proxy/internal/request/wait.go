@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // Waiting shows in metrics and traces that the data plane holds the request back, until done is called.

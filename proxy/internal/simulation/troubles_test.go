@@ -5,7 +5,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
 const (

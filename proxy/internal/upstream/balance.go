@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
-	"github.com/gangway-serving/gangway/proxy/internal/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // minWeight is that of a server at the beginning of its slow start.

@@ -9,7 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/sizing"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 )
 
 const (

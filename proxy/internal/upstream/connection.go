@@ -7,8 +7,8 @@ import (
 	"net"
 	"slices"
 
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // Connection is a connection to a server. Until it is closed, it counts as an open request.

@@ -4,9 +4,9 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // result is that of one server, or of one pair. It has a response or an error.

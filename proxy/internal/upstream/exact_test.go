@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/testing/prompts"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 const exactType = "exact"

@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
 )
 
 // checkEngine runs healthCheck.generate for a server.

@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
 // A healthy engine can be silent for 20 ms or for minutes, depending on the model, its hardware and the request. So the data

@@ -13,7 +13,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

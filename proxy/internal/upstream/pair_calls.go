@@ -9,12 +9,12 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
-	"github.com/gangway-serving/gangway/proxy/internal/ranks"
-	"github.com/gangway-serving/gangway/proxy/internal/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // pairCalls implements pair.Servers.

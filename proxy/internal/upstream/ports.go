@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // Each data-parallel rank has a cache and a queue of its own, so each is a server: with its prefixes, its slots and its check for

@@ -9,9 +9,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/resend"
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // Package quarantine has the rule for requests that crash engines. This file tells it of failures, and finds the servers for trials.

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/load"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // QueueServers returns the servers as the queue of the Cluster sees them.

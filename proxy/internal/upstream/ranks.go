@@ -10,9 +10,9 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/ranks"
-	"github.com/gangway-serving/gangway/proxy/internal/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 // This file tells an engine the rank of a request, and notices an engine that refuses or ignores it. Its flags do not show that.

@@ -1,8 +1,8 @@
 package upstream
 
 import (
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 )
 
 // A stored response is kept by a port, but the cache of its conversation by one of the ranks behind that. The request that continues

@@ -3,7 +3,7 @@ package upstream
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 // sender is a way to send a request: each time to one server, or each time to a prefill and a decode server.

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/sizing"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 )
 
 // sizeWatch runs package sizing for the servers of one port. It implements sizing.Port.

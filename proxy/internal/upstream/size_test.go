@@ -11,8 +11,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
-	"github.com/gangway-serving/gangway/proxy/internal/sizing"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

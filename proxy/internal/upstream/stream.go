@@ -9,10 +9,10 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/quarantine"
-	"github.com/gangway-serving/gangway/proxy/internal/resend"
-	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // stream is the body of an answer whose server can still fail.

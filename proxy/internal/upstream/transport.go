@@ -17,9 +17,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/http1"
-	"github.com/gangway-serving/gangway/proxy/internal/tcp"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

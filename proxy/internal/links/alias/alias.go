@@ -7,10 +7,10 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/splice"
-	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/splice"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
 // Link gives servers the name of the model where a client says the alias, and the client the alias in the answer. A server that

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

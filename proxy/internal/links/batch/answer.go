@@ -8,9 +8,9 @@ import (
 	"strconv"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
 var (

@@ -3,7 +3,7 @@ package batch
 import (
 	"io"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 // memory is what a buffer takes from the budget for bodies.

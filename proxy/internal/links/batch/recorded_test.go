@@ -13,7 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // Each recorded list is asked for twice in one request. Its two parts then are what the engine has really answered.

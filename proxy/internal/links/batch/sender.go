@@ -9,11 +9,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // news is what the goroutine of a part tells that of its list.

@@ -5,7 +5,7 @@ import (
 	"io"
 	"sync"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 const (

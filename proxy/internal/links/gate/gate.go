@@ -8,9 +8,9 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/transfer"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/transfer"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
 // Link must precede all links that count a request, wake a model or send a copy.

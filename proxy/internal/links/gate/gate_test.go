@@ -7,7 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 func TestClosedPaths(t *testing.T) {

@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/account"
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 func TestTheKeyComesFromWhereThePolicySays(t *testing.T) {

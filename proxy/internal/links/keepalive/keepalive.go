@@ -5,9 +5,9 @@ import (
 	"maps"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/keepalive"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
 // Link neither changes nor refuses a body that it cannot read. Such a request gets keep-alives once its stream has begun.

@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/proxy/internal/engine"
-	"github.com/gangway-serving/gangway/proxy/internal/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
 )
 
 // meter counts the tokens of one request. It implements usage.Observer.

@@ -11,12 +11,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/account"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // graceTime is how long a request waits before onLimit: reject refuses it. A client can have the end of its last answer

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wasm"
-	"github.com/gangway-serving/gangway/proxy/internal/body"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wasm"
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

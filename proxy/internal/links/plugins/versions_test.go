@@ -8,7 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wasm/settings"
 	"github.com/gangway-serving/gangway/internal/wasm/wasmtest"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

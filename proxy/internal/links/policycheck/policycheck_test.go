@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"sync"
 
-	"github.com/gangway-serving/gangway/proxy/internal/hold"
-	"github.com/gangway-serving/gangway/proxy/internal/pair"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // admission is what an attempt holds until the engine is done with it. While the engine works on a response, the admission

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 func TestASlotIsHeldUntilTheEngineIsDone(t *testing.T) {

@@ -4,8 +4,8 @@ import (
 	"errors"
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // noteDemand lets the autoscaler know of a request whose wait has ended without slots. err is the result of the wait.

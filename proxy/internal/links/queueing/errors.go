@@ -3,8 +3,8 @@ package queueing
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/queue"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 var (

@@ -6,9 +6,9 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/ranks"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
 // Link must follow all links that change headers or the body. With prefill and decode, an earlier one has removed the choice.

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/splice"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/splice"
 )
 
 // scope is the prefix of one client's IDs, the same on all data planes. It need not be secret, because an ID that has the scope

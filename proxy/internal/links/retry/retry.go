@@ -6,10 +6,10 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/body"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
 // Link repeats a request as its route says. A request whose body cannot be kept is repeated only if nothing of it was sent.

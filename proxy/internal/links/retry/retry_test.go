@@ -9,9 +9,9 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 const twoRetries = `retry_policy: {retry_on: "reset,retriable-status-codes", retriable_status_codes: [503], num_retries: 2, per_try_timeout: 5s}`

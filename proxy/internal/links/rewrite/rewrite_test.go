@@ -5,8 +5,8 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"github.com/gangway-serving/gangway/proxy/internal/link/linktest"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link/linktest"
 )
 
 func TestTheRouteChangesHostAndPath(t *testing.T) {

@@ -5,9 +5,9 @@ package share
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 // Link refuses a request if a pool is full and its model holds the most of it.

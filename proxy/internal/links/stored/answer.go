@@ -4,7 +4,7 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/splice"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/splice"
 )
 
 // ids translates those of a server for one client.

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/gangway-serving/gangway/proxy/internal/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 )
 
 // A sealed id is the prefix and, in base 62, a number with these bytes:

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/gangway-serving/gangway/proxy/internal/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 

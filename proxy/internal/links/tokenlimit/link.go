@@ -18,11 +18,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
-	"github.com/gangway-serving/gangway/proxy/internal/filter"
-	"github.com/gangway-serving/gangway/proxy/internal/link"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 // Link admits a request if all its accounts have room.

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
-	"github.com/gangway-serving/gangway/proxy/internal/account"
-	"github.com/gangway-serving/gangway/proxy/internal/pool"
-	"github.com/gangway-serving/gangway/proxy/internal/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 )
 
 // defaultReservationWait is below the minute after which many load balancers close a silent connection.

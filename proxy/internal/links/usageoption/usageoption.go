@@ -5,9 +5,9 @@ package usageoption
 import (
 	"net/http"
 
-	"github.com/gangway-serving/gangway/proxy/internal/link"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
-	"github.com/gangway-serving/gangway/proxy/internal/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 )
 
 // New returns the link.

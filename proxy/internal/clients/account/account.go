@@ -1,0 +1,109 @@
+// Package account says who a client is under the TokenPolicies of its route. Find gives the accounts of a request. Limits, the
+// queue and metering read them, and know nothing of its credentials.
+package account
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+)
+
+// Account is a client under one TokenPolicy.
+type Account struct {
+	*Policy
+	Identity
+	// User is the subject of the token with its issuer, or empty for an API key.
+	User string
+}
+
+// MaxOpen returns how many requests the client may have open, or 0 for any number.
+func (a Account) MaxOpen() int { return int(a.TermsOf(a.Client).MaxOpenRequests) }
+
+// ReadsBodies reports whether the limits of the account depend on what a request says.
+func (a Account) ReadsBodies() bool {
+	isLimited := a.Limits() || a.MaxOpen() > 0
+	scopeIsInBody := a.Scope == tokenpolicy.ScopeModel || a.Scope == tokenpolicy.ScopeUser && a.User == ""
+	return a.LimitsTokens() || isLimited && scopeIsInBody
+}
+
+// Counter returns the key under which the limits count a request to a cluster. The payload can be nil.
+func (a Account) Counter(cluster string, isModel bool, p *payload.Request) quota.Key {
+	if a.Scope == tokenpolicy.ScopeModel {
+		key := quota.Key{Owner: a.Name + ":" + modelCounter(cluster)}
+		// The server of one model may answer to any name, so there a client could invent names to get new counters.
+		if p != nil && !isModel {
+			key.Part = quota.PartOf(p.Text(payload.Model))
+		}
+		return key
+	}
+	key := quota.Key{Owner: a.Name + ":" + a.FoundBy + ":" + a.Client}
+	switch {
+	case a.Scope != tokenpolicy.ScopeUser:
+	case a.User != "":
+		// The holder of a token must not get new counters by naming other users in the body.
+		key.Part = quota.PartOf(a.User)
+	case p != nil:
+		key.Part = quota.PartOf(cmp.Or(p.Text(payload.SafetyIdentifier), p.Text(payload.User)))
+	}
+	return key
+}
+
+// modelCounter is the same for a model and its Service, but not for an AIService of that name.
+func modelCounter(cluster string) string {
+	if xdsname.IsProvider(cluster) {
+		return "AIService/" + xdsname.Model(cluster)
+	}
+	return xdsname.Model(cluster)
+}
+
+// Accounts has one Account for each TokenPolicy of a route, that of the Gateway first.
+type Accounts []Account
+
+// Verified returns the first account with a client, or the zero Account. Only the first identifies the client, so that a
+// policy further down cannot split one client into many.
+func (all Accounts) Verified() Account {
+	for _, a := range all {
+		if a.Client != "" {
+			return a
+		}
+	}
+	return Account{}
+}
+
+// Payer returns the account under which a request is recorded, once for all its policies. There must be one.
+func (all Accounts) Payer() Account { return cmp.Or(all.Verified(), all[0]) }
+
+// Priority returns the lowest priority that a policy gives the client, or 0. So no policy can raise what another has set.
+func (all Accounts) Priority() int {
+	lowest, found := 0, false
+	for _, a := range all {
+		if p := a.TermsOf(a.Client).Priority; p != nil && (!found || int(*p) < lowest) {
+			lowest, found = int(*p), true
+		}
+	}
+	return lowest
+}
+
+// HighestPriority returns one that no client of the same policies can exceed.
+func (all Accounts) HighestPriority() int {
+	// A policy with a priority for all its clients limits what the others give. Without one, a client can have the default of 0.
+	highest, isLimited := 0, false
+	for _, a := range all {
+		switch setsAll := a.Priority != nil; {
+		case setsAll && (!isLimited || a.highestPriority < highest):
+			highest, isLimited = a.highestPriority, true
+		case !isLimited:
+			highest = max(highest, a.highestPriority)
+		}
+	}
+	return highest
+}
+
+// ReadBodies reports whether the limits or the usage of any account depend on what a request says.
+func (all Accounts) ReadBodies() bool {
+	return slices.ContainsFunc(all, Account.ReadsBodies) || all.KeepUsage()
+}

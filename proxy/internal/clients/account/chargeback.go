@@ -1,0 +1,111 @@
+package account
+
+import (
+	"sync"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// chargeback counts tokens by client and model. It has series only for the clients and backends of the configuration in
+// force, so that neither requests nor the passing of time can add labels.
+type chargeback struct {
+	tokens *prometheus.CounterVec
+
+	mu      sync.Mutex
+	clients map[client]bool
+	models  map[string]bool
+	series  map[clientAndModel]tokenSeries
+}
+
+// client includes the policy that has its key, because two teams can use the same name.
+type client struct{ policy, name string }
+
+type clientAndModel struct {
+	client
+	model string
+}
+
+type tokenSeries struct{ input, output, cached prometheus.Counter }
+
+func newChargeback(factory promauto.Factory) *chargeback {
+	return &chargeback{series: map[clientAndModel]tokenSeries{}, tokens: factory.NewCounterVec(prometheus.CounterOpts{
+		Name: "gangway_proxy_client_tokens_total",
+		Help: "Number of tokens that a client has used of a model, by type: input, output, or cached, which is a part of input. " +
+			"Each request counts once, under the TokenPolicy that has its key.",
+	}, []string{"policy", "client", "model", "type"})}
+}
+
+func (c *chargeback) add(who client, cluster string, t usage.Tokens) {
+	key := clientAndModel{who, xdsname.Model(cluster)}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	series, found := c.series[key]
+	if !found {
+		if !c.exists(key) {
+			return // The request has outlived its client or its model.
+		}
+		ofType := func(name string) prometheus.Counter {
+			return c.tokens.WithLabelValues(key.policy, key.name, key.model, name)
+		}
+		series = tokenSeries{ofType("input"), ofType("output"), ofType("cached")}
+		c.series[key] = series
+	}
+	series.input.Add(float64(t.Input))
+	series.output.Add(float64(t.Output))
+	series.cached.Add(float64(t.Cached))
+}
+
+func (c *chargeback) setClients(policies byFilter) {
+	clients := map[client]bool{}
+	for _, p := range policies {
+		clients[client{policy: p.Name}] = true
+		for name := range p.names() {
+			clients[client{p.Name, name}] = true
+		}
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.clients = clients
+	c.removeStaleSeries()
+}
+
+func (c *chargeback) setModels(clusters map[string]*routing.Cluster) {
+	models := make(map[string]bool, len(clusters))
+	for name := range clusters {
+		models[xdsname.Model(name)] = true
+	}
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	c.models = models
+	c.removeStaleSeries()
+}
+
+func (c *chargeback) exists(key clientAndModel) bool {
+	return c.clients[key.client] && c.models[key.model]
+}
+
+func (c *chargeback) removeStaleSeries() {
+	for key := range c.series {
+		if c.exists(key) {
+			continue
+		}
+		delete(c.series, key)
+		for _, name := range [...]string{"input", "output", "cached"} {
+			c.tokens.DeleteLabelValues(key.policy, key.name, key.model, name)
+		}
+	}
+}
+
+// LabelOf returns the value of the label client, and whether the configuration in force has that client.
+func (all *Policies) LabelOf(who Identity) (label string, exists bool) {
+	c := all.Metrics.chargeback
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	label = who.Label()
+	return label, label == "" || c.clients[client{who.FoundBy, label}]
+}

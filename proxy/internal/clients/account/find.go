@@ -1,0 +1,106 @@
+package account
+
+import (
+	"context"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+)
+
+// Identity says who a request is from. It is empty if no policy asks.
+type Identity struct {
+	// Client is the name of the client, and FoundBy the policy that knows it, as NAMESPACE/NAME. Two policies can have
+	// different clients of one name.
+	FoundBy, Client string
+}
+
+// Label returns the client as metrics have it. The unlisted clients of an issuer can be any number, so they share its URL.
+func (i Identity) Label() string { return signin.GroupOf(i.Client) }
+
+// Refusal says why a policy knows no client for a request. The Message is for the client.
+type Refusal struct {
+	Code, Message string
+	insight       insight
+}
+
+// insight is how much of a request's credentials a policy has recognised.
+type insight int
+
+const (
+	knowsNothing insight = iota
+	knowsForm
+	knowsIssuer
+	knowsCredential
+)
+
+func (r *Refusal) Error() string { return r.Message }
+
+// SaysMoreThan reports whether a refusal is of more use to the client than another, which can be nil. A credential is wrong for
+// all policies but its own, and only that one can say that it has expired.
+func (r *Refusal) SaysMoreThan(other *Refusal) bool {
+	if other == nil {
+		return r.insight > knowsNothing
+	}
+	return r.insight > other.insight
+}
+
+var (
+	errNoKey    = &Refusal{"missing_api_key", "the request has no API key; send the header Authorization: Bearer KEY", knowsNothing}
+	errWrongKey = &Refusal{"invalid_api_key", "the API key is not valid for this route", knowsNothing}
+)
+
+// Find is the one place that says who a request is from. It returns an account for each of the policies of a route.
+//
+// If a policy refuses the request, Find returns the accounts under the policies before it, and a *Refusal. Any other error says
+// that a policy cannot be read. Find counts nothing, so it can be asked about routes that the request does not take.
+func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts, error) {
+	// A policy without keys has the client of the one above it. Keys from below would let a route multiply a limit.
+	var who Account
+	accounts := make(Accounts, 0, len(policies))
+	for _, policy := range policies {
+		if policy.Err != nil {
+			return accounts, policy.Err
+		}
+		if policy.APIKeys {
+			var refusal *Refusal
+			who, refusal = policy.identify(ctx, sent)
+			if refusal != nil {
+				return accounts, refusal
+			}
+		}
+		who.Policy = policy.For(who.Client)
+		accounts = append(accounts, who)
+	}
+	return accounts, nil
+}
+
+// identify returns the client of the first credential that the policy knows. Keys come before tokens.
+func (p *Policy) identify(ctx context.Context, sent *Credentials) (Account, *Refusal) {
+	var user signin.User
+	var refusal *Refusal
+	user.Client, refusal = p.clientOfKey(sent)
+	if refusal != nil && p.verifier != nil {
+		user, refusal = p.userOfToken(ctx, sent, refusal)
+	}
+	return Account{Identity: Identity{FoundBy: p.Name, Client: user.Client}, User: user.ID}, refusal
+}
+
+// clientOfKey reads the data plane's own clock, so a key expires on time without a control plane.
+func (p *Policy) clientOfKey(sent *Credentials) (string, *Refusal) {
+	if sent.isEmpty() {
+		return "", errNoKey
+	}
+	refusal := errWrongKey
+	for _, hash := range sent.hashes {
+		client := p.Keys[hash]
+		if client == "" {
+			continue
+		}
+		end, expires := p.expiries[hash]
+		if !expires || time.Now().Before(end) {
+			return client, nil
+		}
+		refusal = &Refusal{"expired_api_key", "the API key has expired at " + end.UTC().Format(time.RFC3339) + "; ask for a new one", knowsCredential}
+	}
+	return "", refusal
+}

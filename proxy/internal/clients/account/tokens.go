@@ -1,0 +1,81 @@
+package account
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
+)
+
+var (
+	errNoToken  = &Refusal{errNoKey.Code, "the request has no token and no API key; send the header Authorization: Bearer TOKEN", knowsNothing}
+	errNotToken = &Refusal{errWrongKey.Code, "the API key is not valid for this route, and is no token in the form of a JWT either", knowsNothing}
+)
+
+// userOfToken returns the user of the first token that the policy accepts. ofKey is why the request has no valid key.
+func (p *Policy) userOfToken(ctx context.Context, sent *Credentials, ofKey *Refusal) (signin.User, *Refusal) {
+	var reason *Refusal
+	for i, value := range sent.values {
+		if !signin.IsToken(value) {
+			continue
+		}
+		user, err := p.verifier.Verify(ctx, value, sent.hashes[i], &sent.signIn)
+		if err == nil {
+			sent.verified = value
+			return user, nil
+		}
+		// Of several tokens, one may be for another policy, and its reason would mislead.
+		if refusal := refusalOfToken(err); refusal.SaysMoreThan(reason) {
+			reason = refusal
+		}
+	}
+	switch {
+	case reason != nil && !ofKey.SaysMoreThan(reason):
+		return signin.User{}, reason
+	case ofKey == errNoKey:
+		return signin.User{}, errNoToken
+	case ofKey == errWrongKey:
+		return signin.User{}, errNotToken
+	}
+	return signin.User{}, ofKey
+}
+
+func refusalOfToken(err error) *Refusal {
+	refusal := &Refusal{"invalid_token", err.Error(), knowsCredential}
+	switch {
+	case errors.Is(err, signin.ErrIssuer):
+		refusal.insight = knowsForm
+	case errors.Is(err, signin.ErrAudience):
+		refusal.insight = knowsIssuer
+	}
+	return refusal
+}
+
+// IsVerifiedToken reports whether a policy has accepted a credential as a token.
+func (c *Credentials) IsVerifiedToken(credential string) bool {
+	return credential != "" && credential == c.verified
+}
+
+// HasIssuerOf reports whether a token claims to be from an issuer of the policy.
+func (p *Policy) HasIssuerOf(t *signin.Token) bool {
+	return p.verifier != nil && p.verifier.HasIssuerOf(t)
+}
+
+// TokenOwners has the policies with issuers, by their namespace.
+type TokenOwners map[string][]*signin.Verifier
+
+// Foreign reports whether a token is meant for a policy, and one of the namespaces has no such policy.
+func (o TokenOwners) Foreign(t *signin.Token, namespaces []string) bool {
+	return isBeyond(o.Of(t), namespaces)
+}
+
+// Of returns the namespaces with a policy for which a token is meant.
+func (o TokenOwners) Of(t *signin.Token) (owners []string) {
+	for namespace, verifiers := range o {
+		if slices.ContainsFunc(verifiers, func(v *signin.Verifier) bool { return v.IsAudienceOf(t) }) {
+			owners = append(owners, namespace)
+		}
+	}
+	return owners
+}

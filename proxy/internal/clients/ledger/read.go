@@ -1,0 +1,169 @@
+package ledger
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"iter"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+)
+
+const (
+	// maxRows bounds the memory that a report takes from a data plane, which also serves requests.
+	maxRows = 600_000
+	// clientsPerRead is how many clients one command reads, each with all its models.
+	clientsPerRead = 500
+)
+
+var (
+	// ErrStore says that the store cannot be read.
+	ErrStore = errors.New("the store cannot be read")
+	// ErrTooManyRows says that a query must be split.
+	ErrTooManyRows = fmt.Errorf("the usage has more than %d rows; ask for fewer days, or sum up the days, clients or models", maxRows)
+)
+
+// Read returns the usage of all data planes from the store, or without one that of this data plane.
+func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, error) {
+	days, err := q.Days()
+	if err != nil {
+		return spending.Report{}, err
+	}
+	report, readDay := spending.Report{Stored: l.store != nil}, l.readOwn
+	if report.Stored {
+		readDay = l.readStored
+		_ = l.sync(time.Now()) // A store that takes no writes can still be read.
+	} else {
+		l.mu.Lock()
+		report.Since = l.since
+		l.mu.Unlock()
+	}
+	sums := newSums(q)
+	for _, day := range days {
+		sums.begin(day)
+		if err := readDay(ctx, usagePage(q.Gateway, day), sums); err != nil {
+			return spending.Report{}, err
+		}
+	}
+	report.Rows = sums.rows
+	slices.SortFunc(report.Rows, spending.Row.Compare)
+	if q.Budgets {
+		report.Budgets = slices.SortedFunc(l.Budgets(time.Now()), spending.Budget.Compare)
+	}
+	return report, nil
+}
+
+func (l *Ledger) readOwn(_ context.Context, p page, into *sums) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if s := l.sheets[p]; s != nil {
+		for r, e := range s.entries {
+			into.add(r, e.total)
+		}
+	}
+	return nil
+}
+
+func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
+	seen := map[string]bool{}
+	for cursor := firstCursor; ctx.Err() == nil; {
+		fields, next, err := l.store.scan(p.key(), cursor, clientsPerRead)
+		for i := 0; i+1 < len(fields) && err == nil; i += 2 {
+			if !seen[fields[i]] {
+				seen[fields[i]] = true
+				err = parseField(fields[i], fields[i+1], into.add)
+			}
+		}
+		switch {
+		case err != nil:
+			// The text of the error can quote a password.
+			l.log.Error(err, "Cannot read usage", "key", p.key())
+			return fmt.Errorf("%w: %s", ErrStore, storefailure.ExplainUsage(quota.ReasonOf(err)))
+		case len(into.rows) > maxRows:
+			return ErrTooManyRows
+		case next == firstCursor:
+			return nil
+		}
+		cursor = next
+	}
+	return ctx.Err()
+}
+
+// sums adds up rows as a query asks for them.
+type sums struct {
+	query spending.Query
+	day   string
+	rows  []spending.Row
+	// positions are those in rows, by client and model. Rows arrive by client, so most need only the small inner map.
+	positions map[Client]map[string]int
+	client    Client
+	ofClient  map[string]int
+	// models has a copy of each name, so that a row does not keep the whole reply of the store.
+	models map[string]string
+}
+
+func newSums(q spending.Query) *sums {
+	return &sums{query: q, positions: map[Client]map[string]int{}, models: map[string]string{}}
+}
+
+func (s *sums) begin(day time.Time) {
+	if s.query.ByDay {
+		s.day, s.ofClient = day.Format(time.DateOnly), nil
+		clear(s.positions)
+	}
+}
+
+func (s *sums) add(r row, t spending.Totals) {
+	if !s.query.ByClient {
+		r.Client = Client{}
+	}
+	if !s.query.ByModel {
+		r.model = ""
+	}
+	if s.ofClient == nil || s.client != r.Client {
+		if s.positions[r.Client] == nil {
+			s.positions[r.Client] = map[string]int{}
+		}
+		s.client, s.ofClient = r.Client, s.positions[r.Client]
+	}
+	if i, found := s.ofClient[r.model]; found {
+		s.rows[i].Totals = s.rows[i].Plus(t)
+		return
+	}
+	model, found := s.models[r.model]
+	if !found {
+		model = strings.Clone(r.model)
+		s.models[model] = model
+	}
+	s.ofClient[model] = len(s.rows)
+	s.rows = append(s.rows, spending.Row{Day: s.day, Policy: r.FoundBy, Client: r.Name, Model: model, Totals: t})
+}
+
+// Budgets returns those of the clients that have used something in the period that has a time.
+func (l *Ledger) Budgets(now time.Time) iter.Seq[spending.Budget] {
+	return func(yield func(spending.Budget) bool) {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		policies := l.policies
+		for _, s := range l.budgetSheets(now) {
+			resets := s.end()
+			for c, spent := range s.spent {
+				limit := policies[s.owner].BudgetOf(c.Name)
+				if limit == nil || limit.Per != s.per || c.Name == otherClients {
+					continue
+				}
+				l.mu.Unlock() // Requests must not wait for a loop over all clients.
+				goesOn := yield(spending.Budget{Policy: s.owner, FoundBy: c.FoundBy, Client: c.Name, Limit: *limit, Spent: spent, Resets: resets})
+				l.mu.Lock()
+				if !goesOn {
+					return
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,116 @@
+package ledger
+
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+)
+
+// This file ends running totals: when their period is long over, when memory is short, and when the data plane stops.
+
+// closeWait is how long a data plane that stops waits for a store that may only be restarting.
+const closeWait = time.Minute
+
+// isShortOfMemory leaves room for the rows that arrive until the next sync. It requires the lock.
+func (l *Ledger) isShortOfMemory() bool { return l.memory > l.maxMemory/4*3 }
+
+// dropOld removes the sheets that have expired. Without a store, the oldest days also make room for new ones.
+func (l *Ledger) dropOld(now time.Time) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.oldestFirst() {
+		makesRoom := l.store == nil && l.isShortOfMemory() && now.After(s.end())
+		if !makesRoom && now.Before(s.expires()) {
+			continue
+		}
+		l.remove(s)
+		if !s.forBudget && s.end().After(l.since) {
+			l.since = s.end()
+		}
+	}
+}
+
+// retireOld requires the turn, and that all sheets were just flushed.
+func (l *Ledger) retireOld(now time.Time) error {
+	l.mu.Lock()
+	sheets := l.oldestFirst()
+	l.mu.Unlock()
+	for _, s := range sheets {
+		l.mu.Lock()
+		isOver, isShort := now.After(s.end().Add(mendingTime)), l.isShortOfMemory()
+		l.mu.Unlock()
+		if !isOver && !isShort {
+			continue
+		}
+		if err := l.retire(s, now); err != nil {
+			return err
+		}
+		l.mu.Lock()
+		if isOver && len(s.entries) == 0 && l.sheets[s.page] == s {
+			l.remove(s)
+		}
+		l.mu.Unlock()
+	}
+	return nil
+}
+
+// retire ends the running totals of a sheet that was just flushed, here and in the store. It requires the turn.
+func (l *Ledger) retire(s *sheet, now time.Time) error {
+	if s.version == 0 {
+		return nil
+	}
+	result, err := l.write(s, 0, now, 0)
+	if result == written {
+		l.mu.Lock()
+		defer l.mu.Unlock()
+		l.startAnew(s)
+	}
+	return err
+}
+
+// Close returns when the store has all usage, or will not take it. No request may be open any more.
+func (l *Ledger) Close() {
+	l.stop()
+	l.tasks.Wait()
+	if l.store == nil {
+		return
+	}
+	defer l.store.Close()
+	for deadline := time.Now().Add(closeWait); ; time.Sleep(syncInterval / 4) {
+		err := l.retireAll(time.Now())
+		if !l.hasEntries() {
+			return
+		}
+		reason := quota.ReasonOf(err)
+		needsAdministrator := reason == storefailure.AccessDenied || reason == storefailure.TLSFailed || reason == storefailure.InvalidDatabase
+		if needsAdministrator || time.Now().After(deadline) {
+			l.log.Error(err, "The data plane stops, although the store may not have all its usage")
+			return
+		}
+	}
+}
+
+func (l *Ledger) retireAll(now time.Time) error {
+	l.store.turn.Lock()
+	defer l.store.turn.Unlock()
+	l.distrust()
+	l.mu.Lock()
+	sheets := l.oldestFirst()
+	l.mu.Unlock()
+	for _, s := range sheets {
+		if err := l.flush(s, now); err != nil {
+			return err
+		}
+		if err := l.retire(s, now); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (l *Ledger) hasEntries() bool {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.memory > 0
+}

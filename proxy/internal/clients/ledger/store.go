@@ -1,0 +1,149 @@
+package ledger
+
+import (
+	"context"
+	_ "embed" // for the script
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/gomodule/redigo/redis"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+)
+
+var (
+	//go:embed write.lua
+	writeSource string
+	writeScript = redis.NewScript(2, writeSource)
+)
+
+// The results of write.lua.
+const (
+	written = "ok"
+	// behind says that the store has lost writes that it had confirmed.
+	behind = "behind"
+	// forgotten says that it has the sums, but no longer the totals that it saw last. They were evicted, or have expired.
+	forgotten = "forgotten"
+)
+
+// firstCursor begins and ends an HSCAN.
+const firstCursor = "0"
+
+// store has the commands to the Valkey or Redis server.
+type store struct {
+	*quota.Client
+	// turn is held for a series of writes. It guards inspected.
+	turn      sync.Mutex
+	inspected time.Time
+
+	volatile, evicts atomic.Bool
+}
+
+// batch is one run of write.lua. Without rows it only compares the versions.
+type batch struct {
+	writer            string
+	expected, version int64
+	// keepSums and keepTotals are how long the store keeps the page and the writer's totals.
+	keepSums, keepTotals time.Duration
+	// rows has three arguments for each.
+	rows []any
+}
+
+func (b *batch) add(r row, total spending.Totals) {
+	b.rows = append(b.rows, r.field(), r.model, formatTotals(total))
+}
+
+type receipt struct {
+	result  string
+	version int64
+	// sums has one for each row that was written.
+	sums []spending.Totals
+}
+
+func (s *store) write(key string, b *batch) (r receipt, _ error) {
+	var reply []string
+	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
+		args := []any{key, key + ":" + b.writer, writerPrefix + b.writer, b.expected, b.version, int64(b.keepSums.Seconds()), int64(b.keepTotals.Seconds())}
+		reply, err = redis.Strings(writeScript.DoContext(ctx, conn, append(args, b.rows...)...))
+		return err
+	})
+	if err != nil {
+		return r, err
+	}
+	if len(reply) < 2 || reply[0] == written && 3*(len(reply)-2) != len(b.rows) {
+		return r, fmt.Errorf("the reply to a write has %d parts", len(reply))
+	}
+	r.result = reply[0]
+	r.version, err = strconv.ParseInt(reply[1], 10, 64)
+	if err != nil {
+		return r, err
+	}
+	for _, text := range reply[2:] {
+		sum, err := parseTotals(text)
+		if err != nil {
+			return r, err
+		}
+		r.sums = append(r.sums, sum)
+	}
+	return r, nil
+}
+
+// scan returns about count fields of a page, each followed by its value, and the next cursor. A field can come twice.
+func (s *store) scan(key, cursor string, count int) (fields []string, next string, _ error) {
+	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
+		reply, err := redis.Values(redis.DoContext(conn, ctx, "HSCAN", key, cursor, "COUNT", count))
+		if err != nil {
+			return err
+		}
+		if len(reply) != 2 {
+			return fmt.Errorf("the reply to HSCAN has %d parts", len(reply))
+		}
+		next, err = redis.String(reply[0], nil)
+		if err == nil {
+			fields, err = redis.Strings(reply[1], nil)
+		}
+		return err
+	})
+	return fields, next, err
+}
+
+// inspect tries all commands, so that the status tells of an access list before the first request, and reads the settings of
+// the server. In a cluster, one server speaks for all.
+func (s *store) inspect() error {
+	probe := &batch{writer: newWriter(), version: 1, keepSums: time.Minute, keepTotals: time.Minute}
+	probe.add(row{}, spending.Totals{})
+	key := keyPrefix + "{probe}" + probe.writer
+	if _, err := s.write(key, probe); err != nil {
+		return err
+	}
+	probe.version, probe.keepSums, probe.keepTotals = 2, 0, 0 // This removes both keys.
+	if _, err := s.write(key, probe); err != nil {
+		return err
+	}
+	if _, _, err := s.scan(key, firstCursor, 1); err != nil {
+		return err
+	}
+	return s.Do(key, func(ctx context.Context, conn redis.Conn, _ string) error {
+		info, err := redis.String(redis.DoContext(conn, ctx, "INFO"))
+		if _, isRefused := errors.AsType[redis.Error](err); isRefused {
+			return nil // Usage works without it.
+		}
+		if err == nil {
+			has := func(line string) bool { return strings.Contains(info, "\n"+line) }
+			s.volatile.Store(has("aof_enabled:0"))
+			s.evicts.Store(has("maxmemory_policy:") && !has("maxmemory_policy:noeviction") && !has("maxmemory:0\r"))
+		}
+		return err
+	})
+}
+
+func (s *store) state() storefailure.Usage {
+	return storefailure.Usage{Failure: s.Failure(), Volatile: s.volatile.Load(), Evicts: s.evicts.Load()}
+}

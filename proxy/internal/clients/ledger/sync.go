@@ -1,0 +1,249 @@
+package ledger
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/storefailure"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+)
+
+const (
+	syncInterval = time.Second
+	// checkInterval is how soon a data plane without requests notices that the store has lost something, or has other settings.
+	checkInterval = 5 * time.Second
+	// mendingTime is how long a sheet stays after its period, and how long the store remembers a writer that is silent.
+	mendingTime = 24 * time.Hour
+	// batchSize keeps the store from delaying the commands of limits by more than a few milliseconds.
+	batchSize = 200
+	// clientsPerSync is how many sums of a budget are read each time. Those of clients with requests come with each write.
+	clientsPerSync = 2000
+
+	// configureWait is how long a configuration with a new budget waits for what was spent.
+	configureWait = time.Second
+)
+
+// Configure sets the policies that keep usage, by NAMESPACE/NAME.
+func (l *Ledger) Configure(policies map[string]*spending.Rules) {
+	l.mu.Lock()
+	l.policies = policies
+	hasNewBudget := slices.ContainsFunc(l.budgetSheets(time.Now()), func(s *sheet) bool { return !s.isRead })
+	l.mu.Unlock()
+	if len(policies) == 0 {
+		return
+	}
+	l.start.Do(func() { l.tasks.Go(l.run) })
+	if hasNewBudget && l.store != nil && l.store.Failure() == "" {
+		// Otherwise each new data plane would serve the clients whose budgets are spent for a moment.
+		done := make(chan error, 1)
+		l.tasks.Go(func() { done <- l.sync(time.Now()) })
+		select {
+		case <-done:
+		case <-time.After(configureWait):
+		}
+	}
+}
+
+// budgetSheets returns those against which requests are checked at a time. It requires the lock.
+func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
+	for policy, rules := range l.policies {
+		for _, per := range periods {
+			if rules.HasBudget(func(b *spending.Limit) bool { return b.Per == per }) {
+				sheets = append(sheets, l.sheet(budgetPage(policy, per, now)))
+			}
+		}
+	}
+	return sheets
+}
+
+// StoreState returns what the status of policies should say about the store.
+func (l *Ledger) StoreState() storefailure.Usage {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if l.store == nil || len(l.policies) == 0 {
+		return storefailure.Usage{}
+	}
+	return l.store.state()
+}
+
+func (l *Ledger) run() {
+	ticker := time.NewTicker(syncInterval)
+	defer ticker.Stop()
+	for {
+		select {
+		case <-l.open.Done():
+			return
+		case <-ticker.C:
+			_ = l.sync(time.Now()) // The status has the error.
+		}
+	}
+}
+
+// sync writes all sheets, reads the sums for budgets, and frees memory.
+func (l *Ledger) sync(now time.Time) error {
+	if l.store == nil {
+		l.dropOld(now)
+		return nil
+	}
+	l.store.turn.Lock()
+	defer l.store.turn.Unlock()
+	l.dropOld(now)
+	err := l.exchange(now)
+	if reason := quota.ReasonOf(err); reason == storefailure.OutOfMemory || reason == storefailure.ReadOnly {
+		// The store still knows what was spent. A new data plane would otherwise grant every budget anew.
+		_ = l.readBudgets(now) // The status has the first error.
+	}
+	switch changed := l.store.Diagnose(err); {
+	case changed && err != nil:
+		l.log.Error(err, "The store does not take usage; it waits in memory, and budgets hold for each data plane", "reason", l.store.Failure())
+	case changed:
+		l.log.Info("The store takes usage again")
+	}
+	if err != nil {
+		l.distrust()
+	}
+	return err
+}
+
+// exchange requires the turn.
+func (l *Ledger) exchange(now time.Time) error {
+	l.mu.Lock()
+	sheets, isNeeded := slices.Collect(maps.Values(l.sheets)), len(l.policies) > 0
+	l.mu.Unlock()
+	if isNeeded && now.Sub(l.store.inspected) >= checkInterval {
+		if err := l.store.inspect(); err != nil {
+			return err
+		}
+		l.store.inspected = now
+	}
+	for _, s := range sheets {
+		if err := l.flush(s, now); err != nil {
+			return err
+		}
+	}
+	if err := l.readBudgets(now); err != nil {
+		return err
+	}
+	return l.retireOld(now)
+}
+
+// distrust makes the next exchange begin with checks, since the store may come back with less than it had.
+func (l *Ledger) distrust() {
+	l.store.inspected = time.Time{}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, s := range l.sheets {
+		s.checked = time.Time{}
+	}
+}
+
+// flush returns nil when the store has all that the sheet had at the call.
+func (l *Ledger) flush(s *sheet, now time.Time) error {
+	l.mu.Lock()
+	needsCheck := s.version > 0 && now.Sub(s.checked) >= checkInterval
+	left := len(s.unsent)
+	l.mu.Unlock()
+	for needsCheck || left > 0 {
+		size := min(left, batchSize)
+		if needsCheck {
+			size = 0
+		}
+		result, err := l.write(s, size, now, mendingTime)
+		if err != nil {
+			return err
+		}
+		needsCheck, left = false, left-size
+		if result != written {
+			l.mu.Lock()
+			left = len(s.unsent)
+			l.mu.Unlock()
+		}
+	}
+	return nil
+}
+
+// write sends up to size unsent rows, and does what the result asks for. It requires the turn.
+func (l *Ledger) write(s *sheet, size int, now time.Time, keepTotals time.Duration) (result string, _ error) {
+	l.mu.Lock()
+	s.version++
+	b := &batch{writer: s.writer, expected: s.confirmed, version: s.version, keepSums: max(s.expires().Sub(now), time.Minute), keepTotals: keepTotals}
+	entries, sentBefore := s.takeUnsent(size)
+	for _, e := range entries {
+		b.add(e.row, e.sent)
+	}
+	l.mu.Unlock()
+
+	r, err := l.store.write(s.key(), b)
+
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	switch {
+	case err != nil:
+		for _, e := range entries {
+			s.markUnsent(e)
+		}
+		return "", err
+	case r.result == behind:
+		l.log.Info("The store has lost usage, which this data plane sends again", "key", s.key())
+		for _, e := range s.entries {
+			s.markUnsent(e)
+		}
+		s.confirmed = r.version
+	case r.result == forgotten:
+		for i, e := range entries {
+			e.sent = sentBefore[i]
+		}
+		l.startAnew(s)
+	default:
+		for i, e := range entries {
+			s.learn(e.row, r.sums[i])
+		}
+		if len(entries) > 0 {
+			s.confirmed = r.version
+		}
+		s.checked = now
+	}
+	return r.result, nil
+}
+
+// startAnew requires the lock.
+func (l *Ledger) startAnew(s *sheet) {
+	l.memory -= s.size()
+	s.startAnew()
+	l.memory += s.size()
+}
+
+// readBudgets requires the turn.
+func (l *Ledger) readBudgets(now time.Time) error {
+	l.mu.Lock()
+	sheets := l.budgetSheets(now)
+	l.mu.Unlock()
+	for _, s := range sheets {
+		if err := l.readSpent(s); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// readSpent reads a whole page the first time, and later the next part of it. It requires the turn.
+func (l *Ledger) readSpent(s *sheet) error {
+	for {
+		fields, next, err := l.store.scan(s.key(), s.cursor, clientsPerSync)
+		if err != nil {
+			return err
+		}
+		l.mu.Lock()
+		for i := 0; i+1 < len(fields) && err == nil; i += 2 {
+			err = parseField(fields[i], fields[i+1], s.learn)
+		}
+		s.cursor, s.isRead = next, s.isRead || next == firstCursor
+		isRead := s.isRead
+		l.mu.Unlock()
+		if err != nil || isRead {
+			return err
+		}
+	}
+}

@@ -1,0 +1,189 @@
+// Package modelhost routes the requests of a host with many models, where the model in the body selects the route.
+//
+// Some requests are for no single model: the list of models, the preflights of browsers, and those with an unknown name. The
+// models of a host can belong to different teams, so no model's keys, plugins or state may decide these answers for the others.
+package modelhost
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"net/http"
+	"strings"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
+	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// ErrNoModel is for a request that needs a model, and names none.
+var ErrNoModel = &request.Error{
+	Status: http.StatusBadRequest, Code: "missing_model", Format: request.API,
+	Message: `the body of the request must have "model" as a string; GET /v1/models lists the names`,
+}
+
+// Find returns the models of the host if the route that the headers have matched is not final.
+func Find(req *request.Request, routes *routing.Routes, r *http.Request) request.Model {
+	// The messages of gRPC are no JSON, and its clients can wait for a response before they end them.
+	if req.Attempt.GRPC || req.Client.GRPC && req.Route == nil {
+		return request.Model{}
+	}
+	models, decides := routes.Models(r, req.Path())
+	h := bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: req.Route != nil}
+	if !h.Applies(r, req.Path()) {
+		return request.Model{}
+	}
+	return request.Model{SelectsRoute: true, Offered: models}
+}
+
+// Router handles the requests for which Find has found models, under one configuration.
+type Router struct {
+	config   *request.Config
+	handlers *link.Handlers
+	policies *account.Policies
+	catalog  *Catalog
+	// responseKey opens the ids of stored responses. It can be nil.
+	responseKey *stored.Key
+}
+
+// NewRouter returns a Router that passes requests on to the handlers.
+func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies, catalog *Catalog) *Router {
+	return &Router{config: c, handlers: handlers, policies: policies, catalog: catalog, responseKey: stored.KeyOf(c.Table)}
+}
+
+// Handle matches a request again with the model of its body, and returns its response.
+func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	if wanted, asksForList := bymodel.ListEntry(r, req.Path()); asksForList {
+		return rt.list(req, r, wanted)
+	}
+	if routing.IsPreflight(r) {
+		if allowed := rt.allowedByAny(req, routes, r); allowed != nil {
+			return req.Reply(http.StatusOK, allowed, ""), nil
+		}
+	}
+	// A client without a valid key must not occupy the memory for bodies.
+	if r.Body != nil && rt.isUnknownToAll(req, r) {
+		return rt.refuse(req, r, request.ErrNoRoute) // The route that lends its rules refuses first, and says why.
+	}
+	name, err := readModel(req, r)
+	if err != nil && !request.IsUnreadable(err) {
+		return rt.refuse(req, r, err)
+	}
+	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
+	if claim := rt.responseKey.Claim(r.Method, req.Operation(), req.Body.Scanned()); claim != nil {
+		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
+		name, err = claim.Model(req.Model.Offered), claim.NotFound()
+	}
+	selected := bymodel.Select(r, name)
+	if selected {
+		req.Model.Name = name
+	}
+	req.SetRoute(routes.Match(r, req.Path()), r)
+	switch {
+	case routing.IsPreflight(r):
+		return rt.preflight(req, routes, r)
+	case req.Route != nil:
+		return rt.handlers.Handle(req, r)
+	case err == nil:
+		err = errorOf(bymodel.Unmatched(r, name), name)
+	}
+	return rt.refuse(req, r, err)
+}
+
+func readModel(req *request.Request, r *http.Request) (string, error) {
+	p, err := ReadPayload(req, r)
+	if err != nil {
+		return "", err
+	}
+	return bymodel.Name(r, p), nil
+}
+
+// ReadPayload returns the body of a request or nil, and sees to it that a server reads the same model from it.
+func ReadPayload(req *request.Request, r *http.Request) (*payload.Request, error) {
+	p, err := req.Body.Payload(r)
+	if kind, _, _ := strings.Cut(r.Header.Get("Content-Type"), ";"); p != nil && !p.Form && !strings.HasSuffix(kind, "json") {
+		// With curl's default, a server would read the body as a form.
+		r.Header.Set("Content-Type", "application/json")
+	}
+	return p, err
+}
+
+// UnknownModel returns the error for a name that does not exist, or not for this client.
+func UnknownModel(name string) error {
+	message := fmt.Sprintf("the model %.256q does not exist; GET /v1/models lists the names", name)
+	return &request.Error{Status: http.StatusNotFound, Code: "model_not_found", Message: message, Format: request.API}
+}
+
+func errorOf(outcome bymodel.Outcome, name string) error {
+	switch outcome {
+	case bymodel.UnknownModel:
+		return UnknownModel(name)
+	case bymodel.MissingModel:
+		return ErrNoModel
+	}
+	return request.ErrNoRoute
+}
+
+// accounts returns those that the client would have on a route, or why the route would not admit it. It counts nothing.
+func (rt *Router) accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
+	if policycheck.Unenforced(route, rt.config.Table) != nil {
+		return nil, request.ErrClosed
+	}
+	return req.AccountsUnder(rt.policies.OfAll(rt.config.Filters(route, filter.TokenPolicy)), r)
+}
+
+func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Request) bool {
+	_, err := rt.accounts(req, route, r)
+	return err == nil
+}
+
+// isUnknownToAll reports whether no route that a request can end up with knows its client.
+func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
+	for _, m := range req.Model.Offered {
+		_, err := rt.accounts(req, m.Route, r)
+		if _, isRefusal := errors.AsType[*account.Refusal](err); !isRefusal {
+			return false
+		}
+	}
+	return req.Route == nil || !rt.admits(req, req.Route, r)
+}
+
+// answer passes a request through the rules of access of a route, if possible of one that admits it, and then calls respond.
+func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
+	lender, admits := cmp.Or(req.Route, req.Model.Offered[0].Route), false
+	var reason *account.Refusal
+	if req.Route != nil {
+		_, err := rt.accounts(req, req.Route, r)
+		reason, _ = errors.AsType[*account.Refusal](err)
+	}
+	for _, m := range req.Model.Offered {
+		// The plugins of one model should neither see nor fail the requests for the others.
+		isBetter := !admits || rt.pluginCount(m.Route) < rt.pluginCount(lender)
+		if !isBetter {
+			continue
+		}
+		_, err := rt.accounts(req, m.Route, r)
+		refusal, _ := errors.AsType[*account.Refusal](err)
+		if explains := refusal != nil && refusal.SaysMoreThan(reason) && !admits; err == nil || explains {
+			lender, admits, reason = m.Route, err == nil, refusal
+		}
+	}
+	AllowPage(req, nil, r)
+	req.SetRoute(nil, r) // The request does not count for the lender.
+	req.Route, req.Attempt.Answer = lender, respond
+	return rt.handlers.Handle(req, r)
+}
+
+func (rt *Router) refuse(req *request.Request, r *http.Request, err error) (*http.Response, error) {
+	return rt.answer(req, r, func() (*http.Response, error) { return nil, err })
+}
+
+func (rt *Router) pluginCount(route *routing.Route) int {
+	return len(rt.config.Filters(route, filter.Wasm))
+}

@@ -1,0 +1,98 @@
+package body
+
+import (
+	"sync"
+
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+)
+
+// Budget limits the memory of bodies. A data plane has one, and derives one for each request with For.
+type Budget struct {
+	// Each is the size of the largest body that is kept, and Total that of all together.
+	Each, Total int64
+
+	// setUp creates the pool of a Budget that is not derived from another one.
+	setUp sync.Once
+	pool  *pool.Pool
+	claim pool.Claim
+}
+
+// For returns a Budget for the same memory whose bodies count for an owner. The holder is told if it must give them up.
+func (b *Budget) For(owner pool.Owner, holder pool.Holder) *Budget {
+	p := b.Pool()
+	return &Budget{Each: b.Each, Total: b.Total, pool: p, claim: p.Claim(owner, holder)}
+}
+
+// Pool returns the memory of all bodies.
+func (b *Budget) Pool() *pool.Pool {
+	b.setUp.Do(func() {
+		if b.pool == nil {
+			b.pool = pool.New(b.Total, b.headroom)
+			b.claim = b.pool.Claim(pool.Owner{}, nil)
+		}
+	})
+	return b.pool
+}
+
+// Claim returns the part of the Pool that the bodies of this Budget occupy.
+func (b *Budget) Claim() *pool.Claim {
+	b.Pool()
+	return &b.claim
+}
+
+// Used returns the number of bytes that all bodies occupy.
+func (b *Budget) Used() int64 { return b.Pool().Used() }
+
+// Resize accounts for a buffer outside of this package whose size changes.
+func (b *Budget) Resize(from, to int64) error {
+	switch {
+	case to <= from:
+		b.release(from - to)
+		return nil
+	case to > min(b.Each, b.Total):
+		return ErrTooLarge
+	}
+	return b.take(to-from, required)
+}
+
+// headroom returns the memory that a request of this size must leave free if its owner holds the most.
+//
+// Small requests may use half of the headroom. Bodies whose model is not known yet all have the same owner, so a few
+// large and slow uploads would otherwise stop every other request to their host.
+func (b *Budget) headroom(size int64) int64 {
+	small, headroom := b.Total/256, b.Total/16
+	switch {
+	case size <= small:
+		return headroom / 2
+	case size > b.Total-headroom:
+		return 0 // It would never fit otherwise.
+	}
+	return headroom
+}
+
+// need says what happens to a request whose body gets no memory.
+type need int
+
+const (
+	// optional means that the body is streamed instead. No other request is evicted for it.
+	optional need = iota
+	// required means that the request fails.
+	required
+)
+
+func (b *Budget) take(bytes int64, need need) error {
+	grow := (*pool.Claim).TryGrow
+	if need == required {
+		grow = (*pool.Claim).Grow
+	}
+	if grown := grow(b.Claim(), bytes); !grown {
+		return ErrNoMemory
+	}
+	return nil
+}
+
+func (b *Budget) release(bytes int64) {
+	if bytes > 0 {
+		b.Claim().Shrink(bytes)
+	}
+}

@@ -1,0 +1,157 @@
+package queue
+
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
+)
+
+// Reason says why a request waits no longer.
+type Reason int
+
+// The reasons of a Refusal.
+const (
+	Full Reason = iota
+	TimedOut
+	Stopped
+)
+
+// Refusal is the error for a request that is not admitted.
+type Refusal struct {
+	Reason Reason
+	// Asleep says that the model has no server, and Unschedulable that the cluster has no room for one.
+	Asleep, Unschedulable bool
+	// WaitsForTurn says that other models keep the GPUs that it needs.
+	WaitsForTurn bool
+	// SlotTime is how long requests have recently held a slot.
+	SlotTime time.Duration
+}
+
+func (r *Refusal) Error() string {
+	return [...]string{Full: "too many requests wait", TimedOut: "the request has waited for too long", Stopped: "the data plane stops"}[r.Reason]
+}
+
+// refuse ends the wait of a request, with a Refusal unless it can begin after all.
+func (q *queue) refuse(t *Ticket, reason Reason) {
+	if !q.isAsleepFor(t) {
+		hasBegun := q.admitAnywhere(t)
+		if hasBegun {
+			return
+		}
+	}
+	t.refusal = &Refusal{
+		Reason: reason, Asleep: q.isAsleepFor(t), Unschedulable: q.Sleep.Unschedulable, WaitsForTurn: q.Sleep.WaitsForTurn, SlotTime: q.Load.SlotTime(),
+	}
+	q.drop(t)
+}
+
+// enforceLimits follows a request that has begun to wait.
+func (q *queue) enforceLimits(t *Ticket) {
+	all := q.all
+	switch {
+	case all.stopped:
+		q.refuse(t, Stopped)
+	case t.size > all.maxBytes:
+		q.refuse(t, Full)
+	case q.isOverfull():
+		q.refuse(q.clients.withMostRequests().newest(), Full)
+	}
+	// All models share these two limits. Whoever holds the most is refused, so that no flood locks out another team, another
+	// model or another client.
+	for all.bytes > all.maxBytes {
+		largest := all.largest(q, func(q *queue) int64 { return q.bytes })
+		largest.refuse(largest.clients.withMostBytes().newest(), Full)
+	}
+	if all.MaxWaiting > 0 && all.waiting > all.MaxWaiting {
+		largest := all.largest(q, func(q *queue) int64 { return int64(q.waiting) })
+		largest.refuse(largest.clients.withMostRequests().newest(), Full)
+	}
+}
+
+func (q *queue) isOverfull() bool {
+	if q.onlyWaitsToWake() {
+		return q.all.byModel[q.Sleep.Model] > q.Sleep.MaxHeld
+	}
+	return q.waiting > q.Queue.MaxWaiting
+}
+
+// onlyWaitsToWake reports whether the limits of scaling to zero apply, and not those of the queue.
+func (q *queue) onlyWaitsToWake() bool { return q.isAsleep() || q.Queue.RequestsPerServer == 0 }
+
+// largest returns the largest queue of the owner that holds the most. newcomer is the queue that has just grown.
+func (all *Queues) largest(newcomer *queue, size func(*queue) int64) (largest *queue) {
+	holdings := func(yield func(pool.Owner, int64) bool) {
+		for q := range all.backlogged {
+			if !yield(q.Owner, size(q)) {
+				return
+			}
+		}
+	}
+	owner := pool.Largest(holdings, newcomer.Owner)
+	for q := range all.backlogged {
+		if q.Owner == owner && (largest == nil || size(q) > size(largest)) {
+			largest = q
+		}
+	}
+	return largest
+}
+
+// countWaiting adds a request to the numbers that have limits, or with a sign of -1 takes it out.
+func (q *queue) countWaiting(t *Ticket, sign int) {
+	all, bytes := q.all, int64(sign)*t.size
+	q.waiting += sign
+	q.bytes += bytes
+	all.waiting += sign
+	all.bytes += bytes
+	all.byModel[t.model] += sign
+	if all.byModel[t.model] == 0 {
+		delete(all.byModel, t.model)
+	}
+	if q.waiting > 0 {
+		all.backlogged[q] = struct{}{}
+	} else {
+		delete(all.backlogged, q)
+	}
+}
+
+// deadline returns when a request has waited for too long. The time for a slot begins when the model has woken.
+func (t *Ticket) deadline() time.Time {
+	q, began := t.queue, t.since.Add(-t.waited)
+	switch {
+	case q.onlyWaitsToWake(), q.isAsleepFor(t):
+		return began.Add(q.Sleep.Hold)
+	case t.woke.After(began) && t.woke.After(q.woke):
+		return t.woke.Add(q.Queue.Timeout)
+	case q.woke.After(began):
+		return q.woke.Add(q.Queue.Timeout)
+	}
+	return began.Add(q.Queue.Timeout)
+}
+
+// setAlarm must follow each change that can bring the deadline forward.
+func (t *Ticket) setAlarm() {
+	at := t.deadline()
+	if opens := t.queue.opens; opens.After(time.Now()) && opens.Before(at) {
+		at = opens
+	}
+	if t.alarm == nil {
+		t.alarm = time.AfterFunc(time.Until(at), func() { t.locked(t.onAlarm) })
+	} else {
+		t.alarm.Reset(time.Until(at))
+	}
+}
+
+func (t *Ticket) onAlarm() {
+	t.queue.dispatch()
+	if t.state != waiting {
+		return
+	}
+	switch {
+	case time.Now().Before(t.deadline()):
+		t.setAlarm()
+	case t.queue.waitsForAbandonedWork(t):
+		t.alarm.Reset(reviewInterval)
+	default:
+		t.queue.refuse(t, TimedOut)
+	}
+}
