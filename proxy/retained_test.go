@@ -153,10 +153,12 @@ func TestAStreamKeepsNoTextOfItsBody(t *testing.T) {
 
 // Spans wait for a collector, and the queue remembers clients, after the budget for headers has forgotten their request.
 func TestNothingKeepsTheHeadersOfARequestThatHasEnded(t *testing.T) {
-	const requests, size = 100, 8 << 10
+	// The span of any request takes about 4 KiB. That must be far below the limit, since it is not subtracted if the heap
+	// shrinks for another reason while the short requests are sent.
+	const requests, size = 100, 32 << 10
 	recordSpans(t)
 	s := withLimitsOf(tokenpolicy.ScopeUser, queued(countingSnapshot(t)))
-	b := newBed(t, s)
+	b := newBed(t, s, func(o *Options) { o.MaxHeaderSize = 8 * size })
 	trustHops(t, b, s, 1)
 	send := func(size int) {
 		long := strings.Repeat("x", size)
