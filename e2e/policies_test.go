@@ -12,7 +12,6 @@ import (
 // The installed webhook reads targets and other policies with the manager's own permissions.
 func TestPoliciesWithoutEffectGetWarnings(t *testing.T) {
 	t.Parallel()
-	ns := namespace(t)
 	for _, c := range []struct{ apiVersion, kind, spec, missing string }{
 		{"gangway.dev/v1alpha1", "TokenPolicy", "priority: 1, targetRefs: [{group: gateway.networking.k8s.io, kind: GRPCRoute, name: x}]", "GRPCRoute"},
 		{"gangway.dev/v1alpha1", "TokenPolicy", "priority: 1, targetRefs: [{group: gateway.networking.k8s.io, kind: ListenerSet, name: x}]", "ListenerSet"},
@@ -26,6 +25,9 @@ func TestPoliciesWithoutEffectGetWarnings(t *testing.T) {
 			"maxReplicas: 2, scaleTargetRef: {apiVersion: gangway.dev/v1alpha1, kind: RoleScalingAdapter, name: x}", "RoleScalingAdapter",
 		},
 	} {
+		// In one namespace, the second case would edit the policy of the first. For an edit, kubectl asks for the whole OpenAPI
+		// document, which keeps a busy API server from answering the webhook in time.
+		ns := namespace(t)
 		apply := func(name string) []string {
 			path := filepath.Join(t.TempDir(), "manifest.yaml")
 			text := fmt.Appendf(nil, "apiVersion: %s\nkind: %s\nmetadata: {name: %s}\nspec: {%s}", c.apiVersion, c.kind, name, c.spec)
