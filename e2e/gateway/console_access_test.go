@@ -69,6 +69,7 @@ func (c *cable) setOut(isOut bool) {
 }
 
 func TestConsoleSaysSinceWhenItsFiguresAreOld(t *testing.T) {
+	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	ns, c := namespace(t, nil), newCable(t)

@@ -54,6 +54,7 @@ func TestConsoleChatsWithSmolLM2(t *testing.T) {
 
 // The model is behind an HTTPS listener with a wildcard and a private CA, and a second Gateway has a model of the same name.
 func TestConsoleWakesAModelAndStopsIt(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m, other := newEcho(t, 5*time.Second), newEcho(t, 0)
 	m.Spec.GatewayRef.Host, m.Spec.GatewayRef.ScaleToZero = hostOf(m.Namespace, "*"), &workloadv1alpha1.ScaleToZero{IdleSeconds: 1}

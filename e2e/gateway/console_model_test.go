@@ -31,6 +31,7 @@ func postToPod(t *testing.T, pod *corev1.Pod, path, body string) {
 }
 
 func TestConsoleFollowsALog(t *testing.T) {
+	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	ns := namespace(t, nil)

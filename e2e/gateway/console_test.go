@@ -182,6 +182,7 @@ spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: cl
 }
 
 func TestConsoleLeavesTheUserInPeace(t *testing.T) {
+	gangwaytesting.Variant(t)
 	requiresGangway(t)
 	t.Parallel()
 	ns := namespace(t, nil)
@@ -226,6 +227,7 @@ func TestConsoleLeavesTheUserInPeace(t *testing.T) {
 }
 
 func TestConsoleShowsARollout(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := newEcho(t, time.Second)
 	prefill, decode := m.role().DeepCopy(), m.role().DeepCopy()
@@ -255,6 +257,7 @@ func TestConsoleShowsARollout(t *testing.T) {
 }
 
 func TestConsoleShowsAFlood(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	m := newEcho(t, time.Second)
 	m.deploy(t)
@@ -285,6 +288,7 @@ func TestConsoleShowsAFlood(t *testing.T) {
 }
 
 func TestVLLMWeightsInTheConsole(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	ns := newWeightsNamespace(t, "32Mi")
 	ns.hub.Push(hubModel, filesOf("first", 24))

@@ -211,11 +211,9 @@ func TestNewWeightsNameAndPortInOneEdit(t *testing.T) {
 }
 
 func TestVLLMMovesToNewWeightsNameAndPortInOneEdit(t *testing.T) {
+	gangwaytesting.Variant(t)
 	for kind := range versionedSpecs {
 		t.Run(kind, func(t *testing.T) {
-			if kind == "VLLMService" {
-				gangwaytesting.Variant(t)
-			}
 			ns := newWeightsNamespace(t, "512Mi")
 			for name, folder := range map[string]string{firstVersion.name: realengine.RandomModel, secondVersion.name: realengine.RandomModel + "-2048"} {
 				ns.hub.Push("org/"+name, hubtest.ReadFiles(t, filepath.Join(requiresVLLM(t), folder)))

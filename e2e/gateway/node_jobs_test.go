@@ -23,6 +23,7 @@ import (
 
 // The tests of weights rely on package node to run Jobs as strictly as a kubelet.
 func TestVLLMImageRunsJobs(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	requiresVLLM(t)
 	ns := namespace(t, nil)
@@ -124,6 +125,7 @@ initContainers: [{command: [sh, -c, '! mkdir /v/once'], volumeMounts: [{name: v,
 }
 
 func TestVLLMImageSharesAClaim(t *testing.T) {
+	gangwaytesting.Variant(t)
 	t.Parallel()
 	requiresVLLM(t)
 	claim := sharedClaim(namespace(t, nil), "1Mi")

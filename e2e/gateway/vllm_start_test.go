@@ -23,6 +23,7 @@ const (
 )
 
 func TestVLLMStartsWithAShortContextWhenTheDefaultIsOmitted(t *testing.T) {
+	gangwaytesting.Variant(t)
 	f := vllmServiceFleet(t, 1)
 	spec := &f.Object.(*aiinfrav1alpha1.VLLMService).Spec
 	spec.ModelPath = shortModel

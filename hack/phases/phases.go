@@ -70,23 +70,20 @@ var tests = []phase{
 		name: "e2e-vllm", suite: fullSuite, after: []string{"conformance"},
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "chromium"}, needsVLLM: true,
 	},
-	{
-		name: "e2e-sglang-ranks", suite: fullSuite, after: []string{"e2e-vllm"},
-		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}, needsVLLM: true,
-	},
+	{name: "e2e-engines", suite: fullSuite, after: []string{"e2e-vllm"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
+	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
 
 	{name: "e2e", split: true, clusters: []string{".cluster-e2e"}, programs: []string{"prometheus"}},
 	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
 	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
 	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
-	{name: "e2e-engines", suite: fullSuite, after: []string{"unit-race"}, network: true, programs: []string{"ip", "npm", "nginx"}, needsVLLM: true},
-	{name: "e2e-download", suite: fullSuite, after: []string{"e2e-engines"}, network: true, programs: []string{squidWithTLS}, needsVLLM: true},
 
 	{name: "unit-release", suite: allSuite, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
 	{name: "e2e-routers", suite: allSuite, after: []string{"wasm-rust"}, background: true, network: true, needsVLLM: true},
 	{name: "e2e-keycloak", suite: allSuite, after: []string{"e2e-routers"}, background: true},
-	{name: "docs-test", suite: allSuite, after: []string{"e2e-download"}, programs: []string{"npm", "chromium"}},
+	{name: "docs-test", suite: allSuite, after: []string{"unit-race"}, programs: []string{"npm", "chromium"}},
+	{name: "e2e-sglang-ranks", suite: allSuite, after: []string{"e2e-download"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-sglang", suite: allSuite, after: []string{"e2e-sglang-ranks"}, clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip"}},
 	{name: "e2e-demo", suite: allSuite, after: []string{"e2e-sglang"}, clusters: []string{".cluster"}, network: true, programs: []string{"ip"}},
 	{
