@@ -1,6 +1,7 @@
 package docs
 
 import (
+	"encoding/json"
 	"io/fs"
 	"os"
 	"path"
@@ -87,6 +88,22 @@ func anchors(t *testing.T, repository fs.FS, page string) []string {
 		all = append(all, strings.ReplaceAll(noAnchor.ReplaceAllString(strings.ToLower(match[1]), ""), " ", "-"))
 	}
 	return all
+}
+
+// The website redirects each page of moved.json to the section that it has become.
+func TestMovedPagesLeadToTheirSections(t *testing.T) {
+	var moved map[string]string
+	if err := json.Unmarshal([]byte(readText(t, ".vitepress/moved.json")), &moved); err != nil || len(moved) == 0 {
+		t.Fatalf("moved.json has %d pages: %v", len(moved), err)
+	}
+	for from, to := range moved {
+		if _, err := os.Stat(from); err == nil {
+			t.Errorf("the redirect to %s would overwrite the page %s", to, from)
+		}
+		if page, anchor, _ := strings.Cut(to, "#"); !slices.Contains(anchors(t, os.DirFS("."), page), anchor) {
+			t.Errorf("%s has moved to %s, but %s has no such heading", from, to, page)
+		}
+	}
 }
 
 // navigation returns the pages that docs/README.md lists, each after the name of its group.

@@ -5,6 +5,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import { after, before, test } from 'node:test'
 import { chromium } from 'playwright-core'
+import { redirects } from './redirects.js'
 
 const site = path.resolve(import.meta.dirname, '../../dist/docs')
 const host = 'https://docs.example'
@@ -60,9 +61,19 @@ test('every page', async () => {
   for (const { from, to, anchor } of links) {
     if (anchor && !anchors.get(to).has(anchor)) problems.push(`${from}: link to ${to}#${anchor}, which does not exist`)
   }
+  const unlinked = ['404.html', ...redirects.map(([from]) => from)]
   for (const file of fs.readdirSync(site, { recursive: true })) {
     const address = '/' + file.replace(/(^|\/)index\.html$/, '$1')
-    if (file.endsWith('.html') && file !== '404.html' && !anchors.has(address)) problems.push(`no page has a link to ${address}`)
+    if (file.endsWith('.html') && !unlinked.includes(file) && !anchors.has(address)) problems.push(`no page has a link to ${address}`)
+  }
+  assert.deepEqual(problems, [])
+})
+
+test('old links', async () => {
+  for (const [from, to] of [...redirects, ['kubectl-changes.html#pause', 'rollouts.html#pause']]) {
+    await page.goto(`${host}/${from}`, { waitUntil: 'commit' })
+    await page.waitForURL(`${host}/${to}`)
+    await page.locator(to.slice(to.indexOf('#'))).waitFor()
   }
   assert.deepEqual(problems, [])
 })
