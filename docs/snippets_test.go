@@ -98,17 +98,29 @@ func TestAllPagesUseTheGatewayOfTheQuickStart(t *testing.T) {
 }
 
 // A reader applies one page after another. A later policy must neither lose to an earlier one, nor overwrite it. Within a page,
-// a policy can grow under its name.
+// a policy can grow under its name. Only https.md says that it replaces a policy, which it limits to one listener.
 func TestThePoliciesOfAllPagesApplyTogether(t *testing.T) {
 	claimedBy := map[string]snippet{}
 	for _, s := range readSnippets(t) {
 		for _, claim := range s.claims() {
 			other, isTaken := claimedBy[claim]
 			isSameObject := other.page == s.page && other.GetName() == s.GetName()
-			if isTaken && !isSameObject {
+			isAnnounced := claim == "TokenPolicy named clients" && slices.Contains([]string{s.page, other.page}, "https.md")
+			if isTaken && !isSameObject && !isAnnounced {
 				t.Errorf("%s and %s are both the %s", other, s, claim)
 			}
 			claimedBy[claim] = s
+		}
+	}
+}
+
+// The commands of other pages name that policy.
+func TestThePolicyOfTheGatewayHasOneName(t *testing.T) {
+	for _, s := range readSnippets(t) {
+		for _, ref := range s.references("targetRefs") {
+			if s.GetKind() == "TokenPolicy" && ref["kind"] == "Gateway" && s.GetName() != "clients" {
+				t.Errorf("%s is the policy of the Gateway; call it clients", s)
+			}
 		}
 	}
 }
