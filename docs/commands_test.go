@@ -31,6 +31,18 @@ func TestReadmeShowsATestedExplanation(t *testing.T) {
 	}
 }
 
+// TestMessages in webhooks/validating writes the messages of the real rules to that file. The README breaks the line.
+func TestReadmeShowsARealRefusal(t *testing.T) {
+	shown := regexp.MustCompile(`(?s)The ModelServing "\w+" is invalid: (.*?)\n` + "```").FindStringSubmatch(readText(t, "../README.md"))
+	if shown == nil {
+		t.Fatal("the README shows no refusal")
+	}
+	message := strings.ReplaceAll(shown[1], "\n", " ")
+	if !strings.Contains(readText(t, "../webhooks/validating/testdata/messages.golden"), "] "+message+"\n") {
+		t.Errorf("messages.golden lacks what the README shows:\n%s", message)
+	}
+}
+
 // The quick start runs on kind.
 func TestAirGapDownloadsWhatTheQuickStartInstalls(t *testing.T) {
 	for _, source := range []string{`https://\S+/standard-install.yaml`, `volcano --repo \S+ --version \S+`} {
