@@ -98,29 +98,17 @@ func TestAllPagesUseTheGatewayOfTheQuickStart(t *testing.T) {
 }
 
 // A reader applies one page after another. A later policy must neither lose to an earlier one, nor overwrite it. Within a page,
-// a policy can grow under its name. Only https.md says that it replaces a policy, which it limits to one listener.
+// a policy can grow under its name.
 func TestThePoliciesOfAllPagesApplyTogether(t *testing.T) {
 	claimedBy := map[string]snippet{}
 	for _, s := range readSnippets(t) {
 		for _, claim := range s.claims() {
 			other, isTaken := claimedBy[claim]
 			isSameObject := other.page == s.page && other.GetName() == s.GetName()
-			isAnnounced := claim == "TokenPolicy named clients" && slices.Contains([]string{s.page, other.page}, "https.md")
-			if isTaken && !isSameObject && !isAnnounced {
+			if isTaken && !isSameObject {
 				t.Errorf("%s and %s are both the %s", other, s, claim)
 			}
 			claimedBy[claim] = s
-		}
-	}
-}
-
-// The commands of other pages name that policy.
-func TestThePolicyOfTheGatewayHasOneName(t *testing.T) {
-	for _, s := range readSnippets(t) {
-		for _, ref := range s.references("targetRefs") {
-			if s.GetKind() == "TokenPolicy" && ref["kind"] == "Gateway" && s.GetName() != "clients" {
-				t.Errorf("%s is the policy of the Gateway; call it clients", s)
-			}
 		}
 	}
 }
@@ -158,6 +146,19 @@ func TestPagesShowTheirWholeSample(t *testing.T) {
 		_, sample, _ := strings.Cut(readText(t, "../config/samples/"+file), "\napiVersion:")
 		if !strings.Contains(readText(t, page), "```yaml\napiVersion:"+sample+"```") {
 			t.Errorf("%s differs from config/samples/%s", page, file)
+		}
+	}
+}
+
+// The commands of other pages name that policy. The policy of a listener needs another name: applied as clients, it would
+// replace the Gateway's policy and open the other listeners.
+func TestThePolicyOfTheGatewayHasOneName(t *testing.T) {
+	for _, s := range readSnippets(t) {
+		for _, ref := range s.references("targetRefs") {
+			guardsGateway := s.GetKind() == "TokenPolicy" && ref["kind"] == "Gateway" && ref["sectionName"] == nil
+			if guardsGateway && s.GetName() != "clients" {
+				t.Errorf("%s is the policy of the Gateway; call it clients", s)
+			}
 		}
 	}
 }

@@ -46,7 +46,7 @@ func TestKeysThatRefuseTheChallengesOfTheSampleGetAWarning(t *testing.T) {
 	t.Parallel()
 	ns := namespace(t)
 	kubectl(t, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/gateway.yaml"))
-	kubectl(t, "patch", "-n", ns, "tokenpolicy/clients", "--type=json", "-p", `[{"op": "remove", "path": "/spec/targetRefs/0/sectionName"}]`)
+	kubectl(t, "patch", "-n", ns, "tokenpolicy/keys", "--type=json", "-p", `[{"op": "remove", "path": "/spec/targetRefs/0/sectionName"}]`)
 	// This is a dry run. It creates no Issuer, which cert-manager would register with Let's Encrypt.
-	waitWarning(t, `TokenPolicy "clients" answers them with 401`, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/issuer.yaml"))
+	waitWarning(t, `TokenPolicy "keys" answers them with 401`, "apply", "-n", ns, "-f", repositoryPath("config/samples/production/issuer.yaml"))
 }

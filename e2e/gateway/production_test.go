@@ -50,7 +50,7 @@ func TestTheProductionSample(t *testing.T) {
 	// The stand-in for vLLM must be slow, so that requests stay open.
 	p.kubectl(t, "patch", "vllm/coder", "--type=merge", "-p", `{"spec": {"podAnnotations": {"`+node.TokenIntervalAnnotation+`": "500ms"}}}`)
 
-	p.awaitWhy(t, "503, because TokenPolicy "+p.Namespace+"/clients cannot be enforced")
+	p.awaitWhy(t, "503, because TokenPolicy "+p.Namespace+"/keys cannot be enforced")
 	p.kubectl(t, "create", "secret", "generic", "api-keys", "--from-literal=alice=sk-alice", "--from-literal=batch=sk-batch")
 	p.kubectl(t, "wait", "vllm/coder", "--for=condition=Ready", "--timeout=2m")
 	p.awaitSum(t, "gangway_proxy_control_plane_connected", 2)

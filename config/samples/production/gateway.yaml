@@ -18,10 +18,9 @@ spec:
       certificateRefs: [{name: llm-tls}] # cert-manager writes this Secret.
 ---
 # Keys for the whole Gateway would also refuse Let's Encrypt, so this policy names the listener.
-# It replaces an earlier policy with this name. A model that stays on the listener http then needs no key.
 apiVersion: gangway.dev/v1alpha1
 kind: TokenPolicy
-metadata: {name: clients}
+metadata: {name: keys}
 spec:
   targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm, sectionName: https}]
   apiKeys: {secret: api-keys}
