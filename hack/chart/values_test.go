@@ -182,6 +182,8 @@ func TestWrongValuesAreRefused(t *testing.T) {
 		"Secret without a proxy":      {withProxy("secret: login"), "gateway.httpProxy.url: is empty"},
 		"NO_PROXY as one entry":       {withProxy("url: 'http://p', bypass: ['a.test,b.test']"), `bypass: "a.test,b.test" must be one domain`},
 		"range that is none":          {withProxy("url: 'http://p', bypass: [10.0.0.0/33]"), `bypass: "10.0.0.0/33" must be one domain, address or range`},
+		"IPv6 with too few groups":    {withProxy("url: 'http://p', bypass: ['::', '1:2:3:4:5:6:7:8', 'fd00:1:2/48']"), `bypass: "fd00:1:2/48" must be`},
+		"IPv6 with too many groups":   {withProxy("url: 'http://p', bypass: ['1:2:3:4:5:6:7::/112', '1:2:3:4::5:6:7:8']"), `bypass: "1:2:3:4::5:6:7:8" must be`},
 		"all names for the proxy":     {withProxy("url: 'http://p', resolves: ['*']"), `resolves: "*" must be one domain`},
 		"size without a unit":         {withStore("size: '8'"), "at '/gateway/store/size'"},
 		"unknown mode":                {"certificates: {mode: manual}", "at '/certificates/mode': value must be one of 'auto', 'cert-manager', 'self-managed'"},
