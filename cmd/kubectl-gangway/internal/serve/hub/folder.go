@@ -98,8 +98,8 @@ func (f folder) readConfig(r *Repository) (err error) {
 }
 
 func (f folder) readTemplate(r *Repository) error {
-	if r.Has(templateFile) {
-		text, err := f.read(templateFile)
+	if r.Has(TemplateFile) {
+		text, err := f.read(TemplateFile)
 		r.ChatTemplate = string(asUTF8(text))
 		return err
 	}

@@ -91,7 +91,7 @@ func TestSizesInAFolder(t *testing.T) {
 func TestErrorNamesTheFileOfTheHub(t *testing.T) {
 	for _, file := range []string{"config.json", "tokenizer_config.json", "chat_template.jinja"} {
 		for want, status := range map[string]int{"status 500": http.StatusInternalServerError, "accept its terms": http.StatusForbidden, "is not JSON": http.StatusOK} {
-			if status == http.StatusOK && file == templateFile {
+			if status == http.StatusOK && file == TemplateFile {
 				continue // Any text is a template.
 			}
 			endpoint := serve(t, func(w http.ResponseWriter, r *http.Request) {

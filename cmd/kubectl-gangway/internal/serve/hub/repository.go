@@ -7,7 +7,6 @@ import (
 	"net/http"
 	"net/url"
 	"regexp"
-	"strings"
 
 	"github.com/tidwall/gjson"
 )
@@ -40,18 +39,6 @@ func (r *Repository) Has(file string) bool {
 
 const adapterFile = "adapter_config.json"
 
-var wholeWeights = regexp.MustCompile(`^[^/]*\.safetensors$|^(pytorch_model|model|consolidated)[^/]*\.(bin|pth?)$`)
-
-// IsAdapter reports whether the repository has a LoRA adapter, and no whole model beside it.
-func (r *Repository) IsAdapter() bool {
-	for file := range r.Files {
-		if wholeWeights.MatchString(file) && !strings.HasPrefix(file, "adapter_model.") {
-			return false
-		}
-	}
-	return r.Has(adapterFile)
-}
-
 // configFiles returns the candidates for the Config. The first that the repository has is read.
 func (r *Repository) configFiles() []string {
 	if r.IsAdapter() {
@@ -60,7 +47,8 @@ func (r *Repository) configFiles() []string {
 	return []string{"config.json", "params.json"}
 }
 
-const templateFile = "chat_template.jinja"
+// TemplateFile has the chat template of a model or an adapter.
+const TemplateFile = "chat_template.jinja"
 
 // fileError is an error with one file of a repository.
 type fileError struct {
@@ -174,10 +162,10 @@ func (h *Hub) readTemplate(ctx context.Context, r *Repository) error {
 	if r.ChatTemplate != "" || r.IsLocked || r.IsAdapter() {
 		return nil
 	}
-	if r.Has(templateFile) {
-		text, _, err := h.get(ctx, r.pathOf(templateFile), "")
+	if r.Has(TemplateFile) {
+		text, _, err := h.get(ctx, r.pathOf(TemplateFile), "")
 		r.ChatTemplate = string(asUTF8(text))
-		return inFile(templateFile, err)
+		return inFile(TemplateFile, err)
 	}
 	for _, file := range filesWithTemplate {
 		if r.Has(file) {

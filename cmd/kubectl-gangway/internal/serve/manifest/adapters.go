@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -63,7 +64,7 @@ func (c *Choices) addAdapterParts(a *model.Adapter) {
 		c.add("The adapter also changes the first or the last layer.", "--enable-lora-embedding-modules")
 	}
 	if a.HasTemplate() {
-		c.add("The adapter was trained with this template.", "--chat-template="+path.Join(adapterPath, model.AdapterTemplate))
+		c.add("The adapter was trained with this template.", "--chat-template="+path.Join(adapterPath, hub.TemplateFile))
 	}
 	if a.HasTemplate() && c.Model.HasMistralTokenizer && !c.written.Has("--tokenizer-mode") {
 		c.note("Mistral's tokenizer takes no chat template; if the adapter was trained with another one than its base model, end the command with: -- --tokenizer-mode=hf")

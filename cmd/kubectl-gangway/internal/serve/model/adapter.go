@@ -29,9 +29,6 @@ type Adapter struct {
 	bytes float64
 }
 
-// AdapterTemplate is the file of an adapter that has a chat template of its own.
-const AdapterTemplate = "chat_template.jinja"
-
 // vllmRanks are the values that --max-lora-rank takes.
 var vllmRanks = []int{1, 8, 16, 32, 64, 128, 256, 320, 512}
 
@@ -47,8 +44,8 @@ func DescribeAdapter(r *hub.Repository) (*Adapter, error) {
 		return nil, fmt.Errorf("%s is a LoRA adapter without %s at its top: use a repository that has the file", r.Model, formats[0])
 	}
 	a.Files, a.bytes = []string{"adapter_config.json", formats[format]}, float64(max(r.Files[formats[format]], 0))
-	if r.Has(AdapterTemplate) {
-		a.Files = append(a.Files, AdapterTemplate)
+	if r.Has(hub.TemplateFile) {
+		a.Files = append(a.Files, hub.TemplateFile)
 	}
 	const merge = "merge the adapter into its base model with PEFT's merge_and_unload, and serve the result"
 	if setting := unsupportedSetting(r.Config); setting != "" {
@@ -105,7 +102,7 @@ func baseOf(r *hub.Repository) hub.Name {
 }
 
 // HasTemplate reports whether the adapter was trained with a chat template that its repository has.
-func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, AdapterTemplate) }
+func (a *Adapter) HasTemplate() bool { return slices.Contains(a.Files, hub.TemplateFile) }
 
 // Apply makes a model the base of the adapter.
 func (a *Adapter) Apply(base *Model) {

@@ -1,9 +1,6 @@
 package model
 
 import (
-	"regexp"
-	"strings"
-
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/hub"
@@ -11,37 +8,10 @@ import (
 
 const mistralWeights = "consolidated*.safetensors"
 
-// copies sort the files at the top of a repository into copies of the weights. A file belongs to the first that it matches.
-// The copy with the lowest rank is the one that counts.
-var copies = []struct {
-	files *regexp.Regexp
-	rank  int
-}{
-	{regexp.MustCompile(`^consolidated.*\.safetensors$`), 1},
-	{regexp.MustCompile(`\.(fp32|fp16|bf16)[-.].*safetensors$`), 2},
-	{regexp.MustCompile(`\.safetensors$`), 0},
-	{regexp.MustCompile(`^pytorch_model(-.*)?\.bin$`), 3},
-	{regexp.MustCompile(`^(model|consolidated).*\.pth?$`), 4},
-}
-
 // weightBytes returns the size of one copy of the weights, or 0 if there are none.
 func weightBytes(r *hub.Repository) float64 {
-	sizes := make([]float64, len(copies))
-	for file, size := range r.Files {
-		if strings.Contains(file, "/") || strings.HasPrefix(file, "adapter_model.") {
-			continue
-		}
-		for _, c := range copies {
-			if c.files.MatchString(file) {
-				sizes[c.rank] += float64(max(size, 0))
-				break
-			}
-		}
-	}
-	for _, size := range sizes {
-		if size > 0 {
-			return size
-		}
+	if size := r.WeightBytes(); size > 0 {
+		return size
 	}
 	return parameterBytes(r)
 }
