@@ -96,6 +96,7 @@ func TestPartsOfGPUs(t *testing.T) {
 func TestOwnShareUnderMPS(t *testing.T) {
 	w := newWorld(t)
 	w.addNode("mps", "nvidia.com/gpu", 2, "nvidia.com/gpu.memory=81559,nvidia.com/gpu.replicas=2,nvidia.com/gpu.sharing-strategy=mps")
+	w.onOwnNodes(qwen+" --dry-run --gpu-memory=80Gi").succeeds("- --gpu-memory-utilization=0.46", "1 x 39.8 GiB").lacks("no node with such GPUs")
 	w.onOwnNodes(qwen+" --dry-run -- --gpu-memory-utilization=0.4").succeeds().lacks("not start", "=0.46")
 	w.onOwnNodes(qwen + " --dry-run -- --gpu-memory-utilization=0.9").succeeds("lower --gpu-memory-utilization to 0.46")
 }

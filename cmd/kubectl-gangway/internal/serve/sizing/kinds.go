@@ -59,7 +59,7 @@ func (s survey) kinds() (kinds []*kind, hint error) {
 		for _, resource := range s.resourcesOf(node) {
 			k := s.kindOf(resource, node)
 			switch taint := s.untolerated(node); {
-			case k.gpu.MiB > 0 && s.memoryOf(k) < statedShare*s.GPUMemory:
+			case k.gpu.MiB > 0 && float64(k.gpu.MiB)*mib < statedShare*s.GPUMemory:
 			case taint != "":
 				hint = fmt.Errorf("nodes with GPUs have taints, such as %s on %s: add --tolerate=%[1]s if you may use them", taint, node.Name)
 			case k.gpu.MiB == 0 && s.GPUMemory == 0:

@@ -64,6 +64,7 @@ func (p Pool) Taints() (keys []string) {
 func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, []gpulabels.Term, error) {
 	s := newSurvey(m, nodes, h)
 	kinds, hint := s.kinds()
+	kinds = s.withoutSmallShares(m, kinds, wish)
 	if len(kinds) == 0 && hint != nil {
 		return Layout{}, nil, hint
 	}
@@ -89,6 +90,19 @@ func Place(m *model.Model, nodes []corev1.Node, h Hardware, wish Wish) (Layout, 
 		return Layout{}, nil, err
 	}
 	return l, s.selector(m, l, wish), nil
+}
+
+// withoutSmallShares is for GPUs that have the GPUMemory, but of which MPS gives an engine less. They count only if no GPU gives
+// it all, and a share holds the model. Otherwise the user means whole GPUs, which an autoscaler may add.
+func (s survey) withoutSmallShares(m *model.Model, kinds []*kind, wish Wish) []*kind {
+	large := slices.DeleteFunc(slices.Clone(kinds), func(k *kind) bool { return k.gpu.MiB > 0 && s.memoryOf(k) < statedShare*s.GPUMemory })
+	if len(large) > 0 || len(kinds) == 0 {
+		return large
+	}
+	if l, err := Fit(m, s.pools(kinds), wish); err != nil || !l.Holds(m, cmp.Or(wish.Context, leastContext)) {
+		return nil
+	}
+	return kinds
 }
 
 // assume returns nodes that an autoscaler would add. GPUMemory or the NodeSelector must say which GPUs they have.

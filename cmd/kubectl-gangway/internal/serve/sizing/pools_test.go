@@ -149,6 +149,8 @@ func TestPlace(t *testing.T) {
 		"no GPUs":                        {gib: 8, want: "add --cpu"},
 		"the user names the large GPUs":  {nodes: of{"L4", "H100", "unlabelled"}, gib: 8, memory: 80, want: "1 on [H100]"},
 		"the user vouches for a node":    {nodes: of{"L4", "unlabelled"}, gib: 60, memory: 80, want: "1 on [unlabelled]"},
+		"the user names a GPU with MPS":  {nodes: of{"L4", "H100 MPS"}, gib: 8, memory: 80, want: "1 on [H100 MPS]"},
+		"and has a whole one too":        {nodes: of{"H100", "H100 MPS"}, gib: 8, memory: 80, want: "1 on [H100]"},
 		"the large GPUs are at zero":     {nodes: of{"L4", "GKE L4", "EKS L4 as a sum", "H100 MPS"}, gib: 60, memory: 80, want: "1 on []"},
 	} {
 		nodes := nodesOf(t, tt.nodes...)
