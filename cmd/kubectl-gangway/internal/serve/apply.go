@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/spf13/cobra"
 	corev1 "k8s.io/api/core/v1"
@@ -75,11 +76,12 @@ func (r *runner) apply(ctx context.Context, d decision) error {
 
 // checkPods returns an error if the namespace or the nodes stand in the way of a change, and notes what it must wait for.
 func (r *runner) checkPods(ctx context.Context, d *decision, before, after *workloadv1alpha1.ModelServing) error {
-	if err := r.checkNamespace(ctx, *d, before); err != nil {
+	ofNamespace, err := r.checkNamespace(ctx, *d, before)
+	if err != nil {
 		return err
 	}
-	notes, err := r.checkRoom(ctx, *d, before, after)
-	d.Notes = append(d.Notes, notes...)
+	ofRoom, err := r.checkRoom(ctx, *d, before, after)
+	d.Notes = slices.Concat(d.Notes, ofNamespace, ofRoom)
 	return err
 }
 

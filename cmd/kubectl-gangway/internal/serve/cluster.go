@@ -97,7 +97,9 @@ func (r *runner) readNodes(ctx context.Context, c *manifest.Cluster) error {
 func (r *runner) readSchedulers(_ context.Context, c *manifest.Cluster) (err error) {
 	apis := observe.Cluster(r.client, nil) // Only schemas need discovery.
 	c.HasVolcano, err = apis.HasKind(volcano.API.GangKind())
-	if err != nil {
+	// The question for a kind that the cluster lacks reads all APIs again, and rewrites kubectl's cache of them. Volcano's
+	// Pods need no other gangs.
+	if err != nil || c.HasVolcano && r.wish.Scheduler == "" {
 		return err
 	}
 	c.HasKubernetesGangs, err = apis.HasKind(kubernetes.API.GangKind())
@@ -109,15 +111,19 @@ func (r *runner) readGateways(ctx context.Context, c *manifest.Cluster) error {
 	if err != nil {
 		return err
 	}
+	classes := map[gatewayv1.ObjectName]*gatewayv1.GatewayClass{}
 	for i := range gateways {
 		g := listener.Gateway{Gateway: &gateways[i]}
-		var class gatewayv1.GatewayClass
+		class, isRead := classes[g.Spec.GatewayClassName]
+		if !isRead {
+			class = &gatewayv1.GatewayClass{}
+			if err := ifAllowed("a GatewayClass", r.client.Get(ctx, client.ObjectKey{Name: string(g.Spec.GatewayClassName)}, class)); err != nil {
+				return err
+			}
+			classes[g.Spec.GatewayClassName] = class
+		}
 		var services corev1.ServiceList
-		err := errors.Join(
-			ifAllowed("a GatewayClass", r.client.Get(ctx, client.ObjectKey{Name: string(g.Spec.GatewayClassName)}, &class)),
-			ifAllowed("the Services of a Gateway", r.client.List(ctx, &services, client.InNamespace(g.Namespace), client.HasLabels{names.LabelGateway})),
-		)
-		if err != nil {
+		if err := ifAllowed("the Services of a Gateway", r.client.List(ctx, &services, client.InNamespace(g.Namespace), client.HasLabels{names.LabelGateway})); err != nil {
 			return err
 		}
 		g.Services = slices.DeleteFunc(services.Items, func(s corev1.Service) bool { return s.Labels[names.LabelGateway] != g.Name })

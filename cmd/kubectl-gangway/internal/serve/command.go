@@ -22,6 +22,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -110,8 +111,7 @@ func (r *runner) run(ctx context.Context, argument string) error {
 	}
 	if r.dryRun {
 		r.printNotes(d.Notes)
-		r.noteNamespace(ctx, d)
-		r.noteRoom(ctx, d)
+		r.notePods(ctx, d)
 		_, err := r.Out.Write(d.manifest)
 		return err
 	}
@@ -138,6 +138,7 @@ type decision struct {
 	object *workloadv1alpha1.ModelServing
 	// neighbours are the models of its namespace.
 	neighbours []route.Input
+	quotas     tenancy.Quotas
 }
 
 // decide changes nothing.
@@ -157,6 +158,13 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 		return decision{}, err
 	}
 	d, err := r.choose(m, cluster)
+	if err != nil {
+		return decision{}, err
+	}
+	if err := r.checkEngineFlags(ctx, d); err != nil {
+		return decision{}, err
+	}
+	d.quotas, err = r.readQuotas(ctx, d)
 	if err != nil {
 		return decision{}, err
 	}

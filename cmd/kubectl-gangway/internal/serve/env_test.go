@@ -21,6 +21,7 @@ func TestEnv(t *testing.T) {
 	for assignment, want := range map[string]string{
 		"hunter2":                       "--env number 1 is invalid: write NAME=VALUE",
 		"A B=hunter2":                   "write NAME=VALUE",
+		"VLLM_API_KEY=hunter2":          "the Gateway can require API keys",
 		"HF_TOKEN=hunter2":              "--env=HF_TOKEN=... would show a credential",
 		"AWS_SECRET_ACCESS_KEY=hunter2": "name that with --secret",
 		"https_proxy=http://me:hunter2@proxy.example.com": "name that with --secret",

@@ -5,35 +5,45 @@ import (
 	"errors"
 	"fmt"
 
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 )
 
-// checkNamespace returns an error if the model would get no Pods. before is nil for a new model.
-func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) error {
+func (r *runner) readQuotas(ctx context.Context, d decision) (tenancy.Quotas, error) {
 	config, err := r.Config.ToRESTConfig()
 	if err != nil {
-		return fmt.Errorf("read the kubeconfig: %w", err)
+		return tenancy.Quotas{}, fmt.Errorf("read the kubeconfig: %w", err)
 	}
-	change := tenancy.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes), Attempts: 10}
+	return tenancy.ReadQuotas(ctx, config, r.client, d.object, int64(d.Model.FileBytes))
+}
+
+// checkNamespace returns an error if the model would get no Pods, and a note if that stays unknown. before is nil for a new model.
+func (r *runner) checkNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) (notes []string, _ error) {
+	config, err := r.Config.ToRESTConfig()
+	if err != nil {
+		return nil, fmt.Errorf("read the kubeconfig: %w", err)
+	}
+	change := tenancy.Change{Model: d.object, FileBytes: int64(d.Model.FileBytes), Quotas: d.quotas, Attempts: 10}
 	if r.dryRun {
 		change.Attempts = 1
 	}
 	if before != nil {
 		change.Model, change.Exists = withManifest(before, d), true
 	}
-	return tenancy.Check(ctx, config, r.client, change)
+	unchecked, err := tenancy.Check(ctx, config, r.client, change)
+	if unchecked != "" {
+		notes = []string{fmt.Sprintf("it is not known whether namespace %s accepts the model's Pods: %s; if the model gets none, run %s",
+			d.Namespace, unchecked, r.kubectl(d.Namespace, "gangway", "why", cli.ModelServing.Argument(d.Name)))}
+	}
+	return notes, err
 }
 
-// noteNamespace is checkNamespace for a dry run, which prints its manifest also for a user who may only read.
-func (r *runner) noteNamespace(ctx context.Context, d decision) {
-	before := &workloadv1alpha1.ModelServing{}
-	if r.client.Get(ctx, client.ObjectKeyFromObject(d.object), before) != nil {
-		before = nil
-	}
-	if refusal, isRefused := errors.AsType[*tenancy.Refusal](r.checkNamespace(ctx, d, before)); isRefused {
+// noteNamespace is checkNamespace for a dry run, which prints its manifest also for a user who may only read. It writes no
+// model, so only a refusal is worth a note.
+func (r *runner) noteNamespace(ctx context.Context, d decision, before *workloadv1alpha1.ModelServing) {
+	_, err := r.checkNamespace(ctx, d, before)
+	if refusal, isRefused := errors.AsType[*tenancy.Refusal](err); isRefused {
 		r.printNotes([]string{refusal.Error()})
 	}
 }

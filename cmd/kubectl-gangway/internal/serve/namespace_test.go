@@ -2,10 +2,17 @@ package serve
 
 import (
 	"context"
+	"encoding/pem"
 	"errors"
+	"io"
+	"net/http"
+	"net/http/httptest"
 	"strings"
+	"sync/atomic"
 	"testing"
+	"time"
 
+	admissionv1 "k8s.io/api/admissionregistration/v1"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -106,7 +113,7 @@ func TestQuota(t *testing.T) {
 	serve("--replicas=4").fails("and 4 Pods would take 4")
 	serve("--gpus=8", "--share-gpus").fails("has 4 of requests.nvidia.com/gpu left, and 1 Pod would take 8")
 	w.wantNoModel()
-	serve("--gpus=2").succeeds("created")
+	serve("--gpus=2").succeeds("created").reads("/apis", 0) // kubectl's cache has all APIs that it needs.
 
 	ms := w.model()
 	w.setQuota("{}", "{}")
@@ -124,5 +131,59 @@ func TestQuota(t *testing.T) {
 	serve("--gpus=4", "--overwrite").fails("has 3 of requests.nvidia.com/gpu left")
 	serve("--gpus=2", "--name=second", "--served-name=second").fails("has 1 of requests.nvidia.com/gpu left")
 	serve("--gpus=2", "--name=second", "--served-name=second", "--share-gpus").succeeds("created")
-	serve("--gpus=1", "--overwrite").succeeds("configured")
+	serve("--gpus=1", "--dry-run").succeeds().reads("/modelservings/"+ms.Name, 1).reads("/resourcequotas", 1)
+	serve("--gpus=1", "--overwrite").succeeds("configured").reads("/resourcequotas", 1)
+}
+
+// The limit of a download is the engine's plus the weights, unless that is above the maximum and the weights fit all the same.
+func TestQuotaWithALimitRange(t *testing.T) {
+	w := newWorld(t)
+	w.create(`
+apiVersion: v1
+kind: LimitRange
+metadata: {name: defaults}
+spec: {limits: [{type: Container, default: {cpu: 8}, max: {ephemeral-storage: 20Gi}}]}`)
+	w.setQuota("{limits.cpu: 20, limits.ephemeral-storage: 45Gi}", "{limits.cpu: 0, limits.ephemeral-storage: 0}")
+	w.awaitNote("maximum ephemeral-storage usage per Container is 20Gi", "--limits=ephemeral-storage=10Gi")
+	serve := func(args ...string) *call {
+		return w.serve(append(args, qwen, "--wait=false", "--limits=ephemeral-storage=20Gi")...)
+	}
+	serve("--replicas=3").fails("has 20 of limits.cpu left, and 3 Pods would take 24")
+	serve("--replicas=3", "--limits=cpu=2").fails("has 45Gi of limits.ephemeral-storage left, and 3 Pods would take 60Gi")
+	serve("--replicas=2").succeeds("created").lacks("would re")
+}
+
+func TestAdmissionThatNeverAnswersInTime(t *testing.T) {
+	w := newWorld(t)
+	var isAsked atomic.Bool
+	silent := httptest.NewTLSServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		isAsked.Store(true)
+		_, _ = io.Copy(io.Discard, r.Body) // Only then does the server notice that the client has left.
+		<-r.Context().Done()
+	}))
+	t.Cleanup(silent.Close)
+	policy := &admissionv1.ValidatingWebhookConfiguration{ObjectMeta: metav1.ObjectMeta{Name: w.namespace}, Webhooks: []admissionv1.ValidatingWebhook{{
+		Name: "silent.example.com", AdmissionReviewVersions: []string{"v1"}, SideEffects: new(admissionv1.SideEffectClassNone),
+		ClientConfig:      admissionv1.WebhookClientConfig{URL: &silent.URL, CABundle: pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: silent.Certificate().Raw})},
+		NamespaceSelector: &metav1.LabelSelector{MatchLabels: map[string]string{corev1.LabelMetadataName: w.namespace}},
+		Rules: []admissionv1.RuleWithOperations{{
+			Operations: []admissionv1.OperationType{admissionv1.Create},
+			Rule:       admissionv1.Rule{APIGroups: []string{""}, APIVersions: []string{"v1"}, Resources: []string{"pods"}},
+		}},
+	}}}
+	w.must(server.Client.Create(t.Context(), policy))
+	t.Cleanup(func() { w.must(server.Client.Delete(context.Background(), policy)) })
+	gangwaytesting.Eventually(t, "the API server asks the policy", func(ctx context.Context) error {
+		ctx, cancel := context.WithTimeout(ctx, time.Second)
+		defer cancel()
+		pod := &corev1.Pod{
+			ObjectMeta: metav1.ObjectMeta{Namespace: w.namespace, Name: "probe"},
+			Spec:       corev1.PodSpec{Containers: []corev1.Container{{Name: "vllm", Image: "vllm"}}},
+		}
+		_ = server.Client.Create(ctx, pod, client.DryRunAll) // It fails once the policy applies.
+		return gangwaytesting.Equal(true, isAsked.Load())
+	})
+
+	w.serve(qwen, "--wait=false").succeeds("ms/qwen3-8b created", "gangway why ms/qwen3-8b",
+		"note: it is not known whether namespace "+w.namespace+" accepts the model's Pods: the API server or a webhook for Pods did not respond")
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"sync"
 
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -14,7 +15,6 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/admission"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/waiting"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/internal/kube/inventory"
@@ -31,10 +31,7 @@ func (r *runner) checkRoom(ctx context.Context, d decision, before, after *workl
 	if err != nil || len(change.Demands.AtEnd.Pods) == 0 {
 		return nil, err
 	}
-	change.QuotaForSurge, err = tenancy.LackBeside(ctx, r.client, change.Surge())
-	if err != nil {
-		return nil, err
-	}
+	change.QuotaForSurge = d.quotas.LackBeside(len(change.Surge()))
 	found, err := inventory.Read(ctx, r.client, after.Namespace)
 	if err != nil {
 		return nil, ifAllowed("the nodes and their Pods", err)
@@ -66,10 +63,11 @@ func (r *runner) forecastDemands(ctx context.Context, ms *workloadv1alpha1.Model
 	return room.OfModelServing(in, &f), nil
 }
 
-// noteRoom is checkRoom for a dry run, which prints its manifest whatever it finds.
-func (r *runner) noteRoom(ctx context.Context, d decision) {
+// notePods is checkPods for a dry run, which prints its manifest whatever it finds.
+func (r *runner) notePods(ctx context.Context, d decision) {
 	var notes []string
 	before, after, err := r.withoutWriting(ctx, d)
+	r.noteNamespace(ctx, d, before)
 	if err == nil {
 		notes, err = r.checkRoom(ctx, d, before, after)
 	}
@@ -81,6 +79,9 @@ func (r *runner) noteRoom(ctx context.Context, d decision) {
 	r.printNotes(notes)
 }
 
+// embeddedSchemas compiles the CRDs once, which takes longer than the rest of a dry run.
+var embeddedSchemas = sync.OnceValues(admission.NewSchemas)
+
 // withoutWriting is writeModel for a user who may only read.
 func (r *runner) withoutWriting(ctx context.Context, d decision) (before, after *workloadv1alpha1.ModelServing, _ error) {
 	before = &workloadv1alpha1.ModelServing{}
@@ -91,7 +92,7 @@ func (r *runner) withoutWriting(ctx context.Context, d decision) (before, after 
 		return nil, nil, err
 	}
 	// Without the defaults of the API server, each Pod would seem to change.
-	schemas, err := admission.NewSchemas()
+	schemas, err := embeddedSchemas()
 	if err != nil {
 		return nil, nil, err
 	}

@@ -11,6 +11,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -29,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/envtest"
 	metrics "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 	"sigs.k8s.io/controller-runtime/pkg/webhook"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 	"sigs.k8s.io/yaml"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -217,7 +219,15 @@ func newWorld(t *testing.T) *world {
 	t.Setenv("HUGGING_FACE_HUB_TOKEN", "")
 	t.Setenv("KUBECONFIG", filepath.Join(home, "config"))
 	w.create(internalGateway)
+	t.Cleanup(w.empty)
 	return w
+}
+
+// empty deletes what serve reads in all namespaces. Otherwise each test would cost more than the one before it.
+func (w *world) empty() {
+	for _, kind := range []client.Object{&workloadv1alpha1.ModelServing{}, &gatewayv1.Gateway{}} {
+		w.must(server.Client.DeleteAllOf(context.Background(), kind, client.InNamespace(w.namespace)))
+	}
 }
 
 func (w *world) create(manifests string) {
@@ -260,14 +270,32 @@ type call struct {
 	*world
 	args           []string
 	stdout, stderr output
+	// requests has a line with the method and the path of each request to the API server.
+	requests output
 	// code is valid once done is closed.
 	code int
 	done chan struct{}
 }
 
+// recorder writes a line for each request.
+type recorder struct {
+	next  http.RoundTripper
+	lines *output
+}
+
+func (r recorder) RoundTrip(request *http.Request) (*http.Response, error) {
+	fmt.Fprintln(r.lines, request.Method, request.URL.Path)
+	return r.next.RoundTrip(request)
+}
+
 func (w *world) start(ctx context.Context, args ...string) *call {
 	c := &call{world: w, args: args, done: make(chan struct{})}
 	o := cli.NewOptions(genericiooptions.IOStreams{Out: &c.stdout, ErrOut: &c.stderr})
+	wrap := o.Config.WrapConfigFn
+	o.Config.WrapConfigFn = func(config *rest.Config) *rest.Config {
+		config.Wrap(func(next http.RoundTripper) http.RoundTripper { return recorder{next, &c.requests} })
+		return wrap(config)
+	}
 	root := &cobra.Command{Use: "gangway", SilenceErrors: true, SilenceUsage: true}
 	o.AddFlags(root)
 	root.AddCommand(NewCommand(o))
@@ -321,6 +349,16 @@ func (c *call) lacks(texts ...string) *call {
 		if strings.Contains(all, text) {
 			c.Errorf("%q: the output has %q:\n%s", c.args, text, all)
 		}
+	}
+	return c
+}
+
+// reads checks how often the command has read a path of the API server, which is given by its end.
+func (c *call) reads(end string, times int) *call {
+	c.Helper()
+	pattern := regexp.MustCompile(`(?m)^GET \S*` + regexp.QuoteMeta(end) + `$`)
+	if got := len(pattern.FindAllString(c.requests.String(), -1)); got != times {
+		c.Errorf("%q: %s was read %d times, want %d:\n%s", c.args, end, got, times, c.requests.String())
 	}
 	return c
 }

@@ -9,48 +9,48 @@ import (
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
 // checkPolicies asks Gangway's webhook, which tries a Pod also for a user who may not create one, and warns of a refusal.
-func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) error {
+func checkPolicies(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
 	var heard warnings
-	config = rest.CopyConfig(config)
-	config.WarningHandler = &heard
-	c, err := client.New(config, client.Options{Scheme: c.Scheme(), Mapper: c.RESTMapper(), DryRun: new(true)})
+	c, err := newDryRunClient(config, c, &heard)
 	if err != nil {
-		return fmt.Errorf("create a client: %w", err)
+		return "", err
 	}
 	for range change.Attempts {
 		heard = nil
 		if err := tryModel(ctx, c, change); err != nil {
-			return fmt.Errorf("try the model's Pods: %w", err)
+			return "", fmt.Errorf("try the model's Pods: %w", err)
 		}
 		if why := heard.of("pod-rejected"); why != "" && !mayPass(why, change) {
-			return &Refusal{change.Model.Namespace, why, wayPast(why)}
+			return "", &Refusal{change.Model.Namespace, why, wayPast(why)}
 		}
 		if dropsImageVolume(ctx, c, change.Model, heard) {
-			return &Refusal{change.Model.Namespace, "the cluster has no image volumes", "turn on the feature gate ImageVolume, or copy the weights to a bucket or a claim"}
+			return "", &Refusal{change.Model.Namespace, "the cluster has no image volumes", "turn on the feature gate ImageVolume, or copy the weights to a bucket or a claim"}
 		}
-		if wasSlow := strings.Contains(heard.of("pod-not-checked"), "did not respond"); !wasSlow {
+		unchecked = heard.of("pod-not-checked")
+		if wasSlow := strings.Contains(unchecked, "did not respond"); !wasSlow {
 			break
 		}
 	}
-	return nil
+	return unchecked, nil
 }
 
 // tryModel tries a change as a new model too, since admission checks only the templates that differ from the stored ones.
 func tryModel(ctx context.Context, c client.Client, change Change) error {
-	ms := change.Model.DeepCopy()
+	ms := weightsfetch.WithExpectedBytes(change.Model, change.FileBytes)
 	ms.ResourceVersion, ms.UID = "", ""
 	// The API server looks for the name only after admission.
 	return client.IgnoreAlreadyExists(c.Create(ctx, ms))
 }
 
-// mayPass reports whether the cause can be a quota that other Pods are about to release. checkQuotas judges those.
+// mayPass reports whether the cause can be a quota that other Pods are about to release. Quotas.check judges those.
 func mayPass(why string, change Change) bool {
 	isHidden := strings.Contains(why, "not allowed to create Pods")
-	return (change.Exists || TakesTurns(change.Model)) && (strings.HasPrefix(why, "exceeded quota") || isHidden)
+	return (change.Exists || TakesTurns(change.Model)) && (strings.HasPrefix(why, exceededQuota) || isHidden)
 }
 
 // wayPast returns advice for the words of the API server.

@@ -9,39 +9,61 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/api/resource"
+	"k8s.io/client-go/rest"
 	resourcehelper "k8s.io/component-helpers/resource"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/capacity"
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
-// checkQuotas leaves a quota that the user may not read, or that has a scope, to the API server.
-func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
+// exceededQuota begins the reason for which the API server refuses a Pod that a quota has no room for.
+const exceededQuota = "exceeded quota"
+
+// Quotas are those of a model's namespace. A quota that the user may not read, or that has a scope, is left to the API server.
+type Quotas struct {
+	all []corev1.ResourceQuota
+	// pod has the resources with which each Pod of the model counts.
+	pod corev1.Pod
+}
+
+// ReadQuotas returns the quotas for a model whose weights have fileBytes. c must be a client for config.
+func ReadQuotas(ctx context.Context, config *rest.Config, c client.Client, ms *workloadv1alpha1.ModelServing, fileBytes int64) (q Quotas, err error) {
+	var list corev1.ResourceQuotaList
+	if err := c.List(ctx, &list, client.InNamespace(ms.Namespace)); err != nil && !apierrors.IsForbidden(err) {
+		return q, fmt.Errorf("read the quotas: %w", err)
+	}
+	q.all = slices.DeleteFunc(list.Items, func(quota corev1.ResourceQuota) bool {
+		return len(quota.Spec.Scopes) > 0 || quota.Spec.ScopeSelector != nil
+	})
+	if len(q.all) > 0 {
+		q.pod, err = countedPod(ctx, config, c, weightsfetch.WithExpectedBytes(ms, fileBytes))
+	}
+	return q, err
+}
+
+// check returns a Refusal if a quota has no room for all Pods of the model, once its old Pods are gone.
+func (q Quotas) check(ctx context.Context, c client.Reader, change Change) error {
 	ms := change.Model
-	var quotas corev1.ResourceQuotaList
 	var existing corev1.PodList
-	err := c.List(ctx, &quotas, client.InNamespace(ms.Namespace))
-	if err == nil && len(quotas.Items) > 0 && change.Exists {
-		err = c.List(ctx, &existing, client.InNamespace(ms.Namespace), client.MatchingLabels{naming.LabelModelServing: ms.Name})
-	}
-	if apierrors.IsForbidden(err) {
-		return nil
-	}
-	if err != nil {
-		return fmt.Errorf("read the quotas: %w", err)
+	if len(q.all) > 0 && change.Exists {
+		switch err := c.List(ctx, &existing, client.InNamespace(ms.Namespace), client.MatchingLabels{naming.LabelModelServing: ms.Name}); {
+		case apierrors.IsForbidden(err):
+			return nil
+		case err != nil:
+			return fmt.Errorf("read the model's Pods: %w", err)
+		}
 	}
 	// A Pod that has ended has nothing left to release.
 	existing.Items = slices.DeleteFunc(existing.Items, func(pod corev1.Pod) bool { return (&state.Pod{Pod: &pod}).IsFinished() })
 	count := int(ptr.Deref(ms.Spec.Replicas, 1) * (1 + ms.Spec.Template.Roles[0].WorkerReplicas))
-	need, released := usage(slices.Repeat([]corev1.Pod{{Spec: *podOf(ms)}}, count)), usage(existing.Items)
-	for _, quota := range quotas.Items {
-		if !isForAllPods(quota.Spec) {
-			continue
-		}
+	need, released := q.needOf(count), usage(existing.Items)
+	for _, quota := range q.all {
 		if TakesTurns(ms) {
 			quota.Status.Used, released = nil, nil
 		}
@@ -53,8 +75,25 @@ func checkQuotas(ctx context.Context, c client.Reader, change Change) error {
 	return nil
 }
 
-func isForAllPods(quota corev1.ResourceQuotaSpec) bool {
-	return len(quota.Scopes) == 0 && quota.ScopeSelector == nil
+// LackBeside says what a quota lacks for some Pods of the model beside all Pods that exist, as in a surge. It returns "" if no
+// quota lacks anything.
+func (q Quotas) LackBeside(pods int) string {
+	for _, quota := range q.all {
+		if name, left := lack(quota.Status, q.needOf(pods), nil); name != "" {
+			return fmt.Sprintf("quota %s has %s of %s left", quota.Name, &left, name)
+		}
+	}
+	return ""
+}
+
+// needOf returns what a number of the model's Pods take.
+func (q Quotas) needOf(pods int) corev1.ResourceList {
+	need := usage([]corev1.Pod{q.pod})
+	for name, amount := range need {
+		amount.Mul(int64(pods))
+		need[name] = amount
+	}
+	return need
 }
 
 // lack returns the first resource of which a quota has less than is needed, and what it has, once some Pods have released theirs.

@@ -8,7 +8,6 @@ import (
 	"fmt"
 
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -22,6 +21,7 @@ type Change struct {
 	Exists bool
 	// FileBytes is the size of the weights.
 	FileBytes int64
+	Quotas    Quotas
 	// Attempts is how often admission may be asked. It gives up on a Pod after a second, which a busy API server can take.
 	Attempts int
 }
@@ -33,32 +33,24 @@ func (r *Refusal) Error() string {
 	return fmt.Sprintf("namespace %s would refuse the model's Pods: %s; %s", r.Namespace, r.Why, r.Way)
 }
 
-// Check returns a Refusal, or another error if the cluster cannot be asked. c must be a client for config.
-func Check(ctx context.Context, config *rest.Config, c client.Client, change Change) error {
-	change.Model = withDisk(change.Model, change.FileBytes)
-	if err := checkQuotas(ctx, c, change); err != nil {
-		return err
+// Check returns a Refusal, or another error if the cluster cannot be asked. If admission could not try a Pod, unchecked says
+// why. c must be a client for config.
+func Check(ctx context.Context, config *rest.Config, c client.Client, change Change) (unchecked string, _ error) {
+	if err := change.Quotas.check(ctx, c, change); err != nil {
+		return "", err
 	}
 	return checkPolicies(ctx, config, c, change)
 }
 
-// withDisk returns a copy whose Pods request the room that Gangway adds for weights in each Pod, once it knows their size.
-func withDisk(ms *workloadv1alpha1.ModelServing, bytes int64) *workloadv1alpha1.ModelServing {
-	ms = ms.DeepCopy()
-	if w := ms.Spec.Weights; w == nil || w.ClaimName != "" || w.HostPath != "" {
-		return ms
+// newDryRunClient returns a client that writes nothing, and keeps the API server's warnings from the user.
+func newDryRunClient(config *rest.Config, like client.Client, handler rest.WarningHandler) (client.Client, error) {
+	config = rest.CopyConfig(config)
+	config.WarningHandler = handler
+	c, err := client.New(config, client.Options{Scheme: like.Scheme(), Mapper: like.RESTMapper(), DryRun: new(true)})
+	if err != nil {
+		return nil, fmt.Errorf("create a client: %w", err)
 	}
-	const disk, mebibyte = corev1.ResourceEphemeralStorage, 1 << 20
-	add := func(list corev1.ResourceList) {
-		own := list[disk]
-		list[disk] = *resource.NewQuantity((own.Value()+bytes+mebibyte-1)/mebibyte*mebibyte, resource.BinarySI)
-	}
-	resources := &podOf(ms).Containers[0].Resources
-	add(resources.Requests)
-	if _, isLimited := resources.Limits[disk]; isLimited {
-		add(resources.Limits)
-	}
-	return ms
+	return c, nil
 }
 
 // podOf returns the template of all Pods: serve writes one role, whose workers are like its entry.
