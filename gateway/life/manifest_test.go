@@ -58,17 +58,36 @@ func editable(o client.Object) manifest {
 	return m
 }
 
-// engines yields the first container of each template of a ModelServing.
-func (m manifest) engines() func(func(*workloadv1alpha1.Role, *corev1.Container) bool) {
-	return func(yield func(*workloadv1alpha1.Role, *corev1.Container) bool) {
+// pods yields each template of a ModelServing.
+func (m manifest) pods() func(func(*workloadv1alpha1.Role, *corev1.PodSpec) bool) {
+	return func(yield func(*workloadv1alpha1.Role, *corev1.PodSpec) bool) {
 		for i := range m.ms.Spec.Template.Roles {
 			role := &m.ms.Spec.Template.Roles[i]
 			for _, template := range []*workloadv1alpha1.PodTemplateSpec{&role.EntryTemplate, role.WorkerTemplate} {
-				if template != nil && !yield(role, &template.Spec.Containers[0]) {
+				if template != nil && !yield(role, &template.Spec) {
 					return
 				}
 			}
 		}
+	}
+}
+
+// engines yields the first container of each template of a ModelServing.
+func (m manifest) engines() func(func(*workloadv1alpha1.Role, *corev1.Container) bool) {
+	return func(yield func(*workloadv1alpha1.Role, *corev1.Container) bool) {
+		for role, pod := range m.pods() {
+			if !yield(role, &pod.Containers[0]) {
+				return
+			}
+		}
+	}
+}
+
+// mount gives each engine of a ModelServing a volume at /mnt/NAME.
+func (m manifest) mount(name string, source corev1.VolumeSource) {
+	for _, pod := range m.pods() {
+		pod.Volumes = append(pod.Volumes, corev1.Volume{Name: name, VolumeSource: *source.DeepCopy()})
+		pod.Containers[0].VolumeMounts = append(pod.Containers[0].VolumeMounts, corev1.VolumeMount{Name: name, MountPath: "/mnt/" + name})
 	}
 }
 
@@ -94,6 +113,10 @@ func setList(field **[]string, names []string) {
 func (m manifest) names() []string { return slices.Concat(list(m.models), list(m.aliases)) }
 
 func (m manifest) isVLLM() bool { return strings.HasPrefix(*m.containers[0].image, "vllm/") }
+
+func (m manifest) loadsAdapters() bool {
+	return engineOf(&corev1.PodSpec{Containers: []corev1.Container{{Env: *m.containers[0].env}}}).loadsAdapters
+}
 
 func (m manifest) neverStarts() bool {
 	isBroken := func(c container) bool { return strings.Contains(*c.image, brokenTag) }
@@ -137,6 +160,16 @@ func (c container) setTag(tag string) {
 	*c.image = repository + ":" + tag
 }
 
+// adapter returns the name and the folder of the adapter in the flags, or "".
+func (m manifest) adapter() (name, folder string) {
+	for _, arg := range *m.containers[0].args {
+		if module, isModule := strings.CutPrefix(arg, "--lora-modules="); isModule {
+			name, folder, _ = strings.Cut(module, "=")
+		}
+	}
+	return name, folder
+}
+
 // rename gives the model another name, wherever the manifest has it.
 func (m manifest) rename(name string, keepsAlias bool) {
 	if m.models == nil {
@@ -149,9 +182,11 @@ func (m manifest) rename(name string, keepsAlias bool) {
 	others := slices.DeleteFunc(slices.Clone(models[min(1, len(models)):]), func(other string) bool { return other == name })
 	setList(m.models, append([]string{name}, others...))
 	setList(m.aliases, aliases)
-	switch {
+	switch adapter, folder := m.adapter(); {
 	case m.v != nil:
 		m.v.Spec.ModelName = name
+	case len(models) > 0 && models[0] == adapter:
+		m.setFlag("--lora-modules", name+"="+folder)
 	case m.hasFlag("--served-model-name"):
 		m.setFlag("--served-model-name", name)
 	}

@@ -7,6 +7,7 @@ import (
 
 	appsv1 "k8s.io/api/apps/v1"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/api/resource"
 	"k8s.io/apimachinery/pkg/util/intstr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
@@ -58,6 +59,17 @@ var features = []feature{
 			pair.Protocol = workloadv1alpha1.ProtocolSGLang
 		}
 	}},
+	// kubectl gangway serve writes these for a user's own weights.
+	{"own-bucket", modelServing, 8, func(m manifest) {
+		m.setWeights("s3://models/a")
+		for _, c := range m.engines() {
+			c.EnvFrom = []corev1.EnvFromSource{{SecretRef: &corev1.SecretEnvSource{LocalObjectReference: corev1.LocalObjectReference{Name: "s3"}}}}
+		}
+	}},
+	{"own-claim", modelServing, 8, func(m manifest) {
+		m.setWeights("/mnt/weights/a")
+		m.mount("weights", corev1.VolumeSource{PersistentVolumeClaim: &corev1.PersistentVolumeClaimVolumeSource{ClaimName: "tuned", ReadOnly: true}})
+	}},
 	{"weights-in-pods", "", 10, withWeights(workloadv1alpha1.WeightsSpec{})},
 	{"weights-on-nodes", "", 10, withWeights(workloadv1alpha1.WeightsSpec{HostPath: "/var/lib/models"})},
 	{"weights-on-a-claim", "", 12, withWeights(workloadv1alpha1.WeightsSpec{ClaimName: "models"})},
@@ -90,6 +102,35 @@ var features = []feature{
 			*c.env = append(*c.env, corev1.EnvVar{Name: "VLLM_ALLOW_RUNTIME_LORA_UPDATING", Value: "true"})
 		}
 	}},
+	// kubectl gangway serve writes this for a LoRA repository. Clients cannot ask for the base model.
+	{"only-an-adapter", modelServing, 12, func(m manifest) {
+		// An engine that loads adapters while it runs can have any name, so nothing would show a rename of this adapter.
+		if !m.isVLLM() || m.loadsAdapters() {
+			return
+		}
+		if m.hasFlag("--served-model-name") {
+			m.setFlag("--served-model-name", "base")
+		}
+		setList(m.models, adapters[:1])
+		m.addArgument("--enable-lora")
+		m.setFlag("--lora-modules", adapters[0]+"=/mnt/adapter")
+		m.mount("adapter", corev1.VolumeSource{EmptyDir: &corev1.EmptyDirVolumeSource{}})
+		for _, pod := range m.pods() {
+			server := pod.Containers[0].DeepCopy()
+			pod.InitContainers = []corev1.Container{{Name: "adapter", Image: server.Image, Command: []string{"python3", "-c", "pass"}, VolumeMounts: server.VolumeMounts}}
+		}
+	}},
+	// What a namespace with Pod Security and a LimitRange asks for also shapes Gangway's init containers.
+	{"for-a-strict-namespace", modelServing, 15, func(m manifest) {
+		for _, pod := range m.pods() {
+			pod.SecurityContext = &corev1.PodSecurityContext{RunAsNonRoot: new(true), RunAsUser: new(int64(1000))}
+			pod.Containers[0].SecurityContext = &corev1.SecurityContext{AllowPrivilegeEscalation: new(false)}
+			pod.Containers[0].Resources.Limits = corev1.ResourceList{
+				corev1.ResourceMemory: resource.MustParse("32Gi"), corev1.ResourceEphemeralStorage: resource.MustParse("20Gi"),
+			}
+		}
+	}},
+	{"recovers-in-place", modelServing, 25, func(m manifest) { m.ms.Spec.RecoveryPolicy = workloadv1alpha1.RecoverNone }},
 	{"alias", "", 50, func(m manifest) { setList(m.aliases, []string{"chat"}) }},
 	{"sleeps", "", 45, func(m manifest) {
 		if m.ms != nil {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	jsonpatch "github.com/evanphx/json-patch/v5"
-	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -52,9 +51,13 @@ var edits = map[string]func(m manifest, argument string){
 			return
 		}
 		setList(m.models, append(without(m.models, name), name))
-		if !engineOf(&corev1.PodSpec{Containers: []corev1.Container{{Env: *m.containers[0].env}}}).loadsAdapters {
+		if !m.loadsAdapters() {
 			// The flag takes the place of an earlier one.
-			setList(m.models, slices.DeleteFunc(list(m.models), func(other string) bool { return other != name && slices.Contains(adapters, other) }))
+			earlier, _ := m.adapter()
+			isReplaced := func(other string) bool {
+				return other != name && (other == earlier || slices.Contains(adapters, other))
+			}
+			setList(m.models, slices.DeleteFunc(list(m.models), isReplaced))
 			m.addArgument("--enable-lora")
 			m.setFlag("--lora-modules", name+"=/adapters/"+name)
 		}

@@ -47,15 +47,28 @@ func (w *world) takeTurns() {
 	clear(w.load)
 	w.isFull, w.room = true, w.usedRoom()
 	n := newNeighbor(w.room)
-	if w.awaitTurn(n, demand.Spare, func() bool { return !n.IsAsleep }) && w.turn.Phase == turn.GaveWay {
+	isAwake := func() bool { return !n.IsAsleep }
+	hasTurn := w.awaitTurn(n, demand.Spare, isAwake)
+	if w.owesTurn(n) && w.turn.Phase == turn.GaveWay {
+		// A rollout can keep the model awake for most of those rounds. The turn that has begun since gets rounds of its own.
+		hasTurn = w.awaitTurn(n, demand.Spare, isAwake)
+	}
+	switch {
+	case hasTurn && w.turn.Phase == turn.GaveWay:
 		w.gaveWay++
 		w.returnFrom(n)
-		return
+	case w.owesTurn(n):
+		w.violate("no turn: the neighbor is %s, and the model is %q and says: %s", n.Turn.Phase, w.turn.Phase, w.asleep().Message)
 	}
-	asleep := meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionAsleep)
-	if n.IsAsleep && asleep.Reason != turn.ReasonCannotGiveWay && w.hasOnlyReadyPods() {
-		w.violate("no turn: the neighbor is %s, and the model is %q and says: %s", n.Turn.Phase, w.turn.Phase, asleep.Message)
-	}
+}
+
+// owesTurn reports whether the neighbor waits for a model that does not say why it keeps its Pods.
+func (w *world) owesTurn(n *neighbor) bool {
+	return n.IsAsleep && w.asleep().Reason != turn.ReasonCannotGiveWay && w.hasOnlyReadyPods()
+}
+
+func (w *world) asleep() *metav1.Condition {
+	return meta.FindStatusCondition(w.conditions(), workloadv1alpha1.ConditionAsleep)
 }
 
 func (w *world) hasOnlyReadyPods() bool {
