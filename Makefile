@@ -329,9 +329,8 @@ ifneq ($(PART),first-token)
 	go test -vet=off -run='^$$' -bench='Routers/$(PART)' -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) -routers='$(value ROUTERS)'
 endif
 
-bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp with and without prefix-aware picking, and beside the simulated engines; optional: MODEL=FILE.gguf
+bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
-	go test -vet=off -run='^$$' -bench=RealEngines -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: TRACE=FILE.jsonl, MODEL=FILE.gguf
 	go test -vet=off -v -run='TestTheQueue|Flood' ./proxy/internal/upstream -prompts='$(abspath $(TRACE))'

@@ -9,8 +9,6 @@ import (
 	"strconv"
 	"strings"
 	"testing"
-
-	"github.com/gangway-serving/gangway/internal/testing/prompts"
 )
 
 // startBeforeFastEngines starts each router. The engines answer at once, as respond does to this query.
@@ -22,7 +20,7 @@ func startBeforeFastEngines(b *testing.B, routers []router, query string) (all [
 	}
 	var engines []*net.TCPAddr
 	for range engineCount {
-		engines = append(engines, serveAsVLLM(b, chat, func() prompts.State { return prompts.State{} }))
+		engines = append(engines, serveAsVLLM(b, chat))
 	}
 	for _, r := range routers {
 		all = append(all, r.start(b, engines))

@@ -24,10 +24,10 @@ func BenchmarkRouters(b *testing.B) {
 		b.Fatalf("-routers must be a regular expression: %v", err)
 	}
 	programs := buildBaselineAndCheckout(b)
-	released := gangwayRouter("Gangway 0.5.0", programs[0], "")
+	released := gangwayRouter("Gangway 0.5.0", programs[0])
 	released.isBaseline = true
 	routers := slices.DeleteFunc([]router{
-		gangwayRouter("Gangway", programs[1], ""),
+		gangwayRouter("Gangway", programs[1]),
 		peerRouter("smg", "--disable-tokenizer-autoload"),
 		peerRouter("sglang-router"),
 		peerRouter("vllm-router"),
@@ -49,12 +49,12 @@ type router struct {
 	isBaseline bool
 }
 
-// gangwayRouter routes by the model in the body, as the other routers do. An empty balancer is the default.
-func gangwayRouter(name, program, balancer string) router {
+// gangwayRouter routes by the model in the body, as the other routers do.
+func gangwayRouter(name, program string) router {
 	return router{name: name, start: func(b *testing.B, engines []*net.TCPAddr) *contender {
 		return startGangway(b, name, program, engines[0], func(s *ir.Snapshot) {
 			routeByModel(s)
-			s.Backends[0].Balancing = &balancing.Settings{Type: balancer}
+			s.Backends[0].Balancing = &balancing.Settings{}
 			s.Endpoints[0].Addresses = nil
 			for _, e := range engines {
 				s.Endpoints[0].Addresses = append(s.Endpoints[0].Addresses, ir.Endpoint{Address: e.IP.String(), Port: int32(e.Port)})

@@ -6,7 +6,6 @@ import (
 	"net/netip"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strconv"
 	"testing"
 
@@ -14,18 +13,17 @@ import (
 )
 
 // Start runs a server with one thread and 4 slots until the benchmark ends, and waits until it has loaded the model.
-// wrapper is an optional command that starts it, such as taskset with its flags.
-func Start(b *testing.B, model string, tokensPerSlot int, wrapper ...string) netip.AddrPort {
+func Start(b *testing.B, model string, tokensPerSlot int) netip.AddrPort {
 	b.Helper()
 	root, err := gangwaytesting.Root()
 	if err != nil {
 		b.Fatal(err)
 	}
 	address := netip.MustParseAddrPort(gangwaytesting.FreeAddress(b))
-	args := slices.Concat(wrapper, []string{
+	args := []string{
 		filepath.Join(root, "bin/llama-server"), "--model", model, "--offline", "--no-jinja", "--threads", "1", "--parallel", "4",
 		"--ctx-size", strconv.Itoa(4 * tokensPerSlot), "--host", address.Addr().String(), "--port", strconv.Itoa(int(address.Port())),
-	})
+	}
 	cmd := exec.CommandContext(b.Context(), args[0], args[1:]...)
 	if err := cmd.Start(); err != nil {
 		b.Fatalf("%v; make llama-server installs it", err)
