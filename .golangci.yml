@@ -197,6 +197,19 @@ linters:
           files: ["${base-path}/proxy/internal/links/**", "!$test"]
           deny:
             - {pkg: github.com/gangway-serving/gangway/proxy/internal/links/, desc: a link knows the request and no other link}
+        # health, picking and waiting decide, each on the results of those before it. upstream connects them.
+        proxy-health:
+          files: ["${base-path}/proxy/internal/health/**"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/picking, desc: health knows no balancer}
+        proxy-picking:
+          files: ["${base-path}/proxy/internal/{health,picking}/**"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/waiting/queue, desc: the queue asks picking}
+        proxy-decisions:
+          files: ["${base-path}/proxy/internal/{health,picking,waiting}/**"]
+          deny:
+            - {pkg: github.com/gangway-serving/gangway/proxy/internal/upstream, desc: upstream asks these packages}
         # Volcano's API is only in its adapter, and in the released signatures of plan.
         gang-scheduler:
           files:

@@ -32,7 +32,7 @@ func (p *Proxy) ServeBacklogs(w http.ResponseWriter, r *http.Request) {
 	}
 	asked := naming.Name{Model: r.URL.Query().Get("model"), Alias: r.URL.Query().Get("alias")}
 	var servers []adminapi.Backlog
-	for _, e := range config.Clusters[name].Explain(asked) {
+	for _, e := range config.Clusters[name].Picker().Explain(asked) {
 		servers = append(servers, adminapi.Backlog{
 			Server: e.Address, Rank: e.Rank, PromptBytes: e.Ahead, Sequences: e.Sequences, LeastBusy: e.Chosen, PassedOver: e.PassedOver,
 		})

@@ -44,6 +44,10 @@ import (
 func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
+	var quarantined *quarantine.List
+	if !o.withoutRules {
+		quarantined = quarantine.NewList(o.Registry)
+	}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.
 		{Link: link.Func(cors.Link), For: link.All, Filter: filter.CORS},
@@ -60,7 +64,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(alias.Link), For: link.Forwarded},
 
 		// What does it cost, and has the client room for it?
-		{Link: metering.New(models, quarantine.NewList(o.Registry), p.ledger), For: link.Forwarded},
+		{Link: metering.New(models, quarantined, p.ledger), For: link.Forwarded},
 		{Link: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
 		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.
 		{Link: openlimit.New(queues), For: link.Forwarded},

@@ -43,7 +43,7 @@ func newLimits(o *Options) *limits {
 	}
 	headers := fmt.Sprintf("the headers of the request have more than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
-	queues.MaxWaiting = o.MaxConnections / 2
+	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, o.withoutRules
 	return &limits{
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,

@@ -68,6 +68,8 @@ type Options struct {
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
+	// withoutRules lets the simulation turn off the rules for trouble that no setting can: newest first, and the quarantine.
+	withoutRules bool
 }
 
 // WithDefaults returns the Options with the default in each limit that is not set.

@@ -47,7 +47,7 @@ func sharePrompts(t *testing.T, planes ...*bed) {
 func (b *bed) awaitServersWithPrompts(t *testing.T, want int) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "the prompts ahead", func(context.Context) error {
-		got, estimates := 0, b.latest.Load().Clusters["llm"].Explain(naming.Name{})
+		got, estimates := 0, b.latest.Load().Clusters["llm"].Picker().Explain(naming.Name{})
 		for _, e := range estimates {
 			got += min(1, e.Ahead)
 		}

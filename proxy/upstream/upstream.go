@@ -12,9 +12,9 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -63,13 +63,15 @@ func (c *Cluster) HTTP2() bool { return c.inner.HTTP2() }
 func (c *Cluster) Model() bool { return c.inner.Model() }
 
 // UsesPrompts reports whether Attempts.Prompt makes a difference.
-func (c *Cluster) UsesPrompts() bool { return c.inner.UsesPrompts() }
+func (c *Cluster) UsesPrompts() bool { return c.inner.Picker().UsesPrompts() }
 
 // Serves reports whether a server of the Cluster has this address.
 func (c *Cluster) Serves(address string) bool { return c.inner.Serves(address) }
 
 // Continues reports whether the server of a session, see Attempts.SessionServer, is healthy and stays in the Cluster.
-func (c *Cluster) Continues(sessionServer uint64) bool { return c.inner.Continues(sessionServer) }
+func (c *Cluster) Continues(sessionServer uint64) bool {
+	return c.inner.Picker().Continues(sessionServer)
+}
 
 // RoundTrip sends a request. If no connection to a server can be opened, it tries the others.
 func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
@@ -106,7 +108,7 @@ func (a *Attempts) Made() (count int, last string) { return a.delivery.Sent() }
 func (a *Attempts) RoundTrip(r *http.Request) (*http.Response, error) {
 	return a.delivery.Send(a.cluster, upstream.Request{
 		Operation: new(inference.Of(r.Method, r.URL.EscapedPath())),
-		Affinity:  queue.Affinity{Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt},
+		Affinity:  picking.Affinity{Session: a.SessionServer, Key: a.Key, Prompt: a.Prompt},
 		Preferred: a.Preferred, Informational: a.Informational,
 	}, r)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
@@ -35,7 +36,7 @@ type Attempt struct {
 	load.Weight
 
 	// Affinity is what ties the request to a server, and Preferred are the addresses that an endpoint picker has named.
-	queue.Affinity
+	picking.Affinity
 	Preferred []string
 	// Ticket has the slot and the server that the queue has given the request. It is nil if the backend has no queue.
 	Ticket *queue.Ticket

@@ -99,7 +99,7 @@ func (c *Config) destination(f *routing.Forward, r *http.Request) *routing.Desti
 	if all := f.Destinations(); len(all) > 1 {
 		for i := range all {
 			name := all[i].Cluster
-			if s := c.Sessions(f, name); s != nil && c.Clusters[name].Continues(s.Server(r, time.Now())) {
+			if s := c.Sessions(f, name); s != nil && c.Clusters[name].Picker().Continues(s.Server(r, time.Now())) {
 				return &all[i]
 			}
 		}

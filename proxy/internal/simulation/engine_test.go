@@ -182,11 +182,11 @@ func (e *engine) isFrozen(now time.Duration) bool {
 	return slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until })
 }
 
-// trialTime is enough for the one answer with which an engine shows that it works again.
-const trialTime = 3 * time.Second
+// probeTime is enough for the one answer with which an engine shows that it works again.
+const probeTime = 3 * time.Second
 
 // recoveryTime is how long a data plane may go on avoiding an engine that has been frozen.
-var recoveryTime = balancing.DefaultOutliers.MaxEjection() + trialTime
+var recoveryTime = balancing.DefaultOutliers.MaxEjection() + probeTime
 
 func (e *engine) isHealthy(now time.Duration) bool {
 	return !slices.ContainsFunc(e.freezes, func(f freeze) bool { return f.From <= now && now < f.Until+recoveryTime })

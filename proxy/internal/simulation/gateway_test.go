@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"net"
+	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -108,12 +109,16 @@ type dataPlane struct {
 // startDataPlane starts a real data plane that reports to the control plane.
 func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot) dataPlane {
 	metrics := slotMetrics{prometheus.NewRegistry()}
-	p := proxy.New(proxy.Options{
+	options := proxy.Options{
 		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
 		Registry:         metrics,
 		BodyBufferBudget: s.BodyBudget,
 		MaxConnections:   s.MaxConnections,
-	})
+	}
+	// The option is not exported, because exported names are kept for ever.
+	withoutRules := reflect.ValueOf(&options).Elem().FieldByName("withoutRules")
+	reflect.NewAt(withoutRules.Type(), withoutRules.Addr().UnsafePointer()).Elem().SetBool(s.WithoutRules)
+	p := proxy.New(options)
 	t.Cleanup(p.Close)
 	if err := p.Apply(resources(config)); err != nil {
 		t.Fatal(err)

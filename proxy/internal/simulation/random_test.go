@@ -38,10 +38,10 @@ func randomScenario(r *rand.Rand) *scenario {
 	// At the end, a flood must find all slots again, whatever has happened before.
 	flood := &client{Name: "flood", Priority: 2, Planes: []int{r.IntN(planes)}, From: busyTime, Workers: m.Engines*m.Slots + 1, Tokens: 20}
 	for _, f := range m.Freezes {
-		flood.From = f.Until + recoveryTime - trialTime
+		flood.From = f.Until + recoveryTime - probeTime
 	}
 	m.Clients = append(m.Clients, flood)
-	s := &scenario{Duration: flood.From + trialTime + sharesMove + time.Second}
+	s := &scenario{Duration: flood.From + probeTime + sharesMove + time.Second}
 
 	// The other team's model is slow or loads, and its requests can fill the memory for bodies.
 	neighbour := &client{Name: "neighbour", Planes: bothPlanes, From: seconds(r, 0, 10), AtOnce: 40, Tokens: 100}

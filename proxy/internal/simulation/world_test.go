@@ -15,7 +15,6 @@ import (
 	"github.com/tidwall/gjson"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
@@ -40,8 +39,7 @@ func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *wor
 	t.Helper()
 	w := &world{scenario: s, requests: map[int]*request{}}
 	original := tcp.DialContext
-	defer func() { tcp.DialContext, adaptive.Off = original, false }()
-	adaptive.Off = s.WithoutRules
+	defer func() { tcp.DialContext = original }()
 	tcp.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
 		ctx, cancel := context.WithTimeout(ctx, d.Timeout)
 		defer cancel()

@@ -2,11 +2,12 @@ package upstream
 
 import (
 	"io"
-	"math/rand/v2"
 	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 )
 
-// maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further ones wait.
+// maxQuestions is how many calls of Ask can be open at the servers of one Cluster. Further calls wait.
 const maxQuestions = 16
 
 // Answer is what a server has replied to Ask.
@@ -25,11 +26,11 @@ func (c *Cluster) Ask(r *http.Request, maxBody int64) (*Answer, error) {
 	case <-r.Context().Done():
 		return nil, r.Context().Err()
 	}
-	s := c.serverToAsk()
-	if s == nil {
+	i := c.picker.PickAny()
+	if i == picking.None {
 		return nil, ErrNoServer
 	}
-	response, err := c.sendCheck(r, s)
+	response, err := c.servers[i].port.SendWithoutKey(r)
 	if err != nil {
 		return nil, err
 	}
@@ -39,22 +40,4 @@ func (c *Cluster) Ask(r *http.Request, maxBody int64) (*Answer, error) {
 		return nil, err
 	}
 	return &Answer{Status: response.StatusCode, Header: response.Header, Body: content}, nil
-}
-
-// serverToAsk returns a random server that is not terminating, if possible a healthy one, or nil.
-func (c *Cluster) serverToAsk() *server {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	var unhealthy *server
-	for _, i := range rand.Perm(len(c.servers)) {
-		s := &c.servers[i]
-		if s.Draining {
-			continue
-		}
-		if c.available(s.state) {
-			return s
-		}
-		unhealthy = s
-	}
-	return unhealthy
 }

@@ -96,8 +96,8 @@ func TestOutlierSettings(t *testing.T) {
 		for percent, want := range map[int]int{0: 0, 30: 1, 100: 4} {
 			c := with(percent)
 			simulate(c, 100, 4)
-			if c.ejected() != want {
-				t.Errorf("%d%%: %d servers are ejected, want %d", percent, c.ejected(), want)
+			if c.health.Ejected() != want {
+				t.Errorf("%d%%: %d servers are ejected, want %d", percent, c.health.Ejected(), want)
 			}
 		}
 		c := with(50)
@@ -138,7 +138,7 @@ func TestHealthCheckThresholds(t *testing.T) {
 			statuses <- status
 			<-arrived // The last result is counted.
 			c = cluster(settings, c, checked)
-			got += fmt.Sprint(c.ejected())
+			got += fmt.Sprint(c.health.Ejected())
 		}
 		if want := "0000011110001"; got != want {
 			t.Errorf("unhealthy after each check: %s, want %s", got, want)
@@ -147,7 +147,7 @@ func TestHealthCheckThresholds(t *testing.T) {
 			t.Error("the last server gets no requests")
 		}
 		c = cluster(routing.Cluster{HTTP2: http2}, c, checked)
-		if c.ejected() != 0 {
+		if c.health.Ejected() != 0 {
 			t.Error("the server is unhealthy without a check")
 		}
 		<-abandoned

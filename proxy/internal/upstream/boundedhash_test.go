@@ -5,9 +5,9 @@ import (
 	"math"
 	"slices"
 
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 const boundedHashType = "bounded hash"
@@ -24,24 +24,24 @@ type boundedHash struct {
 
 func newBoundedHash() *boundedHash { return &boundedHash{pastLoad: map[uint64]float64{}} }
 
-func (b *boundedHash) choose(request queue.Affinity, candidates []candidate) *candidate {
+func (b *boundedHash) Choose(key uint64, prompt *prefix.Prompt, candidates []picking.Candidate) *picking.Candidate {
 	const burst, loadWindow, warmUp, patience = 3, 512, 32, 64
-	if request.Prompt == nil {
-		return leastRequest{}.choose(request, candidates)
+	if prompt == nil {
+		return picking.LeastRequest().Choose(key, prompt, candidates)
 	}
-	place := b.forks.Place(request.Prompt, len(candidates))
+	place := b.forks.Place(prompt, len(candidates))
 	sortByHash(place.Shared, candidates)
 	sortByHash(place.Own, candidates[:place.Width])
-	least := slices.MinFunc(candidates, func(a, b candidate) int { return cmp.Compare(a.load, b.load) })
+	least := slices.MinFunc(candidates, func(a, b picking.Candidate) int { return cmp.Compare(a.Busy, b.Busy) })
 
-	if slices.ContainsFunc(candidates, func(c candidate) bool { _, known := b.pastLoad[c.id]; return !known }) {
+	if slices.ContainsFunc(candidates, func(c picking.Candidate) bool { _, known := b.pastLoad[c.ID]; return !known }) {
 		clear(b.pastLoad)
 	}
 	var mean, pastMean float64
 	n := float64(len(candidates))
 	for _, c := range candidates {
-		b.pastLoad[c.id] += (c.load - b.pastLoad[c.id]) / (loadWindow * n)
-		mean, pastMean = mean+c.load/n, pastMean+b.pastLoad[c.id]/n
+		b.pastLoad[c.ID] += (c.Busy - b.pastLoad[c.ID]) / (loadWindow * n)
+		mean, pastMean = mean+c.Busy/n, pastMean+b.pastLoad[c.ID]/n
 	}
 	if key := &b.keys[place.Shared%uint64(len(b.keys))]; *key == place.Shared {
 		b.expectReuse = patience
@@ -51,11 +51,13 @@ func (b *boundedHash) choose(request queue.Affinity, candidates []candidate) *ca
 
 	tolerance := 1.05 + 0.1*float64(affinity.Score(place.Own, 0))/(1<<64)
 	limit, pastLimit := mean+burst*math.Sqrt(mean), tolerance*pastMean+(tolerance-1)*mean*warmUp/loadWindow
-	return &candidates[slices.IndexFunc(candidates, func(c candidate) bool {
-		return c.id == least.id || b.expectReuse > 0 && c.load <= limit && b.pastLoad[c.id] <= pastLimit
+	return &candidates[slices.IndexFunc(candidates, func(c picking.Candidate) bool {
+		return c.ID == least.ID || b.expectReuse > 0 && c.Busy <= limit && b.pastLoad[c.ID] <= pastLimit
 	})]
 }
 
-func sortByHash(key uint64, candidates []candidate) {
-	slices.SortFunc(candidates, func(a, b candidate) int { return cmp.Compare(affinity.Score(key, b.id), affinity.Score(key, a.id)) })
+func sortByHash(key uint64, candidates []picking.Candidate) {
+	slices.SortFunc(candidates, func(a, b picking.Candidate) int {
+		return cmp.Compare(affinity.Score(key, b.ID), affinity.Score(key, a.ID))
+	})
 }

@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
-	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -54,60 +54,54 @@ func TestPhotosDoNotScatterConversations(t *testing.T) {
 
 // isCached reports whether the picture of the only server has a prompt, and leaves it so.
 func isCached(c *Cluster, p *prefix.Prompt) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	cache := &c.servers[0].state.history
-	defer cache.End(1, true)
-	return cache.Begin(prefix.Sequence{ID: 1, Prompt: p}, &c.caches).Uncached < 2000
+	l, _ := c.pick(&Delivery{request: Request{Affinity: picking.Affinity{Prompt: p}}}, 0)
+	defer l.release()
+	l.prompt.Failed(false)
+	return l.prompt.Uncached() < 2000
 }
 
 func longPrompt(t *testing.T, topic string) *prefix.Prompt {
 	return promptOfBody(t, `{"prompt":"`+strings.Repeat(topic, 10_000/len(topic))+`"}`)
 }
 
-func TestARestartedEngineHasAnEmptyCache(t *testing.T) {
-	var generated, questions atomic.Int32
-	c := cluster(routing.Cluster{Model: true}, nil, serve(t, func(w http.ResponseWriter, r *http.Request) {
+func TestAnEngineThatTakesAPromptIsAskedAboutItsCache(t *testing.T) {
+	var questions atomic.Int32
+	c := cluster(routing.Cluster{Model: true}, nil, serve(t, func(_ http.ResponseWriter, r *http.Request) {
 		if r.URL.Path == "/metrics" {
 			questions.Add(1)
-			fmt.Fprintln(w, "vllm:num_requests_running{} 0\nvllm:generation_tokens_total{}", generated.Load())
 		}
 	}))
-	s, prompt := &c.servers[0], longPrompt(t, "first ")
-	send := func(p *prefix.Prompt, isDue bool) {
-		if isDue {
-			s.state.port.cacheWatch.next = time.Time{}
-		}
-		r, _ := http.NewRequestWithContext(t.Context(), http.MethodGet, "http://llm/", nil) //nolint:gocritic // The transports take nil for no body.
-		response, err := new(Delivery).Send(c, Request{Affinity: queue.Affinity{Prompt: p}}, r)
-		if err != nil {
-			t.Fatal(err)
-		}
-		response.Body.Close()
-		gangwaytesting.Eventually(t, "the engine has answered", func(context.Context) error {
-			c.mu.Lock()
-			defer c.mu.Unlock()
-			return gangwaytesting.Equal(false, s.state.port.cacheWatch.isAsking)
-		})
+	prompt := longPrompt(t, "first ")
+	r := httptest.NewRequestWithContext(t.Context(), http.MethodGet, "/", http.NoBody)
+	response, err := new(Delivery).Send(c, Request{Affinity: picking.Affinity{Prompt: prompt}}, r)
+	if err != nil {
+		t.Fatal(err)
 	}
-	generated.Store(100)
-	send(prompt, false)
-	s.state.port.cacheWatch.next = s.state.port.cacheWatch.next.Add(time.Hour) // The machine can be slow.
-	send(longPrompt(t, "second "), false)
-	send(longPrompt(t, "third "), true)
-	if !isCached(c, prompt) || questions.Load() != 2 {
-		t.Errorf("after %d questions to an engine that runs, its prompt is cached: %t", questions.Load(), isCached(c, prompt))
+	response.Body.Close()
+	gangwaytesting.Eventually(t, "the engine is asked", func(context.Context) error { return gangwaytesting.Equal(true, questions.Load() > 0) })
+	if !isCached(c, prompt) {
+		t.Error("the picture lacks the prompt")
 	}
-	generated.Store(1)
-	send(longPrompt(t, "fourth "), true)
-	if isCached(c, prompt) {
-		t.Error("the prompt has outlived the engine's counters")
+}
+
+func TestTheCallsOfLostPeersEnd(t *testing.T) {
+	c, prompt := cluster(routing.Cluster{Model: true}, nil, numbered(1)...), longPrompt(t, "first ")
+	s := &c.servers[0]
+	c.picks.DescribeCache(s.Record, prefix.Engine{Tokens: 10_000})
+	c.metrics.Hear(peers.Notice{Cluster: "llm", Server: s.ID, ID: 2, Prompt: prompt, TellsEnd: true})
+	c.metrics.LosePeers()
+	wasCached := isCached(c, prompt)
+	for i := range 10 {
+		c.metrics.Hear(peers.Notice{Cluster: "llm", Server: s.ID, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
+	}
+	if stays := isCached(c, prompt); !wasCached || stays {
+		t.Errorf("the prompt of a lost peer is cached: %t, and after other prompts have filled the cache: %t", wasCached, stays)
 	}
 }
 
 func TestAServerThatRefusesConnectionsHasAnEmptyCache(t *testing.T) {
 	c, prompt := cluster(routing.Cluster{Model: true}, nil, routing.Server{Address: gangwaytesting.FreeAddress(t)}), longPrompt(t, "first ")
-	c.hear(peers.Notice{Server: c.servers[0].id, ID: 2, Prompt: prompt})
+	c.picker.Hear(peers.Notice{Server: c.servers[0].ID, ID: 2, Prompt: prompt})
 	if !isCached(c, prompt) {
 		t.Fatal("the prompt of a peer is not cached")
 	}
@@ -124,7 +118,7 @@ func TestAPromptThatAStreamRefusesIsNotCached(t *testing.T) {
 	}))
 	prompt, call := longPrompt(t, "first "), &engine.Call{Operation: inference.Of("POST", "/v1/chat/completions"), Streams: true}
 	r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, "http://llm/v1/chat/completions", nil) //nolint:gocritic // The transports take nil for no body.
-	response, err := new(Delivery).Send(c, Request{Call: call, Affinity: queue.Affinity{Prompt: prompt}}, r)
+	response, err := new(Delivery).Send(c, Request{Call: call, Affinity: picking.Affinity{Prompt: prompt}}, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -132,30 +126,5 @@ func TestAPromptThatAStreamRefusesIsNotCached(t *testing.T) {
 	response.Body.Close()
 	if isCached(c, prompt) {
 		t.Error("the picture has it")
-	}
-}
-
-func TestTheCallsOfPeersTakeRoomUntilTheyEnd(t *testing.T) {
-	for name, tc := range map[string]struct {
-		tellsEnd bool
-		then     func(*Cluster)
-		runs     bool
-	}{
-		"after its first token": {true, func(c *Cluster) { c.hear(peers.Notice{Server: c.servers[0].id, ID: 2}) }, true},
-		"after its end":         {true, func(c *Cluster) { c.hear(peers.Notice{Server: c.servers[0].id, ID: 2, Ended: true}) }, false},
-		"without that peer":     {true, func(c *Cluster) { c.metrics.LosePeers() }, false},
-		"of Gangway 0.4.0":      {false, func(*Cluster) {}, false},
-	} {
-		c, prompt := cluster(routing.Cluster{Model: true}, nil, numbered(1)...), longPrompt(t, "first ")
-		s := &c.servers[0]
-		s.state.history.Describe(prefix.Engine{Tokens: 10_000}, &c.caches)
-		c.hear(peers.Notice{Server: s.id, ID: 2, Prompt: prompt, TellsEnd: tc.tellsEnd})
-		tc.then(c)
-		for i := range 10 {
-			c.hear(peers.Notice{Server: s.id, ID: 3, Prompt: longPrompt(t, fmt.Sprint(i, " "))})
-		}
-		if runs := isCached(c, prompt); runs != tc.runs {
-			t.Errorf("a call %s keeps its prompt from eviction: %t", name, runs)
-		}
 	}
 }

@@ -1,20 +1,23 @@
-// Package upstream sends requests to the servers of clusters.
 package upstream
 
 import (
 	"cmp"
 	"errors"
 	"fmt"
+	"maps"
 	"net/http"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
-	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -24,70 +27,63 @@ var ErrNoServer = errors.New("no server is available")
 // ErrOverloaded says that a Cluster has as many open requests as its circuit breaker allows.
 var ErrOverloaded = fmt.Errorf("%w: too many open requests", ErrNoServer)
 
-// Cluster sends requests to its servers. It does not change.
+// Cluster is one version of a backend, and sends requests to its servers. It does not change.
+//
+// A model with prefill and decode has a Cluster for each role, so that health and load count within a role. Routes name the
+// Cluster of decode.
 type Cluster struct {
 	settings  *routing.Cluster
 	endpoints *routing.Endpoints
-	servers   []server
-	// unrouted are the servers that are only checked. No request can select them.
+	// servers has the order of the picker's servers.
+	servers []server
+	// unrouted are the servers that are not Ready. No request can select them, but they may hang, so they are still checked.
 	unrouted []server
 	metrics  *Metrics
-	balancer balancer
-	// role is empty unless the model has prefill and decode. Then the Cluster of decode has the other one in prefill.
+	picker   *picking.Picker
+	// role is empty unless the model has prefill and decode. prefill is nil unless the role is decode.
 	role    string
 	prefill *Cluster
 	load    *load.Backend
 	// names is the same for both roles.
 	names *naming.Directory
-	// statesByID is for the notices of peers.
-	statesByID func() map[uint64]*state
 	*shared
 }
 
 // shared is what the versions of a Cluster have in common while its connections can be kept.
 type shared struct {
-	transport *http.Transport
-	// filter is that of the latest version, or nil. It can change without the Cluster.
+	connections *routing.Cluster
+	transport   *http.Transport
+	// filter is the filter of the latest version, or nil. It can change without the Cluster.
 	filter atomic.Pointer[routing.Filter]
-	// checkProven is tokencheck.Check.Proven.
-	checkProven atomic.Bool
-	// abortCalls counts the requests that have asked a server to abort other answers.
-	abortCalls atomic.Uint32
 	// questions has an element for each open request of Ask.
 	questions chan struct{}
 
-	// placingTrial is held before mu, while a suspect of the quarantine gets its server.
+	// placingTrial is taken before mu, while a suspect of the quarantine gets its server.
 	placingTrial sync.Mutex
+	// mu is the mutex of health and picks, so that a server is chosen and its call begins in one step.
+	mu     sync.Mutex
+	health *health.Group
+	picks  *picking.Memory
+	sizes  *waiting.Sizes
+}
 
-	// mu also guards the states of the servers.
-	mu sync.Mutex
-	// latest and outliers are the servers and the settings of the latest version.
-	latest   []server
-	outliers balancing.Outliers
-	// dispensable says that they are prefill servers without which decode can work, so even the last one can be ejected.
-	dispensable bool
-	turns       int64
-	scratch     []candidate
-	// latencies tell an impatient client from a frozen server.
-	latencies latencies
-	// siblings has the sizes that new servers begin with.
-	siblings sizing.Siblings
-	// caches is what the pictures of the servers' caches have in common.
-	caches prefix.Model
+func newShared(settings *routing.Cluster, work *load.Backend) *shared {
+	s := &shared{connections: settings, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
+	s.health, s.picks, s.sizes = health.NewGroup(&s.mu, work, settings.Model), picking.NewMemory(&s.mu, work), waiting.NewSizes(work)
+	return s
 }
 
 // server is one server of a Cluster.
 type server struct {
-	routing.Server
-	// state is shared by all versions of the Cluster.
-	state *state
-	// id is that of its load.Server.
-	id uint64
-	partner
+	picking.Server
+	// port is shared by the ranks at the address, and by the versions of the Cluster.
+	port          *port
+	bootstrapPort int
 }
 
-// Clusters returns the clusters of a Table by name. Those of last keep their connections and what is known of their
-// servers.
+func (s *server) member() health.Member { return health.Member{Server: s.Health, Draining: s.Draining} }
+
+// Clusters returns the clusters of a Table by name. The clusters in last keep their connections and what is known of their servers.
 func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string]*Cluster {
 	clusters := make(map[string]*Cluster, len(t.Clusters))
 	for name, settings := range t.Clusters {
@@ -99,27 +95,17 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	}
 	all, last := withPrefill(clusters), withPrefill(last)
 	for name, c := range last {
-		c.stopChecks(all[name])
-		c.stopSizeWatches(all[name])
+		if c != all[name] {
+			c.stop(all[name])
+		}
 		if clusters[c.settings.Name] == nil {
 			c.load.Remove()
-		}
-		if all[name] == nil || all[name].transport != c.transport {
-			c.transport.CloseIdleConnections()
-			for _, s := range c.checked() {
-				s.state.pool.CloseIdle()
-			}
 		}
 	}
 	for name, c := range all {
 		c.filter.Store(t.Filters[c.settings.Filter])
 		if c != last[name] {
-			c.startChecks()
-			c.startSizeWatches()
-		}
-		if c != last[name] && c.role != balancing.Prefill {
-			c.load.SetServers(c.routed())
-			c.load.SetSurveyor(c.addToSurvey)
+			c.start()
 		}
 	}
 	if m != nil {
@@ -129,30 +115,131 @@ func Clusters(t *routing.Table, last map[string]*Cluster, m *Metrics) map[string
 	return clusters
 }
 
+// withPrefill returns the clusters together with the clusters of their prefill servers.
+func withPrefill(clusters map[string]*Cluster) map[string]*Cluster {
+	all := maps.Clone(clusters)
+	for name, c := range clusters {
+		if c.prefill != nil {
+			all[name+" "+balancing.Prefill] = c.prefill
+		}
+	}
+	return all
+}
+
+// start begins what runs in the background for a new version.
+func (c *Cluster) start() {
+	c.health.StartChecks(c.checks())
+	c.sizes.Watch(c.portsToSize())
+	if c.role != balancing.Prefill {
+		c.load.SetServers(c.routed())
+		c.load.SetSurveyor(c.addToSurvey)
+	}
+}
+
+// stop ends what the next version does not continue. next is nil if the backend is gone.
+func (c *Cluster) stop(next *Cluster) {
+	c.health.StopChecks(c.checks(), next.checks())
+	c.sizes.Keep(next.portsToSize())
+	if next == nil || next.transport != c.transport {
+		c.transport.CloseIdleConnections()
+		for _, s := range c.checked() {
+			s.port.CloseIdle()
+		}
+	}
+}
+
+// checked returns the servers that get health checks.
+func (c *Cluster) checked() []server { return append(slices.Clip(c.servers), c.unrouted...) }
+
+// checks returns no checks for a nil Cluster.
+func (c *Cluster) checks() health.Checks {
+	if c == nil {
+		return health.Checks{}
+	}
+	return health.Checks{Settings: c.settings.Balancing.HealthCheck, Servers: healthOf(c.checked())}
+}
+
+func healthOf(servers []server) []*health.Server {
+	all := make([]*health.Server, len(servers))
+	for i := range servers {
+		all[i] = servers[i].Health
+	}
+	return all
+}
+
+// portsToSize returns nil unless a queue or an autoscaler needs the sizes of the servers. The Cluster can be nil.
+func (c *Cluster) portsToSize() (ports []waiting.Port) {
+	if c == nil || c.settings.Balancing.Sizing == nil {
+		return nil
+	}
+	for _, s := range c.servers {
+		if p := s.port; s.Rank == 0 {
+			ports = append(ports, waiting.Port{Engine: p, Flag: c.settings.Balancing.Sizing.Flags[s.Address], Servers: p.loads, FirstRank: p.First})
+		}
+	}
+	return ports
+}
+
 // routed returns the addresses that get new requests, of both roles.
 func (c *Cluster) routed() (addresses []string) {
 	if c.prefill != nil {
 		addresses = c.prefill.routed()
 	}
 	for _, s := range c.servers {
-		if !s.Draining && s.state.rank == 0 {
+		if !s.Draining && s.Rank == 0 {
 			addresses = append(addresses, s.Address)
 		}
 	}
 	return addresses
 }
 
-// Name returns that of the cluster in the configuration.
+// Name returns the name of the cluster in the configuration.
 func (c *Cluster) Name() string { return c.settings.Name }
 
 // HTTP2 reports whether the servers get requests with HTTP/2.
 func (c *Cluster) HTTP2() bool { return c.settings.HTTP2 }
 
+// Model reports whether the servers run a model.
+func (c *Cluster) Model() bool { return c.settings.Model }
+
 // Load returns the counts of the cluster's work.
 func (c *Cluster) Load() *load.Backend { return c.load }
 
-// Model reports whether the servers are those of a model.
-func (c *Cluster) Model() bool { return c.settings.Model }
+// Picker returns what chooses among the servers.
+func (c *Cluster) Picker() *picking.Picker { return c.picker }
+
+// Names is nil unless the servers differ in their names.
+func (c *Cluster) Names() *naming.Directory { return c.names }
+
+// CanEjectSilent reports whether the Cluster is a model with another server to take the place of a silent server.
+func (c *Cluster) CanEjectSilent() bool { return c.Model() && len(c.servers) > 1 }
+
+// Serves reports whether a server of the Cluster has this address.
+func (c *Cluster) Serves(address string) bool {
+	return slices.ContainsFunc(c.servers, func(s server) bool { return s.Address == address })
+}
+
+// AddressOf returns the address of the server with an ID, or "".
+func (c *Cluster) AddressOf(id uint64) string {
+	for i := range c.servers {
+		if c.servers[i].ID == id {
+			return c.servers[i].Address
+		}
+	}
+	return ""
+}
+
+// RoundTrip sends a request of which nothing is known but its message.
+func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
+	return new(Delivery).Send(c, Request{}, r)
+}
+
+func (c *Cluster) countedAs() demand.Role {
+	if c.role == balancing.Prefill {
+		return demand.Prefill
+	}
+	return demand.Main
+}
 
 func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *Cluster, m *Metrics) (c *Cluster) {
 	if roles := settings.Balancing.PrefillDecode; roles != nil {
@@ -160,59 +247,86 @@ func newCluster(settings *routing.Cluster, endpoints *routing.Endpoints, last *C
 		if last != nil {
 			lastPrefill = last.prefill
 		}
-		c = newVersion(settings, balancing.Decode, serversOf(roles.Servers, balancing.Decode), last, m)
-		c.prefill = newVersion(settings, balancing.Prefill, serversOf(roles.Servers, balancing.Prefill), lastPrefill, m)
+		c = newVersion(settings, balancing.Decode, addressesOfRole(roles.Servers, balancing.Decode), last, m)
+		c.prefill = newVersion(settings, balancing.Prefill, addressesOfRole(roles.Servers, balancing.Prefill), lastPrefill, m)
 	} else {
-		var servers []server
+		var addresses []server
 		for _, s := range cmp.Or(endpoints, &routing.Endpoints{}).Servers {
-			servers = append(servers, server{Server: s})
+			addresses = append(addresses, server{Server: picking.Server{Address: s.Address, Draining: s.Draining}})
 		}
-		c = newVersion(settings, "", servers, last, m)
+		c = newVersion(settings, "", addresses, last, m)
 	}
 	c.endpoints, c.names = endpoints, naming.OfBackend(&settings.Balancing, c.routed())
 	if c.prefill != nil {
 		c.prefill.names = c.names
+		c.prefill.picker = c.prefill.newPicker()
 	}
+	c.picker = c.newPicker()
 	return c
 }
 
-// newVersion finds the servers behind addresses, and gives them their states, from last as far as that can be.
+// addressesOfRole returns the servers of a role, without their ports and records.
+func addressesOfRole(all []balancing.Server, role string) (addresses []server) {
+	for i, pool := range picking.Pools(all) {
+		if s := all[i]; s.Role == role {
+			addresses = append(addresses, server{Server: picking.Server{Address: s.Address, Draining: s.Draining, Pool: pool}, bootstrapPort: s.BootstrapPort})
+		}
+	}
+	return addresses
+}
+
+// newVersion finds the servers behind addresses. It keeps what the last version knows of them, unless the connections differ.
 func newVersion(settings *routing.Cluster, role string, addresses []server, last *Cluster, m *Metrics) *Cluster {
 	c := &Cluster{settings: settings, role: role, metrics: m, load: m.Load().Of(settings.Name)}
 	if last != nil {
 		c.load = last.load // The open requests still count if the caller has passed other Metrics.
 	}
-	// The first servers have no slow start: this data plane is new, or there are no others.
-	ports := &ports{cluster: c, byAddress: map[string]*portState{}, logs: map[string]*callLog{}}
+	ports := &ports{cluster: c, byAddress: map[string]*port{}, logs: map[string]*health.CallLog{}}
 	if last != nil && sameConnections(*last.settings, *settings) {
 		c.shared = last.shared
-		if last.settings.Balancing.Type == settings.Balancing.Type {
-			c.balancer = last.balancer
-		}
+		// The first servers have no slow start, because there are no others.
 		if len(last.servers) > 0 {
-			ports.since = time.Now()
+			ports.readySince = time.Now()
 		}
-		ports.inherit(last)
-		last.startSlowly(addresses, ports.since)
+		ports.inherit(last, addresses)
 	} else {
-		c.shared = &shared{latencies: latencies{}, siblings: sizing.Siblings{}, transport: newTransport(settings), questions: make(chan struct{}, maxQuestions)}
-	}
-	c.statesByID = sync.OnceValue(c.findStates)
-	if c.balancer == nil {
-		c.balancer = c.newBalancer()
+		c.shared = newShared(settings, c.load)
 	}
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
-	dispensable := role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone()
-	c.setServers(c.servers, cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers), dispensable)
+
+	config := health.Config{
+		Members:     make([]health.Member, len(c.servers)),
+		Outliers:    cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers),
+		Dispensable: role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone(),
+	}
+	for i := range c.servers {
+		config.Members[i] = c.servers[i].member()
+	}
+	if m != nil {
+		config.Ejections = m.ejections
+	}
+	c.health.Configure(config)
 	return c
+}
+
+func (c *Cluster) newPicker() *picking.Picker {
+	config := picking.Config{
+		Name: c.Name(), IsModel: c.Model(), Settings: &c.settings.Balancing, Names: c.names, Peers: c.metrics.Peers(),
+		Servers: make([]picking.Server, len(c.servers)),
+	}
+	for i, s := range c.servers {
+		config.Servers[i] = s.Server
+	}
+	for _, s := range c.unrouted {
+		config.Unrouted = append(config.Unrouted, s.Record)
+	}
+	if c.prefill != nil {
+		config.Prefill = c.prefill.picker
+	}
+	return c.picks.NewPicker(config)
 }
 
 func sameConnections(a, b routing.Cluster) bool {
 	a.Balancing, a.ScaleToZero = b.Balancing, b.ScaleToZero
 	return a == b
-}
-
-// RoundTrip sends a request of which nothing is known but its message.
-func (c *Cluster) RoundTrip(r *http.Request) (*http.Response, error) {
-	return new(Delivery).Send(c, Request{}, r)
 }

@@ -2,7 +2,6 @@ package upstream
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"net"
 	"net/http"
@@ -10,10 +9,13 @@ import (
 	"strings"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
+	"github.com/prometheus/client_golang/prometheus/testutil"
+
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/testing/port"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -53,11 +55,7 @@ func named(name string) http.HandlerFunc {
 // refusing returns an address at which no server listens.
 func refusing(t *testing.T) routing.Server {
 	t.Helper()
-	number, err := port.Reserve()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return routing.Server{Address: fmt.Sprint("127.0.0.1:", number)}
+	return routing.Server{Address: gangwaytesting.FreeAddress(t)}
 }
 
 // send sends a request without closing the response.
@@ -103,33 +101,26 @@ func TestTheServerWithTheFewestRequestsIsSelected(t *testing.T) {
 		}
 	}
 	for _, s := range c.servers {
-		if n := s.state.load.Sequences(); n != 0 {
+		if n := s.Load.Sequences(); n != 0 {
 			t.Errorf("%d requests are open after all responses were closed", n)
 		}
 	}
 }
 
 func TestRequestsOfARefusingServerAreSentToAnother(t *testing.T) {
-	defer func(usual time.Duration) { firstEjection[unavailable] = usual }(firstEjection[unavailable])
-	firstEjection[unavailable] = maxEjection // No probe is due during the test.
-	c := cluster(routing.Cluster{}, nil, refusing(t), refusing(t), serve(t, named("a")))
-	for range 20 {
-		if got := name(t, send(t, c)); got != "a HTTP/1.1" {
-			t.Fatalf("response of %s", got)
-		}
-	}
-	ejected := 0
-	for _, s := range c.servers {
-		if s.state.ejectedFor != healthy {
-			ejected++
-			if n := s.state.ejections; n != 1 {
-				t.Errorf("an ejected server was tried %d times", n)
+	servers := []routing.Server{refusing(t), refusing(t), serve(t, named("a"))}
+	synctest.Test(t, func(t *testing.T) { // Its clock stands still, so no probe is due during the test.
+		c := cluster(routing.Cluster{}, nil, servers...)
+		defer c.servers[2].port.CloseIdle()
+		for range 20 {
+			if got := name(t, send(t, c)); got != "a HTTP/1.1" {
+				t.Fatalf("response of %s", got)
 			}
 		}
-	}
-	if ejected == 0 {
-		t.Error("no server was ejected")
-	}
+		if ejected, tries := c.health.Ejected(), int(testutil.ToFloat64(c.metrics.connectionFailures)); ejected == 0 || tries != ejected {
+			t.Errorf("%d servers are ejected, after %d tries", ejected, tries)
+		}
+	})
 }
 
 func TestAllServersAreTriedIfAllAreEjected(t *testing.T) {
@@ -146,11 +137,11 @@ func TestAllServersAreTriedIfAllAreEjected(t *testing.T) {
 	s := &httptest.Server{Listener: l, Config: &http.Server{Handler: named("a"), ReadHeaderTimeout: time.Minute}}
 	s.Start()
 	t.Cleanup(s.Close)
-	if c.ejected() != 1 {
+	if c.health.Ejected() != 1 {
 		t.Fatal("the server is not ejected")
 	}
 	name(t, send(t, c))
-	if c.ejected() != 0 {
+	if c.health.Ejected() != 0 {
 		t.Error("the server is still ejected after a response")
 	}
 }
@@ -207,7 +198,7 @@ func TestNewEndpointsKeepTheStateOfServers(t *testing.T) {
 		}
 	}
 	name(t, open)
-	if n := c.servers[0].state.load.Sequences(); n != 0 {
+	if n := c.servers[0].Load.Sequences(); n != 0 {
 		t.Errorf("%d requests are open", n)
 	}
 	if http2 := cluster(routing.Cluster{HTTP2: true}, c, a); http2.transport == c.transport {

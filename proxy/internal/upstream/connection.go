@@ -5,10 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"slices"
 
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // Connection is a connection to a server. Until it is closed, it counts as an open request.
@@ -41,20 +40,19 @@ func (c *Cluster) ConnectClient(ctx context.Context, client string, attempts int
 		}
 		conn, err := dial(ctx, c.settings, l.Address)
 		if err == nil {
-			l.answered()
-			l.succeeded()
+			l.call.Connected()
 			return &Connection{Conn: conn, lease: l}, nil
 		}
-		l.judge(ctx, nil, err)
+		l.noteError(ctx, nil, err)
 		l.release()
-		d.tried, errs = append(d.tried, l.state), append(errs, fmt.Errorf("%s: %w", l.Address, err))
+		d.tried, errs = append(d.tried, l.Record), append(errs, fmt.Errorf("%s: %w", l.Address, err))
 	}
 	return nil, errors.Join(errs...)
 }
 
 // deliveryFor returns the Delivery of a connection, of which only the address of the client is known.
 func deliveryFor(client string) *Delivery {
-	return &Delivery{request: Request{Affinity: queue.Affinity{Key: affinity.Hash(client)}}}
+	return &Delivery{request: Request{Affinity: picking.Affinity{Key: affinity.Hash(client)}}}
 }
 
 // Session returns a socket for datagrams to a server.
@@ -71,21 +69,12 @@ func (c *Cluster) ClientSession(client string) (*Connection, error) {
 		l.release()
 		return nil, err
 	}
-	if l.probe {
-		// A server need not answer datagrams. It is taken to work until it refuses one.
-		l.answered()
-	}
+	l.call.OpenedSocket()
 	return &Connection{Conn: conn, lease: l}, nil
 }
 
 // Refused reports that the server does not accept datagrams.
 func (c *Connection) Refused() {
 	c.lease.cluster.metrics.connectionFailures.Inc()
-	// Each datagram is an attempt of its own.
-	(&lease{server: c.lease.server, cluster: c.lease.cluster}).failed(unavailable)
-}
-
-// Serves reports whether a server of the Cluster has this address.
-func (c *Cluster) Serves(address string) bool {
-	return slices.ContainsFunc(c.servers, func(s server) bool { return s.Address == address })
+	c.lease.call.RefusedDatagram()
 }

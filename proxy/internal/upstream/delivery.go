@@ -5,7 +5,11 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
@@ -13,20 +17,21 @@ import (
 // Delivery takes one request to the servers of a backend, and remembers those that have had it. So each further Send goes to
 // another server, until all had it. Its zero value is ready for use.
 type Delivery struct {
-	// cluster and request are those of the last Send.
+	// cluster and request are the arguments of the last Send.
 	cluster *Cluster
 	request Request
 
 	// tried are the servers that are skipped, and triedPrefill the prefill servers that have failed the request.
-	tried, triedPrefill []*state
+	tried, triedPrefill []*picking.Record
 	// count is how often the request was sent, and last the address of the server that got it last.
 	count int
 	last  string
-	// lastID is that of the server.
+	// lastID is the ID of that server.
 	lastID uint64
-	// refusedRank is nil, or a port that has refused the request with a rank. The rest of this Send then names none.
-	refusedRank *portState
-	suspects    suspects
+	// refusedRank is nil, or a port that has refused the request with a rank. The rest of this Send then names no rank.
+	refusedRank *port
+	// doubts are the failures that another server has yet to explain.
+	doubts health.Doubts
 	// trial is zero unless the quarantine suspects the request.
 	trial quarantine.Trial
 	// prompted is the last lease whose server has got the prompt, or nil.
@@ -36,12 +41,14 @@ type Delivery struct {
 // Sent returns how often the request was sent, and the address of the server that got it last.
 func (d *Delivery) Sent() (times int, last string) { return d.count, d.last }
 
-// Send returns the response of the first server that answers, or the failure of the last one that package resend allows. c can
-// be a later version of the Cluster of an earlier call. The caller closes the body of r.
+// Send returns the response of the first server that answers, or the failure of the last server that package resend allows.
+// c can be a later version of the Cluster of an earlier call. The caller closes the body of r.
 func (d *Delivery) Send(c *Cluster, request Request, r *http.Request) (*http.Response, error) {
 	d.cluster, d.request, d.refusedRank = c, request, nil
 	if c.Model() && inference.AsksToAbort(r.URL.Path) {
-		c.noteAbortCall()
+		for role := c; role != nil; role = role.prefill {
+			role.health.NoteAbortCall()
+		}
 	}
 	content := body.Of(r)
 	round := round{
@@ -66,7 +73,7 @@ func (d *Delivery) sender() sender {
 	return plainSender{d}
 }
 
-// serverOfQueue returns the ID of the server that the queue has chosen, or 0. That is only the first one, and never a pair.
+// serverOfQueue returns the ID of the server that the queue has chosen, or 0. The queue chooses only the first server, and no pair.
 func (d *Delivery) serverOfQueue() uint64 {
 	if d.count > 0 || d.cluster.prefill != nil {
 		return 0
@@ -90,18 +97,43 @@ func (d *Delivery) takeBackRefusal() uint64 {
 func (d *Delivery) skipAllButPinned() {
 	d.tried = nil
 	for _, s := range d.cluster.servers {
-		if s.state.port.id != d.request.Pinned {
-			d.tried = append(d.tried, s.state)
+		if s.AddressHash() != d.request.Pinned {
+			d.tried = append(d.tried, s.Record)
 		}
 	}
 }
 
-// leaseNext leases a server, if possible the one with the ID first, and moves the request's slot there.
+// leaseNext leases a server, if possible the server with the ID first, and moves the request's slot there.
 func (d *Delivery) leaseNext(s sender, first uint64) (*lease, error) {
 	l, err := s.pick(first)
 	if err != nil {
 		return nil, err
 	}
-	d.request.Ticket.NoteCall(l.id)
+	d.request.Ticket.NoteCall(l.ID)
 	return l, nil
+}
+
+// Avoids reports whether the name of the request keeps it from the address with a hash.
+func (d *Delivery) Avoids(address uint64) bool {
+	return d.cluster != nil && d.cluster.picker.NameAvoids(&d.request.Affinity, address)
+}
+
+// NoteStoredResponse is for the id under which the server of the last Send stores its answer.
+func (d *Delivery) NoteStoredResponse(id string) {
+	if d.cluster != nil {
+		d.cluster.picker.NoteStoredResponse(d.lastID, id)
+	}
+}
+
+// NoteUsage is for the tokens that the server of the last Send has reported for a whole answer. They show what its cache had.
+func (d *Delivery) NoteUsage(u prefix.Usage) {
+	l := d.prompted
+	// The tokens of several sequences, or of a continued response, do not match the Prompt.
+	if l == nil || d.request.Weight.Sequences > 1 || d.request.Pinned != 0 {
+		return
+	}
+	if l.cluster.role == balancing.Prefill {
+		u.Output, u.Cached = 0, 0 // Decode has made the answer, and can count the whole prompt as cached.
+	}
+	l.prompt.Learn(l.target(), u)
 }

@@ -5,15 +5,16 @@ import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// result is that of one server, or of one pair. It has a response or an error.
+// result is what has come back from one server, or from one pair. It has a response or an error.
 type result struct {
-	// lease is that of the server which has responded or failed.
+	// lease belongs to the server that has responded or failed.
 	lease *lease
-	// partner is that of a second server which got the request at the same time, as those of SGLang's pairs do, or nil.
+	// partner is nil, or the lease of a second server that got the request at the same time, as in SGLang's pairs.
 	partner  *lease
 	response *http.Response
 	err      error
@@ -28,7 +29,7 @@ func (r result) ending() resend.Ending {
 		return resend.Answered
 	case r.lease.reported != resend.Answered:
 		return r.lease.reported
-	case serverError(r.response):
+	case health.IsServerError(r.response):
 		return endingOfStatus(r.response.StatusCode)
 	}
 	return resend.Answered
@@ -42,7 +43,7 @@ func endingOfStatus(status int) resend.Ending {
 }
 
 func endingOfError(err error) resend.Ending {
-	if _, noConnection := errors.AsType[*connectError](err); noConnection && !errors.Is(err, http1.ErrStale) {
+	if isUnsent(err) && !errors.Is(err, http1.ErrStale) {
 		return resend.Unsent
 	}
 	if _, noToken := errors.AsType[*engine.TimeoutError](err); noToken {
@@ -51,7 +52,7 @@ func endingOfError(err error) resend.Ending {
 	return resend.Broken
 }
 
-// isUnexplained reports whether only another server can show if this one or the request is to blame.
+// isUnexplained reports whether only another server can show whether this server or the request is to blame.
 func isUnexplained(e resend.Ending) bool {
 	return e == resend.MaybeDead || e == resend.NotReady || e == resend.Errored || e == resend.Broken
 }

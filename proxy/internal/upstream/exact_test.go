@@ -4,7 +4,8 @@ import (
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/testing/prompts"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 )
 
 const exactType = "exact"
@@ -13,8 +14,8 @@ const exactType = "exact"
 // of the unread prompts and three times the uncached part of the request's own.
 type exact struct{ fleet *fleet }
 
-func (b exact) choose(request queue.Affinity, candidates []candidate) *candidate {
-	stored, _ := b.fleet.calls.Load(request.Prompt)
+func (b exact) Choose(_ uint64, prompt *prefix.Prompt, candidates []picking.Candidate) *picking.Candidate {
+	stored, _ := b.fleet.calls.Load(prompt)
 	call, _ := stored.(prompts.Call)
 	costs := make([]float64, len(candidates))
 	for i, c := range candidates {

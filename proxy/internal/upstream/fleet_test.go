@@ -15,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/relay"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -123,21 +124,21 @@ func (f *fleet) addPairs() *balancing.PrefillDecode {
 
 func (f *fleet) addPlane(c *Cluster) {
 	if f.setup.balancer == boundedHashType {
-		cmp.Or(c.prefill, c).balancer = newBoundedHash()
+		cmp.Or(c.prefill, c).picker.UseBalancer(newBoundedHash())
 	}
 	if f.setup.balancer == exactType {
-		cmp.Or(c.prefill, c).balancer = exact{f}
+		cmp.Or(c.prefill, c).picker.UseBalancer(exact{f})
 	}
 	if computing := cmp.Or(c.prefill, c); !f.setup.hidesSize {
 		for _, s := range computing.servers {
-			s.state.history.Describe(prefix.Engine{Tokens: f.setup.gpus().CacheTokens}, &computing.caches)
+			computing.picks.DescribeCache(s.Record, prefix.Engine{Tokens: f.setup.gpus().CacheTokens})
 		}
 	}
 	queues := queue.New(1 << 40)
 	if f.setup.queued {
 		queues.Configure(map[string]queue.Backend{"llm": {
 			Queue:   balancing.Queue{RequestsPerServer: f.setup.slots, MaxWaiting: 1e6, Timeout: 24 * time.Hour},
-			Servers: c.QueueServers(), Load: c.load,
+			Servers: c.picker, Load: c.load,
 		}})
 	}
 	f.planes = append(f.planes, plane{c, queues})
@@ -238,12 +239,12 @@ func (f *fleet) serve(p plane, client string, c prompted) (s served) {
 		a = chatFor(f.t, p.Cluster, []byte("{}"))
 	}
 	a.request.Call, a.request.Prompt = &engine.Call{Streams: !f.setup.unstreamed}, nil
-	if p.UsesPrompts() {
+	if p.picker.UsesPrompts() {
 		a.request.Prompt = c.prompt
 		f.calls.Store(c.prompt, c.Call)
 	}
 	if f.setup.queued {
-		a.request.Ticket = p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: queue.Affinity{Prompt: a.request.Prompt}})
+		a.request.Ticket = p.queues.Enter("llm", queue.Request{Client: client, Priority: c.priority, Slot: true, TextSize: int(c.size), Affinity: picking.Affinity{Prompt: a.request.Prompt}})
 		defer a.request.Ticket.Leave()
 		if !a.request.Ticket.Admitted() {
 			if err := a.request.Ticket.Wait(f.t.Context(), c.size); err != nil {

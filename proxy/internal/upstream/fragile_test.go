@@ -18,9 +18,11 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -98,7 +100,7 @@ func (f *fragile) route() {
 	for _, s := range f.cluster.servers {
 		if last == nil || !last.Serves(s.Address) {
 			e := f.engines[slices.IndexFunc(f.engines, func(e *fragileEngine) bool { return e.address == s.Address })]
-			s.state.pool = http1.NewPool(func(ctx context.Context) (net.Conn, error) { return f.dial(ctx, e) }, time.Second)
+			s.port.pool = http1.NewPool(func(ctx context.Context) (net.Conn, error) { return f.dial(ctx, e) }, time.Second)
 		}
 	}
 }
@@ -142,13 +144,13 @@ func (f *fragile) dial(ctx context.Context, e *fragileEngine) (net.Conn, error) 
 	f.locked(func() { now = e.condition })
 	switch now {
 	case exited:
-		return nil, &connectError{syscall.ECONNREFUSED}
+		return nil, &tcp.ConnectError{Err: syscall.ECONNREFUSED}
 	case unreachable:
 		select {
 		case <-ctx.Done():
 		case <-time.After(5 * time.Second):
 		}
-		return nil, &connectError{os.ErrDeadlineExceeded}
+		return nil, &tcp.ConnectError{Err: os.ErrDeadlineExceeded}
 	}
 	near, far := net.Pipe()
 	go f.serve(e, far)
@@ -275,8 +277,8 @@ func (f *fragile) expectNoTrace() {
 	f.running.Wait()
 	time.Sleep(quarantine.Duration)
 	for _, s := range f.cluster.servers {
-		if log := s.state.callLog; log.calls.Open != 0 || len(log.trials) != 0 {
-			f.t.Errorf("server %s still has %d calls and %d trials", s.Address, log.calls.Open, len(log.trials))
+		if calls, trials := s.port.log.Open(); calls != 0 || trials != 0 {
+			f.t.Errorf("server %s still has %d calls and %d trials", s.Address, calls, trials)
 		}
 	}
 	var questions []question
@@ -286,7 +288,7 @@ func (f *fragile) expectNoTrace() {
 	for _, q := range questions {
 		f.running.Go(func() {
 			start := time.Now()
-			if err := f.send(&q); err != nil || time.Since(start) >= q.takes+trialInterval {
+			if err := f.send(&q); err != nil || time.Since(start) >= q.takes+health.TrialInterval {
 				f.t.Errorf("long after the trouble, %q takes %s and gives the error %v", q.text, time.Since(start), err)
 			}
 		})

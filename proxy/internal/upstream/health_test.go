@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -47,17 +48,17 @@ func simulate(c *Cluster, requests, sick int) map[string]int {
 func TestAServerThatFailsAtOnceIsEjectedUntilItRecovers(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c := cluster(routing.Cluster{}, nil, numbered(4)...)
-		if failed := simulate(c, 200, 1)["0"]; failed > 10 || c.ejected() != 1 {
-			t.Errorf("%d of 200 requests failed, and %d servers are ejected", failed, c.ejected())
+		if failed := simulate(c, 200, 1)["0"]; failed > 10 || c.health.Ejected() != 1 {
+			t.Errorf("%d of 200 requests failed, and %d servers are ejected", failed, c.health.Ejected())
 		}
 		if probes := simulate(c, 2400, 1)["0"]; probes < 4 || probes > 6 {
 			t.Errorf("%d probes in two minutes", probes)
 		}
-		time.Sleep(maxEjection)
+		time.Sleep(health.MaxEjection)
 		if probes := simulate(c, 15, 0)["0"]; probes != 1 {
 			t.Errorf("%d requests before the result of the first", probes)
 		}
-		if counts := simulate(c, 200, 0); counts["0"] < 45 || c.ejected() != 0 {
+		if counts := simulate(c, 200, 0); counts["0"] < 45 || c.health.Ejected() != 0 {
 			t.Errorf("requests after the recovery: %v", counts)
 		}
 	})
@@ -68,12 +69,12 @@ func TestAtMostHalfOfTheServersAreEjected(t *testing.T) {
 		var c *Cluster
 		for n := 5; n > 0; n-- {
 			c = cluster(routing.Cluster{}, c, numbered(n)...)
-			if c.ejected() > n/2 {
-				t.Errorf("%d of the remaining %d servers are ejected", c.ejected(), n)
+			if c.health.Ejected() > n/2 {
+				t.Errorf("%d of the remaining %d servers are ejected", c.health.Ejected(), n)
 			}
 			simulate(c, 200, n)
-			if c.ejected() != n/2 {
-				t.Errorf("%d of %d servers are ejected", c.ejected(), n)
+			if c.health.Ejected() != n/2 {
+				t.Errorf("%d of %d servers are ejected", c.health.Ejected(), n)
 			}
 		}
 		// A sick server that cannot be ejected still does not attract the requests.
@@ -103,8 +104,8 @@ func TestWhatCountsAgainstAServer(t *testing.T) {
 		for range 2 * balancing.DefaultOutliers.Failures {
 			_, _ = try(t, c, "POST /", 1)
 		}
-		if c.ejected() != tc.ejected {
-			t.Errorf("%s: %d servers are ejected, want %d", name, c.ejected(), tc.ejected)
+		if c.health.Ejected() != tc.ejected {
+			t.Errorf("%s: %d servers are ejected, want %d", name, c.health.Ejected(), tc.ejected)
 		}
 	}
 }

@@ -1,23 +1,25 @@
 package upstream
 
 import (
+	"strconv"
 	"sync/atomic"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
-// Metrics are those of all Clusters.
+// Metrics are the metrics of all Clusters.
 type Metrics struct {
 	// OnOutdated is called when the engine at an address has turned out to take no data-parallel rank. It should call Clusters
 	// again. Optional.
 	OnOutdated func(cluster, address string)
 
 	connectionFailures, ejections, resends prometheus.Counter
-	// clusters are those in force.
+	// clusters are the Clusters in force, including the Clusters of prefill.
 	clusters atomic.Pointer[map[string]*Cluster]
 	peers    *peers.Exchange
 	load     load.Counts
@@ -45,7 +47,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 		Name: "gangway_proxy_upstream_ejected_servers", Help: "Number of servers that were ejected and have not answered a request since, or that fail their health check.",
 	}, func() (n float64) {
 		for _, c := range *m.clusters.Load() {
-			n += float64(c.ejected())
+			n += float64(c.health.Ejected())
 		}
 		return n
 	})
@@ -66,4 +68,68 @@ func (m *Metrics) Load() *load.Counts {
 		return &load.Counts{}
 	}
 	return &m.load
+}
+
+// Hear implements peers.Listener.
+func (m *Metrics) Hear(n peers.Notice) {
+	if c := (*m.clusters.Load())[n.Cluster]; c != nil {
+		c.picker.Hear(n)
+	}
+}
+
+// LosePeers implements peers.Listener.
+func (m *Metrics) LosePeers() {
+	for _, c := range *m.clusters.Load() {
+		c.picker.LosePeers()
+	}
+}
+
+var checkResults = prometheus.NewDesc("gangway_proxy_upstream_generate_check",
+	"1 for each server with healthCheck.generate. result is working, busy, refused, unavailable, silent or hung, and code the status of a check that has not passed.",
+	[]string{"backend", "server", "result", "code"}, nil)
+
+// checkCollector reads the present servers, so a server that is gone leaves no series.
+type checkCollector struct{ *Metrics }
+
+func (checkCollector) Describe(out chan<- *prometheus.Desc) { out <- checkResults }
+
+func (m checkCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *m.clusters.Load() {
+		for address, v := range c.health.TokenChecks(healthOf(c.checked())) {
+			code := ""
+			if v.Status != 0 {
+				code = strconv.Itoa(v.Status)
+			}
+			out <- prometheus.MustNewConstMetric(checkResults, prometheus.GaugeValue, 1, c.settings.Name, address, string(v.Result), code)
+		}
+	}
+}
+
+var (
+	cacheSizes = prometheus.NewDesc("gangway_proxy_prefix_cache_size_tokens",
+		"Size that prefix-aware picking assumes for the caches of all servers of a backend together.", []string{"backend"}, nil)
+	cacheAccuracy = prometheus.NewDesc("gangway_proxy_prefix_cache_checked_tokens_total",
+		"Tokens of the prompts whose answers show their cached tokens, by result: right if they were cached or not as the data plane "+
+			"expected, missed if it expected them in the cache, or unexpected if they were there.", []string{"backend", "result"}, nil)
+)
+
+// cacheCollector reads the pictures of caches, so a backend that is gone leaves no series.
+type cacheCollector struct{ *Metrics }
+
+func (cacheCollector) Describe(out chan<- *prometheus.Desc) {
+	out <- cacheSizes
+	out <- cacheAccuracy
+}
+
+func (m cacheCollector) Collect(out chan<- prometheus.Metric) {
+	for _, c := range *m.clusters.Load() {
+		if c.role == balancing.Prefill || !c.picker.IsPrefixAware() {
+			continue
+		}
+		size, accuracy := c.picker.Caches()
+		out <- prometheus.MustNewConstMetric(cacheSizes, prometheus.GaugeValue, float64(size), c.Name())
+		for result, tokens := range map[string]int64{"right": accuracy.Right, "missed": accuracy.Missed, "unexpected": accuracy.Unexpected} {
+			out <- prometheus.MustNewConstMetric(cacheAccuracy, prometheus.CounterValue, float64(tokens), c.Name(), result)
+		}
+	}
 }

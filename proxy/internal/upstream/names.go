@@ -3,7 +3,6 @@ package upstream
 import (
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
@@ -12,39 +11,11 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// During a rollout, the servers of a model can differ in their names. Package naming has the rules, and this file applies them.
+// During a rollout, the servers of a model can differ in their names. Package naming has the rules, and this file renames a
+// request for its server.
 
 // ErrNoServerForName says that a Cluster has servers, but none for the model of a request.
 var ErrNoServerForName = fmt.Errorf("%w: those of the backend know their model by other names", ErrNoServer)
-
-// Names is nil unless the servers differ in their names.
-func (c *Cluster) Names() *naming.Directory { return c.names }
-
-// serversFor returns the servers that can answer a request. One that is pinned has no choice.
-func (c *Cluster) serversFor(d *Delivery) *naming.Subset {
-	if d.request.Pinned != 0 {
-		return nil
-	}
-	return c.names.Servers(d.request.Name)
-}
-
-// noServerFor returns why a request has no candidate.
-func (c *Cluster) noServerFor(d *Delivery) error {
-	subset := c.serversFor(d)
-	if len(c.servers) > 0 && !slices.ContainsFunc(c.servers, func(s server) bool { return subset.Has(s.Address) }) {
-		return ErrNoServerForName
-	}
-	return ErrNoServer
-}
-
-// Avoids reports whether the name of the request keeps it from the address with a hash.
-func (d *Delivery) Avoids(id uint64) bool {
-	if d.cluster == nil {
-		return false // No server has got the request.
-	}
-	subset := d.cluster.serversFor(d)
-	return subset != nil && slices.ContainsFunc(d.cluster.servers, func(s server) bool { return s.state.port.id == id && !subset.Has(s.Address) })
-}
 
 // sendUnderOwnName is sendOrResend with the name that the server has for the alias of the request.
 func (d *Delivery) sendUnderOwnName(r *http.Request, content *body.Body, s *server, harmless bool) (*http.Response, error) {

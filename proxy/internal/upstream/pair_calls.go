@@ -2,19 +2,17 @@ package upstream
 
 import (
 	"context"
-	"errors"
 	"net/http"
 	"sync/atomic"
-	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // pairCalls implements pair.Servers.
@@ -25,13 +23,13 @@ type pairCalls struct {
 	request  *pair.Request
 	span     *spans.Request
 	name     naming.Name
-	// refusedRank is that of the Delivery when the calls began.
-	refusedRank *portState
+	// refusedRank is what Delivery.refusedRank was when the calls began.
+	refusedRank *port
 
 	prefill, decode *lease
 	// calledDecode says that the call to decode has taken over its lease.
 	calledDecode bool
-	// A lease belongs to the goroutine of its call. These stand in for them in others.
+	// A lease belongs to the goroutine of its call. Other goroutines report on a server through its witness.
 	prefillWitness *lease
 	decodeWitness  atomic.Pointer[lease]
 }
@@ -46,18 +44,15 @@ func newPairCalls(d *Delivery, r *http.Request, l *lease) *pairCalls {
 	return p
 }
 
-// detached returns the Delivery of a call that can outlive the request, and so must not use that of the request.
+// detached returns the Delivery of a call that can outlive the request, and so must not use the Delivery of the request.
 func (p *pairCalls) detached(c *Cluster, call *engine.Call) *Delivery {
-	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: queue.Affinity{Name: p.name}, Decompress: true}
+	request := Request{Call: call, Span: p.span, Pair: p.request, Affinity: picking.Affinity{Name: p.name}, Decompress: true}
 	return &Delivery{cluster: c, request: request, refusedRank: p.refusedRank}
 }
 
 // witness returns a lease that occupies nothing, and can judge the server by its silence from now on.
 func (l *lease) witness(call *engine.Call, r *http.Request) *lease {
-	return &lease{
-		server: l.server, cluster: l.cluster, number: l.number, released: true,
-		awaitsEngine: true, heard: time.Since(l.state.created), waits: waits{first: l.cluster.waitKindOf(call, r)},
-	}
+	return &lease{server: l.server, cluster: l.cluster, call: l.call.Witness(call, r, l.cluster.role == balancing.Prefill)}
 }
 
 func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
@@ -67,18 +62,19 @@ func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response,
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {
 	p.calledDecode = true
 	return p.callDecode(p.delivery, r, p.decode, func(l *lease) {
-		p.decode, l.output, l.heard = l, output, time.Since(l.state.created) // It is not to blame for the time of prefill.
+		p.decode, l.output = l, output
+		l.call.RestartWait()
 		p.decodeWitness.Store(l.witness(p.delivery.request.Call, r))
 	})
 }
 
 func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, error) {
 	d := p.detached(p.cluster, call)
-	d.request.Rank = ranks.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told one.
+	d.request.Rank = ranks.Unknown // Any rank can free the blocks, also of an engine that has just refused to be told a rank.
 	// The request's own decode server comes last, since it may have refused the request for lack of room.
-	l := p.cluster.pickPartner(d, p.prefill.pool, []*state{p.decodeWitness.Load().state})
+	l := p.cluster.pickPartner(d, p.prefill.Pool, []*picking.Record{p.decodeWitness.Load().Record})
 	if l == nil {
-		l = p.cluster.pickPartner(d, p.prefill.pool, nil)
+		l = p.cluster.pickPartner(d, p.prefill.Pool, nil)
 	}
 	if l == nil {
 		return nil, ErrNoServer
@@ -87,17 +83,17 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 }
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
-// A call that was sent is never resent: a server that has died since can have read the blocks, which are then those of others.
+// A call that was sent is never resent: a server that has died since can have read the blocks, which then belong to other requests.
 func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
-		d.request.Ticket.NoteCall(l.id)
+		d.request.Ticket.NoteCall(l.ID)
 		response, err := d.tryInRole(r, body.Of(r), l, false)
-		if _, unsent := errors.AsType[*connectError](err); !unsent || r.Context().Err() != nil {
+		if !isUnsent(err) || r.Context().Err() != nil {
 			return response, err
 		}
-		d.tried = p.cluster.withPod(d.tried, l.state)
-		l = p.cluster.pickPartner(d, l.pool, d.tried)
+		d.tried = p.cluster.picker.WithPod(d.tried, l.Record)
+		l = p.cluster.pickPartner(d, l.Pool, d.tried)
 		if l == nil {
 			return nil, err
 		}
@@ -109,10 +105,10 @@ func (p *pairCalls) GiveUp(ctx context.Context, role string) {
 	if role == balancing.Decode {
 		witness = p.decodeWitness.Load()
 	}
-	witness.judge(ctx, nil, context.Cause(ctx))
+	witness.noteError(ctx, nil, context.Cause(ctx))
 }
 
-func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.state.load) }
+func (p *pairCalls) HandOver() (done func()) { return p.cluster.load.HandOver(p.prefill.Load) }
 
 // tryInRole is try with the metrics of the server's role.
 func (d *Delivery) tryInRole(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {

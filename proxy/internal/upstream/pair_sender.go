@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
@@ -57,7 +58,7 @@ func (s pairSender) tryPair(r *http.Request, l *lease) result {
 	calls := newPairCalls(s.Delivery, r, l)
 	sent := s.request.Pair.Send(r, pair.Pair{
 		Servers: calls, PrefillAddress: l.prefill.Address, BootstrapPort: l.prefill.bootstrapPort,
-		PrefillRank: l.prefill.state.rank, PrefillRanks: len(l.prefill.state.port.servers),
+		PrefillRank: l.prefill.Rank, PrefillRanks: len(l.prefill.port.records),
 		FirstToken: s.cluster.settings.Balancing.Timeouts.FirstToken,
 	})
 	if !calls.calledDecode {
@@ -72,8 +73,8 @@ func (s pairSender) tryPair(r *http.Request, l *lease) result {
 		return result{lease: calls.decode, response: sent.Response, err: sent.Err}
 	}
 	s.tried = s.tried[:triedBefore]
-	if sent.Err != nil || serverError(sent.Response) || l.prefill.reported == resend.Full {
-		s.triedPrefill = append(s.triedPrefill, l.prefill.state)
+	if sent.Err != nil || health.IsServerError(sent.Response) || l.prefill.reported == resend.Full {
+		s.triedPrefill = append(s.triedPrefill, l.prefill.Record)
 	}
 	if sent.Err != nil { // The call may go on in its goroutine, which owns the lease.
 		return result{lease: calls.prefillWitness, err: sent.Err}
@@ -85,7 +86,7 @@ func (s pairSender) hasAlternative() bool {
 	if !s.request.Pair.NeedsPair() {
 		return s.alone().hasAlternative()
 	}
-	_, isHealthy := s.cluster.hasPair(s.Delivery)
+	_, isHealthy := s.hasPair()
 	return isHealthy
 }
 
@@ -94,8 +95,13 @@ func (s pairSender) hasTriedAll() bool {
 	if !s.request.Pair.NeedsPair() || !hasTriedAny {
 		return s.alone().hasTriedAll()
 	}
-	found, _ := s.cluster.hasPair(s.Delivery)
+	found, _ := s.hasPair()
 	return !found
+}
+
+func (s pairSender) hasPair() (found, isHealthy bool) {
+	request := s.pickRequest(0)
+	return s.cluster.picker.HasPair(&request, s.request.Pair.NeedsPair())
 }
 
 func (pairSender) isPaired() bool { return true }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
 
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
@@ -104,7 +105,9 @@ func TestDecodeServersOfUnequalGroupsGetEqualLoad(t *testing.T) {
 	}
 }
 
-func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
+func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) { synctest.Test(t, testLastPrefillServer) }
+
+func testLastPrefillServer(t *testing.T) {
 	for protocol, want := range map[string]string{balancing.VLLM: "da1", balancing.SGLang: "pa1+da1"} {
 		c := paired(protocol, nil, "pa1", "da1")
 		for range balancing.DefaultOutliers.Failures {
@@ -112,7 +115,8 @@ func TestOnlyVLLMCanSpareItsLastPrefillServer(t *testing.T) {
 			if l.prefill == nil {
 				t.Fatal("one client that gives up has ejected the server")
 			}
-			l.prefill.failed(silent)
+			awaitFirstToken(l.prefill)
+			l.prefill.Stalled()
 		}
 		// The next version of the Cluster knows it too.
 		if counts := picks(t, paired(protocol, c, "pa1", "da1", "pb1"), ""); counts[want] != 24 {

@@ -2,78 +2,116 @@ package upstream
 
 import (
 	"cmp"
-	"net"
+	"context"
+	"net/http"
 	"slices"
 	"sync/atomic"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
-// Each data-parallel rank has a cache and a queue of its own, so each is a server: with its prefixes, its slots and its check for
-// hangs. What ranks have in common is kept once:
-//
-//   - A port has the connections, the health check of a path and the watch of sizes. Sessions, stored responses, reports and the
-//     labels of metrics name it, as they do in data planes that know no ranks.
-//   - A Pod is ejected as a whole if it cannot be reached or has died, since its ranks end together.
-//   - A role replica has the log for the quarantine, since the death of one of its Pods can end the others.
+// Each data-parallel rank has a cache and a queue of its own, so each rank is a server: with its prefixes, its slots and its check
+// for hangs. The ranks at one address share a port, which has the connections. Sessions, stored responses, reports and the labels
+// of metrics name the port, as they do in data planes that know no ranks.
 
-// portState is that of an address of a Cluster. It lasts through the versions of the Cluster for as long as its servers do.
-type portState struct {
+// port is an address of a Cluster. It lasts through the versions of the Cluster for as long as its servers do, and refers to no
+// version, so that a check in the background keeps no old list of servers in memory. It implements health.Line.
+type port struct {
 	// PortRanks is zero for a model without ranks, and for other backends.
 	balancing.PortRanks
-	// id is the hash of the address.
-	id uint64
-	// pod is equal for the ports of one Pod. It is empty without ranks.
-	pod string
-	// servers has one for each rank, or one for all of them.
-	servers []*state
-	// ignoresRanks says that its engine has ignored or refused the rank of a request. The next version has one server for it.
+	address string
+	shared  *shared
+	pool    *http1.Pool
+	log     *health.CallLog
+	// records, loads and ranks have an element for each rank, or one element for all ranks together.
+	records []*picking.Record
+	loads   []*load.Server
+	ranks   []rankState
+	// ignoresRanks says that the engine has ignored or refused the rank of a request. The next version has one server for the port.
 	ignoresRanks atomic.Bool
-	// wasAskedForRanks says that the question whether it does so was sent. The mutex of the Cluster guards it.
+	// wasAskedForRanks says that the engine has got the question whether it ignores ranks. The mutex guards it.
 	wasAskedForRanks bool
-	cacheWatch       cacheWatch
 }
 
 // hasRanks reports whether the port has several servers.
-func (p *portState) hasRanks() bool { return len(p.servers) > 1 }
+func (p *port) hasRanks() bool { return len(p.records) > 1 }
+
+func (p *port) Send(r *http.Request) (*http.Response, error) {
+	if f := p.shared.filter.Load(); f != nil && f.Name == balancing.CheckKeyFilter {
+		r.Header.Set("Authorization", "Bearer "+string(f.Secret))
+	}
+	return p.SendWithoutKey(r)
+}
+
+// SendWithoutKey takes no lease, so the request is no load, and keeps no model awake.
+func (p *port) SendWithoutKey(r *http.Request) (*http.Response, error) {
+	settings := p.shared.connections
+	r.Host = p.address
+	if settings.TLS != nil && settings.TLS.ServerName != "" {
+		r.Host = settings.TLS.ServerName
+	}
+	r.Header.Set("User-Agent", "gangway-health-check")
+	if !settings.HTTP2 {
+		// llama.cpp has a thread wait on each open connection.
+		r.Header.Set("Connection", "close")
+	}
+	return p.send(r, nil, http1.None, nil)
+}
+
+func (p *port) Connect(ctx context.Context) error { return p.pool.Probe(ctx) }
+
+func (p *port) CloseIdle() { p.pool.CloseIdle() }
 
 // ports finds the servers for one version of a Cluster.
 type ports struct {
 	cluster   *Cluster
-	byAddress map[string]*portState
+	byAddress map[string]*port
 	// logs are by role replica.
-	logs map[string]*callLog
-	// since is the beginning of the slow start of new servers.
-	since time.Time
+	logs map[string]*health.CallLog
+	// readySince is the beginning of the slow start of new servers.
+	readySince time.Time
 }
 
-// inherit keeps the ports of an earlier version.
-func (all *ports) inherit(last *Cluster) {
+// inherit keeps the ports of the last version. Its unrouted servers that are among the next addresses start slowly, as if new.
+func (all *ports) inherit(last *Cluster, next []server) {
 	for _, s := range last.checked() {
-		p := s.state.port
-		all.byAddress[s.Address] = p
-		if p.Replica != "" {
-			all.logs[p.Replica] = s.state.callLog
+		all.byAddress[s.Address] = s.port
+		if s.port.Replica != "" {
+			all.logs[s.port.Replica] = s.port.log
+		}
+	}
+	if len(last.unrouted) == 0 {
+		return
+	}
+	isRouted := addressesOf(next)
+	last.mu.Lock()
+	defer last.mu.Unlock()
+	for _, s := range last.unrouted {
+		if isRouted[s.Address] {
+			s.Health.Rejoin(all.readySince)
 		}
 	}
 }
 
-// serversAt returns the servers behind addresses, with their states.
+// serversAt returns the servers behind addresses, with their ports and records.
 func (all *ports) serversAt(addresses []server) []server {
 	servers := make([]server, 0, len(addresses))
 	for _, s := range addresses {
-		for _, s.state = range all.at(s.Address).servers {
-			s.id = s.state.load.ID()
+		s.port = all.at(s.Address)
+		for _, s.Record = range s.port.records {
 			servers = append(servers, s)
 		}
 	}
 	return servers
 }
 
-func (all *ports) at(address string) *portState {
+// at returns the port of the last version, unless the ranks at the address have changed.
+func (all *ports) at(address string) *port {
 	c, last := all.cluster, all.byAddress[address]
 	var stated balancing.PortRanks
 	if ranks := c.settings.Balancing.Ranks; ranks != nil {
@@ -85,28 +123,26 @@ func (all *ports) at(address string) *portState {
 	if ignoresRanks || c.hasFewerSlots(count) {
 		count = 1
 	}
-	if isSameEngine && len(last.servers) == count {
+	if isSameEngine && len(last.records) == count {
 		return last
 	}
 
-	p := &portState{PortRanks: stated, id: affinity.Hash(address)}
+	p := &port{PortRanks: stated, address: address, shared: c.shared, log: new(health.CallLog), ranks: make([]rankState, count)}
 	p.ignoresRanks.Store(ignoresRanks)
-	log := new(callLog)
 	if p.Replica != "" {
-		host, _, _ := net.SplitHostPort(address) // The addresses of servers are valid.
-		p.pod = p.Replica + " " + host
-		log = cmp.Or(all.logs[p.Replica], log)
-		all.logs[p.Replica] = log
+		p.log = cmp.Or(all.logs[p.Replica], p.log)
+		all.logs[p.Replica] = p.log
 	}
-	pool := newPool(c.settings, address)
 	if last != nil {
-		pool = last.servers[0].pool
+		p.pool = last.pool
+	} else {
+		p.pool = newPool(c.settings, address)
 	}
 	for rank := range count {
-		s := newState(pool, c.load.Rank(c.countedAs(), address, rank, count), all.since)
-		s.port, s.rank, s.callLog = p, rank, log
-		p.servers = append(p.servers, s)
+		p.loads = append(p.loads, c.load.Rank(c.countedAs(), address, rank, count))
 	}
+	healths := c.health.NewServers(health.Port{Address: address, Line: p, Stated: stated, Loads: p.loads, Log: p.log, ReadySince: all.readySince})
+	p.records = picking.NewRecords(picking.Port{Address: address, Stated: stated, Engine: p, Loads: p.loads, Health: healths})
 	all.byAddress[address] = p
 	return p
 }
@@ -123,74 +159,27 @@ func (c *Cluster) isOutdated() bool {
 	if c == nil || c.settings.Balancing.Ranks == nil {
 		return false
 	}
-	return c.prefill.isOutdated() || slices.ContainsFunc(c.servers, func(s server) bool {
-		return s.state.port.hasRanks() && s.state.port.ignoresRanks.Load()
-	})
+	return c.prefill.isOutdated() || slices.ContainsFunc(c.servers, func(s server) bool { return s.port.hasRanks() && s.port.ignoresRanks.Load() })
 }
 
-// podOf returns the servers in the Pod of one, including itself. The caller holds the mutex.
-func (s *shared) podOf(one *state) []*state {
-	all := []*state{one}
-	if one.port.pod == "" {
-		return all
+// unrouted returns the checked servers of a role that are not among the routed servers, without their ports and records.
+func unrouted(checked *balancing.Checked, role string, routed []server) (addresses []server) {
+	if checked == nil {
+		return nil
 	}
-	for _, other := range s.latest {
-		if other.state != one && other.state.port.pod == one.port.pod {
-			all = append(all, other.state)
+	isRouted := addressesOf(routed)
+	for _, s := range checked.Servers {
+		if s.Role == role && !isRouted[s.Address] {
+			addresses = append(addresses, server{Server: picking.Server{Address: s.Address}})
 		}
 	}
-	return all
+	return addresses
 }
 
-// sharing returns the servers that have a fault if one has it. The caller holds the mutex.
-func (s *shared) sharing(f fault, one *state) []*state {
-	if f.doubtful() {
-		return []*state{one}
+func addressesOf(servers []server) map[string]bool {
+	addresses := make(map[string]bool, len(servers))
+	for _, s := range servers {
+		addresses[s.Address] = true
 	}
-	return s.podOf(one)
-}
-
-// withPod adds to the servers that a request has tried the others in the Pod of one of them.
-func (s *shared) withPod(tried []*state, one *state) []*state {
-	if one.port.pod == "" || !slices.Contains(tried, one) {
-		return tried
-	}
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	for _, other := range s.podOf(one) {
-		if !slices.Contains(tried, other) {
-			tried = append(tried, other)
-		}
-	}
-	return tried
-}
-
-// inOtherReplicas leaves out the candidates in the role replicas that a request has tried, unless all are. The ranks of a
-// mixture of experts hang and die together.
-func inOtherReplicas(candidates []candidate, tried []*state) []candidate {
-	if len(tried) == 0 {
-		return candidates
-	}
-	return without(candidates, func(s candidate) bool {
-		return slices.ContainsFunc(tried, func(other *state) bool { return other.callLog == s.state.callLog })
-	})
-}
-
-// ownOf returns the candidates to which a session or a stored response ties a request, or nil. The caller holds the mutex.
-func ownOf(a queue.Affinity, candidates []candidate) []candidate {
-	return withResponse(atPort(candidates, cmp.Or(a.Pinned, a.Session)), a.Response)
-}
-
-// atPort returns the candidates at the address with a hash, or nil. It uses the room of the list, in which they are neighbors.
-func atPort(candidates []candidate, id uint64) []candidate {
-	for first := 0; id != 0 && first < len(candidates); first++ {
-		if p := candidates[first].state.port; p.id == id {
-			end := first + 1
-			for p.hasRanks() && end < len(candidates) && candidates[end].state.port == p {
-				end++
-			}
-			return candidates[first:end]
-		}
-	}
-	return nil
+	return addresses
 }

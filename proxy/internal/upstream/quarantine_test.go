@@ -9,6 +9,7 @@ import (
 	"testing/synctest"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 )
 
@@ -182,7 +183,7 @@ func withSuspects(t *testing.T, servers int, questions ...*question) *fragile {
 		if _, err := f.sendAtOnce(questions...); err == nil {
 			t.Fatal("the deaths have failed no request")
 		}
-		time.Sleep(maxEjection)
+		time.Sleep(health.MaxEjection)
 	}
 	return f
 }
@@ -204,7 +205,7 @@ func TestHowLongSuspectsWaitForEachOther(t *testing.T) {
 		least, most time.Duration
 	}{
 		"those of one client only for the last at each death": {1, 2 * takes, 3 * takes},
-		"those of many clients not for ever":                  {40, maxTrialWait + takes, maxTrialWait + takes},
+		"those of many clients not for ever":                  {40, health.MaxTrialWait + takes, health.MaxTrialWait + takes},
 	} {
 		synctest.Test(t, func(t *testing.T) {
 			var questions []*question

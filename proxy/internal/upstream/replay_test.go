@@ -60,8 +60,8 @@ func replay(t *testing.T, calls []prompted, s setup) (o outcome) {
 			synctest.Wait()
 		}
 		f.running.Wait()
-		o.accuracy = f.planes[0].caches.Accuracy
-		o.cacheTokens = f.planes[0].caches.CacheTokens(&f.planes[0].servers[0].state.history.Cache)
+		o.cacheTokens, o.accuracy = f.planes[0].picker.Caches()
+		o.cacheTokens /= s.servers
 		o.relayed = float64(f.relayed.Load())
 	})
 	slices.Sort(firstTokens)

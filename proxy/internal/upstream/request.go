@@ -6,6 +6,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
@@ -25,8 +26,8 @@ type Request struct {
 	// Ticket has the server that the queue has chosen. Its slot moves along to each further server that is tried, also after
 	// Send has returned a stream that has not begun.
 	Ticket *queue.Ticket
-	// Affinity chooses the server if no queue has, and the further ones.
-	queue.Affinity
+	// Affinity chooses the server if no queue has, and each further server.
+	picking.Affinity
 	// Preferred are the addresses of the servers that get the request before a balancer is asked. Those that the Cluster does not
 	// have are ignored.
 	Preferred []string

@@ -11,7 +11,7 @@ import (
 
 // vLLM 0.10 makes X-Request-Id the ID of a request in its engine. It refuses an ID that is in use, and with prefill and decode it
 // crashes. Clients pass one ID to many calls, and so do retries and mirrors. So each call to a model gets a unique ID, which
-// begins with the one in the access log. The calls of a pair share theirs, because prefill frees its blocks by it.
+// begins with the ID in the access log. The calls of a pair share their ID, because prefill frees its blocks by it.
 
 const (
 	idHeader = "X-Request-Id"
@@ -55,7 +55,7 @@ func copyWithHeader(r *http.Request, name, value string) *http.Request {
 	return r
 }
 
-// restoreID gives the client its own ID where the server has echoed the unique one.
+// restoreID gives the client its own ID where the server has echoed the unique ID.
 func restoreID(response *http.Response, sent, original *http.Request) {
 	echoed := response.Header[idHeader]
 	for i, id := range echoed {

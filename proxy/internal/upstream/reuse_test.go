@@ -54,7 +54,7 @@ func (s *closer) run(t *testing.T, settings routing.Cluster, client func(*testin
 	}()
 	synctest.Test(t, func(t *testing.T) {
 		c := cluster(settings, nil, routing.Server{Address: l.Addr().String()})
-		defer c.servers[0].state.pool.CloseIdle()
+		defer c.servers[0].port.CloseIdle()
 		client(t, c)
 	})
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// round is one Send of a Delivery. It goes from server to server, until one answers or the rules allow no further one.
+// round is one Send of a Delivery. It goes from server to server, until a server answers or the rules allow no further server.
 type round struct {
 	*Delivery
 	sender  sender
@@ -80,16 +80,16 @@ func (d *round) runsEngine() bool {
 func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 	d.rules.Note(e)
 	if !e.IsOfOneRank() {
-		c := r.lease.cluster
-		d.tried, d.triedPrefill = c.withPod(d.tried, r.lease.state), c.withPod(d.triedPrefill, r.lease.state)
+		picker := r.lease.cluster.picker
+		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.lease.Record), picker.WithPod(d.triedPrefill, r.lease.Record)
 	}
 	goesOn = d.rules.ToAnotherServer(e, r.lease.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
 	d.reportToQuarantine(r, e, goesOn)
 	if d.rules.ToModel && isUnexplained(e) {
-		d.suspects.add(r.lease)
+		d.doubts.Add(&r.lease.call)
 	}
 	if !goesOn {
-		d.suspects.judgeWithoutAnswer(d.client())
+		d.doubts.JudgeWithoutAnswer(d.client())
 	}
 	return goesOn
 }
@@ -104,7 +104,7 @@ func (d *round) deliver(r result) *http.Response {
 	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.HasFailed()) {
 		r.response.Body = d.follow(r.lease, r.response.Body)
 	} else {
-		d.suspects.blameExcept(r.lease)
+		d.doubts.BlameExcept(r.lease.Health)
 	}
 	return r.response
 }

@@ -8,7 +8,7 @@ import (
 
 // sender is a way to send a request: each time to one server, or each time to a prefill and a decode server.
 type sender interface {
-	// pick leases the best server that the request has not tried. first is the ID of one that goes before its equals, or 0.
+	// pick leases the best server that the request has not tried. first is the ID of a server that goes before its equals, or 0.
 	pick(first uint64) (*lease, error)
 	// send sends the request with a lease from pick, and marks the server as tried. content is the body, or nil. A harmless
 	// request may be sent twice. The lease ends with the response or the error.
@@ -30,8 +30,14 @@ func (s plainSender) send(r *http.Request, content *body.Body, l *lease, harmles
 	return result{lease: l, response: response, err: err}
 }
 
-func (s plainSender) hasAlternative() bool { return s.cluster.hasAlternative(s.Delivery) }
+func (s plainSender) hasAlternative() bool {
+	request := s.pickRequest(0)
+	return s.cluster.picker.HasAlternative(&request)
+}
 
-func (s plainSender) hasTriedAll() bool { return s.cluster.hasTriedAll(s.Delivery) }
+func (s plainSender) hasTriedAll() bool {
+	request := s.pickRequest(0)
+	return s.cluster.picker.HasTriedAll(&request)
+}
 
 func (plainSender) isPaired() bool { return false }

@@ -34,7 +34,7 @@ func (d *round) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
 	d.request.Call.Quarantine.Identify()
 	if !d.rules.AfterHeaders(d.sender.isPaired(), d.content) || !l.answer.Pending() {
-		d.suspects.blameExcept(l)
+		d.doubts.BlameExcept(l.Health)
 		return s
 	}
 	s.pending = new(*d)
@@ -67,10 +67,10 @@ func (s *stream) awaitStart() {
 	case s.ctx.Err() != nil:
 		return
 	case e == resend.Answered:
-		d.suspects.blameExcept(l)
+		d.doubts.BlameExcept(l.Health)
 		return
 	case err != nil:
-		l.judge(l.answer.Context(), d.content, err)
+		l.noteError(l.answer.Context(), d.content, err)
 	}
 	s.ended = true
 	goesOn := d.handleFailure(result{lease: l, err: err}, e)
@@ -110,7 +110,7 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	return io.NopCloser(bytes.NewReader(s.call.ErrorEvent(*failure)))
 }
 
-// end tells the quarantine how the answer has ended. err is that of the last read.
+// end tells the quarantine how the answer has ended. err is the error of the last read.
 func (s *stream) end(err error) {
 	s.ended = true
 	switch failure := s.call.Failure; {
@@ -128,7 +128,7 @@ func (s *stream) end(err error) {
 }
 
 func (s *stream) reportToQuarantine(saysDead bool) {
-	s.call.Quarantine.Failed(s.lease.asFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true})...)
+	s.call.Quarantine.Failed(s.lease.call.AsFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true})...)
 }
 
 func (s *stream) stopPending() {

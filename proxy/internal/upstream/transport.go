@@ -12,7 +12,6 @@ import (
 	"net/http/httptrace"
 	"net/textproto"
 	"net/url"
-	"os"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -26,23 +25,17 @@ import (
 // lostAfter is shorter in tests.
 var lostAfter = tcp.LostAfter
 
-// connectError says that a connection could not be opened, so that nothing was sent.
-type connectError struct{ error }
-
-func (e *connectError) Unwrap() error { return e.error }
-
-func (e *connectError) fault() fault {
-	if os.IsTimeout(e.error) || tcp.IsLost(e.error) {
-		return lost
-	}
-	return unavailable
+// isUnsent reports whether an error says that no connection could be opened.
+func isUnsent(err error) bool {
+	_, noConnection := errors.AsType[*tcp.ConnectError](err)
+	return noConnection
 }
 
-// dial opens a connection. A server without a valid certificate is like one that accepts none.
+// dial opens a connection. A server without a valid certificate counts as a server that accepts no connection.
 func dial(ctx context.Context, settings *routing.Cluster, address string) (net.Conn, error) {
 	conn, err := tcp.Dialer{Timeout: settings.ConnectTimeout, LostAfter: lostAfter}.Dial(ctx, address)
 	if err != nil {
-		return nil, &connectError{err}
+		return nil, &tcp.ConnectError{Err: err}
 	}
 	if settings.TLS == nil {
 		return conn, nil
@@ -52,7 +45,7 @@ func dial(ctx context.Context, settings *routing.Cluster, address string) (net.C
 	secure := tls.Client(conn, settings.TLS)
 	if err := secure.HandshakeContext(ctx); err != nil {
 		_ = conn.Close() // It was not used.
-		return nil, &connectError{err}
+		return nil, &tcp.ConnectError{Err: err}
 	}
 	return secure, nil
 }
@@ -81,22 +74,22 @@ func newTransport(settings *routing.Cluster) *http.Transport {
 	return t
 }
 
-// send sends a request to a server. content is its body. It can be nil, as can informational.
-func (c *Cluster) send(r *http.Request, content *body.Body, s *server, reuse http1.Reuse, informational func(int, http.Header)) (*http.Response, error) {
+// send sends a request to the port. content is its body. Both content and informational can be nil.
+func (p *port) send(r *http.Request, content *body.Body, reuse http1.Reuse, informational func(int, http.Header)) (*http.Response, error) {
 	addressed := &struct {
 		request http.Request
 		url     url.URL
 	}{*r, *r.URL}
 	r = &addressed.request
 	r.URL = &addressed.url
-	r.URL.Scheme, r.URL.Host = "http", s.Address
-	if c.settings.TLS != nil {
+	r.URL.Scheme, r.URL.Host = "http", p.address
+	if p.shared.connections.TLS != nil {
 		r.URL.Scheme = "https"
 	}
-	if c.HTTP2() {
-		return c.sendHTTP2(r, content, informational)
+	if p.shared.connections.HTTP2 {
+		return sendHTTP2(p.shared.transport, r, content, informational)
 	}
-	conn, err := s.state.pool.Get(r.Context(), reuse)
+	conn, err := p.pool.Get(r.Context(), reuse)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +99,7 @@ func (c *Cluster) send(r *http.Request, content *body.Body, s *server, reuse htt
 	return conn.RoundTrip(r, informational)
 }
 
-func (c *Cluster) sendHTTP2(r *http.Request, content *body.Body, informational func(int, http.Header)) (*http.Response, error) {
+func sendHTTP2(transport *http.Transport, r *http.Request, content *body.Body, informational func(int, http.Header)) (*http.Response, error) {
 	var (
 		reused atomic.Bool
 		// mu keeps the transport from calling informational after the return.
@@ -138,7 +131,7 @@ func (c *Cluster) sendHTTP2(r *http.Request, content *body.Body, informational f
 			return clone, nil
 		}
 	}
-	response, err := c.transport.RoundTrip(r)
+	response, err := transport.RoundTrip(r)
 	mu.Lock()
 	informational = nil
 	mu.Unlock()

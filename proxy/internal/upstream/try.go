@@ -11,19 +11,19 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
-// try sends a request to the server of a lease, marks that server as tried, and judges it. The lease ends with the response or
+// try sends a request to the server of a lease, and marks that server as tried. The lease ends with the response or
 // the error.
 func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
 	c, call := d.cluster, d.request.Call
-	d.tried = append(d.tried, l.state)
+	d.tried = append(d.tried, l.Record)
 	span := d.request.Span.StartSend(r.Context(), call, l.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
 	if call != nil {
-		l.awaitsEngine, l.client = c.Model() && call.AwaitsEngine(), call.Client
-		l.waits.first = c.waitKindOf(call, r)
+		l.call.Expect(call, r, c.role == balancing.Prefill)
 		l.answer, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
-		if l.state.port.Engine == balancing.VLLM {
+		l.call.Follow(l.answer)
+		if l.port.Engine == balancing.VLLM {
 			l.answer.FailIfCut(l.noteDeathOfRank)
 		}
 	}
@@ -38,7 +38,7 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless b
 	span.Follow(response, err)
 
 	if err != nil {
-		l.judge(r.Context(), content, err)
+		l.noteError(r.Context(), content, err)
 		l.release()
 		return nil, fmt.Errorf("%s: %w", l.Address, err)
 	}
@@ -73,6 +73,6 @@ func (d *Delivery) sendOrResend(r *http.Request, content *body.Body, s *server, 
 }
 
 func (d *Delivery) sendOnce(r *http.Request, content *body.Body, s *server, reuse http1.Reuse) (*http.Response, error) {
-	d.count, d.last, d.lastID = d.count+1, s.Address, s.id
-	return d.cluster.send(r, content, s, reuse, d.request.Informational)
+	d.count, d.last, d.lastID = d.count+1, s.Address, s.ID
+	return s.port.send(r, content, reuse, d.request.Informational)
 }

@@ -1,13 +1,17 @@
 package upstream
 
 import (
+	"context"
 	"io"
 	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync/atomic"
 	"testing"
+	"time"
 
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
@@ -32,8 +36,15 @@ func answering(t *testing.T) routing.Server {
 
 // inOrder makes a Cluster try its servers in the order of the list.
 func inOrder(c *Cluster) *Cluster {
-	for i, s := range c.servers {
-		s.state.turn = int64(i - len(c.servers))
+	for _, s := range c.servers {
+		// The server that has had its turn last goes last.
+		d := &Delivery{}
+		for _, other := range c.servers {
+			if other.Record != s.Record {
+				d.tried = append(d.tried, other.Record)
+			}
+		}
+		choice(c, d)
 	}
 	return c
 }
@@ -80,9 +91,16 @@ func TestAnOverloadedModelGetsFewAttempts(t *testing.T) {
 
 // The answer of the engine tells the client more than a failure at a server that is known to be sick.
 func TestARefusedRequestGoesToNoSickServer(t *testing.T) {
-	var refused atomic.Int32
-	c := cluster(routing.Cluster{Model: true}, nil, refusing(t), loading(t, &refused))
-	c.servers[0].state.unhealthy = true
+	check := balancing.HealthCheck{Path: "/health", Interval: time.Millisecond, Timeout: time.Hour, HealthyThreshold: 1, UnhealthyThreshold: 1}
+	passesChecks := serve(t, func(w http.ResponseWriter, r *http.Request) {
+		if r.URL.Path != check.Path {
+			w.WriteHeader(http.StatusServiceUnavailable)
+			_, _ = io.WriteString(w, "loading")
+		}
+	})
+	c := cluster(routing.Cluster{Model: true, Balancing: balancing.Settings{HealthCheck: check}}, nil, refusing(t), passesChecks)
+	defer c.stop(nil)
+	gangwaytesting.Eventually(t, "a server fails its check", func(context.Context) error { return gangwaytesting.Equal(1, c.health.Ejected()) })
 	if got, err := try(t, c, "POST /v1/completions", 10); got != "loading" || err != nil {
 		t.Errorf("response %q: %v", got, err)
 	}

@@ -19,11 +19,11 @@ type backlog struct {
 	// owed is their sum, so that an outage of any length needs no more memory.
 	owed   buckets
 	limits Limits
-	// doubts are the commands without an answer. A server that has paused executes them after their timeout.
-	doubts []*doubt
+	// unanswered has the commands without an answer. A server that has paused executes them after their timeout.
+	unanswered []*unansweredError
 }
 
-func (b *backlog) empty() bool { return b.owed == buckets{} && len(b.doubts) == 0 }
+func (b *backlog) empty() bool { return b.owed == buckets{} && len(b.unanswered) == 0 }
 
 func (b *buckets) add(other buckets, factor float64) {
 	for i := range b {
@@ -31,8 +31,8 @@ func (b *buckets) add(other buckets, factor float64) {
 	}
 }
 
-// owe notes a change that was made only locally, and its command if that is in doubt. It requires the lock.
-func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *doubt) {
+// owe notes a change that was made only locally, and its command if that is unanswered. It requires the lock.
+func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *unansweredError) {
 	b := &c.backlog
 	b.owed.add(made, 1)
 	for i, rate := range limits.Rates {
@@ -41,7 +41,7 @@ func (l *Limiter) owe(c *counter, limits Limits, made buckets, d *doubt) {
 		}
 	}
 	if d != nil {
-		b.doubts = append(b.doubts, d)
+		b.unanswered = append(b.unanswered, d)
 		c.keepUntil(time.Now().Add(d.add.lifetime(limits)))
 	}
 	l.behind = true
@@ -67,7 +67,7 @@ func (l *Limiter) catchUp(k Key) bool {
 		default:
 			if _, _, err := l.store.apply(k, limits, change{add: owed}); err != nil {
 				l.mu.Lock()
-				l.owe(c, limits, owed, doubtOf(err))
+				l.owe(c, limits, owed, unansweredOf(err))
 				l.mu.Unlock()
 				return false
 			}
@@ -75,14 +75,14 @@ func (l *Limiter) catchUp(k Key) bool {
 	}
 }
 
-// nextStep returns a doubt, or else takes what is owed. It leaves out what has drained since: after an hour without the
-// store, a client must not pay that hour from its limit for a minute.
-func (l *Limiter) nextStep(c *counter) (d *doubt, owed buckets, limits Limits) {
+// nextStep returns an unanswered command, or else takes what is owed. It leaves out what has drained since: after
+// an hour without the store, a client must not pay that hour from its limit for a minute.
+func (l *Limiter) nextStep(c *counter) (d *unansweredError, owed buckets, limits Limits) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	b := &c.backlog
-	if len(b.doubts) > 0 {
-		return b.doubts[0], owed, limits
+	if len(b.unanswered) > 0 {
+		return b.unanswered[0], owed, limits
 	}
 	owed, b.owed = b.owed, buckets{}
 	left := c.buckets
@@ -93,15 +93,15 @@ func (l *Limiter) nextStep(c *counter) (d *doubt, owed buckets, limits Limits) {
 	return nil, owed, b.limits
 }
 
-// resolve finds out what has become of the first doubt. It returns false if the store does not answer.
-func (l *Limiter) resolve(c *counter, d *doubt) bool {
+// resolve finds out what has become of the first unanswered command. It returns false if the store does not answer.
+func (l *Limiter) resolve(c *counter, d *unansweredError) bool {
 	executed, err := l.store.withdraw(d)
 	if err != nil {
 		return false
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	c.backlog.doubts = c.backlog.doubts[1:]
+	c.backlog.unanswered = c.backlog.unanswered[1:]
 	if executed {
 		c.backlog.owed.add(d.add, -1)
 	}

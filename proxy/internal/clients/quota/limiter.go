@@ -281,7 +281,7 @@ func (r *Reservation) apply(c change) (state buckets, ok bool) {
 		if !ok {
 			c = change{}
 		}
-		l.owe(local, r.limits, c.add, doubtOf(err))
+		l.owe(local, r.limits, c.add, unansweredOf(err))
 	}
 	local.changed = now
 	// A request from before a change of the limits does not know all buckets.

@@ -92,7 +92,7 @@ func TestCounterFollowsTheMigrationOfItsSlot(t *testing.T) {
 	<-counted
 
 	// The target has never seen the script that withdraws.
-	if executed, err := s.withdraw(&doubt{writer: s.writers.next(slot)}); executed || err != nil {
+	if executed, err := s.withdraw(&unansweredError{writer: s.writers.next(slot)}); executed || err != nil {
 		t.Errorf("got %v for a command that was not sent: %v", executed, err)
 	}
 

@@ -123,7 +123,7 @@ func (s *Store) probe() error {
 	return err
 }
 
-// apply returns a *doubt if it has failed after sending its command.
+// apply returns an *unansweredError if it has failed after sending its command.
 func (s *Store) apply(k Key, l Limits, c change) (state buckets, ok bool, err error) {
 	reply, err := s.run(s.shards.Load(), k, l, c)
 	if err != nil {
@@ -157,7 +157,7 @@ func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, erro
 			err = fmt.Errorf("the reply has %d numbers instead of %d", len(reply), want)
 		}
 		if err != nil && !mustResend(err) {
-			return &doubt{err, w, c.add}
+			return &unansweredError{err, w, c.add}
 		}
 		s.writers.release(w)
 		return err
@@ -166,7 +166,7 @@ func (s *Store) run(servers *shards, k Key, l Limits, c change) ([]float64, erro
 }
 
 // withdraw reports whether a command has changed its counter. If not, it never will.
-func (s *Store) withdraw(d *doubt) (executed bool, err error) {
+func (s *Store) withdraw(d *unansweredError) (executed bool, err error) {
 	servers := s.shards.Load()
 	err = s.use(servers, d.slot, func(ctx context.Context, conn redis.Conn) error {
 		executed, err = redis.Bool(withdrawScript.DoContext(ctx, conn, servers.prefix+d.key, d.number, writerLifetime))

@@ -49,17 +49,17 @@ func (ws *writers) release(w writer) {
 	ws.idle[w.slot] = append(ws.idle[w.slot], w)
 }
 
-// doubt is the error of a command that may have been executed.
-type doubt struct {
+// unansweredError is the error of a command that may have been executed.
+type unansweredError struct {
 	error
 	writer
 	add buckets
 }
 
-func (d *doubt) Unwrap() error { return d.error }
+func (d *unansweredError) Unwrap() error { return d.error }
 
-// doubtOf returns nil if an error leaves none.
-func doubtOf(err error) *doubt {
-	d, _ := errors.AsType[*doubt](err)
+// unansweredOf returns nil unless the command of an error may have been executed.
+func unansweredOf(err error) *unansweredError {
+	d, _ := errors.AsType[*unansweredError](err)
 	return d
 }

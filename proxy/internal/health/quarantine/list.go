@@ -10,8 +10,6 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
-
-	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 )
 
 // maxRecords limits the memory that failing requests can occupy.
@@ -21,7 +19,7 @@ const maxRecords = 4096
 type List struct {
 	seed        maphash.Seed
 	quarantined prometheus.Counter
-	// expires is that of the last record, or nil. Most of the time it spares requests the mutex and their hash.
+	// expires is when the last record expires, or nil. Most of the time it spares requests the mutex and their hash.
 	expires atomic.Pointer[time.Time]
 
 	mu       sync.Mutex
@@ -46,10 +44,10 @@ func (l *List) isEmpty() bool {
 		return true
 	}
 	expires := l.expires.Load()
-	return adaptive.Off || expires == nil || time.Now().After(*expires)
+	return expires == nil || time.Now().After(*expires)
 }
 
-// add asks the servers at once, because they can be back before the request is. A single error is mostly that of a bad
+// add asks the servers at once, because they can be back before the request is. A single error mostly comes from a bad
 // request, and is not worth a thorough question, which can make an engine work.
 func (l *List) add(request *Request, failures []Failure) {
 	l.mu.Lock()
@@ -65,10 +63,10 @@ func (l *List) add(request *Request, failures []Failure) {
 	l.sendings++
 	for _, reported := range failures {
 		f := &failure{Failure: reported, record: r, at: now, sending: l.sendings, isRepeat: request.isRepeat, onTrial: request.onTrial}
-		r.addDoubt(f)
+		r.addUnconfirmed(f)
 		l.ask(f, f.WasCut && !f.SaysDead)
 	}
-	for _, f := range r.doubtsThatMatter(now) {
+	for _, f := range r.unconfirmedThatMatter(now) {
 		if !f.SaysDead {
 			l.ask(f, true)
 		}
@@ -106,7 +104,7 @@ func (l *List) askAgain(request *Request) (answers []<-chan struct{}) {
 	if r == nil || r.isQuarantined() {
 		return nil
 	}
-	for _, f := range r.doubtsThatMatter(time.Now()) {
+	for _, f := range r.unconfirmedThatMatter(time.Now()) {
 		answers = append(answers, l.ask(f, !f.SaysDead))
 	}
 	for _, f := range r.deaths {

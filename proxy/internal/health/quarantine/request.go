@@ -10,7 +10,7 @@ import (
 // Identity is what a retry has in common with its request, besides the body.
 type Identity struct{ Client, Host, Path string }
 
-// Request is one request in a List. Its zero value is never refused, and neither is one whose body does not fit into memory.
+// Request is one request in a List. Its zero value is never refused, and neither is a request whose body does not fit into memory.
 type Request struct {
 	// Partial says that a server gets only a part of the request, and that more follow. Its success proves nothing.
 	Partial bool
@@ -24,8 +24,11 @@ type Request struct {
 	wasChecked, isRepeat, onTrial bool
 }
 
-// Track returns the Request with a body as its client has sent it, which can be nil.
+// Track returns the Request with a body as its client has sent it, which can be nil. A nil List refuses no request.
 func (l *List) Track(identity Identity, content *body.Body) Request {
+	if l == nil {
+		return Request{}
+	}
 	return Request{list: l, identity: identity, content: content}
 }
 

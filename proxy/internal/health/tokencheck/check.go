@@ -99,7 +99,7 @@ type Check struct {
 	oldest *request
 	// counters is their last reading since the engine has answered, or empty.
 	counters string
-	// failures is their number in a row. silentSince is zero unless the last ones leave no doubt.
+	// failures counts the failed checks in a row. silentSince is zero unless the last failures show that the engine is silent.
 	failures    int
 	silentSince time.Time
 }
@@ -120,10 +120,10 @@ func (c *Check) Next(ctx context.Context) Verdict {
 	return c.verdict
 }
 
-// finding is the result of one check. A doubtful one may be due to an engine that is full.
+// finding is the result of one check. mayBeFull says that a full engine would explain it.
 type finding struct {
 	Verdict
-	doubtful bool
+	mayBeFull bool
 }
 
 func (c *Check) examine(ctx context.Context) finding {
@@ -149,7 +149,7 @@ func (c *Check) examine(ctx context.Context) finding {
 	if before != "" && before != c.counters {
 		return finding{Verdict: Verdict{Result: Busy}}
 	}
-	silent.doubtful = now.incomplete && c.Server.Owes(c.oldest.sent)
+	silent.mayBeFull = now.incomplete && c.Server.Owes(c.oldest.sent)
 	return silent
 }
 
@@ -215,7 +215,7 @@ func (c *Check) decide(found finding) {
 		c.dropOldest()
 		c.counters = ""
 	}
-	if found.Result != Silent || found.doubtful {
+	if found.Result != Silent || found.mayBeFull {
 		c.silentSince = time.Time{}
 	} else if c.silentSince.IsZero() {
 		c.silentSince = c.decided

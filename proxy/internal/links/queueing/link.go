@@ -51,7 +51,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 		}
 		queued[name] = queue.Backend{
 			Queue: cluster.Balancing.Queue, Sleep: cluster.ScaleToZero, Ready: ready && !cluster.ScaleToZero.HoldsRequests,
-			Servers: c.Clusters[name].QueueServers(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
+			Servers: c.Clusters[name].Picker(), Names: c.Clusters[name].Names(), Load: l.load.Of(name), Owner: pool.OwnerOf(name),
 		}
 	}
 	l.sleepers.Configure(sleeping)
@@ -159,7 +159,7 @@ func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http
 	}
 	// There can be a choice of servers at its turn, also if there is none now.
 	isPicked := attempt.Destination.Picker != nil || attempt.Pinned != 0
-	if attempt.Prompt == nil && attempt.Cluster.IsPrefixAware() && !isPicked {
+	if attempt.Prompt == nil && attempt.Cluster.Picker().IsPrefixAware() && !isPicked {
 		if err := req.ReadPrompt(attempt, r, true); err != nil {
 			return err
 		}

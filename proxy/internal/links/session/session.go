@@ -25,7 +25,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 			return nil, err
 		}
 		answered := affinity.Hash(attempt.Server())
-		if hasMoved := answered != 0 && answered != wanted; hasMoved && (!cluster.Continues(wanted) || attempt.Avoids(wanted)) {
+		if hasMoved := answered != 0 && answered != wanted; hasMoved && (!cluster.Picker().Continues(wanted) || attempt.Avoids(wanted)) {
 			sessions.Start(response.Header, answered, req.Client.Scheme == "https", time.Now())
 		}
 		return response, nil

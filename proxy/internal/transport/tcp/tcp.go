@@ -48,3 +48,10 @@ func (d Dialer) Dial(ctx context.Context, address string) (net.Conn, error) {
 func IsLost(err error) bool {
 	return errors.Is(err, syscall.ETIMEDOUT) || errors.Is(err, syscall.EHOSTUNREACH) || errors.Is(err, syscall.ENETUNREACH)
 }
+
+// ConnectError says that a connection could not be opened, so that nothing was sent.
+type ConnectError struct{ Err error }
+
+func (e *ConnectError) Error() string { return e.Err.Error() }
+
+func (e *ConnectError) Unwrap() error { return e.Err }

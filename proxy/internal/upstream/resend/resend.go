@@ -35,7 +35,7 @@ const (
 )
 
 // Ending is what has become of a request at one server, before the client has got anything of it.
-type Ending int
+type Ending uint8
 
 const (
 	// Answered: the server works on the request, or has refused it as a bad one.

@@ -15,6 +15,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
@@ -26,7 +27,7 @@ type cluster struct {
 	known  []*load.Server
 
 	mu     sync.Mutex
-	usable []Usable
+	usable []picking.Usable
 }
 
 func newCluster(servers int) *cluster {
@@ -47,14 +48,14 @@ func (c *cluster) set(servers ...int) {
 	defer c.mu.Unlock()
 	c.usable = nil
 	for _, n := range servers {
-		c.usable = append(c.usable, Usable{Server: c.known[n-1]})
+		c.usable = append(c.usable, picking.Usable{Server: c.known[n-1]})
 	}
 }
 
-func (c *cluster) putOnTrial(server int) {
+func (c *cluster) awaitProbe(server int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.usable[server-1].OnTrial = true
+	c.usable[server-1].AwaitsProbe = true
 }
 
 // call notes that a server gets a request, as an attempt does.
@@ -64,16 +65,16 @@ func (c *cluster) call(t *Ticket, server int) (end func(answered bool)) {
 	return t.Work().EndCall
 }
 
-func (c *cluster) AppendUsable(list []Usable) []Usable {
+func (c *cluster) AppendUsable(list []picking.Usable) []picking.Usable {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	return append(list, c.usable...)
 }
 
-func (c *cluster) Choose(a Affinity, offer func(uint64) Offer) (best uint64, only bool) {
+func (c *cluster) Choose(a picking.Affinity, offer func(uint64) picking.Offer) (best uint64, only bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if slices.ContainsFunc(c.usable, func(s Usable) bool { return s.ID() == a.Session }) {
+	if slices.ContainsFunc(c.usable, func(s picking.Usable) bool { return s.ID() == a.Session }) {
 		return a.Session, true
 	}
 	least := math.MaxInt

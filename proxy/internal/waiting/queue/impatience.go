@@ -1,10 +1,6 @@
 package queue
 
-import (
-	"time"
-
-	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
-)
+import "time"
 
 // When clients time out and retry, their oldest requests are about to be given up. Serving those wastes the slots, and the
 // retries keep the queue long for ever. So while a client gives up most of its long waits, its newest requests go first.
@@ -43,14 +39,15 @@ func (c *client) isLongWait(d time.Duration) bool {
 	return oldest.waited+time.Since(oldest.since) <= 2*d
 }
 
-// noteGivingUp follows a request that the client has given up after some time.
-func (c *client) noteGivingUp(after time.Duration) {
+// noteGivingUp follows a request that the client has given up after some time. mayReverse is false with
+// Queues.OldestFirst.
+func (c *client) noteGivingUp(after time.Duration, mayReverse bool) {
 	c.stepBack(after)
 	if !c.isLongWait(after) {
 		return
 	}
 	c.giveUps, c.answers = min(c.giveUps+1, 2*giveUpsToReverse), 0
-	if c.waiting.Len() > 0 && c.giveUps >= giveUpsToReverse && !adaptive.Off {
+	if c.waiting.Len() > 0 && c.giveUps >= giveUpsToReverse && mayReverse {
 		c.patience = after
 	}
 }

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
-	"github.com/gangway-serving/gangway/proxy/internal/adaptive"
 )
 
 // giveUp lets requests of a client wait, and returns when it has given them up.
@@ -149,9 +148,13 @@ func TestPeopleWhoShareAKeyDoNotSufferForOthers(t *testing.T) {
 func TestStopAtAboutOnesTurnChangesNoOrder(t *testing.T) {
 	others := leaving(100, second, 2*second, 3500*time.Millisecond)
 	got := longestWaitOfPeople(t, 0, others)
-	adaptive.Off = true
-	defer func() { adaptive.Off = false }()
-	if inOrder := longestWaitOfPeople(t, 0, others); got > inOrder*105/100 {
+	withoutReversal := func(b *bed, random *rand.Rand) {
+		b.Queues.mu.Lock()
+		b.OldestFirst = true
+		b.Queues.mu.Unlock()
+		others(b, random)
+	}
+	if inOrder := longestWaitOfPeople(t, 0, withoutReversal); got > inOrder*105/100 {
 		t.Errorf("the longest wait is %v, and %v in the order of arrival", got, inOrder)
 	}
 }

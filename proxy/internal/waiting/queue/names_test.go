@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 )
 
 // rename gives each server a model of its own.
@@ -17,7 +18,7 @@ func (b *bed) rename(names ...string) {
 		all.Revisions = append(all.Revisions, balancing.Revision{Models: []string{name}, Others: balancing.RefusesOthers, Servers: []string{addressOf(i + 1)}})
 	}
 	b.Names = naming.New(all, func(s *naming.Subset) bool {
-		return slices.ContainsFunc(b.AppendUsable(nil), func(u Usable) bool { return s.Has(u.Address()) })
+		return slices.ContainsFunc(b.AppendUsable(nil), func(u picking.Usable) bool { return s.Has(u.Address()) })
 	})
 	b.apply()
 }

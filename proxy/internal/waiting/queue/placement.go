@@ -5,6 +5,8 @@ import (
 	"iter"
 	"slices"
 	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 )
 
 const (
@@ -161,13 +163,13 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 	// conversations no sooner than without a queue.
 	backlog := q.waiting / len(q.slots.servers)
 
-	id, only := q.Servers.Choose(t.Affinity, func(id uint64) Offer {
+	id, only := q.Servers.Choose(t.Affinity, func(id uint64) picking.Offer {
 		s := q.slots.server(id)
 		if s == nil {
-			return Offer{}
+			return picking.Offer{}
 		}
 		isBestChoice := !hasFirstChoice || q.slots.isFirstChoice(s, t.Priority)
-		return Offer{
+		return picking.Offer{
 			Now:       isBestChoice && v.fits(s, t),
 			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),
 			Waiting:   s.tied.sequences + s.preferring.sequences + backlog,

@@ -159,9 +159,9 @@ func TestASessionReachesAServerThatIsInTheShareOfAnotherDataPlane(t *testing.T) 
 
 func TestWhatIsStuckOnAServerTakesNothingFromTheOthers(t *testing.T) {
 	for name, notice := range map[string]func(*bed){
-		"unnoticed": func(*bed) {},
-		"ejected":   func(b *bed) { b.set(2) },
-		"on trial":  func(b *bed) { b.putOnTrial(1) },
+		"unnoticed":        func(*bed) {},
+		"ejected":          func(b *bed) { b.set(2) },
+		"awaits its probe": func(b *bed) { b.awaitProbe(1) },
 	} {
 		for want, flooded := range map[string][]int{"8+8 and 0+0": {0}, "8+0 and 0+8": {1}, "8+4 and 0+4": {0, 1}} {
 			t.Run(name+"/"+want, func(t *testing.T) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -33,7 +34,7 @@ type queue struct {
 
 	slots slots
 	// usable is the result of the last survey, and scratch the room for the next.
-	usable, scratch []Usable
+	usable, scratch []picking.Usable
 
 	tickets int
 	// onEmpty is called when the last of its tickets has left. Optional.

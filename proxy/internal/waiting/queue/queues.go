@@ -53,6 +53,8 @@ func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }
 type Queues struct {
 	// MaxWaiting limits the requests that wait in all queues, since each takes a connection. 0: no limit.
 	MaxWaiting int
+	// OldestFirst keeps the order of a client's requests even if it gives up most of them. Tests compare that order with the usual.
+	OldestFirst bool
 
 	// mu also guards all that belongs to the queues.
 	mu sync.Mutex

@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -41,15 +42,15 @@ type basis struct {
 }
 
 // setServers replaces the servers. No request may wait in their lines.
-func (all *slots) setServers(usable []Usable, settings balancing.Queue) {
+func (all *slots) setServers(usable []picking.Usable, settings balancing.Queue) {
 	usable = slices.Clone(usable)
-	slices.SortFunc(usable, func(a, b Usable) int { return cmp.Compare(a.ID(), b.ID()) })
+	slices.SortFunc(usable, func(a, b picking.Usable) int { return cmp.Compare(a.ID(), b.ID()) })
 	var sizes []int
 	c := &demand.Capacity{PerServer: settings.RequestsPerServer, ReservedPercent: settings.ReservedPercent, ReservedFor: settings.ReservedFor}
 	all.servers, all.capacity, all.outranked = nil, c, c
 	for _, u := range slices.Compact(usable) { // A server can be listed twice.
 		all.servers = append(all.servers, &server{Usable: u, index: len(c.Servers)})
-		if !u.OnTrial {
+		if !u.AwaitsProbe {
 			c.Servers, sizes = append(c.Servers, u.ID()), append(sizes, u.PartOf(settings.RequestsPerServer))
 		}
 	}
@@ -72,7 +73,7 @@ func (all *slots) resize() {
 	}
 	var sizes, topSizes []int
 	for _, s := range all.servers {
-		if !s.OnTrial {
+		if !s.AwaitsProbe {
 			size, topSize := all.load.SlotsOf(s.Server)
 			sizes, topSizes = append(sizes, size), append(topSizes, topSize)
 		}
@@ -145,7 +146,7 @@ func (all *slots) isFirstChoice(s *server, priority int) bool {
 		firstChoice = all.basis.advice.FirstChoice(all.capacityFor(priority), all.basis.turn)
 		all.firstChoices[priority] = firstChoice
 	}
-	return s.OnTrial || s.Slots() < firstChoice[s.index]
+	return s.AwaitsProbe || s.Slots() < firstChoice[s.index]
 }
 
 // neededBy returns the slots that a request holds while it runs: one for each sequence, but no more than its priority can

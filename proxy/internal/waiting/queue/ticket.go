@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/naming"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -21,7 +22,7 @@ type Request struct {
 	load.Weight
 	// NotBefore is when the servers are known to stay, if the model was about to fall asleep.
 	NotBefore time.Time
-	Affinity
+	picking.Affinity
 	// TextSize stands for the work that a cached prompt saves, in bytes.
 	TextSize int
 	// Ended is for a Limit. It is closed when the request has ended for its client.
@@ -177,7 +178,7 @@ func (t *Ticket) leave() {
 		return
 	case t.state == waiting:
 		q.drop(t)
-		t.client.noteGivingUp(t.waited)
+		t.client.noteGivingUp(t.waited, !q.all.OldestFirst)
 	case t.slots > 0:
 		ran := time.Since(t.since)
 		tooLate := t.wasAdmittedTooLate(ran)
@@ -185,7 +186,7 @@ func (t *Ticket) leave() {
 		q.nextParts.expectAfter(t)
 		q.finish(t, ran)
 		if tooLate {
-			t.client.noteGivingUp(t.waited + ran)
+			t.client.noteGivingUp(t.waited+ran, !q.all.OldestFirst)
 		} else {
 			t.client.noteAnswer(t.waited)
 		}

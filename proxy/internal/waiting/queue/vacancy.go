@@ -37,7 +37,7 @@ func (v *vacancy) freeOutsideReserve() int {
 	free := v.share.Unreserved
 	for _, s := range v.all.servers {
 		held, limit := s.UnreservedSlots(), v.shareOn(s).Unreserved
-		if s.OnTrial {
+		if s.AwaitsProbe {
 			free += max(0, limit-held)
 			continue
 		}
@@ -65,7 +65,7 @@ func (v *vacancy) freeAfterRetries() (free int) {
 		left := v.shareOn(s).Slots - s.Slots()
 		if left >= 0 {
 			free += left
-		} else if !s.OnTrial {
+		} else if !s.AwaitsProbe {
 			free -= min(-left, v.all.moved[s.ID()])
 		}
 	}
@@ -73,7 +73,7 @@ func (v *vacancy) freeAfterRetries() (free int) {
 }
 
 func (v *vacancy) shareOn(s *server) demand.ServerShare {
-	if s.OnTrial {
+	if s.AwaitsProbe {
 		return demand.ServerShare{Slots: 1, Unreserved: 1}
 	}
 	return v.share.Servers[s.index]
@@ -82,7 +82,7 @@ func (v *vacancy) shareOn(s *server) demand.ServerShare {
 // most returns how many slots of a server the priority may use.
 func (v *vacancy) most(s *server) int {
 	share := v.shareOn(s)
-	if v.mayUseReserve || s.OnTrial {
+	if v.mayUseReserve || s.AwaitsProbe {
 		return share.Slots
 	}
 	return min(share.Slots, share.Unreserved, v.share.Unreserved)

@@ -1,4 +1,4 @@
-package upstream
+package picking
 
 import (
 	"cmp"
@@ -8,7 +8,6 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
-	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
 
 // prefixAware chooses the server that is expected to give the first token soonest.
@@ -21,11 +20,11 @@ type prefixAware struct {
 	servers []prefix.Server
 }
 
-func (b *prefixAware) choose(a queue.Affinity, candidates []candidate) *candidate {
-	if a.Prompt == nil && b.picker == nil {
-		return leastRequest{}.choose(a, candidates)
+func (b *prefixAware) Choose(_ uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
+	if prompt == nil && b.picker == nil {
+		return leastRequest{}.Choose(0, nil, candidates)
 	}
-	return &candidates[b.readyPicker().Pick(a.Prompt, b.describe(candidates))]
+	return &candidates[b.readyPicker().Pick(prompt, b.describe(candidates))]
 }
 
 func (b *prefixAware) readyPicker() *prefix.Picker {
@@ -37,22 +36,23 @@ func (b *prefixAware) readyPicker() *prefix.Picker {
 }
 
 // describe returns a list that is valid until the next call.
-func (b *prefixAware) describe(candidates []candidate) []prefix.Server {
+func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 	now := time.Now()
 	b.servers = b.servers[:0]
 	for i := range candidates {
 		c := &candidates[i]
 		b.servers = append(b.servers, prefix.Server{
-			ID: c.id, Ahead: b.work.PromptsAhead(c.state.load, c.slotWait, now), Load: c.load, Weight: c.weight,
-			Failing: c.failing, Turn: c.state.turn, History: &c.state.history,
+			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy, Weight: c.weight,
+			Failing: c.failing, Turn: c.turn, History: &c.history,
 		})
 	}
 	return b.servers
 }
 
-// UsesPrompts reports whether the Prompt of a Request makes a difference with the present servers.
-func (c *Cluster) UsesPrompts() bool {
-	return c.IsPrefixAware() && (len(c.servers) > 1 || c.prefill != nil && len(c.prefill.servers) > 1)
+// UsesPrompts reports whether Affinity.Prompt makes a difference with the present servers.
+func (p *Picker) UsesPrompts() bool {
+	prefill := p.config.Prefill
+	return p.IsPrefixAware() && (len(p.config.Servers) > 1 || prefill != nil && len(prefill.config.Servers) > 1)
 }
 
 // Estimate says why prefix-aware picking would choose a server, or why not.
@@ -68,22 +68,23 @@ type Estimate struct {
 	PassedOver bool
 }
 
-// Explain returns the estimates for a request with a name that no cache helps, and records nothing. They are those of the
-// healthiest servers, and with pairs those of prefill. It returns nil unless UsesPrompts.
-func (c *Cluster) Explain(name naming.Name) []Estimate {
-	b, isPrefixAware := cmp.Or(c.prefill, c).balancer.(*prefixAware)
-	if !isPrefixAware || !c.UsesPrompts() {
+// Explain returns the estimates of the healthiest servers for a request that no cache helps, and records nothing. With pairs,
+// these are prefill servers. It returns nil unless UsesPrompts.
+func (p *Picker) Explain(name naming.Name) []Estimate {
+	prefill := p.config.Prefill
+	b, isPrefixAware := cmp.Or(prefill, p).balancer.(*prefixAware)
+	if !isPrefixAware || !p.UsesPrompts() {
 		return nil
 	}
 	now := time.Now()
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	subset := c.names.Servers(name)
-	candidates := c.candidates(scope{names: subset}, nil, now)
-	if c.prefill != nil {
-		c.prefill.mu.Lock()
-		defer c.prefill.mu.Unlock()
-		candidates = c.prefill.partnersOf(candidates, subset, nil, now)
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	subset := p.config.Names.Servers(name)
+	candidates := p.candidates(scope{names: subset}, nil, now)
+	if prefill != nil {
+		prefill.memory.mu.Lock()
+		defer prefill.memory.mu.Unlock()
+		candidates = prefill.partnersOf(candidates, subset, nil, now)
 	}
 	if len(candidates) == 0 {
 		return nil
@@ -92,9 +93,9 @@ func (c *Cluster) Explain(name naming.Name) []Estimate {
 	best, passedOver := b.readyPicker().Explain(servers)
 	all := make([]Estimate, len(candidates))
 	for i, s := range candidates {
-		all[i] = Estimate{
-			Address: s.Address, Rank: s.state.globalRank(), Chosen: i == best,
-			Ahead: int(servers[i].Ahead), Sequences: s.state.load.Sequences(), PassedOver: passedOver[i],
+		all[i] = Estimate{Address: s.Address, Chosen: i == best, Ahead: int(servers[i].Ahead), Sequences: s.Load.Sequences(), PassedOver: passedOver[i]}
+		if rank, isRank := s.GlobalRank(); isRank {
+			all[i].Rank = &rank
 		}
 	}
 	return all

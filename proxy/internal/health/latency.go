@@ -1,4 +1,4 @@
-package upstream
+package health
 
 import (
 	"math/bits"
@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
@@ -16,7 +15,7 @@ import (
 const (
 	// smallBody is the size of the smallest class of requests. A slow engine reads such a prompt in a second.
 	smallBody = 4 << 10
-	// assumedMean and assumedLongest stand in for the times of an answer without a stream, until one has been measured.
+	// assumedMean and assumedLongest stand in for the times of an answer without a stream, until such an answer has been measured.
 	assumedMean    = 5 * time.Second
 	assumedLongest = 30 * time.Second
 )
@@ -35,7 +34,7 @@ const (
 // waitKind groups the waits that take a similar time.
 type waitKind struct {
 	awaits output
-	// size is the class of the body, and length that of the limit for a whole answer.
+	// size is the class of the body's size. length is the class of the limit on the tokens of a whole answer.
 	size, length uint8
 }
 
@@ -43,10 +42,10 @@ type waitKind struct {
 func classOf(n int64) uint8 { return uint8((bits.Len64(uint64(max(0, n))) + 1) / 2) }
 
 // waitKindOf returns the kind of a request's wait for its first output.
-func (c *Cluster) waitKindOf(call *engine.Call, r *http.Request) waitKind {
+func waitKindOf(call *engine.Call, r *http.Request, ofPrefill bool) waitKind {
 	kind := waitKind{size: classOf(r.ContentLength / smallBody)}
 	switch {
-	case call.Streams, call.MaxTokens == 1, c.role == balancing.Prefill:
+	case call.Streams, call.MaxTokens == 1, ofPrefill:
 		kind.awaits = firstToken
 	case call.Work == inference.Reads:
 		kind.awaits = embedding
@@ -59,7 +58,7 @@ func (c *Cluster) waitKindOf(call *engine.Call, r *http.Request) waitKind {
 // latency has moving averages of a wait and of its deviation, with the weights that TCP uses for round trips (RFC 6298).
 type latency struct{ mean, deviation time.Duration }
 
-// latencies are those of all servers of a model, or of one of its roles.
+// latencies has the usual waits at all servers of a Group.
 type latencies map[waitKind]latency
 
 func (all latencies) add(kind waitKind, wait time.Duration) {
@@ -84,7 +83,7 @@ func (all latencies) usual(kind waitKind) (mean, longest time.Duration) {
 	if kind.awaits == wholeAnswer {
 		return prompt + assumedMean, prompt + assumedLongest
 	}
-	// The other kinds show whether the model is a slow one.
+	// The other kinds show whether the model is slow.
 	var slowest time.Duration
 	for _, l := range all {
 		slowest = max(slowest, l.mean)

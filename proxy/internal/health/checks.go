@@ -1,0 +1,187 @@
+package health
+
+import (
+	"context"
+	"io"
+	"math/rand/v2"
+	"net/http"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
+)
+
+// maxCheckBody is how much of the response to a check is read.
+const maxCheckBody = 64 << 10
+
+// Checks says which servers one configuration checks, and how.
+type Checks struct {
+	Settings balancing.HealthCheck
+	// Servers can have more than the members: a server that is not Ready gets no requests, but its engine may hang.
+	Servers []*Server
+}
+
+func (c *Checks) areOff() bool { return c.Settings.Path == "" && !c.Settings.Generate }
+
+// StopChecks ends the checks of the last configuration that the next configuration does not continue.
+func (g *Group) StopChecks(last, next Checks) {
+	if last.areOff() {
+		return
+	}
+	continued := map[*Server]bool{}
+	if next.Settings == last.Settings {
+		for _, s := range next.Servers {
+			continued[s] = true
+		}
+	} else {
+		g.checkProven.Store(false)
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, s := range last.Servers {
+		if !continued[s] && s.stopChecks != nil {
+			s.stopChecks()
+			s.stopChecks, s.failsPathCheck = nil, false
+			s.tokenCheck, s.owed = tokencheck.Verdict{}, nil
+			g.load.SetHung(s.port.Loads[s.rank], false)
+		}
+	}
+}
+
+// StartChecks begins the checks that do not run yet. Until a check fails, the readiness that Kubernetes reports is believed.
+func (g *Group) StartChecks(checks Checks) {
+	if checks.areOff() {
+		return
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, s := range checks.Servers {
+		if s.stopChecks != nil {
+			continue
+		}
+		var ctx context.Context
+		ctx, s.stopChecks = context.WithCancel(context.Background())
+		if checks.Settings.Path != "" && s.rank == 0 {
+			go s.checkPath(ctx, checks.Settings)
+		}
+		if checks.Settings.Generate {
+			s.tokenCheck, s.owed = tokencheck.Verdict{Result: tokencheck.Working}, map[*Call]time.Time{}
+			go s.checkToken(ctx, checks.Settings)
+		}
+	}
+}
+
+// awaitCheck waits until the next check is due. It reports false if the checks have been stopped.
+func awaitCheck(ctx context.Context, interval time.Duration, first bool) bool {
+	if first {
+		interval = rand.N(interval) // Data planes do not all check at the same moment.
+	}
+	select {
+	case <-ctx.Done():
+		return false
+	case <-time.After(interval):
+		return true
+	}
+}
+
+// checkPath runs the check of a path. Its result holds for all servers of the port.
+func (s *Server) checkPath(ctx context.Context, settings balancing.HealthCheck) {
+	// contrary is the number of results in a row that contradict the state.
+	contrary := 0
+	for first := true; awaitCheck(ctx, settings.Interval, first); first = false {
+		passed, threshold := s.port.passes(ctx, settings), settings.UnhealthyThreshold
+		if passed {
+			threshold = settings.HealthyThreshold
+		}
+		s.group.mu.Lock()
+		contrary++
+		confirmsState := passed != s.failsPathCheck
+		if confirmsState || ctx.Err() != nil {
+			contrary = 0
+		} else if contrary >= threshold {
+			contrary = 0
+			for _, rank := range s.port.servers {
+				rank.failsPathCheck, rank.readySince = !passed, time.Now()
+			}
+		}
+		s.group.mu.Unlock()
+	}
+}
+
+func (p *port) passes(ctx context.Context, settings balancing.HealthCheck) bool {
+	ctx, cancel := context.WithTimeout(ctx, settings.Timeout)
+	defer cancel()
+	r, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+p.Address+settings.Path, nil) //nolint:gocritic // The transports take nil for no body.
+	if err != nil {
+		return false
+	}
+	response, err := p.Line.SendWithoutKey(r)
+	if err != nil {
+		return false
+	}
+	defer response.Body.Close()
+	_, err = io.Copy(io.Discard, io.LimitReader(response.Body, maxCheckBody))
+	return err == nil && response.StatusCode/100 == 2
+}
+
+// checkToken runs the check for one token, which a policy calls healthCheck.generate.
+func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck) {
+	g, p := s.group, s.port
+	check := &tokencheck.Check{Settings: settings, Server: checkedServer{s}, Proven: &g.checkProven}
+	if len(p.servers) > 1 {
+		check.Rank = &tokencheck.Rank{Engine: p.Stated.Engine, Local: s.rank, Global: p.Stated.First + s.rank}
+	}
+	for first := true; awaitCheck(ctx, settings.Interval, first); first = false {
+		verdict := check.Next(ctx)
+		g.mu.Lock()
+		if ctx.Err() == nil {
+			if s.tokenCheck.Result.IsFailure() && !verdict.Result.IsFailure() {
+				s.readySince = time.Now()
+			}
+			s.tokenCheck = verdict
+			g.load.SetHung(p.Loads[s.rank], verdict.Result == tokencheck.Hung)
+		}
+		g.mu.Unlock()
+	}
+}
+
+// TokenChecks returns the verdicts of the check for one token, by address. An address with several ranks has their worst verdict.
+func (g *Group) TokenChecks(servers []*Server) map[string]tokencheck.Verdict {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	all := map[string]tokencheck.Verdict{}
+	for _, s := range servers {
+		if s.tokenCheck.Result.IsWorseThan(all[s.port.Address].Result) {
+			all[s.port.Address] = s.tokenCheck
+		}
+	}
+	return all
+}
+
+// IgnoresRanks asks the engine of the server whether it ignores the rank that a request names.
+func (s *Server) IgnoresRanks(ctx context.Context, model string) bool {
+	return tokencheck.IgnoresRanks(ctx, checkedServer{s}, model, s.port.Stated.Count)
+}
+
+// checkedServer implements tokencheck.Server.
+type checkedServer struct{ *Server }
+
+func (s checkedServer) Send(r *http.Request) (*http.Response, error) { return s.port.Line.Send(r) }
+
+func (s checkedServer) Accepts(ctx context.Context) bool { return s.port.Line.Connect(ctx) == nil }
+
+func (s checkedServer) HeardSince(t time.Time) bool {
+	heard := time.Duration(s.heard.Load())
+	return heard > 0 && s.created.Add(heard).After(t)
+}
+
+func (s checkedServer) Owes(before time.Time) bool {
+	s.group.mu.Lock()
+	defer s.group.mu.Unlock()
+	for _, began := range s.owed {
+		if began.Before(before) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,190 @@
+package health
+
+import (
+	"slices"
+	"time"
+)
+
+// Fault is what is wrong with a server. A greater Fault is worse.
+type Fault int
+
+const (
+	// Healthy is no fault.
+	Healthy Fault = iota
+	// Failing servers accept requests and fail them.
+	Failing
+	// Silent servers accept requests, and their engines do not work on them.
+	Silent
+	// Unavailable servers accept no connections.
+	Unavailable
+	// Lost servers answer no packets, or have an engine that has died. They do not return soon.
+	Lost
+)
+
+const (
+	// MaxEjection is the longest ejection of a server that is Unavailable or Lost.
+	MaxEjection = 30 * time.Second
+	// unavailableEjection and lostEjection are the first ejections for these faults. No policy tunes them.
+	unavailableEjection = time.Second
+	lostEjection        = 15 * time.Second
+	// silentEjections is how many times longer the first ejection of a Silent server is. Each probe costs a client its timeout.
+	silentEjections = 5
+)
+
+// mayBeDueToRequests reports whether bad requests can cause the fault. Such a fault must not eject all servers.
+func (f Fault) mayBeDueToRequests() bool { return f == Failing || f == Silent }
+
+// Configure replaces the members, and readmits the servers that cannot be spared any more.
+func (g *Group) Configure(config Config) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	for _, m := range g.config.Members {
+		m.retired = true
+	}
+	for _, m := range config.Members {
+		m.retired = m.Draining
+	}
+	g.config = config
+	for _, m := range config.Members {
+		if m.ejectedFor.mayBeDueToRequests() && !g.canSpare(m) {
+			m.ejectedFor = Healthy
+		}
+	}
+}
+
+// Ejected returns the number of servers that are ejected or fail a check. The ranks of a Pod count as one.
+func (g *Group) Ejected() (n int) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	counted := map[string]bool{}
+	for _, m := range g.config.Members {
+		if (m.ejectedFor != Healthy || m.failsCheck()) && !counted[m.port.pod] {
+			n, counted[m.port.pod] = n+1, m.HasPod()
+		}
+	}
+	return n
+}
+
+// fail counts a failure, and ejects the server if it is one too many. Only the first verdict of a call counts.
+func (c *Call) fail(f Fault) {
+	if c.judged {
+		return
+	}
+	s, g, now := c.server, c.server.group, time.Now()
+	if f == Lost {
+		s.port.Line.CloseIdle()
+	}
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
+	if f.mayBeDueToRequests() {
+		s.streak, s.lastFailure = s.streak+1, now
+	}
+	switch {
+	case f <= s.ejectedFor && !c.isProbe:
+	case f == Failing && s.streak < g.config.Outliers.Failures, f.mayBeDueToRequests() && !g.canSpare(Member{s, c.draining}):
+		s.ejectedFor = Healthy
+	default:
+		g.eject(s, f, now)
+	}
+	c.judged, c.isProbe = true, false
+}
+
+// eject ejects a server, and the others that share its fault. The caller holds the mutex.
+func (g *Group) eject(s *Server, f Fault, now time.Time) {
+	// The streams of a Pod that dies break on each of its ranks.
+	isCounted := slices.ContainsFunc(g.podOf(s)[1:], func(other *Server) bool { return f.mayBeDueToRequests() && other.ejectedFor >= f })
+	if !isCounted && g.config.Ejections != nil {
+		g.config.Ejections.Inc()
+	}
+	first, longest := g.ejectionTimes(f)
+	until, ejections := now.Add(min(first<<min(s.ejections, 5), longest)), s.ejections+1
+	for _, each := range g.sharing(f, s) {
+		each.ejectedFor, each.nextProbe, each.ejections, each.inEngine = f, until, ejections, s.inEngine
+	}
+}
+
+// ejectionTimes returns the length of the first ejection, which doubles with each further ejection, and of the longest.
+func (g *Group) ejectionTimes(f Fault) (first, longest time.Duration) {
+	switch outliers := g.config.Outliers; f {
+	case Failing:
+		return outliers.BaseEjection, outliers.MaxEjection()
+	case Silent:
+		return silentEjections * outliers.BaseEjection, outliers.MaxEjection()
+	case Unavailable:
+		return unavailableEjection, MaxEjection
+	default:
+		return lostEjection, MaxEjection
+	}
+}
+
+// beginProbe keeps further requests from the server while its probe has no result. The caller holds the mutex.
+func (g *Group) beginProbe(s *Server, now time.Time) {
+	wait := g.config.Outliers.Interval
+	if s.ejectedFor == Silent {
+		wait = max(wait, g.config.Outliers.MaxEjection()) // If the engine works, the output of this probe ends the ejection.
+	}
+	for _, each := range g.sharing(s.ejectedFor, s) {
+		each.nextProbe = now.Add(wait)
+	}
+}
+
+// readmit is for a call that has got the headers of an answer. A call from before the ejection does not show that the server
+// has recovered, and headers do not show that a silent engine works.
+func (c *Call) readmit() {
+	if !c.beganWhileEjected || c.judged {
+		return
+	}
+	g := c.server.group
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if f := c.server.ejectedFor; f != Silent && c.showsRecovery() {
+		for _, s := range g.sharing(f, c.server) {
+			if s.ejectedFor == f {
+				s.ejectedFor = Healthy
+			}
+		}
+	}
+}
+
+// showsRecovery is false for what an API server answers alone, such as /health, while its engine fails.
+func (c *Call) showsRecovery() bool { return c.awaitsEngine || !c.server.inEngine }
+
+// canSpare reports whether enough servers remain without the candidate. Bad requests fail everywhere, and must not eject all.
+func (g *Group) canSpare(candidate Member) bool {
+	if g.config.Dispensable && candidate.streak >= g.config.Outliers.Failures {
+		return true
+	}
+	all, remaining := 0, 0
+	for _, other := range g.config.Members {
+		if other.Draining == candidate.Draining {
+			all++
+			if other.Server != candidate.Server && other.IsAvailable() {
+				remaining++
+			}
+		}
+	}
+	return 100*remaining >= (100-g.config.Outliers.MaxPercent)*all
+}
+
+// podOf returns a server, followed by the other servers in its Pod. The caller holds the mutex.
+func (g *Group) podOf(s *Server) []*Server {
+	all := []*Server{s}
+	if !s.HasPod() {
+		return all
+	}
+	for _, other := range g.config.Members {
+		if other.Server != s && s.SharesPod(other.Server) {
+			all = append(all, other.Server)
+		}
+	}
+	return all
+}
+
+// sharing returns the servers that have a fault if s has it. The caller holds the mutex.
+func (g *Group) sharing(f Fault, s *Server) []*Server {
+	if f.mayBeDueToRequests() {
+		return []*Server{s}
+	}
+	return g.podOf(s)
+}

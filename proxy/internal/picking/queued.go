@@ -1,0 +1,84 @@
+package picking
+
+import (
+	"slices"
+	"time"
+
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+)
+
+// Usable is a server to which a queue should admit requests.
+type Usable struct {
+	*load.Server
+	// AwaitsProbe says that it is ejected, and gets one request to show that it has recovered.
+	AwaitsProbe bool
+}
+
+// Offer is what a queue says of one server, for one request.
+type Offer struct {
+	// Now says that the request can begin there. ForPrompt says that it may go there for the sake of the cache, even if it
+	// has to wait.
+	Now, ForPrompt bool
+	// Waiting is the number of sequences that the server will get from the queue.
+	Waiting int
+	// SlotWait is how long it is expected to take until these sequences and the request have slots there.
+	SlotWait time.Duration
+}
+
+// AppendUsable appends the healthiest servers.
+func (p *Picker) AppendUsable(list []Usable) []Usable {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	now := time.Now()
+	for _, s := range p.candidates(scope{}, nil, now) {
+		list = append(list, Usable{Server: s.Load, AwaitsProbe: s.Health.AwaitsProbe(now)})
+	}
+	return list
+}
+
+// Choose returns the ID of the server for a request whose turn it is in a queue, or 0 if any server will do. only says that no
+// other server will do, whatever its Offer.
+func (p *Picker) Choose(a Affinity, offer func(id uint64) Offer) (id uint64, only bool) {
+	within := p.scopeOf(&a)
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	candidates := p.candidates(within, nil, time.Now())
+	own := ownOf(&a, candidates)
+	switch {
+	case len(own) == 1:
+		return own[0].ID, true
+	case own != nil:
+		candidates = own
+	case a.Pinned != 0:
+		return a.Pinned, true
+	}
+	// The queue has a line for any server and a line for each server, but no line for some of the ranks. So a request that is tied
+	// to several ranks stays with the rank that it gets here, even if another rank has a slot sooner.
+	isTied := own != nil || a.Rank.Made && a.Rank.Rank >= 0 && p.config.Settings.Ranks != nil
+	b := p.balancer
+	if p.config.Prefill != nil {
+		// The key and the prompt choose the prefill server later. If that server is in another group, the slot moves there.
+		b, a = leastRequest{}, Affinity{}
+	}
+	byKey, byPrompt := a.Key != 0, p.IsPrefixAware() && a.Prompt != nil
+	takesAny := byKey || isTied && !slices.ContainsFunc(candidates, func(s Candidate) bool { return offer(s.ID).Now })
+	candidates = offered(candidates, offer, takesAny, byPrompt)
+	if len(candidates) == 0 {
+		return 0, false
+	}
+	return p.choose(b, &a, candidates).ID, byKey || isTied
+}
+
+// offered keeps the candidates that the request may take, and adds to their load what waits for them.
+func offered(candidates []Candidate, offer func(id uint64) Offer, takesAny, byPrompt bool) []Candidate {
+	kept := candidates[:0]
+	for _, s := range candidates {
+		o := offer(s.ID)
+		if o.Now || takesAny || byPrompt && o.ForPrompt {
+			s.Busy += float64(o.Waiting)
+			s.slotWait = o.SlotWait
+			kept = append(kept, s)
+		}
+	}
+	return kept
+}

@@ -1,0 +1,184 @@
+package upstream
+
+import (
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"syscall"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+)
+
+// lease is one request or connection at a server. It passes what happens there on to the three records of the call: for load,
+// for health and for picking. It implements engine.Observer.
+type lease struct {
+	*server
+	cluster *Cluster
+	// work is the record of the request's ticket, or else ownWork.
+	work    *load.Work
+	ownWork load.Work
+	call    health.Call
+	prompt  picking.SentPrompt
+	// namedRank says that the data plane has told the engine which rank is to compute the request.
+	namedRank bool
+	// reported is Answered unless the wording of an error shows another ending.
+	reported resend.Ending
+	// answer is set only for a request to a model.
+	answer *engine.Answer
+	// prefill is the other lease of a pair, or nil. output is called for the first output of the engine, and can be nil.
+	prefill *lease
+	output  func()
+}
+
+func (l *lease) target() picking.Target {
+	return picking.Target{Picker: l.cluster.picker, Server: l.Record, Work: l.work}
+}
+
+// release ends the lease. It can be called again.
+func (l *lease) release() {
+	l.cluster.mu.Lock()
+	defer l.cluster.mu.Unlock()
+	if l.call.HasEnded() {
+		return
+	}
+	l.call.End()
+	l.prompt.End(l.target())
+	if l.call.IsComplete() && l.call.RunsEngine() {
+		l.work.MeasureAnswer()
+	}
+	l.work.EndCall(l.call.IsComplete())
+}
+
+// Worked is called for each event of a stream, and takes the mutex only for a few.
+func (l *lease) Worked() {
+	l.prompt.Computed(l.target())
+	if l.output != nil {
+		l.output()
+		l.output = nil
+	}
+	isFirst := l.call.Worked()
+	if isFirst && l.namedRank {
+		l.noteRankTaken()
+	}
+}
+
+func (l *lease) Stalled() { l.call.Stalled() }
+
+func (l *lease) Aborted() (byClient bool) { return l.call.Aborted() }
+
+func (l *lease) Failed(f *inference.Failure) {
+	l.prompt.Failed(l.answer.HasOutput())
+	switch {
+	case f.EngineEnded():
+		l.reported = resend.Dead
+		l.cluster.picker.ForgetCaches(l.Record)
+	case f.Stopping():
+		l.reported = resend.Stopping
+	case f.Full():
+		l.reported = resend.Full
+	}
+	l.call.Failed(f)
+}
+
+// noteDeathOfRank is for an answer that a vLLM with data-parallel ranks has aborted.
+func (l *lease) noteDeathOfRank() (hasDied bool) {
+	if !l.call.AbortShowsDeath() {
+		return false
+	}
+	l.reported = resend.Dead
+	l.cluster.picker.ForgetCaches(l.Record)
+	l.call.Died()
+	return true
+}
+
+// noteError is for a call that has ended with an error. A broken body of the client, or an interruption by the data plane itself,
+// says nothing about the server.
+func (l *lease) noteError(ctx context.Context, request *body.Body, err error) {
+	if request.Err() != nil || engine.Interrupted(ctx) != nil {
+		return
+	}
+	if ctx.Err() == nil && isUnsent(err) {
+		l.cluster.metrics.connectionFailures.Inc()
+		l.prompt.Failed(false)
+		if errors.Is(err, syscall.ECONNREFUSED) {
+			l.cluster.picker.ForgetCaches(l.Record)
+		}
+	}
+	l.call.Broke(ctx, err)
+}
+
+// noteRefusal tells a full, dead or stopping engine from an engine that fails a request. It returns the response that takes the
+// place of r.
+func (l *lease) noteRefusal(r *http.Response) *http.Response {
+	var text string
+	switch {
+	case l.call.IsJudged():
+		return r
+	case r.StatusCode == http.StatusServiceUnavailable, r.StatusCode == http.StatusInternalServerError, r.StatusCode == http.StatusBadRequest:
+		text, r = engine.Refusal(r)
+	case r.StatusCode != http.StatusTooManyRequests:
+		return r
+	}
+	switch f := inference.ReadError(r.StatusCode, text); {
+	case f.EngineEnded() && f.ByClient():
+		// vLLM 0.10 answers embeddings and responses so. A chat template in a request can raise the same text.
+		r.StatusCode, l.reported = http.StatusInternalServerError, resend.MaybeDead
+	case f.Full(), f.EngineEnded(), f.Stopping():
+		r.StatusCode = f.Status
+		l.Failed(f)
+	}
+	return r
+}
+
+// watch follows a response to its end, and releases the lease when the response is closed.
+func watch(r *http.Response, l *lease, request *body.Body) {
+	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
+	l.prompt.Responded(l.target(), r.StatusCode)
+	l.call.Responded(r)
+	r.Body = b
+	if w, ok := b.ReadCloser.(io.Writer); ok && r.StatusCode == http.StatusSwitchingProtocols {
+		l.call.Succeeded()
+		r.Body = &struct {
+			*responseBody
+			io.Writer
+		}{b, w}
+	}
+}
+
+// responseBody counts a request as open until it is closed.
+type responseBody struct {
+	io.ReadCloser
+	lease   *lease
+	ctx     context.Context
+	request *body.Body
+}
+
+func (b *responseBody) Read(p []byte) (int, error) {
+	n, err := b.ReadCloser.Read(p)
+	l := b.lease
+	if isFollowed := l.answer != nil; !isFollowed && n > 0 {
+		l.prompt.Computed(l.target())
+	}
+	switch {
+	case err == nil, l.call.IsJudged(), engine.Interrupted(b.ctx) != nil:
+	case errors.Is(err, io.EOF):
+		l.call.Succeeded()
+	case b.ctx.Err() != nil: // A response that is too long for a time-out is no failure of the server.
+		l.call.GivenUp()
+	default:
+		l.noteError(b.ctx, b.request, err)
+	}
+	return n, err
+}
+
+func (b *responseBody) Close() error {
+	b.lease.release()
+	return b.ReadCloser.Close()
+}

@@ -1,0 +1,112 @@
+package upstream
+
+import (
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+	"github.com/gangway-serving/gangway/proxy/internal/picking"
+)
+
+// pickRequest returns what package picking needs to know. first is the ID of a server that goes before its equals, or 0.
+func (d *Delivery) pickRequest(first uint64) picking.Request {
+	return picking.Request{
+		Affinity: &d.request.Affinity, Preferred: d.request.Preferred, First: first,
+		Tried: d.tried, TriedPrefill: d.triedPrefill, AvoidsFailing: len(d.doubts) > 0,
+		SlotsAt: d.request.Ticket.Server(), Work: d.request.Ticket.Work(),
+	}
+}
+
+// pick leases the best server that the request has not tried yet.
+func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
+	now, request := time.Now(), d.pickRequest(first)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.isOverloaded() {
+		return nil, ErrOverloaded
+	}
+	i := c.picker.Pick(&request, now)
+	if i == picking.None {
+		return nil, c.noServerFor(d)
+	}
+	l := c.lease(i, d, now)
+	l.beginPrompt(d, now)
+	return l, nil
+}
+
+// pickPair returns the lease of a decode server, which has the lease of its prefill server.
+func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
+	now, request := time.Now(), d.pickRequest(first)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.isOverloaded() {
+		return nil, ErrOverloaded
+	}
+	c.prefill.mu.Lock()
+	defer c.prefill.mu.Unlock()
+	prefill, decode := c.picker.PickPair(&request, d.request.Pair.NeedsPair(), now)
+	if prefill == picking.None {
+		return nil, c.noServerFor(d)
+	}
+	ofPrefill := c.prefill.lease(prefill, d, now)
+	ofPrefill.beginPrompt(d, now)
+	l := c.lease(decode, d, now)
+	l.prefill = ofPrefill
+	return l, nil
+}
+
+// pickPartner leases a decode server of a pool, or returns nil. No limit applies, because nothing may wait between the two calls.
+func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*picking.Record) *lease {
+	now := time.Now()
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	i := c.picker.PickInPool(&d.request.Affinity, pool, tried, now)
+	if i == picking.None {
+		return nil
+	}
+	return c.lease(i, d, now)
+}
+
+// isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
+func (c *Cluster) isOverloaded() bool {
+	limit := c.settings.Balancing.MaxInflight
+	return limit > 0 && c.load.Calls(c.countedAs()) >= limit
+}
+
+// noServerFor returns why no server was picked for a request.
+func (c *Cluster) noServerFor(d *Delivery) error {
+	if c.picker.LacksName(&d.request.Affinity) {
+		return ErrNoServerForName
+	}
+	return ErrNoServer
+}
+
+// lease begins a call to the server with an index. The caller holds the mutex.
+func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
+	l := &lease{server: &c.servers[index], cluster: c, work: d.request.Ticket.Work()}
+	// A call to prefill is work of its own, even if the queue has made a record for the request.
+	if !l.work.BelongsTo(c.load) || c.countedAs() != demand.Main {
+		l.ownWork = c.load.NewWork(d.request.Weight)
+		l.work = &l.ownWork
+	}
+	l.work.BeginCall(l.Load)
+	l.call.Begin(l.member(), health.Request{HasOwnID: d.request.HasOwnID, Trial: d.trial}, now)
+	return l
+}
+
+// beginPrompt notes that the server has to compute the request's prompt. The caller holds the mutex.
+func (l *lease) beginPrompt(d *Delivery, now time.Time) {
+	if d.request.Prompt == nil {
+		return
+	}
+	output := picking.WithAnswer
+	switch call := d.request.Call; {
+	case l.cluster.role == balancing.Prefill, call != nil && call.Streams:
+		output = picking.AfterPrompt
+	case call != nil && call.Background:
+		output = picking.BeforePrompt
+	}
+	l.prompt.Begin(l.target(), d.request.Prompt, output, now)
+	d.prompted = l
+}

@@ -1,0 +1,109 @@
+package waiting
+
+import (
+	"context"
+	"sync"
+
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
+)
+
+// Sizes gives the servers of a backend their slots. It runs package sizing for each port, and writes the results to package load,
+// where the queue and the autoscaler read them. It outlives changes of the servers.
+type Sizes struct {
+	load *load.Backend
+
+	// mu guards the rest. It is taken before the mutex of load.
+	mu sync.Mutex
+	// siblings has the sizes that new servers begin with.
+	siblings sizing.Siblings
+	watches  map[sizing.Sender]*watch
+}
+
+// NewSizes returns Sizes that watch no port yet.
+func NewSizes(work *load.Backend) *Sizes {
+	return &Sizes{load: work, siblings: sizing.Siblings{}, watches: map[sizing.Sender]*watch{}}
+}
+
+// Port is an address whose size is needed.
+type Port struct {
+	// Engine is asked for the size. It also tells the port from others, so it must be comparable.
+	Engine sizing.Sender
+	// Flag is the size that the container states, or zero.
+	Flag demand.Size
+	// Servers has an element for each server behind the address. FirstRank is the number of the first in the engine's answers.
+	Servers   []*load.Server
+	FirstRank int
+}
+
+// watch implements sizing.Port.
+type watch struct {
+	sizing.Sender
+	sizes *Sizes
+	port  Port
+	stop  context.CancelFunc
+}
+
+// Keep stops the watches of all other ports, and of the ports whose flag has changed.
+func (all *Sizes) Keep(ports []Port) {
+	flags := make(map[sizing.Sender]demand.Size, len(ports))
+	for _, p := range ports {
+		flags[p.Engine] = p.Flag
+	}
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	for engine, w := range all.watches {
+		if flag, isNeeded := flags[engine]; isNeeded && flag == w.port.Flag {
+			continue
+		}
+		w.stop()
+		delete(all.watches, engine)
+		for _, s := range w.port.Servers {
+			all.load.ForgetSize(s)
+		}
+	}
+}
+
+// Watch begins the watches that are missing. Each server has slots when Watch returns.
+func (all *Sizes) Watch(ports []Port) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	for _, p := range ports {
+		if all.watches[p.Engine] != nil {
+			continue
+		}
+		ctx, stop := context.WithCancel(context.Background())
+		w := &watch{Sender: p.Engine, sizes: all, port: p, stop: stop}
+		all.watches[p.Engine] = w
+		var watched []sizing.Watched
+		for rank, s := range p.Servers {
+			estimate := all.siblings.NewEstimate(p.Flag.Part(len(p.Servers)))
+			all.load.SetSize(s, estimate.Slots(), estimate.TopSlots(), estimate.Size())
+			watched = append(watched, sizing.Watched{Server: sizedServer{w, s}, Estimate: estimate, Rank: p.FirstRank + rank})
+		}
+		go sizing.Watch(ctx, w, watched...)
+	}
+}
+
+func (w *watch) HasDemand() bool { return w.sizes.load.HasDemand() }
+
+// sizedServer implements sizing.Server.
+type sizedServer struct {
+	watch  *watch
+	server *load.Server
+}
+
+func (s sizedServer) WantsMore() bool { return s.watch.sizes.load.WantsMoreOf(s.server) }
+
+func (s sizedServer) Inherited() demand.Size { return s.watch.sizes.load.InheritedSize(s.server) }
+
+func (s sizedServer) Resize(slots, topSlots int, size demand.Size) {
+	all := s.watch.sizes
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.watches[s.watch.port.Engine] != s.watch {
+		return // The watch was stopped during its reading.
+	}
+	all.load.SetSize(s.server, slots, topSlots, size)
+}
