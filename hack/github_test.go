@@ -2,6 +2,7 @@ package hack_test
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -13,7 +14,7 @@ import (
 
 // Whatever a workflow does must also run on a developer's machine, so each command is one target of the Makefile.
 func TestWorkflowsOnlyCallMake(t *testing.T) {
-	makefile, err := os.ReadFile("../Makefile")
+	listed, err := exec.CommandContext(t.Context(), "make", "--directory=..", "help-all").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -45,8 +46,8 @@ func TestWorkflowsOnlyCallMake(t *testing.T) {
 			t.Errorf("%s calls no target", path)
 		}
 		for _, target := range targets {
-			if !strings.Contains(string(makefile), "\n"+target+":") {
-				t.Errorf("%s calls %q, which is no target of the Makefile", path, target)
+			if !strings.Contains(string(listed), " make "+target+" ") {
+				t.Errorf("%s calls %q, which make help-all does not list", path, target)
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 var release = map[string]string{
 	"go.mod":                            "module " + module + "\ngo 1.26\n",
 	"Makefile":                          "demo: need-gcc\nneed-gcc:\n",
+	"hack/make/tests.mk":                "e2e-kind:\n",
 	"config/crd/bases/models.yaml":      example,
 	"config/webhook/manifests.yaml":     "  path: /validate\n",
 	"docs/metrics.md":                   "| `writes_total` | counter | `verb`, `fault` | Writes. |\n",
@@ -76,6 +77,7 @@ func TestChecksReportOnlyBreaks(t *testing.T) {
 		{"metrics", "`fault`", "`error`", "label fault"},
 		{"metrics", "`fault`", "`fault`, `kind`", ""},
 		{"make-targets", "demo:", "show:", "demo"},
+		{"make-targets", "e2e-kind:", "e2e-docker:", "e2e-kind"},
 		{"make-targets", "need-gcc", "need-cc", ""},
 		{"webhook-paths", "/validate", "/check", "/validate"},
 	} {

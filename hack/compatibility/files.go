@@ -3,6 +3,7 @@ package compatibility
 import (
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"regexp"
 	"slices"
@@ -21,8 +22,19 @@ func (s source) find(file, pattern string) ([]string, error) {
 
 // makeTargets lists all targets except need-*, which are only prerequisites of others.
 func (s source) makeTargets() ([]string, error) {
-	rules, err := s.find("Makefile", `^([a-z][a-z0-9 -]*):(?: |$)`)
-	return slices.DeleteFunc(strings.Fields(strings.Join(rules, " ")), func(t string) bool { return strings.HasPrefix(t, "need-") }), err
+	included, err := fs.Glob(os.DirFS(string(s)), "hack/make/*.mk")
+	if err != nil {
+		return nil, err
+	}
+	var targets []string
+	for _, file := range append(included, "Makefile") {
+		rules, err := s.find(file, `^([a-z][a-z0-9 -]*):(?: |$)`)
+		if err != nil {
+			return nil, err
+		}
+		targets = append(targets, strings.Fields(strings.Join(rules, " "))...)
+	}
+	return slices.DeleteFunc(targets, func(t string) bool { return strings.HasPrefix(t, "need-") }), nil
 }
 
 // webhookPaths lists the paths that the webhook configurations of a release still call during an upgrade.

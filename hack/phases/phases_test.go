@@ -1,8 +1,7 @@
 package main
 
 import (
-	"os"
-	"regexp"
+	"os/exec"
 	"slices"
 	"strings"
 	"testing"
@@ -76,7 +75,8 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 
 // The runner ignores a dependency on a later phase or on an unknown one.
 func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
-	makefile, err := os.ReadFile("../../Makefile")
+	// The output has the list of targets, and then all rules.
+	printed, err := exec.CommandContext(t.Context(), "make", "--directory=../..", "--print-data-base", "help-all").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -88,15 +88,15 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 			}
 		}
 		for _, target := range p.arguments() {
-			if !strings.Contains(target, "=") && !strings.Contains(string(makefile), "\n"+target+":") {
+			if !strings.Contains(target, "=") && !strings.Contains(string(printed), "\n"+target+":") {
 				t.Errorf("%s: the Makefile has no target %q", p.name, target)
 			}
 		}
 		if !p.prepares && !p.split && !slices.Contains(suites, p.suite) {
 			t.Errorf("%s is in no suite", p.name)
 		}
-		if listed := regexp.MustCompile(`\n` + p.name + `:.*## `); p.name != "packages" && !listed.Match(makefile) {
-			t.Errorf("make does not list the target %s; describe it after ##", p.name)
+		if p.name != "packages" && !strings.Contains(string(printed), "\n  make "+p.name+" ") {
+			t.Errorf("make help-all does not list the target %s; describe it after ##", p.name)
 		}
 		earlier = append(earlier, p.name)
 	}
