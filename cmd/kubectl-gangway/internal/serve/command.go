@@ -161,9 +161,7 @@ func (r *runner) decide(ctx context.Context, argument string) (decision, error) 
 	if err != nil {
 		return decision{}, err
 	}
-	if err := r.checkEngineFlags(ctx, d); err != nil {
-		return decision{}, err
-	}
+	d.Notes = append(d.Notes, credentialNotes(r.wish.EngineArgs)...)
 	d.quotas, err = r.readQuotas(ctx, d)
 	if err != nil {
 		return decision{}, err
