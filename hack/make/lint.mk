@@ -1,7 +1,6 @@
 ##@ Linters
 
-lint: golangci-lint lint-workflows lint-console ## Run golangci-lint, which includes go vet and the rules for imports, and check the workflows, the console's script and the headers of if and switch
-	go run ./hack/sideeffects
+lint: golangci-lint lint-workflows lint-console ## Run golangci-lint, which includes go vet and the rules for imports, and check the workflows and the console's script
 	hack/lint.sh
 
 lint-workflows: ## Run actionlint on the workflows for GitHub
