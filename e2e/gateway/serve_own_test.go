@@ -161,7 +161,7 @@ func TestVLLMFineTuneOnAClaim(t *testing.T) {
 	serve := tr.command(t, "serve pvc://")
 	request := tr.serve(t, serve)
 
-	wrong := strings.Replace(serve, "models/support-8b", "models/missing", 1) + " --served-name=support-8b --overwrite"
+	wrong := strings.Replace(serve, "models/support-8b", "models/missing", 1) + " --name=support-8b --served-name=support-8b --overwrite"
 	tr.wantCause(t, wrong, "'/mnt/weights/missing'", "the container has no such folder")
 	tr.wantChat(t, request)
 }
