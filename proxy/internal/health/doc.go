@@ -12,17 +12,19 @@
 //	Lost         it answers no packets, or its engine has died or is stopping       15 s
 //
 // Each further ejection lasts twice as long, up to a limit. When it is over, the server gets one request, the probe. An answer
-// readmits the server, and a failure ejects it again. Any output readmits a Silent server at once.
+// readmits the server, and a failure ejects it again. Any output ends the ejection of a Silent server at once, but a
+// failed check counts until the check passes. A timeout of the route counts as a failure, and as Silent if the engine was silent.
 //
 // Requests can be to blame for the first two faults. So these eject only one data-parallel rank, and at most outliers.MaxPercent
-// of the servers. The other two eject a whole Pod. For the same reason, a model's failure before any output is at first only
-// a doubt, which counts as a failure when another server has answered the same request.
+// of the servers. An ejection for the other two faults covers a whole Pod. Since a request can be to blame, a model's failure
+// before any output is at first only a doubt, which counts as a failure when another server has answered the same request.
 //
 // An avoided server still gets requests if no better server is left. Package picking decides that.
 //
 // # Why does this request get 422?
 //
-// It is in quarantine, because servers have died while it was open. The comment of package quarantine has that rule.
+// With the code request_quarantined, it is in quarantine, because servers have died while it was open. Each data plane knows
+// a request by its client, host, path and body. The comment of package quarantine has the rule. Any other 422 is the server's.
 //
 // # Where to look
 //

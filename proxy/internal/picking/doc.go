@@ -5,21 +5,23 @@
 // Picker.Pick narrows the servers down in this order, and stops as soon as a step names one server:
 //
 //  1. It leaves out the servers that the request has tried, that do not know the name of its model, or that are not the
-//     data-parallel rank for which its client has asked.
+//     data-parallel rank for which its client has asked. A suspect of the quarantine also avoids servers with other suspects.
 //  2. It keeps the healthiest of the rest, by the faults of package health. Among these, a draining server comes last. So a
 //     request goes to an ejected server rather than to none.
 //  3. If a server has failed the request for an unknown reason, it leaves out the servers that have just failed any request.
 //  4. It takes the server on which the queue has given the request a slot.
 //  5. It takes the server of the request's stored response or session, or else the first healthy server that an endpoint picker
-//     has named. If that address has several ranks, only these ranks go on.
+//     has named. If all named servers have faults, it takes the first that is neither Lost nor Silent. If the address has several
+//     ranks, only these ranks go on.
 //  6. Otherwise it leaves out the role replicas that the request has tried, unless no other is left.
 //  7. The balancer of the BackendLBPolicy chooses. For a model, the default is the server on which the first token is expected
 //     soonest, which package prefix estimates. For other backends, it is the server with the least load.
 //
 // The load of a server is its open sequences and its recent failures. During a slow start, the load weighs more.
 //
-// A queue asks earlier, with Picker.Choose, which takes the same steps among the servers that the queue offers. With prefill and
-// decode, the balancer chooses the prefill server, and the request gets the least busy decode server that can read its cache.
+// A queue asks earlier, with Picker.Choose, which chooses among the servers that the queue offers, and asks no endpoint picker.
+// With prefill and decode, the balancer chooses the prefill server. Unless a slot or a session decides, the request then gets
+// the least busy decode server that can read the cache of that prefill server.
 //
 // # Where to look
 //

@@ -1,7 +1,8 @@
 // Package waiting answers the question: when is it a request's turn?
 //
 // A request waits for a slot on a server, for its model to wake, or for its client's limit on open requests. The highest
-// priority goes first, and within a priority the client that has had the least service.
+// priority goes first, and within a priority the client that holds the fewest slots. Of two such clients, the client that has
+// had less service goes first.
 //
 // # Why does this request wait beside a free slot?
 //
@@ -10,6 +11,7 @@
 //   - The slot belongs to another data plane. All data planes divide the slots by the rule of package internal/wire/demand,
 //     and a change of the division takes a report (queue/slots.go).
 //   - The slot is in the reserve, and the request's priority has no right to the reserve (queue/vacancy.go).
+//   - Prompts limit the engine, and the request's priority then gets fewer slots than the highest priority (queue/slots.go).
 //   - The server has fewer slots than its flag says, because requests have kept waiting inside its engine (package sizing).
 //   - The server is avoided, or draining beside servers that stay (picking/queued.go). While it awaits its probe, it has one slot.
 //   - Retries have overfilled another server, and as many slots stay empty elsewhere (queue/vacancy.go).
