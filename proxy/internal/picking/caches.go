@@ -79,14 +79,14 @@ func (p *Picker) ForgetCaches(ended *Record) {
 	}
 }
 
-// Caches returns the size that is assumed for the caches of all servers together, and how well their pictures have predicted
+// Caches returns the size that is assumed for the cache of each server, and how well the pictures of the caches have predicted
 // the answers. With pairs, these are the caches of prefill.
-func (p *Picker) Caches() (tokens int, _ prefix.Accuracy) {
+func (p *Picker) Caches() (tokens []int, _ prefix.Accuracy) {
 	p = cmp.Or(p.config.Prefill, p)
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
 	for _, s := range p.config.Servers {
-		tokens += p.memory.caches.CacheTokens(&s.history.Cache)
+		tokens = append(tokens, p.memory.caches.CacheTokens(&s.history.Cache))
 	}
 	return tokens, p.memory.caches.Accuracy
 }

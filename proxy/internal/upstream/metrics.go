@@ -126,8 +126,12 @@ func (m cacheCollector) Collect(out chan<- prometheus.Metric) {
 		if c.role == balancing.Prefill || !c.picker.IsPrefixAware() {
 			continue
 		}
-		size, accuracy := c.picker.Caches()
-		out <- prometheus.MustNewConstMetric(cacheSizes, prometheus.GaugeValue, float64(size), c.Name())
+		sizes, accuracy := c.picker.Caches()
+		total := 0
+		for _, size := range sizes {
+			total += size
+		}
+		out <- prometheus.MustNewConstMetric(cacheSizes, prometheus.GaugeValue, float64(total), c.Name())
 		for result, tokens := range map[string]int64{"right": accuracy.Right, "missed": accuracy.Missed, "unexpected": accuracy.Unexpected} {
 			out <- prometheus.MustNewConstMetric(cacheAccuracy, prometheus.CounterValue, float64(tokens), c.Name(), result)
 		}

@@ -60,8 +60,8 @@ func replay(t *testing.T, calls []prompted, s setup) (o outcome) {
 			synctest.Wait()
 		}
 		f.running.Wait()
-		o.cacheTokens, o.accuracy = f.planes[0].picker.Caches()
-		o.cacheTokens /= s.servers
+		sizes, accuracy := f.planes[0].picker.Caches()
+		o.cacheTokens, o.accuracy = sizes[0], accuracy
 		o.relayed = float64(f.relayed.Load())
 	})
 	slices.Sort(firstTokens)
