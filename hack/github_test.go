@@ -2,7 +2,6 @@ package hack_test
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -14,9 +13,13 @@ import (
 
 // Whatever a workflow does must also run on a developer's machine, so each command is one target of the Makefile.
 func TestWorkflowsOnlyCallMake(t *testing.T) {
-	listed, err := exec.CommandContext(t.Context(), "make", "--directory=..", "help-all").Output()
-	if err != nil {
-		t.Fatal(err)
+	var makefile []byte
+	for _, path := range append(glob(t, "../hack/make/*.mk"), "../Makefile") {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		makefile = append(makefile, text...)
 	}
 	callOfMake := regexp.MustCompile(`^(?:sudo [^;&|\n]*)?make (.+)$`)
 	for _, path := range glob(t, "../.github/workflows/*") {
@@ -46,8 +49,8 @@ func TestWorkflowsOnlyCallMake(t *testing.T) {
 			t.Errorf("%s calls no target", path)
 		}
 		for _, target := range targets {
-			if !strings.Contains(string(listed), " make "+target+" ") {
-				t.Errorf("%s calls %q, which make help-all does not list", path, target)
+			if !strings.Contains(string(makefile), "\n"+target+":") {
+				t.Errorf("%s calls %q, which is no target of the Makefile", path, target)
 			}
 		}
 	}

@@ -1,7 +1,9 @@
 package main
 
 import (
-	"os/exec"
+	"os"
+	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -75,10 +77,17 @@ func TestOnlyContinuousIntegrationMustHaveVLLM(t *testing.T) {
 
 // The runner ignores a dependency on a later phase or on an unknown one.
 func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
-	// The output has the list of targets, and then all rules.
-	printed, err := exec.CommandContext(t.Context(), "make", "--directory=../..", "--print-data-base", "help-all").Output()
+	included, err := filepath.Glob("../make/*.mk")
 	if err != nil {
 		t.Fatal(err)
+	}
+	var makefile []byte
+	for _, path := range append(included, "../../Makefile") {
+		text, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		makefile = append(makefile, text...)
 	}
 	var earlier []string
 	for _, p := range withPreparation(slices.Clone(tests)) {
@@ -88,14 +97,14 @@ func TestPhasesAreOrderedTargetsOfTheMakefile(t *testing.T) {
 			}
 		}
 		for _, target := range p.arguments() {
-			if !strings.Contains(target, "=") && !strings.Contains(string(printed), "\n"+target+":") {
+			if !strings.Contains(target, "=") && !strings.Contains(string(makefile), "\n"+target+":") {
 				t.Errorf("%s: the Makefile has no target %q", p.name, target)
 			}
 		}
 		if !p.prepares && !p.split && !slices.Contains(suites, p.suite) {
 			t.Errorf("%s is in no suite", p.name)
 		}
-		if p.name != "packages" && !strings.Contains(string(printed), "\n  make "+p.name+" ") {
+		if listed := regexp.MustCompile(`\n` + p.name + `:.*## `); p.name != "packages" && !listed.Match(makefile) {
 			t.Errorf("make help-all does not list the target %s; describe it after ##", p.name)
 		}
 		earlier = append(earlier, p.name)
