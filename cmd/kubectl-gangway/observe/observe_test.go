@@ -3,6 +3,7 @@ package observe_test
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -168,6 +169,17 @@ func deploy(t *testing.T, namespace string) models {
 	if err := shared.Client.SubResource("binding").Create(t.Context(), pod, &corev1.Binding{Target: corev1.ObjectReference{Kind: "Node", Name: "node-of-" + namespace}}); err != nil {
 		t.Fatal(err)
 	}
+	// The API server removes a Pod at once, without a grace period, if its own cache has that Pod without a node.
+	gangwaytesting.Eventually(t, "the API server's cache has the binding", func(ctx context.Context) error {
+		fromCache := &client.GetOptions{Raw: &metav1.GetOptions{ResourceVersion: "0"}}
+		if err := shared.Client.Get(ctx, client.ObjectKeyFromObject(pod), pod, fromCache); err != nil {
+			return err
+		}
+		if pod.Spec.NodeName == "" {
+			return errors.New("the Pod has no node")
+		}
+		return nil
+	})
 	if err := shared.Client.Delete(t.Context(), pod); err != nil {
 		t.Fatal(err)
 	}
