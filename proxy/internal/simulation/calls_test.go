@@ -48,7 +48,7 @@ func (c *call) allTokens() (tokens int) {
 }
 
 func (c *call) isOver(now time.Duration) bool {
-	mayRetry := c.tries <= c.Retries && c.stopsAfter == 0
+	mayRetry := c.tries <= c.Retries && c.stopsAfter == 0 && (c.last.result == nil || !c.last.result.isFinal)
 	return c.succeeded() || !mayRetry && c.hasBackedOff(now)
 }
 
@@ -56,7 +56,7 @@ func (c *call) succeeded() bool { return c.last.result != nil && c.last.result.o
 
 // hasBackedOff reports whether the last request has failed, and the pause after that is over.
 func (c *call) hasBackedOff(now time.Duration) bool {
-	return c.last.result != nil && !c.succeeded() && now >= c.ended+firstBackoff<<(c.tries-1)
+	return c.last.result != nil && !c.succeeded() && now >= c.ended+cmp.Or(c.last.result.retryAfter, firstBackoff<<(c.tries-1))
 }
 
 // caller makes the calls of a client.
@@ -113,6 +113,9 @@ func (c *caller) newCall(now time.Duration) *call {
 		client: c.client, deployment: c.deployment, random: r, began: now,
 		topic: fmt.Sprintf("%08x", r.Uint32()), tenant: r.IntN(max(1, c.Tenants)), tokens: c.Tokens + r.IntN(c.ExtraTokens+1),
 	}
+	if len(c.Forms) > 0 {
+		next.client = c.withForm(pick(r, c.Forms...))
+	}
 	if r.Float64() < c.PopularShare {
 		next.topic, next.tokens = "everybody", c.Tokens+c.ExtraTokens/2
 	}
@@ -124,7 +127,7 @@ func (c *caller) newCall(now time.Duration) *call {
 	}
 	if len(c.toContinue) > 0 {
 		last := c.toContinue[0]
-		c.toContinue, next.topic = c.toContinue[1:], last.topic
+		c.toContinue, next.topic, next.client = c.toContinue[1:], last.topic, last.client
 		if c.RepeatsItself {
 			next.tokens = last.tokens
 		} else {

@@ -1,8 +1,11 @@
 package simulation
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	clusterv3 "github.com/envoyproxy/go-control-plane/envoy/config/cluster/v3"
@@ -13,11 +16,17 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
+
+const gatewayName = "gateway/llm"
 
 func (m *model) host() string { return m.Team + ".example.com" }
 
@@ -32,27 +41,71 @@ func (w *world) configuration() *ir.Snapshot {
 		Tables:    []ir.RouteTable{{Name: "http"}},
 	}
 	for _, d := range w.deployments {
-		policy := d.tokenPolicy()
+		policy := d.tokenPolicy(w.KeepsUsage)
 		route := &ir.Route{
 			Name:     d.Team + "/llm/0/0",
 			Match:    ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}},
 			Backends: []ir.WeightedBackend{{Backend: d.backendName(), Weight: 1}},
 			Filters:  []ir.FilterRef{{Name: policy.Name, Policy: policy.Policy}},
 		}
-		endpoints := ir.Endpoints{Backend: d.backendName()}
-		for _, e := range d.routed() {
-			endpoints.Addresses = append(endpoints.Addresses, ir.Endpoint{Address: e.ip, Port: enginePort})
+		if d.Fallback {
+			d.addFallback(s, route)
 		}
-		s.Tables[0].Hosts = append(s.Tables[0].Hosts, ir.Host{Domain: d.host(), Routes: []*ir.Route{route}})
+		s.Tables[0].Hosts = append(s.Tables[0].Hosts, ir.Host{Domain: d.host(), Routes: []*ir.Route{d.withAlias(route)}})
 		s.Filters = append(s.Filters, policy)
-		s.Backends = append(s.Backends, d.withSizing(d.backend(w.WithoutRules)))
-		s.Endpoints = append(s.Endpoints, endpoints)
+		s.Backends = append(s.Backends, d.withPods(d.withSizing(d.backend(w.WithoutRules))))
+		s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: d.backendName(), Addresses: d.endpoints()})
 	}
 	return s
 }
 
+func (d *deployment) endpoints() (all []ir.Endpoint) {
+	for _, e := range d.listed() {
+		all = append(all, ir.Endpoint{Address: e.ip, Port: enginePort, Draining: e.isLeaving})
+	}
+	return all
+}
+
+func (m *model) addFallback(s *ir.Snapshot, route *ir.Route) {
+	name := "AIService/" + m.Team + "/provider"
+	config := aiservice.Config{URL: fmt.Sprint("http://", providerIP, ":", enginePort, "/v1"), Model: modelName, Format: aiservice.OpenAI, Fallback: true}
+	provider := ir.Filter{Name: aiservice.Filter, Policy: name, Config: must(json.Marshal(config))}
+	route.Backends = append(route.Backends, ir.WeightedBackend{Backend: name})
+	s.Filters, s.Endpoints = append(s.Filters, provider), append(s.Endpoints, ir.Endpoints{Backend: name})
+	s.Backends = append(s.Backends, ir.Backend{Name: name, Protocol: ir.HTTP1, Model: true, Filter: provider.ID()})
+}
+
+func (m *model) withAlias(route *ir.Route) *ir.Route {
+	if m.Alias != "" {
+		route.Match.Headers = []ir.NamedValue{{Name: strings.ToLower(bymodel.Header), Value: ir.Value{Kind: ir.Exact, Value: m.Alias}}}
+		rules := reach.Rules{Alias: m.Alias, Model: modelName}
+		route.Filters = append(route.Filters, ir.FilterRef{Name: reach.Filter, Policy: rules.Encode(), Optional: true})
+	}
+	return route
+}
+
+// withPods adds the ranks and the roles of the engines.
+func (d *deployment) withPods(b ir.Backend) ir.Backend {
+	ranks, roles := map[string]balancing.PortRanks{}, &balancing.PrefillDecode{Protocol: balancing.VLLM}
+	for _, e := range d.listed() {
+		for i, p := range e.pods() {
+			ranks[p.address()] = balancing.PortRanks{Engine: balancing.VLLM, Count: d.Ranks, Replica: p.name}
+			role := []string{balancing.Decode, balancing.Prefill}[i]
+			roles.Servers = append(roles.Servers, balancing.Server{Address: p.address(), Role: role, Group: "llm-0", Draining: e.isLeaving})
+		}
+	}
+	if d.Ranks > 1 && len(ranks) > 0 {
+		b.Balancing.Ranks = &balancing.Ranks{Ports: ranks}
+	}
+	if d.PrefillDecode {
+		slices.SortFunc(roles.Servers, func(a, b balancing.Server) int { return strings.Compare(a.Address, b.Address) })
+		b.Balancing.PrefillDecode = roles
+	}
+	return b
+}
+
 func (m *model) backend(withoutRules bool) ir.Backend {
-	settings := &balancing.Settings{Type: balancing.LeastRequest}
+	settings := &balancing.Settings{Type: balancing.LeastRequest, KeepAlive: m.KeepAlive}
 	if m.PrefixAware {
 		settings.Type = balancing.PrefixAware
 	}
@@ -72,7 +125,7 @@ func (m *model) backend(withoutRules bool) ir.Backend {
 		}
 	}
 	b := ir.Backend{Name: m.backendName(), Protocol: ir.HTTP1, Model: true, Balancing: settings}
-	if m.Engines == 0 {
+	if m.Engines == 0 || m.Sleeps {
 		b.ScaleToZero = demand.Settings{Model: m.key(), Idle: time.Hour, Hold: m.queueTimeout(), MaxHeld: m.maxWaiting()}
 	}
 	return b
@@ -83,8 +136,12 @@ func (d *deployment) withSizing(b ir.Backend) ir.Backend {
 		return b
 	}
 	flags := map[string]demand.Size{}
-	for _, e := range d.routed() {
-		flags[fmt.Sprint(e.ip, ":", enginePort)] = d.flag()
+	ofAllRanks := d.flag()
+	ofAllRanks.Slots *= max(1, d.Ranks)
+	for _, e := range d.listed() {
+		for _, p := range e.pods() {
+			flags[p.address()] = ofAllRanks
+		}
 	}
 	b.Balancing.Sizing = &balancing.Sizing{Flags: flags}
 	if !d.NoQueue {
@@ -93,7 +150,7 @@ func (d *deployment) withSizing(b ir.Backend) ir.Backend {
 	return b
 }
 
-func (m *model) tokenPolicy() ir.Filter {
+func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	config := tokenpolicy.Config{
 		APIKeys: true, Scope: tokenpolicy.ScopeAPIKey, OnLimit: tokenpolicy.Reject,
 		TokensPerMinute: int64(m.TokensPerMinute), ReservedOutputTokens: reservedOutputTokens,
@@ -103,12 +160,18 @@ func (m *model) tokenPolicy() ir.Filter {
 		config.Scope = tokenpolicy.ScopeModel
 	}
 	if m.WaitOnLimit {
-		config.OnLimit, config.QueueLength, config.QueueSeconds = tokenpolicy.Queue, 100, 60
+		config.OnLimit, config.QueueLength, config.QueueSeconds = tokenpolicy.Queue, 100, cmp.Or(m.LimitSeconds, 60)
+	}
+	if keepsUsage {
+		config.Spending = &spending.Rules{Gateway: gatewayName, ClientBudgets: map[string]*spending.Limit{}}
 	}
 	keys := tokenpolicy.Keys{}
 	for _, c := range m.Clients {
 		keys[tokenpolicy.Hash(c.apiKey())] = c.Name
 		config.Clients[c.Name] = tokenpolicy.Terms{Priority: new(int32(c.Priority)), MaxOpenRequests: int32(c.MaxOpenRequests)}
+		if c.BudgetTokens > 0 {
+			config.Spending.ClientBudgets[c.Name] = &spending.Limit{Per: spending.Day, Tokens: int64(c.BudgetTokens), OnLimit: tokenpolicy.Reject}
+		}
 	}
 	return ir.Filter{
 		Name: tokenpolicy.Filter, Policy: "TokenPolicy/" + m.Team + "/clients",

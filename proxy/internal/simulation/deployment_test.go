@@ -9,10 +9,14 @@ import (
 type deployment struct {
 	*model
 	engines []*engine
-	firstIP int
+	// provider is nil without a Fallback.
+	provider *engine
+	firstIP  int
 	replicas
 	// lastRestart is when the last engine that has crashed is back.
 	lastRestart time.Duration
+	// deaths counts the engines that the requests of each data plane have crashed.
+	deaths [planes]int
 	// requests are open, or have ended since the last check. arrivals have reached an engine since then.
 	requests []*request
 	arrivals []*job
@@ -25,11 +29,14 @@ type deployment struct {
 
 func newDeployment(m *model, firstIP int) *deployment {
 	d := &deployment{model: m, firstIP: firstIP, replicas: replicas{wanted: m.Engines}, spent: map[account]int{}}
-	for range m.Engines {
+	if m.Sleeps {
+		d.wanted = 0
+	}
+	for range d.wanted {
 		d.addEngine(0).isRouted = true
 	}
-	for _, f := range m.Freezes {
-		d.engines[f.Engine].freezes = append(d.engines[f.Engine].freezes, f)
+	if m.Fallback {
+		d.provider = newProvider(m)
 	}
 	return d
 }
@@ -37,9 +44,14 @@ func newDeployment(m *model, firstIP int) *deployment {
 func (d *deployment) generate(now time.Duration) {
 	d.causeTroubles(now)
 	for _, e := range d.engines {
-		if !e.isFrozen(now) {
-			e.generate(now)
+		for _, server := range e.servers() {
+			if !server.isFrozen(now) {
+				server.generate(now)
+			}
 		}
+	}
+	if d.provider != nil {
+		d.provider.generate(now)
 	}
 }
 

@@ -10,6 +10,6 @@
 // A seed decides the scenario and all that the clients do. It does not decide the order of goroutines or the random choices of
 // the data planes, so a rare failure can need several runs:
 //
-//	go test ./proxy/internal/simulation -run TestRandom -seed=17 -count=20
+//	go test ./proxy/internal/simulation -run TestRandom -seed=17 -seeds=1 -count=20
 //	go test ./proxy/internal/simulation -run TestRandom -seeds=500
 package simulation

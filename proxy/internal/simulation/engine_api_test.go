@@ -2,23 +2,22 @@ package simulation
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"io"
 	"net/http"
 	"strconv"
-	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
 const (
 	enginePort = 8000
-	// tokenText occurs nowhere else in an answer, so that a client can count its tokens.
-	tokenText = "~"
+	// modelName is the only name that an engine answers.
+	modelName = "llm"
 )
-
-// logprobs make an event as large as all that a real engine sends for a sequence with many alternatives in one step.
-var logprobs = `{"tokens":["` + strings.Repeat("x", 24<<10) + `"]}`
 
 // engineAPI is the HTTP server of an engine. Like that of vLLM, it goes on sending headers and metrics while the engine is frozen.
 type engineAPI struct {
@@ -27,14 +26,16 @@ type engineAPI struct {
 }
 
 func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
+	if dialects[apiPath(r.URL.Path)] != nil {
+		api.complete(w, r)
+		return
+	}
 	switch r.URL.Path {
 	case "/health":
 	case "/v1/models":
 		fmt.Fprint(w, `{"object":"list","data":[{"id":"llm","object":"model","owned_by":"vllm"}]}`)
 	case "/metrics":
 		api.world.locked(func() { api.writeMetrics(w) })
-	case "/v1/completions", "/v1/chat/completions":
-		api.complete(w, r)
 	default:
 		http.NotFound(w, r)
 	}
@@ -47,12 +48,14 @@ func (api engineAPI) writeMetrics(w io.Writer) {
 	if api.world.WithoutRules {
 		return // As with --disable-log-stats, so nothing can be measured.
 	}
-	e := api.engine
-	fmt.Fprintln(w, `vllm:generation_tokens_total{engine="0"}`, e.generatedTokens)
-	fmt.Fprintln(w, `vllm:prompt_tokens_total{engine="0"}`, e.readTokens)
-	fmt.Fprintln(w, `vllm:num_requests_running{engine="0"}`, e.shown.running)
-	fmt.Fprintln(w, `vllm:num_requests_waiting{engine="0"}`, e.shown.waiting)
-	fmt.Fprintln(w, `vllm:kv_cache_usage_perc{engine="0"}`, float64(e.shown.cacheTokens)/float64(cmp.Or(e.CacheTokens, largeCache)))
+	for rank, e := range api.engine.ranks() {
+		write := func(name string, value any) { fmt.Fprintf(w, "vllm:%s{engine=\"%d\"} %v\n", name, rank, value) }
+		write("generation_tokens_total", e.generatedTokens)
+		write("prompt_tokens_total", e.readTokens)
+		write("num_requests_running", e.shown.running)
+		write("num_requests_waiting", e.shown.waiting)
+		write("kv_cache_usage_perc", float64(e.shown.cacheTokens)/float64(cmp.Or(e.CacheTokens, largeCache)))
+	}
 }
 
 func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
@@ -61,28 +64,37 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := gjson.ParseBytes(data).Map()
-	a := answer{w: w, chat: body["messages"].Exists(), stream: body["stream"].Bool(), logprobs: "null"}
-	if body["logprobs"].Exists() {
-		a.logprobs = logprobs
+	if name := body["model"]; name.Exists() && name.Str != modelName {
+		refuse(w, http.StatusNotFound, "The model does not exist.")
+		return
 	}
-	// A health check has no number.
-	number, _ := strconv.Atoi(r.Header.Get(numberHeader))
-	j := api.world.receive(api.engine, number, body)
-	defer api.world.locked(func() { api.engine.abort(j) })
-	a.texts = make([]string, len(j.sequences))
-	for _, s := range j.sequences {
-		a.promptTokens += s.tokens()
+	ranks := api.engine.ranks()
+	if named := r.Header.Get(balancing.RankHeader); named != "" {
+		rank := must(strconv.Atoi(named))
+		if rank >= len(ranks) {
+			refuse(w, http.StatusBadRequest, "The rank is out of range.")
+			return
+		}
+		ranks = ranks[rank : rank+1]
+	}
+	a := newAnswer(w, apiPath(r.URL.Path), body)
+	jobs, end := api.world.receive(ranks, api.senderOf(r, data), body)
+	defer api.world.locked(end)
+	for _, j := range jobs {
+		for _, s := range j.sequences {
+			a.texts, a.promptTokens = append(a.texts, ""), a.promptTokens+s.tokens()
+		}
 	}
 	a.promptTokens /= max(1, int(body["n"].Int()))
 
 	a.begin()
-	for {
+	for output := outputOf(r.Context(), jobs); ; {
 		select {
 		case <-r.Context().Done():
 			return
-		case t, more := <-j.output:
+		case t, more := <-output:
 			if !more {
-				a.end(body["stream_options"].Get("include_usage").Bool())
+				a.end()
 				return
 			}
 			a.add(t)
@@ -90,71 +102,60 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// answer writes tokens in OpenAI's format.
-type answer struct {
-	w            http.ResponseWriter
-	chat, stream bool
-	logprobs     string
-
-	texts                      []string
-	promptTokens, outputTokens int
-}
-
-func (a *answer) begin() {
-	if a.stream {
-		a.w.Header().Set("Content-Type", "text/event-stream")
-		a.w.(http.Flusher).Flush()
-	}
-}
-
-func (a *answer) add(t tokens) {
-	text := strings.Repeat(tokenText, t.count)
-	a.outputTokens += t.count
-	a.texts[t.sequence] += text
-	if a.stream {
-		a.event(document(a.choice(t.sequence, text, t.last), "null"))
-	}
-}
-
-func (a *answer) end(includeUsage bool) {
-	usage := fmt.Sprintf(`{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d}`,
-		a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
-	if a.stream {
-		if includeUsage {
-			a.event(document("", usage))
+// senderOf returns the request of a client, or nil for a health check.
+func (api engineAPI) senderOf(r *http.Request, body []byte) (sender *request) {
+	number, _ := strconv.Atoi(r.Header.Get(numberHeader))
+	api.world.locked(func() {
+		sender = api.world.requests[number]
+		if api.engine.isProvider { // A provider gets no headers of the client.
+			sender = api.world.openRequestWith(body)
 		}
-		a.event("[DONE]")
-		return
-	}
-	var choices []string
-	for sequence, text := range a.texts {
-		choices = append(choices, a.choice(sequence, text, true))
-	}
-	whole := document(strings.Join(choices, ","), usage)
-	a.w.Header().Set("Content-Type", "application/json")
-	a.w.Header().Set("Content-Length", strconv.Itoa(len(whole)))
-	fmt.Fprint(a.w, whole)
+	})
+	return sender
 }
 
-func (a *answer) event(data string) {
-	fmt.Fprintf(a.w, "data: %s\n\n", data)
-	a.w.(http.Flusher).Flush()
+// outputOf returns the tokens of a request. Several jobs are the ranks that have one of its sequences each.
+func outputOf(ctx context.Context, jobs []*job) <-chan tokens {
+	if len(jobs) == 1 {
+		return jobs[0].output
+	}
+	room := 0
+	for _, j := range jobs {
+		room += cap(j.output)
+	}
+	all, finished := make(chan tokens, room), make(chan bool, len(jobs))
+	for sequence, j := range jobs {
+		go func() { finished <- forward(ctx, j.output, all, sequence) }()
+	}
+	go func() {
+		for range jobs {
+			if !<-finished {
+				return
+			}
+		}
+		close(all)
+	}()
+	return all
 }
 
-func (a *answer) choice(index int, text string, last bool) string {
-	content, reason := `"text":"`+text+`"`, "null"
-	switch {
-	case a.chat && a.stream:
-		content = `"delta":{"content":"` + text + `"}`
-	case a.chat:
-		content = `"message":{"role":"assistant","content":"` + text + `"}`
+// forward gives the tokens of a job the number of their sequence. It reports whether the job has finished.
+func forward(ctx context.Context, from <-chan tokens, to chan<- tokens, sequence int) bool {
+	for {
+		select {
+		case <-ctx.Done():
+			return false
+		case t, more := <-from:
+			if !more {
+				return true
+			}
+			t.sequence = sequence
+			to <- t
+		}
 	}
-	if last {
-		reason = `"stop"`
-	}
-	return fmt.Sprintf(`{"index":%d,%s,"logprobs":%s,"finish_reason":%s}`, index, content, a.logprobs, reason)
 }
 
-func document(choices, usage string) string {
-	return `{"id":"cmpl-1","model":"llm","choices":[` + choices + `],"usage":` + usage + `}`
+func refuse(w http.ResponseWriter, status int, message string) {
+	w.Header().Set("Content-Type", "application/json")
+	w.WriteHeader(status)
+	fmt.Fprintf(w, `{"error":{"message":%q,"type":"BadRequestError","param":null,"code":%d}}`, message, status)
 }

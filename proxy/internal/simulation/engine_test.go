@@ -22,6 +22,7 @@ type engine struct {
 	listener *listener
 	freezes  []freeze
 	replica
+	pod
 
 	// jobs are not finished, and in their order of arrival.
 	jobs []*job

@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/relay"
 	"github.com/gangway-serving/gangway/proxy"
 )
 
@@ -52,6 +53,7 @@ func startControlPlane(t *testing.T, n *network, models []*model) *controlPlane 
 	}
 	server, l := grpc.NewServer(), n.listen(controlPlaneAddress)
 	exchange.Register(server, c.serve)
+	relay.Register(server, new(relayHub).serve)
 	go func() { _ = server.Serve(l) }()
 	t.Cleanup(server.Stop)
 	return c
@@ -107,13 +109,17 @@ type dataPlane struct {
 }
 
 // startDataPlane starts a real data plane that reports to the control plane.
-func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot) dataPlane {
+func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir.Snapshot, log *accessLog) dataPlane {
 	metrics := slotMetrics{prometheus.NewRegistry()}
 	options := proxy.Options{
 		Listen:           func(string) (net.Listener, error) { return n.listen(planeAddress(plane)), nil },
 		Registry:         metrics,
 		BodyBufferBudget: s.BodyBudget,
 		MaxConnections:   s.MaxConnections,
+	}
+	if s.KeepsUsage {
+		options.AccessLog = proxy.NewAccessLog(log)
+		t.Cleanup(options.AccessLog.Close)
 	}
 	// The option is not exported, because exported names are kept for ever.
 	withoutRules := reflect.ValueOf(&options).Elem().FieldByName("withoutRules")
@@ -123,11 +129,15 @@ func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir
 	if err := p.Apply(resources(config)); err != nil {
 		t.Fatal(err)
 	}
-	connection := must(grpc.NewClient("passthrough:///"+controlPlaneAddress,
-		grpc.WithTransportCredentials(insecure.NewCredentials()),
-		grpc.WithContextDialer(n.dial)))
+	connect := func() (*grpc.ClientConn, error) {
+		return grpc.NewClient("passthrough:///"+controlPlaneAddress, grpc.WithTransportCredentials(insecure.NewCredentials()), grpc.WithContextDialer(n.dial))
+	}
+	connection := must(connect())
 	t.Cleanup(func() { _ = connection.Close() })
 	go p.ReportLoad(t.Context(), connection, planeName(plane))
+	if s.SharesPrompts {
+		go p.SharePrompts(t.Context(), connect, planeName(plane))
+	}
 	return dataPlane{p, metrics}
 }
 

@@ -77,8 +77,10 @@ func readPrompts(body map[string]gjson.Result, answerTokens int) (prompts []prom
 			prompts = append(prompts, p)
 		}
 	}
-	if messages := body["messages"]; messages.Exists() {
-		add(messages.Get("#.content").Array()...)
+	for _, member := range []string{"messages", "input"} {
+		if messages := body[member]; messages.Exists() {
+			add(messages.Get("#.content").Array()...)
+		}
 	}
 	for _, content := range body["prompt"].Array() {
 		add(content)

@@ -1,16 +1,10 @@
 package simulation
 
 import (
-	"flag"
 	"fmt"
 	"math/rand/v2"
 	"testing"
 	"time"
-)
-
-var (
-	seeds    = flag.Uint64("seeds", 24, "how many scenarios TestRandomScenarios runs; a quarter with -short")
-	onlySeed = flag.Uint64("seed", 0, "the only seed that TestRandomScenarios runs; 0: all")
 )
 
 // busyTime is the part of a random scenario in which clients come and go, and engines freeze.
@@ -19,14 +13,7 @@ const busyTime = 30 * time.Second
 var bothPlanes = []int{0, 1}
 
 func TestRandomScenarios(t *testing.T) {
-	first, last := uint64(1), *seeds
-	if testing.Short() {
-		last /= 4
-	}
-	if *onlySeed != 0 {
-		first, last = *onlySeed, *onlySeed
-	}
-	for seed := first; seed <= last; seed++ {
+	for seed := range seedsFor(6, 24) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			run(t, randomScenario(rand.New(rand.NewPCG(seed, 1))), seed)
 		})

@@ -41,6 +41,11 @@ func (d *deployment) routed() []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isRouted })
 }
 
+// listed returns the engines that the data planes know.
+func (d *deployment) listed() []*engine {
+	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return !e.isRouted && (!e.isLeaving || !d.ListsDraining) })
+}
+
 func (d *deployment) staying() []*engine {
 	return slices.DeleteFunc(slices.Clone(d.engines), func(e *engine) bool { return e.isLeaving })
 }
@@ -83,9 +88,9 @@ func (d *deployment) manage(now time.Duration) (added []*engine) {
 	for range count - len(staying) {
 		added = append(added, d.addEngine(now))
 	}
-	d.engines = slices.DeleteFunc(d.engines, func(e *engine) bool { return e.isLeaving && !e.isRouted && len(e.jobs) == 0 })
+	d.engines = slices.DeleteFunc(d.engines, func(e *engine) bool { return e.isLeaving && !e.isRouted && e.isIdle() })
 	for _, e := range d.engines {
-		e.isRouted = !e.isLeaving && (e.isRouted || now >= e.created+loadingTime)
+		e.isRouted = !e.isLeaving && (e.isRouted || now >= e.created+cmp.Or(d.LoadingTime, loadingTime))
 	}
 	return added
 }
@@ -95,6 +100,7 @@ func (d *deployment) addEngine(now time.Duration) *engine {
 		model: d.model, name: fmt.Sprint("engine ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
 		replica: replica{created: now}, cached: map[uint64]bool{},
 	}
+	d.equip(e)
 	d.created++
 	d.engines = append(d.engines, e)
 	return e

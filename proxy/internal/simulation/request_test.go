@@ -11,6 +11,8 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"slices"
+	"strconv"
 	"time"
 
 	"github.com/tidwall/gjson"
@@ -31,6 +33,8 @@ type request struct {
 	conn          net.Conn
 	// delivered is the number of its sequences that have reached an engine.
 	delivered int
+	// atPrefill is the number of calls that prefill servers have open for it.
+	atPrefill int
 	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
 	reached, firstToken time.Duration
 	// result is nil while the request is open.
@@ -62,48 +66,118 @@ type result struct {
 	outcome outcome
 	// code is that of a refusal.
 	code, detail string
+	// retryAfter and isFinal are what a refusal tells an SDK about the next try.
+	retryAfter time.Duration
+	isFinal    bool
+	// flaws are those that the Parser has found.
+	flaws []flaw
 }
 
 func (c *client) apiKey() string { return "sk-" + c.Name }
 
-func (r *request) message() (path string, body []byte) {
-	fields := object{"model": "llm", "stream": r.Stream, "n": r.choices()}
-	if r.Tenants > 0 {
-		fields["cache_salt"] = fmt.Sprint("tenant-", r.tenant)
+func (c *call) modelName() string { return cmp.Or(c.deployment.Alias, modelName) }
+
+// body returns the JSON of its requests.
+func (c *call) body() []byte {
+	fields := object{"model": c.modelName(), "stream": c.Stream}
+	if c.Tenants > 0 {
+		fields["cache_salt"] = fmt.Sprint("tenant-", c.tenant)
 	}
-	if !r.NoMaxTokens {
-		fields["max_tokens"] = r.tokens
+	switch c.api() {
+	case responsesAPI:
+		fields["input"], fields["max_output_tokens"] = c.messages(), c.tokens
+	case messagesAPI:
+		fields["messages"], fields["max_tokens"] = c.messages(), c.tokens
+	case ollamaAPI:
+		fields["messages"], fields["options"] = c.messages(), object{"num_predict": c.tokens}
+	default:
+		c.addFieldsOfChoices(fields)
 	}
-	if r.ReadsSlowly {
+	return must(json.Marshal(fields))
+}
+
+// addFieldsOfChoices adds those of a chat or a completion.
+func (c *call) addFieldsOfChoices(fields object) {
+	fields["n"] = c.choices()
+	if !c.NoMaxTokens {
+		fields["max_tokens"] = c.tokens
+	}
+	if c.ReadsSlowly {
 		fields["logprobs"] = 1
 	}
-	if r.Prompts > 0 {
-		fields["prompt"] = r.listOfPrompts()
-		return "/v1/completions", must(json.Marshal(fields))
+	if c.AsksForUsage && c.Stream {
+		fields["stream_options"] = object{"include_usage": true}
 	}
-	fields["messages"] = r.messages()
-	return "/v1/chat/completions", must(json.Marshal(fields))
+	switch {
+	case c.Prompts > 0:
+		fields["prompt"] = c.listOfPrompts()
+	case c.api() == completionsAPI:
+		fields["prompt"] = text(c.topic, c.PromptBytes)
+	default:
+		fields["messages"] = c.messages()
+	}
 }
 
 // exchange sends the request and reads its answer.
 func (r *request) exchange() *result {
 	defer r.conn.Close()
+	in := patientReader{conn: r.conn, idleTimeout: r.IdleTimeout}
 	if patience := cmp.Or(r.stopsAfter, r.Timeout); patience > 0 {
-		_ = r.conn.SetDeadline(time.Now().Add(patience))
+		in.deadline = time.Now().Add(patience)
+		_ = r.conn.SetDeadline(in.deadline)
 	}
-	path, body := r.message()
+	body, protocol := r.body(), "HTTP/1.1"
+	if r.UsesHTTP10 {
+		protocol = "HTTP/1.0"
+	}
 	// A refusal can come before the whole request is sent, so only the response counts.
-	_, _ = fmt.Fprintf(r.conn, "POST %s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n%s: %d\r\n"+
-		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s", path, r.deployment.host(), r.apiKey(), numberHeader, r.number, len(body), body)
-	response, err := http.ReadResponse(bufio.NewReader(r.conn), nil)
-	if err != nil {
+	_, _ = fmt.Fprintf(r.conn, "POST %s %s\r\nHost: %s\r\nAuthorization: Bearer %s\r\nUser-Agent: %s\r\n%s: %d\r\nX-Request-Id: %d\r\n"+
+		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
+		r.api(), protocol, r.deployment.host(), r.apiKey(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
+	response, err := http.ReadResponse(bufio.NewReader(in), nil)
+	switch {
+	case err != nil:
 		return failure(err)
-	}
-	if response.StatusCode != http.StatusOK {
-		text, _ := io.ReadAll(response.Body)
-		return refusal(text)
+	case response.StatusCode != http.StatusOK:
+		return r.readRefusal(response)
+	case r.Parser != "":
+		text, err := io.ReadAll(response.Body)
+		return r.parse(string(text), err)
 	}
 	return r.readAnswer(response.Body)
+}
+
+// patientReader gives up when nothing has come for idleTimeout, and at its deadline. Each can be zero.
+type patientReader struct {
+	conn        net.Conn
+	idleTimeout time.Duration
+	deadline    time.Time
+}
+
+func (p patientReader) Read(data []byte) (int, error) {
+	if next := time.Now().Add(p.idleTimeout); p.idleTimeout > 0 {
+		if !p.deadline.IsZero() && p.deadline.Before(next) {
+			next = p.deadline
+		}
+		_ = p.conn.SetReadDeadline(next)
+	}
+	return p.conn.Read(data)
+}
+
+func (r *request) readRefusal(response *http.Response) *result {
+	text, _ := io.ReadAll(response.Body)
+	refused := refusal(text)
+	if r.IdleTimeout == 0 {
+		return refused
+	}
+	status := response.StatusCode
+	isRetried := status >= http.StatusInternalServerError ||
+		slices.Contains([]int{http.StatusRequestTimeout, http.StatusConflict, http.StatusTooManyRequests}, status)
+	refused.isFinal = !isRetried || response.Header.Get("X-Should-Retry") == "false"
+	if seconds, _ := strconv.Atoi(response.Header.Get("Retry-After")); seconds <= 60 {
+		refused.retryAfter = time.Duration(seconds) * time.Second
+	}
+	return refused
 }
 
 func (r *request) readAnswer(body io.Reader) *result {

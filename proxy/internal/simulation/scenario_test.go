@@ -29,6 +29,8 @@ type scenario struct {
 	// WithoutRules turns off the rules that adapt to trouble: the measured size, newest first, the quarantine, and the ejection
 	// of servers for which requests can be to blame.
 	WithoutRules bool
+	// SharesPrompts lets the data planes tell each other of their picks. KeepsUsage turns on the access log and the ledger.
+	SharesPrompts, KeepsUsage bool
 }
 
 // model is the model of a team, with its policies and its clients.
@@ -37,6 +39,14 @@ type model struct {
 	// Engines is 0 for a model that has scaled to zero, and is still loading at the end.
 	Engines, Slots int
 	Freezes        []freeze
+	// Ranks is the number of data-parallel ranks of an engine, each with its own Slots. PrefillDecode adds a prefill Pod to each.
+	Ranks         int
+	PrefillDecode bool
+	// Sleeps lets the model begin without engines, until a request wakes it. LoadingTime replaces that of the simulation.
+	Sleeps      bool
+	LoadingTime time.Duration
+	// ListsDraining keeps an engine that leaves among the endpoints, until it has finished its requests.
+	ListsDraining bool
 
 	// StatedSlots is the flag of engines whose caches hold only Slots. With it, the queue has no requestsPerServer.
 	StatedSlots int
@@ -62,12 +72,17 @@ type model struct {
 	QueueTimeout    time.Duration
 	PrefixAware     bool
 	HealthCheck     bool
+	KeepAlive       time.Duration
+	// Alias is the name that the clients ask for. Fallback gives the route a provider in reserve.
+	Alias    string
+	Fallback bool
 
 	// TokensPerMinute is the limit of each client, or with SharedLimit that of all together.
 	TokensPerMinute int
 	SharedLimit     bool
-	// WaitOnLimit is onLimit: queue.
-	WaitOnLimit bool
+	// WaitOnLimit is onLimit: queue. LimitSeconds replaces its queueSeconds.
+	WaitOnLimit  bool
+	LimitSeconds int32
 
 	Clients []*client
 }
@@ -78,7 +93,9 @@ func (m *model) queueTimeout() time.Duration { return cmp.Or(m.QueueTimeout, def
 
 // freeze is a time in which an engine accepts requests, and generates nothing.
 type freeze struct {
-	Engine      int
+	Engine int
+	// OfPrefill freezes the prefill Pod of that engine, if it has one. Of several ranks, only the first freezes.
+	OfPrefill   bool
 	From, Until time.Duration
 }
 
@@ -87,6 +104,8 @@ type client struct {
 	Name            string
 	Priority        int
 	MaxOpenRequests int
+	// BudgetTokens is its budget for the day. It needs KeepsUsage.
+	BudgetTokens int
 	// Planes are the data planes that its connections reach. Default: the first.
 	Planes []int
 
@@ -98,9 +117,12 @@ type client struct {
 	// AtRandom makes PerSecond a mean, as with independent people.
 	AtRandom bool
 
-	// Prompts is the length of the list in a completion, or 0 for a chat. Choices is its n.
+	// API is that of chats by default. Prompts is the length of the list in a completion. Choices is n.
+	API              apiPath
 	Prompts, Choices int
-	PromptBytes      int
+	// Forms replace these three. Each call takes one form at random.
+	Forms       []form
+	PromptBytes int
 	// A chat has a system prompt of SystemBytes, and a conversation grows by PromptBytes in each of its Turns.
 	SystemBytes, Turns int
 	// PopularShare of the calls have the same body. Each call is for one of Tenants, which have their own cache_salt.
@@ -117,14 +139,39 @@ type client struct {
 	NoMaxTokens  bool
 	Stream       bool
 	// ReadsSlowly asks for large events, and reads them more slowly than the engine sends them.
-	ReadsSlowly bool
+	ReadsSlowly  bool
+	AsksForUsage bool
+	// Parser makes it as strict as the software of real clients. UsesHTTP10 is what nginx does by default.
+	Parser     parser
+	UsesHTTP10 bool
 
 	// Timeout is when it gives up a request. Default: never.
 	Timeout time.Duration
-	Retries int
+	// IdleTimeout is how long it waits for the next byte. It then retries as OpenAI's SDKs do, and obeys the same headers.
+	IdleTimeout time.Duration
+	Retries     int
 	// StopShare of the calls are stopped by a person, at a random time up to StopWithin. They are not retried.
 	StopShare  float64
 	StopWithin time.Duration
+}
+
+// form is a kind of request.
+type form struct {
+	API              apiPath
+	Prompts, Choices int
+}
+
+func (c *client) withForm(f form) *client {
+	other := *c
+	other.API, other.Prompts, other.Choices = f.API, f.Prompts, f.Choices
+	return &other
+}
+
+func (c *client) api() apiPath {
+	if c.Prompts > 0 {
+		return completionsAPI
+	}
+	return cmp.Or(c.API, chatAPI)
 }
 
 func (c *client) choices() int { return max(1, c.Choices) }

@@ -20,11 +20,15 @@ const (
 func (d *deployment) causeTroubles(now time.Duration) {
 	for _, e := range d.engines {
 		if slices.Contains(d.MeshRestarts, now) {
-			e.cutConnections(syscall.ECONNRESET)
+			for _, p := range e.pods() {
+				p.cutConnections(now, syscall.ECONNRESET)
+			}
 		}
-		if slices.ContainsFunc(e.jobs, (*job).crashesEngine) {
-			e.crash()
+		if r := e.crashingRequest(); r != nil {
+			e.crash(now)
+			d.deaths[r.plane]++
 			d.lastRestart = now + restartTime
+			d.story.note(now, "%v crashes %s", r, e.name)
 		}
 	}
 	if d.LosesNode == 0 {
@@ -35,30 +39,42 @@ func (d *deployment) causeTroubles(now time.Duration) {
 		e.freezes = append(e.freezes, freeze{From: now, Until: time.Hour})
 		e.listener.setState(unreachable)
 	case d.LosesNode + tcp.LostAfter:
-		e.cutConnections(syscall.ETIMEDOUT)
+		e.cutConnections(now, syscall.ETIMEDOUT)
 	case d.LosesNode + nodeTimeout:
 		e.isLeaving = true
 	}
 }
 
-func (j *job) crashesEngine() bool {
-	return j.request != nil && j.request.CrashesEngines && j.sequences[0].generated >= crashAfter
-}
-
-func (e *engine) crash() {
-	e.listener.setState(refusing)
-	time.AfterFunc(restartTime, func() { e.listener.setState(accepting) })
-	e.cutConnections(syscall.ECONNRESET)
-	e.readTokens, e.generatedTokens = 0, 0
-	clear(e.cached)
-}
-
-func (e *engine) cutConnections(err error) {
-	for _, j := range e.jobs {
-		if j.request != nil {
-			j.request.wasCut = true
+// crashingRequest returns the request that crashes a rank of a Pod now, or nil.
+func (e *engine) crashingRequest() *request {
+	for _, rank := range e.ranks() {
+		for _, j := range rank.jobs {
+			if j.request != nil && j.request.CrashesEngines && j.sequences[0].generated >= crashAfter {
+				return j.request
+			}
 		}
 	}
-	e.jobs = nil
+	return nil
+}
+
+func (e *engine) crash(now time.Duration) {
+	e.listener.setState(refusing)
+	time.AfterFunc(restartTime, func() { e.listener.setState(accepting) })
+	e.cutConnections(now, syscall.ECONNRESET)
+	for _, rank := range e.ranks() {
+		rank.readTokens, rank.generatedTokens = 0, 0
+		clear(rank.cached)
+	}
+}
+
+func (e *engine) cutConnections(now time.Duration, err error) {
+	for _, rank := range e.ranks() {
+		for _, j := range rank.jobs {
+			if j.request != nil {
+				j.request.wasCut = true
+			}
+		}
+		rank.jobs, rank.lastCut = nil, now
+	}
 	e.listener.cutConnections(err)
 }

@@ -12,9 +12,8 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/tidwall/gjson"
-
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
@@ -25,6 +24,7 @@ type world struct {
 	controlPlane *controlPlane
 	dataPlanes   [planes]dataPlane
 	callers      []*caller
+	log          accessLog
 
 	// mu guards the following, with all engines and requests.
 	mu          sync.Mutex
@@ -37,7 +37,7 @@ type world struct {
 // simulate starts the world of a scenario, and lets play make its steps.
 func simulate(t *testing.T, s *scenario, seed uint64, play func(*testing.T, *world)) *world {
 	t.Helper()
-	w := &world{scenario: s, requests: map[int]*request{}}
+	w := &world{scenario: s, requests: map[int]*request{}, log: accessLog{lines: map[int][]accesslog.Record{}}}
 	original := tcp.DialContext
 	defer func() { tcp.DialContext = original }()
 	tcp.DialContext = func(d *net.Dialer, ctx context.Context, _, address string) (net.Conn, error) {
@@ -96,13 +96,16 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 		for _, e := range d.engines {
 			w.startEngine(t, e)
 		}
+		if d.provider != nil {
+			w.startEngine(t, d.provider)
+		}
 		for _, c := range m.Clients {
 			w.callers = append(w.callers, &caller{client: c, deployment: d, random: rand.New(rand.NewPCG(random.Uint64(), 0))})
 		}
 	}
 	w.controlPlane = startControlPlane(t, &w.network, w.Models)
 	for plane := range planes {
-		w.dataPlanes[plane] = startDataPlane(t, &w.network, plane, w.scenario, w.configuration())
+		w.dataPlanes[plane] = startDataPlane(t, &w.network, plane, w.scenario, w.configuration(), &w.log)
 		// Data planes do not report at the same moment.
 		time.Sleep(time.Duration(random.Int64N(int64(demand.Interval))))
 	}
@@ -110,10 +113,21 @@ func (w *world) start(t *testing.T, random *rand.Rand) {
 }
 
 func (w *world) startEngine(t *testing.T, e *engine) {
-	e.listener = w.network.listen(fmt.Sprint(e.ip, ":", enginePort))
-	server := &http.Server{Handler: engineAPI{w, e}}
-	go func() { _ = server.Serve(e.listener) }()
-	t.Cleanup(func() { _ = server.Close() })
+	for _, p := range e.pods() {
+		p.listener = w.network.listen(p.address())
+		server := &http.Server{Handler: engineAPI{w, p}}
+		go func() { _ = server.Serve(p.listener) }()
+		t.Cleanup(func() { _ = server.Close() })
+	}
+}
+
+// wake gives a model that sleeps its engines, if a data plane has had a request for it.
+func (w *world) wake(d *deployment) {
+	for _, p := range w.dataPlanes {
+		if d.Sleeps && p.Demand()[d.key()] == demand.Active {
+			d.wanted = max(d.wanted, d.Engines)
+		}
+	}
 }
 
 // manage lets engines come and go, and tells the data planes. It is for each second.
@@ -122,12 +136,18 @@ func (w *world) manage(t *testing.T) {
 	hasChanged := false
 	w.locked(func() {
 		for _, d := range w.deployments {
-			before := d.routed()
+			before, existing := d.endpoints(), slices.Clone(d.engines)
+			w.wake(d)
 			d.autoscale(w.controlPlane.total(d.model))
 			for _, e := range d.manage(w.now) {
 				w.startEngine(t, e)
 			}
-			hasChanged = hasChanged || !slices.Equal(before, d.routed())
+			for _, e := range existing {
+				if !slices.Contains(d.engines, e) {
+					e.stop()
+				}
+			}
+			hasChanged = hasChanged || !slices.Equal(before, d.endpoints())
 		}
 	})
 	if !hasChanged {
@@ -144,6 +164,12 @@ func (w *world) locked(f func()) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	f()
+}
+
+// settled calls f under the mutex, when the data planes have done all that they can do now.
+func (w *world) settled(f func()) {
+	synctest.Wait()
+	w.locked(f)
 }
 
 func (w *world) sendRequests(t *testing.T) {
@@ -174,24 +200,6 @@ func (w *world) send(t *testing.T, c *call) {
 			d.story.note(w.now, "%v %s %s", r, result.outcome, result.code)
 		})
 	}()
-}
-
-// receive gives an engine some sequences of the request with this number.
-func (w *world) receive(e *engine, number int, body map[string]gjson.Result) *job {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	r := w.requests[number]
-	if r == nil {
-		return e.add(nil, readPrompts(body, 1))
-	}
-	j, d := e.add(r, readPrompts(body, r.tokens)), r.deployment
-	if r.delivered == 0 {
-		r.reached = w.now
-	}
-	r.delivered += len(j.sequences)
-	d.arrivals = append(d.arrivals, j)
-	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, e.name, len(j.sequences), r.sequences())
-	return j
 }
 
 func (w *world) noteState() {

@@ -1,0 +1,268 @@
+package simulation
+
+import (
+	"fmt"
+	"net/http"
+	"strconv"
+	"strings"
+
+	"github.com/tidwall/gjson"
+)
+
+// This file has the answers of an engine in each API. Their events have the order and the fields of those in package recorded.
+
+// apiPath names an API.
+type apiPath string
+
+const (
+	chatAPI        apiPath = "/v1/chat/completions"
+	completionsAPI apiPath = "/v1/completions"
+	responsesAPI   apiPath = "/v1/responses"
+	messagesAPI    apiPath = "/v1/messages"
+	// ollamaAPI streams lines of JSON instead of events.
+	ollamaAPI apiPath = "/api/chat"
+)
+
+const (
+	// tokenText occurs nowhere else in an answer, so that a client can count its tokens.
+	tokenText = "~"
+	// fingerprint is in the last event of a stream of vLLM, which is the event with the usage if that was asked for.
+	fingerprint = `,"system_fingerprint":"vllm-1"`
+	// handOver is how a prefill server names the blocks that it keeps for decode.
+	handOver = `,"kv_transfer_params":{"do_remote_prefill":true,"remote_block_ids":[1],"remote_engine_id":"prefill"}`
+)
+
+// logprobs make an event as large as all that a real engine sends for a sequence with many alternatives in one step.
+var logprobs = `{"tokens":["` + strings.Repeat("x", 24<<10) + `"]}`
+
+// dialect writes the answers of one API.
+type dialect interface {
+	// begin comes before the engine has worked, add for the next tokens, and end after the last. These three are for streams.
+	begin(*answer)
+	add(a *answer, t tokens, text string)
+	end(*answer)
+	// whole returns the members of an answer without a stream.
+	whole(*answer) string
+}
+
+var dialects = map[apiPath]dialect{
+	chatAPI: choicesDialect{isChat: true}, completionsAPI: choicesDialect{},
+	responsesAPI: responsesDialect{}, messagesAPI: messagesDialect{}, ollamaAPI: ollamaDialect{},
+}
+
+// answer is what an engine writes for one request.
+type answer struct {
+	w   http.ResponseWriter
+	api apiPath
+	// stream, includeUsage, handsOver and logprobs are what the request asks for.
+	stream, includeUsage, handsOver bool
+	logprobs                        string
+
+	// texts has an element for each sequence.
+	texts                              []string
+	promptTokens, outputTokens, events int
+}
+
+func newAnswer(w http.ResponseWriter, api apiPath, body map[string]gjson.Result) *answer {
+	a := &answer{
+		w: w, api: api, stream: body["stream"].Bool(), logprobs: "null",
+		includeUsage: body["stream_options"].Get("include_usage").Bool(), handsOver: isForPrefill(body),
+	}
+	if body["logprobs"].Exists() {
+		a.logprobs = logprobs
+	}
+	return a
+}
+
+func (a *answer) begin() {
+	if !a.stream {
+		return
+	}
+	a.w.Header().Set("Content-Type", "text/event-stream")
+	if a.api == ollamaAPI {
+		a.w.Header().Set("Content-Type", "application/x-ndjson")
+	}
+	dialects[a.api].begin(a)
+	a.w.(http.Flusher).Flush()
+}
+
+func (a *answer) add(t tokens) {
+	text := strings.Repeat(tokenText, t.count)
+	if a.stream {
+		dialects[a.api].add(a, t, text)
+		a.w.(http.Flusher).Flush()
+	}
+	a.outputTokens += t.count
+	a.texts[t.sequence] += text
+}
+
+func (a *answer) end() {
+	if a.stream {
+		dialects[a.api].end(a)
+		a.w.(http.Flusher).Flush()
+		return
+	}
+	members := dialects[a.api].whole(a)
+	if a.handsOver {
+		members += handOver
+	}
+	a.w.Header().Set("Content-Type", "application/json")
+	a.w.Header().Set("Content-Length", strconv.Itoa(len(members)+len("{}")))
+	fmt.Fprint(a.w, "{", members, "}")
+}
+
+func (a *answer) data(members string) { fmt.Fprint(a.w, "data: {", members, "}\n\n") }
+
+// event writes an event with a name. Each of its further members begins with a comma.
+func (a *answer) event(name, further string) {
+	if a.api == responsesAPI {
+		further += fmt.Sprint(`,"sequence_number":`, a.events)
+	}
+	a.events++
+	fmt.Fprintf(a.w, "event: %[1]s\ndata: {\"type\":%[1]q%s}\n\n", name, further)
+}
+
+// choicesDialect is that of chats and of completions.
+type choicesDialect struct{ isChat bool }
+
+func (choicesDialect) begin(*answer) {}
+
+func (d choicesDialect) add(a *answer, t tokens, text string) {
+	if d.isChat && a.texts[t.sequence] == "" {
+		a.data(d.members(a, fmt.Sprintf(`{"index":%d,"delta":{"role":"assistant","content":""},"finish_reason":null}`, t.sequence)))
+	}
+	members := d.members(a, d.choice(a, t.sequence, text, t.last))
+	if t.last && !a.includeUsage {
+		members += fingerprint
+	}
+	a.data(members)
+}
+
+func (d choicesDialect) end(a *answer) {
+	if a.includeUsage {
+		a.data(d.members(a, "") + d.usage(a) + fingerprint)
+	}
+	fmt.Fprint(a.w, "data: [DONE]\n\n")
+}
+
+func (d choicesDialect) whole(a *answer) string {
+	var choices []string
+	for sequence, text := range a.texts {
+		choices = append(choices, d.choice(a, sequence, text, true))
+	}
+	return d.members(a, strings.Join(choices, ",")) + d.usage(a) + fingerprint
+}
+
+func (d choicesDialect) members(a *answer, choices string) string {
+	kind := "text_completion"
+	switch {
+	case d.isChat && a.stream:
+		kind = "chat.completion.chunk"
+	case d.isChat:
+		kind = "chat.completion"
+	}
+	return `"id":"cmpl-1","object":"` + kind + `","created":1,"model":"llm","choices":[` + choices + `]`
+}
+
+func (d choicesDialect) choice(a *answer, index int, text string, last bool) string {
+	content, reason := `"text":"`+text+`"`, "null"
+	switch {
+	case d.isChat && a.stream:
+		content = `"delta":{"content":"` + text + `"}`
+	case d.isChat:
+		content = `"message":{"role":"assistant","content":"` + text + `"}`
+	}
+	if last {
+		reason = `"stop"`
+	}
+	return fmt.Sprintf(`{"index":%d,%s,"logprobs":%s,"finish_reason":%s}`, index, content, a.logprobs, reason)
+}
+
+func (choicesDialect) usage(a *answer) string {
+	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d}`, a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
+}
+
+// responsesDialect is that of OpenAI's Responses API. vLLM opens such a stream also while its engine is frozen.
+type responsesDialect struct{}
+
+const (
+	responseHead = `"id":"resp_1","object":"response","created_at":1,"model":"llm"`
+	textPlace    = `,"item_id":"msg_1","output_index":0,"content_index":0`
+)
+
+func (responsesDialect) begin(a *answer) {
+	for _, name := range []string{"response.created", "response.in_progress"} {
+		a.event(name, `,"response":{`+responseHead+`,"status":"in_progress","output":[],"usage":null}`)
+	}
+}
+
+func (d responsesDialect) add(a *answer, _ tokens, text string) {
+	if a.outputTokens == 0 {
+		a.event("response.output_item.added", `,"output_index":0,"item":`+d.item(""))
+	}
+	a.event("response.output_text.delta", textPlace+`,"delta":"`+text+`"`)
+}
+
+func (d responsesDialect) end(a *answer) {
+	a.event("response.output_text.done", textPlace+`,"text":"`+a.texts[0]+`"`)
+	a.event("response.completed", `,"response":{`+d.whole(a)+`}`)
+}
+
+func (d responsesDialect) whole(a *answer) string {
+	return fmt.Sprintf(`%s,"status":"completed","output":[%s],"usage":{"input_tokens":%d,"output_tokens":%d,"total_tokens":%d}`,
+		responseHead, d.item(a.texts[0]), a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
+}
+
+func (responsesDialect) item(text string) string {
+	return `{"id":"msg_1","type":"message","role":"assistant","content":[{"type":"output_text","text":"` + text + `"}]}`
+}
+
+// messagesDialect is that of Anthropic.
+type messagesDialect struct{}
+
+const messageHead = `"id":"msg_1","type":"message","role":"assistant","model":"llm"`
+
+func (messagesDialect) begin(*answer) {}
+
+func (d messagesDialect) add(a *answer, _ tokens, text string) {
+	if a.outputTokens == 0 {
+		a.event("message_start", `,"message":{`+messageHead+`,"content":[],"stop_reason":null`+d.usage(a)+`}`)
+		a.event("content_block_start", `,"index":0,"content_block":{"type":"text","text":""}`)
+	}
+	a.event("content_block_delta", `,"index":0,"delta":{"type":"text_delta","text":"`+text+`"}`)
+}
+
+func (d messagesDialect) end(a *answer) {
+	a.event("content_block_stop", `,"index":0`)
+	a.event("message_delta", `,"delta":{"stop_reason":"end_turn"}`+d.usage(a))
+	a.event("message_stop", "")
+}
+
+func (d messagesDialect) whole(a *answer) string {
+	return messageHead + `,"content":[{"type":"text","text":"` + a.texts[0] + `"}],"stop_reason":"end_turn"` + d.usage(a)
+}
+
+func (messagesDialect) usage(a *answer) string {
+	return fmt.Sprintf(`,"usage":{"input_tokens":%d,"output_tokens":%d}`, a.promptTokens, a.outputTokens)
+}
+
+// ollamaDialect is that of Ollama's chats.
+type ollamaDialect struct{}
+
+func (ollamaDialect) begin(*answer) {}
+
+func (d ollamaDialect) add(a *answer, _ tokens, text string) {
+	fmt.Fprint(a.w, "{", d.message(text), `,"done":false}`, "\n")
+}
+
+func (d ollamaDialect) end(a *answer) { fmt.Fprint(a.w, "{", d.message(""), d.done(a), "}\n") }
+
+func (d ollamaDialect) whole(a *answer) string { return d.message(a.texts[0]) + d.done(a) }
+
+func (ollamaDialect) message(text string) string {
+	return `"model":"llm","created_at":"2000-01-01T00:00:00Z","message":{"role":"assistant","content":"` + text + `"}`
+}
+
+func (ollamaDialect) done(a *answer) string {
+	return fmt.Sprintf(`,"done":true,"done_reason":"stop","prompt_eval_count":%d,"eval_count":%d`, a.promptTokens, a.outputTokens)
+}

@@ -1,0 +1,165 @@
+package simulation
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/tidwall/gjson"
+)
+
+// providerIP is the address of the provider to which a model falls back.
+const providerIP = "203.0.113.200"
+
+// pod is what an engine has beside it. The engines of a deployment are the first rank of each Pod that generates answers.
+type pod struct {
+	// furtherRanks share its address, and die with it.
+	furtherRanks []*engine
+	// prefill is the Pod that comes and goes with it, or nil.
+	prefill    *engine
+	isProvider bool
+	// lastCut is when it has last died or lost its connections, or 0.
+	lastCut time.Duration
+}
+
+// equip gives a new engine its further ranks, its prefill Pod, and the freezes that await them.
+func (d *deployment) equip(e *engine) {
+	like := func(original *engine, name string) *engine {
+		other := *original
+		other.name, other.cached, other.pod = name, map[uint64]bool{}, pod{}
+		return &other
+	}
+	if d.PrefillDecode {
+		e.prefill = like(e, fmt.Sprint("prefill ", d.created))
+		e.prefill.ip = fmt.Sprint("203.0.113.", d.firstIP+d.created)
+	}
+	for _, p := range e.pods() {
+		for rank := 1; rank < d.Ranks; rank++ {
+			p.furtherRanks = append(p.furtherRanks, like(p, fmt.Sprint(p.name, " rank ", rank)))
+		}
+	}
+	for _, f := range d.Freezes {
+		frozen := e
+		if f.OfPrefill && e.prefill != nil {
+			frozen = e.prefill
+		}
+		if f.Engine == d.created {
+			frozen.freezes = append(frozen.freezes, f)
+		}
+	}
+}
+
+// newProvider returns an engine that always has room, and that no trouble reaches.
+func newProvider(m *model) *engine {
+	large := &model{Slots: 10_000, StreamInterval: m.StreamInterval}
+	return &engine{model: large, name: "the provider", ip: providerIP, pod: pod{isProvider: true}, cached: map[uint64]bool{}}
+}
+
+func (e *engine) address() string { return fmt.Sprint(e.ip, ":", enginePort) }
+
+func (e *engine) ranks() []*engine { return append([]*engine{e}, e.furtherRanks...) }
+
+// pods returns the first rank of each Pod of a replica.
+func (e *engine) pods() []*engine {
+	if e.prefill == nil {
+		return []*engine{e}
+	}
+	return []*engine{e, e.prefill}
+}
+
+// servers returns all ranks of all Pods of a replica.
+func (e *engine) servers() (all []*engine) {
+	for _, p := range e.pods() {
+		all = append(append(all, p), p.furtherRanks...)
+	}
+	return all
+}
+
+// isIdle reports whether no server of a replica has work.
+func (e *engine) isIdle() bool {
+	return !slices.ContainsFunc(e.servers(), func(server *engine) bool { return len(server.jobs) > 0 })
+}
+
+// stop ends a replica that has drained.
+func (e *engine) stop() {
+	for _, p := range e.pods() {
+		p.listener.setState(refusing)
+		p.listener.cutConnections(syscall.ECONNRESET)
+	}
+}
+
+func isForPrefill(body map[string]gjson.Result) bool {
+	return body["kv_transfer_params"].Get("do_remote_decode").Bool()
+}
+
+// limitOf returns the most tokens that a request allows for an answer, or 0.
+func limitOf(body map[string]gjson.Result) int {
+	return int(cmp.Or(body["max_tokens"].Int(), body["max_completion_tokens"].Int(), body["max_output_tokens"].Int()))
+}
+
+// spread gives the sequences of a request to the ranks that may take them. Like vLLM, it gives each to the least busy rank.
+func spread(ranks []*engine, r *request, prompts []prompt) (jobs []*job) {
+	if len(ranks) == 1 {
+		return []*job{ranks[0].add(r, prompts)}
+	}
+	for i := range prompts {
+		leastBusy := slices.MinFunc(ranks, func(a, b *engine) int { return len(a.jobs) - len(b.jobs) })
+		jobs = append(jobs, leastBusy.add(r, prompts[i:i+1]))
+	}
+	return jobs
+}
+
+// takeOver puts the prompts of a job into the cache of its engine, as a decode server reads them from prefill.
+func (j *job) takeOver() {
+	for _, s := range j.sequences {
+		for _, prefix := range s.prefixes {
+			j.engine.cached[prefix.hash] = true
+		}
+	}
+}
+
+// receive gives some sequences of a request to the ranks of a Pod. r is nil for a health check. The caller calls end under the
+// mutex when its answer ends.
+func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Result) (jobs []*job, end func()) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	abort := func() {
+		for _, j := range jobs {
+			j.engine.abort(j)
+		}
+	}
+	switch {
+	case r == nil:
+		jobs = spread(ranks, nil, readPrompts(body, 1))
+		return jobs, abort
+	case isForPrefill(body): // The token of prefill is not the first token of the answer, so the jobs have no request.
+		jobs = spread(ranks, nil, readPrompts(body, 1))
+		r.atPrefill++
+		return jobs, func() { abort(); r.atPrefill-- }
+	}
+	prompts, d := readPrompts(body, min(r.tokens, cmp.Or(limitOf(body), r.tokens))), r.deployment
+	jobs = spread(ranks, r, prompts)
+	if body["kv_transfer_params"].Get("do_remote_prefill").Bool() {
+		jobs[0].takeOver()
+	}
+	if r.delivered == 0 {
+		r.reached = w.now
+	}
+	r.delivered += len(prompts)
+	d.arrivals = append(d.arrivals, jobs...)
+	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, jobs[0].engine.name, len(prompts), r.sequences())
+	return jobs, abort
+}
+
+// openRequestWith returns the latest request whose topic is in a body, or nil.
+func (w *world) openRequestWith(body []byte) *request {
+	for number := len(w.requests); number > 0; number-- {
+		if r := w.requests[number]; r.result == nil && bytes.Contains(body, []byte(r.topic)) {
+			return r
+		}
+	}
+	return nil
+}

@@ -1,0 +1,56 @@
+package simulation
+
+import (
+	"context"
+	"sync"
+
+	"github.com/gangway-serving/gangway/internal/wire/relay"
+)
+
+// inboxSize is more than the messages that a data plane gets in one step.
+const inboxSize = 1024
+
+// relayHub passes the messages of each data plane on to the others, as the leader of the control plane does.
+type relayHub struct {
+	mu      sync.Mutex
+	inboxes []chan relay.Delivery
+}
+
+func (h *relayHub) serve(ctx context.Context, stream relay.Stream) error {
+	if _, err := stream.Receive(); err != nil { // The first message names the data plane.
+		return err
+	}
+	inbox := make(chan relay.Delivery, inboxSize)
+	h.mu.Lock()
+	h.inboxes = append(h.inboxes, inbox)
+	h.mu.Unlock()
+	go func() {
+		for {
+			select {
+			case <-ctx.Done():
+				return
+			case d := <-inbox:
+				_ = stream.Deliver(d) // Receive reports the end of the stream.
+			}
+		}
+	}()
+	h.deliver(nil, nil)
+	for {
+		message, err := stream.Receive()
+		if err != nil {
+			return err
+		}
+		h.deliver(message, inbox)
+	}
+}
+
+// deliver sends a message to all but its sender. Like the real relay, it drops what a data plane does not read.
+func (h *relayHub) deliver(message []byte, sender chan relay.Delivery) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	for _, inbox := range h.inboxes {
+		if inbox != sender && len(inbox) < inboxSize {
+			inbox <- relay.Delivery{Peers: len(h.inboxes) - 1, Message: message}
+		}
+	}
+}
