@@ -127,6 +127,31 @@ func TestAClientKeepsTheRankThatItNames(t *testing.T) {
 	})
 }
 
+func TestAnEngineSpreadsTheSequencesOfOneRequestOverItsRanks(t *testing.T) {
+	text := strings.Repeat("the same text ", 1000)
+	for name, tc := range map[string]struct {
+		layout
+		request string
+		spreads bool
+	}{
+		"one answer":          {onePort, "/v1/chat/completions " + chatAbout(text), false},
+		"several answers":     {onePort, "/v1/chat/completions " + chatAbout(text, `"n":8`), true},
+		"several prompts":     {onePort, fmt.Sprintf(`/v1/completions {"model":"chat","prompt":[%q,"b"]}`, text), true},
+		"several for SGLang":  {sglangRanks, fmt.Sprintf(`/generate {"text":[%q,"b"]}`, text), true},
+		"a client's own rank": {sglangRanks, "/v1/chat/completions " + chatAbout(text, `"n":8`, `"routed_dp_rank":2`), false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := newRankedModel(t, tc.layout, 1)
+			b.expectAnswers(t, map[string]string{"POST " + tc.request: "^200 "})
+			b.locked(func() {
+				if engineChose := b.replicas[0].ports[0].turn > 0; engineChose != tc.spreads {
+					t.Errorf("the engine has chosen the rank: %t", engineChose)
+				}
+			})
+		})
+	}
+}
+
 func TestTheSlotsOfAPortAreDividedAmongItsRanks(t *testing.T) {
 	for name, tc := range map[string]struct {
 		layout

@@ -268,7 +268,7 @@ type Backend struct {
 	Picked bool `json:"picked,omitempty"`
 	// Model: the servers are model servers, whose inference requests have no side effects.
 	Model bool `json:"model,omitempty"`
-	// Balancing is nil without a BackendLBPolicy and without gatewayRef.prefillDecode.
+	// Balancing is nil if neither a BackendLBPolicy nor a model's gatewayRef or Pods have anything to say.
 	Balancing *balancing.Settings `json:"balancing,omitempty"`
 	// Filter is the ID of a Filter for the requests to this Backend, or empty.
 	Filter string `json:"filter,omitempty"`

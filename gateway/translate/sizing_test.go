@@ -63,3 +63,19 @@ func TestAFixedNumberOfSlotsStays(t *testing.T) {
 		t.Errorf("with an autoscaler, the settings are %+v", s)
 	}
 }
+
+func TestThePickGetsTheSlotsOfAModelWithoutAQueue(t *testing.T) {
+	r := newLayout(t, "", "server")
+	stated := func(s *balancing.Settings) (all []string) {
+		if s.Sizing != nil {
+			t.Error("the engines are watched, although only their flags are needed")
+		}
+		if size := s.Flag("10.0.0.1:8000"); size.IsKnown() {
+			all = append(all, string(size.Origin))
+		}
+		return all
+	}
+	r.expectSettings("without Pods", "", stated)
+	r.startReplica(0, "server")
+	r.expectSettings("with a Pod", "--max-num-seqs", stated)
+}

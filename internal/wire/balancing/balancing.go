@@ -3,6 +3,7 @@
 package balancing
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
@@ -58,6 +59,8 @@ type Settings struct {
 	Checked *Checked `json:"checked,omitzero"`
 	// Sizing is set if a queue or an autoscaler needs to know how many sequences the servers run at once.
 	Sizing *Sizing `json:"sizing,omitzero"`
+	// Stated takes the place of Sizing if only the pick needs the sizes. It makes a data plane watch no engine.
+	Stated *Sizing `json:"stated,omitzero"`
 	// Names comes from the Pods of a model.
 	Names *Names `json:"names,omitzero"`
 	// Ranks comes from the Pods of a model, and is set only if some of them have data-parallel ranks.
@@ -68,6 +71,14 @@ type Settings struct {
 type Sizing struct {
 	// Flags has the sizes that the servers' containers state, by address.
 	Flags map[string]demand.Size `json:"flags,omitempty"`
+}
+
+// Flag returns the size that the container at an address states, or zero.
+func (s *Settings) Flag(address string) demand.Size {
+	if sizes := cmp.Or(s.Sizing, s.Stated); sizes != nil {
+		return sizes.Flags[address]
+	}
+	return demand.Size{}
 }
 
 // Checked has the servers of a model that have served and still run. A data plane checks them also while they get no requests,

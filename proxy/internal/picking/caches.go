@@ -5,6 +5,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 )
@@ -24,6 +25,8 @@ type cacheWatch struct {
 	isAsking, hasAnswered bool
 	// output is the engine's count of tokens at its last answer.
 	output float64
+	// reported is the size that the engine has reported, or zero. vLLM reports none.
+	reported demand.Size
 }
 
 // watchCache is for a port that has accepted a prompt.
@@ -56,7 +59,11 @@ func (m *Memory) askForCache(at *port) {
 	}
 	hasRestarted := reading.Output < w.output
 	w.hasAnswered, w.output = true, reading.Output
+	if reading.Size.Origin == demand.Reported {
+		w.reported = reading.Size
+	}
 	for _, rank := range at.records {
+		rank.slots = slotsOf(rank, m.settings)
 		if hasRestarted {
 			rank.history.Clear()
 		}

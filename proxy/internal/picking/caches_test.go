@@ -11,8 +11,6 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/inference"
-	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
@@ -46,11 +44,7 @@ func oneServer(engine sizing.Sender) Target {
 
 func longPrompt(t *testing.T, topic string) *prefix.Prompt {
 	t.Helper()
-	p, err := payload.Scan([]byte(`{"prompt":"`+strings.Repeat(topic, 10_000/len(topic))+`"}`), "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p)
+	return promptOf(t, strings.Repeat(topic, 10_000/len(topic)))
 }
 
 // isCached reports whether the picture of a server has a prompt, and leaves it so.

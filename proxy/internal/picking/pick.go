@@ -232,3 +232,9 @@ func (p *Picker) PickAny() int {
 	}
 	return fallback
 }
+
+// CanSpread reports whether all ranks at the address of a server are healthy, so that the engine may choose among them. The caller
+// holds the mutex.
+func (r *Record) CanSpread(now time.Time) bool {
+	return !slices.ContainsFunc(r.port.records, func(rank *Record) bool { return rank.Health.AvoidedFor(now) != health.Healthy })
+}

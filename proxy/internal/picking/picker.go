@@ -55,6 +55,8 @@ type Record struct {
 	port   *port
 
 	history prefix.History
+	// slots is the result of slotsOf.
+	slots int
 	// turn is greater for servers that were chosen later.
 	turn int64
 }
@@ -63,6 +65,7 @@ type Record struct {
 type port struct {
 	// id is the hash of the address. Sessions and stored responses name it, as they do in data planes that know no ranks.
 	id      uint64
+	address string
 	stated  balancing.PortRanks
 	records []*Record
 	engine  sizing.Sender
@@ -85,7 +88,7 @@ type Port struct {
 
 // NewRecords returns the records of the servers behind a port, in the order of their ranks.
 func NewRecords(described Port) []*Record {
-	p := &port{id: affinity.Hash(described.Address), stated: described.Stated, engine: described.Engine}
+	p := &port{id: affinity.Hash(described.Address), address: described.Address, stated: described.Stated, engine: described.Engine}
 	for rank, work := range described.Loads {
 		// The turn is random, so that data planes do not all begin with the same server.
 		p.records = append(p.records, &Record{ID: work.ID(), Rank: rank, Load: work, Health: described.Health[rank], port: p, turn: -rand.Int64()})
@@ -109,6 +112,8 @@ type Memory struct {
 	mu *sync.Mutex
 	// latest are the servers of the latest version.
 	latest []Server
+	// settings are those of the latest version.
+	settings *balancing.Settings
 	// balancer is of the type balancerType. A version with the same type takes it over.
 	balancer     Balancer
 	balancerType string
@@ -140,6 +145,10 @@ func (m *Memory) NewPicker(config Config) *Picker {
 		m.balancer, m.balancerType = p.newBalancer(), config.Settings.Type
 	}
 	p.balancer, m.latest, m.caches.Servers = m.balancer, config.Servers, len(config.Servers)
+	m.settings = config.Settings
+	for _, s := range config.Servers {
+		s.slots = slotsOf(s.Record, m.settings)
+	}
 	return p
 }
 

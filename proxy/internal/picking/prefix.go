@@ -43,7 +43,7 @@ func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 		c := &candidates[i]
 		b.servers = append(b.servers, prefix.Server{
 			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy, Weight: c.weight,
-			Failing: c.failing, Turn: c.turn, History: &c.history,
+			SlotWait: b.engineWait(c, now), Failing: c.failing, Turn: c.turn, History: &c.history,
 		})
 	}
 	return b.servers
@@ -64,7 +64,7 @@ type Estimate struct {
 	// Ahead is the size of the uncached prompts that the server has to compute first.
 	Ahead     int
 	Sequences int
-	// PassedOver says that it has just failed, or is far above the mean load.
+	// PassedOver says that it has just failed, is far above the mean load, or has no free slot.
 	PassedOver bool
 }
 

@@ -24,6 +24,8 @@ type SentPrompt struct {
 	isPast bool
 	// isRefused says that the server has not computed the prompt.
 	isRefused bool
+	// waitsForSlot says that the engine was full, so the time of the first token does not show how fast it computes prompts.
+	waitsForSlot bool
 }
 
 // Target is where a prompt has gone: to a server of a Picker, as a part of some work.
@@ -48,9 +50,11 @@ const (
 // Begin notes that a server has to compute a prompt, however the server was chosen. The caller holds the mutex.
 func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now time.Time) {
 	*s = SentPrompt{id: rand.Uint64() | 1, isAhead: true, isPast: output == BeforePrompt}
-	s.forecast = t.Server.history.Begin(prefix.Sequence{ID: s.id, Prompt: prompt}, &t.Picker.memory.caches)
+	further := max(0, t.Work.SequencesAt(t.Server.Load)-1)
+	s.waitsForSlot = t.Server.slots > 0 && t.Server.Load.Sequences()+t.Server.history.OfPeers() > t.Server.slots
+	s.forecast = t.Server.history.Begin(prefix.Sequence{ID: s.id, Prompt: prompt, Began: now, Further: further}, &t.Picker.memory.caches)
 	t.Work.BeginPrompt(load.Prompt{ID: s.id, Uncached: s.forecast.Uncached, Streamed: output == AfterPrompt}, now)
-	s.tellPeers(t, peers.Notice{Prompt: prompt, TellsEnd: true})
+	s.tellPeers(t, peers.Notice{Prompt: prompt, TellsEnd: true, Further: further})
 }
 
 // Uncached returns the size of the part of the prompt that the server was expected to compute.
@@ -78,7 +82,7 @@ func (s *SentPrompt) Computed(t Target) {
 	defer t.Picker.memory.mu.Unlock()
 	if s.isAhead {
 		s.isAhead = false
-		t.Work.EndPrompt(s.id, true)
+		t.Work.EndPrompt(s.id, !s.waitsForSlot)
 		s.tellPeers(t, peers.Notice{})
 	}
 }
@@ -141,7 +145,8 @@ func (p *Picker) Hear(n peers.Notice) {
 		m.load.EndPromptOfPeer(r.Load, n.ID)
 	default:
 		r.Health.NoteCallOfPeer()
-		forecast := r.history.Begin(prefix.Sequence{ID: n.ID, Prompt: n.Prompt, OfPeer: true}, &m.caches)
+		call := prefix.Sequence{ID: n.ID, Prompt: n.Prompt, OfPeer: true, Began: time.Now(), Further: n.Further}
+		forecast := r.history.Begin(call, &m.caches)
 		m.load.BeginPromptOfPeer(r.Load, n.ID, forecast.Uncached)
 	}
 	if n.Ended || n.Prompt != nil && !n.TellsEnd {

@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 	"sort"
+	"time"
 )
 
 // An engine keeps the prompts of its running sequences, and fills the rest of its cache with those that have ended last. So a
@@ -49,8 +50,8 @@ type Cache struct {
 	// sequences are those that run or wait, the oldest first. begun counts all.
 	sequences []sequence
 	begun     stamp
-	// held is the room that they take.
-	held int
+	// held is the room that they take, and ofPeers is the number of slots that those of other data planes take.
+	held, ofPeers int
 	// reportsIn has the operations in whose answers the server has shown cached tokens.
 	reportsIn []string
 }
@@ -69,6 +70,10 @@ type Sequence struct {
 	Prompt *Prompt
 	// OfPeer says that another data plane has sent it.
 	OfPeer bool
+	// Began is when the data plane has sent it, or has heard of it.
+	Began time.Time
+	// Further is the number of its sequences after the first, for a call with several prompts or answers.
+	Further int
 }
 
 type sequence struct {
@@ -175,6 +180,9 @@ func (c *Cache) Begin(call Sequence, m *Model) Forecast {
 	}
 	c.sequences = append(c.sequences, s)
 	c.held += s.held
+	if s.OfPeer {
+		c.ofPeers += 1 + s.Further
+	}
 	c.fill(forecast.Uncached + m.answerSize())
 	c.endOverdue()
 	c.evict()
@@ -191,6 +199,9 @@ func (c *Cache) End(id uint64, refused bool) {
 	s := c.sequences[i]
 	c.sequences = slices.Delete(c.sequences, i, i+1)
 	c.held -= s.held
+	if s.OfPeer {
+		c.ofPeers -= 1 + s.Further
+	}
 	released := &c.released[c.newest%generations]
 	if !refused {
 		*released += s.own
@@ -230,6 +241,29 @@ func (c *Cache) endOverdue() {
 			return
 		}
 	}
+}
+
+// OfPeers returns the number of open sequences that other data planes have sent.
+func (c *Cache) OfPeers() int { return c.ofPeers }
+
+// BegunSince counts the open sequences that have begun after a time.
+func (c *Cache) BegunSince(t time.Time) (own, ofPeers int) {
+	for i := len(c.sequences) - 1; i >= 0 && c.sequences[i].Began.After(t); i-- {
+		if s := &c.sequences[i]; s.OfPeer {
+			ofPeers += 1 + s.Further
+		} else {
+			own += 1 + s.Further
+		}
+	}
+	return own, ofPeers
+}
+
+// FirstBegan returns when the oldest open sequence has begun, or the zero time.
+func (c *Cache) FirstBegan() time.Time {
+	if len(c.sequences) == 0 {
+		return time.Time{}
+	}
+	return c.sequences[0].Began
 }
 
 // shareInUse returns that of the open sequences. It is above 1 if some have to wait for room.

@@ -45,6 +45,8 @@ type Server struct {
 	ID uint64
 	// Ahead is the size of the prompts that it computes before that of the request.
 	Ahead float64
+	// SlotWait is 0 if its engine has a free slot. Otherwise it is the wait for one, as the bytes that are computed in that time.
+	SlotWait float64
 	// Load is the number of its open sequences.
 	Load float64
 	// Weight is below 1 while it should get less than a full share.
@@ -68,7 +70,7 @@ type estimate struct {
 	uncached int
 	// isHome says that the hash of the prompt selects the server.
 	isHome bool
-	// passedOver says that it has just failed, or is far above the mean load.
+	// passedOver says that it has just failed, is far above the mean load, or has no free slot.
 	passedOver bool
 	// cost is in bytes. The server with the lowest cost is picked, of those that are not passed over.
 	cost float64
@@ -130,17 +132,35 @@ func (p *Picker) estimate(prompt *Prompt, servers []Server, loads loads) (best i
 	p.estimates = slices.Grow(p.estimates[:0], len(servers))[:len(servers)]
 	for i := range servers {
 		s := &servers[i]
-		p.estimates[i] = estimate{cost: (s.Ahead + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.Turn)}
+		p.estimates[i] = estimate{cost: (s.Ahead + s.SlotWait + sequenceCost*s.Load) / s.Weight, passedOver: loads.passesOver(s), preference: -float64(s.Turn)}
 	}
 	if prompt != nil {
 		p.addCostsOf(prompt, servers, loads)
 	}
+	p.passOverFull(servers)
 	for i := range p.estimates {
 		if p.estimates[i].isBetterThan(&p.estimates[best]) {
 			best = i
 		}
 	}
 	return best
+}
+
+// passOverFull leaves out each server without a free slot, if a server with one would give the first token sooner. Saving work is
+// no reason to wait beside a slot that nobody uses.
+func (p *Picker) passOverFull(servers []Server) {
+	firstToken := func(i int) float64 { return servers[i].Ahead + servers[i].SlotWait + float64(p.estimates[i].uncached) }
+	soonestFree := math.Inf(1)
+	for i := range servers {
+		if servers[i].SlotWait == 0 && !p.estimates[i].passedOver {
+			soonestFree = min(soonestFree, firstToken(i))
+		}
+	}
+	for i := range servers {
+		if servers[i].SlotWait > 0 && firstToken(i) > soonestFree {
+			p.estimates[i].passedOver = true
+		}
+	}
 }
 
 // addCostsOf adds those that depend on the prompt.

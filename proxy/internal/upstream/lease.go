@@ -28,6 +28,8 @@ type lease struct {
 	prompt  picking.SentPrompt
 	// namedRank says that the data plane has told the engine which rank is to compute the request.
 	namedRank bool
+	// spreads says that the request has several sequences, and that the engine is left to spread them over its ranks.
+	spreads bool
 	// reported is Answered unless the wording of an error shows another ending.
 	reported resend.Ending
 	// answer is set only for a request to a model.

@@ -31,6 +31,7 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
 		return nil, c.noServerFor(d)
 	}
 	l := c.lease(i, d, now)
+	l.spreads = d.request.Weight.Sequences > 1 && l.CanSpread(now)
 	l.beginPrompt(d, now)
 	return l, nil
 }

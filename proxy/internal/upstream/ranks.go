@@ -46,7 +46,7 @@ func (d *Delivery) namesRank(s *server, r *http.Request) bool {
 // sendToRank is sendUnderOwnName with the rank of the lease's server.
 func (d *Delivery) sendToRank(r *http.Request, content *body.Body, l *lease, harmless bool) (*http.Response, error) {
 	s := l.server
-	l.namedRank = d.namesRank(s, r)
+	l.namedRank = !l.spreads && d.namesRank(s, r)
 	if !l.namedRank {
 		return d.sendUnderOwnName(r, content, l.server, harmless)
 	}

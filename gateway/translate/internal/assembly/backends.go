@@ -31,7 +31,7 @@ func (in Input) backend(use attachment.Use) *policy.Backend {
 	}
 	result.Balancing = in.withSizing(withRoles(result.Balancing, found.Roles), b)
 	if b.Protocol != ir.TCP && b.Protocol != ir.UDP {
-		result.Balancing = withPods(result.Balancing, found)
+		result.Balancing = in.withStatedSizes(withPods(result.Balancing, found), b.OfModel)
 	}
 	return &result
 }
@@ -87,6 +87,21 @@ func (in Input) withSizing(settings *balancing.Settings, b *backends.Backend) *b
 	own.Sizing = &stated.Sizing
 	if followsEngines {
 		own.Queue.RequestsPerServer = cmp.Or(stated.Mean, own.Queue.RequestsPerServer)
+	}
+	return &own
+}
+
+// withStatedSizes adds the sizes of a model's servers for prefix-aware picking, unless the settings have them already. With
+// prefill and decode, that rule chooses among prefill servers, which have no slots.
+func (in Input) withStatedSizes(settings *balancing.Settings, of backends.ModelPort) *balancing.Settings {
+	own := ptr.Deref(settings, balancing.Settings{})
+	isPrefixAware := own.Type == "" || own.Type == balancing.PrefixAware
+	if !of.Model.IsModel() || !isPrefixAware || own.Sizing != nil || own.PrefillDecode != nil {
+		return settings
+	}
+	own.Stated = &in.Servers.Sizes(of).Sizing
+	if len(own.Stated.Flags) == 0 {
+		return settings
 	}
 	return &own
 }

@@ -35,6 +35,8 @@ type Notice struct {
 	Prompt *prefix.Prompt `json:"prompt,omitempty"`
 	// TellsEnd comes with a Prompt, and promises a notice with Ended. Gangway 0.4.0 sends neither.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
+	// Further comes with a Prompt, and is the number of the call's sequences after the first.
+	Further int `json:"further,omitempty"`
 	// Ended says that the call has ended, and Refused that the server has not computed its prompt.
 	Ended   bool `json:"ended,omitempty"`
 	Refused bool `json:"refused,omitempty"`
@@ -72,8 +74,13 @@ func NewExchange(l Listener) *Exchange {
 	return &Exchange{listener: l, outbox: make(chan Notice, outboxSize)}
 }
 
-// Peers returns the number of the other data planes that it is in touch with.
-func (e *Exchange) Peers() int { return int(e.peers.Load()) }
+// Peers returns the number of the other data planes that it is in touch with. The Exchange can be nil.
+func (e *Exchange) Peers() int {
+	if e == nil {
+		return 0
+	}
+	return int(e.peers.Load())
+}
 
 // Joined reports whether the relay has accepted it, with or without peers. The Exchange can be nil.
 func (e *Exchange) Joined() bool { return e != nil && e.joined.Load() }

@@ -145,3 +145,14 @@ func (b *Backend) PromptsAhead(s *Server, slotWait time.Duration, now time.Time)
 	speed := b.speedOf(s).bytesPerSecond()
 	return s.prompts.left(speed, now) + slotWait.Seconds()*speed
 }
+
+// UsualAnswer returns how long a whole answer takes, and how many bytes of prompts a server computes in that time. Each is 0 while
+// it is unknown.
+func (b *Backend) UsualAnswer() (took time.Duration, bytes float64) {
+	b.mu.Lock()
+	defer b.mu.Unlock()
+	if speed := &b.main().speed; speed.knowsLongPrompts() {
+		bytes = b.answerTime.mean.Seconds() * speed.bytesPerSecond()
+	}
+	return b.answerTime.mean, bytes
+}

@@ -7,11 +7,14 @@ const (
 	speedSamples = 256
 	// fasterSamples is about how many fast answers it takes to believe them. A single one may have found an unexpected cache.
 	fasterSamples = 4
+	// longPrompt is the size from which computing a prompt takes most of the time to its first token.
+	longPrompt = 4 << 10
 )
 
 // promptSpeed measures how fast the servers of one role compute prompts.
 type promptSpeed struct {
-	// bytes and seconds are fading sums over the prompts of streams.
+	// bytes and seconds are fading sums over the prompts of streams. Each prompt is weighted by its size, since the time of a
+	// short prompt is mostly that of a pass, whatever the pass computes.
 	bytes, seconds float64
 	// fastest is in seconds for a byte. It follows the fastest of the answers without a stream.
 	fastest float64
@@ -20,8 +23,9 @@ type promptSpeed struct {
 }
 
 func (s *promptSpeed) addFirstToken(uncached int, took time.Duration) {
-	s.bytes += float64(uncached) - s.bytes/speedSamples
-	s.seconds += took.Seconds() - s.seconds/speedSamples
+	size := float64(uncached)
+	s.bytes += size*size - s.bytes/speedSamples
+	s.seconds += size*took.Seconds() - s.seconds/speedSamples
 	s.wholeAnswers -= s.wholeAnswers / speedSamples
 }
 
@@ -51,3 +55,6 @@ func (s *promptSpeed) bytesPerSecond() (speed float64) {
 	}
 	return speed
 }
+
+// knowsLongPrompts reports whether the speed holds for a long prompt. Short prompts and whole answers show only its lower bound.
+func (s *promptSpeed) knowsLongPrompts() bool { return s.bytes >= longPrompt*longPrompt }

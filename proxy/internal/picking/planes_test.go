@@ -1,0 +1,112 @@
+package picking
+
+import (
+	"fmt"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/internal/wire/relay"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
+	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
+)
+
+// relayDelay is the time for a message from one data plane to another.
+const relayDelay = 5 * time.Millisecond
+
+// plane is the Picker of one data plane, and its peers.Stream. It needs the clock of synctest.
+type plane struct {
+	*Picker
+	t      *testing.T
+	inbox  chan []byte
+	others []*plane
+}
+
+// newPlanes returns data planes that hear of each other. The addresses of the servers are their indexes.
+func newPlanes(t *testing.T, count, servers int, settings balancing.Settings) (all []*plane) {
+	for range count {
+		p, mu, work := &plane{t: t, inbox: make(chan []byte, 1024)}, new(sync.Mutex), load.NewBackend()
+		config, group := Config{IsModel: true, Settings: &settings, Peers: peers.NewExchange(p)}, health.NewGroup(mu, work, true)
+		for i := range servers {
+			address := fmt.Sprint(i)
+			loads := []*load.Server{work.Server(demand.Main, address)}
+			healths := group.NewServers(health.Port{Address: address, Loads: loads, Log: new(health.CallLog)})
+			config.Servers = append(config.Servers, Server{Address: address, Record: NewRecords(Port{Address: address, Loads: loads, Health: healths})[0]})
+		}
+		p.Picker = NewMemory(mu, work).NewPicker(config)
+		for _, other := range all {
+			p.others, other.others = append(p.others, other), append(other.others, p)
+		}
+		all = append(all, p)
+	}
+	for _, p := range all {
+		p.inbox <- nil
+		go p.config.Peers.Serve(t.Context(), p) //nolint:errcheck // It ends with the test.
+	}
+	synctest.Wait()
+	return all
+}
+
+func (p *plane) Send(message []byte) error {
+	time.AfterFunc(relayDelay, func() {
+		for _, other := range p.others {
+			other.inbox <- message
+		}
+	})
+	return nil
+}
+
+func (p *plane) NextDelivery() (relay.Delivery, error) {
+	select {
+	case <-p.t.Context().Done():
+		return relay.Delivery{}, p.t.Context().Err()
+	case message := <-p.inbox:
+		return relay.Delivery{Peers: len(p.others), Message: message}, nil
+	}
+}
+
+// call is a stream at the server with an index.
+type call struct {
+	Target
+	SentPrompt
+	server int
+}
+
+// send picks a server and begins a call, as package upstream does.
+func (p *plane) send(prompt *prefix.Prompt) *call {
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	c := &call{server: p.Pick(&Request{Affinity: &Affinity{Prompt: prompt}}, time.Now())}
+	c.Target = Target{Picker: p.Picker, Server: p.config.Servers[c.server].Record, Work: new(p.memory.load.NewWork(load.Weight{}))}
+	c.Work.BeginCall(c.Server.Load)
+	c.Begin(c.Target, prompt, AfterPrompt, time.Now())
+	return c
+}
+
+// answer returns when the call has ended. Both times count from now.
+func (c *call) answer(firstToken, whole time.Duration) {
+	time.Sleep(firstToken)
+	c.Computed(c.Target)
+	time.Sleep(whole - firstToken)
+	c.Picker.memory.mu.Lock()
+	defer c.Picker.memory.mu.Unlock()
+	c.End(c.Target)
+	c.Work.MeasureAnswer()
+	c.Work.EndCall(true)
+}
+
+func promptOf(t *testing.T, text string) *prefix.Prompt {
+	t.Helper()
+	p, err := payload.Scan([]byte(`{"prompt":"`+text+`"}`), "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p)
+}

@@ -1,0 +1,93 @@
+package picking
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/demand"
+)
+
+func withSlots(servers, slots int) balancing.Settings {
+	flags := map[string]demand.Size{}
+	for i := range servers {
+		flags[fmt.Sprint(i)] = demand.Size{Slots: slots, Origin: demand.LlamaCppFlag}
+	}
+	return balancing.Settings{Stated: &balancing.Sizing{Flags: flags}}
+}
+
+// Computing the document takes a second, and an answer 6 s.
+func TestQuestionsOnOneDocumentWaitInNoEngineBesideFreeSlots(t *testing.T) {
+	const servers = 4
+	for name, tc := range map[string]struct {
+		slots, planes, usedPlanes int
+		gap                       time.Duration
+	}{
+		"one data plane":                      {slots: 2, planes: 1, usedPlanes: 1},
+		"more slots":                          {slots: 16, planes: 1, usedPlanes: 1},
+		"two data planes at the same moment":  {slots: 2, planes: 2, usedPlanes: 2},
+		"two data planes that hear too late":  {slots: 2, planes: 2, usedPlanes: 2, gap: relayDelay / 3},
+		"two data planes that hear in time":   {slots: 2, planes: 2, usedPlanes: 2, gap: 2 * noticeDelay},
+		"two data planes, of which one idles": {slots: 2, planes: 2, usedPlanes: 1},
+	} {
+		synctest.Test(t, func(t *testing.T) {
+			planes := newPlanes(t, tc.planes, servers, withSlots(servers, tc.slots))
+			for round := range 5 {
+				document, got := strings.Repeat(fmt.Sprint(round, " "), 10_000), make([]int, servers)
+				var answers sync.WaitGroup
+				for i := range servers * tc.slots {
+					c := planes[i%tc.usedPlanes].send(promptOf(t, fmt.Sprint(document, "Question ", i)))
+					got[c.server]++
+					answers.Go(func() { c.answer(time.Second, 6*time.Second) })
+					time.Sleep(tc.gap)
+				}
+				answers.Wait()
+				time.Sleep(time.Second)
+				if slices.Max(got) > tc.slots {
+					t.Errorf("%s: in round %d, the servers got %v", name, round, got)
+				}
+			}
+		})
+	}
+}
+
+func TestARequestWaitsForASlotThatComesSoonerThanItsPromptElsewhere(t *testing.T) {
+	for size, wantWait := range map[int]bool{10_000: false, 1_000_000: true} {
+		synctest.Test(t, func(t *testing.T) {
+			p := newPlanes(t, 1, 2, withSlots(2, 1))[0]
+			p.send(longPrompt(t, "10 KB take 0.1 s ")).answer(time.Second/10, time.Second)
+			document := promptOf(t, strings.Repeat("a", size))
+			first := p.send(document)
+			time.Sleep(time.Duration(size) * 10 * time.Microsecond)
+			first.Computed(first.Target)
+			if waits := p.send(document).server == first.server; waits != wantWait {
+				t.Errorf("a question on %d bytes waits: %t", size, waits)
+			}
+		})
+	}
+}
+
+func TestWhichSlotsThePickCounts(t *testing.T) {
+	for name, tc := range map[string]struct {
+		queue    balancing.Queue
+		reported demand.Size
+		want     int
+	}{
+		"those of the flag":                {want: 8},
+		"those that the engine reports":    {reported: demand.Size{Slots: 3, Origin: demand.Reported}, want: 3},
+		"with a queue that follows them":   {queue: balancing.Queue{RequestsPerServer: 256, FollowsEngines: true}},
+		"with a queue that keeps to them":  {queue: balancing.Queue{RequestsPerServer: 8}},
+		"with a queue that overfills them": {queue: balancing.Queue{RequestsPerServer: 9}, want: 8},
+	} {
+		settings, server := withSlots(1, 8), oneServer(nil).Server
+		settings.Queue, server.port.watch.reported = tc.queue, tc.reported
+		if got := slotsOf(server, &settings); got != tc.want {
+			t.Errorf("%s: %d slots, want %d", name, got, tc.want)
+		}
+	}
+}
