@@ -80,6 +80,9 @@ func (r *rollout) expectSettings(when, want string, describe func(*balancing.Set
 
 // describeRanks gives the first and the last rank of each port, and its entry Pod.
 func describeRanks(s *balancing.Settings) (ports []string) {
+	if s.Ranks == nil {
+		return nil
+	}
 	for _, address := range slices.Sorted(maps.Keys(s.Ranks.Ports)) {
 		p := s.Ranks.Ports[address]
 		ports = append(ports, fmt.Sprintf("%s %s %d-%d %s", address, p.Engine, p.First, p.First+p.Count-1, p.Replica))

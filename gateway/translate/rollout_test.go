@@ -175,7 +175,7 @@ func (r *rollout) expectNames(when string, revisions ...string) {
 	r.t.Helper()
 	for _, b := range r.translate().Backends {
 		var got []string
-		if b.Balancing != nil {
+		if b.Balancing != nil && b.Balancing.Names != nil {
 			for _, rev := range b.Balancing.Names.Revisions {
 				got = append(got, fmt.Sprint(rev.Models, rev.Adapters, " ", rev.Others, " ", rev.Servers))
 			}
