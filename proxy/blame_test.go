@@ -91,7 +91,7 @@ func TestRequestsOfOneClientThatCannotMoveEjectNoServer(t *testing.T) {
 func TestAStreamMovesAfterItsHeadersWhileItHasNoEvent(t *testing.T) {
 	t.Parallel()
 	const keepAlive = ": ping\n\n"
-	errorAtSecond := `data: {"error":{"code":"BadRequestError","message":"too long","type":"invalid_request_error"}}` + "\n\n"
+	errorAtSecond := `data: {"error":{"code":"BadRequestError","message":"too long","param":null,"type":"invalid_request_error"}}` + "\n\n"
 	for name, tc := range map[string]struct {
 		// The first server sends before, and goes on with after when the client has the headers.
 		before        string

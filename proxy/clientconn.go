@@ -33,6 +33,8 @@ type clientConn struct {
 	// linger says that the client may still be sending when the connection is closed.
 	linger, closed atomic.Bool
 	http2          atomic.Bool
+	// incomplete says that the client would take an orderly close for the end of a response that has not ended.
+	incomplete atomic.Bool
 	// parsed says that net/http has read the headers of a request, and handled that it has reached the handler.
 	parsed, handled atomic.Bool
 	// These describe the headers, and why net/http gave up on them. Lines inside TLS cannot be counted.
@@ -117,6 +119,27 @@ func (c *clientConn) Read(p []byte) (n int, err error) {
 
 func (c *clientConn) Write(p []byte) (int, error) { return c.direct.Write(p) }
 
+// resetOnClose is for a response that ends with its connection, as one without a length does in HTTP/1.0. While that response is
+// incomplete, the kernel resets the connection instead of closing it, also if the process is killed.
+func (c *clientConn) resetOnClose(incomplete bool) {
+	socket, isTCP := c.Conn.(interface{ SetLinger(seconds int) error })
+	if wasIncomplete := c.incomplete.Swap(incomplete); wasIncomplete == incomplete || !isTCP {
+		return
+	}
+	seconds := -1
+	if incomplete {
+		seconds = 0
+	}
+	_ = socket.SetLinger(seconds) // It fails only if the connection is closed.
+}
+
+// resetIfIncomplete comes before net/http closes the connection, since TLS would first announce an orderly end.
+func (c *clientConn) resetIfIncomplete() {
+	if c.incomplete.Load() {
+		_ = c.Close() // Nothing more is sent.
+	}
+}
+
 // CloseWrite sends the end of the data.
 func (c *clientConn) CloseWrite() error {
 	if half, ok := c.Conn.(interface{ CloseWrite() error }); ok {
@@ -130,7 +153,7 @@ func (c *clientConn) Close() error {
 	if wasClosed := c.closed.Swap(true); wasClosed {
 		return nil
 	}
-	if !c.linger.Load() {
+	if !c.linger.Load() || c.incomplete.Load() {
 		c.set.remove(c)
 		return c.Conn.Close()
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/clientstream"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -31,7 +32,9 @@ type exchange struct {
 	// body is that of the response. answer takes its place once it may be read ahead, and is nil until then.
 	body   responseBody
 	answer *readahead.Reader
-	// keepAlives is nil unless the request gets any. It then has the only access to out.
+	// stream is nil unless the response can be the stream of a model.
+	stream *clientstream.Writer
+	// keepAlives is nil unless the request gets any. It then has the only access to out and stream.
 	keepAlives *keepalive.Sender
 	// charged is its account in the headerBudget.
 	charged atomic.Int64
@@ -56,8 +59,10 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if err := e.respond(response); err != nil {
 		e.req.Err = e.req.Cause(err)
 		// The client must notice that the response is incomplete.
+		e.conn.resetIfIncomplete()
 		panic(http.ErrAbortHandler)
 	}
+	e.conn.resetOnClose(false)
 }
 
 func (s *server) begin(c *config, w http.ResponseWriter, r *http.Request) *exchange {

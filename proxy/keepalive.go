@@ -27,6 +27,7 @@ const maxLateError = 64 << 10
 // KeepAlive implements request.Connection.
 func (e *exchange) KeepAlive(plan keepalive.Plan) {
 	if e.keepAlives == nil {
+		e.followStream()
 		e.keepAlives = keepalive.Start(plan, e)
 	}
 }
@@ -35,12 +36,23 @@ func (e *exchange) KeepAlive(plan keepalive.Plan) {
 func (e *exchange) SendHeader(r *http.Response) { e.writeHeader(r) }
 
 // Send implements keepalive.Client.
-func (e *exchange) Send(p []byte, flush bool) error { return e.out.write(p, flush) }
+func (e *exchange) Send(p []byte, flush bool) error { return e.stream.Write(p, flush) }
+
+// SendKeepAlive implements keepalive.Client.
+func (e *exchange) SendKeepAlive(form keepalive.Form) (sent bool, err error) {
+	if !e.stream.IsBetweenEvents() {
+		return false, nil
+	}
+	return true, e.out.write(form.Text(e.stream.NextNumber()), true)
+}
 
 // write sends a part of the body of the response.
 func (e *exchange) write(p []byte, flush bool) error {
-	if e.keepAlives != nil {
+	switch {
+	case e.keepAlives != nil:
 		return e.keepAlives.Send(p, flush)
+	case e.stream != nil:
+		return e.stream.Write(p, flush)
 	}
 	return e.out.write(p, flush)
 }
@@ -63,17 +75,15 @@ func (e *exchange) stopKeepAlives() {
 // respondWithKeepAlives sends the headers and the body of a response. If a keep-alive has committed the status 200 before, any
 // response but a stream becomes an error event. Metrics and the access log have the status that the event stands for.
 func (e *exchange) respondWithKeepAlives(r *http.Response) error {
-	defer e.stopKeepAlives()
 	if inTime := e.keepAlives.SendHeader(r); inTime {
-		return e.copyBody(r)
+		return e.endBody(e.copyBody(r))
 	}
 	if failure := e.lateFailure(r); failure != nil {
-		event := e.keepAlives.Form.Failure(e.req.Operation(), *failure)
-		e.req.Log.Bytes = int64(len(event))
-		return e.write(event, true)
+		e.stopKeepAlives()
+		return e.sendFailure(*failure)
 	}
 	r.Header, r.Request, r.ContentLength = nil, nil, -1 // A stream would keep the first two for long.
-	return e.copyBody(r)
+	return e.endBody(e.copyBody(r))
 }
 
 // lateFailure returns nil for a response that can continue the stream which keep-alives have begun.

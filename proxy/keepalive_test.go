@@ -21,7 +21,7 @@ import (
 
 const (
 	chatPath         = "/v1/chat/completions"
-	keepAliveComment = ": keep-alive\n"
+	keepAliveComment = ": keep-alive\n\n"
 )
 
 // withKeepAlives sends them so often that no test has to wait for one.
@@ -175,7 +175,7 @@ func TestARefusalAfterAKeepAliveIsAnErrorEventOfTheAPI(t *testing.T) {
 		{chatPath, "", keepAliveComment, `data: {"error":` + details},
 		{"/v1/completions", "", keepAliveComment, `data: {"error":` + details},
 		{"/v1/responses", "", keepAliveComment, "event: response.failed\n" + `data: {"error":` + details},
-		{"/v1/responses", "codex_exec/1", "event: keepalive\n" + eventOf(`{"type":"keepalive"}`), "event: response.failed\n" + `data: {"error":` + details},
+		{"/v1/responses", "codex_exec/1", "event: keepalive\n" + eventOf(`{"type":"keepalive","sequence_number":0}`), "event: response.failed\n" + `data: {"error":` + details},
 		{"/v1/messages", "", "event: ping\n" + eventOf(`{"type": "ping"}`), "event: error\n" + `data: {"error":` + details},
 		{"/api/chat", "", " ", `{"error":"`},
 	} {
@@ -231,7 +231,7 @@ func TestAResponseThatIsNoStreamAfterAKeepAlive(t *testing.T) {
 			stream := openKept(t, b.client(t), chatPath, streamedChat, keepAliveComment, "Accept-Encoding: gzip")
 			close(p)
 			kind := map[bool]string{true: "server_error", false: "invalid_request_error"}[tc.status >= 500]
-			stream.expectRest(eventOf(fmt.Sprintf(`{"error":{"code":%q,"message":%q,"type":%q}}`, tc.code, tc.message, kind)))
+			stream.expectRest(eventOf(fmt.Sprintf(`{"error":{"code":%q,"message":%q,"param":null,"type":%q}}`, tc.code, tc.message, kind)))
 			if r := b.logged(t, tc.status, tc.logged); r.InputTokens+r.OutputTokens > 0 {
 				t.Errorf("the client has paid: %+v", r)
 			}
@@ -285,6 +285,102 @@ func TestTheHeadersOfTheFirstKeepAlive(t *testing.T) {
 	if h := openKept(t, b.client(t), chatPath, streamedChat, keepAliveComment, "Origin: https://other.example").header; h["Access-Control-Allow-Origin"] != nil {
 		t.Errorf("a page that the filter does not allow gets %v", h)
 	}
+}
+
+func TestTheFirstKeepAliveHasTheHeadersOfLimits(t *testing.T) {
+	limits := tokenpolicy.Config{TokensPerHour: 1e6, RequestsPerMinute: 100}
+	expect := func(t *testing.T, h http.Header) {
+		t.Helper()
+		for _, name := range []string{"Limit-Tokens", "Remaining-Tokens", "Reset-Tokens", "Limit-Requests", "Remaining-Requests", "Reset-Requests"} {
+			if h.Get("X-Ratelimit-"+name) == "" {
+				t.Errorf("%v lacks %s", h, name)
+			}
+		}
+	}
+	t.Run("at a server", func(t *testing.T) {
+		b := newBed(t, addTokenPolicy(keptAliveAfterASecond(lateModel(t, make(pause), closing)), limits))
+		expect(t, b.earlyHeader(t))
+	})
+	t.Run("in the queue", func(t *testing.T) {
+		s := addTokenPolicy(queued(countingSnapshot(t)), limits, "alice", "bob")
+		b := newBed(t, s)
+		b.occupy(t, asBob)
+		b.apply(t, keptAliveAfterASecond(s))
+		expect(t, b.earlyHeader(t, asAlice))
+	})
+}
+
+// keptAliveAfterASecond gives the links of a busy machine the time to run before the first keep-alive.
+func keptAliveAfterASecond(s *ir.Snapshot) *ir.Snapshot {
+	keptAlive(s).Backends[0].Balancing.KeepAlive = time.Second
+	return s
+}
+
+// earlyHeader returns the headers of a stream that has no response yet.
+func (b *bed) earlyHeader(t *testing.T, headers ...string) http.Header {
+	t.Helper()
+	c := b.begin(t, "80", chatText(streamedChat, headers...))
+	defer c.Close()
+	return expectStatus(t, c, http.StatusOK).Header
+}
+
+func TestTheFirstKeepAliveStartsASessionWithTheServerThatHasTheRequest(t *testing.T) {
+	asked := make(chan int, 1)
+	server := func(number int) ir.Endpoint {
+		return backend(t, inTurn(readsBody, func(_ http.ResponseWriter, r *http.Request) {
+			asked <- number
+			if r.Header["Cookie"] == nil {
+				<-r.Context().Done()
+			}
+		}, streaming(answered)))
+	}
+	s := keptAliveAfterASecond(modelWith(balancing.RoundRobin, []ir.Endpoint{server(1), server(2)}))
+	s.Backends[0].Balancing.Session = balancing.Session{Name: "chat"}
+	b := newBed(t, s)
+	cookie, _, _ := strings.Cut(b.earlyHeader(t).Get("Set-Cookie"), ";")
+	if cookie == "" {
+		t.Fatal("the headers have no cookie")
+	}
+	first := <-asked
+	for range 2 {
+		if b.expectChat(t, http.StatusOK, streamedChat, "Cookie: "+cookie); <-asked != first {
+			t.Error("the session has another server")
+		}
+	}
+}
+
+// Dify and `vllm bench serve` cut a stream at blank lines, and skip each block that begins with a colon.
+func TestAClientThatCutsAtBlankLinesLosesNoEvent(t *testing.T) {
+	dataOf := func(stream string) (data string) {
+		for block := range strings.SplitAfterSeq(stream, "\n\n") {
+			if !strings.HasPrefix(block, ":") {
+				data += block
+			}
+		}
+		return data
+	}
+	t.Run("to keep-alives", func(t *testing.T) {
+		p := make(pause)
+		b := newBed(t, lateModel(t, p, inTurn(streaming(tokenEvent, tokenEvent[:20]), p.serve, streaming(tokenEvent[20:], doneEvent))))
+		stream := openKept(t, b.client(t), chatPath, streamedChat, keepAliveComment)
+		p <- struct{}{}
+		stream.expect(tokenEvent)
+		close(p)
+		if rest, err := io.ReadAll(stream.body); dataOf(string(rest)) != answered || err != nil {
+			t.Errorf("got %q with the error %v", rest, err)
+		}
+	})
+	t.Run("to the pings of a translated stream", func(t *testing.T) {
+		const ping = "event: ping\ndata: {\"type\":\"ping\"}\n\n"
+		b := newProviderBed(t, onlyProvider(t, streaming(strings.ReplaceAll(anthropicStream, "\n\n", "\n\n"+ping)), anthropicFormat))
+		_, got := b.expectChat(t, http.StatusOK, streamedChat)
+		if !strings.Contains(got, keepAliveComment) || strings.Count(dataOf(got), "data: ") != strings.Count(got, "data: ") {
+			t.Errorf("got %q", got)
+		}
+		if _, got = b.expectChat(t, http.StatusOK, streamedChat, "User-Agent: OpenAI/Go 1.12.0"); !strings.Contains(got, ": keep-alive\ndata") {
+			t.Errorf("OpenAI's SDK gets %q", got)
+		}
+	})
 }
 
 func TestWithoutACORSFilterTheEngineStillDecidesWhatAPageReads(t *testing.T) {

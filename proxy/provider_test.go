@@ -198,8 +198,8 @@ func TestProviderStreamsAreTranslatedAsTheyArrive(t *testing.T) {
 	if line, err := stream.ReadString('\n'); !strings.Contains(line, "chat.completion.chunk") || !strings.Contains(line, "/base/messages 2023-06-01") {
 		t.Errorf("the first event is %q: %v", line, err)
 	}
-	if _, err := io.ReadAll(stream); err == nil {
-		t.Error("a stream that has stalled looks complete")
+	if rest, err := io.ReadAll(stream); err != nil || !strings.Contains(string(rest), `data: {"error":{"code":"answer_cut"`) {
+		t.Errorf("a stream that has stalled ends with %q and the error %v, want an error event", rest, err)
 	}
 	b.logged(t, http.StatusOK, "the response of the backend is incomplete: spec.timeout")
 	wantAnswer(t, b.startChat(t, `{"n":2}`), "400 Bad", `"param":"n"`)

@@ -17,7 +17,8 @@ import (
 type responder struct {
 	w       http.ResponseWriter
 	control http.ResponseController
-	http2   bool
+	// http10 and http2 are false for HTTP/1.1.
+	http10, http2 bool
 	// timeout is how long a write may take. 0: any time.
 	timeout time.Duration
 	// extended is when the deadline of a connection with HTTP/1.1 was set.
@@ -29,7 +30,7 @@ type responder struct {
 }
 
 func newResponder(w http.ResponseWriter, r *http.Request, conn net.Conn, timeout time.Duration) responder {
-	o := responder{w: w, control: *http.NewResponseController(w), http2: r.ProtoMajor == 2, timeout: timeout}
+	o := responder{w: w, control: *http.NewResponseController(w), http10: !r.ProtoAtLeast(1, 1), http2: r.ProtoMajor == 2, timeout: timeout}
 	if r.Proto == "HTTP/1.1" && r.Method != http.MethodHead {
 		o.chunks = conn
 	}

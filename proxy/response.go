@@ -41,11 +41,17 @@ func (e *exchange) sendHeaderAndBody(r *http.Response) error {
 	if e.keepAlives != nil {
 		return e.respondWithKeepAlives(r)
 	}
+	if e.mayBeStreamOfModel(r) {
+		e.followStream()
+	}
 	e.writeHeader(r)
-	return e.copyBody(r)
+	return e.endBody(e.copyBody(r))
 }
 
 func (e *exchange) writeHeader(r *http.Response) {
+	if e.stream != nil {
+		e.stream.Begin(r)
+	}
 	h := e.out.w.Header()
 	maps.Copy(h, r.Header)
 	r.Header, r.Request = nil, nil // A stream would keep them for long.
@@ -66,6 +72,9 @@ func (e *exchange) writeHeader(r *http.Response) {
 	} else if !e.out.http2 {
 		e.keptAlive = true
 		e.server.keptAlive.Add(1)
+	}
+	if endsWithConnection := e.out.http10 && h["Content-Length"] == nil; endsWithConnection {
+		e.conn.resetOnClose(true)
 	}
 	e.out.writeHeader(r.StatusCode)
 }

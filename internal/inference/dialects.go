@@ -12,7 +12,7 @@ type Dialect interface {
 	// Error returns the body of a response that reports a failure.
 	Error(f Failure, requestID string) []byte
 	// ErrorEvent returns the event that ends a stream with a failure.
-	ErrorEvent(f Failure) []byte
+	ErrorEvent(f Failure, requestID string) []byte
 }
 
 // The dialects. vLLM, SGLang and llama.cpp report errors in that of OpenAI also on their own paths.
@@ -36,7 +36,7 @@ const CodeQuotaSpent = "insufficient_quota"
 type object = map[string]any
 
 func encode(o object) []byte {
-	text, _ := json.Marshal(o) // It has only strings.
+	text, _ := json.Marshal(o) // It has only plain values.
 	return text
 }
 
@@ -59,7 +59,16 @@ func (openAI) details(f Failure) object {
 	return object{"message": f.Message, "type": kind, "code": f.Code}
 }
 
-func (d openAI) ErrorEvent(f Failure) []byte { return event("", d.Error(f, "")) }
+// detailsOfEvent adds the member that the schema of an error event requires, although no failure of the data plane has a parameter.
+func (d openAI) detailsOfEvent(f Failure) object {
+	details := d.details(f)
+	details["param"] = nil
+	return details
+}
+
+func (d openAI) ErrorEvent(f Failure, _ string) []byte {
+	return event("", encode(object{"error": d.detailsOfEvent(f)}))
+}
 
 type anthropic struct{}
 
@@ -93,7 +102,9 @@ func (anthropic) Error(f Failure, requestID string) []byte {
 	return encode(body)
 }
 
-func (d anthropic) ErrorEvent(f Failure) []byte { return event("event: error\n", d.Error(f, "")) }
+func (d anthropic) ErrorEvent(f Failure, requestID string) []byte {
+	return event("event: error\n", d.Error(f, requestID))
+}
 
 type ollama struct{}
 
@@ -101,21 +112,6 @@ func (ollama) String() string { return "Ollama" }
 
 func (ollama) Error(f Failure, _ string) []byte { return encode(object{"error": f.Message}) }
 
-func (d ollama) ErrorEvent(f Failure) []byte { return event("", d.Error(f, "")) }
-
-// ErrorEvent returns the event that ends a stream of the operation with a failure.
-func (o *Operation) ErrorEvent(f Failure) []byte {
-	if o.Name != Responses && o.ResponseID == "" {
-		return o.Dialect.ErrorEvent(f)
-	}
-	// Clients of the Responses API look in different places. Codex skips most events of the type "error", and shows the error
-	// within the response of "response.failed". OpenAI's SDKs raise an error only for one at the top level.
-	details := openAI{}.details(f)
-	return event("event: response.failed\n", encode(object{
-		"type":     "response.failed",
-		"response": object{"object": "response", "status": "failed", "output": []object{}, "error": details},
-		"error":    details,
-	}))
-}
+func (d ollama) ErrorEvent(f Failure, _ string) []byte { return event("", d.Error(f, "")) }
 
 func event(head string, data []byte) []byte { return []byte(head + "data: " + string(data) + "\n\n") }

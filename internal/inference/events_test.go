@@ -86,7 +86,7 @@ func TestKindsOfEvents(t *testing.T) {
 func TestDialectsReadTheirOwnErrors(t *testing.T) {
 	const text = "a \"b\"\n\nc"
 	for _, d := range []Dialect{OpenAI, Anthropic, Ollama} {
-		_, data, _ := strings.Cut(string(d.ErrorEvent(Failure{504, "timeout", text})), "data: ")
+		_, data, _ := strings.Cut(string(d.ErrorEvent(Failure{504, "timeout", text}, "7")), "data: ")
 		if _, f := readEvent("", []byte(data)); f == nil || f.Message != text || f.ByClient() || strings.Count(data, "\n") != 2 {
 			t.Errorf("%s: got %+v of %q", d, f, data)
 		}

@@ -47,6 +47,10 @@ type Attempt struct {
 	HasOwnID bool
 	// HiddenUsage is what the backend was asked for beyond the client's request. The client must not get it.
 	HiddenUsage usage.Hidden
+	// Answers is the number of the choices in a stream with HiddenUsage.
+	Answers int64
+	// Chosen is called with the address of each server before that server gets the request. Optional.
+	Chosen func(address string)
 
 	// ProviderHost and ProviderCalls are set if the backend is an AIService.
 	ProviderHost  string
@@ -69,7 +73,7 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
 		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
 		Decompress: a.Decompress, KeepID: a.KeepID, HasOwnID: a.HasOwnID,
-		Span: req.Span, Informational: req.Client.Inform,
+		Span: req.Span, Informational: req.Client.Inform, Chosen: a.Chosen,
 	}
 	if a.ToModel() {
 		sent.Operation = req.Operation()

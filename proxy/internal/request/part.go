@@ -15,7 +15,7 @@ type partsSent struct {
 func (req *Request) NewPart(whole *Attempt, admitted func()) *Request {
 	part := &Request{
 		Context: req.Context, Listener: req.Listener, Entrance: req.Entrance, Config: req.Config, Client: req.Client,
-		Route: req.Route, Model: req.Model, Span: req.Span, HasFallback: req.HasFallback,
+		Route: req.Route, Model: req.Model, Span: req.Span, HasFallback: req.HasFallback, EarlyHeader: req.EarlyHeader,
 		Body:  Body{Budget: req.Body.Budget},
 		Usage: &Usage{Series: req.Usage.Series},
 		Log:   accesslog.Record{Time: req.Log.Time, RequestID: req.Log.RequestID, Host: req.Log.Host},

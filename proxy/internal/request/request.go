@@ -42,6 +42,9 @@ type Request struct {
 	Attempt *Attempt
 	// Usage is nil unless the tokens of the request are counted.
 	Usage *Usage
+	// EarlyHeader is nil unless a keep-alive can send the headers before there is a response. A link that knows a header of the
+	// response by then adds it here too.
+	EarlyHeader *keepalive.EarlyHeader
 	// Timeout is the timer for the timeout of the route, or nil. It expires at the Deadline.
 	Timeout  *time.Timer
 	Deadline time.Time
@@ -202,6 +205,9 @@ func (req *Request) Operation() *inference.Operation {
 	return &found.Operation
 }
 
+// ModelName returns the model that the client has asked for, or "" if no link has looked for it.
+func (req *Request) ModelName() string { return cmp.Or(req.Model.Name, req.Body.model) }
+
 // AtEnd calls f after the response.
 func (req *Request) AtEnd(f func()) { req.cleanups = append(req.cleanups, f) }
 
@@ -212,7 +218,7 @@ func (req *Request) End() {
 	}
 	log := &req.Log
 	log.Client, log.APIClient = req.Client.Address, req.Client.Accounts.Verified().Client
-	log.Model = cmp.Or(req.Model.Name, req.Body.model)
+	log.Model = req.ModelName()
 	log.Cluster = req.Attempt.Backend()
 	_, log.Endpoint = req.Attempt.Sent()
 	log.Attempts, _ = req.first.Sent()

@@ -4,6 +4,7 @@
 //   - body shares the body of a request among its readers.
 //   - pool divides memory and connections among teams, and decides who is refused when they run out.
 //   - sse splits a stream into events, and splice replaces values in an answer while it passes.
+//   - clientstream gives a client whole events, and ends a stream that breaks with an error event.
 //   - keepalive writes to a client whose stream is silent.
 //   - readahead takes an answer from its engine while the client is too slow for it.
 //   - stack keeps the stacks of open streams small.

@@ -110,6 +110,9 @@ func (d *Delivery) leaseNext(s sender, first uint64) (*lease, error) {
 		return nil, err
 	}
 	d.request.Ticket.NoteCall(l.ID)
+	if d.request.Chosen != nil {
+		d.request.Chosen(l.Address)
+	}
 	return l, nil
 }
 

@@ -40,6 +40,8 @@ type Request struct {
 	HasOwnID bool
 	// Span gets a child each time that the request is sent.
 	Span *spans.Request
+	// Chosen is called with the address of each server before that server gets the request.
+	Chosen func(address string)
 	// Informational gets the responses with a status of 1xx while Send runs.
 	Informational func(status int, header http.Header)
 }

@@ -1,7 +1,6 @@
 package upstream
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -92,7 +91,7 @@ func endingOfStart(l *lease, failure *inference.Failure, err error) resend.Endin
 	return cmp.Or(l.reported, endingOfStatus(failure.Status))
 }
 
-// continueWith returns the events of the next server, or its failure as an event.
+// continueWith returns the events of the next server, or a body that ends with its failure.
 func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 	if err == nil && r.StatusCode/100 == 2 && sse.Is(r.Header) {
 		return r.Body
@@ -107,8 +106,15 @@ func (s *stream) continueWith(r *http.Response, err error) io.ReadCloser {
 		}
 	}
 	s.call.Failure = failure
-	return io.NopCloser(bytes.NewReader(s.call.ErrorEvent(*failure)))
+	return failedStream{&engine.StreamError{Failure: *failure}}
 }
+
+// failedStream is a body that has nothing but an error.
+type failedStream struct{ err error }
+
+func (s failedStream) Read([]byte) (int, error) { return 0, s.err }
+
+func (failedStream) Close() error { return nil }
 
 // end tells the quarantine how the answer has ended. err is the error of the last read.
 func (s *stream) end(err error) {

@@ -70,12 +70,14 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	return usage && !choices
 }
 
-// finishesChat reports whether the event that was read last has the finish reason of a chat. After text, it searches only the rest.
-func (s *events) finishesChat(e sse.Event) bool {
-	// A search is faster if its first letter is rare.
-	_, reason, found := bytes.Cut(e[s.offset:], []byte(`h_reason":"`))
-	isEmpty := bytes.HasPrefix(reason, []byte(`"`)) // Some servers send that with each token, in the place of null.
-	return found && !isEmpty && bytes.Contains(e, []byte(`"delta":`))
+// finishesChoice reports whether the event that was read last has a finish reason. Most servers put the reason after the text.
+func (s *events) finishesChoice(e sse.Event) bool {
+	name := []byte(`h_reason":`) // A search is faster if its first letter is rare.
+	_, reason, found := bytes.Cut(e[s.offset:], name)
+	if !found {
+		_, reason, _ = bytes.Cut(e[:s.offset], name)
+	}
+	return stringSize(reason) > 0 // Some servers send an empty reason with each token, in the place of null.
 }
 
 // readLine reads the member with the text of a line of Ollama's stream. SGLang reports no counts in these streams.

@@ -54,18 +54,20 @@ type meter struct {
 	hidden Hidden
 	out    *bytes.Buffer
 	err    error
-	// finish is the last chunk of a choice of a chat. It waits for the next event, which can have some of its members. That of a
-	// completion does not wait: in a list of prompts, the next event can be far off.
-	finish sse.Event
+	// finish is the last chunk of a choice. It waits for the next event, which can have some of its members. unfinished counts the
+	// choices that have had no such chunk.
+	unfinished int64
+	finish     sse.Event
 	// backlog says that the last read of the source filled its buffer.
 	backlog bool
 }
 
 // Meter replaces the body of a response with one that counts its tokens, and removes the hidden usage from a stream.
-func Meter(r *http.Response, hidden Hidden, o Observer) {
+// That stream has so many answers.
+func Meter(r *http.Response, hidden Hidden, answers int64, o Observer) {
 	m := &meter{source: r.Body, observer: o, length: r.ContentLength, stream: sse.Is(r.Header)}
 	if m.stream && hidden != HideNothing {
-		m.hidden = hidden
+		m.hidden, m.unfinished = hidden, answers
 		sse.DropLength(r)
 	}
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-ndjson") {
@@ -154,14 +156,18 @@ func (m *meter) event(e sse.Event) {
 		m.pass(withoutUsage(m.finish, e))
 		m.finish = nil
 		return
-	case m.finish != nil:
+	case m.finish != nil && e.Data() != nil: // A comment overtakes the finish.
 		m.releaseFinish()
 	}
-	finishes := m.events.finishesChat(e)
+	finishes := m.events.finishesChoice(e)
+	if finishes {
+		m.unfinished--
+	}
 	if m.hidden == HideAll {
 		e = withoutContinuousUsage(e)
 	}
-	if finishes {
+	// Of a completion, only the last choice waits. With a list of prompts, the event after any other choice can be far off.
+	if finishes && (m.unfinished <= 0 || bytes.Contains(e, []byte(`"delta":`))) {
 		m.finish = bytes.Clone(e)
 	} else {
 		m.pass(e)

@@ -28,7 +28,7 @@ func metered(source io.Reader, stream, hide bool) (io.ReadCloser, *results) {
 	if hide {
 		hidden = HideFinal
 	}
-	Meter(r, hidden, seen)
+	Meter(r, hidden, 1, seen)
 	return r.Body, seen
 }
 
@@ -115,7 +115,7 @@ func TestLinesOfOllama(t *testing.T) {
 	} {
 		r, seen := &http.Response{Header: http.Header{"Content-Type": {"application/x-ndjson"}}, ContentLength: -1}, &results{}
 		r.Body = io.NopCloser(iotest.OneByteReader(strings.NewReader(text)))
-		Meter(r, HideNothing, seen)
+		Meter(r, HideNothing, 1, seen)
 		if out, err := io.ReadAll(r.Body); err != nil || string(out) != text || (*seen)[0].Tokens != want {
 			t.Errorf("%s: got %+v, want %v: %v", text, *seen, want, err)
 		}
@@ -123,7 +123,7 @@ func TestLinesOfOllama(t *testing.T) {
 }
 
 func TestOnlyTheUsageIsHidden(t *testing.T) {
-	kept := data(`{"choices":[],"prompt_filter_results":[]}`, token, `{"choices":[{"finish_reason":"stop"}],`+counts+`}`) + ": ping\n\n"
+	kept := data(`{"choices":[],"prompt_filter_results":[]}`, token) + ": ping\n\n" + data(`{"choices":[{"finish_reason":"stop"}],`+counts+`}`)
 	for size, before := range map[int]string{1: kept, 50: kept, 512: kept, 32 << 10: data(strings.Repeat("x", sse.MaxEvent+1e5))} {
 		if out, got := pass(t, before+data(final, "[DONE]"), true, true, size); out != before+data("[DONE]") || got.Total() != 15 {
 			t.Errorf("in parts of %d: %v; the client got %.500q", size, got, out)
@@ -146,9 +146,11 @@ func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
 		timings  = `"timings":{"predicted_n":5}`
 		first    = `{"choices":[{"finish_reason":"length","index":0,"delta":{}}],"id":"a"`
 		second   = `{"choices":[{"finish_reason":"tool_calls","index":1,"delta":{}}],"id":"a"`
-		withText = `{"choices":[{"delta":{"content":"a"},"finish_reason":"length"}]`
+		withText = `{"choices":[{"delta":{"content":"a"},"finish_reason":"length"}],"id":"a"`
 		stamp    = `"system_fingerprint":"vllm"`
-		text     = `{"choices":[{"text":"a","finish_reason":"length"}]}`
+		text     = `{"id":"a","choices":[{"text":"a","finish_reason":"length"}]`
+		sorted   = `{"choices": [{"finish_reason": "stop", "text": "a"}], "id": "a"`
+		others   = `"service_tier":"flex","a.b":{"c":[1]}`
 		added    = `{"choices":[],"id":"a",` + counts
 	)
 	for name, tc := range map[string]struct{ sent, want string }{
@@ -156,18 +158,31 @@ func TestAStreamEndsAsItWouldWithoutTheOption(t *testing.T) {
 		"two answers of llama.cpp": {
 			data(second+"}", added+","+timings+"}", token, first+"}", added+","+timings+"}"), data(second+","+timings+"}", token, first+","+timings+"}"),
 		},
-		"vLLM":                     {data(token, withText+"}", added+","+stamp+`,"metrics":{"queue_time_ms":1}}`), data(token, withText+","+stamp+"}")},
-		"a completion":             {data(text, added+","+stamp+"}", "[DONE]"), data(text, "[DONE]")},
-		"two answers of OpenAI":    {data(first+"}", token, second+"}", added+"}", "[DONE]"), data(first+"}", token, second+"}", "[DONE]")},
-		"timings without a finish": {data(token, added+","+timings+"}"), data(token, `{"choices":[],"id":"a",`+timings+"}")},
-		"the finish is last":       {data(added+"}", first+"}"), data(first + "}")},
-		"an error after it":        {data(added+"}", first+"}", `{"error":"x"}`), data(first+"}", `{"error":"x"}`)},
+		"vLLM":                       {data(token, withText+"}", added+","+stamp+`,"metrics":{"queue_time_ms":1}}`), data(token, withText+","+stamp+"}")},
+		"a completion":               {data(text+"}", added+","+stamp+"}", "[DONE]"), data(text+","+stamp+"}", "[DONE]")},
+		"the reason before the text": {data(sorted+"}", added+","+stamp+"}"), data(sorted + "," + stamp + "}")},
+		"members that are not known": {data(first+"}", added+","+others+"}"), data(first + "," + others + "}")},
+		"a comment between the two":  {data(first+"}") + ": ping\n\n" + data(added+","+stamp+"}"), ": ping\n\n" + data(first+","+stamp+"}")},
+		"two answers of OpenAI":      {data(first+"}", token, second+"}", added+"}", "[DONE]"), data(first+"}", token, second+"}", "[DONE]")},
+		"timings without a finish":   {data(token, added+","+timings+"}"), data(token, `{"choices":[],"id":"a",`+timings+"}")},
+		"the finish is last":         {data(added+"}", first+"}"), data(first + "}")},
+		"an error after it":          {data(added+"}", first+"}", `{"error":"x"}`), data(first+"}", `{"error":"x"}`)},
 	} {
 		for _, size := range []int{1, 50, 32 << 10} {
 			if out, got := pass(t, tc.sent, true, true, size); out != tc.want || got.Total() != 15 {
 				t.Errorf("%s in parts of %d: %v; the client got %q", name, size, got, out)
 			}
 		}
+	}
+}
+
+func TestOnlyTheLastChoiceOfACompletionWaitsForTheUsage(t *testing.T) {
+	finish := data(`{"choices":[{"text":"a","finish_reason":"length"}]}`)
+	source := io.MultiReader(strings.NewReader(finish+finish+finish), iotest.ErrReader(errors.New("this read would block")))
+	r := &http.Response{Header: http.Header{"Content-Type": {"text/event-stream"}}, ContentLength: -1, Body: io.NopCloser(source)}
+	Meter(r, HideFinal, 3, &results{})
+	if n, err := r.Body.Read(make([]byte, 512)); n != 2*len(finish) || err != nil {
+		t.Errorf("read %d bytes with the error %v, want two choices of %d", n, err, len(finish))
 	}
 }
 

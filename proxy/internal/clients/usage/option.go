@@ -66,8 +66,8 @@ func withoutContinuousUsage(e sse.Event) sse.Event {
 }
 
 // withoutUsage returns what a client gets of the event that AskForUsage has added, and of the finish before it, which can be nil.
-// Without the option there is no such event. llama.cpp then has its timings in the finish, and vLLM its fingerprint, so they go
-// back there.
+// Without the option there is no such event. llama.cpp then has its timings in the finish, and vLLM its fingerprint, so the
+// members that the finish lacks go back there. vLLM sends its metrics only because of the option.
 //
 // No choice is made up for them: OpenAI's SDK for Go takes the finish reason from the last choice, and other clients act on
 // each one that has a reason.
@@ -76,12 +76,17 @@ func withoutUsage(finish, added sse.Event) sse.Event {
 	if finish == nil && event.Get("timings").Exists() {
 		return without(event, "usage")
 	}
-	for _, name := range [...]string{"timings", "system_fingerprint"} {
-		moved := event.Get(name)
-		if moved.Type == gjson.Null || finish == nil || gjson.GetBytes(finish.Data(), name).Raw == moved.Raw {
+	if finish == nil {
+		return nil
+	}
+	for name, value := range event.ForEach {
+		path := gjson.Escape(name.Str)
+		isOfOption := name.Str == "usage" || name.Str == "choices" || name.Str == "metrics"
+		isNew := gjson.GetBytes(finish.Data(), path).Type == gjson.Null || name.Str == "timings"
+		if isOfOption || !isNew || value.Type == gjson.Null {
 			continue
 		}
-		if data, err := sjson.SetRawBytes(finish.Data(), name, []byte(moved.Raw)); err == nil {
+		if data, err := sjson.SetRawBytes(finish.Data(), path, []byte(value.Raw)); err == nil {
 			finish = eventWith(data)
 		}
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"errors"
@@ -15,6 +14,11 @@ import (
 
 // ErrNoEvent says that a stream has ended before it began.
 var ErrNoEvent = errors.New("the stream has ended before its first event")
+
+// StreamError is the error of a body whose stream the data plane has ended itself. The client gets the Failure as an error event.
+type StreamError struct{ Failure inference.Failure }
+
+func (e *StreamError) Error() string { return e.Failure.Message }
 
 // Interruption is the cause with which the data plane ends a call that says nothing about the health of its server.
 type Interruption struct {
@@ -55,6 +59,8 @@ type Answer struct {
 	first, between *TimeoutError
 
 	source io.ReadCloser
+	// ending is the result of each Read once the data plane has ended the stream, or nil.
+	ending error
 	// events says that the response is a stream that can be read.
 	events   bool
 	splitter sse.Splitter
@@ -146,18 +152,19 @@ func (a *Answer) IsStream() bool { return a != nil && a.events }
 func (a *Answer) Context() context.Context { return a.ctx }
 
 func (a *Answer) Read(p []byte) (int, error) {
+	if a.ending != nil {
+		return 0, a.ending
+	}
 	a.clock.start()
 	n, err := a.source.Read(p)
 	a.clock.stop()
 	seen := min(n, a.seen)
 	a.seen -= seen
-	clientHasPart := seen == 0 && len(a.splitter.Rest()) > 0
 	a.look(p[seen:n], err != nil)
 	switch {
 	case a.isCut:
-		a.isCut = false
-		a.endWith(a.errorEvent(cutFailure, clientHasPart))
-		return a.Read(p)
+		a.endWith(&StreamError{cutFailure})
+		return 0, a.ending
 	case err == nil:
 	case !errors.Is(err, io.EOF):
 		if timeout, expired := errors.AsType[*TimeoutError](context.Cause(a.ctx)); expired {
@@ -185,26 +192,19 @@ func (a *Answer) stall(timeout *TimeoutError) {
 	a.end(inference.Failure{Status: http.StatusGatewayTimeout, Code: timeout.field + "_timeout", Message: timeout.Error()})
 }
 
-// end ends the stream with an error event, which tells the client more than a closed connection.
+// end ends the stream with a failure, unless the server has sent an error event before.
 func (a *Answer) end(f inference.Failure) {
-	var event []byte
-	if a.call.Failure == nil {
-		a.call.Failure = &f
-		event = a.errorEvent(f, len(a.splitter.Rest()) > 0)
+	if a.call.Failure != nil {
+		a.endWith(io.EOF)
+		return
 	}
-	a.endWith(event)
+	a.call.Failure = &f
+	a.endWith(&StreamError{f})
 }
 
-func (a *Answer) errorEvent(f inference.Failure, clientHasPart bool) (event []byte) {
-	if clientHasPart {
-		event = []byte("\n\n") // It ends the event of which the client has a part.
-	}
-	return append(event, a.call.ErrorEvent(f)...)
-}
-
-func (a *Answer) endWith(event []byte) {
+func (a *Answer) endWith(err error) {
 	_ = a.source.Close() // Nothing more comes of it.
-	a.source, a.seen, a.awaited = io.NopCloser(bytes.NewReader(event)), len(event), false
+	a.source, a.ending = http.NoBody, err
 	a.clock.set(nil)
 }
 

@@ -3,6 +3,7 @@ package engine
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -69,10 +70,8 @@ func serve(ctx context.Context, script []any) *http.Response {
 func TestWhatBecomesOfAStream(t *testing.T) {
 	const s = time.Second
 	limits := balancing.Timeouts{FirstToken: 10 * s, BetweenTokens: 3 * s}
-	timeout := func(field string, limit time.Duration) string {
-		return string(inference.OpenAI.ErrorEvent(inference.Failure{Status: 504, Code: field + "_timeout", Message: (&TimeoutError{field, limit}).Error()}))
-	}
-	noEvent := string(inference.OpenAI.ErrorEvent(inference.Failure{Status: 502, Code: "no_event", Message: ErrNoEvent.Error()}))
+	// The code of a StreamError follows the body.
+	const noEvent = "no_event"
 	for name, tc := range map[string]struct {
 		script   []any
 		timeouts balancing.Timeouts
@@ -107,10 +106,10 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 		"an error for role": {script: []any{role, 5 * s, failed}, timeouts: limits, headers: 5 * s, status: 500, body: broken, notes: "500"},
 		"an empty answer":   {script: []any{role}, timeouts: limits},
 		"only comments": {
-			script: []any{6 * s, comment, 6 * s, token}, timeouts: limits, headers: 6 * s, body: comment + timeout("firstToken", 10*s), notes: "stalled",
+			script: []any{6 * s, comment, 6 * s, token}, timeouts: limits, headers: 6 * s, body: comment + "firstToken_timeout", notes: "stalled",
 		},
 		"no further token": {
-			script: []any{token, 2 * s, comment, 2 * s, token}, timeouts: limits, body: token + comment + timeout("betweenTokens", 3*s), notes: "worked stalled",
+			script: []any{token, 2 * s, comment, 2 * s, token}, timeouts: limits, body: token + comment + "betweenTokens_timeout", notes: "worked stalled",
 		},
 		"a long prompt": {script: []any{time.Hour, token}, timeouts: balancing.Timeouts{BetweenTokens: s}, headers: holdTime, notes: "worked"},
 	} {
@@ -132,6 +131,9 @@ func TestWhatBecomesOfAStream(t *testing.T) {
 					sent += text
 				}
 				body, err := io.ReadAll(iotest.HalfReader(r.Body))
+				if ended, ok := errors.AsType[*StreamError](err); ok {
+					body, err = append(body, ended.Failure.Code...), nil
+				}
 				if string(body) != cmp.Or(tc.body, sent) || err != nil || r.StatusCode != cmp.Or(tc.status, 200) || strings.Join(told, " ") != tc.notes {
 					t.Errorf("status %d, %v, notes %v, body %.500q", r.StatusCode, err, told, body)
 				}
@@ -175,13 +177,8 @@ func FuzzStream(f *testing.F) {
 			return
 		}
 		body, _ := io.ReadAll(r.Body)
-		if passed := r.StatusCode == http.StatusOK; passed && !whole(string(body), text, call) || !passed && call.Failure.ByClient() {
+		if passed := r.StatusCode == http.StatusOK; passed && string(body) != text || !passed && call.Failure.ByClient() {
 			t.Errorf("got status %d and %q of %q", r.StatusCode, body, text)
 		}
 	})
-}
-
-// whole reports whether a client has got the text, and after it nothing but the error for a stream without events.
-func whole(got, text string, call *Call) bool {
-	return got == text || strings.HasPrefix(got, text) && call.Failure != nil && call.Failure.Code == "no_event"
 }

@@ -181,6 +181,9 @@ func (a *answer) endPart(p *part, err error) error {
 	if a.parts.whole.Call.Failure != nil && a.streams != nil {
 		a.parts.close()
 		a.err = io.EOF // The error event of the part ends the stream.
+		if ended, ok := errors.AsType[*engine.StreamError](err); ok {
+			a.err = ended
+		}
 		return nil
 	}
 	return err
@@ -224,10 +227,8 @@ func (a *answer) failInResponse(err error) {
 	if failure == nil {
 		failure = a.parts.req.FailStream(err)
 	}
-	call := a.parts.whole.Call
-	call.Failure = failure
-	a.out.Write(call.Dialect.ErrorEvent(*failure))
-	a.err = io.EOF
+	a.parts.whole.Call.Failure = failure
+	a.err = &engine.StreamError{Failure: *failure}
 }
 
 // closeFailed returns what the response of a failed part says, or nil if there is none.

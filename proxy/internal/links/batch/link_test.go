@@ -16,6 +16,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
@@ -217,6 +218,9 @@ func TestAFailedPartEndsAStreamWithOneErrorEvent(t *testing.T) {
 		for _, list := range []string{threePrompts, `{"prompt":["a","b","c"],"best_of":2}`} {
 			b := withOneSlot(events(oneChoice, doneData), second)
 			_, got, err := b.ask(t, completions, list)
+			if ended, ok := errors.AsType[*engine.StreamError](err); ok {
+				got, err = got+string(inference.OpenAI.ErrorEvent(ended.Failure, "")), nil
+			}
 			last := got[strings.LastIndex(got, "data: "):]
 			if err != nil || !strings.Contains(last, want) || strings.Count(got, `{"error"`) != 1 || len(b.sent) != 2 {
 				t.Errorf("%q for %s: got %q with the error %v, after %s", second, list, got, err, b.sent)

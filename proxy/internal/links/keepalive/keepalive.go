@@ -30,7 +30,8 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		plan := keepalive.Plan{Interval: interval, Form: keepalive.FormFor(req.Operation(), r)}
 		if streams {
 			plan.Page = pageWithoutFilter(req, r)
-			plan.EarlyHeader = earlyHeader(req, attempt, plan)
+			plan.EarlyHeader = keepalive.NewEarlyHeader(earlyHeader(req, attempt, plan))
+			req.EarlyHeader = plan.EarlyHeader
 			attempt.NeedPlainResponse(r)
 			if attempt.Call != nil {
 				attempt.Call.HoldsUntilOutput = holdsHeaders

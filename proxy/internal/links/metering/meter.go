@@ -33,7 +33,7 @@ func (m *meter) follow(response *http.Response, err error) {
 	case m.call.Work == inference.NoWork:
 		m.settle(usage.Tokens{})
 	case err == nil && response.StatusCode/100 == 2:
-		usage.Meter(response, attempt.HiddenUsage, m)
+		usage.Meter(response, attempt.HiddenUsage, attempt.Answers, m)
 	case wasInterrupted && !wasEvicted(m.req):
 		// The server has worked until the client left, or until the timeout. A stream would have shown its output.
 		m.Ended(usage.Result{Stream: attempt.Call.Streams})

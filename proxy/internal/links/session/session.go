@@ -20,14 +20,20 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		cluster, wanted := attempt.Cluster, sessions.Server(r, time.Now())
 		attempt.Session = wanted
+		startIfMoved := func(h http.Header, address string) {
+			server := affinity.Hash(address)
+			if hasMoved := server != 0 && server != wanted; hasMoved && (!cluster.Picker().Continues(wanted) || attempt.Avoids(wanted)) {
+				sessions.Start(h, server, req.Client.Scheme == "https", time.Now())
+			}
+		}
+		if req.EarlyHeader != nil {
+			attempt.Chosen = func(address string) { req.EarlyHeader.Edit(func(h http.Header) { startIfMoved(h, address) }) }
+		}
 		response, err := next(req, attempt, r)
 		if err != nil {
 			return nil, err
 		}
-		answered := affinity.Hash(attempt.Server())
-		if hasMoved := answered != 0 && answered != wanted; hasMoved && (!cluster.Picker().Continues(wanted) || attempt.Avoids(wanted)) {
-			sessions.Start(response.Header, answered, req.Client.Scheme == "https", time.Now())
-		}
+		startIfMoved(response.Header, attempt.Server())
 		return response, nil
 	}
 }

@@ -76,6 +76,7 @@ func (a *admission) Reserve() bool {
 	if a.started || a.refusal != nil {
 		return a.started
 	}
+	defer a.req.EarlyHeader.Edit(a.reportBalances)
 	for i := range a.counters {
 		if hasRoom := a.take(&a.counters[i]); !hasRoom {
 			a.blocker = &a.counters[i]

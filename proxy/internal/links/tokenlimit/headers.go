@@ -30,21 +30,20 @@ func rateLimited(limit string, d quota.Decision) error {
 }
 
 // reportBalances sets the headers that tell the client about its tightest limits.
-func (a *admission) reportBalances() {
+func (a *admission) reportBalances(h http.Header) {
 	var requests, tokens quota.Balance
 	for i := range a.counters {
 		d := &a.counters[i].decision
 		requests, tokens = requests.Tighter(d.Requests), tokens.Tighter(d.Tokens)
 	}
-	reportBalance(a.req, "Requests", requests)
-	reportBalance(a.req, "Tokens", tokens)
+	reportBalance(h, "Requests", requests)
+	reportBalance(h, "Tokens", tokens)
 }
 
-func reportBalance(req *request.Request, unit string, b quota.Balance) {
+func reportBalance(h http.Header, unit string, b quota.Balance) {
 	if b.Limit == 0 {
 		return
 	}
-	h := req.ResponseHeaders()
 	h.Set("X-Ratelimit-Limit-"+unit, strconv.FormatInt(b.Limit, 10))
 	h.Set("X-Ratelimit-Remaining-"+unit, strconv.FormatInt(b.Remaining, 10))
 	h.Set("X-Ratelimit-Reset-"+unit, b.Reset.Round(time.Millisecond).String())

@@ -81,7 +81,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if a == nil {
 			return next(req, attempt, r)
 		}
-		defer a.reportBalances()
+		defer a.reportBalances(req.ResponseHeaders())
 		if err := a.arrive(r); err != nil {
 			return nil, err
 		}

@@ -15,7 +15,7 @@ func New() link.Func {
 	backends := &usage.Backends{}
 	return func(_ link.Target, next link.Handler) link.Handler {
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			asking, hidden, err := withOption(req, r)
+			asking, hidden, err := withOption(req, attempt, r)
 			if err != nil && req.Usage.Enforced {
 				return nil, err
 			}
@@ -37,8 +37,8 @@ func New() link.Func {
 }
 
 // withOption returns a copy of the request that asks for the usage, and what the client must not see of its answer. The copy is
-// nil if the request needs no change, or must not get one.
-func withOption(req *request.Request, r *http.Request) (*http.Request, usage.Hidden, error) {
+// nil if the request needs no change, or must not get one. With a copy, it sets the Answers of the attempt.
+func withOption(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Request, usage.Hidden, error) {
 	if req.Usage == nil || !req.Usage.Exact {
 		return nil, usage.HideNothing, nil
 	}
@@ -54,5 +54,6 @@ func withOption(req *request.Request, r *http.Request) (*http.Request, usage.Hid
 	if err := req.Body.SetPayload(asking, edited); err != nil {
 		return nil, usage.HideNothing, err
 	}
+	attempt.Answers = req.Operation().Sequences(original)
 	return asking, usage.HiddenFrom(original), nil
 }

@@ -11,6 +11,7 @@ import (
 	"encoding/binary"
 	"math"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -67,7 +68,7 @@ func (s *Sessions) Server(r *http.Request, now time.Time) uint64 {
 	return 0
 }
 
-// Start adds the token of a new session to the headers of a response.
+// Start sets the token of a new session in the headers of a response.
 func (s *Sessions) Start(h http.Header, server uint64, https bool, now time.Time) {
 	plain := binary.BigEndian.AppendUint64(binary.BigEndian.AppendUint64(nil, server), uint64(now.UnixMilli()))
 	token := base64.RawURLEncoding.EncodeToString(s.aead.Seal(nil, nil, plain, s.cluster))
@@ -81,5 +82,6 @@ func (s *Sessions) Start(h http.Header, server uint64, https bool, now time.Time
 	if s.settings.Permanent {
 		cookie.MaxAge = int(math.Ceil(s.settings.Lifetime.Seconds()))
 	}
-	h.Add("Set-Cookie", cookie.String())
+	isEarlierToken := func(other string) bool { return strings.HasPrefix(other, cookie.Name+"=") }
+	h["Set-Cookie"] = append(slices.DeleteFunc(h["Set-Cookie"], isEarlierToken), cookie.String())
 }

@@ -22,6 +22,8 @@ type Wanted struct {
 	Usage bool
 	// JSON is asked for with an instruction, which Anthropic does not enforce.
 	JSON bool
+	// Ping is the comment that the client gets for each ping of a stream.
+	Ping string
 }
 
 // Request returns the body for /v1/messages, or a *FieldError.

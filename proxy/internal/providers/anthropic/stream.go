@@ -75,8 +75,7 @@ func (s *stream) translate(event sse.Event) error {
 	in := gjson.ParseBytes(data)
 	switch kind := in.Get("type").Str; {
 	case kind == "ping":
-		// It keeps load balancers from closing the connection. With a blank line, some clients would see an empty event.
-		s.out.WriteString(":\n")
+		s.out.WriteString(s.wanted.Ping) // It keeps load balancers from closing the connection.
 	case kind == "error", event.Name() == "error":
 		_, failure := Error(http.StatusInternalServerError, data)
 		s.send(failure)

@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/providers/parameters"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -86,6 +87,7 @@ func (c *Client) NewCall(of *engine.Call, r *http.Request, changes routing.Heade
 	switch {
 	case !p.Form || call.translated:
 		err = call.setJSON(p)
+		call.wanted.Ping = string(keepalive.CommentFor(r.Header))
 	case p.Model == "":
 		err = &anthropic.FieldError{Field: "model", Rule: "is missing; add it to the form"}
 	default:

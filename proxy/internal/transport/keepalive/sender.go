@@ -6,6 +6,7 @@
 package keepalive
 
 import (
+	"bytes"
 	"net/http"
 	"sync"
 	"time"
@@ -19,7 +20,7 @@ type Plan struct {
 	Form     Form
 	// EarlyHeader goes out with a keep-alive that comes before the response. It is nil unless the request is known to ask for a
 	// stream: only the response can then show that it is one.
-	EarlyHeader http.Header
+	EarlyHeader *EarlyHeader
 	// Page is the origin of a web page that EarlyHeader lets read the stream, although only the server can allow that.
 	Page string
 }
@@ -28,6 +29,8 @@ type Plan struct {
 type Client interface {
 	SendHeader(*http.Response)
 	Send(p []byte, flush bool) error
+	// SendKeepAlive sends nothing while the client has a part of an event.
+	SendKeepAlive(Form) (sent bool, err error)
 }
 
 // Sender shares a Client between a response and a timer. Until Stop has returned, all writes must go through it.
@@ -41,13 +44,12 @@ type Sender struct {
 	// committed says that the client has the headers.
 	committed, stopped bool
 	silentSince        time.Time
-	position           position
 	sent               int64
 }
 
 // Start returns a Sender. The caller must call its Stop.
 func Start(plan Plan, client Client) *Sender {
-	s := &Sender{Plan: plan, client: client, position: position{ofLines: plan.Form == space}}
+	s := &Sender{Plan: plan, client: client}
 	if plan.EarlyHeader != nil {
 		s.mu.Lock()
 		defer s.mu.Unlock()
@@ -75,12 +77,13 @@ func (s *Sender) expire() {
 		return
 	}
 	if !s.committed {
-		s.sendHeader(&http.Response{StatusCode: http.StatusOK, Header: s.EarlyHeader})
+		s.sendHeader(&http.Response{StatusCode: http.StatusOK, Header: s.EarlyHeader.take(), ContentLength: -1})
 	}
-	if s.position.isBetweenEvents() {
-		if err := s.client.Send([]byte(s.Form), true); err != nil {
-			return // net/http ends the context of the request.
-		}
+	sent, err := s.client.SendKeepAlive(s.Form)
+	if err != nil {
+		return // net/http ends the context of the request.
+	}
+	if sent {
 		s.sent++
 	}
 	s.timer.Reset(s.Interval)
@@ -90,7 +93,7 @@ func (s *Sender) sendHeader(r *http.Response) {
 	// nginx would keep the keep-alives in its buffer, where the client and further load balancers do not see them.
 	r.Header.Set("X-Accel-Buffering", "no")
 	s.client.SendHeader(r)
-	s.committed, s.EarlyHeader = true, nil
+	s.committed = true
 }
 
 // SendHeader sends the status and the headers of the response, unless a keep-alive has been earlier. A response that is no stream
@@ -98,6 +101,7 @@ func (s *Sender) sendHeader(r *http.Response) {
 func (s *Sender) SendHeader(r *http.Response) (inTime bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	s.EarlyHeader.take() // A stream would keep these headers for long.
 	switch {
 	case s.committed:
 		return false
@@ -126,10 +130,10 @@ func (s *Sender) Send(p []byte, flush bool) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	err := s.client.Send(p, flush)
-	if len(p) == 0 || s.stopped {
+	// The client may get nothing of a line that has not ended.
+	if s.stopped || bytes.IndexByte(p, '\n') < 0 {
 		return err
 	}
-	s.position.advance(p)
 	// The comments of a server do not count, because Codex does not count them.
 	if p[0] != ':' {
 		s.beginSilence()

@@ -9,7 +9,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
 const interval = 30 * time.Second
@@ -24,6 +23,8 @@ func (c *transcript) Send(p []byte, _ bool) error {
 	return nil
 }
 
+func (c *transcript) SendKeepAlive(f Form) (bool, error) { return true, c.Send(f.Text(0), true) }
+
 func streamOf(form Form) *http.Response {
 	return &http.Response{StatusCode: http.StatusOK, Header: http.Header{"Content-Type": {form.ContentType() + "; charset=utf-8"}}}
 }
@@ -32,7 +33,7 @@ func TestOneKeepAliveForEachIntervalOfSilence(t *testing.T) {
 	const token = "data: 1\n\n"
 	synctest.Test(t, func(t *testing.T) {
 		client := &transcript{}
-		s := Start(Plan{Interval: interval, Form: comment, EarlyHeader: http.Header{}}, client)
+		s := Start(Plan{Interval: interval, Form: comment, EarlyHeader: NewEarlyHeader(http.Header{})}, client)
 		expectAfter := func(wait time.Duration, want string) {
 			t.Helper()
 			time.Sleep(wait)
@@ -65,51 +66,13 @@ func TestOneKeepAliveForEachIntervalOfSilence(t *testing.T) {
 	})
 }
 
-func TestKeepAlivesGoOnlyBetweenEvents(t *testing.T) {
-	for _, tc := range []struct {
-		form Form
-		// parts are separated by |.
-		parts string
-		want  int64
-	}{
-		{comment, "", 1},
-		{comment, "data: 1\n\n", 1},
-		{comment, "data: 1\n|\n", 1},
-		{comment, "data: 1\r\n\r\n", 1},
-		{comment, "data: 1\n\n: a\n", 1},
-		{comment, "da|ta: 1|\n\n", 1},
-		{comment, "data: 1", 0},
-		{comment, "data: 1\r\n\r", 0},
-		{ping, "event: a\n", 0},
-		{ping, "data: 1\n\n|event: a\ndata: 2\n", 0},
-		{ping, "event: a\n|: b\n", 0},
-		{ping, ": a", 0},
-		{ping, "data: " + strings.Repeat("x", sse.MaxEvent) + "|\n", 0},
-		{comment, "\n|Plain text.\n\n", 0},
-		{space, "{}\n", 1},
-		{space, "{}\n|{\"response\":\"a", 0},
-	} {
-		synctest.Test(t, func(t *testing.T) {
-			s := Start(Plan{Interval: interval, Form: tc.form}, &transcript{})
-			s.SendHeader(streamOf(tc.form))
-			for part := range strings.SplitSeq(tc.parts, "|") {
-				_ = s.Send([]byte(part), true)
-			}
-			time.Sleep(interval + 1)
-			if got := s.Stop(); got != tc.want {
-				t.Errorf("%d keep-alives after %.40q, want %d", got, tc.parts, tc.want)
-			}
-		})
-	}
-}
-
 func TestOtherResponsesGetNone(t *testing.T) {
 	refusal, compressed := streamOf(comment), streamOf(comment)
 	refusal.StatusCode, compressed.Header["Content-Encoding"] = http.StatusBadRequest, []string{"br"}
 	for name, r := range map[string]*http.Response{"a refusal": refusal, "compressed": compressed, "another type": streamOf(space)} {
 		synctest.Test(t, func(t *testing.T) {
 			client := &transcript{}
-			s := Start(Plan{Interval: interval, Form: comment, EarlyHeader: http.Header{}}, client)
+			s := Start(Plan{Interval: interval, Form: comment, EarlyHeader: NewEarlyHeader(http.Header{})}, client)
 			s.SendHeader(r)
 			time.Sleep(2 * interval)
 			if s.Stop() > 0 || client.String() != "H" {
@@ -133,6 +96,19 @@ func TestWhichRequestsAskForAStream(t *testing.T) {
 	}
 }
 
+func TestOnlyClientsThatCanFailAtABlankLineGetNone(t *testing.T) {
+	for header, want := range map[string]Form{
+		"User-Agent: OpenAI/Go 1.12.0": commentLine, "User-Agent: OpenAI/Python 1.109.1": commentLine, "User-Agent: AsyncAzureOpenAI/Python 2.0.0": commentLine,
+		"X-Stainless-Lang: go": commentLine, "X-Stainless-Lang: python": commentLine, "X-Stainless-Lang: js": comment,
+		"User-Agent: python-requests/2.32.3": comment, "User-Agent: Python/3.12 aiohttp/3.12.0": comment, "User-Agent: ": comment,
+	} {
+		name, value, _ := strings.Cut(header, ": ")
+		if got := CommentFor(http.Header{name: {value}}); got != want {
+			t.Errorf("%s gets %q, want %q", header, got, want)
+		}
+	}
+}
+
 func TestOnlyCodexGetsAnEventOfTheResponsesAPI(t *testing.T) {
 	responses := inference.Of(http.MethodPost, "/v1/responses")
 	for _, tc := range []struct {
@@ -142,7 +118,7 @@ func TestOnlyCodexGetsAnEventOfTheResponsesAPI(t *testing.T) {
 		{"codex_exec/0.150.0 (Debian 12.0.0; x86_64)", "codex_exec", codexEvent},
 		{"codex_cli_rs/0.50.0", "", codexEvent},
 		{"my_editor/0.150.0 (Mac OS)", "my_editor", codexEvent},
-		{"OpenAI/Python 2.0.0", "codex_cli_rs", comment},
+		{"OpenAI/Python 2.0.0", "codex_cli_rs", commentLine},
 		{"", "", comment},
 	} {
 		r := &http.Request{Header: http.Header{"User-Agent": {tc.agent}, "Originator": {tc.originator}}}
