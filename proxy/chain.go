@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"cmp"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
@@ -38,15 +39,16 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 )
 
 // newChain lists the steps of a request between its route and its server, in order. The response passes them backwards.
 func (p *Proxy) newChain() link.Chain {
 	o, queues, models := &p.options, p.limits.queues, p.metrics.models
 	waiting := tokenlimit.Capacity{Requests: o.MaxConnections / 2, Bytes: o.BodyBufferBudget / 2, ReservationWait: o.reservationWait}
-	var quarantined *quarantine.List
-	if !o.withoutRules {
-		quarantined = quarantine.NewList(o.Registry)
+	var quarantined *quarantine.Records
+	if !twin.LacksRules(o) {
+		quarantined = quarantine.NewRecords(o.Registry, cmp.Or(o.listTrialTime, quarantine.TrialTime))
 	}
 	return link.Chain{
 		// Who may ask? CORS is first, so that a web page can read the refusals of all others.

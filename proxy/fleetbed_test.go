@@ -50,6 +50,11 @@ type fleetCall struct {
 // newFleet starts the replicas, which take turns.
 func newFleet(t *testing.T, replicas int, serve func(http.ResponseWriter, fleetCall), changes ...func(*ir.Snapshot)) *fleet {
 	t.Helper()
+	return newFleetWith(t, func(*Options) {}, replicas, serve, changes...)
+}
+
+func newFleetWith(t *testing.T, option func(*Options), replicas int, serve func(http.ResponseWriter, fleetCall), changes ...func(*ir.Snapshot)) *fleet {
+	t.Helper()
 	b := &fleet{engines: &engines{registry: prometheus.NewRegistry()}}
 	var servers []ir.Endpoint
 	for number := range replicas {
@@ -74,7 +79,7 @@ func newFleet(t *testing.T, replicas int, serve func(http.ResponseWriter, fleetC
 	for _, change := range changes {
 		change(s)
 	}
-	b.observed = newObserved(t, s, func(o *Options) { o.Registry = b.registry })
+	b.observed = newObserved(t, s, option, func(o *Options) { o.Registry = b.registry })
 	return b
 }
 

@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/readahead"
@@ -43,7 +44,7 @@ func newLimits(o *Options) *limits {
 	}
 	headers := fmt.Sprintf("the headers of the request have more than %d bytes; send smaller ones", o.MaxHeaderSize)
 	queues := queue.New(o.BodyBufferBudget / 2)
-	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, o.withoutRules
+	queues.MaxWaiting, queues.OldestFirst = o.MaxConnections/2, twin.LacksRules(o)
 	return &limits{
 		maxHeader: o.MaxHeaderSize,
 		maxBody:   o.MaxBodySize,

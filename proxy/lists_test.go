@@ -378,22 +378,6 @@ func TestTheGoodPartsOfAListDoNotEndItsQuarantine(t *testing.T) {
 	b.expectDead(t, 2)
 }
 
-func TestAListThatHasFailedBeginsWithOnePart(t *testing.T) {
-	const list = `"prompt":["fail late","stall","stall"]`
-	engine := &listEngine{late: make(chan struct{})}
-	b := newObserved(t, queued(snapshot(backend(t, engine)), twoSlots))
-	first := b.beginList(t, list)
-	engine.awaitLists(t, 2)
-	close(engine.late)
-	expectStatus(t, first, http.StatusInternalServerError)
-	b.logged(t, http.StatusInternalServerError, "")
-
-	expectStatus(t, b.beginList(t, list), http.StatusInternalServerError)
-	if l := b.logged(t, http.StatusInternalServerError, ""); l.Attempts != 1 {
-		t.Errorf("%d parts were sent, want 1", l.Attempts)
-	}
-}
-
 func TestEachPartOfAListGetsPrefillAndDecode(t *testing.T) {
 	b := newRoles(t, newBootstrap(t), "pa1 da1", func(s *ir.Snapshot) {
 		s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 1, MaxWaiting: 1, Timeout: time.Hour}

@@ -11,6 +11,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	"google.golang.org/grpc"
 
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/http1"
 )
 
@@ -68,9 +69,13 @@ type Options struct {
 	reservationWait time.Duration
 	// lastRequestWait lets a test replace defaultLastRequestWait.
 	lastRequestWait time.Duration
-	// withoutRules lets the simulation turn off the rules for trouble that no setting can: newest first, and the quarantine.
-	withoutRules bool
+	// listTrialTime lets a test replace quarantine.TrialTime for lists of prompts.
+	listTrialTime time.Duration
+	twinOption
 }
+
+// twinOption keeps the name of the embedded field unexported.
+type twinOption = twin.Option
 
 // WithDefaults returns the Options with the default in each limit that is not set.
 func (o Options) WithDefaults() Options {

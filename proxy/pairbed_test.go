@@ -60,6 +60,11 @@ type roleEngine interface {
 // server accepts no connections.
 func newRoles(t *testing.T, engine roleEngine, names string, changes ...func(*ir.Snapshot)) *roles {
 	t.Helper()
+	return newRolesWith(t, func(*Options) {}, engine, names, changes...)
+}
+
+func newRolesWith(t *testing.T, option func(*Options), engine roleEngine, names string, changes ...func(*ir.Snapshot)) *roles {
+	t.Helper()
 	b := &roles{
 		engines: &engines{registry: prometheus.NewRegistry()}, t: t, addresses: map[string]string{},
 		settings: &balancing.PrefillDecode{Protocol: engine.protocol()},
@@ -85,7 +90,7 @@ func newRoles(t *testing.T, engine roleEngine, names string, changes ...func(*ir
 	for _, change := range changes {
 		change(s)
 	}
-	b.observed, b.snapshot = newObserved(t, &ir.Snapshot{}, func(o *Options) { o.Registry = b.registry }), s
+	b.observed, b.snapshot = newObserved(t, &ir.Snapshot{}, option, func(o *Options) { o.Registry = b.registry }), s
 	b.providers.Dial = dialProvider
 	b.apply(t, s)
 	t.Cleanup(func() { awaitIdle(t, engine) })

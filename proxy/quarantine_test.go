@@ -1,13 +1,17 @@
 package proxy
 
 import (
+	"fmt"
+	"io"
 	"net/http"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
+	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -25,21 +29,34 @@ var crashes = map[string]func(http.ResponseWriter, fleetCall){
 	},
 }
 
-// fragileFleet has six servers that poison ends. If its API server is left, a dead one fails all requests.
+// fragileFleet has six servers that poison ends. If its API server is left, a dead server fails all requests. An answer to
+// the word "stay" ends only with its client or its server.
 type fragileFleet struct {
 	*fleet
 	dead sync.Map
 }
 
+// untilAnswer lets only an answer end the trial of a list, so that a slow machine can take its time for a crash.
+func untilAnswer(o *Options) { o.listTrialTime = waitLimit }
+
 func newFragileFleet(t *testing.T, crash func(http.ResponseWriter, fleetCall), changes ...func(*ir.Snapshot)) *fragileFleet {
+	return newFragileFleetWith(t, func(*Options) {}, crash, changes...)
+}
+
+func newFragileFleetWith(t *testing.T, option func(*Options), crash func(http.ResponseWriter, fleetCall), changes ...func(*ir.Snapshot)) *fragileFleet {
 	b := &fragileFleet{}
-	b.fleet = newFleet(t, 6, func(w http.ResponseWriter, c fleetCall) {
+	b.fleet = newFleetWith(t, option, 6, func(w http.ResponseWriter, c fleetCall) {
 		switch _, isDead := b.dead.Load(c.number); {
 		case isDead:
 			w.WriteHeader(http.StatusInternalServerError)
 		case strings.Contains(c.body, "poison"):
 			b.dead.Store(c.number, true)
 			crash(w, c)
+		case strings.Contains(c.body, "stay"):
+			freezing(tokenEvent)(w, c.Request)
+		case strings.Contains(c.body, `"prompt"`):
+			c.Body = io.NopCloser(strings.NewReader(c.body))
+			new(listEngine).ServeHTTP(w, c.Request)
 		default:
 			streaming(answered)(w, c.Request)
 		}
@@ -47,13 +64,16 @@ func newFragileFleet(t *testing.T, crash func(http.ResponseWriter, fleetCall), c
 	return b
 }
 
+func sizeOf(m *sync.Map) (size int) {
+	for range m.Range {
+		size++
+	}
+	return size
+}
+
 func (b *fragileFleet) expectDead(t *testing.T, want int) {
 	t.Helper()
-	dead := 0
-	for range b.dead.Range {
-		dead++
-	}
-	if dead != want {
+	if dead := sizeOf(&b.dead); dead != want {
 		t.Errorf("%d servers have died, want %d", dead, want)
 	}
 }
@@ -90,6 +110,124 @@ func TestOneRequestEndsAtMostTwoServers(t *testing.T) {
 				b.expectMetric(t, "gangway_proxy_quarantined_requests_total", "total 1")
 			})
 		}
+	}
+}
+
+// besideChats opens a stream of bob on each server, so that no request is alone there.
+func (b *fragileFleet) besideChats(t *testing.T) {
+	for i := range 6 {
+		b.open(t, "bob", "", chatAbout(fmt.Sprint("stay ", i), `"stream":true`))
+	}
+}
+
+// insist sends a request of alice until it is refused.
+func (b *fragileFleet) insist(t *testing.T, path, body string) {
+	t.Helper()
+	for range 5 {
+		if r, _ := b.ask(t, "alice", path, body); r.StatusCode == http.StatusUnprocessableEntity {
+			return
+		}
+	}
+	t.Error("the request is not refused")
+}
+
+func TestARequestAmongOthersEndsThreeServers(t *testing.T) {
+	for name, crash := range crashes {
+		t.Run(name, func(t *testing.T) {
+			b := newFragileFleet(t, crash)
+			b.besideChats(t)
+			b.insist(t, "", poison)
+			b.expectDead(t, 3)
+			if _, got := b.ask(t, "bob", "", chatAbout("again", `"stream":true`)); got != answered {
+				t.Errorf("another request got %q", got)
+			}
+		})
+	}
+}
+
+// listOf returns a list of 64 prompts with further members. poisoned is the index of the prompt that crashes engines, or -1.
+func listOf(poisoned int, members string) string {
+	prompts := make([]string, 64)
+	for i := range prompts {
+		prompts[i] = fmt.Sprintf(`"question %d"`, i)
+	}
+	if poisoned >= 0 {
+		prompts[poisoned] = `"poison"`
+	}
+	return fmt.Sprintf(`{"model":"chat","prompt":[%s],%s}`, strings.Join(prompts, ","), members)
+}
+
+func withEightSlots(s *ir.Snapshot) {
+	s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 8, MaxWaiting: 100, Timeout: time.Hour}
+}
+
+func TestAListEndsNoMoreServersThanOneRequest(t *testing.T) {
+	withRetry := func(s *ir.Snapshot) {
+		withEightSlots(s)
+		s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 3, Statuses: []int{500}}
+	}
+	for variant, tc := range map[string]struct {
+		body   string
+		change func(*ir.Snapshot)
+	}{
+		"a parameter":          {listOf(-1, `"user":"poison"`), withEightSlots},
+		"a stream":             {listOf(-1, `"user":"poison","stream":true`), withEightSlots},
+		"several answers":      {listOf(-1, `"user":"poison","n":2`), withEightSlots},
+		"short answers":        {listOf(-1, `"user":"poison","max_tokens":1`), withEightSlots},
+		"a route with retries": {listOf(-1, `"user":"poison"`), withRetry},
+		"no queue":             {listOf(-1, `"user":"poison"`), func(*ir.Snapshot) {}},
+		"one prompt":           {listOf(5, `"user":"list"`), withEightSlots},
+	} {
+		for name, crash := range crashes {
+			for _, most := range []int{2, 3} {
+				t.Run(fmt.Sprint(variant, "/", name, "/", most), func(t *testing.T) {
+					b := newFragileFleetWith(t, untilAnswer, crash, tc.change)
+					if most == 3 {
+						b.besideChats(t)
+					}
+					b.insist(t, "/v1/completions", tc.body)
+					if dead := sizeOf(&b.dead); dead > most {
+						t.Errorf("%d servers have died, want at most %d", dead, most)
+					}
+				})
+			}
+		}
+	}
+}
+
+func TestAListOnHealthyServersUsesThemAll(t *testing.T) {
+	var busy sync.Map
+	allAreBusy := make(chan struct{})
+	release := sync.OnceFunc(func() { close(allAreBusy) })
+	b := newFleet(t, 6, func(w http.ResponseWriter, c fleetCall) {
+		busy.Store(c.number, true)
+		if sizeOf(&busy) == 6 {
+			release()
+		}
+		c.Body = io.NopCloser(strings.NewReader(c.body))
+		inTurn(pause(allAreBusy).serve, new(listEngine).ServeHTTP)(w, c.Request)
+	}, withEightSlots)
+	if _, got := b.ask(t, "alice", "/v1/completions", listOf(-1, `"user":"list"`)); !strings.Contains(got, `{"index":63,"text":"question 63"}`) {
+		t.Errorf("the client got %s", got)
+	}
+}
+
+func TestAListEndsTwoRoleReplicasWithRanks(t *testing.T) {
+	var dead sync.Map
+	b := newFleetWith(t, untilAnswer, 6, func(_ http.ResponseWriter, c fleetCall) {
+		dead.Store(c.number, true)
+		c.exit()
+	}, withEightSlots, func(s *ir.Snapshot) {
+		ranks := &balancing.Ranks{Ports: map[string]balancing.PortRanks{}}
+		for _, e := range s.Endpoints[0].Addresses {
+			address := fmt.Sprint(e.Address, ":", e.Port)
+			ranks.Ports[address] = balancing.PortRanks{Engine: balancing.VLLM, Count: 4, Replica: address}
+		}
+		s.Backends[0].Balancing.Ranks = ranks
+	})
+	(&fragileFleet{fleet: b}).insist(t, "/v1/completions", listOf(-1, `"user":"poison"`))
+	if n := sizeOf(&dead); n != 2 {
+		t.Errorf("%d role replicas have died, want 2", n)
 	}
 }
 
@@ -185,11 +323,28 @@ func TestAPairThatDiesCountsOnce(t *testing.T) {
 		return true
 	})
 	b.expectChat(t, http.StatusInternalServerError, poison)
-	dead := 0
-	for range deadGroups.Range {
-		dead++
-	}
-	if dead != 2 {
+	if dead := sizeOf(&deadGroups); dead != 2 {
 		t.Errorf("%d pairs have got the request before its client got an error, want 2", dead)
+	}
+}
+
+func TestAListEndsAtMostThreePairs(t *testing.T) {
+	b := newRolesWith(t, untilAnswer, newBootstrap(t), "pa1 da1 pb1 db1 pc1 dc1 pd1 dd1 pe1 de1 pf1 df1", withEightSlots)
+	var deadGroups sync.Map
+	b.intercept(func(w http.ResponseWriter, c *roleCall) bool {
+		if c.request.Method == http.MethodPost {
+			deadGroups.Store(c.Group, true)
+		}
+		if _, isDead := deadGroups.Load(c.Group); isDead {
+			answerWith(http.StatusInternalServerError, engineError)(w, c.request)
+		}
+		return true
+	})
+	var got string
+	for range 3 {
+		got = b.answer(t, "POST /v1/completions "+listOf(-1, `"user":"poison"`), "Content-Type: application/json")
+	}
+	if dead := sizeOf(&deadGroups); dead > 3 || !strings.HasPrefix(got, "422 ") {
+		t.Errorf("%d pairs have died, and the last try got %s", dead, got)
 	}
 }

@@ -47,8 +47,8 @@ type Call struct {
 type Request struct {
 	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
 	HasOwnID bool
-	// Trial is zero unless the quarantine suspects the request.
-	Trial quarantine.Trial
+	// Standing is zero unless the request is a suspect of the quarantine, or a part of a list.
+	Standing quarantine.Standing
 }
 
 // Begin begins a call to a server that has just been chosen. The caller holds the mutex.
@@ -58,7 +58,7 @@ func (c *Call) Begin(to Member, r Request, now time.Time) {
 		server: s, draining: to.Draining, heard: now.Sub(s.created), beganWhileEjected: s.ejectedFor != Healthy,
 		hasOwnID: r.HasOwnID, abortCallsBefore: s.group.abortCalls.Load(), isProbe: s.AwaitsProbe(now),
 	}
-	s.port.Log.begin(c, r.Trial)
+	s.port.Log.begin(c, r.Standing, now)
 	if s.owed != nil {
 		s.owed[c] = now
 	}

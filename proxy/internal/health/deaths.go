@@ -13,110 +13,87 @@ import (
 )
 
 // Package quarantine has the rule for requests that crash engines. This file tells the quarantine which calls were open at a
-// failure and whether their server has died, and finds the servers for trials.
+// failure, and whether their server has died.
 
-const (
-	// lifeCheckTimeout is how long a server gets to say that its engine has died. The API server of a dead engine says so at once.
-	lifeCheckTimeout = time.Second
-	// MaxTrialWait is how long a suspect waits for a server without other suspects. After that it shares a server.
-	MaxTrialWait = 30 * time.Second
-	// TrialInterval is how often a suspect looks for such a server.
-	TrialInterval = 100 * time.Millisecond
-)
+// lifeCheckTimeout is how long a server gets to say that its engine has died. The API server of a dead engine says so at once.
+const lifeCheckTimeout = time.Second
 
 // CallLog is what the quarantine needs to know of a server, or of all ranks of a role replica. Its zero value is ready for use.
 type CallLog struct {
 	// deaths belongs to the quarantine. The mutex of the Group guards the rest.
 	deaths quarantine.Server
 	calls  quarantine.Calls
+	open   int
 	// peerAfter is the number of the last call that had begun when another data plane sent the server a prompt.
 	peerAfter uint64
-	// trials has the open calls of suspects.
-	trials map[*Call]quarantine.Trial
+	// marked has the open calls of suspects and of the parts of lists. Other calls are only counted.
+	marked map[*Call]*markedCall
+}
+
+type markedCall struct {
+	quarantine.Standing
+	// trialEnds is in the past unless the call is a suspect's, and has had no output.
+	trialEnds time.Time
 }
 
 // begin numbers a call.
-func (log *CallLog) begin(c *Call, trial quarantine.Trial) {
+func (log *CallLog) begin(c *Call, standing quarantine.Standing, now time.Time) {
 	log.calls.Last++
-	log.calls.Open++
+	log.open++
 	c.number = log.calls.Last
-	if trial == (quarantine.Trial{}) {
+	if standing == (quarantine.Standing{}) {
 		return
 	}
-	if log.trials == nil {
-		log.trials = map[*Call]quarantine.Trial{}
+	if log.marked == nil {
+		log.marked = map[*Call]*markedCall{}
 	}
-	log.trials[c] = trial
+	log.marked[c] = &markedCall{Standing: standing}
+	if standing.IsSuspect {
+		log.marked[c].trialEnds = now.Add(quarantine.TrialTime)
+	}
 }
 
 // noteWork says that the engine was alive for the call with a number.
 func (log *CallLog) noteWork(call uint64) { log.calls.LastWorked = max(log.calls.LastWorked, call) }
 
-func (log *CallLog) end(c *Call) {
-	c.lastBeforeEnd = log.calls.Last
-	log.calls.Open--
-	delete(log.trials, c)
+func (log *CallLog) noteFirstOutput(c *Call) {
+	log.noteWork(c.number)
+	if m := log.marked[c]; m != nil {
+		m.trialEnds = time.Time{}
+	}
 }
 
-// Open returns the number of open calls, and how many of them are trials. The caller holds the mutex.
-func (log *CallLog) Open() (calls, trials int) { return log.calls.Open, len(log.trials) }
+func (log *CallLog) end(c *Call) {
+	c.lastBeforeEnd = log.calls.Last
+	log.open--
+	delete(log.marked, c)
+}
+
+// hasOtherRequests reports whether a call shares its server with anything but the parts of its own list.
+func (log *CallLog) hasOtherRequests(c *Call, standing quarantine.Standing) bool {
+	others := log.open
+	if !c.ended {
+		others--
+	}
+	for other, m := range log.marked {
+		if other != c && m.IsPart && m.Key == standing.Key {
+			others--
+		}
+	}
+	hadCallOfPeer := log.peerAfter >= c.number
+	return others > 0 || hadCallOfPeer
+}
 
 // NoteCallOfPeer says that another data plane has sent the server a prompt, so no open call is alone there. The caller holds
 // the mutex.
 func (s *Server) NoteCallOfPeer() { s.port.Log.peerAfter = s.port.Log.calls.Last }
 
-// AwaitTrial lets a suspect wait for a server without other suspects. place reports whether the wait is over. AwaitTrial returns
-// the latest Trial of the request, and false if the suspect has to share a server after all.
-func AwaitTrial(ctx context.Context, suspect *quarantine.Request, trial quarantine.Trial, place func(quarantine.Trial) bool) (_ quarantine.Trial, isPlaced bool, err error) {
-	for deadline := time.Now().Add(MaxTrialWait); time.Now().Before(deadline); {
-		isPlaced = place(trial)
-		if isPlaced {
-			return trial, true, nil
-		}
-		select {
-		case <-time.After(TrialInterval):
-		case <-ctx.Done():
-			return trial, false, ctx.Err()
-		}
-		// A copy of the request can have been cleared or refused meanwhile.
-		trial, err = suspect.Check(ctx)
-		if err != nil {
-			return trial, false, err
-		}
-	}
-	return trial, false, nil
-}
-
-// BarredFor returns the indexes of the servers on which a trial cannot take place. If a copy of the request is open on a server,
-// these are all other servers. Otherwise they are the servers with the suspects of other groups.
-func (g *Group) BarredFor(trial quarantine.Trial, servers []*Server) (barred []int) {
-	if trial == (quarantine.Trial{}) {
-		return nil
-	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	var ofCopy *CallLog
-	others := map[*CallLog]bool{}
-	for _, s := range servers {
-		log := s.port.Log
-		for _, open := range log.trials {
-			others[log] = others[log] || open.Group != trial.Group
-			if trial.Copy != 0 && open.Copy == trial.Copy {
-				ofCopy = log
-			}
-		}
-	}
-	for i, s := range servers {
-		if log := s.port.Log; log != ofCopy && (ofCopy != nil || others[log]) {
-			barred = append(barred, i)
-		}
-	}
-	return barred
-}
+// InQuarantine returns the record by which the quarantine knows the server.
+func (s *Server) InQuarantine() *quarantine.Server { return &s.port.Log.deaths }
 
 // AsFailure adds to f what is known of the call. It returns nothing for a server that has left its backend, as in a rollout,
 // since no request has ended that server.
-func (c *Call) AsFailure(f quarantine.Failure) []quarantine.Failure {
+func (c *Call) AsFailure(f quarantine.Failure, standing quarantine.Standing) []quarantine.Failure {
 	p, mu := c.server.port, c.server.group.mu
 	mu.Lock()
 	defer mu.Unlock()
@@ -124,16 +101,10 @@ func (c *Call) AsFailure(f quarantine.Failure) []quarantine.Failure {
 		return nil
 	}
 	log := p.Log
-	f.Server, f.Call, f.Calls = &log.deaths, c.number, log.calls
+	f.Server, f.Call, f.Calls, f.WasShared = &log.deaths, c.number, log.calls, log.hasOtherRequests(c, standing)
 	f.Calls.Last = cmp.Or(c.lastBeforeEnd, f.Calls.Last)
-	if c.ended {
-		f.Calls.Open++
-	}
-	if hadCallOfPeer := log.peerAfter >= c.number; hadCallOfPeer {
-		f.Calls.Open++
-	}
-	f.Ask = func(thorough bool) (quarantine.Health, uint64) {
-		health := p.askHealth(thorough)
+	f.Ask = func() (quarantine.Health, uint64) {
+		health := p.askHealth()
 		mu.Lock()
 		defer mu.Unlock()
 		return health, log.calls.Last
@@ -142,15 +113,10 @@ func (c *Call) AsFailure(f quarantine.Failure) []quarantine.Failure {
 }
 
 // askHealth implements quarantine.Failure.Ask.
-func (p *port) askHealth(thorough bool) quarantine.Health {
+func (p *port) askHealth() quarantine.Health {
 	ctx, cancel := context.WithTimeout(context.Background(), lifeCheckTimeout)
 	defer cancel()
-	health, err := quarantine.Unknown, error(nil)
-	if thorough {
-		health, err = p.readHealth(ctx)
-	} else {
-		err = p.Line.Connect(ctx)
-	}
+	health, err := p.readHealth(ctx)
 	_, acceptsNoConnection := errors.AsType[*tcp.ConnectError](err)
 	switch {
 	case err == nil:

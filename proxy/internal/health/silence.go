@@ -80,7 +80,7 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 	defer s.group.mu.Unlock()
 	s.group.latencies.add(c.waitKind(), waited)
 	delete(s.owed, c)
-	s.port.Log.noteWork(c.number)
+	s.port.Log.noteFirstOutput(c)
 }
 
 // measureGaps is for a complete answer. The caller holds the mutex.

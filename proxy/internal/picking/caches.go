@@ -80,10 +80,17 @@ func (m *Memory) DescribeCache(r *Record, stated prefix.Engine) {
 func (p *Picker) ForgetCaches(ended *Record) {
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
-	for _, r := range p.memory.podOf(ended) {
-		r.history.Clear()
-		r.port.watch.next, r.port.watch.output = time.Time{}, 0
+	ended.forgetCache()
+	for _, other := range p.memory.latest {
+		if other.Record != ended && other.Health.SharesPod(ended.Health) {
+			other.forgetCache()
+		}
 	}
+}
+
+func (r *Record) forgetCache() {
+	r.history.Clear()
+	r.port.watch.next, r.port.watch.output = time.Time{}, 0
 }
 
 // Caches returns the size that is assumed for the cache of each server, and how well the pictures of the caches have predicted

@@ -5,7 +5,7 @@
 // Picker.Pick narrows the servers down in this order, and stops as soon as a step names one server:
 //
 //  1. It leaves out the servers that the request has tried, that do not know the name of its model, or that are not the
-//     data-parallel rank for which its client has asked. A suspect of the quarantine also avoids servers with other suspects.
+//     data-parallel rank for which its client has asked. A trial of the quarantine can keep it from further servers.
 //  2. It keeps the healthiest of the rest, by the faults of package health. Among these, a draining server comes last. So a
 //     request goes to an ejected server rather than to none.
 //  3. If a server has failed the request for an unknown reason, it leaves out the servers that have just failed any request.

@@ -163,20 +163,6 @@ func (p *Picker) findRecords() map[uint64]*Record {
 	return records
 }
 
-// podOf returns a server, followed by the other servers in its Pod. The caller holds the mutex.
-func (m *Memory) podOf(r *Record) []*Record {
-	all := []*Record{r}
-	if !r.Health.HasPod() {
-		return all
-	}
-	for _, other := range m.latest {
-		if other.Record != r && r.Health.SharesPod(other.Health) {
-			all = append(all, other.Record)
-		}
-	}
-	return all
-}
-
 // WithPod adds the whole Pod of a failed server to the servers that a request has tried, if the failed server is among them.
 func (p *Picker) WithPod(tried []*Record, failed *Record) []*Record {
 	if !failed.Health.HasPod() || !slices.Contains(tried, failed) {
@@ -184,9 +170,9 @@ func (p *Picker) WithPod(tried []*Record, failed *Record) []*Record {
 	}
 	p.memory.mu.Lock()
 	defer p.memory.mu.Unlock()
-	for _, other := range p.memory.podOf(failed) {
-		if !slices.Contains(tried, other) {
-			tried = append(tried, other)
+	for _, other := range p.memory.latest {
+		if other.Health.SharesPod(failed.Health) && !slices.Contains(tried, other.Record) {
+			tried = append(tried, other.Record)
 		}
 	}
 	return tried

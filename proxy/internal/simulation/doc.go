@@ -1,4 +1,5 @@
-// Package simulation tests the queue, limits, health checks and teams of the data plane where they meet. It has only tests.
+// Package simulation tests the queue, limits, health checks and teams of the data plane where they meet. It has only tests, and
+// package twin.
 //
 // Two real data planes run with a simulated clock, on a network in memory. Around them are simulated clients and engines, and
 // a control plane that answers their reports of load. The simulation knows only what the clients have sent and what the engines

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"reflect"
 	"slices"
 	"strings"
 	"sync"
@@ -20,6 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
 	"github.com/gangway-serving/gangway/internal/wire/relay"
 	"github.com/gangway-serving/gangway/proxy"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/twin"
 )
 
 const (
@@ -121,9 +121,9 @@ func startDataPlane(t *testing.T, n *network, plane int, s *scenario, config *ir
 		options.AccessLog = proxy.NewAccessLog(log)
 		t.Cleanup(options.AccessLog.Close)
 	}
-	// The option is not exported, because exported names are kept for ever.
-	withoutRules := reflect.ValueOf(&options).Elem().FieldByName("withoutRules")
-	reflect.NewAt(withoutRules.Type(), withoutRules.Addr().UnsafePointer()).Elem().SetBool(s.WithoutRules)
+	if s.WithoutRules {
+		twin.RemoveRules(&options)
+	}
 	p := proxy.New(options)
 	t.Cleanup(p.Close)
 	if err := p.Apply(resources(config)); err != nil {

@@ -19,10 +19,10 @@ var promises = []struct {
 	name  string
 	check func(moment) error
 }{
-	{"no slot is lost", withQueue(noSlotIsLost)},
+	{"no slot is lost", withQueue(outsideTrials(noSlotIsLost))},
 	{"no slot is given twice", withQueue(noSlotIsGivenTwice)},
-	{"no healthy engine idles while a request waits", withQueue(noEngineIdles)},
-	{"no lower priority gets a slot that a higher one waits for", withQueue(noLowerPriorityOvertakes)},
+	{"no healthy engine idles while a request waits", withQueue(outsideTrials(noEngineIdles))},
+	{"no lower priority gets a slot that a higher one waits for", withQueue(outsideTrials(noLowerPriorityOvertakes))},
 	{"no request fails without a cause of its own", noRequestFailsWithoutCause},
 }
 

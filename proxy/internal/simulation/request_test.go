@@ -37,6 +37,9 @@ type request struct {
 	atPrefill int
 	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
 	reached, firstToken time.Duration
+	// engines have got some of its sequences. spread is when the second of them did.
+	engines []*engine
+	spread  time.Duration
 	// result is nil while the request is open.
 	result *result
 }

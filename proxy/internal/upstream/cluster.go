@@ -58,7 +58,7 @@ type shared struct {
 	// questions has an element for each open request of Ask.
 	questions chan struct{}
 
-	// placingTrial is taken before mu, while a suspect of the quarantine gets its server.
+	// placingTrial is taken before mu, while a suspect of the quarantine or a part of a list gets its server.
 	placingTrial sync.Mutex
 	// mu is the mutex of health and picks, so that a server is chosen and its call begins in one step.
 	mu     sync.Mutex

@@ -7,7 +7,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
@@ -32,8 +31,6 @@ type Delivery struct {
 	refusedRank *port
 	// doubts are the failures that another server has yet to explain.
 	doubts health.Doubts
-	// trial is zero unless the quarantine suspects the request.
-	trial quarantine.Trial
 	// prompted is the last lease whose server has got the prompt, or nil.
 	prompted *lease
 }

@@ -63,7 +63,7 @@ func (p *port) SendWithoutKey(r *http.Request) (*http.Response, error) {
 	return p.send(r, nil, http1.None, nil)
 }
 
-func (p *port) Connect(ctx context.Context) error { return p.pool.Probe(ctx) }
+func (p *port) Connect(ctx context.Context) error { return p.pool.Connect(ctx) }
 
 func (p *port) CloseIdle() { p.pool.CloseIdle() }
 

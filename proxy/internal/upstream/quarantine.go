@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
@@ -14,26 +15,26 @@ import (
 
 // admit leases the next server of a request, unless the quarantine refuses the request. first is the ID of a server that goes
 // before its equals, or 0.
-func (d *round) admit(first uint64) (_ *lease, err error) {
-	if d.runsEngine() {
-		d.trial, err = d.request.Call.Quarantine.Check(d.message.Context())
-	}
-	switch {
-	case err != nil:
-		return nil, err
-	case d.trial == quarantine.Trial{}:
+func (d *round) admit(first uint64) (*lease, error) {
+	if !d.runsEngine() {
 		return d.leaseNext(d.sender, first)
 	}
-	return d.admitSuspect(first)
+	ctx, tracked := d.message.Context(), &d.request.Call.Quarantine
+	if err := tracked.Check(ctx); err != nil {
+		return nil, err
+	}
+	if tracked.Standing() == (quarantine.Standing{}) {
+		return d.leaseNext(d.sender, first)
+	}
+	return d.admitForTrial(first)
 }
 
-func (d *round) admitSuspect(first uint64) (l *lease, leaseErr error) {
-	trial, isPlaced, err := health.AwaitTrial(d.message.Context(), &d.request.Call.Quarantine, d.trial, func(trial quarantine.Trial) bool {
-		d.trial = trial
+// admitForTrial is for a suspect, and for a part of a list.
+func (d *round) admitForTrial(first uint64) (l *lease, leaseErr error) {
+	isPlaced, err := health.AwaitTrial(d.message.Context(), &d.request.Call.Quarantine, func() bool {
 		l, leaseErr = d.leaseApart(first)
-		return !errors.Is(leaseErr, errOtherSuspects)
+		return !errors.Is(leaseErr, errBarred)
 	})
-	d.trial = trial
 	switch {
 	case err != nil:
 		return nil, err
@@ -43,42 +44,74 @@ func (d *round) admitSuspect(first uint64) (l *lease, leaseErr error) {
 	return d.leaseNext(d.sender, first)
 }
 
-var errOtherSuspects = errors.New("other suspects have the healthy servers")
+var errBarred = errors.New("a trial keeps the request from its servers")
 
-// leaseApart is leaseNext without the servers on which the trial of the request cannot take place.
+// leaseApart is leaseNext without the servers from which a trial keeps the request.
 func (d *round) leaseApart(first uint64) (*lease, error) {
 	d.cluster.placingTrial.Lock()
 	defer d.cluster.placingTrial.Unlock()
 	barred, barredPrefill := d.barredIn(d.cluster), d.barredIn(d.cluster.prefill)
+	// A part that left its slot would overfill another server, although nothing has failed.
+	keepsSlot := d.count == 0 && d.standing().IsPart
+	if keepsSlot && slices.ContainsFunc(barred, func(s *picking.Record) bool { return s.ID == d.request.Ticket.Server() }) {
+		return nil, errBarred
+	}
 	tried, triedPrefill := d.tried, d.triedPrefill
 	defer func() { d.tried, d.triedPrefill = tried, triedPrefill }()
 	d.tried, d.triedPrefill = slices.Concat(tried, barred), slices.Concat(triedPrefill, barredPrefill)
 	if len(barred)+len(barredPrefill) > 0 && !d.sender.hasAlternative() {
-		return nil, errOtherSuspects
+		return nil, errBarred
 	}
-	return d.leaseNext(d.sender, first)
+	l, err := d.leaseNext(d.sender, first)
+	for each := l; each != nil; each = each.prefill {
+		d.request.Call.Quarantine.Reaches(each.Health.InQuarantine(), each != l)
+	}
+	return l, err
 }
 
-// barredIn returns the servers of a role on which the trial cannot take place. The Cluster can be nil.
+// barredIn returns the servers of a role from which a trial keeps the request. The Cluster can be nil.
 func (d *round) barredIn(c *Cluster) (barred []*picking.Record) {
 	if c == nil {
 		return nil
 	}
-	for _, i := range c.health.BarredFor(d.trial, healthOf(c.servers)) {
+	for _, i := range c.health.BarredFor(&d.request.Call.Quarantine, healthOf(c.servers), c != d.cluster) {
 		barred = append(barred, c.servers[i].Record)
 	}
 	return barred
 }
 
+func (d *Delivery) standing() quarantine.Standing {
+	if d.request.Call == nil {
+		return quarantine.Standing{}
+	}
+	return d.request.Call.Quarantine.Standing()
+}
+
 // reportToQuarantine names the server that the request may have ended before any output, and the other server of its pair.
-func (d *round) reportToQuarantine(r result, e resend.Ending, goesOn bool) {
-	if !d.runsEngine() || !e.MayBeCausedByRequest() {
+func (d *round) reportToQuarantine(r result, e resend.Ending) {
+	if !d.runsEngine() {
 		return
 	}
-	wasCut := e == resend.Broken && !goesOn
-	failures := r.lease.call.AsFailure(quarantine.Failure{SaysDead: e == resend.Dead, WasCut: wasCut})
-	if r.partner != nil {
-		failures = append(failures, r.partner.call.AsFailure(quarantine.Failure{WasCut: wasCut})...)
+	tracked := &d.request.Call.Quarantine
+	if !e.MayBeCausedByRequest() {
+		tracked.NotTaken(r.lease.Health.InQuarantine())
+		return
 	}
-	d.request.Call.Quarantine.Failed(failures...)
+	tracked.Failed(r.asFailures(quarantine.Failure{SaysDead: e == resend.Dead, WasCut: e == resend.Broken}, tracked)...)
+}
+
+// reportAbandoned is for a call that nobody waits for any more. The Call can be nil.
+func reportAbandoned(call *engine.Call, r result) {
+	if call != nil && call.Quarantine.IsPartOfFailedList() {
+		call.Quarantine.Abandoned(r.asFailures(quarantine.Failure{}, &call.Quarantine)...)
+	}
+}
+
+// asFailures completes f for the server of the result, and adds a Failure for its partner.
+func (r result) asFailures(f quarantine.Failure, tracked *quarantine.Request) []quarantine.Failure {
+	failures := r.lease.call.AsFailure(f, tracked.Standing())
+	if r.partner != nil {
+		failures = append(failures, r.partner.call.AsFailure(quarantine.Failure{WasCut: f.WasCut}, tracked.Standing())...)
+	}
+	return failures
 }

@@ -34,6 +34,7 @@ func (d *round) run(first uint64) (*http.Response, error) {
 		e := r.ending()
 		switch {
 		case d.message.Context().Err() != nil, d.content.Err() != nil:
+			reportAbandoned(d.request.Call, r)
 			return r.response, r.err
 		case e == resend.Answered && d.mayRefuseRank(r) && resend.WithoutRank(d.refusedRank != nil, d.content):
 			first = d.sendAgainWithoutRank(r)
@@ -84,7 +85,7 @@ func (d *round) handleFailure(r result, e resend.Ending) (goesOn bool) {
 		d.tried, d.triedPrefill = picker.WithPod(d.tried, r.lease.Record), picker.WithPod(d.triedPrefill, r.lease.Record)
 	}
 	goesOn = d.rules.ToAnotherServer(e, r.lease.cluster.role, d.content) && (e == resend.Unsent || d.sender.hasAlternative())
-	d.reportToQuarantine(r, e, goesOn)
+	d.reportToQuarantine(r, e)
 	if d.rules.ToModel && isUnexplained(e) {
 		d.doubts.Add(&r.lease.call)
 	}
@@ -99,9 +100,9 @@ func (d *round) deliver(r result) *http.Response {
 	if d.refusedRank != nil {
 		d.judgeRefusedRank(r)
 	}
-	// An answer with a length is complete at its server. It is followed only if its end can clear the request.
+	// An answer with a length is complete at its server. It is followed only if the quarantine needs to know of its end.
 	succeeds := d.runsEngine() && r.response.StatusCode/100 == 2
-	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.HasFailed()) {
+	if succeeds && (r.response.ContentLength < 0 || d.request.Call.Quarantine.AwaitsSuccess()) {
 		r.response.Body = d.follow(r.lease, r.response.Body)
 	} else {
 		d.doubts.BlameExcept(r.lease.Health)

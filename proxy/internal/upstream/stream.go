@@ -121,6 +121,7 @@ func (s *stream) end(err error) {
 	s.ended = true
 	switch failure := s.call.Failure; {
 	case s.ctx.Err() != nil:
+		reportAbandoned(s.call, result{lease: s.lease})
 	case failure != nil && !failure.ByClient() && !failure.Full():
 		s.reportToQuarantine(failure.EngineEnded() || s.lease.reported == resend.Dead)
 	case s.call.AbortStatus() == engine.AbortedByServer:
@@ -134,7 +135,8 @@ func (s *stream) end(err error) {
 }
 
 func (s *stream) reportToQuarantine(saysDead bool) {
-	s.call.Quarantine.Failed(s.lease.call.AsFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true})...)
+	tracked := &s.call.Quarantine
+	tracked.Failed(s.lease.call.AsFailure(quarantine.Failure{SaysDead: saysDead, WasCut: true}, tracked.Standing())...)
 }
 
 func (s *stream) stopPending() {
@@ -145,6 +147,10 @@ func (s *stream) stopPending() {
 }
 
 func (s *stream) Close() error {
+	if !s.ended {
+		s.ended = true
+		reportAbandoned(s.call, result{lease: s.lease})
+	}
 	s.stopPending()
 	return s.ReadCloser.Close()
 }

@@ -23,8 +23,8 @@
 //   - Another server has the prompt in its cache, which is worth a wait in proportion to the prompt (queue/placement.go).
 //   - The model has just woken, and its servers are not yet known to stay (queue/queue.go).
 //
-// A request also waits for reasons that have nothing to do with slots: for its client's tokens (package clients/quota), or as a
-// suspect of the quarantine for a server without other suspects (package health).
+// A request also waits for reasons that have nothing to do with slots: for its client's tokens (package clients/quota), or for a
+// trial of the quarantine, as a suspect or as a part of a new list, which keeps its slot meanwhile (package health/quarantine).
 //
 // # Where to look
 //

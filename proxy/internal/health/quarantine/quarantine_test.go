@@ -13,6 +13,7 @@ import (
 type machine struct {
 	server Server
 	calls  Calls
+	open   int
 	health Health
 	asked  int
 }
@@ -24,7 +25,7 @@ type call struct {
 	number  uint64
 }
 
-func request(t *testing.T, l *List, client, text string) *Request {
+func request(t *testing.T, l *Records, client, text string) *Request {
 	content, err := body.FromBytes([]byte(text), &body.Budget{Each: 1 << 20, Total: 1 << 20})
 	if err != nil {
 		t.Fatal(err)
@@ -33,27 +34,24 @@ func request(t *testing.T, l *List, client, text string) *Request {
 }
 
 // send opens a request of alice, which must not be refused.
-func (m *machine) send(t *testing.T, l *List, text string) call {
+func (m *machine) send(t *testing.T, l *Records, text string) call {
 	t.Helper()
 	r := request(t, l, "alice", text)
-	if _, err := r.Check(t.Context()); err != nil {
+	if err := r.Check(t.Context()); err != nil {
 		t.Fatalf("%q is refused", text)
 	}
 	m.calls.Last++
-	m.calls.Open++
+	m.open++
 	return call{r, m, m.calls.Last}
 }
 
 func (c call) failure() Failure {
 	m := c.at
-	f := Failure{Server: &m.server, Call: c.number, Calls: m.calls, WasCut: true, Ask: func(thorough bool) (Health, uint64) {
+	f := Failure{Server: &m.server, Call: c.number, Calls: m.calls, WasCut: true, WasShared: m.open > 1, Ask: func() (Health, uint64) {
 		m.asked++
-		if !thorough && m.health != Gone {
-			return Unknown, m.calls.Last
-		}
 		return m.health, m.calls.Last
 	}}
-	m.calls.Open--
+	m.open--
 	return f
 }
 
@@ -67,7 +65,7 @@ func fail(health Health, calls ...call) {
 }
 
 // crash ends a new server with requests open.
-func crash(t *testing.T, l *List, texts ...string) {
+func crash(t *testing.T, l *Records, texts ...string) {
 	t.Helper()
 	m := &machine{}
 	var calls []call
@@ -79,12 +77,12 @@ func crash(t *testing.T, l *List, texts ...string) {
 
 const free, suspect, refused = "free", "a suspect", "refused"
 
-func expect(t *testing.T, l *List, text, want string) {
+func expect(t *testing.T, l *Records, text, want string) {
 	t.Helper()
-	got := free
-	if trial, err := request(t, l, "alice", text).Check(t.Context()); err != nil {
+	got, r := free, request(t, l, "alice", text)
+	if err := r.Check(t.Context()); err != nil {
 		got = refused
-	} else if trial != (Trial{}) {
+	} else if r.Standing().IsSuspect {
 		got = suspect
 	}
 	if got != want {
@@ -94,62 +92,62 @@ func expect(t *testing.T, l *List, text, want string) {
 
 func TestWhatDeathsMakeOfARequest(t *testing.T) {
 	for name, c := range map[string]struct {
-		happen func(t *testing.T, l *List)
+		happen func(t *testing.T, l *Records)
 		want   string
 	}{
-		"alone at one":               {func(t *testing.T, l *List) { crash(t, l, "a") }, free},
-		"alone at two":               {func(t *testing.T, l *List) { crash(t, l, "a"); crash(t, l, "a") }, refused},
-		"only its own copies at two": {func(t *testing.T, l *List) { crash(t, l, "a", "a"); crash(t, l, "a", "a") }, refused},
-		"with another at the first":  {func(t *testing.T, l *List) { crash(t, l, "b", "a"); crash(t, l, "a") }, suspect},
-		"with another at the second": {func(t *testing.T, l *List) { crash(t, l, "a"); crash(t, l, "a", "b") }, suspect},
-		"with another whose client has left": {func(t *testing.T, l *List) {
+		"alone at one":               {func(t *testing.T, l *Records) { crash(t, l, "a") }, free},
+		"alone at two":               {func(t *testing.T, l *Records) { crash(t, l, "a"); crash(t, l, "a") }, refused},
+		"with its own copies at two": {func(t *testing.T, l *Records) { crash(t, l, "a", "a"); crash(t, l, "a", "a") }, suspect},
+		"with another at the first":  {func(t *testing.T, l *Records) { crash(t, l, "b", "a"); crash(t, l, "a") }, suspect},
+		"with another at the second": {func(t *testing.T, l *Records) { crash(t, l, "a"); crash(t, l, "a", "b") }, suspect},
+		"with another whose client has left": {func(t *testing.T, l *Records) {
 			m := &machine{}
 			m.send(t, l, "b")
 			fail(Gone, m.send(t, l, "a"))
 			crash(t, l, "a")
 		}, suspect},
-		"with others at three": {func(t *testing.T, l *List) {
+		"with others at three": {func(t *testing.T, l *Records) {
 			crash(t, l, "a", "b")
 			crash(t, l, "a", "c")
 			crash(t, l, "a", "d")
 		}, refused},
-		"a success after two": {func(t *testing.T, l *List) {
+		"a success after two": {func(t *testing.T, l *Records) {
 			crash(t, l, "a", "b")
 			crash(t, l, "a", "b")
 			request(t, l, "alice", "a").Succeeded()
 			crash(t, l, "a")
 		}, free},
-		"copies on all servers of a node": {func(t *testing.T, l *List) {
+		"copies on all servers of a node": {func(t *testing.T, l *Records) {
 			fail(Gone, new(machine).send(t, l, "a"), new(machine).send(t, l, "a"), new(machine).send(t, l, "a"))
 		}, suspect},
-		"servers that stay healthy": {func(t *testing.T, l *List) {
+		"servers that stay healthy": {func(t *testing.T, l *Records) {
 			for range 5 {
 				fail(Alive, new(machine).send(t, l, "a"))
 			}
 		}, free},
-		"servers that do not answer": {func(t *testing.T, l *List) {
+		"servers that do not answer": {func(t *testing.T, l *Records) {
 			for range 5 {
 				fail(Unknown, new(machine).send(t, l, "a"))
 			}
 		}, free},
-		"both servers of a pair": {func(t *testing.T, l *List) {
+		"both servers of a pair": {func(t *testing.T, l *Records) {
 			prefill, decode := (&machine{health: Gone}).send(t, l, "a"), (&machine{health: Gone}).send(t, l, "a")
 			decode.request.Failed(prefill.failure(), decode.failure())
 			synctest.Wait()
 		}, free},
-		"servers that were dead when it came": {func(t *testing.T, l *List) {
+		"servers that were dead when it came": {func(t *testing.T, l *Records) {
 			for i := range 3 {
 				m := &machine{}
 				fail(Dead, m.send(t, l, fmt.Sprint(i)))
 				fail(Dead, m.send(t, l, "a"))
 			}
 		}, free},
-		"one server that was gone and is back": {func(t *testing.T, l *List) {
+		"one server that was gone and is back": {func(t *testing.T, l *Records) {
 			m := &machine{}
 			fail(Gone, m.send(t, l, "a"))
 			fail(Gone, m.send(t, l, "a"))
 		}, refused},
-		"one server that has worked since": {func(t *testing.T, l *List) {
+		"one server that has worked since": {func(t *testing.T, l *Records) {
 			m := &machine{}
 			fail(Dead, m.send(t, l, "b"))
 			m.calls = Calls{Last: 2, LastWorked: 2}
@@ -159,7 +157,7 @@ func TestWhatDeathsMakeOfARequest(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				l := NewList(nil)
+				l := NewRecords(nil, TrialTime)
 				c.happen(t, l)
 				expect(t, l, "a", c.want)
 				time.Sleep(Duration + time.Second)
@@ -174,7 +172,7 @@ func TestWhatDeathsMakeOfARequest(t *testing.T) {
 
 func TestAQuarantineEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := NewList(nil)
+		l := NewRecords(nil, TrialTime)
 		crash(t, l, "a")
 		expect(t, l, "a", free)
 		crash(t, l, "a")
@@ -191,7 +189,7 @@ func TestAQuarantineEnds(t *testing.T) {
 // The entry Pod of a role replica can fail requests for long after one of its workers has died.
 func TestAServerCountsOnceForEachDeath(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m := NewList(nil), &machine{}
+		l, m := NewRecords(nil, TrialTime), &machine{}
 		for i := range 6 {
 			fail(Dead, m.send(t, l, "a"))
 			time.Sleep(time.Duration(i) * dyingTime / 2)
@@ -206,7 +204,7 @@ func TestAServerCountsOnceForEachDeath(t *testing.T) {
 func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
 	for survives, want := range map[time.Duration]string{dyingTime / 2: refused, dyingTime: free} {
 		synctest.Test(t, func(t *testing.T) {
-			l, first, second := NewList(nil), &machine{}, &machine{}
+			l, first, second := NewRecords(nil, TrialTime), &machine{}, &machine{}
 			fail(Alive, first.send(t, l, "a"))
 			fail(Alive, second.send(t, l, "a"))
 			time.Sleep(survives)
@@ -219,7 +217,7 @@ func TestOnlyADeathSoonAfterAnErrorCounts(t *testing.T) {
 
 func TestAnErrorIsLookedIntoAtTheNextOne(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l := NewList(nil)
+		l := NewRecords(nil, TrialTime)
 		for range 2 {
 			time.Sleep(time.Minute)
 			c := (&machine{health: Dead}).send(t, l, "a")
@@ -231,37 +229,16 @@ func TestAnErrorIsLookedIntoAtTheNextOne(t *testing.T) {
 	})
 }
 
-func TestWhichSuspectsShareAServer(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		l := NewList(nil)
-		suspects := []*Request{request(t, l, "alice", "a"), request(t, l, "alice", "b"), request(t, l, "bob", "a"), request(t, l, "alice", "last")}
-		for range suspicious {
-			m := &machine{calls: Calls{Last: 4, Open: 4}}
-			for i, r := range suspects {
-				fail(Gone, call{r, m, uint64(i + 1)})
-			}
-		}
-		var groups []uint64
-		for _, r := range suspects {
-			trial, _ := r.Check(t.Context())
-			groups = append(groups, trial.Group)
-		}
-		if groups[0] != groups[1] || groups[2] == groups[0] || groups[3] == groups[0] {
-			t.Errorf("the groups are %v, want only the first two to be equal", groups)
-		}
-	})
-}
-
 func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m, answers := NewList(nil), &machine{health: Alive}, make(chan struct{})
+		l, m, answers := NewRecords(nil, TrialTime), &machine{health: Alive}, make(chan struct{})
 		for i := range 100 {
 			c := m.send(t, l, fmt.Sprint(i))
 			f := c.failure()
 			ask := f.Ask
-			f.Ask = func(thorough bool) (Health, uint64) {
+			f.Ask = func() (Health, uint64) {
 				<-answers
-				return ask(thorough)
+				return ask()
 			}
 			c.request.Failed(f)
 		}
@@ -275,7 +252,7 @@ func TestAServerGetsOneQuestionForManyFailures(t *testing.T) {
 
 func TestAFloodOfBadRequestsIsBoundedAndFreesNoOther(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		l, m := NewList(nil), &machine{}
+		l, m := NewRecords(nil, TrialTime), &machine{}
 		crash(t, l, "a")
 		crash(t, l, "a")
 		for n := range maxRecords + 100 {

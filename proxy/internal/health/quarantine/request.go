@@ -2,7 +2,6 @@ package quarantine
 
 import (
 	"context"
-	"hash/maphash"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
@@ -10,26 +9,34 @@ import (
 // Identity is what a retry has in common with its request, besides the body.
 type Identity struct{ Client, Host, Path string }
 
-// Request is one request in a List. Its zero value is never refused, and neither is a request whose body does not fit into memory.
+// Request is one request, or one part of a list of prompts. Its zero value is never refused, and neither is a request whose body
+// does not fit into memory.
 type Request struct {
-	// Partial says that a server gets only a part of the request, and that more follow. Its success proves nothing.
-	Partial bool
-
-	list     *List
+	records  *Records
 	identity Identity
 	// content is nil once key is known.
 	content *body.Body
 	key     uint64
-	// wasChecked says that there has been a Check, and isRepeat and onTrial are what the last one has found.
-	wasChecked, isRepeat, onTrial bool
+	// list is nil unless the request is a part. checkedFailures is the number of the list's failures that the last Check knew.
+	list            *list
+	checkedFailures uint32
+	// wasChecked says that there has been a Check. isRepeat and isSuspect are what the last Check has found.
+	wasChecked, isRepeat, isSuspect bool
 }
 
-// Track returns the Request with a body as its client has sent it, which can be nil. A nil List refuses no request.
-func (l *List) Track(identity Identity, content *body.Body) Request {
-	if l == nil {
+// Standing is what the choice of a server must know of a request. It is zero unless the request is a suspect or a part.
+type Standing struct {
+	// Key is equal for the copies of a request, and for the parts of a list.
+	Key               uint64
+	IsSuspect, IsPart bool
+}
+
+// Track returns the Request with a body as its client has sent it, which can be nil. Nil Records refuse no request.
+func (all *Records) Track(identity Identity, content *body.Body) Request {
+	if all == nil {
 		return Request{}
 	}
-	return Request{list: l, identity: identity, content: content}
+	return Request{records: all, identity: identity, content: content}
 }
 
 // Identify reports whether the request can be told from others. That takes its body, so the caller has to do it before the
@@ -42,48 +49,76 @@ func (r *Request) Identify() bool {
 	if !inMemory {
 		return false
 	}
-	var h maphash.Hash
-	h.SetSeed(r.list.seed)
-	maphash.WriteComparable(&h, r.identity)
-	_, _ = h.Write(data) // It never fails.
-	r.key, r.content = h.Sum64()|1, nil
+	r.key, r.content = r.hash(data), nil
 	return true
 }
 
-// Check is called before each server gets the request. It returns ErrRefused if none may, and the Trial of a suspect.
-func (r *Request) Check(ctx context.Context) (trial Trial, err error) {
+// Check is called before each server gets the request. It returns an error if no server may.
+func (r *Request) Check(ctx context.Context) error {
+	if r.list != nil {
+		r.checkedFailures = r.list.countFailures()
+	}
+	strikes, err := r.check(ctx)
+	if err == nil && r.list != nil && r.isSuspect && strikes > r.list.strikesBefore {
+		return errListFailed
+	}
+	return err
+}
+
+func (r *Request) check(ctx context.Context) (strikes int, err error) {
 	defer func() { r.wasChecked = true }()
-	r.isRepeat, r.onTrial = false, false
-	if r.list.isEmpty() {
-		return Trial{}, nil
+	r.isRepeat, r.isSuspect = false, false
+	if r.records.isEmpty() {
+		return 0, nil
 	}
 	if r.content != nil {
 		r.content.TryLoad()
 	}
 	if !r.Identify() {
-		return Trial{}, nil
+		return 0, nil
 	}
-	r.isRepeat, trial, err = r.list.check(ctx, r)
-	r.onTrial = trial != Trial{}
-	if r.Partial {
-		trial.Copy = 0
-	}
-	return trial, err
+	r.isRepeat, strikes, err = r.records.check(ctx, r)
+	r.isSuspect = strikes >= suspicious
+	return strikes, err
 }
 
-// HasFailed reports whether anything is held against the request.
-func (r *Request) HasFailed() bool { return !r.list.isEmpty() && r.Identify() && r.list.has(r.key) }
+// Standing returns what the last Check has found.
+func (r *Request) Standing() Standing {
+	if !r.isSuspect && r.list == nil {
+		return Standing{}
+	}
+	return Standing{Key: r.key, IsSuspect: r.isSuspect, IsPart: r.list != nil}
+}
 
-// Failed notes that a server, or the two of a pair, have failed the request.
+// AwaitsSuccess reports whether a call of Succeeded would change anything.
+func (r *Request) AwaitsSuccess() bool {
+	return r.list != nil || !r.records.isEmpty() && r.Identify() && r.records.has(r.key)
+}
+
+// Failed notes that a server, or the two servers of a pair, have failed the request.
 func (r *Request) Failed(failures ...Failure) {
-	if len(failures) > 0 && r.Identify() {
-		r.list.add(r, failures)
+	if len(failures) == 0 {
+		return
+	}
+	if r.Identify() {
+		r.records.add(r, failures)
+	}
+	// The record comes first, so that a part which sees the new trial also finds the failure in its Check.
+	if r.list != nil {
+		r.list.noteFailure(failures, r.records.listTrialTime)
 	}
 }
 
-// Succeeded clears the request, and ends its quarantine: a server has survived it.
+// Succeeded clears a request, since a server has survived it. The answer to a part says nothing of the other prompts in its list.
 func (r *Request) Succeeded() {
-	if !r.Partial && !r.list.isEmpty() && r.Identify() {
-		r.list.forget(r.key)
+	if r.list == nil {
+		if !r.records.isEmpty() && r.Identify() {
+			r.records.forget(r.key)
+		}
+		return
+	}
+	isHarmless := r.list.noteAnswer()
+	if isHarmless {
+		r.records.noteHarmless(r.list.parameters)
 	}
 }

@@ -21,23 +21,21 @@ const (
 
 // Calls describes the calls to a server at one moment. They are numbered from 1, in the order in which they began.
 type Calls struct {
-	// Last is the number of the latest one, and LastWorked that of the latest one for which the engine has had output.
+	// Last is the number of the latest call, and LastWorked the number of the latest call for which the engine has had output.
 	Last, LastWorked uint64
-	Open             int
 }
 
-// Failure is that of a request at one server.
+// Failure says how a request has failed at one server.
 type Failure struct {
 	Server *Server
-	// Call is the number of the failed call, and Calls are those of the server when it ended, including itself.
+	// Call is the number of the failed call, and Calls describes the server when that call ended.
 	Call  uint64
 	Calls Calls
-	// SaysDead is set if the engine has reported its death in the answer. WasCut is set if the client has got a part of an answer
-	// or a broken connection, and neither an error in its place nor the answer of another server.
-	SaysDead, WasCut bool
-	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time. Unless it is thorough, it
-	// only opens a connection, which shows whether the server is Gone.
-	Ask func(thorough bool) (Health, uint64)
+	// SaysDead is set if the engine has reported its death in the answer. WasCut is set if the connection has broken, or the answer
+	// has ended midway. WasShared is set if another request was open at the server.
+	SaysDead, WasCut, WasShared bool
+	// Ask returns the Health of the server, and Calls.Last after its answer. It takes a limited time.
+	Ask func() (Health, uint64)
 }
 
 // failure is a Failure in the record of its request.
@@ -47,51 +45,40 @@ type failure struct {
 	at     time.Time
 	// sending is equal for the two servers of a pair.
 	sending uint64
-	// isRepeat says that the request was sent after an earlier failure, and onTrial that it was a suspect then.
-	isRepeat, onTrial bool
-	// wasAsked says that the server has got a thorough question since.
+	// isRepeat says that the request was sent after an earlier failure.
+	isRepeat bool
+	// wasAsked says that the server has been asked for its health since.
 	wasAsked bool
 	// death is nil unless the server has been found to have died with this call open.
 	death *death
 }
 
-// death is that of a server.
+// death is one death of a server.
 type death struct {
 	// The calls up to lastOpen were open. Those after it and up to lastInVain have come to a server that was dead already.
 	lastOpen, lastInVain uint64
-	// open is the number of the open calls, and failed that of those which have been reported.
-	open, failed int
-	// newestCall is the latest of these, and newest the key of its request. several says that they are of different requests.
-	newestCall, newest uint64
-	several            bool
+	// key is the key of the first request that has failed. wasShared says that another request was open too.
+	key       uint64
+	wasShared bool
 }
 
 // lasts reports whether the server is not known to be gone or back.
 func (d *death) lasts() bool { return d.lastInVain == math.MaxUint64 }
 
-func (d *death) hadOneRequest() bool { return !d.several && d.failed >= d.open }
+func (d *death) add(f *failure) { d.wasShared = d.wasShared || f.WasShared || f.record.key != d.key }
 
-func (d *death) add(f *failure) {
-	d.several = d.several || d.failed > 0 && d.newest != f.record.key
-	d.open, d.failed = max(d.open, f.Calls.Open), d.failed+1
-	if f.Call > d.newestCall {
-		d.newestCall, d.newest = f.Call, f.record.key
-	}
-}
-
-// Server is what the quarantine knows of one server. Its zero value is ready for use, and the mutex of the List guards it.
+// Server is what the quarantine knows of one server. Its zero value is ready for use, and the mutex of the Records guards it.
 type Server struct {
-	// death is its latest one, or nil.
+	// death is its latest death, or nil.
 	death *death
-	// asking says that a question about its health is open. next is the one that follows, or nil.
+	// asking says that a question about its health is open. next is the question that follows, or nil.
 	asking bool
 	next   *question
 }
 
-// question is one about the health of a server, for all the failures since the last one was asked.
+// question asks for the health of a server, for all the failures since the last question.
 type question struct {
 	failures []*failure
-	thorough bool
 	answered chan struct{}
 }
 
@@ -106,7 +93,7 @@ func (s *Server) deathOf(f *failure, health Health) *death {
 	if cameInVain || !hasDied {
 		return nil
 	}
-	s.death = &death{lastOpen: f.Calls.Last, lastInVain: math.MaxUint64}
+	s.death = &death{lastOpen: f.Calls.Last, lastInVain: math.MaxUint64, key: f.record.key}
 	return s.death
 }
 

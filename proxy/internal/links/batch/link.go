@@ -5,7 +5,8 @@
 //
 // The parts run at the same time, on any servers, and only the next one waits in the queue. Each passes the later links as a
 // request of its own: it waits for its slots, selects a server, and is retried alone. The earlier links and the client see one
-// request and one answer. So the list is charged once, and a fallback gets all of it or nothing.
+// request and one answer. So the list is charged once, and a fallback gets all of it or nothing. The quarantine also
+// counts it as one request, and lets only two servers begin with it.
 package batch
 
 import (
@@ -53,7 +54,11 @@ func New(queues Queues) link.Func {
 			if !t.IsQueued() || fits(sequences, room()) || !req.Operation().CanSplit(p) {
 				return next(req, attempt, r)
 			}
-			return join(newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), room), next))
+			all, err := newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), room), next)
+			if err != nil {
+				return nil, err
+			}
+			return join(all)
 		}
 	}
 }

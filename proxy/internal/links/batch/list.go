@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"bytes"
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -78,6 +79,12 @@ func (l *list) nextSize(othersRun bool) int64 {
 		slots = room.Most / 4
 	}
 	return min(max(1, int64(min(slots, maxWeight))/l.perPrompt), l.rest.count)
+}
+
+// parameters returns what precedes and what follows the prompts in the body.
+func (l *list) parameters() [][]byte {
+	before, after, _ := bytes.Cut(l.payload.Data, l.payload.Raw(l.member))
+	return [][]byte{before, after}
 }
 
 // take returns the edit that leaves the payload with its next prompts.

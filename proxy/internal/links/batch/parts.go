@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/pool"
@@ -23,6 +24,8 @@ type parts struct {
 	next    link.Handler
 	list    *list
 	shelf   shelf
+	// tracked is what the quarantine knows of each part at its start.
+	tracked quarantine.Request
 
 	news   chan news
 	closed chan struct{}
@@ -58,14 +61,16 @@ type part struct {
 	isOver bool
 }
 
-func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *list, next link.Handler) *parts {
+func newParts(req *request.Request, whole *request.Attempt, r *http.Request, l *list, next link.Handler) (*parts, error) {
+	tracked, err := whole.Call.Quarantine.Split(r.Context(), l.parameters()...)
+	if err != nil {
+		l.release()
+		return nil, err
+	}
 	whole.NeedPlainResponse(r)
-	whole.Call.Quarantine.Identify() // This takes the body of the client, which the parts do not have.
-	all := &parts{req: req, whole: whole, message: r, next: next, list: l, news: make(chan news), closed: make(chan struct{})}
+	all := &parts{req: req, whole: whole, message: r, next: next, list: l, tracked: tracked, news: make(chan news), closed: make(chan struct{})}
 	all.shelf.budget = req.Body.Budget
-	// What has made the list fail before can be in each of its parts, which would end all servers at once.
-	all.isSetBack = whole.Call.Quarantine.HasFailed()
-	return all
+	return all, nil
 }
 
 func (all *parts) areJoined() bool { return len(all.open) == 0 && all.list.rest.count == 0 }
@@ -126,7 +131,7 @@ func (all *parts) newRequest(p *part, admitted func()) *request.Request {
 	attempt, l := req.Attempt, all.list
 	attempt.Sequences = weight(p.prompts * l.perPrompt)
 	attempt.LaterSequences = min(weight(l.rest.count*l.perPrompt), maxWeight-attempt.Sequences)
-	attempt.Call.Quarantine.Partial, attempt.Call.Whole = true, all.whole.Call
+	attempt.Call.Quarantine, attempt.Call.Whole = all.tracked, all.whole.Call
 	if !all.started {
 		// The first part reserves the tokens of all. That uses the request of the list, which does nothing but wait meanwhile.
 		req.Usage.Limits = all.req.Usage.Limits

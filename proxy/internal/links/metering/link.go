@@ -23,7 +23,7 @@ import (
 )
 
 // New returns the link. It follows the requests that can run a model, and those whose bodies a TokenPolicy needs.
-func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List, bills *ledger.Ledger) link.Func {
+func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *ledger.Ledger) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
 		toModel := t.Cluster.Model || t.Cluster.Balancing.Queue.RequestsPerServer > 0
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
@@ -60,7 +60,7 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.List, bills *led
 }
 
 // newMeter is apart from the handler, whose frame stays on the stack below all later links.
-func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.List) *meter {
+func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records) *meter {
 	m := &meter{req: req}
 	identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path()}
 	m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}

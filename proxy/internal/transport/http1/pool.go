@@ -73,8 +73,8 @@ func (p *Pool) Get(ctx context.Context, reuse Reuse) (*Conn, error) {
 	return newConn(p, socket), nil
 }
 
-// Probe opens a connection and closes it again.
-func (p *Pool) Probe(ctx context.Context) error {
+// Connect opens a connection and closes it again.
+func (p *Pool) Connect(ctx context.Context) error {
 	socket, err := p.dial(ctx)
 	if err == nil {
 		_ = socket.Close() // It was not used.
