@@ -84,7 +84,7 @@ func newBed(t testing.TB, s *ir.Snapshot, options ...func(*Options)) *bed {
 		}
 		return c, err
 	}
-	o.reservationWait = waitLimit
+	o.reservationWait, o.minWatchPeriod = waitLimit, waitLimit
 	o.PickerTimeout = 10 * waitLimit // The report of a response has a tenth of it.
 	for _, set := range options {
 		set(&o)

@@ -71,6 +71,8 @@ type Options struct {
 	lastRequestWait time.Duration
 	// listTrialTime lets a test replace quarantine.TrialTime for lists of prompts.
 	listTrialTime time.Duration
+	// minWatchPeriod lets a test replace health.MinWatchPeriod.
+	minWatchPeriod time.Duration
 	twinOption
 }
 

@@ -105,7 +105,7 @@ func New(o Options) *Proxy {
 		}
 	}
 	p.chain = p.newChain()
-	p.upstream.OnOutdated = p.renewServers
+	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
 	return p
 }
 

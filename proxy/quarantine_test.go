@@ -1,6 +1,7 @@
 package proxy
 
 import (
+	"context"
 	"fmt"
 	"io"
 	"net/http"
@@ -11,6 +12,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
@@ -34,6 +36,8 @@ var crashes = map[string]func(http.ResponseWriter, fleetCall){
 type fragileFleet struct {
 	*fleet
 	dead sync.Map
+	// chats counts the open answers to the word "stay".
+	chats atomic.Int32
 }
 
 // untilAnswer lets only an answer end the trial of a list, so that a slow machine can take its time for a crash.
@@ -53,6 +57,8 @@ func newFragileFleetWith(t *testing.T, option func(*Options), crash func(http.Re
 			b.dead.Store(c.number, true)
 			crash(w, c)
 		case strings.Contains(c.body, "stay"):
+			b.chats.Add(1)
+			defer b.chats.Add(-1)
 			freezing(tokenEvent)(w, c.Request)
 		case strings.Contains(c.body, `"prompt"`):
 			c.Body = io.NopCloser(strings.NewReader(c.body))
@@ -123,10 +129,17 @@ func (b *fragileFleet) besideChats(t *testing.T) {
 // insist sends a request of alice until it is refused.
 func (b *fragileFleet) insist(t *testing.T, path, body string) {
 	t.Helper()
-	for range 5 {
+	for range 20 {
 		if r, _ := b.ask(t, "alice", path, body); r.StatusCode == http.StatusUnprocessableEntity {
 			return
 		}
+		// A client takes longer for its retry than the data plane for ending the other parts of a list.
+		gangwaytesting.Eventually(t, "only the chats have slots", func(context.Context) error {
+			if used := b.limits.queues.Usage()["llm"].Used; used > int(b.chats.Load()) {
+				return fmt.Errorf("%d slots are used", used)
+			}
+			return nil
+		})
 	}
 	t.Error("the request is not refused")
 }
@@ -161,27 +174,50 @@ func withEightSlots(s *ir.Snapshot) {
 	s.Backends[0].Balancing.Queue = balancing.Queue{RequestsPerServer: 8, MaxWaiting: 100, Timeout: time.Hour}
 }
 
+// onTwoServers delays a crash until two servers have got the poison, as the first parts of a list do.
+func onTwoServers(crash func(http.ResponseWriter, fleetCall)) func(http.ResponseWriter, fleetCall) {
+	var poisoned atomic.Int32
+	both := make(pause)
+	return func(w http.ResponseWriter, c fleetCall) {
+		if poisoned.Add(1) == 2 {
+			close(both)
+		}
+		<-both
+		crash(w, c)
+	}
+}
+
 func TestAListEndsNoMoreServersThanOneRequest(t *testing.T) {
 	withRetry := func(s *ir.Snapshot) {
 		withEightSlots(s)
-		s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 3, Statuses: []int{500}}
+		s.Tables[0].Hosts[0].Routes[0].Retry = &ir.Retry{Attempts: 1, Statuses: []int{500}}
 	}
 	for variant, tc := range map[string]struct {
 		body   string
 		change func(*ir.Snapshot)
+		// inEachPart says that the list runs in parts, all of which have the poison.
+		inEachPart bool
 	}{
-		"a parameter":          {listOf(-1, `"user":"poison"`), withEightSlots},
-		"a stream":             {listOf(-1, `"user":"poison","stream":true`), withEightSlots},
-		"several answers":      {listOf(-1, `"user":"poison","n":2`), withEightSlots},
-		"short answers":        {listOf(-1, `"user":"poison","max_tokens":1`), withEightSlots},
-		"a route with retries": {listOf(-1, `"user":"poison"`), withRetry},
-		"no queue":             {listOf(-1, `"user":"poison"`), func(*ir.Snapshot) {}},
-		"one prompt":           {listOf(5, `"user":"list"`), withEightSlots},
+		"a parameter":          {listOf(-1, `"user":"poison"`), withEightSlots, true},
+		"a stream":             {listOf(-1, `"user":"poison","stream":true`), withEightSlots, true},
+		"several answers":      {listOf(-1, `"user":"poison","n":2`), withEightSlots, true},
+		"short answers":        {listOf(-1, `"user":"poison","max_tokens":1`), withEightSlots, true},
+		"a route with retries": {listOf(-1, `"user":"poison"`), withRetry, true},
+		"no queue":             {listOf(-1, `"user":"poison"`), func(*ir.Snapshot) {}, false},
+		"one prompt":           {listOf(5, `"user":"list"`), withEightSlots, false},
 	} {
 		for name, crash := range crashes {
+			// The good parts of this list are answered without a stream, so no engine would send its bad part a token.
+			if variant == "one prompt" && strings.HasSuffix(name, "after a token") {
+				continue
+			}
 			for _, most := range []int{2, 3} {
 				t.Run(fmt.Sprint(variant, "/", name, "/", most), func(t *testing.T) {
-					b := newFragileFleetWith(t, untilAnswer, crash, tc.change)
+					trial, crash := func(o *Options) { o.listTrialTime = time.Millisecond }, crash
+					if tc.inEachPart {
+						trial, crash = untilAnswer, onTwoServers(crash)
+					}
+					b := newFragileFleetWith(t, trial, crash, tc.change)
 					if most == 3 {
 						b.besideChats(t)
 					}
@@ -215,8 +251,10 @@ func TestAListOnHealthyServersUsesThemAll(t *testing.T) {
 func TestAListEndsTwoRoleReplicasWithRanks(t *testing.T) {
 	var dead sync.Map
 	b := newFleetWith(t, untilAnswer, 6, func(_ http.ResponseWriter, c fleetCall) {
-		dead.Store(c.number, true)
-		c.exit()
+		if c.Method == http.MethodPost {
+			dead.Store(c.number, true)
+			c.exit()
+		}
 	}, withEightSlots, func(s *ir.Snapshot) {
 		ranks := &balancing.Ranks{Ports: map[string]balancing.PortRanks{}}
 		for _, e := range s.Endpoints[0].Addresses {

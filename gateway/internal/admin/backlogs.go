@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -16,7 +17,8 @@ import (
 // backlogTimeout is short, because the rest of an explanation needs neither the API server nor a data plane.
 const backlogTimeout = 4 * time.Second
 
-// addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends.
+// addBacklogs asks the data planes of a Gateway what they have sent to the servers of its prefix-aware backends, and which
+// servers of any backend they have ejected.
 func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminapi.Share, name naming.Name) {
 	ctx, cancel := context.WithTimeout(ctx, backlogTimeout)
 	defer cancel()
@@ -25,6 +27,12 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 	defer all.Wait()
 	for i := range backends {
 		b := &backends[i]
+		if len(b.Servers) > 0 {
+			all.Go(func() {
+				nodes, _ := readNodes() // Without the data planes, an explanation has only the configuration.
+				b.Ejections = s.readEjections(ctx, b.Name, trusted(nodes[g]))
+			})
+		}
 		if b.Balancer != balancing.PrefixAware {
 			continue
 		}
@@ -47,4 +55,22 @@ func (s *Server) addBacklogs(ctx context.Context, g *gateway, backends []adminap
 			})
 		}
 	}
+}
+
+// readEjections leaves out the data planes that do not answer.
+func (s *Server) readEjections(ctx context.Context, backend string, nodes []adminapi.Node) (ejections []adminapi.Ejection) {
+	answers, _ := s.readLoads(ctx, backend, nodes)
+	for i, servers := range answers {
+		for _, l := range slices.DeleteFunc(servers, func(l adminapi.ServerLoad) bool { return l.EjectedFor == "" }) {
+			at := slices.IndexFunc(ejections, func(e adminapi.Ejection) bool { return e.Server == l.Server && e.Reason == l.EjectedFor })
+			if at < 0 {
+				at, ejections = len(ejections), append(ejections, adminapi.Ejection{Server: l.Server, Reason: l.EjectedFor})
+			}
+			ejections[at].Pods = slices.Compact(append(ejections[at].Pods, nodes[i].Pod)) // Each rank has an entry.
+		}
+	}
+	slices.SortFunc(ejections, func(a, b adminapi.Ejection) int {
+		return cmp.Or(cmp.Compare(a.Server, b.Server), cmp.Compare(a.Reason, b.Reason))
+	})
+	return ejections
 }

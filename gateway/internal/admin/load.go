@@ -36,13 +36,19 @@ func (s *Server) backendsWithLoad(q *query, model string) (rows []row, _ error) 
 	return rows, nil
 }
 
-func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []adminapi.Node) {
+// readLoads returns an answer or an error for each data plane.
+func (s *Server) readLoads(ctx context.Context, backend string, nodes []adminapi.Node) ([][]adminapi.ServerLoad, []error) {
 	answers, errs := make([][]adminapi.ServerLoad, len(nodes)), make([]error, len(nodes))
 	var all sync.WaitGroup
 	for i, n := range nodes {
-		all.Go(func() { answers[i], errs[i] = traffic.ReadLoad(ctx, s.adminAddress(n), b.Name) })
+		all.Go(func() { answers[i], errs[i] = traffic.ReadLoad(ctx, s.adminAddress(n), backend) })
 	}
 	all.Wait()
+	return answers, errs
+}
+
+func (s *Server) addLoad(ctx context.Context, b *adminapi.Backend, nodes []adminapi.Node) {
+	answers, errs := s.readLoads(ctx, b.Name, nodes)
 	for i, err := range errs {
 		if err != nil {
 			// Other requests share the problems of the backend.

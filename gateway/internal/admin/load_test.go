@@ -34,3 +34,18 @@ func TestTheLoadOfRanksAndDataPlanesAddsUp(t *testing.T) {
 		t.Errorf("without answers, the problems are %q", problems)
 	}
 }
+
+func TestExplainSaysWhyAServerIsEjected(t *testing.T) {
+	plane := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
+		_ = json.NewEncoder(w).Encode([]adminapi.ServerLoad{
+			{Server: "c", EjectedFor: "lost"}, {Server: "c", EjectedFor: "lost"}, {Server: "a"}, {Server: "b", EjectedFor: "silent"},
+		})
+	}))
+	defer plane.Close()
+	s := serverWithChoice(t, Options{}, nil)
+	s.dataPlanePort = plane.Listener.Addr().(*net.TCPAddr).Port
+	both := []string{"first", "second"}
+	want := []adminapi.Ejection{{Server: "b", Reason: "silent", Pods: both}, {Server: "c", Reason: "lost", Pods: both}}
+	nodes := []adminapi.Node{{Pod: "first", Address: "127.0.0.1"}, {Pod: "second", Address: "127.0.0.1"}}
+	must(t, gangwaytesting.Equal(want, s.readEjections(t.Context(), qwenBackend, nodes)))
+}

@@ -117,6 +117,8 @@ type ServerLoad struct {
 	Sequences int    `json:"sequences"`
 	// Avoided says that a data plane gives it, or one of its ranks, requests only if no better server is left.
 	Avoided bool `json:"avoided,omitempty"`
+	// EjectedFor is the reason for which one data plane has ejected it, as in that data plane's log. A sum has none.
+	EjectedFor string `json:"ejectedFor,omitempty"`
 }
 
 // PrefillDecode describes gatewayRef.prefillDecode.
@@ -213,6 +215,15 @@ type Share struct {
 	Balancer string `json:"balancer,omitempty"`
 	// DataPlanes have the load by which prefix-aware picking chooses at this moment.
 	DataPlanes []Backlogs `json:"dataPlanes,omitempty"`
+	// Ejections are sorted by server.
+	Ejections []Ejection `json:"ejections,omitempty"`
+}
+
+// Ejection says that some data planes have ejected a server, or one of its ranks, for a reason.
+type Ejection struct {
+	Server string   `json:"server"`
+	Reason string   `json:"reason"`
+	Pods   []string `json:"pods"`
 }
 
 // Backlogs is what one data plane has sent to the servers of a backend, or why that is not known.

@@ -72,7 +72,9 @@ func withModel(t *testing.T, servers int, test func(*model)) {
 	t.Helper()
 	synctest.Test(t, func(t *testing.T) {
 		work := load.NewBackend()
-		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: quarantine.NewRecords(nil, quarantine.TrialTime)}, Config{Outliers: balancing.DefaultOutliers}
+		m, config := &model{Group: NewGroup(new(sync.Mutex), work, true), t: t, records: quarantine.NewRecords(nil, quarantine.TrialTime)}, Config{
+			Outliers: balancing.DefaultOutliers, Watch: WatchSettings{Period: MinWatchPeriod},
+		}
 		for i := range servers {
 			address := fmt.Sprint(i)
 			port := Port{Address: address, Loads: []*load.Server{work.Server(demand.Main, address)}, Log: new(CallLog), Line: &line{}}
@@ -86,6 +88,8 @@ func withModel(t *testing.T, servers int, test func(*model)) {
 
 // ask begins a request that runs the model. It goes to the address, unless that is empty or avoided. Then the servers take turns.
 func ask(m *model, address string) *Call {
+	m.mu.Lock()
+	defer m.mu.Unlock()
 	members, now := m.config.Members, time.Now()
 	i := slices.IndexFunc(members, func(s Member) bool { return s.port.Address == address })
 	for i < 0 || members[i].AvoidedFor(now) != Healthy {

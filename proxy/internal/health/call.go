@@ -82,6 +82,7 @@ func (c *Call) End() {
 	c.ended = true
 	delete(s.owed, c)
 	s.port.Log.end(c)
+	s.watch.remove(c)
 	if c.isProbe && s.inEngine && !c.doubted { // This probe has not reached the engine, so the next request takes its place.
 		s.nextProbe = time.Now()
 	}

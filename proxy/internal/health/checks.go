@@ -41,6 +41,10 @@ func (g *Group) StopChecks(last, next Checks) {
 	for _, s := range last.Servers {
 		if !continued[s] && s.stopChecks != nil {
 			s.stopChecks()
+			if !s.retired {
+				s.noteCheck(failsPathCheck, s.failsPathCheck && s.rank == 0, false)
+				s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), false)
+			}
 			s.stopChecks, s.failsPathCheck = nil, false
 			s.tokenCheck, s.owed = tokencheck.Verdict{}, nil
 			g.load.SetHung(s.port.Loads[s.rank], false)
@@ -100,6 +104,7 @@ func (s *Server) checkPath(ctx context.Context, settings balancing.HealthCheck) 
 			contrary = 0
 		} else if contrary >= threshold {
 			contrary = 0
+			s.noteCheck(failsPathCheck, s.failsPathCheck, !passed)
 			for _, rank := range s.port.servers {
 				rank.failsPathCheck, rank.readySince = !passed, time.Now()
 			}
@@ -126,11 +131,7 @@ func (p *port) passes(ctx context.Context, settings balancing.HealthCheck) bool 
 
 // checkToken runs the check for one token, which a policy calls healthCheck.generate.
 func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck) {
-	g, p := s.group, s.port
-	check := &tokencheck.Check{Settings: settings, Server: checkedServer{s}, Proven: &g.checkProven}
-	if len(p.servers) > 1 {
-		check.Rank = &tokencheck.Rank{Engine: p.Stated.Engine, Local: s.rank, Global: p.Stated.First + s.rank}
-	}
+	g, p, check := s.group, s.port, s.newTokenCheck(settings)
 	for first := true; awaitCheck(ctx, settings.Interval, first); first = false {
 		verdict := check.Next(ctx)
 		g.mu.Lock()
@@ -138,11 +139,20 @@ func (s *Server) checkToken(ctx context.Context, settings balancing.HealthCheck)
 			if s.tokenCheck.Result.IsFailure() && !verdict.Result.IsFailure() {
 				s.readySince = time.Now()
 			}
+			s.noteCheck(failsTokenCheck, s.tokenCheck.Result.IsFailure(), verdict.Result.IsFailure())
 			s.tokenCheck = verdict
 			g.load.SetHung(p.Loads[s.rank], verdict.Result == tokencheck.Hung)
 		}
 		g.mu.Unlock()
 	}
+}
+
+func (s *Server) newTokenCheck(settings balancing.HealthCheck) *tokencheck.Check {
+	check := &tokencheck.Check{Settings: settings, Server: checkedServer{s}, Proven: &s.group.checkProven}
+	if p := s.port; len(p.servers) > 1 {
+		check.Rank = &tokencheck.Rank{Engine: p.Stated.Engine, Local: s.rank, Global: p.Stated.First + s.rank}
+	}
+	return check
 }
 
 // TokenChecks returns the verdicts of the check for one token, by address. An address with several ranks has their worst verdict.

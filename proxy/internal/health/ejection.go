@@ -47,7 +47,7 @@ func (g *Group) Configure(config Config) {
 	g.config = config
 	for _, m := range config.Members {
 		if m.ejectedFor.mayBeDueToRequests() && !g.canSpare(m) {
-			m.ejectedFor = Healthy
+			m.endEjection(cannotBeSpared)
 		}
 	}
 }
@@ -70,20 +70,27 @@ func (c *Call) fail(f Fault) {
 	if c.judged {
 		return
 	}
-	s, g, now := c.server, c.server.group, time.Now()
 	if f == Lost {
-		s.port.Line.CloseIdle()
+		c.server.port.Line.CloseIdle()
 	}
-	g.mu.Lock()
-	defer g.mu.Unlock()
+	c.server.group.mu.Lock()
+	defer c.server.group.mu.Unlock()
+	c.countFailure(f)
+}
+
+// countFailure is fail for a caller that holds the mutex.
+func (c *Call) countFailure(f Fault) {
+	s, g, now := c.server, c.server.group, time.Now()
 	s.inEngine = f != Unavailable && (s.inEngine || c.awaitsEngine)
 	if f.mayBeDueToRequests() {
 		s.streak, s.lastFailure = s.streak+1, now
 	}
 	switch {
 	case f <= s.ejectedFor && !c.isProbe:
-	case f == Failing && s.streak < g.config.Outliers.Failures, f.mayBeDueToRequests() && !g.canSpare(Member{s, c.draining}):
-		s.ejectedFor = Healthy
+	case f == Failing && s.streak < g.config.Outliers.Failures:
+		s.endEjection("its probe has reached it, and too few requests have failed")
+	case f.mayBeDueToRequests() && !g.canSpare(Member{s, c.draining}):
+		s.endEjection(cannotBeSpared)
 	default:
 		g.eject(s, f, now)
 	}
@@ -94,13 +101,25 @@ func (c *Call) fail(f Fault) {
 func (g *Group) eject(s *Server, f Fault, now time.Time) {
 	// The streams of a Pod that dies break on each of its ranks.
 	isCounted := slices.ContainsFunc(g.podOf(s)[1:], func(other *Server) bool { return f.mayBeDueToRequests() && other.ejectedFor >= f })
-	if !isCounted && g.config.Ejections != nil {
-		g.config.Ejections.Inc()
+	if !isCounted && g.config.Journal != nil {
+		g.config.Journal.ejections.Inc()
 	}
 	first, longest := g.ejectionTimes(f)
-	until, ejections := now.Add(min(first<<min(s.ejections, 5), longest)), s.ejections+1
+	length := min(first<<min(s.ejections, 5), longest)
+	s.noteEjection(reasonsOfFaults[f], "probeAfter", length.String())
+	until, ejections := now.Add(length), s.ejections+1
 	for _, each := range g.sharing(f, s) {
 		each.ejectedFor, each.nextProbe, each.ejections, each.inEngine = f, until, ejections, s.inEngine
+	}
+}
+
+const cannotBeSpared = "too few other servers are left"
+
+// endEjection readmits the server, if it is ejected. The caller holds the mutex.
+func (s *Server) endEjection(because string) {
+	if s.ejectedFor != Healthy {
+		s.noteReturn(reasonsOfFaults[s.ejectedFor], because)
+		s.ejectedFor = Healthy
 	}
 }
 
@@ -139,6 +158,7 @@ func (c *Call) readmit() {
 	g.mu.Lock()
 	defer g.mu.Unlock()
 	if f := c.server.ejectedFor; f != Silent && c.showsRecovery() {
+		c.server.endEjection("it has answered a request")
 		for _, s := range g.sharing(f, c.server) {
 			if s.ejectedFor == f {
 				s.ejectedFor = Healthy

@@ -8,8 +8,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/prometheus/client_golang/prometheus"
-
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/proxy/internal/health/tokencheck"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
@@ -42,13 +40,17 @@ func NewGroup(mu *sync.Mutex, work *load.Backend, isModel bool) *Group {
 
 // Config is what the latest configuration says of a Group.
 type Config struct {
+	// Name is the name of the backend.
+	Name string
 	// Members are the servers that requests can select.
 	Members  []Member
 	Outliers balancing.Outliers
 	// Dispensable says that the members are prefill servers without which decode can work, so even the last can be ejected.
 	Dispensable bool
-	// Ejections counts the ejections. Optional.
-	Ejections prometheus.Counter
+	// Watch is for the calls whose clients get keep-alives.
+	Watch WatchSettings
+	// Journal is optional.
+	Journal *Journal
 }
 
 // Member is a server in a Config.
@@ -142,6 +144,8 @@ type Server struct {
 	tokenCheck     tokencheck.Verdict
 	// owed has the start of each call without output. It is nil without the check for one token.
 	owed map[*Call]time.Time
+	// watch is nil unless the client of an open call gets keep-alives.
+	watch *watch
 }
 
 // AvoidedFor returns why the server should get no request now, or Healthy. The caller holds the mutex.

@@ -10,6 +10,7 @@ import (
 // An engine can freeze while its API server accepts requests and stays Ready. Only its clients notice: they give up while it
 // sends nothing to anybody. That counts against the server only if they have waited longer than is usual for their kind of
 // request. Even then the engine may just be slow, so no request is cut, and the first output of any request ends the ejection.
+// A client that gets keep-alives does not give up, so watch.go stands in for it.
 
 const (
 	// minPatience is how long a client must have waited, however fast the model is. A client that leaves sooner has changed its mind.
@@ -81,6 +82,7 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 	s.group.latencies.add(c.waitKind(), waited)
 	delete(s.owed, c)
 	s.port.Log.noteFirstOutput(c)
+	s.watch.noteOutput(c)
 }
 
 // measureGaps is for a complete answer. The caller holds the mutex.
@@ -94,9 +96,16 @@ func (c *Call) measureGaps() {
 func (s *Server) endSilence() {
 	s.group.mu.Lock()
 	defer s.group.mu.Unlock()
+	s.noteSignOfWork()
+}
+
+// noteSignOfWork is endSilence for a caller that holds the mutex.
+func (s *Server) noteSignOfWork() {
 	s.unanswered = 0
+	s.watch.resume()
 	if s.ejectedFor == Silent {
-		s.ejectedFor, s.streak = Healthy, 0
+		s.endEjection("its engine works")
+		s.streak = 0
 	}
 }
 

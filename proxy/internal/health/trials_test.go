@@ -16,10 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/tcp"
 )
 
-var (
-	errRefusedConnection = &tcp.ConnectError{Err: syscall.ECONNREFUSED}
-	errNoPackets         = &tcp.ConnectError{Err: os.ErrDeadlineExceeded}
-)
+var errRefusedConnection = &tcp.ConnectError{Err: syscall.ECONNREFUSED}
 
 // track returns a new try of the request with a text.
 func (m *model) track(text string) *quarantine.Request {
@@ -136,7 +133,7 @@ func TestASuspectDoesNotWaitForEver(t *testing.T) {
 	withModel(t, 3, func(m *model) {
 		m.makeSuspects("a", "b")
 		r, start := m.track("a"), time.Now()
-		isPlaced, err := AwaitTrial(t.Context(), r, func() bool { return false })
+		isPlaced, err := AwaitTrial(m.t.Context(), r, func() bool { return false })
 		if waited := time.Since(start); isPlaced || err != nil || waited != maxTrialWait {
 			t.Errorf("the suspect has waited for %s with the error %v", waited, err)
 		}
@@ -171,7 +168,7 @@ func TestTheCopiesOfASuspectEndOneServer(t *testing.T) {
 func TestTroublesThatNoRequestCausesGiveNoStrike(t *testing.T) {
 	for name, trouble := range map[string]func(*model, tracked){
 		"a mesh resets the connections":    func(m *model, c tracked) { m.cut(nil, c) },
-		"one node after the other is lost": func(m *model, c tracked) { m.cut(errNoPackets, c) },
+		"one node after the other is lost": func(m *model, c tracked) { m.cut(os.ErrDeadlineExceeded, c) },
 		"a rollout cuts long answers": func(m *model, c tracked) {
 			config := m.config
 			config.Members = slices.DeleteFunc(slices.Clone(config.Members), func(other Member) bool { return other.Server == c.server })
@@ -183,7 +180,7 @@ func TestTroublesThatNoRequestCausesGiveNoStrike(t *testing.T) {
 			for server := range 4 {
 				c, err := m.begin(m.track("a"), server)
 				if err != nil || c.request.Standing().IsSuspect {
-					t.Fatalf("%s: the request is a suspect, or has the error %v", name, err)
+					m.t.Fatalf("%s: the request is a suspect, or has the error %v", name, err)
 				}
 				trouble(m, c)
 			}
@@ -277,7 +274,7 @@ func TestADeathCountsAfterTheListHasEnded(t *testing.T) {
 			time.Sleep(time.Second)
 			m.lineOf(abandoned.server).set(func(l *line) { l.err = err })
 		}
-		if err := m.track("list").Check(t.Context()); !errors.Is(err, quarantine.ErrRefused) {
+		if err := m.track("list").Check(m.t.Context()); !errors.Is(err, quarantine.ErrRefused) {
 			t.Errorf("the retry has the error %v", err)
 		}
 	})

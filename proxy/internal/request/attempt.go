@@ -73,7 +73,7 @@ func (req *Request) Send(a *Attempt, r *http.Request) (*http.Response, error) {
 		Call: a.Call, Pair: a.Pair, Weight: a.Weight,
 		Ticket: a.Ticket, Affinity: a.Affinity, Preferred: a.Preferred,
 		Decompress: a.Decompress, KeepID: a.KeepID, HasOwnID: a.HasOwnID,
-		Span: req.Span, Informational: req.Client.Inform, Chosen: a.Chosen,
+		Span: req.Span, Informational: req.Client.Inform, KeepAlives: req.Client.KeepAlives, Chosen: a.Chosen,
 	}
 	if a.ToModel() {
 		sent.Operation = req.Operation()

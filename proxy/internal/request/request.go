@@ -96,6 +96,8 @@ type Connection interface {
 type Client struct {
 	Origin
 	Connection Connection
+	// KeepAlives is nil unless the client may get any.
+	KeepAlives *keepalive.Gate
 	Accounts   account.Accounts
 	// GRPC, JSON and Anthropic say which errors it understands.
 	GRPC, JSON, Anthropic bool

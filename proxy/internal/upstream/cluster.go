@@ -295,6 +295,8 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 	c.servers, c.unrouted = ports.serversAt(addresses), ports.serversAt(unrouted(settings.Balancing.Checked, role, addresses))
 
 	config := health.Config{
+		Name:        settings.Name,
+		Watch:       health.WatchSettings{Period: max(m.minWatchPeriod(), settings.Balancing.KeepAlive), Model: settings.Balancing.HealthCheck.Model},
 		Members:     make([]health.Member, len(c.servers)),
 		Outliers:    cmp.Or(settings.Balancing.Outliers, balancing.DefaultOutliers),
 		Dispensable: role == balancing.Prefill && settings.Balancing.PrefillDecode.DecodesAlone(),
@@ -303,7 +305,7 @@ func newVersion(settings *routing.Cluster, role string, addresses []server, last
 		config.Members[i] = c.servers[i].member()
 	}
 	if m != nil {
-		config.Ejections = m.ejections
+		config.Journal = m.Journal
 	}
 	c.health.Configure(config)
 	return c

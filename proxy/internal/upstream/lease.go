@@ -139,8 +139,8 @@ func (l *lease) noteRefusal(r *http.Response) *http.Response {
 	return r
 }
 
-// watch follows a response to its end, and releases the lease when the response is closed.
-func watch(r *http.Response, l *lease, request *body.Body) {
+// followResponse follows a response to its end, and releases the lease when the response is closed.
+func followResponse(r *http.Response, l *lease, request *body.Body) {
 	b := &responseBody{ReadCloser: r.Body, lease: l, ctx: r.Request.Context(), request: request}
 	l.prompt.Responded(l.target(), r.StatusCode)
 	l.call.Responded(r)

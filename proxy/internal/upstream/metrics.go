@@ -3,11 +3,13 @@ package upstream
 import (
 	"strconv"
 	"sync/atomic"
+	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
 	"github.com/prometheus/client_golang/prometheus/promauto"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/health"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
@@ -17,8 +19,12 @@ type Metrics struct {
 	// OnOutdated is called when the engine at an address has turned out to take no data-parallel rank. It should call Clusters
 	// again. Optional.
 	OnOutdated func(cluster, address string)
+	// Journal has the ejections and returns of servers.
+	Journal *health.Journal
+	// MinWatchPeriod replaces health.MinWatchPeriod in tests with a real clock.
+	MinWatchPeriod time.Duration
 
-	connectionFailures, ejections, resends prometheus.Counter
+	connectionFailures, resends prometheus.Counter
 	// clusters are the Clusters in force, including the Clusters of prefill.
 	clusters atomic.Pointer[map[string]*Cluster]
 	peers    *peers.Exchange
@@ -32,7 +38,7 @@ func NewMetrics(registry prometheus.Registerer) *Metrics {
 	}
 	m := &Metrics{
 		connectionFailures: counter("upstream_connection_failures_total", "Number of connections to servers of backends that could not be opened."),
-		ejections:          counter("upstream_ejections_total", "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row."),
+		Journal:            health.NewJournal(registry),
 		resends:            counter("upstream_resends_total", "Number of requests that were sent again because a server closed a kept-alive connection as it was reused."),
 	}
 	m.clusters.Store(new(map[string]*Cluster))
@@ -60,6 +66,14 @@ func (m *Metrics) Peers() *peers.Exchange {
 		return nil
 	}
 	return m.peers
+}
+
+// minWatchPeriod is also for nil Metrics.
+func (m *Metrics) minWatchPeriod() time.Duration {
+	if m == nil || m.MinWatchPeriod == 0 {
+		return health.MinWatchPeriod
+	}
+	return m.MinWatchPeriod
 }
 
 // Load returns the count of the work of all Clusters. The Metrics can be nil.

@@ -13,16 +13,18 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/picking/ranks"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
 
 // pairCalls implements pair.Servers.
 type pairCalls struct {
 	// delivery belongs to the goroutine of the request, which makes the call to decode.
-	delivery *Delivery
-	cluster  *Cluster
-	request  *pair.Request
-	span     *spans.Request
-	name     naming.Name
+	delivery   *Delivery
+	cluster    *Cluster
+	request    *pair.Request
+	span       *spans.Request
+	name       naming.Name
+	keepAlives *keepalive.Gate
 	// refusedRank is what Delivery.refusedRank was when the calls began.
 	refusedRank *port
 
@@ -38,7 +40,8 @@ type pairCalls struct {
 func newPairCalls(d *Delivery, r *http.Request, l *lease) *pairCalls {
 	p := &pairCalls{
 		delivery: d, cluster: d.cluster, request: d.request.Pair, span: d.request.Span, name: d.request.Name, refusedRank: d.refusedRank,
-		prefill: l.prefill, decode: l, prefillWitness: l.prefill.witness(d.request.Call, r),
+		keepAlives: d.request.KeepAlives,
+		prefill:    l.prefill, decode: l, prefillWitness: l.prefill.witness(d.request.Call, r),
 	}
 	p.decodeWitness.Store(l.witness(d.request.Call, r))
 	return p
@@ -56,7 +59,9 @@ func (l *lease) witness(call *engine.Call, r *http.Request) *lease {
 }
 
 func (p *pairCalls) Prefill(call *engine.Call, r *http.Request) (*http.Response, error) {
-	return p.detached(p.cluster.prefill, call).tryInRole(r, body.Of(r), p.prefill, true)
+	d := p.detached(p.cluster.prefill, call)
+	d.request.KeepAlives = p.keepAlives
+	return d.tryInRole(r, body.Of(r), p.prefill, true)
 }
 
 func (p *pairCalls) Decode(r *http.Request, output func()) (*http.Response, error) {

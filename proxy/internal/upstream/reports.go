@@ -25,7 +25,10 @@ func (c *Cluster) eachServer(visit func(*server)) {
 func (c *Cluster) Loads() (all []adminapi.ServerLoad) {
 	now := time.Now()
 	c.eachServer(func(s *server) {
-		all = append(all, adminapi.ServerLoad{Server: s.Address, Sequences: s.Load.Sequences(), Avoided: s.Health.AvoidedFor(now) != health.Healthy})
+		all = append(all, adminapi.ServerLoad{
+			Server: s.Address, Sequences: s.Load.Sequences(),
+			Avoided: s.Health.AvoidedFor(now) != health.Healthy, EjectedFor: string(s.Health.Reason()),
+		})
 	})
 	return all
 }

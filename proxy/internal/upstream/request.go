@@ -8,6 +8,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/spans"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/queue"
 )
@@ -38,6 +39,8 @@ type Request struct {
 	KeepID bool
 	// HasOwnID says that the client has chosen the ID by which the engine aborts the request.
 	HasOwnID bool
+	// KeepAlives is set if the client may get keep-alives, which must not hide a frozen engine.
+	KeepAlives *keepalive.Gate
 	// Span gets a child each time that the request is sent.
 	Span *spans.Request
 	// Chosen is called with the address of each server before that server gets the request.

@@ -1,6 +1,7 @@
 package upstream
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 
@@ -19,8 +20,10 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless b
 	span := d.request.Span.StartSend(r.Context(), call, l.Address)
 	span.SetRole(c.role)
 	r = span.Propagate(r)
+	d.request.KeepAlives.NoteProgress()
 	if call != nil {
 		l.call.Expect(call, r, c.role == balancing.Prefill)
+		r = d.watchRequest(l, r)
 		l.answer, r = call.Begin(r, c.settings.Balancing.Timeouts, l)
 		l.call.Follow(l.answer)
 		if l.port.Engine == balancing.VLLM {
@@ -34,6 +37,7 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless b
 	}
 	if l.answer != nil {
 		response, err = l.answer.Follow(response, err, c.Model())
+		d.watchResponse(l)
 	}
 	span.Follow(response, err)
 
@@ -45,8 +49,30 @@ func (d *Delivery) try(r *http.Request, content *body.Body, l *lease, harmless b
 	if c.Model() {
 		response = l.noteRefusal(response)
 	}
-	watch(response, l, content)
+	followResponse(response, l, content)
 	return response, nil
+}
+
+// watchRequest lets package health watch a call whose client waits for a stream with keep-alives. It returns the request to send.
+func (d *Delivery) watchRequest(l *lease, r *http.Request) *http.Request {
+	gate := d.request.KeepAlives
+	if gate == nil || !gate.AsksForStream || !l.call.RunsEngine() {
+		return r
+	}
+	if d.request.Call.Background { // The engine keeps such a job without its call.
+		l.call.Watch(gate, nil)
+		return r
+	}
+	ctx, end := context.WithCancelCause(r.Context()) // It ends with the context of the request.
+	l.call.Watch(gate, end)
+	return r.WithContext(ctx)
+}
+
+// watchResponse is for a request that has turned out to be a stream only with its response.
+func (d *Delivery) watchResponse(l *lease) {
+	if gate := d.request.KeepAlives; gate != nil && !gate.AsksForStream && l.call.RunsEngine() && l.answer.IsStream() {
+		l.call.Watch(gate, nil)
+	}
 }
 
 // needsPlain reports whether the data plane reads the body of a response.

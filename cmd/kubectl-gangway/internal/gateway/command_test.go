@@ -49,8 +49,9 @@ var responses = map[string]any{
 		}}, {Backend: adminapi.Backend{
 			Name: "Service/ai/d/80", Servers: []string{"10.0.0.6:80", "10.0.0.7:80"}, Ranks: map[string][]int{"10.0.0.6:80": {0}, "10.0.0.7:80": {4, 5, 6, 7}},
 		}}, {
-			Backend: adminapi.Backend{Name: "Service/ai/e/80", Servers: []string{"10.0.0.8:80"}, Ranks: map[string][]int{"10.0.0.9:80": {0, 1}}},
-			Avoided: []string{"10.0.0.9:80"}, Substitutes: map[string][]string{"first": {"10.0.0.8:80"}},
+			Backend:   adminapi.Backend{Name: "Service/ai/e/80", Servers: []string{"10.0.0.8:80"}, Ranks: map[string][]int{"10.0.0.9:80": {0, 1}}},
+			Ejections: []adminapi.Ejection{{Server: "10.0.0.8:80", Reason: "silent", Pods: []string{"a", "b"}}},
+			Avoided:   []string{"10.0.0.9:80"}, Substitutes: map[string][]string{"first": {"10.0.0.8:80"}},
 		}, {
 			Backend: adminapi.Backend{Name: "Service/ai/c/80"}, Balancer: "PrefixAware", Choice: "the soonest first token",
 			DataPlanes: []adminapi.Backlogs{{Pod: "b", Problem: "b is missing"}, {Pod: "a", Servers: []adminapi.Backlog{

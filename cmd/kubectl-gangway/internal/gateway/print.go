@@ -144,6 +144,9 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		if len(b.Avoided) > 0 {
 			line("Avoided:", cli.Shorten(withRanks(&b.Backend, b.Avoided), 8)+" (of a revision without this name)")
 		}
+		for _, ejection := range b.Ejections {
+			line("Ejected:", fmt.Sprintf("%s (%s) by %s", ejection.Server, ejection.Reason, cli.Shorten(ejection.Pods, 2)))
+		}
 		for _, name := range slices.Sorted(maps.Keys(b.Substitutes)) {
 			line("Alias:", fmt.Sprintf("sent as %q to %s (of a revision with that name)", name, cli.Shorten(b.Substitutes[name], 8)))
 		}

@@ -12,10 +12,16 @@ type TimeoutError struct {
 	limit time.Duration
 }
 
+// ErrFrozen ends a call whose engine is known to be frozen. It has no limit, since no field of a policy sets it.
+var ErrFrozen = &TimeoutError{field: "engine"}
+
 // NoFirstToken returns the error for timeouts.firstToken.
 func NoFirstToken(limit time.Duration) *TimeoutError { return &TimeoutError{"firstToken", limit} }
 
 func (e *TimeoutError) Error() string {
+	if e == ErrFrozen {
+		return "the engine has stopped producing tokens"
+	}
 	return fmt.Sprintf("timeouts.%s of the BackendLBPolicy (%s) has expired", e.field, e.limit)
 }
 

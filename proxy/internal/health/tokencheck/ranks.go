@@ -51,10 +51,13 @@ func (c *Check) askSGLangRank(ctx context.Context) (v Verdict, canTell bool) {
 	return v, v.Result != Refused
 }
 
-// sglangCounters returns a text that changes while the rank works, or "".
+// sglangCounters returns a text that changes while the engine or its rank works, or "".
 func (c *Check) sglangCounters(ctx context.Context) (string, error) {
 	_, loads, err := c.exchange(ctx, occupancy.SGLang.Path, nil)
-	r := occupancy.SGLang.Read(occupancy.SGLang.ByRank(loads)[c.Rank.Global])
+	if c.Rank != nil {
+		loads = occupancy.SGLang.ByRank(loads)[c.Rank.Global]
+	}
+	r := occupancy.SGLang.Read(loads)
 	if !r.CountsOutput {
 		return "", err
 	}

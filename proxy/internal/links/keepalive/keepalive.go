@@ -28,6 +28,8 @@ func Link(t link.Target, next link.Handler) link.Handler {
 			return nil, err
 		}
 		plan := keepalive.Plan{Interval: interval, Form: keepalive.FormFor(req.Operation(), r)}
+		plan.Gate = &keepalive.Gate{AsksForStream: streams}
+		req.Client.KeepAlives = plan.Gate
 		if streams {
 			plan.Page = pageWithoutFilter(req, r)
 			plan.EarlyHeader = keepalive.NewEarlyHeader(earlyHeader(req, attempt, plan))

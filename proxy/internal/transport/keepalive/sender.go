@@ -23,6 +23,8 @@ type Plan struct {
 	EarlyHeader *EarlyHeader
 	// Page is the origin of a web page that EarlyHeader lets read the stream, although only the server can allow that.
 	Page string
+	// Gate can stop the keep-alives. Optional.
+	Gate *Gate
 }
 
 // Client is where a response goes.
@@ -74,6 +76,10 @@ func (s *Sender) expire() {
 	}
 	if left := s.Interval - time.Since(s.silentSince); left > 0 {
 		s.timer.Reset(left)
+		return
+	}
+	if !s.Gate.IsOpen(s.silentSince) {
+		s.timer.Reset(s.Interval)
 		return
 	}
 	if !s.committed {

@@ -1,0 +1,121 @@
+package health
+
+import (
+	"sync"
+
+	"github.com/go-logr/logr"
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/client_golang/prometheus/promauto"
+)
+
+// Reason says why a server is ejected, in the log, in a label of a metric and in the admin API.
+type Reason string
+
+const (
+	failsPathCheck  Reason = "path_check"
+	failsTokenCheck Reason = "token_check"
+)
+
+var reasonsOfFaults = [...]Reason{Failing: "failing", Silent: "silent", Unavailable: "unavailable", Lost: "lost"}
+
+// Reason is empty unless the server is ejected or fails a check. The caller holds the mutex.
+func (s *Server) Reason() Reason {
+	switch {
+	case s.ejectedFor != Healthy:
+		return reasonsOfFaults[s.ejectedFor]
+	case s.failsPathCheck:
+		return failsPathCheck
+	case s.tokenCheck.Result.IsFailure():
+		return failsTokenCheck
+	}
+	return ""
+}
+
+// maxUnwritten limits the lines that wait for a log which is blocked. Further lines are dropped.
+const maxUnwritten = 1000
+
+// Journal tells operators of each ejection and return. A nil Journal tells nobody.
+type Journal struct {
+	// Log must be set before the first use.
+	Log logr.Logger
+
+	ejections prometheus.Counter
+	reasons   *prometheus.CounterVec
+
+	mu sync.Mutex
+	// unwritten begins with the line that is being written. Lines arise under the mutex of a Group, which must not wait for a log.
+	unwritten []func()
+}
+
+// NewJournal registers its metrics if registry is not nil.
+func NewJournal(registry prometheus.Registerer) *Journal {
+	j := &Journal{
+		ejections: promauto.With(registry).NewCounter(prometheus.CounterOpts{
+			Name: "gangway_proxy_upstream_ejections_total",
+			Help: "Number of times that a server got no requests for some time because it could not be reached or failed several requests in a row.",
+		}),
+		reasons: promauto.With(registry).NewCounterVec(prometheus.CounterOpts{
+			Name: "gangway_proxy_upstream_ejection_reasons_total",
+			Help: "Number of times that a server or a rank was ejected or began to fail a health check, by reason: failing, silent, unavailable, lost, path_check or token_check.",
+		}, []string{"reason"}),
+	}
+	for _, reason := range append([]Reason{failsPathCheck, failsTokenCheck}, reasonsOfFaults[Failing:]...) {
+		j.reasons.WithLabelValues(string(reason))
+	}
+	return j
+}
+
+// noteEjection writes the line for a server that is avoided from now on. The caller holds the mutex.
+func (s *Server) noteEjection(reason Reason, details ...any) {
+	if j := s.group.config.Journal; j != nil {
+		j.reasons.WithLabelValues(string(reason)).Inc()
+		j.write("A server is ejected", s, reason, details)
+	}
+}
+
+// noteReturn writes the line for a server that is no longer ejected for a reason. The caller holds the mutex.
+func (s *Server) noteReturn(reason Reason, because string) {
+	if j := s.group.config.Journal; j != nil {
+		j.write("A server returns", s, reason, []any{"because", because})
+	}
+}
+
+// noteCheck is for each result of a check. The caller holds the mutex.
+func (s *Server) noteCheck(check Reason, failedBefore, fails bool) {
+	switch {
+	case fails && !failedBefore:
+		s.noteEjection(check)
+	case failedBefore && !fails:
+		s.noteReturn(check, "it no longer fails the check")
+	}
+}
+
+func (j *Journal) write(message string, s *Server, reason Reason, details []any) {
+	if !j.Log.Enabled() {
+		return
+	}
+	values := []any{"backend", s.group.config.Name, "server", s.port.Address, "reason", string(reason)}
+	if len(s.port.servers) > 1 {
+		values = append(values, "rank", s.port.Stated.First+s.rank)
+	}
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	if len(j.unwritten) == 0 {
+		go j.writeAll()
+	}
+	if len(j.unwritten) < maxUnwritten {
+		j.unwritten = append(j.unwritten, func() { j.Log.Info(message, append(values, details...)...) })
+	}
+}
+
+func (j *Journal) writeAll() {
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	for len(j.unwritten) > 0 {
+		writeLine := j.unwritten[0]
+		j.mu.Unlock()
+		writeLine()
+		j.mu.Lock()
+		j.unwritten = j.unwritten[1:]
+	}
+}
