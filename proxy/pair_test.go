@@ -110,7 +110,7 @@ func TestARequestOutlivesOnePrefillServer(t *testing.T) {
 		b := newRoles(t, c.engine(t), c.servers)
 		var calls atomic.Int32
 		b.intercept(func(_ http.ResponseWriter, call *roleCall) bool {
-			crashes := call.Role == balancing.Prefill && calls.Add(1) <= c.crashes
+			crashes := call.Role == balancing.Prefill && call.request.Method == http.MethodPost && calls.Add(1) <= c.crashes
 			if crashes {
 				panic(http.ErrAbortHandler)
 			}
