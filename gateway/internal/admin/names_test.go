@@ -122,7 +122,9 @@ func TestExplainHasOnlyTheLoadOfTheServersOfAName(t *testing.T) {
 	asked := make(chan string, 1)
 	// It answers as a data plane of an earlier release does, with all servers.
 	plane := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		asked <- r.URL.Query().Get("model")
+		if r.URL.Path == adminapi.BacklogsPath {
+			asked <- r.URL.Query().Get("model")
+		}
 		_ = json.NewEncoder(w).Encode([]adminapi.Backlog{{Server: "10.0.0.1:80"}, {Server: "10.0.0.2:80"}, {Server: "10.0.0.3:80"}})
 	}))
 	defer plane.Close()

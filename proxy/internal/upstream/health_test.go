@@ -35,7 +35,7 @@ func simulate(c *Cluster, requests, sick int) map[string]int {
 				r.StatusCode = http.StatusOK
 				time.Sleep(time.Second)
 			}
-			watch(r, l, nil)
+			followResponse(r, l, nil)
 			_, _ = io.ReadAll(r.Body)
 			_ = r.Body.Close()
 		})

@@ -2,6 +2,7 @@
 package keepalive
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 
@@ -29,7 +30,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		}
 		plan := keepalive.Plan{Interval: interval, Form: keepalive.FormFor(req.Operation(), r)}
 		plan.Gate = &keepalive.Gate{AsksForStream: streams}
-		req.Client.KeepAlives = plan.Gate
+		req.Client.KeepAlives = cmp.Or(req.Client.KeepAlives, plan.Gate) // Only the first plan of a request counts.
 		if streams {
 			plan.Page = pageWithoutFilter(req, r)
 			plan.EarlyHeader = keepalive.NewEarlyHeader(earlyHeader(req, attempt, plan))
