@@ -32,6 +32,10 @@ type stream struct {
 func (d *round) follow(l *lease, answer io.ReadCloser) io.ReadCloser {
 	s := &stream{ReadCloser: answer, ctx: d.message.Context(), call: d.request.Call, lease: l}
 	d.request.Call.Quarantine.Identify()
+	// A failure can come together with the first token. A list then ends its other parts before it reads this part.
+	if s.call.Failure != nil {
+		s.end(nil)
+	}
 	if !d.rules.AfterHeaders(d.sender.isPaired(), d.content) || !l.answer.Pending() {
 		d.doubts.BlameExcept(l.Health)
 		return s
