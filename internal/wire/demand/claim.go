@@ -15,6 +15,25 @@ type Claim struct {
 	// Server is 0 if any server will do. Otherwise it is the hash of the address of a server that has not answered for
 	// unusually long. The requests that are stuck there have no use for the slots of other servers.
 	Server uint64 `json:"server,omitempty,string"`
+	// Fillable is 0 unless requests wait because the servers have enough prompts to read. Then it is how many of the Slots the
+	// requests can fill meanwhile. Releases before 0.6.0 neither send it nor pass it on, and divide the slots without it.
+	Fillable int `json:"fillable,omitempty"`
+}
+
+// WaitsForPrompts reports whether requests of the claim wait because the servers have enough prompts to read.
+func (c Claim) WaitsForPrompts() bool { return c.Fillable > 0 }
+
+// Backlog returns how many of the slots are for such requests.
+func (c Claim) Backlog() int { return c.Slots - c.usable() }
+
+// usable returns how many of the slots the requests would fill if they got them now.
+func (c Claim) usable() int { return min(c.Slots, cmp.Or(c.Fillable, c.Slots)) }
+
+func (c *Claim) add(other Claim) {
+	if c.WaitsForPrompts() || other.WaitsForPrompts() {
+		c.Fillable = c.usable() + other.usable()
+	}
+	c.Slots += other.Slots
 }
 
 // MergeClaims returns a short, sorted list with the same number of slots. It is nil only for nil.
@@ -56,7 +75,7 @@ func addEqualClaims(claims []Claim) []Claim {
 	for _, c := range claims {
 		last := len(sums) - 1
 		if last >= 0 && order(sums[last], c) == 0 {
-			sums[last].Slots += c.Slots
+			sums[last].add(c)
 		} else if c.Slots > 0 {
 			sums = append(sums, c)
 		}

@@ -14,7 +14,7 @@ type division struct {
 	// free has the slots that nobody has got, and leftByOthers also those of the own data plane.
 	free, leftByOthers Share
 	ownSlots           []int
-	// unmet has the priorities for which another data plane has got fewer slots than it claims.
+	// unmet has the priorities for which another data plane has got fewer slots than it claims, or waits for prompts to be read.
 	unmet []int
 }
 
@@ -53,8 +53,11 @@ func (d *division) grantPriority(claims [][]Claim, priority int) {
 			if c.Priority != priority {
 				continue
 			}
+			if c.WaitsForPrompts() && plane != d.own {
+				d.unmet = append(d.unmet, priority)
+			}
 			if c.Server == 0 {
-				wanted[plane] += c.Slots
+				wanted[plane] += c.usable()
 			} else {
 				d.grantOnServer(plane, c)
 			}
@@ -68,7 +71,7 @@ func (d *division) grantPriority(claims [][]Claim, priority int) {
 	}
 }
 
-// othersWaitAbove reports whether another data plane lacks slots for a higher priority than this one.
+// othersWaitAbove reports whether requests of a higher priority than this one wait in another data plane.
 func (d *division) othersWaitAbove(priority int) bool {
 	return len(d.unmet) > 0 && slices.Max(d.unmet) > priority
 }

@@ -123,7 +123,7 @@ func (a *BackendAdvice) Share(c *Capacity, priority int, turn int64) Share {
 	d := newDivision(c, a, turn)
 	d.grant(claims)
 	if d.othersWaitAbove(priority) {
-		// All slots of this data plane are for its own higher priorities. Those that they leave are due to the other one.
+		// Whatever the higher priorities of this data plane leave of its slots, or of an engine's time, is due to the other one.
 		return c.spread(0)
 	}
 	return d.leftByOthers

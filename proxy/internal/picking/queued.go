@@ -1,9 +1,11 @@
 package picking
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -34,6 +36,43 @@ func (p *Picker) AppendUsable(list []Usable) []Usable {
 		list = append(list, Usable{Server: s.Load, AwaitsProbe: s.Health.AwaitsProbe(now)})
 	}
 	return list
+}
+
+// AppendPrefill appends the prefill servers that are healthy and stay.
+func (p *Picker) AppendPrefill(list []*load.Server) []*load.Server {
+	prefill := p.config.Prefill
+	if prefill == nil {
+		return list
+	}
+	prefill.memory.mu.Lock()
+	defer prefill.memory.mu.Unlock()
+	now := time.Now()
+	for i := range prefill.config.Servers {
+		if s := &prefill.config.Servers[i]; s.tier(now) == 0 {
+			list = append(list, s.Load)
+		}
+	}
+	return list
+}
+
+// Uncached returns the size of the part of a prompt that the server with an ID is not expected to have in its cache. With prefill
+// and decode, it answers for the prefill server that has the most of the prompt.
+func (p *Picker) Uncached(id uint64, prompt *prefix.Prompt) int {
+	reader := cmp.Or(p.config.Prefill, p)
+	reader.memory.mu.Lock()
+	defer reader.memory.mu.Unlock()
+	least := prompt.Size()
+	for _, s := range reader.config.Servers {
+		if s.ID == id || reader != p {
+			least = min(least, s.history.Uncached(prompt))
+		}
+	}
+	return least
+}
+
+// QueueCountsPrompts reports whether the backend has a queue that gives each server only a window of prompts.
+func (p *Picker) QueueCountsPrompts() bool {
+	return p.config.Settings.Queue.RequestsPerServer > 0 && p.config.Settings.Sizing != nil
 }
 
 // Choose returns the ID of the server for a request whose turn it is in a queue, or 0 if any server will do. only says that no

@@ -147,6 +147,9 @@ func (c *Cache) count(checkpoints []mark, guess int, passes func(stamp) bool) (n
 	return n, last
 }
 
+// Uncached returns the size of the part of a prompt that the server is not expected to have.
+func (c *Cache) Uncached(p *Prompt) int { return p.sizeAfter(c.match(p, match{}).cached) }
+
 // AddName notes that the server has had the conversation or the response with a hash.
 func (c *Cache) AddName(name uint64, m *Model) {
 	c.resize(m)

@@ -39,6 +39,9 @@ type Prompt struct {
 	session uint64
 }
 
+// Size returns the size of the whole prompt.
+func (p *Prompt) Size() int { return p.size }
+
 // sizeAfter returns the size of what follows a number of checkpoints.
 func (p *Prompt) sizeAfter(checkpoints int) int {
 	if checkpoints == 0 {

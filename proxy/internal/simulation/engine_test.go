@@ -32,6 +32,8 @@ type engine struct {
 	// passes have left.
 	inPass  bool
 	busyFor float64
+	// readInPass are the tokens of prompts that this pass reads.
+	readInPass int
 
 	readTokens, generatedTokens int
 	// shown changes only at the end of a pass, as the gauges of vLLM do.
@@ -103,7 +105,8 @@ func (e *engine) unfinished(yield func(*sequence) bool) {
 func (e *engine) generate(now time.Duration) {
 	if !e.inPass {
 		e.inPass = true
-		e.busyFor += 1 + float64(e.beginPass())/promptTokensPerStep
+		e.readInPass = e.beginPass()
+		e.busyFor += 1 + float64(e.readInPass)/float64(max(1, e.Faster)*promptTokensPerStep)
 	}
 	e.busyFor--
 	if e.busyFor < 1 {
@@ -115,21 +118,22 @@ func (e *engine) generate(now time.Duration) {
 // beginPass admits the sequences that fit, and returns how many tokens of prompts it reads.
 func (e *engine) beginPass() (read int) {
 	var g gauges
+	budget := max(1, e.Faster) * promptBudget
 	for s := range e.unfinished {
 		if !s.isAdmitted {
 			cacheIsFull := e.CacheTokens > 0 && g.cacheTokens+s.room() > e.CacheTokens
-			if g.waiting > 0 || g.running == e.Slots || read == promptBudget || cacheIsFull {
+			if g.waiting > 0 || g.running == e.Slots || read == budget || cacheIsFull {
 				g.waiting++
 				continue
 			}
 			s.isAdmitted, s.unread = true, e.uncachedTokens(&s.prompt)
 		}
-		n := min(s.unread, promptBudget-read)
+		n := min(s.unread, budget-read)
 		s.unread, read = s.unread-n, read+n
 		g.running++
 		g.cacheTokens += s.room()
 	}
-	e.nextShown, e.readTokens = g, e.readTokens+read
+	e.nextShown = g
 	return read
 }
 
@@ -150,7 +154,7 @@ func (e *engine) uncachedTokens(p *prompt) int {
 
 // endPass gives a token to each sequence whose prompt is read.
 func (e *engine) endPass(now time.Duration) {
-	e.shown = e.nextShown
+	e.shown, e.readTokens = e.nextShown, e.readTokens+e.readInPass
 	for _, j := range e.jobs {
 		for i, s := range j.sequences {
 			if !s.isAdmitted || s.unread > 0 || s.isFinished() {

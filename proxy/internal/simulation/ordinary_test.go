@@ -11,7 +11,7 @@ import (
 	"time"
 )
 
-var leastRuns = flag.Uint64("runs", 1, "the least number of seeds for each day of TestOrdinaryDays")
+var leastRuns = flag.Uint64("runs", 1, "the least number of seeds for each day of TestOrdinaryDays and TestDaysOfAJob")
 
 const (
 	// These are the most that the rules may cost, as factors.

@@ -53,6 +53,8 @@ type model struct {
 	// CacheTokens limits the prompts and answers that an engine runs at once. Default: only Slots do.
 	CacheTokens     int
 	PromptsTakeTime bool
+	// Faster is how many times as many tokens of prompts its engines read in a pass. Default: 1.
+	Faster int
 	// StreamInterval is how many tokens an event has, as with vLLM's flag. Fewer events make a long scenario quick.
 	StreamInterval int
 

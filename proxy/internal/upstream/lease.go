@@ -61,6 +61,7 @@ func (l *lease) release() {
 // Worked is called for each event of a stream, and takes the mutex only for a few.
 func (l *lease) Worked() {
 	l.prompt.Computed(l.target())
+	l.work.NoteOutput()
 	if l.output != nil {
 		l.output()
 		l.output = nil

@@ -52,6 +52,7 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
 	}
 	ofPrefill := c.prefill.lease(prefill, d, now)
 	ofPrefill.beginPrompt(d, now)
+	d.request.Ticket.Work().HandPromptTo(ofPrefill.work)
 	l := c.lease(decode, d, now)
 	l.prefill = ofPrefill
 	return l, nil

@@ -43,7 +43,7 @@ func TestAQueueFollowsTheSizesOfItsServers(t *testing.T) {
 	expect(3+32, 32, reportsThree, hasFlag)
 	removed := clusters["llm"].servers[0].Load
 	expect(32, 32, hasFlag)
-	if slots, _ := clusters["llm"].load.SlotsOf(removed); slots > 1 {
+	if slots := clusters["llm"].load.SlotsOf(removed); slots > 1 {
 		t.Errorf("a server that was removed still has %d slots", slots)
 	}
 }

@@ -1,18 +1,23 @@
 // Package waiting answers the question: when is it a request's turn?
 //
-// A request waits for a slot on a server, for its model to wake, or for its client's limit on open requests. The highest
-// priority goes first, and within a priority the client that holds the fewest slots. Of two such clients, the client that has
-// had less service goes first.
+// A request waits for room on a server, for its model to wake, or for its client's limit on open requests. A server has room if it
+// has a free slot, and if its window is not full. The window is for the prompts that the engine has not begun, and takes as many
+// uncached bytes as the engine reads in 1.5 seconds.
+//
+// The highest priority goes first. Within a priority, the client that holds the fewest slots goes first, and of two such clients the
+// client that has had less service. But while a window is full, the client that has had the fewest bytes of prompts read goes first.
 //
 // # Why does this request wait beside a free slot?
 //
 // A slot that is free in the engine is not free for every request. These are all the reasons, with the file that decides:
 //
-//   - The slot belongs to another data plane. All data planes divide the slots by the rule of package internal/wire/demand,
-//     and a change of the division takes a report (queue/slots.go).
+//   - The server's window is full of prompts of the request's priority or a higher one. With prefill and decode, the windows of all
+//     prefill servers are full (queue/prompts.go). An engine that does not count its prompts has no window (sizing/window.go).
+//   - The slot belongs to another data plane, or a higher priority waits there. All data planes divide the slots by the rule of
+//     package internal/wire/demand, and a change of the division takes a report (queue/slots.go).
 //   - The slot is in the reserve, and the request's priority has no right to the reserve (queue/vacancy.go).
-//   - Prompts limit the engine, and the request's priority then gets fewer slots than the highest priority (queue/slots.go).
-//   - The server has fewer slots than its flag says, because requests have kept waiting inside its engine (package sizing).
+//   - The server has fewer slots than its flag says, because its cache is full, or because it has a limit that Gangway cannot
+//     read (sizing/estimate.go).
 //   - The server is avoided, or draining beside servers that stay (picking/queued.go). While it awaits its probe, it has one slot.
 //   - Retries have overfilled another server, and as many slots stay empty elsewhere (queue/vacancy.go).
 //   - The request has more sequences than the server has free slots. Or the server keeps its slots for such a request, which
@@ -29,7 +34,8 @@
 // # Where to look
 //
 //   - Package queue has the order of the requests, and gives them their slots. It knows the servers only through queue.Servers.
-//   - sizes.go gives each server its number of slots, which package sizing finds.
-//   - Package load has the record of each piece of work. The sums of these records say which slots are taken.
+//   - sizes.go gives each server its slots and its window, which package sizing finds.
+//   - Package load has the record of each piece of work. The sums of these records say which slots are taken, and which
+//     prompts are in a window. load/backlog.go divides the windows among the data planes.
 //   - Package hold tracks the demand for models that scale to zero.
 package waiting

@@ -9,7 +9,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/sizing"
 )
 
-// Sizes gives the servers of a backend their slots. It runs package sizing for each port, and writes the results to package load,
+// Sizes gives the servers of a backend their slots and windows. It runs package sizing for each port, and writes the results to package load,
 // where the queue and the autoscaler read them. It outlives changes of the servers.
 type Sizes struct {
 	load *load.Backend
@@ -40,9 +40,10 @@ type Port struct {
 // watch implements sizing.Port.
 type watch struct {
 	sizing.Sender
-	sizes *Sizes
-	port  Port
-	stop  context.CancelFunc
+	sizes       *Sizes
+	port        Port
+	stop        context.CancelFunc
+	fullWindows chan struct{}
 }
 
 // Keep stops the watches of all other ports, and of the ports whose flag has changed.
@@ -65,7 +66,7 @@ func (all *Sizes) Keep(ports []Port) {
 	}
 }
 
-// Watch begins the watches that are missing. Each server has slots when Watch returns.
+// Watch begins the watches that are missing. Each server has slots and a window when Watch returns.
 func (all *Sizes) Watch(ports []Port) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -74,12 +75,13 @@ func (all *Sizes) Watch(ports []Port) {
 			continue
 		}
 		ctx, stop := context.WithCancel(context.Background())
-		w := &watch{Sender: p.Engine, sizes: all, port: p, stop: stop}
+		w := &watch{Sender: p.Engine, sizes: all, port: p, stop: stop, fullWindows: make(chan struct{}, 1)}
 		all.watches[p.Engine] = w
 		var watched []sizing.Watched
 		for rank, s := range p.Servers {
 			estimate := all.siblings.NewEstimate(p.Flag.Part(len(p.Servers)))
-			all.load.SetSize(s, estimate.Slots(), estimate.TopSlots(), estimate.Size())
+			all.load.SetSize(s, estimate.Slots(), estimate.Size())
+			all.load.SetWindow(s, sizing.FirstWindow, w.fullWindows)
 			watched = append(watched, sizing.Watched{Server: sizedServer{w, s}, Estimate: estimate, Rank: p.FirstRank + rank})
 		}
 		go sizing.Watch(ctx, w, watched...)
@@ -87,6 +89,17 @@ func (all *Sizes) Watch(ports []Port) {
 }
 
 func (w *watch) HasDemand() bool { return w.sizes.load.HasDemand() }
+
+func (w *watch) FullWindows() <-chan struct{} { return w.fullWindows }
+
+// unlessStopped calls f, unless the watch was stopped during its reading.
+func (w *watch) unlessStopped(f func()) {
+	w.sizes.mu.Lock()
+	defer w.sizes.mu.Unlock()
+	if w.sizes.watches[w.port.Engine] == w {
+		f()
+	}
+}
 
 // sizedServer implements sizing.Server.
 type sizedServer struct {
@@ -98,12 +111,14 @@ func (s sizedServer) WantsMore() bool { return s.watch.sizes.load.WantsMoreOf(s.
 
 func (s sizedServer) Inherited() demand.Size { return s.watch.sizes.load.InheritedSize(s.server) }
 
-func (s sizedServer) Resize(slots, topSlots int, size demand.Size) {
-	all := s.watch.sizes
-	all.mu.Lock()
-	defer all.mu.Unlock()
-	if all.watches[s.watch.port.Engine] != s.watch {
-		return // The watch was stopped during its reading.
-	}
-	all.load.SetSize(s.server, slots, topSlots, size)
+func (s sizedServer) Resize(slots int, size demand.Size) {
+	s.watch.unlessStopped(func() { s.watch.sizes.load.SetSize(s.server, slots, size) })
+}
+
+func (s sizedServer) NoteReading(g load.Gauges) load.Progress {
+	return s.watch.sizes.load.NoteReading(s.server, g)
+}
+
+func (s sizedServer) SetWindow(size int) {
+	s.watch.unlessStopped(func() { s.watch.sizes.load.SetWindow(s.server, size, s.watch.fullWindows) })
 }

@@ -75,8 +75,8 @@ func TestANewServerBeginsWithWhatWasMeasuredForItsFlag(t *testing.T) {
 				return gangwaytesting.Equal(10, sizes.siblings.NewEstimate(full.Flag).Slots())
 			})
 			sizes.Watch([]Port{added})
-			if got, top := work.SlotsOf(added.Servers[0]); got != 10 || top != 10 {
-				t.Errorf("the new server has %d slots, and %d for the highest priority, want 10", got, top)
+			if got := work.SlotsOf(added.Servers[0]); got != 10 {
+				t.Errorf("the new server has %d slots, want 10", got)
 			}
 		})
 	}

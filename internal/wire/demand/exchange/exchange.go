@@ -46,7 +46,7 @@ func (m *Message) Validate() error {
 			numbers = append(numbers, float64(n))
 		}
 		for _, c := range l.Claims {
-			numbers = append(numbers, float64(c.Slots))
+			numbers = append(numbers, float64(c.Slots), float64(c.Fillable))
 		}
 		for _, size := range l.Sizes {
 			numbers = append(numbers, float64(size.Slots), size.Traffic.Pace, size.Traffic.Prompt)

@@ -88,21 +88,6 @@ func (all Accounts) Priority() int {
 	return lowest
 }
 
-// HighestPriority returns one that no client of the same policies can exceed.
-func (all Accounts) HighestPriority() int {
-	// A policy with a priority for all its clients limits what the others give. Without one, a client can have the default of 0.
-	highest, isLimited := 0, false
-	for _, a := range all {
-		switch setsAll := a.Priority != nil; {
-		case setsAll && (!isLimited || a.highestPriority < highest):
-			highest, isLimited = a.highestPriority, true
-		case !isLimited:
-			highest = max(highest, a.highestPriority)
-		}
-	}
-	return highest
-}
-
 // ReadBodies reports whether the limits or the usage of any account depend on what a request says.
 func (all Accounts) ReadBodies() bool {
 	return slices.ContainsFunc(all, Account.ReadsBodies) || all.KeepUsage()

@@ -33,8 +33,6 @@ type Policy struct {
 	expiries map[string]time.Time
 	// verifier is nil without issuers.
 	verifier *signin.Verifier
-	// highestPriority is that of any of its clients.
-	highestPriority int
 	// byClient has a copy of the policy for each client with limits of its own, so that a request need not merge them.
 	byClient map[string]*Policy
 }
@@ -146,7 +144,6 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 		p.Err = fmt.Errorf("read %s: %w", f.Policy, err)
 	}
 	p.verifier = all.SignIn.NewVerifier(p.Issuers)
-	p.highestPriority = highestPriorityOf(&p.Config)
 	p.byClient = make(map[string]*Policy, len(p.ClientRates))
 	for client, rates := range p.ClientRates {
 		own := *p
@@ -154,16 +151,4 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 		p.byClient[client] = &own
 	}
 	return p
-}
-
-func highestPriorityOf(c *tokenpolicy.Config) (highest int) {
-	if c.Priority != nil {
-		highest = int(*c.Priority)
-	}
-	for _, own := range c.Clients {
-		if own.Priority != nil {
-			highest = max(highest, int(*own.Priority))
-		}
-	}
-	return highest
 }

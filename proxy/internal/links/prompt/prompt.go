@@ -17,7 +17,8 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		// One server or none leaves no choice. There can be more at the turn of a request that waits, so the queue reads its prompt.
-		needsPrefix := picksServer && attempt.Cluster.Picker().UsesPrompts()
+		picker := attempt.Cluster.Picker()
+		needsPrefix := picksServer && (picker.UsesPrompts() || picker.QueueCountsPrompts())
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
 		mayEject := attempt.Cluster.CanEjectSilent() && isLoaded(body.Of(r))
 		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())

@@ -5,6 +5,7 @@ package queueing
 import (
 	"errors"
 	"net/http"
+	"strings"
 	"time"
 
 	"github.com/prometheus/client_golang/prometheus"
@@ -68,7 +69,7 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 		if err := req.NoteName(attempt, r); err != nil {
 			return nil, err
 		}
-		wanted := describe(req, attempt)
+		wanted := describe(req, attempt, r)
 		awake := l.sleepers.Begin(cluster.Name)
 		if awake != nil {
 			wanted.NotBefore = awake.Trusted
@@ -99,12 +100,27 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 	}
 }
 
-func describe(req *request.Request, attempt *request.Attempt) queue.Request {
-	priority := req.Client.Accounts.Priority()
-	return queue.Request{
-		Client: req.Client.Name(), Priority: priority, Headroom: req.Client.Accounts.HighestPriority() - priority, Weight: attempt.Weight,
+func describe(req *request.Request, attempt *request.Attempt, r *http.Request) queue.Request {
+	wanted := queue.Request{
+		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
 		Slot: attempt.RunsModel(), Affinity: attempt.Affinity,
 	}
+	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
+		wanted.TextSize = textSize(req, r)
+	}
+	return wanted
+}
+
+// textSize stands for the prompt of a request without hashes, such as a short chat or a batch of embeddings. The bytes of an
+// uploaded file say nothing about the work for it.
+func textSize(req *request.Request, r *http.Request) int {
+	switch p := req.Body.Scanned(); {
+	case p != nil && !p.Form:
+		return prefix.TextSize(p)
+	case strings.HasPrefix(r.Header.Get("Content-Type"), "application/json"):
+		return int(max(0, r.ContentLength))
+	}
+	return 0
 }
 
 func (l *Link) awaitSlots(cluster *routing.Cluster, req *request.Request, attempt *request.Attempt, r *http.Request) error {
@@ -168,7 +184,7 @@ func (l *Link) awaitTurn(req *request.Request, attempt *request.Attempt, r *http
 	defer req.Waiting(reason)()
 	defer req.PauseTimeout()()
 	defer func(start time.Time) { observeWait(req, ticket.Priority, time.Since(start)) }(time.Now())
-	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil {
+	if p := req.Body.Scanned(); p != nil && ticket.Prompt != nil && attempt.Cluster.Picker().IsPrefixAware() {
 		ticket.TextSize = prefix.TextSize(p)
 	}
 	err := req.Await(ticket, attempt, r)

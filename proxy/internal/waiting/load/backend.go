@@ -33,6 +33,7 @@ type Backend struct {
 	// slotTime is a moving average.
 	slotTime time.Duration
 	claims   []*claim
+	backlog  backlog
 	// reported has the claims of the last reports, the latest first.
 	reported [3][]demand.Claim
 
@@ -46,6 +47,7 @@ type Backend struct {
 // NewBackend returns a Backend that is in no report. Those of clusters come from Counts.
 func NewBackend() *Backend {
 	b := &Backend{busy: map[*Server]struct{}{}, sampled: time.Now(), sizes: sizes{since: time.Now()}}
+	b.backlog = backlog{NoPriority, NoPriority}
 	b.advice.Store(&noAdvice)
 	return b
 }

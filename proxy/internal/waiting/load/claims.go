@@ -52,7 +52,8 @@ func (b *Backend) SetCapacity(c *demand.Capacity) {
 type claim struct {
 	priority int
 	slots    gauge
-	smoother demand.ClaimSmoother
+	// smoother is for all these slots, and heldSmoother for those that the work holds.
+	smoother, heldSmoother demand.ClaimSmoother
 }
 
 func (b *Backend) claimOf(priority int) *claim {
@@ -81,12 +82,13 @@ func (b *Backend) sampleClaims(p period) []demand.Claim {
 	for _, c := range b.claims {
 		mean := c.slots.mean(p)
 		slots := c.smoother.Add(b.limitClaim(mean, stuck[c.priority]), scarce)
-		claims = append(claims, demand.Claim{Priority: c.priority, Slots: max(0, slots-stuck[c.priority])})
+		onAnyServer := max(0, slots-stuck[c.priority])
+		claims = append(claims, demand.Claim{Priority: c.priority, Slots: onAnyServer, Fillable: b.sampleFillable(c, onAnyServer)})
 		if mean > 0 || slots+c.slots.value > 0 {
 			inUse = append(inUse, c)
 		}
 	}
-	b.claims = inUse
+	b.claims, b.backlog.latelyUpTo = inUse, b.backlog.upTo
 	if b.capacity == nil {
 		return nil
 	}

@@ -1,7 +1,7 @@
 // Package load keeps one record for each piece of work in a data plane: a Work. The sums of these records are all that the
 // features know of load:
 //
-//   - the queue reads the slots that are held on each Server,
+//   - the queue reads the slots that are held on each Server, and the prompts that it has not begun,
 //   - the balancer reads the sequences and the unfinished prompts of each Server,
 //   - the other data planes get claims for slots, by priority,
 //   - the autoscaler gets the open and waiting sequences of each Backend, with those that it has turned away, and

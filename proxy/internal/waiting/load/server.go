@@ -34,9 +34,10 @@ type Server struct {
 	// progress is when it last freed a slot, or got work after it had none.
 	progress time.Time
 	prompts  promptLine
+	window   window
 
 	// published has copies that need no mutex, since each pick reads those of all servers.
-	published struct{ sequences, slots, unreserved atomic.Int64 }
+	published struct{ sequences, slots, unreserved, fullUpTo atomic.Int64 }
 }
 
 // Server returns the Server at an address. One that returns to the backend still has the work that was left on it.
@@ -57,7 +58,9 @@ func (b *Backend) Rank(role demand.Role, address string, rank, ranks int) *Serve
 	if ranks > 1 {
 		name += "/" + strconv.Itoa(rank)
 	}
-	return &Server{id: affinity.Hash(name), address: address, role: role, rank: rank, ranks: ranks}
+	s := &Server{id: affinity.Hash(name), address: address, role: role, rank: rank, ranks: ranks}
+	s.publishWindow()
+	return s
 }
 
 // ID returns the hash of the address, or for a rank that of HOST:PORT/RANK. It is the same in all data planes.

@@ -25,36 +25,37 @@ type sizes struct {
 }
 
 type serverSize struct {
-	slots, topSlots int
-	size            demand.Size
+	slots int
+	size  demand.Size
 }
 
-// SetSize gives a server the slots that a queue may fill, those for its highest priority, and the size to report.
-func (b *Backend) SetSize(s *Server, slots, topSlots int, size demand.Size) {
+// SetSize gives a server the slots that a queue may fill, and the size to report.
+func (b *Backend) SetSize(s *Server, slots int, size demand.Size) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	if b.sizes.byServer == nil {
 		b.sizes.byServer = map[*Server]serverSize{}
 	}
-	if old := b.sizes.byServer[s]; old.slots != slots || old.topSlots != topSlots {
+	if b.sizes.byServer[s].slots != slots {
 		b.sizes.changes.Add(1)
 	}
-	b.sizes.byServer[s] = serverSize{slots, topSlots, size}
+	b.sizes.byServer[s] = serverSize{slots, size}
 }
 
-// ForgetSize undoes SetSize.
+// ForgetSize undoes SetSize and SetWindow.
 func (b *Backend) ForgetSize(s *Server) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	delete(b.sizes.byServer, s)
+	s.window.limit = 0
+	s.publishWindow()
 }
 
-// SlotsOf returns those of SetSize, and at least one.
-func (b *Backend) SlotsOf(s *Server) (slots, topSlots int) {
+// SlotsOf returns the slots that SetSize has given a server, and at least one.
+func (b *Backend) SlotsOf(s *Server) int {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	of := b.sizes.byServer[s]
-	return max(1, of.slots), max(1, of.topSlots)
+	return max(1, b.sizes.byServer[s].slots)
 }
 
 // SizeChanges returns a number that grows whenever SetSize changes the slots of a server.

@@ -1,6 +1,9 @@
 package load
 
-import "time"
+import (
+	"sync/atomic"
+	"time"
+)
 
 // Work is the record of what one request asks of a backend, from its arrival until the engine is done with it. All numbers of
 // a Server and a Backend are sums of these records.
@@ -12,17 +15,18 @@ type Work struct {
 	weight  Weight
 
 	// The mutex of the backend guards the rest.
-	waiting bool
+	waiting, answered bool
 	// slots are those that it waits for or holds.
 	slots  Slots
 	calls  int
 	server *Server
 	// started is when it got slots, and called when its last call began.
 	started, called time.Time
-	answered        bool
 	// prompt is that of the last call until its first output, and promptSent is when that call began.
 	prompt     Prompt
 	promptSent time.Time
+	// unread is nil unless its prompt counts in the window of a server. It can be read without the mutex.
+	unread atomic.Pointer[unreadPrompt]
 }
 
 // Weight is how much a request asks of an engine.
@@ -94,6 +98,7 @@ func (w *Work) RestrictTo(name string) {
 func (w *Work) BeginCall(s *Server) {
 	w.update(func() {
 		w.dropPrompt()
+		w.unread.Load().moveTo(s)
 		w.calls, w.server, w.called = w.calls+1, s, time.Now()
 	})
 }
@@ -143,6 +148,9 @@ func (w *Work) update(change func()) {
 	change()
 	b.count(w, 1, now)
 	to := w.location()
+	if to == nil {
+		w.dropUnread()
+	}
 	if from != to {
 		b.publish(from, now)
 	}

@@ -17,14 +17,16 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 // cluster stands for one that picks the least busy server. A request with a Prompt prefers the first one. Tests name the servers
 // by numbers from 1.
 type cluster struct {
-	counts load.Counts
-	known  []*load.Server
+	counts  load.Counts
+	known   []*load.Server
+	prefill []*load.Server
 
 	mu     sync.Mutex
 	usable []picking.Usable
@@ -70,6 +72,12 @@ func (c *cluster) AppendUsable(list []picking.Usable) []picking.Usable {
 	defer c.mu.Unlock()
 	return append(list, c.usable...)
 }
+
+func (c *cluster) AppendPrefill(list []*load.Server) []*load.Server {
+	return append(list, c.prefill...)
+}
+
+func (*cluster) Uncached(_ uint64, p *prefix.Prompt) int { return p.Size() }
 
 func (c *cluster) Choose(a picking.Affinity, offer func(uint64) picking.Offer) (best uint64, only bool) {
 	c.mu.Lock()
@@ -183,7 +191,7 @@ func (b *bed) run(c *call, t *Ticket) {
 	defer cancel()
 	defer t.Leave()
 	if !t.Admitted() {
-		t.TextSize = int(c.size)
+		t.TextSize = cmp.Or(t.TextSize, int(c.size))
 		c.err = t.Wait(ctx, c.size)
 	}
 	c.decided = time.Since(b.start)

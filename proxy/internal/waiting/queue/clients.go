@@ -23,6 +23,8 @@ type client struct {
 	// slots is how many it holds, and service the slot-seconds of its requests that have ended.
 	slots   int
 	service float64
+	// read is the size of the prompts that it has had admitted while prompts were scarce. See prompts.go.
+	read int
 	// waiting has its tickets in the order of arrival, backlogs has the same by line, and bytes is their memory.
 	waiting  list.List
 	backlogs []*backlog
@@ -39,6 +41,7 @@ func (c *client) newest() *Ticket { return ticketOf(c.waiting.Back()) }
 func (c *client) compare(other *client) int {
 	return cmp.Or(
 		cmp.Compare(other.priority, c.priority),
+		cmp.Compare(c.read, other.read),
 		cmp.Compare(c.slots, other.slots),
 		cmp.Compare(c.service, other.service),
 	)
@@ -53,7 +56,7 @@ func (c *client) Before(other *client) bool {
 	) < 0
 }
 
-// reorder must follow a change of slots or service.
+// reorder must follow a change of slots, service or read.
 func (c *client) reorder() {
 	for _, b := range c.backlogs {
 		heap.Fix(&b.line.backlogs, b.index)
@@ -67,6 +70,8 @@ type clients struct {
 	active int
 	// level has for each priority the service of the clients that are being served. It never falls.
 	level map[int]float64
+	// readLevel is the same for the prompts that they have had read.
+	readLevel map[int]int
 	// backlogged has the clients with waiting requests.
 	backlogged ranking[*client]
 }
@@ -112,6 +117,7 @@ func (all *clients) join(r *Request) *client {
 	}
 	if c.waiting.Len() == 0 {
 		c.service = max(c.service, all.level[c.priority])
+		c.read = max(c.read, all.readLevel[c.priority])
 	}
 	return c
 }

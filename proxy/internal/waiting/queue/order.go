@@ -15,9 +15,14 @@ func (t *Ticket) before(other *Ticket) bool {
 	return cmp.Or(t.client.compare(other.client), cmp.Compare(t.arrival, other.arrival)) < 0
 }
 
-// isWellBefore is before by a margin that is more than chance: a higher priority, or at least two slots fewer.
+// isWellBefore is before for more than chance: by a higher priority, by fewer prompts while those are scarce, or by at least two
+// slots fewer.
 func (t *Ticket) isWellBefore(other *Ticket) bool {
-	return cmp.Or(cmp.Compare(other.Priority, t.Priority), cmp.Compare(t.client.slots+1, other.client.slots)) < 0
+	return cmp.Or(
+		cmp.Compare(other.Priority, t.Priority),
+		cmp.Compare(t.client.read, other.client.read),
+		cmp.Compare(t.client.slots+1, other.client.slots),
+	) < 0
 }
 
 // earlier returns the request that is served first. Either can be nil.

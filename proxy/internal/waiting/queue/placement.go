@@ -156,9 +156,9 @@ func (q *queue) placeOn(t *Ticket, s *server) {
 // choose returns the server for a request for which some slot is free. It returns nil if the request is tied to a server
 // that is not usable, and so has no line to wait in.
 func (q *queue) choose(t *Ticket, v *vacancy) *server {
-	hasFirstChoice := slices.ContainsFunc(q.slots.servers, func(s *server) bool { return q.slots.isFirstChoice(s, t.Priority) && v.fits(s, t) })
+	hasFirstChoice := slices.ContainsFunc(q.slots.servers, func(s *server) bool { return q.slots.isFirstChoice(s) && v.fits(s, t) })
 	// With fewer slots on a server than there are data planes, equal prompts would meet on one server and leave others idle.
-	serversAreShared := q.slots.capacityFor(t.Priority).PerServer >= len(q.slots.basis.advice.Claims)
+	serversAreShared := q.slots.capacity.PerServer >= len(q.slots.basis.advice.Claims)
 	// The balancer tolerates an imbalance in proportion to the load. With the backlog as a part of the load, it moves
 	// conversations no sooner than without a queue.
 	backlog := q.waiting / len(q.slots.servers)
@@ -168,7 +168,7 @@ func (q *queue) choose(t *Ticket, v *vacancy) *server {
 		if s == nil {
 			return picking.Offer{}
 		}
-		isBestChoice := !hasFirstChoice || q.slots.isFirstChoice(s, t.Priority)
+		isBestChoice := !hasFirstChoice || q.slots.isFirstChoice(s)
 		return picking.Offer{
 			Now:       isBestChoice && v.fits(s, t),
 			ForPrompt: v.most(s) > 0 && (isBestChoice || serversAreShared),

@@ -8,8 +8,8 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
-// reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health or of the share, and
-// the end of their patience.
+// reviewInterval is how soon waiting requests see what sends no signal: a change of the servers' health, of the share or of
+// a window, and the end of their patience.
 const reviewInterval = 100 * time.Millisecond
 
 // queue has the requests of a Backend.
@@ -33,6 +33,9 @@ type queue struct {
 	holders   holders
 
 	slots slots
+	// promptsAreScarce says that the window of some server is full. backlogUpTo is the last argument of load.Backend.NoteBacklog.
+	promptsAreScarce bool
+	backlogUpTo      int
 	// usable is the result of the last survey, and scratch the room for the next.
 	usable, scratch []picking.Usable
 
@@ -42,7 +45,8 @@ type queue struct {
 }
 
 func newQueue(all *Queues, b Backend) *queue {
-	q := &queue{Backend: b, all: all, clients: clients{byKey: map[clientKey]*client{}, level: map[int]float64{}}}
+	q := &queue{Backend: b, all: all, backlogUpTo: load.NoPriority}
+	q.clients = clients{byKey: map[clientKey]*client{}, level: map[int]float64{}, readLevel: map[int]int{}}
 	q.slots.load = b.Load
 	q.slots.setServers(nil, b.Queue)
 	return q
@@ -72,9 +76,10 @@ func (q *queue) configure(b Backend) {
 
 // survey brings the usable servers and the shares up to date.
 func (q *queue) survey() {
-	q.scratch = q.scratch[:0]
+	q.scratch, q.slots.prefill = q.scratch[:0], q.slots.prefill[:0]
 	if q.Queue.RequestsPerServer > 0 && !q.isAsleep() {
 		q.scratch = q.Servers.AppendUsable(q.scratch)
+		q.slots.prefill = q.Servers.AppendPrefill(q.slots.prefill)
 	}
 	if !slices.Equal(q.scratch, q.usable) {
 		q.usable, q.scratch = q.scratch, q.usable
@@ -102,7 +107,7 @@ func (q *queue) enter(r Request) *Ticket {
 	r.Sequences = max(1, r.Sequences)
 	q.tickets++
 	q.all.arrivals++
-	t := &Ticket{Request: r, queue: q, arrival: q.all.arrivals, work: q.Load.NewWork(r.Weight)}
+	t := &Ticket{Request: r, wholePrompt: r.Prompt, queue: q, arrival: q.all.arrivals, work: q.Load.NewWork(r.Weight)}
 	t.servers = q.serversFor(t)
 	if r.NotBefore.After(q.opens) {
 		q.opens = r.NotBefore
@@ -113,7 +118,6 @@ func (q *queue) enter(r Request) *Ticket {
 	}
 	if t.Slot {
 		q.survey()
-		q.slots.expect(t.Priority + t.Headroom)
 	}
 	if !q.needsSlots(t) {
 		t.state = admitted
@@ -170,6 +174,7 @@ func (q *queue) dispatch() {
 		}
 		q.placeAll()
 	}
+	q.reviewWindows()
 	if q.waiting > 0 && q.review == nil && !q.isAsleep() {
 		q.review = time.AfterFunc(reviewInterval, func() {
 			q.all.mu.Lock()
@@ -210,6 +215,9 @@ func (q *queue) start(t *Ticket, s *server) {
 	t.state, t.since, t.slots = admitted, q.slots.now, needed.Count
 	t.work.Hold(needed, at)
 	q.clients.start(t.client, t.slots)
+	if s != nil {
+		q.chargePrompt(t, s)
+	}
 	q.nextParts.expectAfter(t)
 	q.holders.add(t)
 }

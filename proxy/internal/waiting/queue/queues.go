@@ -204,7 +204,7 @@ func (all *Queues) Room(cluster string, priority int) Room {
 	if len(q.usable) == 0 {
 		return Room{Most: q.slots.capacity.MostOnOneServer(priority)}
 	}
-	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}}
+	v, newcomer := q.slots.vacancy(priority), &Ticket{Request: Request{Priority: priority}, ignoresWindows: true}
 	room := Room{Most: 1}
 	for _, s := range q.slots.servers {
 		room.Most = max(room.Most, v.most(s))

@@ -34,6 +34,8 @@ func (r *Refusal) Error() string {
 // refuse ends the wait of a request, with a Refusal unless it can begin after all.
 func (q *queue) refuse(t *Ticket, reason Reason) {
 	if !q.isAsleepFor(t) {
+		// While slots are free, the data plane's own lack of room is no reason to refuse a request.
+		t.ignoresWindows = reason != TimedOut
 		hasBegun := q.admitAnywhere(t)
 		if hasBegun {
 			return

@@ -2,6 +2,7 @@ package queue
 
 import (
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -9,6 +10,10 @@ import (
 type Servers interface {
 	// AppendUsable appends the servers that should get requests now.
 	AppendUsable(list []picking.Usable) []picking.Usable
+	// AppendPrefill appends the prefill servers that should get requests now.
+	AppendPrefill(list []*load.Server) []*load.Server
+	// Uncached returns the size of what has to be read of a prompt if the request gets its slots on a server.
+	Uncached(id uint64, prompt *prefix.Prompt) int
 	// Choose returns the ID of the server for a request, or 0 if any will do. only says that no other server will do, whatever
 	// its Offer. Otherwise the server is one of those that are offered.
 	Choose(a picking.Affinity, offer func(id uint64) picking.Offer) (id uint64, only bool)
@@ -20,6 +25,10 @@ type oneServer struct{ *load.Server }
 func (s oneServer) AppendUsable(list []picking.Usable) []picking.Usable {
 	return append(list, picking.Usable{Server: s.Server})
 }
+
+func (oneServer) AppendPrefill(list []*load.Server) []*load.Server { return list }
+
+func (oneServer) Uncached(uint64, *prefix.Prompt) int { return 0 }
 
 func (s oneServer) Choose(picking.Affinity, func(uint64) picking.Offer) (id uint64, only bool) {
 	return s.ID(), true

@@ -15,20 +15,20 @@ import (
 type slots struct {
 	load *load.Backend
 	// servers are the usable ones, by ID. What is left on other servers takes none of their slots.
-	servers []*server
-	// capacity is for the highest priority, and outranked for all others. They differ while the engines are busy with prompts.
-	capacity, outranked *demand.Capacity
-	highest             highestPriority
+	servers  []*server
+	capacity *demand.Capacity
+	// prefill has the usable prefill servers. They have no slots, but their windows take the place of those of the servers.
+	prefill []*load.Server
 	// followsEngines says that each server has its own number of slots. sizeChanges is how many of their changes capacity has.
 	followsEngines bool
 	sizeChanges    uint64
 	// moved has by server the slots that retries have brought there.
 	moved map[uint64]int
 
-	// shares and firstChoices, by priority, are computed when they are needed, and kept until their basis changes.
-	basis        basis
-	shares       map[int]*demand.Share
-	firstChoices map[int][]int
+	// shares, by priority, and firstChoice are computed when they are needed, and kept until their basis changes.
+	basis       basis
+	shares      map[int]*demand.Share
+	firstChoice []int
 	// now is the time of the last update.
 	now time.Time
 }
@@ -47,7 +47,7 @@ func (all *slots) setServers(usable []picking.Usable, settings balancing.Queue) 
 	slices.SortFunc(usable, func(a, b picking.Usable) int { return cmp.Compare(a.ID(), b.ID()) })
 	var sizes []int
 	c := &demand.Capacity{PerServer: settings.RequestsPerServer, ReservedPercent: settings.ReservedPercent, ReservedFor: settings.ReservedFor}
-	all.servers, all.capacity, all.outranked = nil, c, c
+	all.servers, all.capacity = nil, c
 	for _, u := range slices.Compact(usable) { // A server can be listed twice.
 		all.servers = append(all.servers, &server{Usable: u, index: len(c.Servers)})
 		if !u.AwaitsProbe {
@@ -71,35 +71,16 @@ func (all *slots) resize() {
 	if !all.followsEngines || len(all.capacity.Servers) == 0 {
 		return
 	}
-	var sizes, topSizes []int
+	c := *all.capacity
+	c.Sizes = nil
 	for _, s := range all.servers {
 		if !s.AwaitsProbe {
-			size, topSize := all.load.SlotsOf(s.Server)
-			sizes, topSizes = append(sizes, size), append(topSizes, topSize)
+			c.Sizes = append(c.Sizes, all.load.SlotsOf(s.Server))
 		}
 	}
-	all.capacity, all.outranked = withSizes(*all.capacity, topSizes), withSizes(*all.capacity, sizes)
+	c.PerServer = slices.Max(c.Sizes)
+	all.capacity = &c
 	all.load.SetCapacity(all.capacity)
-}
-
-func withSizes(c demand.Capacity, sizes []int) *demand.Capacity {
-	c.Sizes, c.PerServer = sizes, slices.Max(sizes)
-	return &c
-}
-
-func (all *slots) capacityFor(priority int) *demand.Capacity {
-	if priority < all.highest.priority {
-		return all.outranked
-	}
-	return all.capacity
-}
-
-// expect notes that requests of a priority can come. It must follow update.
-func (all *slots) expect(priority int) {
-	if all.highest.note(priority, all.now) {
-		clear(all.shares)
-		clear(all.firstChoices)
-	}
 }
 
 // update follows the sizes of the servers, and the advice of the control plane.
@@ -110,10 +91,7 @@ func (all *slots) update(now time.Time) {
 	}
 	advice, fresh := all.load.Advice(now)
 	if next := (basis{all.capacity, advice, fresh, demand.Turn(now)}); next != all.basis {
-		all.basis, all.shares, all.firstChoices = next, map[int]*demand.Share{}, map[int][]int{}
-		for _, claim := range slices.Concat(advice.Claims...) {
-			all.expect(claim.Priority)
-		}
+		all.basis, all.shares, all.firstChoice = next, map[int]*demand.Share{}, nil
 	}
 }
 
@@ -129,7 +107,7 @@ func (all *slots) server(id uint64) *server {
 func (all *slots) share(priority int) *demand.Share {
 	share := all.shares[priority]
 	if share == nil {
-		share = new(all.basis.advice.Share(all.capacityFor(priority), priority, all.basis.turn))
+		share = new(all.basis.advice.Share(all.capacity, priority, all.basis.turn))
 		if !all.basis.fresh {
 			// The requests of the other data planes may have ended long ago.
 			share.KeepOneSlot(all.capacity.MayUseReserve(priority))
@@ -140,13 +118,11 @@ func (all *slots) share(priority int) *demand.Share {
 }
 
 // isFirstChoice reports whether a server has a free slot that no other data plane counts on.
-func (all *slots) isFirstChoice(s *server, priority int) bool {
-	firstChoice := all.firstChoices[priority]
-	if firstChoice == nil {
-		firstChoice = all.basis.advice.FirstChoice(all.capacityFor(priority), all.basis.turn)
-		all.firstChoices[priority] = firstChoice
+func (all *slots) isFirstChoice(s *server) bool {
+	if all.firstChoice == nil {
+		all.firstChoice = all.basis.advice.FirstChoice(all.capacity, all.basis.turn)
 	}
-	return s.AwaitsProbe || s.Slots() < firstChoice[s.index]
+	return s.AwaitsProbe || s.Slots() < all.firstChoice[s.index]
 }
 
 // neededBy returns the slots that a request holds while it runs: one for each sequence, but no more than its priority can
@@ -156,7 +132,7 @@ func (all *slots) neededBy(t *Ticket) load.Slots {
 		return load.Slots{}
 	}
 	return load.Slots{
-		Count:      min(t.Sequences, all.capacityFor(t.Priority).MostOnOneServer(t.Priority)),
+		Count:      min(t.Sequences, all.capacity.MostOnOneServer(t.Priority)),
 		Priority:   t.Priority,
 		Unreserved: !all.capacity.MayUseReserve(t.Priority),
 	}

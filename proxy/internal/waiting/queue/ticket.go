@@ -7,6 +7,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
 	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
@@ -15,15 +16,13 @@ type Request struct {
 	Client string
 	// Priority is greater for requests that go first.
 	Priority int
-	// Headroom is by how much the priority of another client of its route can be higher.
-	Headroom int
 	// Slot says that it runs the model. Other requests wait only while the model wakes.
 	Slot bool
 	load.Weight
 	// NotBefore is when the servers are known to stay, if the model was about to fall asleep.
 	NotBefore time.Time
 	picking.Affinity
-	// TextSize stands for the work that a cached prompt saves, in bytes.
+	// TextSize is the size of its prompt in bytes. With a Prompt, it stands for the work that a cache saves.
 	TextSize int
 	// Ended is for a Limit. It is closed when the request has ended for its client.
 	Ended <-chan struct{}
@@ -53,6 +52,10 @@ type Ticket struct {
 	state  state
 	// atOnce and waking are the result of Enter.
 	atOnce, waking bool
+	// ignoresWindows says that it needs nothing but slots.
+	ignoresWindows bool
+	// wholePrompt is the Prompt, also after the request has given up the server with its cache.
+	wholePrompt *prefix.Prompt
 
 	// servers are those that know its name.
 	servers *naming.Subset

@@ -90,7 +90,7 @@ func (v *vacancy) most(s *server) int {
 
 // free returns how many slots of a server a request could take now.
 func (v *vacancy) free(s *server, t *Ticket) int {
-	if s.isKeptFrom(t) {
+	if s.isKeptFrom(t) || v.priority <= v.all.fullUpTo(s) && !t.ignoresWindows {
 		return 0
 	}
 	share := v.shareOn(s)
@@ -150,7 +150,7 @@ func (v *vacancy) slotWait(s *server, t *Ticket, backlog int) time.Duration {
 	if !v.fits(s, t) {
 		needed += s.tied.sequences + s.preferring.sequences + 1
 	}
-	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacityFor(v.priority).PerServer))
+	return v.all.load.SlotTime() * time.Duration(needed) / time.Duration(max(1, v.all.capacity.PerServer))
 }
 
 // fitsAnywhere reports whether a request can begin on some server.

@@ -1,21 +1,23 @@
-// Package sizing finds how many sequences a server really runs at once.
+// Package sizing finds how much work a server really takes at once.
 //
-// A flag, or the engine itself, states an upper bound. Most engines are full long before it, because their cache is, or because
-// they cannot read prompts any faster. When that happens depends on the traffic, and the only sure sign is that requests keep
-// waiting in an engine that makes progress. Two numbers follow from that:
+// A flag, or the engine itself, states an upper bound on its sequences. Most engines are full long before that, because their cache
+// is, or because they cannot read prompts any faster. When that happens depends on the traffic, and the only sure sign is that
+// requests keep waiting in an engine that makes progress. Three numbers follow from that:
 //
-//   - The slots are for the queue. They follow one engine within seconds, as this file describes.
+//   - The window limits the prompts that the queue lets wait in the engine. See window.go.
+//   - The slots limit the sequences that the queue gives the engine. They follow one engine within seconds, as this file describes.
 //   - The size is for the autoscaler and the status. It is the stated one, unless the servers were full with traffic like the
 //     present one. See siblings.go.
 //
-// The slots are found much as TCP finds its window. While requests keep waiting in the engine, they fall to those that it runs.
-// While none waits there and all slots are wanted, they grow, in steps that double. Otherwise they return to the size. For an
-// engine with --max-num-seqs 64 and a cache for 10 requests, a flood gives 64, 64, 32, 16, 10 slots in five seconds. From then
-// on they alternate between 10 and 11.
+// The slots are found much as TCP finds its window. While requests keep waiting in the engine, the slots fall to the sequences that
+// it runs. While none waits there and all slots are wanted, they grow, in steps that double. For an engine with --max-num-seqs 64
+// and a cache for 10 requests, a flood gives 64, 64, 32, 16, 10 slots in five seconds. From then on they alternate between 10
+// and 11.
 //
-// The highest priority is exempt while prompts are the limit. See Estimate.TopSlots.
+// The slots do not fall for an engine that is only busy with prompts. Such an engine runs few sequences but has room for many, and a
+// chat needs that room for its answers.
 //
-// Each data plane does this for itself. They agree closely, because the engine counts the requests of all of them.
+// Each data plane does all this for itself. They agree closely, because the engine counts the requests of all of them.
 package sizing
 
 import (
@@ -28,8 +30,13 @@ const (
 	fullReadings = 3
 	// The first step of growth is the slots divided by this.
 	firstStepDivisor = 16
-	// calmSeconds is how long the slots must have had no reason to change before they return to the size.
+	// calmSeconds is how long the slots must have had no reason to change before they return to their usual number.
 	calmSeconds = 10
+	// jamReadings is about how many readings with waiting requests show what the engine is busy with. They must span a long prompt,
+	// which the engine counts only at its end.
+	jamReadings = 16
+	// fullCache is the use of the cache from which the cache is the limit even while the engine mostly reads prompts.
+	fullCache = 0.8
 )
 
 // Estimate is what is known of one server.
@@ -42,17 +49,15 @@ type Estimate struct {
 	step int
 	// jammed counts the readings in a row in which requests waited, and restless the seconds until the server is calm.
 	jammed, restless int
+	// jam has fading sums of the input and output of the readings in which requests waited.
+	jam sample
 	// last is the previous reading, or nil.
-	last *occupancy.Reading
+	last   *occupancy.Reading
+	window window
 }
 
 // Slots returns those that a queue should fill now. A server without a flag has one until it has been asked.
 func (e *Estimate) Slots() int { return max(1, e.slots) }
-
-// TopSlots returns those for the highest priority. An engine that is busy with prompts runs few sequences, but has room for
-// many. A chat needs that room for its answers, and would starve on an equal share of the few. So the few bind only the requests
-// that a higher priority may want to pass.
-func (e *Estimate) TopSlots() int { return max(e.Slots(), e.group.roomBesidePrompts(e.stated)) }
 
 // Size returns the one to report.
 func (e *Estimate) Size() demand.Size { return e.group.sizeOf(e.stated) }
@@ -66,7 +71,7 @@ func (e *Estimate) state(size demand.Size) {
 	}
 	if size != e.stated {
 		e.group.state(size)
-		e.stated, e.slots = size, e.group.sizeOf(size).Slots
+		e.stated, e.slots = size, e.group.roomOf(size)
 	}
 }
 
@@ -78,8 +83,9 @@ func ceiling(stated demand.Size) int {
 	return stated.Slots
 }
 
-// add takes the next reading. wantsMore says that the queue has a use for more slots on this server.
-func (e *Estimate) add(r occupancy.Reading, wantsMore bool) {
+// add takes the next reading. wantsMore says that the queue has a use for more slots on this server, and holdsRequests that the
+// window keeps requests in the queue.
+func (e *Estimate) add(r occupancy.Reading, wantsMore, holdsRequests bool) {
 	before, last := e.slots, e.last
 	e.state(r.Size)
 	e.last = &r
@@ -89,16 +95,20 @@ func (e *Estimate) add(r occupancy.Reading, wantsMore bool) {
 		return // What waits in a frozen engine says nothing about its size.
 	}
 	wantsMore = wantsMore && e.slots == before // The queue has not tried a new size yet.
+	did := sampleOf(r, *last)
 	switch {
 	case r.Waiting > 0:
-		e.shrink(r)
+		e.followJam(r, did)
 	case wantsMore || r.Running >= e.slots:
 		e.grow()
 	default:
 		e.calmDown()
 	}
 	e.slots = min(max(1, e.slots, r.Running), ceiling(e.stated))
-	e.group.add(sampleOf(r, *last, e.slots))
+	if holdsRequests {
+		did.withWaiting = 1 // Without the window, these requests would wait in the engine.
+	}
+	e.group.add(did)
 }
 
 // addIdle stands for a second in which a server works, and shows no requests.
@@ -107,11 +117,18 @@ func (e *Estimate) addIdle() {
 	e.calmDown()
 }
 
-// shrink at most halves what the engine has. Requests that end within one step, such as embeddings, hardly ever show as
-// running, so their slots must stop falling as soon as the waiting does.
-func (e *Estimate) shrink(r occupancy.Reading) {
+// followJam is for a reading in which requests wait.
+func (e *Estimate) followJam(r occupancy.Reading, did sample) {
 	e.jammed, e.step, e.restless = e.jammed+1, 0, calmSeconds
-	if e.jammed >= fullReadings {
+	e.jam.input += did.input - e.jam.input/jamReadings
+	e.jam.output += did.output - e.jam.output/jamReadings
+	switch {
+	case e.jammed < fullReadings:
+	case e.jam.isMostlyPrompts() && r.Cache < fullCache:
+		e.slots = max(e.slots, e.stated.Slots)
+	default:
+		// This at most halves what the engine has. Requests that end within one step hardly ever show as running, so their slots
+		// must stop falling as soon as the waiting does.
 		e.slots = max(r.Running, min(e.slots, r.Running+r.Waiting)/2)
 	}
 }
@@ -125,6 +142,6 @@ func (e *Estimate) grow() {
 func (e *Estimate) calmDown() {
 	e.jammed, e.step, e.restless = 0, 0, max(0, e.restless-1)
 	if e.restless == 0 {
-		e.slots = e.Size().Slots
+		e.slots, e.jam = e.group.roomOf(e.stated), sample{}
 	}
 }

@@ -41,6 +41,8 @@ func (s *server) newSibling(flag demand.Size) *server {
 type second struct {
 	running, waiting     int
 	cache, input, output float64
+	// isHeld says that the window keeps requests in the queue.
+	isHeld bool
 }
 
 func (s *server) read(did second, wantsMore bool) {
@@ -48,7 +50,7 @@ func (s *server) read(did second, wantsMore bool) {
 	s.group.noteServer()
 	s.add(occupancy.Reading{
 		Size: vllmDefault, Running: did.running, Waiting: did.waiting, Cache: did.cache, Input: s.input, Output: s.output, CountsOutput: true,
-	}, wantsMore)
+	}, wantsMore, did.isHeld)
 }
 
 // do lets the engine do the same for some seconds.
@@ -93,12 +95,13 @@ func TestAFullEngineHasTheSlotsThatItRuns(t *testing.T) {
 	})
 }
 
-func TestOnlyPromptsLeaveTheStatedSlotsToTheHighestPriority(t *testing.T) {
+func TestSlotsFallUnlessPromptsAreTheLimit(t *testing.T) {
 	for name, tc := range map[string]struct {
 		did  second
 		want int
 	}{
 		"busy with prompts":       {second{cache: 0.1, input: 4000, output: 8}, 64},
+		"prompts, and much cache": {second{cache: 0.6, input: 4000, output: 8}, 64},
 		"a full cache":            {second{cache: 0.9, input: 4000, output: 8}, 4},
 		"a limit that is unknown": {second{cache: 0.1, input: 800, output: 160}, 4},
 		"no count of prompts":     {second{cache: 0.1, output: 8}, 4},
@@ -106,8 +109,8 @@ func TestOnlyPromptsLeaveTheStatedSlotsToTheHighestPriority(t *testing.T) {
 		withServer(t, flag64, func(t *testing.T, s *server) {
 			tc.did.running, tc.did.waiting = 4, 20
 			s.do(15, tc.did)
-			if s.Slots() != 4 || s.TopSlots() != tc.want {
-				t.Errorf("%s: %d slots, and %d for the highest priority, want 4 and %d", name, s.Slots(), s.TopSlots(), tc.want)
+			if s.Slots() != tc.want || s.Size().Slots != 4 {
+				t.Errorf("%s: %d slots and the size %+v, want %d and 4", name, s.Slots(), s.Size(), tc.want)
 			}
 		})
 	}
@@ -117,9 +120,23 @@ func TestReplicasThatEmptyTheCacheKeepItsLimit(t *testing.T) {
 	withServer(t, flag64, func(t *testing.T, s *server) {
 		s.do(15, second{running: 4, waiting: 20, cache: 1, input: 4000, output: 8})
 		s.do(30, second{running: 1, cache: 0.25, input: 1000, output: 2})
-		if got := s.newSibling(flag64).TopSlots(); got != 4 {
-			t.Errorf("the highest priority has %d slots, want 4", got)
+		if got := s.newSibling(flag64).Slots(); got != 4 {
+			t.Errorf("a new replica has %d slots, want 4", got)
 		}
+	})
+}
+
+func TestRequestsThatAWindowHoldsShowAFullServer(t *testing.T) {
+	withServer(t, flag64, func(t *testing.T, s *server) {
+		s.do(10, second{running: 1, cache: 0.1, input: 4000, output: 1, isHeld: true})
+		s.expect(t, 64, measured(1))
+	})
+}
+
+func TestEmbeddingsThatNeverShowAsRunningHaveTheSizeOfAStep(t *testing.T) {
+	withServer(t, flag64, func(t *testing.T, s *server) {
+		s.do(10, second{waiting: 30, input: 60_000, output: 300})
+		s.expect(t, 64, measured(30))
 	})
 }
 

@@ -15,14 +15,14 @@ const promptsPerOutput = 10
 type sample struct {
 	// withWork counts the readings with sequences or output, and withWaiting those in which requests waited.
 	readings, withWork, withWaiting int
-	slots, running                  int
+	running                         int
 	// worked is running, but at least 1 for a reading with output: a request that ends within one step never shows as running.
 	worked               float64
 	cache, input, output float64
 }
 
-func sampleOf(r, previous occupancy.Reading, slots int) sample {
-	s := sample{readings: 1, slots: slots, running: r.Running, worked: float64(r.Running), cache: r.Cache}
+func sampleOf(r, previous occupancy.Reading) sample {
+	s := sample{readings: 1, running: r.Running, worked: float64(r.Running), cache: r.Cache}
 	// A counter begins at 0 again when its engine restarts.
 	s.input, s.output = max(0, r.Input-previous.Input), max(0, r.Output-previous.Output)
 	if r.Waiting > 0 {
@@ -40,7 +40,6 @@ func sum(samples ...sample) (all sample) {
 		all.readings += s.readings
 		all.withWork += s.withWork
 		all.withWaiting += s.withWaiting
-		all.slots += s.slots
 		all.running += s.running
 		all.worked += s.worked
 		all.input += s.input
@@ -61,8 +60,6 @@ func (s sample) fillsCache() bool { return 2*s.cache > float64(s.readings) }
 func (s sample) isMostlyPrompts() bool { return s.input > promptsPerOutput*s.output }
 
 func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }
-
-func (s sample) meanSlots() int { return s.slots / s.readings }
 
 // meanRunning and meanOutput are those of a server that works, so that a quiet time does not hide what follows it.
 func (s sample) meanRunning() float64 { return float64(s.running) / float64(max(1, s.withWork)) }

@@ -23,12 +23,14 @@ const (
 	maxExcess = 1.5
 	// maxChange is by how much the same traffic can seem lighter at times.
 	maxChange = 3
+	// stepSeconds is the usual time of a step that is full of prompts.
+	stepSeconds = 0.1
 )
 
 // Siblings has the servers of a model by their flag.
 type Siblings map[demand.Size]*group
 
-// NewEstimate returns that of a new server, whose flag can be zero. It begins with the size of its siblings, or the queue would
+// NewEstimate returns the Estimate of a new server, whose flag can be zero. It begins with the size of its siblings, or the queue would
 // pour its backlog into each new replica.
 func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 	g := all[flag]
@@ -37,9 +39,9 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 		all[flag] = g
 	}
 	g.mu.Lock()
-	e := &Estimate{group: g, flag: flag, stated: g.stated}
+	e := &Estimate{group: g, flag: flag, stated: g.stated, window: window{size: FirstWindow}}
 	g.mu.Unlock()
-	e.slots = e.Size().Slots
+	e.slots = g.roomOf(e.stated)
 	return e
 }
 
@@ -82,7 +84,7 @@ func (g *group) state(size demand.Size) {
 	}
 }
 
-// sizeOf returns that of a server which states a size.
+// sizeOf returns the size to report for a server that states a size.
 func (g *group) sizeOf(stated demand.Size) demand.Size {
 	g.mu.Lock()
 	defer g.mu.Unlock()
@@ -93,16 +95,12 @@ func (g *group) sizeOf(stated demand.Size) demand.Size {
 	return size
 }
 
-// roomBesidePrompts returns how many sequences a server has room for if only its prompts keep it from running more, and else 0.
-func (g *group) roomBesidePrompts(stated demand.Size) int {
-	g.mu.Lock()
-	defer g.mu.Unlock()
-	now := g.present()
-	cacheWasFull := g.fitting.IsKnown() && g.fitting.Traffic == demand.Traffic{}
-	if cacheWasFull || now.fillsCache() || !now.isMostlyPrompts() {
-		return 0
+// roomOf returns the slots of a server in which no requests wait. They are its size, unless prompts were the limit of that size.
+func (g *group) roomOf(stated demand.Size) int {
+	if size := g.sizeOf(stated); size.Traffic.Prompt <= promptsPerOutput {
+		return size.Slots
 	}
-	return g.upperBound(stated).Slots
+	return stated.Slots
 }
 
 // upperBound returns the stated size, unless that is a default which a server has exceeded.
@@ -174,19 +172,21 @@ func (g *group) fit() {
 func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	// Each second counts the same for the traffic. New replicas read prompts before they have output, and would outweigh the rest.
 	var all, perServer sample
-	count, mostRunning, fewestSlots := 0, 0.0, demand.MaxSlots
+	count, mostRunning := 0, 0.0
 	for _, s := range seconds {
 		if s.isFull() {
 			all, perServer, count = sum(all, s), sum(perServer, s.trafficPerServer()), count+1
-			mostRunning, fewestSlots = max(mostRunning, s.meanRunning()), min(fewestSlots, s.meanSlots())
+			mostRunning = max(mostRunning, s.meanRunning())
 		}
 	}
 	if 2*count <= fullSeconds {
 		return demand.Size{}, false
 	}
-	// The slots also count the requests that never show as running.
-	slots := max(1, fewestSlots, int(math.Round(mostRunning)))
-	size := demand.Size{Slots: slots, Origin: demand.Measured}
+	if all.meanRunning() < 1 {
+		// Requests that end within one step, such as embeddings, hardly ever show as running. Each counts as one output.
+		mostRunning = max(mostRunning, stepSeconds*all.meanOutput())
+	}
+	size := demand.Size{Slots: max(1, int(math.Round(min(mostRunning, demand.MaxSlots)))), Origin: demand.Measured}
 	if !all.fillsCache() {
 		size.Traffic = perServer.traffic()
 	}

@@ -30,10 +30,10 @@ func TestTheSizeOfAJobThatIsBoundByPrefill(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			withServer(t, flag64, func(t *testing.T, s *server) {
 				s.do(20, jobThatFills)
-				s.expect(t, 21, measured(21))
+				s.expect(t, 64, measured(21))
 				for _, seconds := range []int{endSeconds + 2, 3600} {
 					s.do(seconds, tc.next)
-					s.expect(t, tc.want.Slots, tc.want)
+					s.expect(t, 64, tc.want)
 				}
 			})
 		})
@@ -61,7 +61,7 @@ func TestTheSizeOfAJobEndsIfAnEngineCountsNoTokens(t *testing.T) {
 			withServer(t, flag64, func(t *testing.T, s *server) {
 				do := func(seconds int, did second) {
 					for range seconds {
-						s.add(occupancy.Reading{Size: vllmDefault, Running: did.running, Waiting: did.waiting, Cache: did.cache}, false)
+						s.add(occupancy.Reading{Size: vllmDefault, Running: did.running, Waiting: did.waiting, Cache: did.cache}, false, false)
 						time.Sleep(time.Second)
 					}
 				}
@@ -95,7 +95,7 @@ func TestOneFullServerDoesNotLowerTheSizeOfAll(t *testing.T) {
 			other.read(agents, false)
 			s.do(1, jobThatFills)
 		}
-		s.expect(t, 21, flag64)
+		s.expect(t, 64, flag64)
 		other.expect(t, 64, flag64)
 	})
 }
@@ -118,17 +118,18 @@ func TestAnInheritedSizeIsHeldAgainstThePresentTraffic(t *testing.T) {
 		inherited demand.Size
 		now       second
 		want      demand.Size
+		slots     int
 	}{
-		"a job that still runs":       {ofJob, jobWithReplicas, ofJob},
-		"a job that has ended":        {ofJob, agents, flag64},
-		"of 0.4.0, with a full cache": {measured(10), second{running: 7, cache: 0.7, output: 280}, measured(10)},
-		"of 0.4.0, and outdated":      {measured(2), agents, flag64},
+		"a job that still runs":       {ofJob, jobWithReplicas, ofJob, 64},
+		"a job that has ended":        {ofJob, agents, flag64, 64},
+		"of 0.4.0, with a full cache": {measured(10), second{running: 7, cache: 0.7, output: 280}, measured(10), 10},
+		"of 0.4.0, and outdated":      {measured(2), agents, flag64, 64},
 	} {
 		t.Run(name, func(t *testing.T) {
 			withServer(t, flag64, func(t *testing.T, s *server) {
 				s.group.inherit(tc.inherited)
 				s.do(30, tc.now)
-				s.expect(t, tc.want.Slots, tc.want)
+				s.expect(t, tc.slots, tc.want)
 			})
 		})
 	}

@@ -6,12 +6,15 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/occupancy"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 const (
 	// interval is the time between two readings of an engine whose model has requests.
 	interval = time.Second
-	// restInterval is that for an idle model, and for a server that shows no requests. It finds an engine that has restarted
+	// windowInterval takes its place while a window is full, since only a reading can show that the engine has room again.
+	windowInterval = 250 * time.Millisecond
+	// restInterval is the time between two readings for an idle model, and for a server that shows no requests. It finds an engine that has restarted
 	// with another size, or that only other data planes use.
 	restInterval = time.Minute
 )
@@ -21,6 +24,8 @@ type Port interface {
 	Sender
 	// HasDemand reports whether the engine's model has requests.
 	HasDemand() bool
+	// FullWindows has a signal after the window of one of its servers was full.
+	FullWindows() <-chan struct{}
 }
 
 // Server is what Watch needs of a server.
@@ -30,7 +35,10 @@ type Server interface {
 	// Inherited returns what the predecessors of this data plane have measured, or zero.
 	Inherited() demand.Size
 	// Resize gets the numbers of the Estimate once in each interval.
-	Resize(slots, topSlots int, size demand.Size)
+	Resize(slots int, size demand.Size)
+	// NoteReading and SetWindow are those of load.Backend, and follow each reading.
+	NoteReading(load.Gauges) load.Progress
+	SetWindow(size int)
 }
 
 // Watched is a server behind a Port.
@@ -48,7 +56,7 @@ func Watch(ctx context.Context, port Port, servers ...Watched) {
 		for _, s := range servers {
 			s.Estimate.group.noteServer()
 		}
-		hasReading := w.isDue() && w.update(ctx)
+		hasReading := w.isDue() && w.update(ctx, true)
 		for _, s := range servers {
 			e := s.Estimate
 			if w.showsRequests() {
@@ -58,11 +66,26 @@ func Watch(ctx context.Context, port Port, servers ...Watched) {
 			if !hasReading && !w.seemsBroken {
 				e.addIdle()
 			}
-			s.Resize(e.Slots(), e.TopSlots(), e.Size())
+			s.Resize(e.Slots(), e.Size())
 		}
+		w.followWindows(ctx)
+	}
+}
+
+// followWindows lets one interval pass. Meanwhile it asks the engine whenever a window is full.
+func (w *watcher) followWindows(ctx context.Context) {
+	end := time.After(interval)
+	var due <-chan time.Time
+	for {
 		select {
 		case <-ctx.Done():
-		case <-time.After(interval):
+			return
+		case <-end:
+			return
+		case <-w.port.FullWindows():
+			due = time.After(time.Until(w.asked.Add(windowInterval)))
+		case <-due:
+			w.update(ctx, false)
 		}
 	}
 }
@@ -84,8 +107,9 @@ func (w *watcher) isDue() bool {
 	return w.showsRequests() && mayHaveRequests || time.Since(w.asked) >= w.pause
 }
 
-// update asks the server, and reports whether that has given a reading.
-func (w *watcher) update(ctx context.Context) bool {
+// update asks the server, and reports whether that has given a reading. Slots and sizes take only the regular readings,
+// because their rules count readings as seconds.
+func (w *watcher) update(ctx context.Context, isRegular bool) bool {
 	hadSignal := w.signal != nil
 	var answer []byte
 	_, w.last, answer = w.Ask(ctx, w.port)
@@ -93,13 +117,14 @@ func (w *watcher) update(ctx context.Context) bool {
 	switch {
 	case w.signal != nil:
 		w.pause = restInterval
-		w.addReadings(answer)
+		w.addReadings(answer, isRegular)
 	case hadSignal:
-		w.pause = interval
+		w.pause = interval // One failure leaves the windows as they are, or it would let a whole backlog into the engine.
 	default:
 		w.pause = min(max(interval, 2*w.pause), restInterval)
 		worksWithoutSignal := w.pause == restInterval && !w.seemsBroken
 		for _, s := range w.servers {
+			s.SetWindow(0)
 			if worksWithoutSignal || !s.Estimate.stated.IsKnown() {
 				s.Estimate.state(demand.Guess)
 			}
@@ -109,7 +134,7 @@ func (w *watcher) update(ctx context.Context) bool {
 }
 
 // addReadings gives each server its part of the last answer. A rank that the answer does not show apart gets an equal share.
-func (w *watcher) addReadings(answer []byte) {
+func (w *watcher) addReadings(answer []byte, isRegular bool) {
 	var parts map[int][]byte
 	if len(w.servers) > 1 && w.signal.ByRank != nil {
 		parts = w.signal.ByRank(answer)
@@ -119,6 +144,9 @@ func (w *watcher) addReadings(answer []byte) {
 		if len(parts) > 1 && parts[s.Rank] != nil {
 			reading = w.signal.Read(parts[s.Rank])
 		}
-		s.Estimate.add(reading, s.WantsMore())
+		holdsRequests := s.Estimate.window.add(reading, s)
+		if isRegular {
+			s.Estimate.add(reading, s.WantsMore(), holdsRequests)
+		}
 	}
 }

@@ -10,19 +10,23 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 const fullAtFive = "vllm:num_requests_running{} 5\nvllm:num_requests_waiting{} 9\nvllm:kv_cache_usage_perc{} 1\n"
 
 // stub answers at one path.
 type stub struct {
-	mu         sync.Mutex
-	path, body string
-	hasDemand  bool
-	inherited  demand.Size
-	asked      int
-	slots      int
-	size       demand.Size
+	mu            sync.Mutex
+	path, body    string
+	hasDemand     bool
+	inherited     demand.Size
+	asked         int
+	slots, window int
+	gauges        load.Gauges
+	progress      load.Progress
+	fullWindows   chan struct{}
+	size          demand.Size
 	// fail replaces the answer at path, unless it is nil.
 	fail func(*http.Request) (*http.Response, error)
 }
@@ -59,7 +63,16 @@ func (s *stub) WantsMore() bool { return false }
 
 func (s *stub) Inherited() demand.Size { return s.inherited }
 
-func (s *stub) Resize(slots, _ int, size demand.Size) {
+func (s *stub) FullWindows() <-chan struct{} { return s.fullWindows }
+
+func (s *stub) NoteReading(g load.Gauges) (progress load.Progress) {
+	s.locked(func() { s.gauges, progress = g, s.progress })
+	return progress
+}
+
+func (s *stub) SetWindow(size int) { s.locked(func() { s.window = size }) }
+
+func (s *stub) Resize(slots int, size demand.Size) {
 	s.locked(func() { s.slots, s.size = slots, size })
 }
 

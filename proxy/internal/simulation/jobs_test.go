@@ -1,0 +1,313 @@
+package simulation
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// A job with long prompts fills an engine while most of its slots are free. These days compare the queue with no queue then.
+
+const (
+	// The first tokens of a chat beside such a job take at most this long.
+	chatMedian, chatP95 = 3500 * time.Millisecond, 6 * time.Second
+	// leastThroughput is the share of the prompts without a queue that the engines must read with one.
+	leastThroughput = 0.97
+	// leastShareOfPriority is what a job gets of the engines beside a job of a lower priority.
+	leastShareOfPriority = 0.9
+	// Where nobody gains, the queue may make the median wait longer by this factor, or by this time.
+	maxMedianCost, maxMedianDelay = 1.1, 500 * time.Millisecond
+)
+
+// jobDay is a day on which prompts are the limit.
+type jobDay struct {
+	name  string
+	model func() *model
+	// The calls count that begin between from and until. The day goes on for drain, so that they get their first tokens.
+	from, until, drain time.Duration
+	expect             []jobExpectation
+	// isMain says that it is no variant.
+	isMain bool
+}
+
+// jobExpectation judges a day by its figures with a queue, and without.
+type jobExpectation func(t *testing.T, with, without jobFigures)
+
+// jobFigures are those of the time that counts.
+type jobFigures struct {
+	// waits are the sorted times to the first token, by client. answers is the number of answered calls.
+	waits   map[string][]time.Duration
+	answers map[string]int
+	// read counts the tokens of prompts.
+	read int
+}
+
+func (f jobFigures) median(client string) time.Duration {
+	return f.waits[client][len(f.waits[client])/2]
+}
+
+func (f jobFigures) String() string {
+	var figures []string
+	for _, client := range slices.Sorted(maps.Keys(f.waits)) {
+		figures = append(figures, fmt.Sprintf("%s waits %.1f s (95%%: %.1f s) and gets %d answers",
+			client, f.median(client).Seconds(), percentile95(f.waits[client]).Seconds(), f.answers[client]))
+	}
+	return strings.Join(figures, ", ")
+}
+
+func chatWaitsAtMost(median, p95 time.Duration) jobExpectation {
+	return func(t *testing.T, with, _ jobFigures) {
+		if with.median("chat") > median || percentile95(with.waits["chat"]) > p95 {
+			t.Errorf("want the chat's first token within %v in the median, and within %v at the 95th percentile", median, p95)
+		}
+	}
+}
+
+var chatIsQuick = chatWaitsAtMost(chatMedian, chatP95)
+
+func enginesStayBusy(t *testing.T, with, without jobFigures) {
+	if float64(with.read) < leastThroughput*float64(without.read) {
+		t.Errorf("want at least %g of the throughput without a queue", leastThroughput)
+	}
+}
+
+func nobodyWaitsLonger(t *testing.T, with, without jobFigures) {
+	for client := range without.waits {
+		twin := without.median(client)
+		if most := max(time.Duration(maxMedianCost*float64(twin)), twin+maxMedianDelay); with.median(client) > most {
+			t.Errorf("want %s to wait at most %v in the median", client, most)
+		}
+	}
+}
+
+func jobGetsAtLeast(share float64) jobExpectation {
+	return func(t *testing.T, with, _ jobFigures) {
+		if float64(with.answers["job"]) < share*float64(with.answers["job"]+with.answers["other"]) {
+			t.Errorf("want the job to get at least %g of the answers", share)
+		}
+	}
+}
+
+// summaries is a job whose answers have about so many tokens, and are no streams.
+func summaries(workers, promptBytes, tokens int) *client {
+	return &client{Name: "job", Planes: bothPlanes, Workers: workers, PromptBytes: promptBytes, Tokens: tokens, ExtraTokens: tokens / 2}
+}
+
+// shortChats are independent people with short prompts.
+func shortChats(perSecond float64, tokens int) *client {
+	return &client{
+		Name: "chat", Planes: bothPlanes, PerSecond: perSecond, AtRandom: true, PromptBytes: 200, Tokens: tokens, ExtraTokens: tokens / 2, Stream: true,
+	}
+}
+
+func urgently(c *client) *client {
+	c.Priority = 1
+	return c
+}
+
+func onlyThrough(plane int, c *client) *client {
+	c.Planes = []int{plane}
+	return c
+}
+
+func tenTimesFaster(m *model) *model {
+	m.Faster = 10
+	return m
+}
+
+var jobDays = []jobDay{
+	{
+		name: "a chat beside a job, while an idle client has a higher priority", isMain: true,
+		model: func() *model {
+			return onVLLM(1, 64, shortChats(1, 50), classification(12, 0, 0), &client{Name: "support", Priority: 1})
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a chat beside a flood of the same priority", drain: 70 * time.Second, isMain: true,
+		model:  func() *model { return onVLLM(1, 64, shortChats(0.5, 4), classification(100, 0, 0)) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a chat of a higher priority when a job begins", isMain: true,
+		model: func() *model {
+			return onVLLM(1, 64, urgently(shortChats(1, 50)), classification(40, 20*time.Second, 0))
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a chat beside a job without streams", from: 40 * time.Second, until: 140 * time.Second, drain: 60 * time.Second, isMain: true,
+		model:  func() *model { return onVLLM(1, 64, shortChats(0.5, 20), summaries(100, 8000, 10)) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a job of a higher priority in another data plane", isMain: true,
+		model: func() *model {
+			return onVLLM(1, 64, onlyThrough(0, urgently(classification(20, 0, 0))), onlyThrough(1, named("other", classification(20, 0, 0))))
+		},
+		expect: []jobExpectation{jobGetsAtLeast(leastShareOfPriority), enginesStayBusy},
+	},
+	{
+		name: "a job and a chat behind one key", until: 200 * time.Second, isMain: true,
+		model:  func() *model { return onVLLM(1, 64, named("job", shortChats(1, 50)), classification(40, 0, 0)) },
+		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+	},
+	{
+		name: "a burst on a fast engine that has been idle", from: -step, until: step, drain: 10 * time.Second, isMain: true,
+		model:  func() *model { return tenTimesFaster(onVLLM(1, 256, summaries(200, 4000, 50))) },
+		expect: []jobExpectation{nobodyWaitsLonger},
+	},
+	{
+		name: "a flood on a slow engine that has been idle", from: time.Second, until: 40 * time.Second,
+		model:  func() *model { return onVLLM(1, 64, shortChats(1, 4), classification(100, 0, 0)) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a job of a higher priority in both data planes",
+		model: func() *model {
+			return onVLLM(1, 64, urgently(classification(20, 0, 0)), named("other", classification(20, 0, 0)))
+		},
+		expect: []jobExpectation{jobGetsAtLeast(leastShareOfPriority), enginesStayBusy},
+	},
+	{
+		name: "a flood of a higher priority in another data plane",
+		model: func() *model {
+			return onVLLM(1, 64, onlyThrough(0, urgently(classification(100, 0, 0))), onlyThrough(1, named("other", classification(20, 0, 0))))
+		},
+		expect: []jobExpectation{jobGetsAtLeast(leastShareOfPriority), enginesStayBusy},
+	},
+	{
+		name: "a job of a higher priority in another data plane, on four engines", until: 50 * time.Second,
+		model: func() *model {
+			return onVLLM(4, 64, onlyThrough(0, urgently(classification(60, 0, 0))), onlyThrough(1, named("other", classification(60, 0, 0))))
+		},
+		expect: []jobExpectation{jobGetsAtLeast(leastShareOfPriority), enginesStayBusy},
+	},
+	{
+		name: "a flood beside a larger one in another data plane",
+		model: func() *model {
+			return onVLLM(1, 64, onlyThrough(0, classification(40, 0, 0)), onlyThrough(1, named("other", classification(240, 0, 0))))
+		},
+		expect: []jobExpectation{jobGetsAtLeast(0.25), enginesStayBusy},
+	},
+	{
+		name: "a chat in another data plane than the job",
+		model: func() *model {
+			return onVLLM(1, 64, onlyThrough(0, shortChats(1.5, 50)), onlyThrough(1, classification(100, 0, 0)))
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a chat and a job in the same data plane",
+		model: func() *model {
+			return onVLLM(1, 64, onlyThrough(0, shortChats(1, 50)), onlyThrough(0, classification(100, 0, 0)))
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name:   "many chats of a higher priority",
+		model:  func() *model { return onVLLM(1, 64, urgently(shortChats(4, 15)), classification(12, 0, 0)) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name:   "four engines",
+		model:  func() *model { return onVLLM(4, 64, shortChats(3, 50), classification(100, 0, 0)) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a fast engine and no streams", until: 50 * time.Second,
+		model:  func() *model { return tenTimesFaster(onVLLM(1, 256, shortChats(2, 20), summaries(300, 16000, 10))) },
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		// Each data plane can have one such prompt waiting, beside the one that the engine reads.
+		name: "prompts that take 2 seconds", until: 200 * time.Second,
+		model:  func() *model { return onVLLM(1, 64, shortChats(1, 50), summaries(12, 32000, 1)) },
+		expect: []jobExpectation{chatWaitsAtMost(8*time.Second, 12*time.Second), enginesStayBusy},
+	},
+	{
+		name:   "a job alone",
+		model:  func() *model { return onVLLM(1, 64, classification(12, 0, 0)) },
+		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+	},
+	{
+		name: "a flood alone", from: time.Minute, until: 200 * time.Second, drain: 70 * time.Second,
+		model:  func() *model { return onVLLM(1, 64, classification(100, 0, 0)) },
+		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+	},
+	{
+		name: "a job with long answers alone", until: 200 * time.Second,
+		model:  func() *model { return onVLLM(1, 64, summaries(100, 2000, 80)) },
+		expect: []jobExpectation{nobodyWaitsLonger, enginesStayBusy},
+	},
+	{
+		name: "a burst after light traffic", from: 20*time.Second - step, until: 20*time.Second + step, drain: 10 * time.Second,
+		model: func() *model {
+			return tenTimesFaster(onVLLM(1, 256, named("job", shortChats(4, 20)), from(20*time.Second, summaries(200, 4000, 50))))
+		},
+		expect: []jobExpectation{nobodyWaitsLonger},
+	},
+}
+
+func TestDaysOfAJob(t *testing.T) {
+	for _, d := range jobDays {
+		t.Run(d.name, func(t *testing.T) {
+			if !d.isMain {
+				gangwaytesting.Variant(t)
+			}
+			for seed := uint64(1); seed <= *leastRuns; seed++ {
+				with, without := d.run(t, seed, true), d.run(t, seed, false)
+				t.Logf("Throughput %.3f. With a queue, %v. Without, %v.", float64(with.read)/float64(without.read), with, without)
+				for _, expect := range d.expect {
+					expect(t, with, without)
+				}
+			}
+		})
+	}
+}
+
+func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
+	from, until := cmp.Or(d.from, 20*time.Second), cmp.Or(d.until, 100*time.Second)
+	m := d.model()
+	m.Team, m.NoQueue = "a", !hasQueue
+	f := jobFigures{waits: map[string][]time.Duration{}, answers: map[string]int{}}
+	readTokens := func(w *world) (sum int) {
+		w.locked(func() {
+			for _, e := range w.deployments[0].engines {
+				sum += e.readTokens
+			}
+		})
+		return sum
+	}
+	s := &scenario{Duration: until + cmp.Or(d.drain, 30*time.Second), Models: []*model{m}}
+	w := simulate(t, s, seed, func(t *testing.T, w *world) {
+		readBefore := 0
+		for w.now < s.Duration {
+			if w.now == from {
+				readBefore = readTokens(w)
+			}
+			w.sendRequests(t)
+			w.generate()
+		}
+		f.read = readTokens(w) - readBefore
+		w.letClientsLeave()
+	})
+	for _, c := range (runs{w}).calls {
+		if from <= c.began && c.began < until {
+			f.waits[c.Name] = append(f.waits[c.Name], cmp.Or(c.last.firstToken, c.ended)-c.began)
+		}
+		if c.succeeded() && from <= c.ended {
+			f.answers[c.Name]++
+		}
+	}
+	for _, waits := range f.waits {
+		slices.Sort(waits)
+	}
+	return f
+}
