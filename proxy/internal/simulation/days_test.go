@@ -15,6 +15,8 @@ type day struct {
 	needsReplicas bool
 	// hasOnlyLists says that the model is idle apart from one list at a time.
 	hasOnlyLists bool
+	// hasBacklog says that the last client is a job that keeps more requests open than the engines can read, all day.
+	hasBacklog bool
 	// isMain says that it runs with -short too.
 	isMain bool
 }
@@ -138,31 +140,31 @@ var days = []day{
 		trouble: withClient(func() *client { return classification(12, 0, jobEnds) }),
 	},
 	{
-		name: "a batch alone", length: 90 * time.Second,
+		name: "a batch alone", length: 90 * time.Second, hasBacklog: true,
 		model: func() *model { return onVLLM(1, 64, classification(12, 0, 0)) },
 	},
 	{
-		name: "a batch beside a chat UI", length: 90 * time.Second, isMain: true,
+		name: "a batch beside a chat UI", length: 90 * time.Second, hasBacklog: true, isMain: true,
 		model: func() *model { return onVLLM(1, 64, chatUI(1), classification(12, 0, 0)) },
 	},
 	{
-		name: "a batch beside three chat UIs", length: 90 * time.Second,
+		name: "a batch beside three chat UIs", length: 90 * time.Second, hasBacklog: true,
 		model: func() *model {
 			return onVLLM(1, 64, chatUI(0.4), named("support", chatUI(0.4)), named("sales", chatUI(0.4)), classification(12, 0, 0))
 		},
 	},
 	{
-		name: "a batch beside two chat UIs on two engines", length: 90 * time.Second,
+		name: "a batch beside two chat UIs on two engines", length: 90 * time.Second, hasBacklog: true,
 		model: func() *model {
 			return onVLLM(2, 64, chatUI(1), named("support", chatUI(1)), classification(24, 0, 0))
 		},
 	},
 	{
-		name: "a batch and a chat UI behind one key", length: 90 * time.Second,
+		name: "a batch and a chat UI behind one key", length: 90 * time.Second, hasBacklog: true,
 		model: func() *model { return onVLLM(1, 64, chatUI(1), named("chat", classification(12, 0, 0))) },
 	},
 	{
-		name: "a batch beside agents", length: 90 * time.Second,
+		name: "a batch beside agents", length: 90 * time.Second, hasBacklog: true,
 		model: func() *model { return onVLLM(1, 64, agents(16), classification(12, 0, 0)) },
 	},
 	{

@@ -25,7 +25,7 @@ const (
 	maxMedianCost, maxMedianDelay = 1.1, 500 * time.Millisecond
 )
 
-// jobDay is a day on which prompts are the limit.
+// jobDay is a day on which a job fills the engines.
 type jobDay struct {
 	name  string
 	model func() *model
@@ -41,16 +41,21 @@ type jobExpectation func(t *testing.T, with, without jobFigures)
 
 // jobFigures are those of the time that counts.
 type jobFigures struct {
-	// waits are the sorted times to the first token, by client. answers is the number of answered calls.
-	waits   map[string][]time.Duration
-	answers map[string]int
-	// read counts the tokens of prompts.
-	read int
+	// waits are the sorted times to the first token, by client. answers counts the answered calls, and tokens their output.
+	waits           map[string][]time.Duration
+	answers, tokens map[string]int
+	// asked is about the number of tokens in the prompts of those calls.
+	asked int
+	// read counts the tokens of prompts that were not in a cache, and generated those of answers.
+	read, generated int
 }
 
 func (f jobFigures) median(client string) time.Duration {
-	return f.waits[client][len(f.waits[client])/2]
+	return medianOf(f.waits[client])
 }
+
+// hitShare returns the share of the prompts that was in a cache.
+func (f jobFigures) hitShare() float64 { return 1 - float64(f.read)/float64(f.asked) }
 
 func (f jobFigures) String() string {
 	var figures []string
@@ -77,10 +82,18 @@ func enginesStayBusy(t *testing.T, with, without jobFigures) {
 	}
 }
 
+func medianOf(times []time.Duration) time.Duration {
+	return slices.Sorted(slices.Values(times))[len(times)/2]
+}
+
+// longestMedian returns how long a client may wait in the median, if it would wait for some time without the queue.
+func longestMedian(without time.Duration) time.Duration {
+	return max(time.Duration(maxMedianCost*float64(without)), without+maxMedianDelay)
+}
+
 func nobodyWaitsLonger(t *testing.T, with, without jobFigures) {
 	for client := range without.waits {
-		twin := without.median(client)
-		if most := max(time.Duration(maxMedianCost*float64(twin)), twin+maxMedianDelay); with.median(client) > most {
+		if most := longestMedian(without.median(client)); with.median(client) > most {
 			t.Errorf("want %s to wait at most %v in the median", client, most)
 		}
 	}
@@ -221,6 +234,33 @@ var jobDays = []jobDay{
 		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
 	},
 	{
+		name: "two ranks",
+		model: func() *model {
+			m := onVLLM(1, 64, shortChats(1, 50), classification(60, 0, 0))
+			m.Ranks = 2
+			return m
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "prefill and decode",
+		model: func() *model {
+			m := onVLLM(2, 64, shortChats(1, 50), summaries(60, 8000, 4))
+			m.PrefillDecode = true
+			return m
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
+		name: "a job that sends lists of documents",
+		model: func() *model {
+			job := classification(2, 0, 0)
+			job.Prompts = 30
+			return onVLLM(1, 64, shortChats(1, 20), job)
+		},
+		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
+	},
+	{
 		name: "a fast engine and no streams", until: 50 * time.Second,
 		model:  func() *model { return tenTimesFaster(onVLLM(1, 256, shortChats(2, 20), summaries(300, 16000, 10))) },
 		expect: []jobExpectation{chatIsQuick, enginesStayBusy},
@@ -276,26 +316,26 @@ func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
 	from, until := cmp.Or(d.from, 20*time.Second), cmp.Or(d.until, 100*time.Second)
 	m := d.model()
 	m.Team, m.NoQueue = "a", !hasQueue
-	f := jobFigures{waits: map[string][]time.Duration{}, answers: map[string]int{}}
-	readTokens := func(w *world) (sum int) {
+	f := jobFigures{waits: map[string][]time.Duration{}, answers: map[string]int{}, tokens: map[string]int{}}
+	countTokens := func(w *world, sign int) {
 		w.locked(func() {
 			for _, e := range w.deployments[0].engines {
-				sum += e.readTokens
+				for _, each := range e.servers() {
+					f.read, f.generated = f.read+sign*each.readTokens, f.generated+sign*each.generatedTokens
+				}
 			}
 		})
-		return sum
 	}
-	s := &scenario{Duration: until + cmp.Or(d.drain, 30*time.Second), Models: []*model{m}}
+	s := &scenario{Duration: until + cmp.Or(d.drain, 30*time.Second), Models: []*model{m}, SharesPrompts: true}
 	w := simulate(t, s, seed, func(t *testing.T, w *world) {
-		readBefore := 0
 		for w.now < s.Duration {
 			if w.now == from {
-				readBefore = readTokens(w)
+				countTokens(w, -1)
 			}
 			w.sendRequests(t)
 			w.generate()
 		}
-		f.read = readTokens(w) - readBefore
+		countTokens(w, 1)
 		w.letClientsLeave()
 	})
 	for _, c := range (runs{w}).calls {
@@ -304,6 +344,8 @@ func (d jobDay) run(t *testing.T, seed uint64, hasQueue bool) jobFigures {
 		}
 		if c.succeeded() && from <= c.ended {
 			f.answers[c.Name]++
+			f.tokens[c.Name] += c.allTokens()
+			f.asked += (c.turn + 1) * c.PromptBytes / bytesPerToken
 		}
 	}
 	for _, waits := range f.waits {

@@ -16,6 +16,9 @@ var leastRuns = flag.Uint64("runs", 1, "the least number of seeds for each day o
 const (
 	// These are the most that the rules may cost, as factors.
 	maxWaitCost, maxHoursCost, maxListCost = 1.05, 1.1, 1.2
+	// maxBacklogCost replaces maxWaitCost for a job whose backlog waits in the data planes instead of in the engine, so that others
+	// can pass it. Each data plane has a line of its own, so the waits vary more. Their median has the limit of maxMedianCost.
+	maxBacklogCost = 1.5
 	// maxTrace is the factor by which sizes and replicas may differ from a day without trouble, healingTime after its end.
 	// They are compared for traceTime.
 	maxTrace               = 1.25
@@ -100,11 +103,18 @@ func (v *verdict) limit(what string, got, twin, most float64) {
 }
 
 // limitWaits compares the calls from some time on. The simulation cannot tell times apart that differ by less than a step.
-func (v *verdict) limitWaits(what string, got, twin runs, since time.Duration) {
+// withBacklog is the name of a client, or empty.
+func (v *verdict) limitWaits(what string, got, twin runs, since time.Duration, withBacklog string) {
 	waits, twinWaits := got.waits(since), twin.waits(since)
 	for _, name := range slices.Sorted(maps.Keys(twinWaits)) {
 		wait, twinWait := percentile95(waits[name]), percentile95(twinWaits[name])
-		v.limit(fmt.Sprint(what, " of ", name), wait.Seconds(), twinWait.Seconds(), max(maxWaitCost*twinWait.Seconds(), (twinWait+step).Seconds()))
+		cost := maxWaitCost
+		if name == withBacklog {
+			cost = maxBacklogCost
+			usual, twinUsual := medianOf(waits[name]), medianOf(twinWaits[name])
+			v.limit(fmt.Sprint("median ", what, " of ", name), usual.Seconds(), twinUsual.Seconds(), longestMedian(twinUsual).Seconds())
+		}
+		v.limit(fmt.Sprint(what, " of ", name), wait.Seconds(), twinWait.Seconds(), max(cost*twinWait.Seconds(), (twinWait+step).Seconds()))
 	}
 }
 
@@ -113,7 +123,11 @@ func (all *twins) judge(d day) (v verdict) {
 		v.faults = append(v.faults, fmt.Sprintf("%d calls fail, and %d without the rules; the last: %s",
 			len(failed), len(all.withoutRules.failures()), failed[len(failed)-1]))
 	}
-	v.limitWaits("waiting", all.withRules, all.withoutRules, 0)
+	withBacklog := ""
+	if clients := d.model().Clients; d.hasBacklog {
+		withBacklog = clients[len(clients)-1].Name
+	}
+	v.limitWaits("waiting", all.withRules, all.withoutRules, 0, withBacklog)
 	hours := func(r runs) float64 { return r.mean(0, r[0].Duration, func(s scaling) int { return s.withGPU }) }
 	if got, twin := hours(all.withRules), hours(all.withoutRules); !d.needsReplicas {
 		v.limit("replicas", got, twin, maxHoursCost*twin)
@@ -140,7 +154,7 @@ func (v *verdict) expectNoTrace(got, twin runs, since time.Duration) {
 	if size, twinSize := got.mean(since, since+traceTime, slots), twin.mean(since, since+traceTime, slots); maxTrace*size < twinSize {
 		v.excesses = append(v.excesses, fmt.Sprintf("the size afterwards is %.4g, against %.4g without the trouble", size, twinSize))
 	}
-	v.limitWaits("waiting afterwards", got, twin, since)
+	v.limitWaits("waiting afterwards", got, twin, since, "")
 	v.expectOrder(got, since)
 }
 

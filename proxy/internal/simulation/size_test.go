@@ -84,13 +84,13 @@ func TestAHigherPriorityPassesAJobThatIsBoundByPrefill(t *testing.T) {
 	chat.Priority = 1
 	m := onVLLM(1, 64, chat, classification(12, 0, 0))
 	waits := runs{runDay(t, &scenario{Duration: 2 * time.Minute, Models: []*model{m}}, 1)}.waits(0)[chat.Name]
-	// With the stated slots, each request would wait in the engine behind all 12 prompts of the job, for almost 6 seconds.
+	// Without a window, each request would wait in the engine behind all 12 prompts of the job, for almost 6 seconds.
 	if median := slices.Sorted(slices.Values(waits))[len(waits)/2]; median > 3*time.Second {
 		t.Errorf("half of the chat's requests wait for %v or longer", median)
 	}
 }
 
-// The policy tells of the higher priority before its first request. With the stated slots, that would wait for 20 seconds.
+// Nothing tells of the higher priority before its first request. Without a window, that request would wait for 20 seconds.
 func TestTheFirstRequestOfAHigherPriorityPassesAJob(t *testing.T) {
 	onEachPlacement(t, func(t *testing.T, planes []int) {
 		job := classification(40, 0, 0)

@@ -51,7 +51,7 @@ func New(queues Queues) link.Func {
 				return next(req, attempt, r)
 			}
 			room := func() queue.Room { return queues.Room(attempt.Backend(), req.Client.Accounts.Priority()) }
-			if !t.IsQueued() || fits(sequences, room()) || !req.Operation().CanSplit(p) {
+			if !t.IsQueued() || fits(sequences, len(p.Data), room()) || !req.Operation().CanSplit(p) {
 				return next(req, attempt, r)
 			}
 			all, err := newParts(req, attempt, r, newList(req.Operation(), p, body.Of(r), room), next)
@@ -88,7 +88,9 @@ func isWorthAScan(o *inference.Operation, content *body.Body) bool {
 	return o.Known() && (o.Prompt != nil || o.Batch != nil)
 }
 
-func fits(sequences int64, room queue.Room) bool {
+// fits reports whether a request of a size in bytes can run in one piece. Others would wait for all prompts of a larger one.
+func fits(sequences int64, size int, room queue.Room) bool {
 	hasQueue := room.Most > 0
-	return !hasQueue || sequences <= int64(room.Most)
+	fitsWindow := room.Window == 0 || size <= room.Window
+	return !hasQueue || sequences <= int64(room.Most) && fitsWindow
 }

@@ -30,6 +30,8 @@ type list struct {
 	hasShortAnswers bool
 	// repeated is the size of what each part has beside its prompts.
 	repeated int64
+	// meanPromptSize is in bytes, and at least 1.
+	meanPromptSize int64
 }
 
 // rest has the prompts that no part has had yet.
@@ -45,6 +47,7 @@ func newList(o *inference.Operation, p *payload.Request, content *body.Body, roo
 		content: content.Clone(), payload: p, member: member, room: room, rest: rest{prompts: p.List(member), count: o.Prompts(p)},
 		perPrompt: o.SequencesPerPrompt(p), hasShortAnswers: hasShortAnswers(o, p), repeated: int64(len(p.Data) - len(p.Raw(member))),
 	}
+	l.meanPromptSize = max(1, int64(len(p.Raw(member)))/l.rest.count)
 	l.isCertain = l.perPrompt == 1 || o.HasChoices(p) && !p.Has(payload.NCmpl) && !p.Has(payload.BestOf)
 	return l
 }
@@ -64,7 +67,8 @@ func hasShortAnswers(o *inference.Operation, p *payload.Request) (isLimited bool
 //
 // A part holds its slots until its longest answer ends, so it has one prompt. But a slot that changes hands is empty for one step
 // of the engine, which is much for a short answer. So there a part takes all slots that are free on a server. If none are, and
-// the list has none to free, it waits for a quarter: with less, it would crawl on a busy model.
+// the list has none to free, it waits for a quarter: with less, it would crawl on a busy model. No part has more prompts than fit
+// into the window of a server.
 func (l *list) nextSize(othersRun bool) int64 {
 	room := l.room()
 	slots := room.Free
@@ -78,7 +82,11 @@ func (l *list) nextSize(othersRun bool) int64 {
 	case slots == 0:
 		slots = room.Most / 4
 	}
-	return min(max(1, int64(min(slots, maxWeight))/l.perPrompt), l.rest.count)
+	prompts := int64(min(slots, maxWeight)) / l.perPrompt
+	if room.Window > 0 {
+		prompts = min(prompts, int64(room.Window)/l.meanPromptSize)
+	}
+	return min(max(1, prompts), l.rest.count)
 }
 
 // parameters returns what precedes and what follows the prompts in the body.

@@ -20,6 +20,7 @@
 package queue
 
 import (
+	"cmp"
 	"slices"
 	"sync"
 
@@ -190,6 +191,8 @@ type Room struct {
 	Most int
 	// Free is the greatest number that it could take now.
 	Free int
+	// Window is the size of prompts that fills the smallest window of a server. It is 0 if no server has one.
+	Window int
 }
 
 // Room returns the Room in a cluster. It changes with the shares of the data planes.
@@ -209,6 +212,9 @@ func (all *Queues) Room(cluster string, priority int) Room {
 	for _, s := range q.slots.servers {
 		room.Most = max(room.Most, v.most(s))
 		room.Free = max(room.Free, v.free(s, newcomer))
+		if window := q.Load.WindowOf(q.slots.readerFor(s)); window > 0 {
+			room.Window = min(window, cmp.Or(room.Window, window))
+		}
 	}
 	return room
 }
