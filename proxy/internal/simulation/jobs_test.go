@@ -255,7 +255,7 @@ var jobDays = []jobDay{
 		name: "a job that sends lists of documents",
 		model: func() *model {
 			job := classification(2, 0, 0)
-			job.Prompts = 30
+			job.Prompts, job.HasDistinctPrompts = 30, true
 			return onVLLM(1, 64, shortChats(1, 20), job)
 		},
 		expect: []jobExpectation{chatIsQuick, enginesStayBusy},

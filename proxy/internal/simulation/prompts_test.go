@@ -31,6 +31,9 @@ func (c *call) listOfPrompts() []string {
 	prompts := make([]string, c.Prompts)
 	for i := range prompts {
 		prompts[i] = text(c.topic, c.PromptBytes)
+		if c.HasDistinctPrompts {
+			prompts[i] = fmt.Sprint(i, " ", prompts[i])
+		}
 		if c.lengths != nil {
 			prompts[i] = fmt.Sprint(stopAfter, c.lengths[i], " ", prompts[i])
 		}

@@ -125,6 +125,8 @@ type client struct {
 	// Forms replace these three. Each call takes one form at random.
 	Forms       []form
 	PromptBytes int
+	// HasDistinctPrompts keeps the prompts of a list from finding each other in a cache.
+	HasDistinctPrompts bool
 	// A chat has a system prompt of SystemBytes, and a conversation grows by PromptBytes in each of its Turns.
 	SystemBytes, Turns int
 	// PopularShare of the calls have the same body. Each call is for one of Tenants, which have their own cache_salt.

@@ -82,8 +82,8 @@ func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
 				if slots != 6 || len(planes) != 2 {
 					gangwaytesting.Variant(t)
 				}
-				d := jobDay{until: 70 * time.Second, model: func() *model {
-					talks := &client{Name: "talks", Planes: planes, Workers: 36, PromptBytes: 1200, Turns: 10, Tokens: 10, ExtraTokens: 40, Stream: true}
+				d := jobDay{until: 50 * time.Second, drain: 10 * time.Second, model: func() *model {
+					talks := &client{Name: "talks", Planes: planes, Workers: 36, PromptBytes: 5000, Turns: 8, Tokens: 10, ExtraTokens: 40, Stream: true}
 					m := tenTimesFaster(onVLLM(4, slots, talks))
 					m.StatedSlots = 0
 					return m
