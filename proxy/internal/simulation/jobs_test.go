@@ -99,6 +99,14 @@ func nobodyWaitsLonger(t *testing.T, with, without jobFigures) {
 	}
 }
 
+// burstIsSoonRead is nobodyWaitsLonger for one burst. Its median wait is that of one pass of the engine, and moves by a step with the
+// moments of the readings. It is up to maxMedianDelay longer, so the limit has two steps to spare.
+func burstIsSoonRead(t *testing.T, with, without jobFigures) {
+	if most := longestMedian(without.median("job")) + 2*step; with.median("job") > most {
+		t.Errorf("want the burst to wait at most %v in the median", most)
+	}
+}
+
 func jobGetsAtLeast(share float64) jobExpectation {
 	return func(t *testing.T, with, _ jobFigures) {
 		if float64(with.answers["job"]) < share*float64(with.answers["job"]+with.answers["other"]) {
@@ -174,7 +182,7 @@ var jobDays = []jobDay{
 	{
 		name: "a burst on a fast engine that has been idle", from: -step, until: step, drain: 10 * time.Second, isMain: true,
 		model:  func() *model { return tenTimesFaster(onVLLM(1, 256, summaries(200, 4000, 50))) },
-		expect: []jobExpectation{nobodyWaitsLonger},
+		expect: []jobExpectation{burstIsSoonRead},
 	},
 	{
 		name: "a flood on a slow engine that has been idle", from: time.Second, until: 40 * time.Second,
@@ -291,7 +299,7 @@ var jobDays = []jobDay{
 		model: func() *model {
 			return tenTimesFaster(onVLLM(1, 256, named("job", shortChats(4, 20)), from(20*time.Second, summaries(200, 4000, 50))))
 		},
-		expect: []jobExpectation{nobodyWaitsLonger},
+		expect: []jobExpectation{burstIsSoonRead},
 	},
 }
 

@@ -74,16 +74,16 @@ func TestAChatPassesAFloodOnTwoDataPlanes(t *testing.T) {
 	}
 }
 
-// The conversations need 9 slots of each engine.
+// With 6 slots the engines are overloaded, and with 12 they have room.
 func TestTheQueueKeepsCachesAndServersBusy(t *testing.T) {
-	for _, slots := range []int{6, 12} {
+	for slots, conversations := range map[int]int{6: 72, 12: 36} {
 		for _, planes := range [][]int{{0}, bothPlanes} {
 			t.Run(fmt.Sprintf("%d slots in %v", slots, planes), func(t *testing.T) {
 				if slots != 6 || len(planes) != 2 {
 					gangwaytesting.Variant(t)
 				}
 				d := jobDay{until: 50 * time.Second, drain: 10 * time.Second, model: func() *model {
-					talks := &client{Name: "talks", Planes: planes, Workers: 36, PromptBytes: 5000, Turns: 8, Tokens: 10, ExtraTokens: 40, Stream: true}
+					talks := &client{Name: "talks", Planes: planes, Workers: conversations, PromptBytes: 5000, Turns: 8, Tokens: 10, ExtraTokens: 40, Stream: true}
 					m := tenTimesFaster(onVLLM(4, slots, talks))
 					m.StatedSlots = 0
 					return m
