@@ -140,8 +140,13 @@ func TestAStreamThatBreaksEndsWithAnErrorEventAfterWholeEvents(t *testing.T) {
 				p := make(pause)
 				b := newEngines(t, inTurn(streaming(tokenEvent+half), p.serve, closing), withOneServer, change)
 				got, err := b.askWith(t, version, "/v1/completions", list, func() { close(p) })
-				events := strings.Split(strings.ReplaceAll(got, "data: ", ""), "\n\n")
-				if err != nil || len(events) != 3 || !gjson.Valid(events[0]) || gjson.Get(events[1], "error.type").Str != "server_error" {
+				// The second part of the list can have its token before the first part's cut is known.
+				tokens, last, _ := strings.Cut(got, `data: {"error":`)
+				areWhole := tokens != ""
+				for line := range strings.Lines(strings.ReplaceAll(tokens, "\n\n", "\n")) {
+					areWhole = areWhole && gjson.Valid(strings.TrimPrefix(line, "data: "))
+				}
+				if err != nil || !areWhole || !strings.HasSuffix(last, `"type":"server_error"}}`+"\n\n") {
 					t.Errorf("%s, %s, after %q: got %q with the error %v", feature, version, half, got, err)
 				}
 			}
