@@ -96,17 +96,3 @@ func FuzzAnswer(f *testing.F) {
 		}
 	})
 }
-
-func BenchmarkEvent(b *testing.B) {
-	const event = "event: response.output_text.delta\n" + `data: {"content_index":0,"delta":" token","item_id":"msg_0123456789abcdef0123456789abcdef",` +
-		`"logprobs":[],"output_index":0,"sequence_number":17,"type":"response.output_text.delta"}` + "\n\n"
-	source, buffer := strings.NewReader(""), make([]byte, 512)
-	answer := translated(200, asEvents, source)
-	b.ReportAllocs()
-	for b.Loop() {
-		source.Reset(event)
-		if n, err := answer.Read(buffer); n != len(event) || err != nil {
-			b.Fatal(n, err)
-		}
-	}
-}

@@ -129,15 +129,3 @@ func TestAPanicWhileReadingAheadEndsOnlyItsRequest(t *testing.T) {
 		r.Stop()
 	})
 }
-
-// BenchmarkAClientThatKeepsUp shows what an event costs in addition.
-func BenchmarkAClientThatKeepsUp(b *testing.B) {
-	r := NewWatcher(0).Watch(rand.NewChaCha8([32]byte{}), teamA)
-	defer r.Stop()
-	b.ReportAllocs()
-	event := make([]byte, 1)
-	for b.Loop() {
-		_, _ = r.Read(event)
-		r.Writing()
-	}
-}

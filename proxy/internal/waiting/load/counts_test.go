@@ -132,14 +132,3 @@ func TestARemovedClusterIsKeptForItsRequests(t *testing.T) {
 		t.Error("it was kept without requests")
 	}
 }
-
-func BenchmarkCount(b *testing.B) {
-	backend := new(Counts).Of("llm")
-	server := backend.Server(demand.Main, first)
-	b.ReportAllocs()
-	for b.Loop() {
-		w := backend.NewWork(Weight{})
-		w.BeginCall(server)
-		w.EndCall(true)
-	}
-}
