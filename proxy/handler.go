@@ -139,11 +139,17 @@ func (e *exchange) handle(c *config, r *http.Request) (*http.Response, error) {
 	case err != nil:
 		modelhost.AllowPage(req, routes, r)
 		return nil, err
-	case req.Model.SelectsRoute:
-		return c.models.Handle(req, routes, r)
-	case unmatched != nil:
+	case unmatched != nil && !req.Model.SelectsRoute:
 		modelhost.AllowPage(req, routes, r)
 		return req.ReplyError(unmatched), nil
+	}
+	return e.passLinks(c, routes, r)
+}
+
+// handle passes a request through the links of its route. On a host with many models, it first finds that route.
+func (c *config) handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	if req.Model.SelectsRoute {
+		return c.models.Handle(req, routes, r)
 	}
 	return c.handlers.Handle(req, r)
 }

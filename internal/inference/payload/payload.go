@@ -149,10 +149,16 @@ type Request struct {
 	Concat func(parts ...[]byte) []byte
 
 	spans [len(names)]Span
-	// elements has the results of Elements.
-	elements [len(names)][]int
+	// arrays has the results of Elements for the few members that have any. Copies of the Request share it.
+	arrays []array
 	// whiteSpace is the number of such bytes outside the strings of JSON.
 	whiteSpace int
+}
+
+// array is a member, and where its first objects end.
+type array struct {
+	member Member
+	ends   []int
 }
 
 // Scan reads a body. Whatever is not declared as a form is read as JSON, as clients are careless about the type.
@@ -198,11 +204,22 @@ func (r *Request) record(key []byte, value Span, elements []int) error {
 			}
 		}
 		if exact {
-			r.spans[m], r.elements[m] = value, elements
+			r.place(Member(m), value, elements)
 		}
 		break
 	}
 	return nil
+}
+
+// place sets the Span and the Elements of a member.
+func (r *Request) place(m Member, value Span, elements []int) {
+	r.spans[m] = value
+	if r.Elements(m) != nil {
+		r.arrays = slices.DeleteFunc(slices.Clone(r.arrays), func(a array) bool { return a.member == m })
+	}
+	if elements != nil {
+		r.arrays = append(slices.Clip(r.arrays), array{m, elements})
+	}
 }
 
 // Span returns where the value of a member is.
@@ -230,7 +247,14 @@ func Inner(object gjson.Result, name string) (value gjson.Result) {
 }
 
 // Elements returns where in Raw the first objects of an array end, such as the messages of a chat.
-func (r *Request) Elements(m Member) []int { return r.elements[m] }
+func (r *Request) Elements(m Member) []int {
+	for _, a := range r.arrays {
+		if a.member == m {
+			return a.ends
+		}
+	}
+	return nil
+}
 
 // Text returns the value of a member if it is a string.
 func (r *Request) Text(m Member) string {
@@ -328,7 +352,7 @@ func (r *Request) apply(edit Edit) {
 			r.spans[m] = Span{s.Start + value.End - old.End, s.End + value.End - old.End}
 		}
 	}
-	r.spans[edit.Member], r.elements[edit.Member] = value, nil
+	r.place(edit.Member, value, nil)
 	r.Media = slices.DeleteFunc(slices.Clone(r.Media), old.contains)
 	for i, s := range r.Media {
 		if s.Start > old.Start {

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
-	"github.com/gangway-serving/gangway/proxy/internal/transport/stack"
 )
 
 // hold waits until the stream has begun. A limit on the first token takes the place of holdTime: only while the headers
@@ -55,7 +54,7 @@ func (a *Answer) await(timeUp <-chan time.Time) error {
 		a.clock.start()
 		data, inTime = body.more(timeUp)
 		a.clock.stop()
-		stack.Borrow(func() { a.look(data, body.err != nil) })
+		a.look(data, body.err != nil)
 		a.due = a.due || len(body.held) > maxHeld
 	}
 	a.seen = len(body.held)

@@ -4,7 +4,6 @@ package sse
 import (
 	"bytes"
 	"errors"
-	"iter"
 )
 
 // MaxEvent is the size of the largest incomplete event that a Splitter keeps.
@@ -19,9 +18,7 @@ type Event []byte
 // Name returns the type of the event, or "".
 func (e Event) Name() string {
 	var name []byte
-	for value := range e.values("event") {
-		name = value
-	}
+	e.eachValue("event", func(value []byte) { name = value })
 	return string(name)
 }
 
@@ -31,24 +28,24 @@ func (e Event) Data() []byte { return e.Field("data") }
 // Field is Data for the lines of any field.
 func (e Event) Field(name string) []byte {
 	var data []byte
-	for value := range e.values(name) {
+	e.eachValue(name, func(value []byte) {
 		if data == nil {
 			data = value[:len(value):len(value)]
 		} else {
 			data = append(append(data, '\n'), value...)
 		}
-	}
+	})
 	return data
 }
 
-func (e Event) values(field string) iter.Seq[[]byte] {
-	return func(yield func([]byte) bool) {
-		for lines := range bytes.SplitSeq(bytes.TrimPrefix(e, []byte("\uFEFF")), []byte("\n")) {
-			for line := range bytes.SplitSeq(lines, []byte("\r")) {
-				name, _, _ := bytes.Cut(line, []byte(":"))
-				if string(name) == field && !yield(bytes.TrimPrefix(line[min(len(name)+1, len(line)):], []byte(" "))) {
-					return
-				}
+// eachValue calls f for each line of a field. Nested iterators would allocate for each event.
+func (e Event) eachValue(field string, f func(value []byte)) {
+	for rest := bytes.TrimPrefix(e, []byte("\uFEFF")); len(rest) > 0; {
+		var lines, line []byte
+		for lines, rest, _ = bytes.Cut(rest, []byte("\n")); len(lines) > 0; {
+			line, lines, _ = bytes.Cut(lines, []byte("\r"))
+			if name, _, _ := bytes.Cut(line, []byte(":")); string(name) == field {
+				f(bytes.TrimPrefix(line[min(len(name)+1, len(line)):], []byte(" ")))
 			}
 		}
 	}

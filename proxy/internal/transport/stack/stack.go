@@ -1,11 +1,12 @@
 // Package stack keeps the stacks of open streams small.
 //
-// The goroutine of a request needs 8 KiB. One deep call at the end of the chain doubles that, and the runtime does not shrink
-// the stack again while the stream lasts.
+// The goroutine of a stream needs 8 KiB. One deep call doubles that, and the runtime does not shrink the stack again while the
+// stream lasts.
 package stack
 
 import (
 	"fmt"
+	"runtime"
 	"runtime/debug"
 )
 
@@ -20,10 +21,19 @@ func Borrow(f func()) {
 				done <- fmt.Errorf("%v\n%s", reason, debug.Stack())
 			}
 		}()
+		grow()
 		f()
 	}()
 	err := <-done
 	if err != nil {
 		panic(err)
 	}
+}
+
+// grow takes the stack to 16 KiB while it is empty. To move a stack with many frames takes several microseconds each time.
+//
+//go:noinline
+func grow() {
+	var frame [10 << 10]byte
+	runtime.KeepAlive(&frame)
 }

@@ -1,0 +1,81 @@
+//go:build !race
+
+// The race detector makes all stacks larger.
+
+package proxy
+
+import (
+	"bufio"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"runtime"
+	"strings"
+	"testing"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// serverWithoutGoroutines answers each request with some events, and keeps its connection open without a goroutine.
+func serverWithoutGoroutines(t *testing.T, events string) ir.Endpoint {
+	return backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		_, _ = io.Copy(io.Discard, r.Body)
+		if r.Method != http.MethodPost {
+			return
+		}
+		c, _, err := http.NewResponseController(w).Hijack()
+		if err != nil {
+			t.Error(err)
+			return
+		}
+		t.Cleanup(func() { _ = c.Close() })
+		fmt.Fprintf(c, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n", len(events), events)
+	}))
+}
+
+// An open stream has a goroutine with 8 KiB of stack, and net/http has one with 2 or 4 KiB that waits for the client to leave.
+// One call that is too deep doubles the first stack for the rest of the stream.
+func TestAnOpenStreamKeepsASmallStack(t *testing.T) {
+	const streams, limit = 100, 16 << 10
+	for name, tc := range map[string]struct {
+		body   string
+		change func(*ir.Snapshot)
+	}{
+		"a model":        {streamedChat, func(*ir.Snapshot) {}},
+		"a large prompt": {strings.Replace(streamedChat, "hi", strings.Repeat("hi", 20<<10), 1), func(*ir.Snapshot) {}},
+		"limits, a queue and keep-alives": {streamedChat, func(s *ir.Snapshot) {
+			queued(s, func(s *balancing.Settings) { s.Queue.RequestsPerServer, s.KeepAlive = 4*streams, waitLimit })
+			addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e12}, "alice")
+		}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := modelWith("", []ir.Endpoint{serverWithoutGoroutines(t, tokenEvent)})
+			tc.change(s)
+			b := newBed(t, s)
+			var clients []net.Conn
+			openMore := func() (stacks int64) {
+				for range streams {
+					c := b.begin(t, "80", chatText(tc.body, asAlice))
+					awaitLine(t, bufio.NewReader(expectStatus(t, c, http.StatusOK).Body), "data:")
+					clients = append(clients, c)
+				}
+				runtime.GC() // It frees the stacks of the goroutines that have ended.
+				var stats runtime.MemStats
+				runtime.ReadMemStats(&stats)
+				return int64(stats.StackInuse)
+			}
+			// A new goroutine begins with the average size of all stacks, so only the later streams count.
+			before := openMore()
+			each := (openMore() - before) / streams
+			if t.Logf("a stream has %d bytes of stack", each); each >= limit {
+				t.Errorf("want less than %d", limit)
+			}
+			for _, c := range clients {
+				_ = c.Close()
+			}
+		})
+	}
+}
