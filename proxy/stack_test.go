@@ -19,8 +19,8 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
-// serverWithoutGoroutines answers each request with some events, and keeps its connection open without a goroutine.
-func serverWithoutGoroutines(t *testing.T, events string) ir.Endpoint {
+// serverWithoutGoroutines begins a stream for each request, and leaves its connection to the test.
+func serverWithoutGoroutines(t *testing.T, begun chan<- net.Conn) ir.Endpoint {
 	return backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.Copy(io.Discard, r.Body)
 		if r.Method != http.MethodPost {
@@ -32,34 +32,42 @@ func serverWithoutGoroutines(t *testing.T, events string) ir.Endpoint {
 			return
 		}
 		t.Cleanup(func() { _ = c.Close() })
-		fmt.Fprintf(c, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n%x\r\n%s\r\n", len(events), events)
+		fmt.Fprint(c, "HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n")
+		begun <- c
 	}))
 }
 
 // An open stream has a goroutine with 8 KiB of stack, and net/http has one with 2 or 4 KiB that waits for the client to leave.
 // One call that is too deep doubles the first stack for the rest of the stream.
 func TestAnOpenStreamKeepsASmallStack(t *testing.T) {
-	const streams, limit = 100, 16 << 10
+	lastToken := eventOf(`{"choices":[{"delta":{"content":"z"}}]}`)
+	const streams, limit = 100, 14 << 10
 	for name, tc := range map[string]struct {
-		body   string
-		change func(*ir.Snapshot)
+		body, firstEvent string
+		change           func(*ir.Snapshot)
 	}{
-		"a model":        {streamedChat, func(*ir.Snapshot) {}},
-		"a large prompt": {strings.Replace(streamedChat, "hi", strings.Repeat("hi", 20<<10), 1), func(*ir.Snapshot) {}},
-		"limits, a queue and keep-alives": {streamedChat, func(s *ir.Snapshot) {
+		"a model":                   {streamedChat, tokenEvent, func(*ir.Snapshot) {}},
+		"a token after the headers": {streamedChat, ": ping\n\n", func(*ir.Snapshot) {}},
+		"a large prompt":            {strings.Replace(streamedChat, "hi", strings.Repeat("hi", 20<<10), 1), tokenEvent, func(*ir.Snapshot) {}},
+		"limits, a queue and keep-alives": {streamedChat, tokenEvent, func(s *ir.Snapshot) {
 			queued(s, func(s *balancing.Settings) { s.Queue.RequestsPerServer, s.KeepAlive = 4*streams, waitLimit })
 			addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e12}, "alice")
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			s := modelWith("", []ir.Endpoint{serverWithoutGoroutines(t, tokenEvent)})
+			begun := make(chan net.Conn, 1)
+			s := modelWith("", []ir.Endpoint{serverWithoutGoroutines(t, begun)})
 			tc.change(s)
 			b := newBed(t, s)
 			var clients []net.Conn
 			openMore := func() (stacks int64) {
 				for range streams {
 					c := b.begin(t, "80", chatText(tc.body, asAlice))
-					awaitLine(t, bufio.NewReader(expectStatus(t, c, http.StatusOK).Body), "data:")
+					server := <-begun
+					fmt.Fprintf(server, "%x\r\n%s\r\n", len(tc.firstEvent), tc.firstEvent)
+					answer := bufio.NewReader(expectStatus(t, c, http.StatusOK).Body)
+					fmt.Fprintf(server, "%x\r\n%s\r\n", len(lastToken), lastToken)
+					awaitLine(t, answer, strings.TrimSpace(lastToken))
 					clients = append(clients, c)
 				}
 				runtime.GC() // It frees the stacks of the goroutines that have ended.
