@@ -40,16 +40,20 @@ func serverWithoutGoroutines(t *testing.T, begun chan<- net.Conn) ir.Endpoint {
 // An open stream has a goroutine with 8 KiB of stack, and net/http has one with 2 or 4 KiB that waits for the client to leave.
 // One call that is too deep doubles the first stack for the rest of the stream.
 func TestAnOpenStreamKeepsASmallStack(t *testing.T) {
-	lastToken := eventOf(`{"choices":[{"delta":{"content":"z"}}]}`)
+	chunk := func(delta string) string {
+		return eventOf(`{"id":"chatcmpl-1","object":"chat.completion.chunk","created":1,"model":"chat","choices":[{"index":0,"delta":` + delta + `,"finish_reason":null}]}`)
+	}
+	opening, lastToken := chunk(`{"role":"assistant","content":""}`)+chunk(`{"content":"a"}`), chunk(`{"content":"z"}`)
 	const streams, limit = 100, 14 << 10
 	for name, tc := range map[string]struct {
-		body, firstEvent string
-		change           func(*ir.Snapshot)
+		// The server sends first before the client has the headers, and later after that.
+		body, first, later string
+		change             func(*ir.Snapshot)
 	}{
-		"a model":                   {streamedChat, tokenEvent, func(*ir.Snapshot) {}},
-		"a token after the headers": {streamedChat, ": ping\n\n", func(*ir.Snapshot) {}},
-		"a large prompt":            {strings.Replace(streamedChat, "hi", strings.Repeat("hi", 20<<10), 1), tokenEvent, func(*ir.Snapshot) {}},
-		"limits, a queue and keep-alives": {streamedChat, tokenEvent, func(s *ir.Snapshot) {
+		"a model":                   {streamedChat, opening, lastToken, func(*ir.Snapshot) {}},
+		"a token after the headers": {streamedChat, ": ping\n\n", opening + lastToken, func(*ir.Snapshot) {}},
+		"a large prompt":            {strings.Replace(streamedChat, "hi", strings.Repeat("hi", 20<<10), 1), opening, lastToken, func(*ir.Snapshot) {}},
+		"limits, a queue and keep-alives": {streamedChat, opening, lastToken, func(s *ir.Snapshot) {
 			queued(s, func(s *balancing.Settings) { s.Queue.RequestsPerServer, s.KeepAlive = 4*streams, waitLimit })
 			addTokenPolicy(s, tokenpolicy.Config{TokensPerHour: 1e12}, "alice")
 		}},
@@ -64,9 +68,9 @@ func TestAnOpenStreamKeepsASmallStack(t *testing.T) {
 				for range streams {
 					c := b.begin(t, "80", chatText(tc.body, asAlice))
 					server := <-begun
-					fmt.Fprintf(server, "%x\r\n%s\r\n", len(tc.firstEvent), tc.firstEvent)
+					fmt.Fprintf(server, "%x\r\n%s\r\n", len(tc.first), tc.first)
 					answer := bufio.NewReader(expectStatus(t, c, http.StatusOK).Body)
-					fmt.Fprintf(server, "%x\r\n%s\r\n", len(lastToken), lastToken)
+					fmt.Fprintf(server, "%x\r\n%s\r\n", len(tc.later), tc.later)
 					awaitLine(t, answer, strings.TrimSpace(lastToken))
 					clients = append(clients, c)
 				}

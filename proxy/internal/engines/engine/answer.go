@@ -160,7 +160,11 @@ func (a *Answer) Read(p []byte) (int, error) {
 	a.clock.stop()
 	seen := min(n, a.seen)
 	a.seen -= seen
-	a.look(p[seen:n], err != nil)
+	if isBeforeOutput := a.events && !a.output && n > seen; isBeforeOutput {
+		a.lookOnBorrowedStack(p[seen:n], err != nil)
+	} else {
+		a.look(p[seen:n], err != nil)
+	}
 	switch {
 	case a.isCut:
 		a.endWith(&StreamError{cutFailure})

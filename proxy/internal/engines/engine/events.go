@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
+	"github.com/gangway-serving/gangway/proxy/internal/transport/stack"
 )
 
 // look reads the next bytes of the response. last says that no others follow.
@@ -34,6 +35,10 @@ func (a *Answer) look(p []byte, last bool) {
 		a.observer.Worked()
 	}
 }
+
+// lookOnBorrowedStack is for first events that come after the headers. Unlike later tokens they are parsed, which would double the
+// stack of the stream's goroutine.
+func (a *Answer) lookOnBorrowedStack(p []byte, last bool) { stack.Borrow(func() { a.look(p, last) }) }
 
 // start reads the first bytes of a stream, and reports whether they are a bare error. Servers that people write themselves
 // also send that, plain text or lines of JSON as a stream of events.

@@ -29,7 +29,7 @@ func (a *Answer) hold(r *http.Response) (*http.Response, error) {
 	}
 	a.held = readAhead(r)
 	r = a.held.response
-	err := a.await(timeUp)
+	err := a.await(timeUp, a.look)
 	if err == nil && a.failure == nil {
 		a.source, a.call.Begun, r.Body = a.held, a.opened, a
 		return r, nil
@@ -46,15 +46,15 @@ func (a *Answer) hold(r *http.Response) (*http.Response, error) {
 }
 
 // await holds the stream until the client is due something, an event reports a failure, or the time is up. It returns an error
-// if the stream ends before that.
-func (a *Answer) await(timeUp <-chan time.Time) error {
+// if the stream ends before that. look reads the bytes that arrive.
+func (a *Answer) await(timeUp <-chan time.Time, look func(p []byte, last bool)) error {
 	body := a.held
 	for inTime := true; inTime && !a.isDecided() && body.err == nil; {
 		var data []byte
 		a.clock.start()
 		data, inTime = body.more(timeUp)
 		a.clock.stop()
-		a.look(data, body.err != nil)
+		look(data, body.err != nil)
 		a.due = a.due || len(body.held) > maxHeld
 	}
 	a.seen = len(body.held)
@@ -86,5 +86,5 @@ func (a *Answer) Await() error {
 		return nil
 	}
 	a.due = false
-	return a.await(nil)
+	return a.await(nil, a.lookOnBorrowedStack)
 }
