@@ -33,6 +33,8 @@ type Call struct {
 	hasOwnID         bool
 	// draining says that the server was draining in the configuration from which it was chosen.
 	draining bool
+	// spreads says that the engine may give the request's sequences to any rank of the port.
+	spreads bool
 	// awaitsEngine says that the request runs a model.
 	awaitsEngine bool
 	// beganWhileEjected is true for the probe, and for calls that had no better server.
@@ -67,6 +69,18 @@ func (c *Call) Begin(to Member, r Request, now time.Time) {
 	}
 }
 
+// Spread says that the engine chooses the ranks of the request. It must come before Watch.
+func (c *Call) Spread() { c.spreads = true }
+
+// ranks returns the servers on which the call may depend.
+func (c *Call) ranks() []*Server {
+	all := c.server.port.servers
+	if c.spreads {
+		return all
+	}
+	return all[c.server.rank : c.server.rank+1]
+}
+
 // Expect says what a request to a model asks for.
 func (c *Call) Expect(asked *engine.Call, r *http.Request, ofPrefill bool) {
 	c.awaitsEngine, c.client = c.server.group.isModel && asked.AwaitsEngine(), asked.Client
@@ -82,7 +96,9 @@ func (c *Call) End() {
 	c.ended = true
 	delete(s.owed, c)
 	s.port.Log.end(c)
-	s.watch.remove(c)
+	for _, rank := range c.ranks() {
+		rank.watch.remove(c)
+	}
 	if c.isProbe && s.inEngine && !c.doubted { // This probe has not reached the engine, so the next request takes its place.
 		s.nextProbe = time.Now()
 	}

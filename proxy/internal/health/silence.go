@@ -82,7 +82,9 @@ func (c *Call) noteFirstOutput(waited time.Duration) {
 	s.group.latencies.add(c.waitKind(), waited)
 	delete(s.owed, c)
 	s.port.Log.noteFirstOutput(c)
-	s.watch.noteOutput(c)
+	for _, rank := range c.ranks() {
+		rank.watch.noteOutput(c)
+	}
 }
 
 // measureGaps is for a complete answer. The caller holds the mutex.

@@ -54,16 +54,19 @@ type watchedCall struct {
 }
 
 // Watch is for a call whose client gets keep-alives. If the engine is frozen, the call is ended with end, unless that is nil.
+// A call that spreads is watched at each rank, since one frozen rank keeps its answer from ending.
 func (c *Call) Watch(keepAlives *keepalive.Gate, end context.CancelCauseFunc) {
-	s := c.server
-	s.group.mu.Lock()
-	defer s.group.mu.Unlock()
-	if s.watch == nil {
-		s.watch = s.newWatch()
-	}
-	s.watch.calls[c] = &watchedCall{keepAlives: keepAlives, end: end, hasOutput: c.waits.outputs > 0}
-	if s.watch.stalls > 0 {
-		keepAlives.Close()
+	mu := c.server.group.mu
+	mu.Lock()
+	defer mu.Unlock()
+	for _, s := range c.ranks() {
+		if s.watch == nil {
+			s.watch = s.newWatch()
+		}
+		s.watch.calls[c] = &watchedCall{keepAlives: keepAlives, end: end, hasOutput: c.waits.outputs > 0}
+		if s.watch.stalls > 0 {
+			keepAlives.Close()
+		}
 	}
 }
 

@@ -32,6 +32,9 @@ func (c *Cluster) pick(d *Delivery, first uint64) (*lease, error) {
 	}
 	l := c.lease(i, d, now)
 	l.spreads = d.request.Weight.Sequences > 1 && l.CanSpread(now)
+	if l.spreads {
+		l.call.Spread()
+	}
 	l.beginPrompt(d, now)
 	return l, nil
 }
