@@ -26,7 +26,7 @@
 //
 // A queue asks earlier, with Picker.Choose, which chooses among the servers that the queue offers, and asks no endpoint picker.
 // With prefill and decode, the balancer chooses the prefill server. Unless a slot or a session decides, the request then gets
-// the least busy decode server that can read the cache of that prefill server.
+// the least busy decode server that can read the cache of that prefill server, by the sequences of all data planes.
 //
 // # Where to look
 //

@@ -79,7 +79,11 @@ func (p *Picker) candidates(within scope, tried []*Record, now time.Time) []Cand
 			weight = min(1, max(minWeight, float64(now.Sub(s.Health.ReadySince()))/float64(window)))
 		}
 		failures := s.Health.RecentFailures(now)
-		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(s.Load.Sequences() + failures), weight: weight, failing: failures > 0})
+		busy := s.Load.Sequences() + failures
+		if isDecode := p.config.Prefill != nil; isDecode { // Nothing but its load decides, so the load of the peers counts too.
+			busy += s.history.OfPeers()
+		}
+		list = append(list, Candidate{Server: s, index: int32(i), Busy: float64(busy), weight: weight, failing: failures > 0})
 	}
 	p.memory.scratch = list
 	return list

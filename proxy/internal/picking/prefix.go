@@ -2,6 +2,7 @@ package picking
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/wire/naming"
@@ -21,7 +22,8 @@ type prefixAware struct {
 }
 
 func (b *prefixAware) Choose(_ uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate {
-	if prompt == nil && b.picker == nil {
+	hasCallsOfPeers := func(c Candidate) bool { return c.history.OfPeers() > 0 }
+	if prompt == nil && b.picker == nil && !slices.ContainsFunc(candidates, hasCallsOfPeers) {
 		return leastRequest{}.Choose(0, nil, candidates)
 	}
 	return &candidates[b.readyPicker().Pick(prompt, b.describe(candidates))]

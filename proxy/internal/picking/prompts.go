@@ -13,7 +13,7 @@ import (
 // Prefix-aware picking needs to know which prompts each server has got, which of them it has computed, and which answers have
 // ended. A data plane notes that for its own calls, and hears the same of the calls of its peers.
 
-// SentPrompt is what is known of the prompt of one call. It is zero for a call without a prompt, and belongs to the goroutine
+// SentPrompt is what is known of the prompt of one call. It is zero for a call of which peers hear nothing, and belongs to the goroutine
 // of the call. Each open stream has one, so it leaves out what the call knows anyway, which is in a Target.
 type SentPrompt struct {
 	id       uint64
@@ -26,6 +26,8 @@ type SentPrompt struct {
 	isRefused bool
 	// waitsForSlot says that the engine was full, so the time of the first token does not show how fast it computes prompts.
 	waitsForSlot bool
+	// onlyOccupies says that the peers know of the call, and that it has no prompt for a cache.
+	onlyOccupies bool
 }
 
 // Target is where a prompt has gone: to a server of a Picker, as a part of some work.
@@ -57,6 +59,16 @@ func (s *SentPrompt) Begin(t Target, prompt *prefix.Prompt, output Timing, now t
 	s.tellPeers(t, peers.Notice{Prompt: prompt, TellsEnd: true, Further: further})
 }
 
+// Occupy takes the place of Begin for a call that can fill an engine without a prompt for its cache: the call to a decode server,
+// and a list of short prompts. The peers would otherwise take that engine for empty. The caller holds the mutex.
+func (s *SentPrompt) Occupy(t Target) {
+	if !t.Picker.IsPrefixAware() || !t.Picker.config.Peers.Joined() {
+		return
+	}
+	*s = SentPrompt{id: rand.Uint64() | 1, isPast: true, onlyOccupies: true}
+	s.tellPeers(t, peers.Notice{Occupies: true, Further: max(0, t.Work.SequencesAt(t.Server.Load)-1)})
+}
+
 // Uncached returns the size of the part of the prompt that the server was expected to compute.
 func (s *SentPrompt) Uncached() int { return s.forecast.Uncached }
 
@@ -64,7 +76,7 @@ func (s *SentPrompt) Uncached() int { return s.forecast.Uncached }
 func (s *SentPrompt) Responded(t Target, status int) {
 	if status/100 != 2 {
 		s.isPast, s.isRefused = true, true // An error says nothing about the speed of the model.
-	} else if s.id != 0 {
+	} else if s.id != 0 && !s.onlyOccupies {
 		t.Picker.watchCache(t.Server.port)
 	}
 }
@@ -141,6 +153,8 @@ func (p *Picker) Hear(n peers.Notice) {
 	switch {
 	case n.Response != 0:
 		r.history.AddName(n.Response, &m.caches)
+	case n.Occupies:
+		r.history.Begin(prefix.Sequence{ID: n.ID, Prompt: &prefix.Prompt{}, OfPeer: true, Began: time.Now(), Further: n.Further}, &m.caches)
 	case n.Prompt == nil:
 		m.load.EndPromptOfPeer(r.Load, n.ID)
 	default:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/load"
 )
 
 func withSlots(servers, slots int) balancing.Settings {
@@ -90,4 +91,34 @@ func TestWhichSlotsThePickCounts(t *testing.T) {
 			t.Errorf("%s: %d slots, want %d", name, got, tc.want)
 		}
 	}
+}
+
+func TestAListOfShortPromptsKeepsPeersFromItsEngine(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		size := demand.Size{Slots: 4, Origin: demand.VLLMFlag}
+		all := newPlanes(t, 2, 2, balancing.Settings{Stated: &balancing.Sizing{Flags: map[string]demand.Size{"0": size, "1": size}}})
+		sender, peer := all[0], all[1]
+		list := &call{Target: Target{Picker: sender.Picker, Server: sender.config.Servers[0].Record}}
+		sender.memory.mu.Lock()
+		list.Work = new(sender.memory.load.NewWork(load.Weight{Sequences: 10}))
+		list.Work.BeginCall(list.Server.Load)
+		list.Occupy(list.Target)
+		sender.memory.mu.Unlock()
+		picks := func() (servers []int) {
+			time.Sleep(time.Second)
+			peer.memory.mu.Lock()
+			defer peer.memory.mu.Unlock()
+			for range 4 {
+				servers = append(servers, peer.Pick(&Request{Affinity: &Affinity{}}, time.Now()))
+			}
+			return servers
+		}
+		if got := picks(); slices.Contains(got, 0) {
+			t.Errorf("while the list runs on server 0, the peer picks %v", got)
+		}
+		list.answer(0, 0)
+		if got := picks(); !slices.Contains(got, 0) {
+			t.Errorf("after the list, the peer picks %v", got)
+		}
+	})
 }

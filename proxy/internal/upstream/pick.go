@@ -57,6 +57,7 @@ func (c *Cluster) pickPair(d *Delivery, first uint64) (*lease, error) {
 	ofPrefill.beginPrompt(d, now)
 	d.request.Ticket.Work().HandPromptTo(ofPrefill.work)
 	l := c.lease(decode, d, now)
+	l.prompt.Occupy(l.target())
 	l.prefill = ofPrefill
 	return l, nil
 }
@@ -70,7 +71,9 @@ func (c *Cluster) pickPartner(d *Delivery, pool int, tried []*picking.Record) *l
 	if i == picking.None {
 		return nil
 	}
-	return c.lease(i, d, now)
+	l := c.lease(i, d, now)
+	l.prompt.Occupy(l.target())
+	return l
 }
 
 // isOverloaded reports whether the circuit breaker allows no further request. The caller holds the mutex.
@@ -103,6 +106,9 @@ func (c *Cluster) lease(index int, d *Delivery, now time.Time) *lease {
 // beginPrompt notes that the server has to compute the request's prompt. The caller holds the mutex.
 func (l *lease) beginPrompt(d *Delivery, now time.Time) {
 	if d.request.Prompt == nil {
+		if d.request.Weight.Sequences > 1 {
+			l.prompt.Occupy(l.target())
+		}
 		return
 	}
 	output := picking.WithAnswer

@@ -35,7 +35,9 @@ type Notice struct {
 	Prompt *prefix.Prompt `json:"prompt,omitempty"`
 	// TellsEnd comes with a Prompt, and promises a notice with Ended. Gangway 0.4.0 sends neither.
 	TellsEnd bool `json:"tellsEnd,omitempty"`
-	// Further comes with a Prompt, and is the number of the call's sequences after the first.
+	// Occupies takes the place of a Prompt, for a call that matters only for its slots. It also promises a notice with Ended.
+	Occupies bool `json:"occupies,omitempty"`
+	// Further comes with a Prompt or with Occupies, and is the number of the call's sequences after the first.
 	Further int `json:"further,omitempty"`
 	// Ended says that the call has ended, and Refused that the server has not computed its prompt.
 	Ended   bool `json:"ended,omitempty"`
