@@ -52,12 +52,12 @@ bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking;
 	go test -vet=off -run='^$$' -bench='Pick$$' ./proxy/internal/upstream
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
-bench-routers: ## First tokens, whole answers, cache hits, CPU time and memory beside llm-d, Dynamo and other routers; optional: TRACE=FILE.jsonl, PART=first-token, cpu or memory, ROUTERS=REGEXP, SCENARIOS=REGEXP, SEEDS=3, JOBS=1, SPEED=5, CLOCK=simulated, RESULTS=FOLDER
+bench-routers: ## First tokens, whole answers, cache hits, CPU time and memory beside llm-d, Dynamo and other routers; optional: TRACE='FILE.jsonl FILE.jsonl.xz', PART=first-token, cpu or memory, ROUTERS=REGEXP, SCENARIOS=REGEXP, USE=tuning or held, SEEDS=3, JOBS=1, SPEED=5, CLOCK=simulated, RESULTS=FOLDER
 	@[[ "$(PART)" =~ ^(first-token|cpu|memory)?$$ ]] || { echo "error: PART is $(PART); use first-token, cpu or memory" >&2; exit 1; }
 ifeq ($(filter cpu memory,$(PART)),)
 	@$(MAKE) vllm
 	@PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m replay --results='$(or $(RESULTS),bin/bench-routers/results)' \
-	  $(if $(TRACE),--trace='$(TRACE)') --routers='$(value ROUTERS)' --scenarios='$(value SCENARIOS)' \
+	  $(if $(TRACE),--trace='$(TRACE)') --routers='$(value ROUTERS)' --scenarios='$(value SCENARIOS)' --use='$(value USE)' \
 	  $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SPEED),--speed='$(SPEED)') \
 	  $(if $(CLOCK),--clock='$(CLOCK)') | tee bin/routers.txt
 	@# The picture of the README shows all routers on a trace.

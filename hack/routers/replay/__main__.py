@@ -3,6 +3,7 @@
 import argparse
 import logging
 import math
+import os
 import re
 import subprocess
 import sys
@@ -38,11 +39,21 @@ def _speed(text: str) -> float:
     return float(text)
 
 
+def _traces(text: str) -> list[Path]:
+    """Takes one file, whose name can have spaces, or several with spaces between them."""
+    files = [Path(text)] if os.path.exists(text) else [Path(name) for name in text.split()]
+    if len({file.name for file in files}) < len(files):
+        raise argparse.ArgumentTypeError(f"{text} has two files of one name; the report needs a name for each")
+    return files
+
+
 def _arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(prog="make bench-routers", usage="see docs/performance.md#beside-other-routers")
-    parser.add_argument("--trace", type=Path)
+    parser.add_argument("--trace", type=_traces, default="")
     parser.add_argument("--routers", type=lambda text: _selection(NAMES, text), default="")
-    parser.add_argument("--scenarios", type=lambda text: _selection([s.name for s in SCENARIOS], text), default="")
+    scenarios = list(dict.fromkeys(scenario.name for scenario in SCENARIOS))
+    parser.add_argument("--scenarios", type=lambda text: _selection(scenarios, text), default="")
+    parser.add_argument("--use", type=lambda text: _selection(["tuning", "held out"], text), default="")
     parser.add_argument("--seeds", type=_count, default=3)
     parser.add_argument("--speed", type=_speed)
     parser.add_argument("--clock", choices=["real", "simulated"], default="real")
@@ -56,10 +67,11 @@ def main() -> int:
     results, routers = Results(arguments.results), all_routers(simulated_clock=arguments.clock == "simulated")
     # One seed after the other, so that an interrupted run already has something for each row.
     jobs = [
-        Job(scenario, router, seed, arguments.trace, arguments.speed)
+        Job(scenario, router, seed, trace, arguments.speed)
         for seed in range(1, arguments.seeds + 1)
         for scenario in SCENARIOS
-        if scenario.name in arguments.scenarios
+        if scenario.name in arguments.scenarios and scenario.use in arguments.use
+        for trace in (arguments.trace if arguments.trace and scenario.traffic.kind == "chat" else [None])
         for router in routers
     ]
     missing = {
@@ -72,12 +84,11 @@ def main() -> int:
 
         failed = runner.run_all([job for job in jobs if missing.get(job.key) is job], results, arguments.jobs)
 
-    runs: report.Runs = {job.scenario: {} for job in jobs}
+    runs: report.Runs = {report.Row(job.scenario, job.source): {} for job in jobs}
     for job in jobs:
         if figures := results.get(job.key):
-            runs[job.scenario].setdefault(job.router.name, []).append(figures)
-    chats = f"from the trace {arguments.trace.name}" if arguments.trace else "generated"
-    print(report.render(runs, f"The chats are {chats}. Gangway's clock is {arguments.clock}."))
+            runs[report.Row(job.scenario, job.source)].setdefault(job.router.name, []).append(figures)
+    print(report.render(runs, f"Gangway's clock is {arguments.clock}."))
     if failed:
         print(f"error: {failed} jobs have failed (above); the same command tries them again", file=sys.stderr)
     return int(failed > 0)

@@ -1,6 +1,7 @@
 """vLLM's real scheduler, without a model. Batching, chunked prefill, the prefix cache and preemption are vLLM's."""
 
 import functools
+import itertools
 import os
 from array import array
 from collections.abc import Iterator
@@ -65,15 +66,25 @@ def _new_scheduler(gpu: GPU, events_address: str | None) -> Scheduler:
     return Scheduler(config, cache, StructuredOutputManager(config), PAGE_TOKENS)
 
 
+def _hash_of(owner: int, page: int) -> bytes:
+    """A block's number already stands for its whole prefix, so no token needs to be read."""
+    return ((owner << 16 | page) * 0x9E3779B97F4A7C15 % 2**64).to_bytes(8)
+
+
+@functools.cache
+def _hashes_of_block(block: int, index: int) -> list[bytes]:
+    pages = BLOCK_TOKENS // PAGE_TOKENS
+    return [_hash_of(block, page) for page in range(index * pages, (index + 1) * pages)]
+
+
 def _new_request(number: int, call: Call) -> Request:
     def hash_new_pages(request: Request) -> list[bytes]:
-        """A block's number already stands for its whole prefix, so no token needs to be read."""
-        hashes = []
-        for page in range(len(request.block_hashes), request.num_tokens // PAGE_TOKENS):
-            in_prompt = (page + 1) * PAGE_TOKENS <= call.prompt_tokens
-            owner = call.blocks[page * PAGE_TOKENS // BLOCK_TOKENS] if in_prompt else -1 - number
-            hashes.append(((owner << 16 | page) * 0x9E3779B97F4A7C15 % 2**64).to_bytes(8))
-        return hashes
+        if request.num_tokens > call.prompt_tokens:
+            pages = range(len(request.block_hashes), request.num_tokens // PAGE_TOKENS)
+            return [_hash_of(-1 - number, page) for page in pages]
+        of_blocks = map(_hashes_of_block, call.blocks, itertools.count())
+        of_prompt = list(itertools.chain.from_iterable(of_blocks))
+        return of_prompt[len(request.block_hashes) : call.prompt_tokens // PAGE_TOKENS]
 
     tokens = array("i")
     for block in call.blocks:

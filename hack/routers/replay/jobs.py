@@ -11,6 +11,8 @@ from replay.scenarios import Scenario
 from replay.site import Site
 from replay.workload import Traffic, Workload
 
+GENERATED = "generated"
+
 
 @dataclass(frozen=True)
 class Job:
@@ -22,7 +24,12 @@ class Job:
     """It replaces the router's own, unless that runs in lockstep."""
 
     def __str__(self) -> str:
-        return f"{self.scenario.name}, {self.router.name}, seed {self.seed}"
+        return f"{self.scenario.name}, {self.scenario.use}, {self.source}, {self.router.name}, seed {self.seed}"
+
+    @property
+    def source(self) -> str:
+        """Says where the calls come from."""
+        return self.trace.name if self.trace else GENERATED
 
     @property
     def workload(self) -> Workload:

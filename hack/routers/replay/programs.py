@@ -3,6 +3,7 @@
 import functools
 import hashlib
 import json
+import os
 import subprocess
 from pathlib import Path
 
@@ -13,7 +14,10 @@ _FOLDER = ROOT / "bin/bench-routers"
 
 @functools.cache
 def output(*command: str | Path) -> str:
-    return subprocess.run(command, cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True).stdout.strip()
+    # PYTHONPATH has a sitecustomize for vLLM's Python, which fails in the Python of the routers.
+    environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
+    done = subprocess.run(command, cwd=ROOT, env=environment, check=True, stdout=subprocess.PIPE, text=True)
+    return done.stdout.strip()
 
 
 @functools.cache

@@ -25,6 +25,10 @@ class Scenario:
     traffic: Traffic
     layout: Layout = Layout()
 
+    @property
+    def use(self) -> str:
+        return "held out" if self.traffic.held_out else "tuning"
+
 
 _CHAT = Traffic("chat", held_out=True, gpu=LARGE_CACHE, load=MODERATE)
 _SHARING = replace(_CHAT, kind="sharing")
@@ -35,11 +39,13 @@ TWO_REPLICAS = Scenario("two-replicas", _CHAT, Layout(replicas=2))
 SMALL_CACHES = Scenario("small-caches", Traffic("chat", held_out=False, gpu=SMALL_CACHE, load=0.55))
 
 SCENARIOS = [
-    Scenario("chat-high-load", Traffic("chat", held_out=False, gpu=LARGE_CACHE, load=HIGH)),
+    Scenario("chat", replace(_CHAT, held_out=False)),
+    Scenario("chat-high-load", replace(_CHAT, held_out=False, load=HIGH)),
     Scenario("chat-32b", Traffic("chat", held_out=False, gpu=DENSE_32B, load=MODERATE)),
     Scenario("sharing-high-load", Traffic("sharing", held_out=False, gpu=LARGE_CACHE, load=HIGH)),
     SMALL_CACHES,
     CHAT,
+    Scenario("chat-high-load", replace(_CHAT, load=HIGH)),
     Scenario("sharing", _SHARING),
     Scenario("mixed-text", _MIXED_TEXT),
     Scenario("plain-usage", _MIXED_TEXT, Layout(cached_tokens=False)),

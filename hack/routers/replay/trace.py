@@ -1,6 +1,7 @@
-"""Reads traces in the format of Mooncake."""
+"""Reads traces in the format of Mooncake, plain or compressed with xz."""
 
 import json
+import lzma
 import math
 import random
 import statistics
@@ -31,8 +32,9 @@ class BadTraceError(Exception):
 def read(file: Path) -> list[Call]:
     """Returns the calls in the order of their times."""
     try:
-        lines = file.read_text(encoding="utf-8-sig").splitlines()
-    except (OSError, UnicodeDecodeError) as error:
+        data = lzma.decompress(file.read_bytes()) if file.suffix == ".xz" else file.read_bytes()
+        lines = data.decode("utf-8-sig").splitlines()
+    except (OSError, UnicodeDecodeError, lzma.LZMAError) as error:
         raise BadTraceError(f"cannot read the trace {file} as text: {error}") from error
     calls: list[Call] = []
     numbers: dict[tuple[int, str], int] = {}
@@ -69,11 +71,10 @@ def _parse(line: str, numbers: dict[tuple[int, str], int]) -> Call:
 def spread_over_ticks(calls: list[Call], seed: int) -> list[Call]:
     """Delays each call by a random part of a tick, and keeps their order.
 
-    The clock of Mooncake's traces ticks every 3 s, so their calls would otherwise arrive in bursts that never happened.
+    A tick is the usual step between two times of the trace. The clock of Mooncake's chats ticks every 3 s, so they
+    would otherwise arrive in bursts that never happened. A trace with exact times is shifted a little, so seeds differ.
     """
     ticks = sorted({call.at for call in calls})
-    if len(ticks) > len(calls) / 2:
-        return calls
     tick = statistics.median([later - earlier for earlier, later in pairwise(ticks)] or [1])
     chance = random.Random(seed)
     times = sorted(call.at + tick * chance.random() for call in calls)
