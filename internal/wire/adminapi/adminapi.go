@@ -247,7 +247,7 @@ type Backlog struct {
 	PromptBytes int `json:"promptBytes"`
 	// LeastBusy says that it would get a request that gains from no cache.
 	LeastBusy bool `json:"leastBusy,omitempty"`
-	// PassedOver says that it has just failed, or is far above the mean load.
+	// PassedOver says that it has just failed, or has no free slot.
 	PassedOver bool `json:"passedOver,omitempty"`
 }
 

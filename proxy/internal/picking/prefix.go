@@ -44,7 +44,7 @@ func (b *prefixAware) describe(candidates []Candidate) []prefix.Server {
 	for i := range candidates {
 		c := &candidates[i]
 		b.servers = append(b.servers, prefix.Server{
-			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy, Weight: c.weight,
+			ID: c.ID, Ahead: b.work.PromptsAhead(c.Load, c.slotWait, now), Load: c.Busy + float64(c.history.OfPeers()), Weight: c.weight,
 			SlotWait: b.engineWait(c, now), Failing: c.failing, Turn: c.turn, History: &c.history,
 		})
 	}
@@ -66,7 +66,7 @@ type Estimate struct {
 	// Ahead is the size of the uncached prompts that the server has to compute first.
 	Ahead     int
 	Sequences int
-	// PassedOver says that it has just failed, is far above the mean load, or has no free slot.
+	// PassedOver says that it has just failed, or has no free slot.
 	PassedOver bool
 }
 

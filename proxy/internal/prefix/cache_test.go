@@ -164,6 +164,7 @@ func TestOnlyAnswersThatShowCachedTokensCorrectTheSize(t *testing.T) {
 		operation string
 		want      float64
 	}{
+		"one that keeps what it states":  {func(_, documents int) bool { return documents < 100 }, "chat", 1},
 		"an engine that never tells":     {func(int, int) bool { return false }, "chat", 1},
 		"one that tells in another API":  {func(int, int) bool { return false }, "responses", 1},
 		"misses for other reasons":       {func(answer, documents int) bool { return documents < 100 && answer%5 > 0 }, "chat", 1},
@@ -189,9 +190,36 @@ func TestOnlyAnswersThatShowCachedTokensCorrectTheSize(t *testing.T) {
 			c.Learn(c.serve(p, &c.Model), u, &c.Model)
 			library = append(append(library[:i], library[i+1:]...), p)
 		}
+		if hasTold := tc.isShown(1, 0); !hasTold && tc.operation == "chat" && c.Accuracy != (Accuracy{}) {
+			t.Errorf("%s: the accuracy is %+v", name, c.Accuracy)
+		}
 		if got := float64(c.CacheTokens(&c.Cache)) / float64(stated); got < 0.8*tc.want || got > 1.2*tc.want {
 			t.Errorf("%s: it assumes %.2f of the stated size, want %v", name, got, tc.want)
 		}
+	}
+}
+
+func TestTheAnswersShowTheSizeOfACacheThatIsNotStated(t *testing.T) {
+	const input, kept = documentSize / 4, 100
+	c, random := &testCache{t: t}, rand.New(rand.NewPCG(1, 2))
+	var library []*Prompt
+	for range 3 * kept {
+		library = append(library, c.read(1))
+	}
+	for range 2000 {
+		i := random.IntN(len(library))
+		p, u := library[i], Usage{Input: input}
+		if len(library)-i <= kept {
+			u.Cached = input
+		}
+		c.Learn(c.serve(p, &c.Model), u, &c.Model)
+		library = append(append(library[:i], library[i+1:]...), p)
+	}
+	if got := float64(c.CacheTokens(&c.Cache)) / (kept * input); got < 0.8 || got > 1.2 {
+		t.Errorf("it assumes %.2f of the true size", got)
+	}
+	if a := c.Accuracy; a.Right == 0 || 10*(a.Missed+a.Unexpected) > a.Right {
+		t.Errorf("the accuracy is %+v", a)
 	}
 }
 

@@ -7,8 +7,6 @@ const (
 	classesPerDoubling = 8
 	statedClass        = 4 * classesPerDoubling
 	depthClasses       = statedClass + 8*classesPerDoubling
-	// correctionWindow is about how many answers a correction remembers.
-	correctionWindow = 512
 	// trustPerClass is how many answers' worth of evidence it takes to move the size by one class.
 	trustPerClass = 0.25
 	// minEvidence is how many more it takes to leave the stated size at all.
@@ -36,7 +34,7 @@ func (c *correction) factor() float64 {
 // add notes whether a prefix was cached at a depth, which is a multiple of the stated size.
 func (c *correction) add(depth float64, isHit bool) {
 	for i := range c.surplus {
-		c.surplus[i] -= c.surplus[i] / correctionWindow
+		c.surplus[i] -= c.surplus[i] / usageWindow
 	}
 	// Shallower prefixes fit into any size that it can choose.
 	if class := math.Floor(statedClass + classesPerDoubling*math.Log2(depth)); class >= 0 {

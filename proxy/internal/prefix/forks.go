@@ -3,8 +3,6 @@ package prefix
 import "math"
 
 const (
-	// forkWindow is for how many requests a fork is remembered, for each server.
-	forkWindow = 64
 	// A prefix stays on one server for one fork for each bytesPerFork of its size, up to maxFreeForks: a few questions
 	// on a document are no reason to compute it again.
 	bytesPerFork, maxFreeForks = 1 << 10, 16
@@ -46,7 +44,7 @@ type Placement struct {
 
 // Place records a prompt and returns its Placement among a number of servers.
 func (f *Forks) Place(prompt *Prompt, servers int) Placement {
-	marks, window := prompt.marks, float64(forkWindow*servers)
+	marks, window := prompt.marks, float64(recentRequests*servers)
 	f.clock++
 	f.recent += 1 - f.recent/window
 	p := Placement{Shared: marks[0].hash, Own: marks[0].hash, Width: 1}

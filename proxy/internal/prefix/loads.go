@@ -2,16 +2,15 @@ package prefix
 
 import "math"
 
-// Open sequences hardly delay a first token, but they fill an engine's cache and slow down its later tokens. So their number has
-// a bound for each moment, and a server that stays above the mean costs more and more.
+// Open sequences hardly delay a first token, but they fill an engine's cache and slow down its later tokens. Their number must not
+// send a request behind more prompts: a server with many short chats is often the one with no long prompt to compute. So a load
+// that stays high only takes away what the server's cache saves, which lets its conversations move.
 
 const (
-	// burst is by how many standard deviations of random arrivals the load of a server may exceed the mean.
-	burst = 3
-	// crowdingWindow is over how many requests for each server the crowding is averaged.
-	crowdingWindow = 64
-	// Each percent of crowding beyond freeCrowding costs about as much as 80 KB of prompts ahead.
-	freeCrowding = 0.1
+	// recentRequests is how many requests for each server count as recent, for crowding and for forks.
+	recentRequests = 64
+	// Each percent of crowding beyond freeCrowding takes 80 KB from what a cache saves.
+	freeCrowding = 0.25
 	crowdingCost = 8 << 20
 	// lightLoad is added to the mean, because a difference of one request matters little on servers that are nearly idle.
 	lightLoad = 1
@@ -21,23 +20,26 @@ const (
 	freeShare, roomCost = 0.5, 4
 )
 
-// loads sums up those of all servers. The mean is for a server of full weight.
-type loads struct{ least, mean, limit, leastAhead float64 }
+// loads sums up the loads of all servers. The mean is for a server of full weight.
+type loads struct{ least, mean float64 }
 
 func loadsOf(servers []Server) loads {
-	least, leastAhead := math.Inf(1), math.Inf(1)
+	least := math.Inf(1)
 	var sum, weights float64
 	for i := range servers {
 		s := &servers[i]
-		least, leastAhead = min(least, s.Load), min(leastAhead, s.Ahead)
-		sum, weights = sum+s.Load, weights+s.Weight
+		least, sum, weights = min(least, s.Load), sum+s.Load, weights+s.Weight
 	}
-	mean := sum / weights
-	return loads{least: least, mean: mean, limit: mean + burst*math.Sqrt(mean), leastAhead: leastAhead}
+	return loads{least: least, mean: sum / weights}
 }
 
 // passesOver is false for the server with the least load, so one is always left.
-func (l loads) passesOver(s *Server) bool { return s.Load > l.least && (s.Failing || s.Load > l.limit) }
+func (l loads) passesOver(s *Server) bool { return s.Failing && s.Load > l.least }
+
+// weightAt returns what a byte costs that a server has to compute, as a multiple of a byte that the request only waits for.
+func (l loads) weightAt(s *Server) float64 {
+	return ownWeight + (l.mean+ownLoadShare*(s.Load-l.mean))/busyLoad
+}
 
 // costOfRoom keeps long prompts from the servers whose caches are nearly full of running sequences. They would soon have to wait
 // there until others end. A cached prompt needs that room too.
@@ -60,6 +62,6 @@ func (l loads) noteCrowding(servers []Server) {
 	for i := range servers {
 		s := &servers[i]
 		now := crowding((s.Load - l.mean) / (l.mean + lightLoad))
-		s.crowding += (now - s.crowding) / crowding(crowdingWindow*len(servers))
+		s.crowding += (now - s.crowding) / crowding(recentRequests*len(servers))
 	}
 }

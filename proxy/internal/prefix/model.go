@@ -11,7 +11,7 @@ const (
 	assumedTokens, assumedBytesPerToken = 750_000, 4
 	// A server that reports a number of tokens outside these bounds has not counted the prompt that the data plane has seen.
 	minBytesPerToken, maxBytesPerToken = 0.25, 32
-	// usageWindow is about how many answers the means of a Model remember.
+	// usageWindow is about how many answers a Model remembers.
 	usageWindow = 256
 )
 

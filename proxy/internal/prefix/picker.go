@@ -4,14 +4,15 @@
 //
 //	the uncached prompts that are ahead there + ownWeight × the uncached part of the request's own prompt
 //
-// in bytes. A chat with 20 KB in the cache of one server waits there behind a prompt of 50 KB, but not behind one of 100 KB.
+// in bytes. A chat with 20 KB in the cache of one server waits there behind a prompt of 30 KB, but not behind one of 60 KB. The
+// weight grows with the open sequences, and a server that stays far above their mean loses the advantage of its cache (loads).
 //
 // A data plane has a picture of each server's cache (Cache), from what it and its peers have sent there. The picture has the size
 // that the engine states, as far as the answers agree (Model).
 //
 // The peers can be out of reach. So each prompt also has a home, which follows from a hash and is the same in all data planes
-// (Forks). It decides between servers that are alike. Without the peers, a request also waits for its home: the longer, the more
-// the traffic repeats itself (reuse).
+// (Forks). It decides between servers that are alike. Without the peers, a request also waits a little for its home, which
+// may have got the prompt from them.
 package prefix
 
 import (
@@ -24,14 +25,14 @@ import (
 
 const (
 	// ownWeight is greater than 1 because computing a prompt again also delays later requests, and evicts other prompts.
-	ownWeight = 3
-	// That weight grows by 1 for each busyLoad of the mean load, since all running sequences are slower while a prompt is computed.
-	// It also does for each busyStep of prompts that even the freest server has ahead: when no server idles, only the work that
-	// caches save can shorten the waits.
-	busyLoad, busyStep = 8, 32 << 10
-	// evictedChance is that of a prefix which a server has got, and should have evicted since. The picture is not exact, and an
-	// engine can offload its cache without saying so.
-	evictedChance = 0.25
+	ownWeight = 2
+	// That weight grows by 1 for each busyLoad of open sequences, since all of them stall while a prompt is computed. The server's
+	// own sequences count for ownLoadShare of that, and the mean of all servers for the rest. With a greater share, all long prompts
+	// would line up at the server with the fewest sequences.
+	busyLoad, ownLoadShare = 8, 0.25
+	// hiddenChance is the chance that a server has a prefix which the picture lacks: one that it should have evicted, since an engine
+	// can offload its cache without saying so, or one that an unheard peer may have sent.
+	hiddenChance = 0.25
 	// sequenceCost is that of an open sequence. It is small, and decides between servers that are otherwise alike.
 	sequenceCost = 256
 	// sessionBonus keeps a conversation on its server even if that saves little work. It is about what an engine computes in one
@@ -47,7 +48,7 @@ type Server struct {
 	Ahead float64
 	// SlotWait is 0 if its engine has a free slot. Otherwise it is the wait for one, as the bytes that are computed in that time.
 	SlotWait float64
-	// Load is the number of its open sequences.
+	// Load is the number of its open sequences, with those of other data planes.
 	Load float64
 	// Weight is below 1 while it should get less than a full share.
 	Weight float64
@@ -70,10 +71,12 @@ type estimate struct {
 	uncached int
 	// isHome says that the hash of the prompt selects the server.
 	isHome bool
-	// passedOver says that it has just failed, is far above the mean load, or has no free slot.
+	// passedOver says that it has just failed, or has no free slot.
 	passedOver bool
 	// cost is in bytes. The server with the lowest cost is picked, of those that are not passed over.
 	cost float64
+	// saving is by how much less it costs than it would with an empty cache.
+	saving float64
 
 	// Between equal costs, the least share of a filled cache decides, then the home, and then the highest preference.
 	share      float64
@@ -103,7 +106,6 @@ type Picker struct {
 	Model *Model
 
 	forks Forks
-	reuse reuse
 	// estimates and order are kept only to save allocations.
 	estimates []estimate
 	order     []int
@@ -165,9 +167,7 @@ func (p *Picker) passOverFull(servers []Server) {
 
 // addCostsOf adds those that depend on the prompt.
 func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
-	weight := ownWeight + loads.mean/busyLoad + loads.leastAhead/busyStep
 	place := p.forks.Place(prompt, len(servers))
-	p.reuse.add(place.Shared, prompt.size-place.everywhere)
 
 	// unseen is the size of the part that no server is expected to have.
 	unseen := prompt.size - place.common
@@ -177,11 +177,10 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 		found = s.match(prompt, found) // Most servers have the same part, such as the system prompt.
 		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(place.Shared)
 		evicted := e.uncached - prompt.toCompute(found.remembered)
-		e.cost += weight * (float64(e.uncached) - evictedChance*float64(evicted))
-		e.cost += costOfRoom(prompt, s.shareInUse(p.Model)) + loads.costOfCrowding(s)
+		e.saving = loads.weightAt(s) * (float64(prompt.size-e.uncached) + hiddenChance*float64(evicted))
 		e.hasSession = s.HasName(prompt.session)
 		if e.hasSession || prompt.continues(found.cached, place) {
-			e.cost -= sessionBonus
+			e.saving += sessionBonus
 		}
 		if p.Informed {
 			e.share = s.share
@@ -189,13 +188,19 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 		unseen = min(unseen, e.uncached)
 	}
 
-	home := &p.estimates[p.home(place, servers)]
+	at := p.home(place, servers)
+	home, weight := &p.estimates[at], loads.weightAt(&servers[at])
 	home.isHome = true
 	// A common prefix costs nothing at home, since many requests will use it. Otherwise a new server would never get its first.
-	missingCommon := max(0, home.uncached-(prompt.size-place.common))
-	home.cost -= weight * float64(missingCommon)
+	home.saving += weight * float64(max(0, home.uncached-(prompt.size-place.common)))
 	if !p.Informed {
-		home.cost -= weight * p.reuse.chanceAtHome() * float64(unseen)
+		home.saving += weight * hiddenChance * float64(unseen)
+	}
+
+	for i := range servers {
+		s, e := &servers[i], &p.estimates[i]
+		e.cost += loads.weightAt(s)*float64(prompt.size) - max(0, e.saving-loads.costOfCrowding(s))
+		e.cost += costOfRoom(prompt, s.shareInUse(p.Model))
 	}
 }
 

@@ -125,24 +125,27 @@ func send(p *Picker, prompt *Prompt, servers []Server) int {
 
 func TestWhenARequestLeavesTheServerWithItsPrompt(t *testing.T) {
 	for name, tc := range map[string]struct {
-		own         Server
-		othersAhead float64
-		leaves      bool
+		own    Server
+		others Server
+		leaves bool
 	}{
 		"one open request":             {own: Server{Load: 1}},
-		"far above the mean load":      {own: Server{Load: 20}, leaves: true},
+		"a burst of requests":          {own: Server{Load: 20}},
 		"a failure":                    {own: Server{Load: 1, Failing: true}, leaves: true},
-		"a short wait":                 {own: Server{Ahead: 50_000}},
-		"a long wait":                  {own: Server{Ahead: 100_000}, leaves: true},
-		"a longer wait in an overload": {own: Server{Ahead: 400_000}, othersAhead: 300_000},
+		"a short wait":                 {own: Server{Ahead: 30_000}},
+		"a long wait":                  {own: Server{Ahead: 60_000}, leaves: true},
+		"a longer wait in an overload": {own: Server{Ahead: 400_000, Load: 40}, others: Server{Ahead: 300_000, Load: 40}},
+		"a short wait for a slot":      {own: Server{SlotWait: 10_000}},
+		"a long wait for a slot":       {own: Server{SlotWait: 30_000}, leaves: true},
+		"the same when all are full":   {own: Server{SlotWait: 31_000}, others: Server{SlotWait: 1000}},
 	} {
 		p, servers, prompt := newPicker(true), idle(8), promptOf(t, chat("", text(0, 20_000)))
 		first := send(p, prompt, servers)
 		for i := range servers {
-			servers[i].Ahead = tc.othersAhead
+			servers[i].Ahead, servers[i].Load, servers[i].SlotWait = tc.others.Ahead, tc.others.Load, tc.others.SlotWait
 		}
 		s := &servers[first]
-		s.Load, s.Ahead, s.Failing = tc.own.Load, tc.own.Ahead, tc.own.Failing
+		s.Load, s.Ahead, s.SlotWait, s.Failing = tc.own.Load, tc.own.Ahead, tc.own.SlotWait, tc.own.Failing
 		second := send(p, prompt, servers)
 		if leaves := second != first; leaves != tc.leaves {
 			t.Errorf("%s: it leaves: %t", name, leaves)
@@ -214,6 +217,51 @@ func TestOnlyALastingImbalanceMovesAConversation(t *testing.T) {
 	}
 }
 
+func TestManySequencesSendNoRequestBehindLongPrompts(t *testing.T) {
+	p, servers := newPicker(true), idle(4)
+	for i := range servers {
+		servers[i].Ahead, servers[i].Load = 400_000, 5
+	}
+	servers[0].Ahead, servers[0].Load = 0, 100
+	for i := range 1000 {
+		for _, prompt := range []*Prompt{nil, promptOf(t, chat("", text(i, 2000)))} {
+			if got := p.Pick(prompt, servers); got != 0 {
+				t.Fatalf("request %d waits behind the prompts of server %d", i, got)
+			}
+		}
+	}
+}
+
+func TestALongPromptWaitsALittleWhereItStallsFewerSequences(t *testing.T) {
+	for size, want := range map[int]int{2000: 0, 100_000: 1} {
+		servers := idle(2)
+		servers[0].Load, servers[1].Load, servers[1].Ahead = 30, 10, 20_000
+		if got := newPicker(true).Pick(promptOf(t, chat("", text(0, size))), servers); got != want {
+			t.Errorf("a prompt of %d bytes goes to server %d", size, got)
+		}
+	}
+}
+
+func TestOpenRequestsThatAreAllAlikeSpread(t *testing.T) {
+	for name, members := range map[string]string{"a prompt": chat("", text(0, 20_000)), "a name": `"prompt_cache_key":"k",` + chat("", "hello")} {
+		for _, informed := range []bool{true, false} {
+			p, servers, prompt := newPicker(informed), idle(4), promptOf(t, members)
+			var open []int
+			for range 1000 {
+				open = append(open, send(p, prompt, servers))
+				servers[open[len(open)-1]].Load++
+				if len(open) > 40 {
+					servers[open[0]].Load--
+					open = open[1:]
+				}
+			}
+			if i := slices.IndexFunc(servers, func(s Server) bool { return s.Load > 13 }); i >= 0 {
+				t.Errorf("with %s in common, server %d has %v of 40 requests", name, i, servers[i].Load)
+			}
+		}
+	}
+}
+
 func TestANewServerGetsItsShareOfACommonPrefix(t *testing.T) {
 	p, servers, got := newPicker(true), idle(4), 0
 	for i := range 200 {
@@ -277,7 +325,8 @@ func TestNewConversationsFillTheEmptiestCachesOfIdleServers(t *testing.T) {
 
 func TestARequestWithoutAPromptAvoidsTheWorkAhead(t *testing.T) {
 	p, servers := newPicker(false), idle(3)
-	servers[0].Ahead, servers[1].Load, servers[2].Load = 12_000, 3, 40
+	servers[0].Ahead, servers[1].Load, servers[2].Load = 12_000, 3, 4
+	servers[2].Failing = true
 	predicted, passedOver := p.Explain(servers)
 	if got := p.Pick(nil, servers); got != 1 || predicted != 1 || !slices.Equal(passedOver, []bool{false, false, true}) {
 		t.Errorf("predicted %d, picked %d, passed over %v", predicted, got, passedOver)

@@ -37,7 +37,7 @@ func stateOf(b adminapi.Backlog) string {
 	case b.LeastBusy:
 		return "least busy"
 	case b.PassedOver:
-		return "passed over: it has just failed, or is far above the mean load"
+		return "passed over: it has just failed, or has no free slot"
 	default:
 		return "chosen if its cache makes up for the wait"
 	}
