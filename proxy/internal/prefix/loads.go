@@ -36,11 +36,6 @@ func loadsOf(servers []Server) loads {
 // passesOver is false for the server with the least load, so one is always left.
 func (l loads) passesOver(s *Server) bool { return s.Failing && s.Load > l.least }
 
-// weightAt returns what a byte costs that a server has to compute, as a multiple of a byte that the request only waits for.
-func (l loads) weightAt(s *Server) float64 {
-	return ownWeight + (l.mean+ownLoadShare*(s.Load-l.mean))/busyLoad
-}
-
 // costOfRoom keeps long prompts from the servers whose caches are nearly full of running sequences. They would soon have to wait
 // there until others end. A cached prompt needs that room too.
 func costOfRoom(p *Prompt, shareInUse float64) float64 {

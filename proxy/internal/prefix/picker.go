@@ -11,7 +11,7 @@
 // that the engine states, as far as the answers agree (Model).
 //
 // The peers can be out of reach. So each prompt also has a home, which follows from a hash and is the same in all data planes
-// (Forks). It decides between servers that are alike. Without the peers, a request also waits a little for its home, which
+// (Forks). It decides between servers that are alike. Without the peers, a request also waits for its home, which
 // may have got the prompt from them.
 package prefix
 
@@ -26,13 +26,11 @@ import (
 const (
 	// ownWeight is greater than 1 because computing a prompt again also delays later requests, and evicts other prompts.
 	ownWeight = 2
-	// That weight grows by 1 for each busyLoad of open sequences, since all of them stall while a prompt is computed. The server's
-	// own sequences count for ownLoadShare of that, and the mean of all servers for the rest. With a greater share, all long prompts
-	// would line up at the server with the fewest sequences.
-	busyLoad, ownLoadShare = 8, 0.25
-	// hiddenChance is the chance that a server has a prefix which the picture lacks: one that it should have evicted, since an engine
-	// can offload its cache without saying so, or one that an unheard peer may have sent.
-	hiddenChance = 0.25
+	// That weight grows by 1 for each busyLoad of the mean load, since all running sequences are slower while a prompt is computed.
+	// It is the same for all servers. Otherwise long prompts would line up at the servers with few sequences.
+	busyLoad = 8
+	// chanceAtHome is the chance that a prompt is in the cache of its home, while a data plane hears nothing of its peers.
+	chanceAtHome = 0.5
 	// sequenceCost is that of an open sequence. It is small, and decides between servers that are otherwise alike.
 	sequenceCost = 256
 	// sessionBonus keeps a conversation on its server even if that saves little work. It is about what an engine computes in one
@@ -167,6 +165,7 @@ func (p *Picker) passOverFull(servers []Server) {
 
 // addCostsOf adds those that depend on the prompt.
 func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
+	weight := ownWeight + loads.mean/busyLoad
 	place := p.forks.Place(prompt, len(servers))
 
 	// unseen is the size of the part that no server is expected to have.
@@ -176,8 +175,7 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 		s, e := &servers[i], &p.estimates[i]
 		found = s.match(prompt, found) // Most servers have the same part, such as the system prompt.
 		e.uncached, e.preference = prompt.toCompute(found.cached), s.score(place.Shared)
-		evicted := e.uncached - prompt.toCompute(found.remembered)
-		e.saving = loads.weightAt(s) * (float64(prompt.size-e.uncached) + hiddenChance*float64(evicted))
+		e.saving = weight * float64(prompt.size-e.uncached)
 		e.hasSession = s.HasName(prompt.session)
 		if e.hasSession || prompt.continues(found.cached, place) {
 			e.saving += sessionBonus
@@ -188,18 +186,17 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 		unseen = min(unseen, e.uncached)
 	}
 
-	at := p.home(place, servers)
-	home, weight := &p.estimates[at], loads.weightAt(&servers[at])
+	home := &p.estimates[p.home(place, servers)]
 	home.isHome = true
 	// A common prefix costs nothing at home, since many requests will use it. Otherwise a new server would never get its first.
 	home.saving += weight * float64(max(0, home.uncached-(prompt.size-place.common)))
 	if !p.Informed {
-		home.saving += weight * hiddenChance * float64(unseen)
+		home.saving += weight * chanceAtHome * float64(unseen)
 	}
 
 	for i := range servers {
 		s, e := &servers[i], &p.estimates[i]
-		e.cost += loads.weightAt(s)*float64(prompt.size) - max(0, e.saving-loads.costOfCrowding(s))
+		e.cost += weight*float64(prompt.size) - max(0, e.saving-loads.costOfCrowding(s))
 		e.cost += costOfRoom(prompt, s.shareInUse(p.Model))
 	}
 }

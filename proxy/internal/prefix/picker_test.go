@@ -232,16 +232,6 @@ func TestManySequencesSendNoRequestBehindLongPrompts(t *testing.T) {
 	}
 }
 
-func TestALongPromptWaitsALittleWhereItStallsFewerSequences(t *testing.T) {
-	for size, want := range map[int]int{2000: 0, 100_000: 1} {
-		servers := idle(2)
-		servers[0].Load, servers[1].Load, servers[1].Ahead = 30, 10, 20_000
-		if got := newPicker(true).Pick(promptOf(t, chat("", text(0, size))), servers); got != want {
-			t.Errorf("a prompt of %d bytes goes to server %d", size, got)
-		}
-	}
-}
-
 func TestOpenRequestsThatAreAllAlikeSpread(t *testing.T) {
 	for name, members := range map[string]string{"a prompt": chat("", text(0, 20_000)), "a name": `"prompt_cache_key":"k",` + chat("", "hello")} {
 		for _, informed := range []bool{true, false} {
