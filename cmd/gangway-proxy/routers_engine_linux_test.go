@@ -7,7 +7,6 @@ import (
 	"net/http/httptest"
 	"testing"
 
-	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/internal/testing/vllmapi"
 )
 
@@ -23,7 +22,7 @@ func serveAsVLLM(b *testing.B, chat http.HandlerFunc) *net.TCPAddr {
 		fmt.Fprintf(w, gauge, "num_requests_running", 0)
 		fmt.Fprintf(w, gauge, "num_requests_waiting", 0)
 		fmt.Fprintf(w, gauge, "kv_cache_usage_perc", 0)
-		fmt.Fprintf(w, "vllm:cache_config_info{engine=\"0\",kv_cache_size_tokens=\"%d\"} 1\n", prompts.Small.CacheTokens)
+		fmt.Fprintf(w, "vllm:cache_config_info{engine=\"0\",kv_cache_size_tokens=\"%d\"} 1\n", 512_000)
 	})
 	mux.HandleFunc("POST /v1/chat/completions", chat)
 	mux.HandleFunc("POST /", func(w http.ResponseWriter, r *http.Request) {

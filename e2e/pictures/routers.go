@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"regexp"
@@ -12,87 +13,109 @@ import (
 // columnGap separates the cells in the tables of make bench-routers.
 var columnGap = regexp.MustCompile(` {2,}`)
 
-// drawnScenarios are those of the picture, with their titles. No constant was chosen with them.
-var drawnScenarios = []struct{ name, title string }{
-	{"chat", "Real chats"},
-	{"sharing", "Agents and documents, generated"},
+// traceTitles are by the name of a file, up to its first dot.
+var traceTitles = map[string]string{"agent_trace": "Coding agents", "conversation_trace": "Chats", "synthetic_trace": "Long documents"}
+
+// routerColumns are the columns of bars. Each has a scenario, and the title of a figure in the output.
+var routerColumns = []struct{ title, load, scenario, figure string }{
+	{"First token", "moderate load", "chat", "first token, s"},
+	{"", "high load", "chat-high-load", "first token, s"},
+	{"Whole answer", "moderate load", "chat", "whole answer, s"},
+	{"", "high load", "chat-high-load", "whole answer, s"},
 }
 
-// routerTimes are the mean seconds behind one router.
-type routerTimes struct {
-	router                  string
-	firstToken, wholeAnswer float64
-}
+// routerRow is a row of the output's first table, by the titles of its columns.
+type routerRow map[string]string
 
-// drawRouters draws the mean time to the first token and to the whole answer, from the output of make bench-routers.
+const routersLeft, routersColumn, routersLongestBar, routersRow, routersBar = 134.0, 140.0, 80.0, 19.0, 13.0
+
+// drawRouters draws the mean time to the first token and to the whole answer on each trace, from the output of make bench-routers.
 func drawRouters(output string) (*drawing, error) {
-	if !strings.Contains(output, "from the trace") {
-		return nil, errors.New("the chats of the output are not from a trace; use that of make bench-routers with a TRACE")
+	rows := heldOutRows(output)
+	if len(rows) == 0 {
+		return nil, errors.New("the output has no held-out half of a trace; use that of make bench-routers with a TRACE")
 	}
-	const left, right, longestBar, row, bar, gap = 140.0, 400.0, 180.0, 19.0, 13.0, 14.0
-	d := &drawing{width: 640, height: 58, title: "Mean time to the first token and to the whole answer"}
+	d := &drawing{width: 700, height: 92, title: "Mean time to the first token and to the whole answer"}
 	d.text("strong", 16, 24, d.title)
 	d.text("muted", 16, 42, "Real routers before vLLM's real scheduler, on 8 simulated GPUs. Shorter is better.")
-	for _, scenario := range drawnScenarios {
-		all, err := timesOf(output, scenario.name)
-		if err != nil {
-			return nil, err
+	for i, column := range routerColumns {
+		x := routersLeft + float64(i)*routersColumn
+		if column.title != "" {
+			d.text("strong", x, 68, column.title)
 		}
-		d.text("strong", 16, d.height+bar, scenario.title)
-		d.height += row
-		d.text("muted", left, d.height+bar-3, "first token")
-		d.text("muted", right, d.height+bar-3, "whole answer")
-		d.height += row
-		var longest routerTimes
-		for _, times := range all {
-			longest.firstToken, longest.wholeAnswer = max(longest.firstToken, times.firstToken), max(longest.wholeAnswer, times.wholeAnswer)
+		d.text("muted", x, 84, column.load)
+	}
+	for _, trace := range distinct(rows, "traffic") {
+		name, _, _ := strings.Cut(trace, ".")
+		d.text("strong", 16, d.height+routersBar, cmp.Or(traceTitles[name], trace))
+		d.height += routersRow
+		ofTrace := slices.DeleteFunc(slices.Clone(rows), func(r routerRow) bool { return r["traffic"] != trace })
+		if err := drawTrace(d, ofTrace); err != nil {
+			return nil, fmt.Errorf("draw %s: %w", trace, err)
 		}
-		for _, times := range all {
-			color, baseline := "old", d.height+bar-3
-			if times.router == "Gangway" {
-				color = "new"
-			}
-			drawBar := func(x, seconds, longest float64) {
-				width := longestBar * seconds / longest
-				d.rect(color, x, d.height, width, bar, 2)
-				d.text("muted", x+width+6, baseline, fmt.Sprintf("%.2f s", seconds))
-			}
-			d.text("end", left-10, baseline, times.router)
-			drawBar(left, times.firstToken, longest.firstToken)
-			drawBar(right, times.wholeAnswer, longest.wholeAnswer)
-			d.height += row
-		}
-		d.height += gap
+		d.height += routersBar
 	}
 	return d, nil
 }
 
-// timesOf reads the rows of a scenario in the first table. It leaves out earlier releases of Gangway.
-func timesOf(output, scenario string) (all []routerTimes, _ error) {
+// drawTrace adds a line for each router. Each column has its own scale.
+func drawTrace(d *drawing, rows []routerRow) error {
+	routers := distinct(rows, "router")
+	for line, router := range routers {
+		d.text("end", routersLeft-10, d.height+float64(line)*routersRow+routersBar-3, router)
+	}
+	for i, column := range routerColumns {
+		seconds := make([]float64, len(routers))
+		for line, router := range routers {
+			at := slices.IndexFunc(rows, func(r routerRow) bool { return r["scenario"] == column.scenario && r["router"] == router })
+			if at < 0 {
+				return fmt.Errorf("the output has no row for %s in the scenario %s", router, column.scenario)
+			}
+			var err error
+			seconds[line], err = strconv.ParseFloat(rows[at][column.figure], 64)
+			if err != nil {
+				return fmt.Errorf("read %q of %s: %w", column.figure, router, err)
+			}
+		}
+		for line, router := range routers {
+			x, y := routersLeft+float64(i)*routersColumn, d.height+float64(line)*routersRow
+			color, width := "old", routersLongestBar*seconds[line]/slices.Max(seconds)
+			if router == "Gangway" {
+				color = "new"
+			}
+			d.rect(color, x, y, width, routersBar, 2)
+			d.text("muted", x+width+6, y+routersBar-3, fmt.Sprintf("%.2f s", seconds[line]))
+		}
+	}
+	d.height += float64(len(routers)) * routersRow
+	return nil
+}
+
+// heldOutRows returns the rows of the traces' second halves, with which no constant was chosen. It leaves out earlier releases of
+// Gangway.
+func heldOutRows(output string) (rows []routerRow) {
 	_, table, _ := strings.Cut(output, "\nscenario ")
 	table, _, _ = strings.Cut("scenario "+table, "\n\n")
 	lines := strings.Split(table, "\n")
 	titles := columnGap.Split(lines[0], -1)
 	for _, line := range lines[1:] {
-		cells := columnGap.Split(line, -1)
-		cell := func(title string) string {
-			if i := slices.Index(titles, title); i >= 0 && i < len(cells) {
-				return cells[i]
-			}
-			return ""
+		row := routerRow{}
+		for i, cell := range columnGap.Split(line, len(titles)) {
+			row[titles[i]] = cell
 		}
-		if cell("scenario") != scenario || strings.HasPrefix(cell("router"), "Gangway ") {
-			continue
+		if row["use"] == "held out" && row["traffic"] != "generated" && !strings.HasPrefix(row["router"], "Gangway ") {
+			rows = append(rows, row)
 		}
-		firstToken, firstErr := strconv.ParseFloat(cell("first token, s"), 64)
-		wholeAnswer, wholeErr := strconv.ParseFloat(cell("whole answer, s"), 64)
-		if err := errors.Join(firstErr, wholeErr); err != nil {
-			return nil, fmt.Errorf("read the row %q: %w", line, err)
-		}
-		all = append(all, routerTimes{cell("router"), firstToken, wholeAnswer})
 	}
-	if len(all) == 0 {
-		return nil, fmt.Errorf("the output has no row for the scenario %s", scenario)
+	return rows
+}
+
+// distinct returns the values of a column in the order of their first rows.
+func distinct(rows []routerRow, title string) (values []string) {
+	for _, row := range rows {
+		if !slices.Contains(values, row[title]) {
+			values = append(values, row[title])
+		}
 	}
-	return all, nil
+	return values
 }

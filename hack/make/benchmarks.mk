@@ -47,8 +47,9 @@ bench-autoscaling: ## Replicas and waiting under the autoscaler, an HPA and Knat
 	go test -vet=off -count=1 -v ./proxy/internal/waiting/load/scaling -prompts='$(abspath $(TRACE))' -timeline='$(abspath bin/timeline.txt)'
 	go run ./e2e/pictures -load bin/timeline.txt
 
-bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds a trace in the format of Mooncake
-	go test -vet=off -v -run='TestFirstTokens|Yardsticks' -timeout=60m ./proxy/internal/upstream -picking -prompts='$(abspath $(TRACE))'
+bench-picking: ## First tokens, cache hits and CPU time of prefix-aware picking; TRACE=FILE.jsonl adds bench-routers on that trace, for Gangway alone
+	go test -vet=off -count=1 -v -run='TestRequestsFindTheirCaches|TestFirstTokens' ./proxy/internal/picking
+	@[[ -z "$(TRACE)" ]] || $(MAKE) bench-routers PART=first-token CLOCK=simulated 'ROUTERS=^Gangway$$' 'SCENARIOS=^chat(-high-load)?$$'
 	go test -vet=off -run='^$$' -bench='Pick$$' ./proxy/internal/upstream
 	go test -vet=off -run='^$$' -bench='LongPrompts|PrefillDecode' -benchtime=1x ./cmd/gangway-proxy
 
@@ -60,8 +61,8 @@ ifeq ($(filter cpu memory,$(PART)),)
 	  $(if $(TRACE),--trace='$(TRACE)') --routers='$(value ROUTERS)' --scenarios='$(value SCENARIOS)' --use='$(value USE)' \
 	  $(if $(SEEDS),--seeds='$(SEEDS)') $(if $(JOBS),--jobs='$(JOBS)') $(if $(SPEED),--speed='$(SPEED)') \
 	  $(if $(CLOCK),--clock='$(CLOCK)') | tee bin/routers.txt
-	@# The picture of the README shows all routers on a trace.
-	@[[ -z "$(TRACE)" || -n '$(value ROUTERS)$(value SCENARIOS)' ]] || go run ./e2e/pictures -routers bin/routers.txt
+	@# The picture of the README shows all routers on the traces.
+	@[[ -z "$(TRACE)" || -n '$(value ROUTERS)$(value SCENARIOS)$(value USE)' ]] || go run ./e2e/pictures -routers bin/routers.txt
 endif
 ifneq ($(PART),first-token)
 	@hack/routers/install.sh

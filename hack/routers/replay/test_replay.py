@@ -1,6 +1,7 @@
 """Tests of what the figures rest on. make e2e-routers runs them."""
 
 import json
+import lzma
 import subprocess
 import sys
 import tempfile
@@ -69,6 +70,22 @@ class TraceTest(unittest.TestCase):
     def test_a_block_is_equal_only_after_an_equal_prefix(self) -> None:
         self.assertEqual([call.blocks for call in trace.read(self.write())[:3]], [(0, 1), (2, 3), (0, 1)])
 
+    def test_a_trace_can_be_compressed(self) -> None:
+        plain = self.write()
+        packed = plain.with_suffix(".jsonl.xz")
+        packed.write_bytes(lzma.compress(plain.read_bytes()))
+        self.assertEqual(trace.read(packed), trace.read(plain))
+        packed.write_bytes(plain.read_bytes())
+        with self.assertRaisesRegex(trace.BadTraceError, "cannot read the trace"):
+            trace.read(packed)
+
+    def test_seeds_shift_exact_times_a_little(self) -> None:
+        calls = trace.read(self.write())
+        first, second = (trace.spread_over_ticks(calls, seed) for seed in (1, 2))
+        self.assertNotEqual(first, second)
+        for call, shifted in zip(calls, first, strict=True):
+            self.assertAlmostEqual(shifted.at, call.at, delta=0.1)
+
     def test_an_error_names_its_line(self) -> None:
         start = '{"timestamp": 1, "output_length": 1'
         for line in [
@@ -92,9 +109,9 @@ class TraceTest(unittest.TestCase):
 
 class JobTest(unittest.TestCase):
     def test_a_result_is_shared_only_where_a_router_sees_the_same(self) -> None:
-        keys = {scenario.name: Job(scenario, PEERS[0], 1, None, None).key for scenario in SCENARIOS}
-        self.assertEqual(keys.pop("ranks"), keys["sharing"])
-        self.assertEqual(keys.pop("plain-usage"), keys["mixed-text"])
+        keys = {(s.name, s.use): Job(s, PEERS[0], 1, None, None).key for s in SCENARIOS}
+        self.assertEqual(keys.pop(("ranks", "held out")), keys["sharing", "held out"])
+        self.assertEqual(keys.pop(("plain-usage", "held out")), keys["mixed-text", "held out"])
         others = [Job(CHAT, PEERS[0], 2, None, None).key, Job(CHAT, PEERS[1], 1, None, None).key]
         self.assertEqual(len({*keys.values(), *others}), len(keys) + len(others))
 
@@ -109,11 +126,12 @@ class ReportTest(unittest.TestCase):
             CHAT: {GANGWAY: seeds((1, 9), (3, 11)), "smg": seeds((8, 5)), "Dynamo": seeds((4, 20))},
             TWO_REPLICAS: {GANGWAY: seeds((3, 1))},
         }
-        lines = [" ".join(line.split()) for line in report.render(runs, "").splitlines()]
-        self.assertIn("chat held out 0.50 Dynamo 2.00 smg 2 of 7", lines)
+        rows = {report.Row(scenario, "a.jsonl"): routers for scenario, routers in runs.items()}
+        lines = [" ".join(line.split()) for line in report.render(rows, "").splitlines()]
+        self.assertIn("chat held out a.jsonl 0.50 Dynamo 2.00 smg 2 of 7", lines)
         self.assertIn("geometric mean all 1.00 1.41", lines)
-        self.assertIn("Gangway ÷ Gangway 0.4.0, with small caches 4.00", lines)
-        self.assertIn("Gangway with two replicas ÷ with one 1.50", lines)
+        self.assertIn("Gangway ÷ Gangway 0.4.0, with small caches a.jsonl 4.00", lines)
+        self.assertIn("Gangway with two replicas ÷ with one a.jsonl 1.50", lines)
 
 
 class CommandTest(unittest.TestCase):
@@ -123,9 +141,10 @@ class CommandTest(unittest.TestCase):
         rows = [{"timestamp": i, "output_length": 9, "hash_ids": [i % 3, *range(19 + i % 60 // 3)]} for i in range(120)]
         (folder / "trace").write_text("\n".join(map(json.dumps, rows)))
         command = [sys.executable, "-m", "replay", f"--trace={folder}/trace", f"--results={folder}", "--seeds=1"]
-        command += ["--clock=simulated", "--routers=^Gangway$", "--scenarios=^chat$|two-replicas"]
+        command += ["--clock=simulated", "--routers=^Gangway$", "--scenarios=^chat$|two-replicas", "--use=held"]
         first, second = (subprocess.run(command, capture_output=True, text=True) for _ in range(2))
         self.assertEqual(first.returncode, 0, first.stderr)
+        self.assertNotIn("Triton", first.stdout + first.stderr)
         hits = [float(line.split()[-2]) for line in first.stdout.splitlines() if "held out" in line]
         self.assertEqual([share > 0.8 for share in hits], [True, True], first.stdout)
         self.assertEqual((second.stdout, second.stderr), (first.stdout, ""))

@@ -1,18 +1,19 @@
-// Package prompts has what the benchmarks of routing share: recorded and generated traffic, and a simulated engine.
+// Package prompts has recorded and generated traffic, for the tests and benchmarks of the data plane.
 package prompts
 
 import (
 	"bytes"
 	"cmp"
 	"fmt"
-	"math/rand/v2"
-	"slices"
 )
 
-// A prompt consists of blocks of this size.
+// BlockTokens is the size of the blocks of which a prompt consists.
+const BlockTokens = 512
+
+// A server needs these times for a token.
 const (
-	BlockTokens = 512
-	BlockBytes  = 4 * BlockTokens
+	PrefillMilliseconds = 0.1
+	DecodeMilliseconds  = 25
 )
 
 // Call is a request, and a line of a trace in the format of Mooncake.
@@ -25,8 +26,6 @@ type Call struct {
 	Blocks []int `json:"hash_ids"`
 	// system is how many of the blocks are the system prompt. Each other one is a message.
 	system int
-	// bytesPerToken is that of the blocks after the system prompt and the first one, or 0 for 4.
-	bytesPerToken int
 }
 
 // Tokens returns the size of the prompt.
@@ -34,35 +33,16 @@ func (c Call) Tokens() int { return cmp.Or(c.Input, len(c.Blocks)*BlockTokens) }
 
 func (c Call) blockTokens(i int) int { return max(0, min(BlockTokens, c.Tokens()-i*BlockTokens)) }
 
-// VaryText returns the calls with 2 to 6 bytes for a token. Each conversation keeps its number, as it would its language.
-func VaryText(calls []Call) []Call {
-	calls = slices.Clone(calls)
-	for i, c := range calls {
-		if own := max(1, c.system); own < len(c.Blocks) {
-			calls[i].bytesPerToken = 2 + rand.New(rand.NewPCG(1, uint64(c.Blocks[own]))).IntN(5)
-		}
-	}
-	return calls
-}
-
 var filler = bytes.Repeat([]byte("the "), 2*BlockTokens)
 
-// AppendBody writes the request as a chat, or as one text that shows nothing of its structure.
-func (c Call) AppendBody(body []byte, chat bool) []byte {
-	start, end := `{"model":"llm","prompt":"`, `"}`
-	if chat {
-		start, end = `{"model":"llm","messages":[{"role":"system","content":"`, `"}]}`
-	}
-	body = append(body, start...)
+// AppendBody writes the request as a chat.
+func (c Call) AppendBody(body []byte) []byte {
+	body = append(body, `{"model":"llm","messages":[{"role":"system","content":"`...)
 	for i, id := range c.Blocks {
-		if chat && i >= c.system {
+		if i >= c.system {
 			body = fmt.Appendf(body, `"},{"role":"%s","content":"`, [...]string{"user", "assistant"}[(i-c.system)%2])
 		}
-		size := 4 * c.blockTokens(i)
-		if c.bytesPerToken > 0 && i >= max(1, c.system) {
-			size = c.bytesPerToken * c.blockTokens(i)
-		}
-		body = append(fmt.Appendf(body, "%12d", id), filler[:max(0, size-12)]...)
+		body = append(fmt.Appendf(body, "%12d", id), filler[:max(0, 4*c.blockTokens(i)-12)]...)
 	}
-	return append(body, end...)
+	return append(body, `"}]}`...)
 }

@@ -39,27 +39,9 @@ var Shapes = []Shape{
 	{"no sharing", func(t *traffic) { t.ask(t.fresh(1+t.IntN(20)), 1) }},
 }
 
-// Reading mixes short chats with questions on long documents, which come minutes apart. About 60% of its tokens can be hits, if
-// the caches keep the documents for that long.
-var Reading = Shape{"reading", func(t *traffic) {
-	if t.IntN(5) < 3 {
-		t.converse(nil, 1+t.IntN(3), 1)
-		return
-	}
-	document := t.fresh(10 + min(200, int(45*t.ExpFloat64())))
-	for at, questions := t.now, 1+t.IntN(5); questions > 0; questions-- {
-		t.add(at, slices.Concat(document, t.fresh(1)), len(document))
-		t.calls[len(t.calls)-1].Output /= 4
-		at += 100_000 * t.ExpFloat64()
-	}
-}}
-
 // Generate returns about one call a second for each server.
-func (s Shape) Generate(servers, seconds int) []Call { return s.GenerateFrom(1, servers, seconds) }
-
-// GenerateFrom is Generate with a seed.
-func (s Shape) GenerateFrom(seed uint64, servers, seconds int) []Call {
-	t := &traffic{Rand: rand.New(rand.NewPCG(seed, 2)), servers: servers}
+func (s Shape) Generate(servers, seconds int) []Call {
+	t := &traffic{Rand: rand.New(rand.NewPCG(1, 2)), servers: servers}
 	for len(t.calls) < servers*seconds {
 		before := len(t.calls)
 		s.user(t)

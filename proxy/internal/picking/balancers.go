@@ -15,12 +15,6 @@ type Balancer interface {
 	Choose(key uint64, prompt *prefix.Prompt, candidates []Candidate) *Candidate
 }
 
-// UseBalancer replaces the Balancer of the settings, so that benchmarks can compare other rules. It must precede the first pick.
-func (p *Picker) UseBalancer(b Balancer) { p.balancer = b }
-
-// LeastRequest returns the Balancer of that name.
-func LeastRequest() Balancer { return leastRequest{} }
-
 // IsPrefixAware reports whether the type of load balancing is PrefixAware.
 func (p *Picker) IsPrefixAware() bool {
 	kind := p.config.Settings.Type

@@ -27,12 +27,25 @@ type plane struct {
 	t      *testing.T
 	inbox  chan []byte
 	others []*plane
+	// output is that of all its calls.
+	output Timing
 }
 
-// newPlanes returns data planes that hear of each other. The addresses of the servers are their indexes.
-func newPlanes(t *testing.T, count, servers int, settings balancing.Settings) (all []*plane) {
+// newPlanes returns data planes that hear of each other.
+func newPlanes(t *testing.T, count, servers int, settings balancing.Settings) []*plane {
+	all := isolatedPlanes(t, count, servers, settings)
+	for _, p := range all {
+		p.inbox <- nil
+		go p.config.Peers.Serve(t.Context(), p) //nolint:errcheck // It ends with the test.
+	}
+	synctest.Wait()
+	return all
+}
+
+// isolatedPlanes returns data planes without a control plane. The addresses of the servers are their indexes.
+func isolatedPlanes(t *testing.T, count, servers int, settings balancing.Settings) (all []*plane) {
 	for range count {
-		p, mu, work := &plane{t: t, inbox: make(chan []byte, 1024)}, new(sync.Mutex), load.NewBackend()
+		p, mu, work := &plane{t: t, inbox: make(chan []byte, 1024), output: AfterPrompt}, new(sync.Mutex), load.NewBackend()
 		config, group := Config{IsModel: true, Settings: &settings, Peers: peers.NewExchange(p)}, health.NewGroup(mu, work, true)
 		for i := range servers {
 			address := fmt.Sprint(i)
@@ -46,11 +59,6 @@ func newPlanes(t *testing.T, count, servers int, settings balancing.Settings) (a
 		}
 		all = append(all, p)
 	}
-	for _, p := range all {
-		p.inbox <- nil
-		go p.config.Peers.Serve(t.Context(), p) //nolint:errcheck // It ends with the test.
-	}
-	synctest.Wait()
 	return all
 }
 
@@ -72,7 +80,7 @@ func (p *plane) NextDelivery() (relay.Delivery, error) {
 	}
 }
 
-// call is a stream at the server with an index.
+// call is a request at the server with an index.
 type call struct {
 	Target
 	SentPrompt
@@ -86,7 +94,7 @@ func (p *plane) send(prompt *prefix.Prompt) *call {
 	c := &call{server: p.Pick(&Request{Affinity: &Affinity{Prompt: prompt}}, time.Now())}
 	c.Target = Target{Picker: p.Picker, Server: p.config.Servers[c.server].Record, Work: new(p.memory.load.NewWork(load.Weight{}))}
 	c.Work.BeginCall(c.Server.Load)
-	c.Begin(c.Target, prompt, AfterPrompt, time.Now())
+	c.Begin(c.Target, prompt, p.output, time.Now())
 	return c
 }
 
@@ -104,7 +112,12 @@ func (c *call) answer(firstToken, whole time.Duration) {
 
 func promptOf(t *testing.T, text string) *prefix.Prompt {
 	t.Helper()
-	p, err := payload.Scan([]byte(`{"prompt":"`+text+`"}`), "")
+	return promptOfBody(t, []byte(`{"prompt":"`+text+`"}`))
+}
+
+func promptOfBody(t *testing.T, body []byte) *prefix.Prompt {
+	t.Helper()
+	p, err := payload.Scan(body, "")
 	if err != nil {
 		t.Fatal(err)
 	}

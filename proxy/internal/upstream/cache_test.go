@@ -13,7 +13,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/picking"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/peers"
@@ -28,28 +27,6 @@ func promptOfBody(t *testing.T, body string) *prefix.Prompt {
 		t.Fatal(err)
 	}
 	return prefix.Of(new(inference.Of("POST", "/v1/chat/completions")), nil, p)
-}
-
-// Four servers have 16 conversations of 8,000 tokens. Other clients send two photos of 1 MB a second, which take an engine 0.1 s.
-func TestPhotosDoNotScatterConversations(t *testing.T) {
-	const conversations, blocks, seconds = 16, 16, 40
-	photo := strings.Repeat("QUJD", 1<<18)
-	var calls []prompted
-	for tick := range seconds * 8 {
-		turn := prompts.Call{Millisecond: float64(tick) * 125, Output: 16}
-		for block := range blocks {
-			turn.Blocks = append(turn.Blocks, 100*(tick%conversations)+block)
-		}
-		calls = append(calls, readPrompts(t, []prompts.Call{turn}, true)...)
-		if tick%4 == 0 {
-			body := fmt.Sprintf(`{"messages":[{"role":"user","content":[{"type":"image_url","image_url":{"url":"data:image/png;base64,%04d%s"}}]}]}`, tick, photo)
-			calls = append(calls, prompted{Call: prompts.Call{Millisecond: turn.Millisecond + 60, Output: 16, Blocks: []int{-1 - tick, -1000 - tick}}, prompt: promptOfBody(t, body)})
-		}
-	}
-	o := replay(t, calls, setup{servers: 4, planes: 2})
-	if laterTurns, hit := float64(seconds*8-conversations), o.hits/(blocks*prompts.BlockTokens); hit < 0.98*laterTurns {
-		t.Errorf("%.0f of %.0f turns have found their caches", hit, laterTurns)
-	}
 }
 
 // isCached reports whether the picture of the only server has a prompt, and leaves it so.

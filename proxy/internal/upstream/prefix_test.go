@@ -16,7 +16,7 @@ import (
 
 func TestTheReceiptOfABackgroundJobShowsNoSpeed(t *testing.T) {
 	chat := inference.Of("POST", "/v1/chat/completions")
-	body, err := payload.Scan(prompts.Chats.Generate(8, 200)[0].AppendBody(nil, true), "")
+	body, err := payload.Scan(prompts.Chats.Generate(8, 200)[0].AppendBody(nil), "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -38,7 +38,7 @@ func BenchmarkPick(b *testing.B) {
 	chat := new(inference.Of("POST", "/v1/chat/completions"))
 	var bodies []*payload.Request
 	for _, c := range prompts.Chats.Generate(8, 200) {
-		p, err := payload.Scan(c.AppendBody(nil, true), "")
+		p, err := payload.Scan(c.AppendBody(nil), "")
 		if err != nil {
 			b.Fatal(err)
 		}
