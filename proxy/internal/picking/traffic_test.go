@@ -118,7 +118,7 @@ func TestRequestsFindTheirCachesAndTheLoadIsBounded(t *testing.T) {
 		for _, s := range []situation{{}, {isolated: true}} {
 			o := s.send(t, requests)
 			t.Logf("%s, %+v: %.0f of %.0f possible hits, and %.2f of the mean load", shape.Name, s, o.hits, o.possibleHits, o.peakLoad)
-			if o.hits < 0.9*o.possibleHits || o.peakLoad > 1.4 {
+			if o.hits < 0.9*o.possibleHits || o.peakLoad > 1.6 {
 				t.Fail()
 			}
 		}

@@ -21,16 +21,17 @@ const (
 )
 
 // loads sums up the loads of all servers. The mean is for a server of full weight.
-type loads struct{ least, mean float64 }
+type loads struct{ least, mean, leastWait float64 }
 
 func loadsOf(servers []Server) loads {
-	least := math.Inf(1)
+	least, leastWait := math.Inf(1), math.Inf(1)
 	var sum, weights float64
 	for i := range servers {
 		s := &servers[i]
-		least, sum, weights = min(least, s.Load), sum+s.Load, weights+s.Weight
+		least, leastWait = min(least, s.Load), min(leastWait, s.Ahead+s.SlotWait)
+		sum, weights = sum+s.Load, weights+s.Weight
 	}
-	return loads{least: least, mean: sum / weights}
+	return loads{least: least, mean: sum / weights, leastWait: leastWait}
 }
 
 // passesOver is false for the server with the least load, so one is always left.

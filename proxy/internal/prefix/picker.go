@@ -27,8 +27,10 @@ const (
 	// ownWeight is greater than 1 because computing a prompt again also delays later requests, and evicts other prompts.
 	ownWeight = 2
 	// That weight grows by 1 for each busyLoad of the mean load, since all running sequences are slower while a prompt is computed.
-	// It is the same for all servers. Otherwise long prompts would line up at the servers with few sequences.
-	busyLoad = 8
+	// It also does for each busyStep that a request has to wait even at the freest server: when no server idles, only the work that
+	// caches save can shorten the waits. The weight is the same for all servers, or long prompts would line up at those with few
+	// sequences.
+	busyLoad, busyStep = 8, 16 << 10
 	// chanceAtHome is the chance that a prompt is in the cache of its home, while a data plane hears nothing of its peers.
 	chanceAtHome = 0.5
 	// sequenceCost is that of an open sequence. It is small, and decides between servers that are otherwise alike.
@@ -165,7 +167,7 @@ func (p *Picker) passOverFull(servers []Server) {
 
 // addCostsOf adds those that depend on the prompt.
 func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
-	weight := ownWeight + loads.mean/busyLoad
+	weight := ownWeight + loads.mean/busyLoad + loads.leastWait/busyStep
 	place := p.forks.Place(prompt, len(servers))
 
 	// unseen is the size of the part that no server is expected to have.

@@ -134,7 +134,7 @@ func TestWhenARequestLeavesTheServerWithItsPrompt(t *testing.T) {
 		"a failure":                    {own: Server{Load: 1, Failing: true}, leaves: true},
 		"a short wait":                 {own: Server{Ahead: 30_000}},
 		"a long wait":                  {own: Server{Ahead: 60_000}, leaves: true},
-		"a longer wait in an overload": {own: Server{Ahead: 400_000, Load: 40}, others: Server{Ahead: 300_000, Load: 40}},
+		"a longer wait in an overload": {own: Server{Ahead: 400_000}, others: Server{Ahead: 300_000}},
 		"a short wait for a slot":      {own: Server{SlotWait: 10_000}},
 		"a long wait for a slot":       {own: Server{SlotWait: 30_000}, leaves: true},
 		"the same when all are full":   {own: Server{SlotWait: 31_000}, others: Server{SlotWait: 1000}},
