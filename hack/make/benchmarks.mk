@@ -72,8 +72,9 @@ endif
 bench-first-token: llama-server bin/random.gguf ## Time to the first token of llama.cpp with and without prefix-aware picking; optional: MODEL=FILE.gguf
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
-bench-queue: llama-server bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: MODEL=FILE.gguf
+bench-queue: llama-server vllm bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: MODEL=FILE.gguf
 	GANGWAY_VARIANTS=all go test -vet=off -v -run='TestTheQueue|Flood|TestDaysOfAJob' ./proxy/internal/simulation
+	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m replay.queues
 	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/waiting/queue
 	go test -vet=off -run='^$$' -bench=Queue -benchtime=1x ./cmd/gangway-proxy
 	go test -vet=off -run='^$$' -bench=FullEngine -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'

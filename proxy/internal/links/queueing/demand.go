@@ -14,7 +14,7 @@ func noteDemand(req *request.Request, attempt *request.Attempt, r *http.Request,
 		return
 	}
 	refusal, refused := errors.AsType[*queue.Refusal](err)
-	// The fallback link counts its own requests. Those of a data plane that stops come again through another one.
+	// The fallback link counts its own requests. If this data plane stops, its requests come again through another.
 	isCountedElsewhere := refused && (req.HasFallback || refusal.Reason == queue.Stopped)
 	gaveUp := errors.Is(err, r.Context().Err())
 	switch {

@@ -18,7 +18,7 @@ type Backend struct {
 	Ready bool
 }
 
-// Models are those of a data plane.
+// Models are the models of a data plane that can sleep.
 type Models struct {
 	changed chan struct{}
 
@@ -103,7 +103,7 @@ func (m *model) timeLeft(idle time.Duration) time.Duration {
 	return max(idle, loadTime) - time.Since(m.since)
 }
 
-// setTimer waits for the end of yieldSeconds, and then for that of idleSeconds.
+// setTimer waits for the end of yieldSeconds, and then for the end of idleSeconds.
 func (m *model) setTimer() {
 	left := m.timeLeft(m.Idle)
 	if m.Yield > 0 && m.use != demand.Spare && m.use != demand.Released {

@@ -44,7 +44,7 @@ type Backend struct {
 	drains     map[string]drain
 }
 
-// NewBackend returns a Backend that is in no report. Those of clusters come from Counts.
+// NewBackend returns a Backend that is in no report. The Backend of a cluster comes from Counts.
 func NewBackend() *Backend {
 	b := &Backend{busy: map[*Server]struct{}{}, sampled: time.Now(), sizes: sizes{since: time.Now()}}
 	b.backlog = backlog{NoPriority, NoPriority}

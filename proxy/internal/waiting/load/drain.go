@@ -59,7 +59,7 @@ func (o occupancy) ofPod(ips []string, foreignPorts []int32) (requests int, canG
 
 func (b *Backend) isAskedAboutDrains() bool { return len(b.advice.Load().Draining) > 0 }
 
-// occupancyOfPredecessors returns that of the clusters which a model had before its port changed. The control plane no longer asks
+// occupancyOfPredecessors returns the occupancy of the clusters which a model had before its port changed. The control plane no longer asks
 // about them, but their streams go on. It returns nil unless the backend has drains to report.
 func occupancyOfPredecessors(name string, all map[string]*Backend) occupancy {
 	if !all[name].isAskedAboutDrains() {

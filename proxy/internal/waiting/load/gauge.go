@@ -65,7 +65,7 @@ func divide(main, prefill demand.Sample) [demand.Roles]demand.Sample {
 // gauge is a number whose samples are means over time, so that short requests count for what they cost.
 type gauge struct {
 	value int
-	// integral is that of the value over time, from the last sample until changed.
+	// integral sums the value over time, from the last sample until changed.
 	integral float64
 	changed  time.Time
 }
@@ -84,7 +84,7 @@ func (g *gauge) advance(now time.Time) {
 	g.changed = now
 }
 
-// mean returns that of a period, and begins the next period.
+// mean returns the mean value in a period, and begins the next period.
 func (g *gauge) mean(p period) float64 {
 	g.advance(p.end)
 	mean := g.integral / p.seconds

@@ -36,7 +36,7 @@ type Server struct {
 	prompts  promptLine
 	window   window
 
-	// published has copies that need no mutex, since each pick reads those of all servers.
+	// published has copies that need no mutex, since each pick reads the sums of all servers.
 	published struct{ sequences, slots, unreserved, fullUpTo atomic.Int64 }
 }
 
@@ -63,7 +63,7 @@ func (b *Backend) Rank(role demand.Role, address string, rank, ranks int) *Serve
 	return s
 }
 
-// ID returns the hash of the address, or for a rank that of HOST:PORT/RANK. It is the same in all data planes.
+// ID returns the hash of the address, or for a rank the hash of HOST:PORT/RANK. It is the same in all data planes.
 func (s *Server) ID() uint64 { return s.id }
 
 // Address returns HOST:PORT.
@@ -72,7 +72,7 @@ func (s *Server) Address() string { return s.address }
 // PartOf returns what the server gets of a number of slots for its address.
 func (s *Server) PartOf(slots int) int { return (slots + s.ranks - 1 - s.rank) / s.ranks }
 
-// Sequences returns those of all work at the server.
+// Sequences returns the number of sequences of all work at the server.
 func (s *Server) Sequences() int { return int(s.published.sequences.Load()) }
 
 // Slots returns how many slots are held.

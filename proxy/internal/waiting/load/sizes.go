@@ -16,7 +16,7 @@ const inheritTime = 30 * time.Second
 type sizes struct {
 	// since is when the data plane got the Backend.
 	since time.Time
-	// changes counts those of slots, so that a request need not look at each server to notice one.
+	// changes counts the changes of slots, so that a request need not look at each server to notice one.
 	changes atomic.Uint64
 
 	// The mutex of the Backend guards these.

@@ -15,6 +15,9 @@ import (
 // NoPriority is below every priority.
 const NoPriority = math.MinInt
 
+// excessReadings is about how many readings it takes to make up for an overfilled window.
+const excessReadings = 4
+
 // unreadPrompt is the prompt of work that has had no output yet. The mutex of the Backend guards it.
 type unreadPrompt struct {
 	size, sequences, priority int
@@ -29,6 +32,9 @@ type unreadPrompt struct {
 type window struct {
 	// limit is this data plane's part of the window. It is 0 if the server has no window.
 	limit int
+	// excess makes up for the last prompt, which overfills the limit. Without it, a limit of one and a half prompts would be as good as
+	// a limit of two, and the parts of the data planes would have little effect.
+	excess int
 	// onFull gets a signal whenever the window is full.
 	onFull chan<- struct{}
 
@@ -37,7 +43,7 @@ type window struct {
 	prompts            []*unreadPrompt
 	begun, waitingSize int
 
-	// read is that of the last Gauges.
+	// read is the Read of the last Gauges.
 	read float64
 
 	// These count from the last call of NoteReading.
@@ -59,7 +65,8 @@ func (w *window) setBegun(begun int) {
 // against a request, so a chat of a higher priority goes to the engine at once, and waits only for what is there.
 func (w *window) fullUpTo() int {
 	full := NoPriority
-	if w.limit == 0 || w.waitingSize < w.limit {
+	limit := w.limit - min(w.excess, w.limit/2)
+	if limit == 0 || w.waitingSize < limit {
 		return full
 	}
 	for {
@@ -69,7 +76,7 @@ func (w *window) fullUpTo() int {
 				lowest, size = min(lowest, p.priority), size+p.size
 			}
 		}
-		if size < w.limit {
+		if size < limit {
 			return full
 		}
 		full = lowest
@@ -156,6 +163,7 @@ func (b *Backend) NoteReading(s *Server, g Gauges) Progress {
 	defer b.mu.Unlock()
 	w, part := &s.window, b.partOfWindows()
 	w.read = g.Read
+	w.excess = min(max(0, w.excess+(w.waitingSize-w.limit)/excessReadings), w.limit/2)
 	w.setBegun(w.countBegun(g, 1-1/float64(b.activePlanes())))
 	progress := Progress{Begun: float64(w.begunSize) / part, WasFull: w.wasFull, HoldsRequests: w.wasFull && b.main().requests.waiting.value > 0}
 	w.begunSize, w.wasFull = 0, false

@@ -99,3 +99,25 @@ func TestThePartOfADataPlaneInTheWindows(t *testing.T) {
 		})
 	}
 }
+
+func TestAWindowHasItsSizeInTheMean(t *testing.T) {
+	withWindow(t, func(b *Backend, s *Server, open []*Work) {
+		const limit, readings = 3 * promptSize / 2, 100
+		b.SetWindow(s, limit, nil)
+		sum := 0
+		for range readings {
+			open[0].Finish()
+			for open = open[1:]; s.FullUpTo() == NoPriority; {
+				w := new(b.NewWork(Weight{}))
+				w.Hold(Slots{Count: 1}, s)
+				w.AddUnread(s, promptSize)
+				open = append(open, w)
+			}
+			sum += s.window.waitingSize
+			b.NoteReading(s, Gauges{Waiting: len(open)})
+		}
+		if mean := sum / readings; mean < limit*9/10 || mean > limit*11/10 {
+			t.Errorf("%d bytes wait in the mean, want about %d", mean, limit)
+		}
+	})
+}

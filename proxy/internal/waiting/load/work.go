@@ -22,7 +22,7 @@ type Work struct {
 	server *Server
 	// started is when it got slots, and called when its last call began.
 	started, called time.Time
-	// prompt is that of the last call until its first output, and promptSent is when that call began.
+	// prompt is the Prompt of the last call until its first output, and promptSent is when that call began.
 	prompt     Prompt
 	promptSent time.Time
 	// unread is nil unless its prompt counts in the window of a server. It can be read without the mutex.
@@ -33,7 +33,7 @@ type Work struct {
 type Weight struct {
 	// Sequences is the number of sequences that it starts. 0 counts as 1.
 	Sequences int
-	// LaterSequences is for a part of a list: those of the parts that follow. The autoscaler sees them as waiting.
+	// LaterSequences is for a part of a list, and counts the sequences of the parts that follow. The autoscaler sees them as waiting.
 	LaterSequences int
 	// RestrictedTo is the name that it asks for, if only some servers know that name.
 	RestrictedTo string
@@ -42,7 +42,7 @@ type Weight struct {
 // maxLaterSequences keeps the sums in a report within what the control plane accepts.
 const maxLaterSequences = 1 << 14
 
-// Slots are those of one Work in a queue.
+// Slots are the slots that one Work holds or waits for in a queue.
 type Slots struct {
 	Count, Priority int
 	// Unreserved says that the work has no right to the reserve.
@@ -64,7 +64,7 @@ func (w *Work) Wait(slots Slots) {
 	w.update(func() { w.waiting, w.slots = true, slots })
 }
 
-// Hold notes that the work has got slots. If the server is nil, they are on that of the first call.
+// Hold notes that the work has got slots. If the server is nil, they are on the server of the first call.
 func (w *Work) Hold(slots Slots, s *Server) {
 	w.update(func() { w.waiting, w.slots, w.server, w.started = false, slots, s, time.Now() })
 }

@@ -50,7 +50,7 @@ type Backend struct {
 
 func (b *Backend) isAsleep() bool { return b.Sleep.Model != "" && !b.Ready }
 
-// Queues are those of a data plane.
+// Queues are all queues of a data plane.
 type Queues struct {
 	// MaxWaiting limits the requests that wait in all queues, since each takes a connection. 0: no limit.
 	MaxWaiting int
@@ -76,7 +76,7 @@ func New(maxBytes int64) *Queues {
 	return &Queues{limits: map[string]*queue{}, backlogged: map[*queue]struct{}{}, byModel: map[string]int{}, maxBytes: maxBytes}
 }
 
-// Configure replaces the backends, by cluster. Requests keep their slots and places. Those of other clusters wait no longer.
+// Configure replaces the backends, by cluster. Requests keep their slots and places. Requests to other clusters stop waiting.
 func (all *Queues) Configure(backends map[string]Backend) {
 	all.mu.Lock()
 	defer all.mu.Unlock()
@@ -166,7 +166,7 @@ func (all *Queues) Usage() map[string]Usage {
 
 func (q *queue) usage() Usage {
 	q.survey()
-	// The share depends on the priority. That of the highest one with requests includes the slots of the lower ones.
+	// The share depends on the priority. The share of the highest priority with requests includes the slots of all others.
 	var priorities []int
 	for _, c := range q.clients.byKey {
 		if !c.isIdle() {

@@ -17,7 +17,7 @@ type slots struct {
 	// servers are the usable ones, by ID. What is left on other servers takes none of their slots.
 	servers  []*server
 	capacity *demand.Capacity
-	// prefill has the usable prefill servers. They have no slots, but their windows take the place of those of the servers.
+	// prefill has the usable prefill servers. They have no slots, but their windows count instead of the windows of decode.
 	prefill []*load.Server
 	// followsEngines says that each server has its own number of slots. sizeChanges is how many of their changes capacity has.
 	followsEngines bool

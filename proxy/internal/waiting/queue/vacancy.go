@@ -7,7 +7,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 )
 
-// maxWaitForHigher is for how long a server that keeps its slots for a request also waits for those of higher priorities.
+// maxWaitForHigher is for how long a server that keeps its slots for a request also waits for the slots of higher priorities.
 const maxWaitForHigher = 10 * time.Second
 
 // vacancy has the slots that are free for one priority. It is valid until a request starts or ends.

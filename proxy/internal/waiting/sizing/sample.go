@@ -61,7 +61,7 @@ func (s sample) isMostlyPrompts() bool { return s.input > promptsPerOutput*s.out
 
 func (s sample) isIdle() bool { return s.withWork+s.withWaiting == 0 }
 
-// meanRunning and meanOutput are those of a server that works, so that a quiet time does not hide what follows it.
+// meanRunning and meanOutput count only the readings with work, so that a quiet time does not hide what follows it.
 func (s sample) meanRunning() float64 { return float64(s.running) / float64(max(1, s.withWork)) }
 
 func (s sample) meanOutput() float64 { return s.output / float64(max(1, s.withWork)) }

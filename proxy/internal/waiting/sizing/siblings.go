@@ -39,7 +39,7 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 		all[flag] = g
 	}
 	g.mu.Lock()
-	e := &Estimate{group: g, flag: flag, stated: g.stated, window: window{size: FirstWindow}}
+	e := &Estimate{group: g, flag: flag, stated: g.stated, window: window{byEngine: FirstWindow}}
 	g.mu.Unlock()
 	e.slots = g.roomOf(e.stated)
 	return e
@@ -48,14 +48,14 @@ func (all Siblings) NewEstimate(flag demand.Size) *Estimate {
 // group is what is known of the servers with one flag.
 type group struct {
 	mu sync.Mutex
-	// stated is that of the latest server, and most the most sequences that one has run.
+	// stated is the size of the latest server, and most the most sequences that one has run.
 	stated demand.Size
 	most   int
 	// watched is when it last had a server.
 	watched time.Time
 
 	// seconds has a sample for each that had readings, the oldest first. So it stays as it is while all servers are frozen or
-	// broken. next is that of the second with the number nextSecond, which is not over yet.
+	// broken. next is the sample of the second with the number nextSecond, which is not over yet.
 	seconds    []sample
 	next       sample
 	nextSecond int64
@@ -168,7 +168,7 @@ func (g *group) fit() {
 	}
 }
 
-// measure returns what a server ran in those of some seconds in which the servers were full, if that was in most of them.
+// measure returns the size that the full seconds show, if the servers were full in most of the seconds.
 func measure(seconds []sample) (_ demand.Size, isFull bool) {
 	// Each second counts the same for the traffic. New replicas read prompts before they have output, and would outweigh the rest.
 	var all, perServer sample

@@ -36,7 +36,7 @@ type Server interface {
 	Inherited() demand.Size
 	// Resize gets the numbers of the Estimate once in each interval.
 	Resize(slots int, size demand.Size)
-	// NoteReading and SetWindow are those of load.Backend, and follow each reading.
+	// NoteReading and SetWindow follow each reading. They work like the methods of load.Backend.
 	NoteReading(load.Gauges) load.Progress
 	SetWindow(size int)
 }

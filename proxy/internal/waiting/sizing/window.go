@@ -21,8 +21,10 @@ const (
 	// followSeconds is about how long the window takes to follow the speed.
 	followSeconds = 3
 	// maxLeap is the most by which one measurement multiplies a window. A long prompt is counted all at once, at its end.
-	maxLeap       = 4
-	bytesPerToken = 4
+	maxLeap = 4
+	// minMeasurement keeps the work of a whole step from being divided by the time between two close readings.
+	minMeasurement = 400 * time.Millisecond
+	bytesPerToken  = 4
 
 	// An engine shows a request only after a step. busyDelay is how long that may take, and idleDelay how long an engine may go on
 	// showing no requests at all.
@@ -31,8 +33,10 @@ const (
 
 // window follows the readings of one server.
 type window struct {
-	size float64
-	last occupancy.Reading
+	// byEngine is the window by the engine's count of tokens. That count is the same for all data planes, and so keeps their windows
+	// alike. byOwnCount is the window by the sizes of the own prompts, which is rough.
+	byEngine, byOwnCount float64
+	last                 occupancy.Reading
 	// countedUntil is the time until which the last reading has counted the requests that were sent.
 	countedUntil time.Time
 	measurement  measurement
@@ -68,7 +72,8 @@ func (w *window) add(r occupancy.Reading, s Server) (holdsRequests bool) {
 	w.last = r
 	progress := s.NoteReading(load.Gauges{Waiting: r.Waiting, CountedUntil: w.countedUntil, Read: bytesPerToken * r.Input})
 	w.measure(r, progress, now)
-	s.SetWindow(int(w.size))
+	// The own count takes over if sizes are far too large, as when the cache has more than it is known to have.
+	s.SetWindow(int(min(max(1, w.byEngine, w.byOwnCount/2), math.MaxInt32)))
 	return progress.HoldsRequests
 }
 
@@ -76,7 +81,7 @@ func (w *window) measure(r occupancy.Reading, progress load.Progress, now time.T
 	m := &w.measurement
 	if !m.began.IsZero() {
 		m.begunSize, m.hadGap = m.begunSize+progress.Begun, m.hadGap || !progress.WasFull
-		if r.Input == m.first.Input || !now.After(m.began) {
+		if r.Input == m.first.Input || now.Sub(m.began) < minMeasurement {
 			return
 		}
 		w.follow(r, now.Sub(m.began).Seconds())
@@ -91,17 +96,17 @@ func (w *window) measure(r occupancy.Reading, progress load.Progress, now time.T
 func (w *window) follow(r occupancy.Reading, seconds float64) {
 	m := &w.measurement
 	did := sampleOf(r, m.first)
-	// The engine's count is the same for all data planes, and so keeps their windows alike. The own count is rough, but it is in the
-	// unit of the window. It takes over if sizes are far too large, as when the cache has more than it is known to have.
-	byEngine, byOwnCount := windowSeconds*bytesPerToken*did.input/seconds, windowSeconds*m.begunSize/seconds
-	wanted := max(byEngine, byOwnCount/2)
 	// An engine that has had too little to read, or that was full for another reason, can read more than it has.
 	showsSpeed := !m.hadGap && did.isMostlyPrompts()
-	if showsSpeed || wanted > w.size {
-		w.size += (wanted - w.size) * min(1, seconds/followSeconds)
+	approach := func(size *float64, wanted float64) {
+		if showsSpeed || wanted > *size {
+			*size += (wanted - *size) * min(1, seconds/followSeconds)
+		}
 	}
+	byEngine := windowSeconds * bytesPerToken * did.input / seconds
+	approach(&w.byEngine, byEngine)
+	approach(&w.byOwnCount, windowSeconds*m.begunSize/seconds)
 	if r.Waiting == 0 {
-		w.size = max(w.size, min(byEngine, maxLeap*max(w.size, FirstWindow)))
+		w.byEngine = max(w.byEngine, min(byEngine, maxLeap*max(w.byEngine, FirstWindow)))
 	}
-	w.size = min(max(1, w.size), math.MaxInt32)
 }
