@@ -1,6 +1,6 @@
 """A chat beside a job on vLLM's real scheduler, through two data planes, with and without a queue.
 
-A queue holds requests for as long as it likes, so this runs on the real clock and not in the lockstep of the other replays.
+A queue holds requests for as long as it likes, so this runs on the real clock, and not in lockstep.
 All situations run at the same time, each on an engine of its own.
 """
 
@@ -64,7 +64,7 @@ class Server:
         self._has_work = asyncio.Event()
 
     async def work(self) -> None:
-        # A pass ends at its own time, even if the one before it was noticed late. So a busy machine does not slow the engine.
+        # A pass ends at its own time, even if the one before it was noticed late on a busy machine.
         pass_ends = time.monotonic()
         while True:
             seconds = self.engine.begin_pass()
