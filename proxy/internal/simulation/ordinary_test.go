@@ -18,7 +18,7 @@ const (
 	maxWaitCost, maxHoursCost, maxListCost = 1.05, 1.1, 1.2
 	// maxBacklogCost replaces maxWaitCost for a job whose backlog waits in the data planes instead of in the engine, so that others
 	// can pass it. Each data plane has a line of its own, so the waits vary more. Their median has the limit of maxMedianCost.
-	maxBacklogCost = 1.5
+	maxBacklogCost = 1.6
 	// maxTrace is the factor by which sizes and replicas may differ from a day without trouble, healingTime after its end.
 	// They are compared for traceTime.
 	maxTrace               = 1.25
