@@ -23,6 +23,7 @@ unit-go: need-prometheus ## Test the packages without concurrency, the planner i
 	$(GOTEST) -run='^TestSimulation$$' ./plan
 	$(GOTEST) -run='^TestLives$$' ./gateway/life
 	$(GOTEST) -run='OrdinaryDays|Size' ./proxy/internal/simulation
+	$(GOTEST) -run='^TestLives$$' ./proxy/internal/simulation -seed=9 -seeds=8
 	promtool test rules config/*/rules_test.yaml
 
 # Go's test cache does not notice changes of the files that the tests in hack read in another module.
@@ -166,9 +167,10 @@ logs: ## Pack the logs of the last tests into dist/logs.tar.gz
 	tar --create --gzip --file=dist/logs.tar.gz dist/test-logs $(wildcard .cluster*/logs*)
 
 SOAK ?= 10m
-soak: ## Run simulated clusters, and then the lives of models, with new seeds: each for SOAK (10m), and at least 10,000
+soak: ## Run simulated clusters, and then the lives of models and of requests, with new seeds: each for at least SOAK (10m)
 	go test ./plan -count=1 -run='^TestSoak$$' -soak=$(SOAK) -soak-seeds=10000 -timeout=0 -v
 	go test ./gateway/life -count=1 -run='^TestLives$$' -soak=$(SOAK) -seeds=10000 -seed=1000000 -timeout=0 -v
+	go test ./proxy/internal/simulation -count=1 -run='^TestLives$$' -soak=$(SOAK) -seed=1000001 -timeout=0 -v
 
 FUZZ ?= 10m
 fuzz: need-assets ## Run each fuzz target for FUZZ (10m)

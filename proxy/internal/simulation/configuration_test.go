@@ -143,6 +143,10 @@ func (d *deployment) withSizing(b ir.Backend) ir.Backend {
 			flags[p.address()] = ofAllRanks
 		}
 	}
+	if onlyThePickNeedsIt := d.NoQueue && d.MaxReplicas == 0; onlyThePickNeedsIt {
+		b.Balancing.Stated = &balancing.Sizing{Flags: flags}
+		return b
+	}
 	b.Balancing.Sizing = &balancing.Sizing{Flags: flags}
 	if !d.NoQueue {
 		b.Balancing.Queue.RequestsPerServer, b.Balancing.Queue.FollowsEngines = d.StatedSlots, true

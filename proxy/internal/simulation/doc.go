@@ -1,16 +1,42 @@
-// Package simulation tests the queue, limits, health checks and teams of the data plane where they meet. It has only tests, and
-// package twin.
+// Package simulation answers the question: do the features of the data plane keep their promises where they meet? It has only
+// tests, and package twin.
 //
-// Two real data planes run with a simulated clock, on a network in memory. Around them are simulated clients and engines, and
-// a control plane that answers their reports of load. The simulation knows only what the clients have sent and what the engines
-// have received. From that it keeps a count of its own, and checks the promises in promises_test.go after each step.
+// Two real data planes run with a simulated clock, on a network in memory. Around them are simulated clients and engines, and a
+// control plane that answers their reports of load. The engines schedule as vLLM does, speak each API that generates text, and
+// can have ranks and prefill Pods. The simulation knows only what the clients have sent and got, what the engines have received,
+// and what an operator can read.
 //
-// The ordinary days in days_test.go add an autoscaler, and engines that come and go. Instead of the promises, they compare the
-// same traffic with and without the rules that adapt to trouble.
+// # The life of a request
+//
+// TestLives combines each two features with each trouble. No life has an expected result. These promises are the judge, some of
+// them by a twin, which is the same life without a feature or without its trouble:
+//
+//  1. A feature makes no trouble worse. A crashing request ends at most three servers for each data plane. No call hangs that the
+//     twin without a feature answers, and no feature makes many calls fail. Status 429 is the purpose of queues and limits.
+//  2. An answer is whole, or its client can tell that it is not. Each event is valid for its API, and no parser loses one.
+//  3. The bill is what the engines did. An answer costs exactly its usage, once. The estimates for other requests are not judged.
+//  4. Within a priority, nobody starves. That needs a queue, since an engine serves by arrival. No request waits for two seconds in
+//     a data plane beside an empty server that it may use, or in an engine beside a server that has had room since the pick.
+//  5. A client that sends nothing changes nothing.
+//
+// A new feature is an entry in life_features_test.go, and a new trouble an entry in life_troubles_test.go. life_covering_test.go
+// combines them, life_promises_test.go has the promises, and parsers_test.go has what real clients make of an answer. The lives
+// have no embeddings, and no pairs of SGLang. Those are tested in package proxy.
+//
+// # The other tests
+//
+//   - TestRandomScenarios and situations_test.go keep their own count of a queue's slots, and check the promises in
+//     promises_test.go after each step.
+//   - The ordinary days in days_test.go add an autoscaler. They compare the same traffic with and without the rules that adapt to
+//     trouble. jobs_test.go has the days on which a job with long prompts shares a queue.
+//
+// # Seeds
 //
 // A seed decides the scenario and all that the clients do. It does not decide the order of goroutines or the random choices of
-// the data planes, so a rare failure can need several runs:
+// the data planes, so a rare failure can need several runs. A life fails only if it breaks a promise in six runs in a row, and
+// -v shows the other violations. With -soak, one run is enough for the promises that need no twin.
 //
+//	go test ./proxy/internal/simulation -run 'TestLives$' -seeds=100
+//	go test ./proxy/internal/simulation -run 'TestLives$' -seed=7 -seeds=1 -features=queue,streams
 //	go test ./proxy/internal/simulation -run TestRandom -seed=17 -seeds=1 -count=20
-//	go test ./proxy/internal/simulation -run TestRandom -seeds=500
 package simulation

@@ -1,0 +1,97 @@
+package simulation
+
+import (
+	"math/rand/v2"
+	"time"
+)
+
+// feature is something that a life can have. Any features can be combined. An API is a further kind of request that the clients
+// send, so that the APIs meet each other too.
+type feature struct {
+	name string
+	// add changes the scenario, and says how a person gets the same on a cluster. It comes after the trouble, and after the
+	// features before it.
+	add func(s *setup, random *rand.Rand)
+}
+
+// The promises know these features by name.
+const queueFeature, idleClientFeature = "queue", "idle-client"
+
+var features = []feature{
+	{queueFeature, func(s *setup, random *rand.Rand) {
+		s.NoQueue, s.QueueTimeout = false, pick(random, defaultQueueTimeout, 10*time.Second)
+		s.ReservedPercent = pick(random, 0, 0, 25)
+		s.set(backendPolicy, "queue: {timeout: %v, reservedPercent: %d}", s.QueueTimeout, s.ReservedPercent)
+	}},
+	{"priorities", func(s *setup, random *rand.Rand) {
+		s.client("chat").Priority = 1
+		priority := pick(random, 0, 0, -1)
+		for _, c := range s.troubleClients {
+			c.Priority = priority
+		}
+	}},
+	{"completions", func(s *setup, _ *rand.Rand) { s.alsoSend(form{API: completionsAPI}) }},
+	{"responses", func(s *setup, _ *rand.Rand) { s.alsoSend(form{API: responsesAPI}) }},
+	{"messages", func(s *setup, _ *rand.Rand) { s.alsoSend(form{API: messagesAPI}) }},
+	{"ollama", func(s *setup, _ *rand.Rand) { s.alsoSend(form{API: ollamaAPI}) }},
+	{"lists", func(s *setup, random *rand.Rand) {
+		// The list has more prompts than an engine has slots.
+		list := form{API: completionsAPI, Prompts: 10}
+		s.alsoSend(form{API: chatAPI, Choices: 2})
+		s.addBystander(&client{Name: "evaluation", PerSecond: 0.1, Prompts: list.Prompts, UsesHTTP10: oneIn(random, 2), AsksForUsage: oneIn(random, 2)})
+		for _, c := range s.troubleClients {
+			if c.CrashesEngines {
+				c.Forms = []form{list}
+			}
+		}
+	}},
+	{"ranks", func(s *setup, _ *rand.Rand) { s.Ranks = 2 }},
+	{"prefill-decode", func(s *setup, _ *rand.Rand) {
+		s.PrefillDecode = true
+		s.set(gatewayRef, "prefillDecode: {protocol: vLLM}")
+	}},
+	{"keep-alives", func(s *setup, _ *rand.Rand) {
+		s.KeepAlive = time.Second
+		s.set(backendPolicy, "keepAlive: {interval: %v}", s.KeepAlive)
+	}},
+	{"limits", func(s *setup, random *rand.Rand) {
+		// Only the clients of a trouble reach these limits, and the two clients below their own.
+		s.TokensPerMinute, s.WaitOnLimit, s.LimitSeconds = 200_000, !oneIn(random, 3), 3
+		s.set(tokenPolicy, "tokensPerMinute: %d", s.TokensPerMinute)
+		if s.WaitOnLimit {
+			s.set(tokenPolicy, "onLimit: queue")
+			s.set(tokenPolicy, "queue: {timeoutSeconds: %d}", s.LimitSeconds)
+		}
+		maxOpen := pick(random, 0, 40)
+		for _, c := range s.troubleClients {
+			c.MaxOpenRequests = maxOpen
+		}
+		s.addBystander(&client{Name: "trial", PerSecond: 0.2, BudgetTokens: 100})
+		s.add(&client{Name: "burst", From: 4 * time.Second, AtOnce: 10, MaxOpenRequests: 1, Forms: s.client("app").Forms}).Retries = 0
+	}},
+	{"fallback", func(s *setup, _ *rand.Rand) { s.Fallback = true }},
+	{"scale-to-zero", func(s *setup, _ *rand.Rand) {
+		s.Sleeps = true
+		s.set(gatewayRef, "scaleToZero: {idleSeconds: 60, holdSeconds: %.0f}", s.queueTimeout().Seconds())
+		s.before("Wait until the model has no Pods.")
+	}},
+	{"alias", func(s *setup, _ *rand.Rand) {
+		s.Alias = "assistant"
+		s.set(gatewayRef, "models: [%s]", modelName)
+		s.set(gatewayRef, "aliases: [%s]", s.Alias)
+	}},
+	{"streams", func(s *setup, _ *rand.Rand) {
+		for _, c := range s.Clients {
+			c.Stream = true
+		}
+	}},
+	{"two-data-planes", func(s *setup, _ *rand.Rand) {
+		for _, c := range s.Clients {
+			c.Planes = bothPlanes
+		}
+	}},
+	// The last promise needs this client, which has a key and the highest priority, and sends nothing.
+	{idleClientFeature, func(s *setup, _ *rand.Rand) {
+		s.Clients = append(s.Clients, &client{Name: "support", Priority: 2})
+	}},
+}

@@ -1,0 +1,153 @@
+package simulation
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+)
+
+// neglectTime is how long a request may wait while a server that it may use could begin it.
+const neglectTime = 2 * time.Second
+
+// neglect finds requests that wait beside such a server.
+type neglect struct {
+	empty, withRoom vacancies
+	// lastServed is when a request has last been at a prefill server or at its client's limit.
+	lastServed map[*request]time.Duration
+	// waitsSince is when a job has begun to wait in its engine.
+	waitsSince map[*job]time.Duration
+	// found has the first case of each kind.
+	found []neglected
+}
+
+type neglected struct {
+	flaw
+	request *request
+}
+
+func newNeglect() neglect {
+	return neglect{
+		empty:      vacancies{isVacant: func(e *engine) bool { return len(e.jobs) == 0 }, lastTaken: map[*engine]time.Duration{}},
+		withRoom:   vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
+		lastServed: map[*request]time.Duration{},
+		waitsSince: map[*job]time.Duration{},
+	}
+}
+
+// watch is for each step.
+func (n *neglect) watch(d *deployment, now time.Duration) {
+	n.watchDataPlanes(d, now)
+	n.watchEngines(d, now)
+}
+
+func (n *neglect) watchDataPlanes(d *deployment, now time.Duration) {
+	// A data plane has good reasons to keep a slot free, but none to leave a whole server empty.
+	server, since := n.empty.longest(d, now)
+	usage := d.usage()
+	for _, r := range d.requests {
+		if r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)]) {
+			n.lastServed[r] = now
+		}
+		if now-max(since, r.sent, n.lastServed[r]) > neglectTime && d.holds(r) {
+			n.note("a request waits in the data plane beside an empty server", r, server, since)
+		}
+	}
+}
+
+// watchEngines blames the data plane only if the other server has had room ever since the pick, because a request cannot leave an engine.
+func (n *neglect) watchEngines(d *deployment, now time.Duration) {
+	server, since := n.withRoom.longest(d, now)
+	for _, j := range d.waitingJobs(now) {
+		n.waitsSince[j] = cmp.Or(n.waitsSince[j], now)
+		picked := n.waitsSince[j] - step
+		if d.PrefillDecode { // The decode server is picked before prefill.
+			picked = j.request.sent
+		}
+		if since < picked && now-n.waitsSince[j] > neglectTime {
+			n.note("a request waits in an engine beside a server with room", j.request, server, since)
+		}
+	}
+}
+
+func (n *neglect) note(kind string, r *request, server *engine, since time.Duration) {
+	if !slices.ContainsFunc(n.found, func(other neglected) bool { return other.kind == kind }) {
+		detail := fmt.Sprintf("%v has waited for more than %v, and %s has been free since %v", r, neglectTime, server.name, since)
+		n.found = append(n.found, neglected{flaw{kind, detail}, r})
+	}
+}
+
+// vacancies follows since when each server has been vacant in some sense.
+type vacancies struct {
+	isVacant func(*engine) bool
+	// lastTaken is when a server was last not vacant, or could have got no request.
+	lastTaken map[*engine]time.Duration
+}
+
+// longest returns the server that has been vacant for longest, and since when. That is now if there is none. With prefill and
+// decode, a request needs a server of each role.
+func (v vacancies) longest(d *deployment, now time.Duration) (server *engine, since time.Duration) {
+	server, since = v.longestOfRole(d, now, func(e *engine) *engine { return e })
+	if d.PrefillDecode {
+		_, prefillSince := v.longestOfRole(d, now, func(e *engine) *engine { return e.prefill })
+		since = max(since, prefillSince)
+	}
+	return server, since
+}
+
+func (v vacancies) longestOfRole(d *deployment, now time.Duration, role func(*engine) *engine) (longest *engine, since time.Duration) {
+	since = now
+	for _, e := range d.engines {
+		for _, server := range role(e).ranks() {
+			if !v.isVacant(server) || !e.isRouted || server.mayBeAvoided(now) {
+				v.lastTaken[server] = now
+			}
+			if taken := v.lastTaken[server]; taken < since {
+				longest, since = server, taken
+			}
+		}
+	}
+	return longest, since
+}
+
+// couldBeginAtOnce reports whether an engine has a free slot, and no prompt that takes it more than a step.
+func (e *engine) couldBeginAtOnce() bool {
+	sequences, unread := 0, 0
+	for s := range e.unfinished {
+		sequences++
+		if s.generated == 0 {
+			unread += s.tokens()
+		}
+	}
+	return sequences < e.Slots && unread <= promptTokensPerStep
+}
+
+func (e *engine) mayBeAvoided(now time.Duration) bool {
+	return !e.isHealthy(now) || e.lastCut > 0 && now < e.lastCut+recoveryTime
+}
+
+// holds reports whether a data plane holds back a request that may use any server. A suspect of the quarantine may not, nor may
+// a priority that has to leave a reserve.
+func (d *deployment) holds(r *request) bool {
+	leavesReserve := d.ReservedPercent > 0 && !r.mayUseReserve()
+	return r.undelivered() > 0 && !r.wasCut && !leavesReserve
+}
+
+// waitingJobs returns the jobs of clients of which a working engine has not begun any sequence. Without a queue, a list is not
+// split, so it has begun when one rank has begun it.
+func (d *deployment) waitingJobs(now time.Duration) (waiting []*job) {
+	for _, e := range d.engines {
+		for _, server := range e.ranks() {
+			for _, j := range server.jobs {
+				hasBegun := slices.ContainsFunc(j.sequences, func(s *sequence) bool { return s.isAdmitted })
+				if j.request == nil || hasBegun || server.isFrozen(now) {
+					continue
+				}
+				if !d.NoQueue || j.request.firstToken == 0 {
+					waiting = append(waiting, j)
+				}
+			}
+		}
+	}
+	return waiting
+}

@@ -1,0 +1,227 @@
+package simulation
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+)
+
+// lifePromises judge each life. Those that compare it with a twin run the twin only if the life leaves room for a violation.
+var lifePromises = []struct {
+	name   string
+	checks []func(*judge)
+}{
+	{"A feature makes no trouble worse", []func(*judge){(*judge).fewServersDie, (*judge).noFeatureLosesCalls}},
+	{"An answer is whole, or its client can tell that it is not", []func(*judge){(*judge).answersHaveNoFlaws}},
+	{"The bill is what the engines did", []func(*judge){(*judge).usageIsBilledExactly, (*judge).ledgerHasEachRequestOnce}},
+	{"Within a priority, nobody starves", []func(*judge){(*judge).bystandersGetTheirTurn, (*judge).noServerIsNeglected}},
+	{"A client that sends nothing changes nothing", []func(*judge){(*judge).idleClientChangesNothing}},
+}
+
+const (
+	// maxDeaths is how many servers a request may crash, for each data plane.
+	maxDeaths = 3
+	// unluckyCalls is by how many failed calls two runs can differ, because a trouble hits other calls in each.
+	unluckyCalls = 3
+	// turnTime is how much longer a load may make a bystander wait for its first token, in the median. It covers an answer that
+	// has to end, or the prompts that an engine has already got.
+	turnTime = 5 * time.Second
+	// A median wait differs from that of a twin if it is longer by both waitFactor and waitMargin.
+	waitFactor, waitMargin = 1.5, 2 * time.Second
+	// leastCalls is how many calls a client needs for a median that one unlucky call does not decide.
+	leastCalls = 4
+)
+
+// violation is a broken promise. Violations of one kind are taken to have one cause.
+type violation struct {
+	kind, detail, story string
+	needsTwin           bool
+}
+
+// judge checks one run of a life.
+type judge struct {
+	*record
+	t    *testing.T
+	life life
+	// promise is the one that is being checked.
+	promise    string
+	violations map[string]violation
+}
+
+// violations runs a life, and returns its first violation of each kind.
+func (l life) violations(t *testing.T) map[string]violation {
+	j := &judge{record: l.run(t), t: t, life: l, violations: map[string]violation{}}
+	for _, p := range lifePromises {
+		j.promise = p.name
+		for _, check := range p.checks {
+			check(j)
+		}
+	}
+	return j.violations
+}
+
+// violate notes a violation that has the story of a request, which can be nil.
+func (j *judge) violate(v violation, r *request) {
+	v.kind = fmt.Sprintf("%q is broken: %s", j.promise, v.kind)
+	if _, isKnown := j.violations[v.kind]; isKnown {
+		return
+	}
+	if r != nil {
+		v.story = fmt.Sprintf("The call to %s:\n%s", r.api(), j.storyOf(r.call))
+	}
+	j.violations[v.kind] = v
+}
+
+// storyOf returns the events and the lines in the access log for all tries of a call.
+func (r *record) storyOf(c *call) (story string) {
+	for try := range r.requests {
+		if try.call != c {
+			continue
+		}
+		for _, line := range c.deployment.story.events {
+			if strings.Contains(line, try.String()) {
+				story += line
+			}
+		}
+		for _, line := range r.world.log.lines[try.number] {
+			story += fmt.Sprintf("%9s%s", "", line.AppendLine(nil))
+		}
+	}
+	return story
+}
+
+// requests yields those of all clients, in their order.
+func (r *record) requests(yield func(*request) bool) {
+	for number := 1; number <= len(r.world.requests); number++ {
+		if !yield(r.world.requests[number]) {
+			return
+		}
+	}
+}
+
+func (j *judge) fewServersDie() {
+	for plane, deaths := range j.world.deployments[0].deaths {
+		if deaths > maxDeaths {
+			detail := fmt.Sprintf("%d servers have died through data plane %d", deaths, plane)
+			j.violate(violation{kind: "a request crashes too many servers", detail: detail}, j.callsOf("crasher")[0].last)
+		}
+	}
+}
+
+// failedCalls returns those of the bystanders that have ended without an answer. Status 429 is the purpose of queues and limits.
+func (r *record) failedCalls(bystanders []*client) (failed []*call) {
+	for _, bystander := range bystanders {
+		for _, c := range r.callsOf(bystander.Name) {
+			lines := r.world.log.lines[c.last.number]
+			isOnPurpose := len(lines) > 0 && lines[0].Status == http.StatusTooManyRequests
+			if !c.succeeded() && !isOnPurpose && !slices.Contains(r.hanging, c) {
+				failed = append(failed, c)
+			}
+		}
+	}
+	return failed
+}
+
+func (j *judge) noFeatureLosesCalls() {
+	if len(j.hanging) == 0 && len(j.failedCalls(j.bystanders)) <= unluckyCalls {
+		return
+	}
+	for _, f := range j.life.features {
+		twin := j.life.without(f.name).run(j.t)
+		failed, failedInTwin := j.failedCalls(twin.bystanders), twin.failedCalls(twin.bystanders)
+		switch {
+		case len(twin.hanging) > 0:
+		case len(j.hanging) > 0:
+			detail := fmt.Sprintf("%d calls are still open after %v, and none without %s", len(j.hanging), hangTime, f.name)
+			j.violate(violation{kind: "calls hang", detail: detail, needsTwin: true}, j.hanging[0].last)
+			return
+		case len(failed) > 2*len(failedInTwin)+unluckyCalls:
+			detail := fmt.Sprintf("%d calls fail, and %d without it", len(failed), len(failedInTwin))
+			j.violate(violation{kind: "calls fail because of " + f.name, detail: detail, needsTwin: true}, failed[0].last)
+		}
+	}
+}
+
+func (j *judge) answersHaveNoFlaws() {
+	for r := range j.requests {
+		for _, f := range r.result.flaws {
+			j.violate(violation{kind: f.kind, detail: fmt.Sprintf("%v with the parser %q: %s", r, r.Parser, f.detail)}, r)
+		}
+	}
+}
+
+// waits returns how long the calls of a client from some time on have waited for their first token, the shortest first. A call
+// that has never got a token has waited until it ended.
+func (r *record) waits(since time.Duration, of *client) (waits []time.Duration) {
+	for _, c := range r.callsOf(of.Name) {
+		if c.began >= since {
+			waits = append(waits, cmp.Or(c.last.firstToken, c.ended)-c.began)
+		}
+	}
+	slices.Sort(waits)
+	return waits
+}
+
+func (r *record) medianWait(since time.Duration, of *client) time.Duration {
+	waits := r.waits(since, of)
+	if len(waits) == 0 {
+		return 0
+	}
+	return waits[(len(waits)-1)/2]
+}
+
+// loadedSince returns when the last client of the trouble begins.
+func (s *setup) loadedSince() time.Duration {
+	since := s.troubleBegins
+	for _, c := range s.troubleClients {
+		since = max(since, c.From)
+	}
+	return since
+}
+
+// bystandersGetTheirTurn needs a queue, since an engine serves its requests in their order of arrival.
+func (j *judge) bystandersGetTheirTurn() {
+	if !j.life.trouble.isLoad || !j.life.has(queueFeature) {
+		return
+	}
+	twin := sync.OnceValue(func() *record { return life{j.life.seed, noTrouble, j.life.features}.run(j.t) })
+	for _, c := range j.bystanders {
+		wait := j.medianWait(j.loadedSince(), c)
+		if wait <= turnTime {
+			continue
+		}
+		if usual := twin().medianWait(j.troubleBegins, c); wait > usual+turnTime {
+			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the trouble", c.Name, wait, usual)
+			calls := j.callsOf(c.Name)
+			j.violate(violation{kind: "a bystander waits behind a load", detail: detail, needsTwin: true}, calls[len(calls)-1].last)
+		}
+	}
+}
+
+func (j *judge) noServerIsNeglected() {
+	for _, n := range j.neglect.found {
+		j.violate(violation{kind: n.kind, detail: n.detail}, n.request)
+	}
+}
+
+func (j *judge) idleClientChangesNothing() {
+	if !j.life.has(idleClientFeature) {
+		return
+	}
+	twin := sync.OnceValue(func() *record { return j.life.without(idleClientFeature).run(j.t) })
+	for _, c := range j.bystanders {
+		wait := j.medianWait(j.loadedSince(), c)
+		if wait <= waitMargin || len(j.waits(j.loadedSince(), c)) < leastCalls {
+			continue
+		}
+		if usual := twin().medianWait(j.loadedSince(), c); wait > usual+waitMargin && wait.Seconds() > waitFactor*usual.Seconds() {
+			detail := fmt.Sprintf("%s waits for %v in the median, and for %v without the idle client", c.Name, wait, usual)
+			j.violate(violation{kind: "others wait longer", detail: detail, needsTwin: true}, nil)
+		}
+	}
+}

@@ -1,0 +1,207 @@
+package simulation
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+	"sigs.k8s.io/yaml"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// This file describes a life as manifests and commands.
+
+// place is a part of the manifests to which features add fields.
+type place struct{ name, indentation string }
+
+var (
+	gatewayRef    = place{"gatewayRef", "    "}
+	backendPolicy = place{"BackendLBPolicy", "  "}
+	tokenPolicy   = place{"TokenPolicy", "  "}
+)
+
+// recipe has what the features and the trouble of a life need on a cluster.
+type recipe struct {
+	fields map[place]string
+	// preparations come before the first request, and steps after it.
+	preparations, steps []string
+}
+
+func (r *recipe) set(p place, format string, args ...any) {
+	if r.fields == nil {
+		r.fields = map[place]string{}
+	}
+	r.fields[p] += p.indentation + fmt.Sprintf(format, args...) + "\n"
+}
+
+func (r *recipe) before(text string) { r.preparations = append(r.preparations, "# "+text) }
+
+func (r *recipe) at(when time.Duration, format string, args ...any) {
+	r.steps = append(r.steps, fmt.Sprintf("# After %v: ", when)+fmt.Sprintf(format, args...))
+}
+
+func (s *setup) describe() string {
+	lines := []string{"kubectl apply -f config/samples/llama-cpp/gateway.yaml -f - <<'EOF'\n" + strings.Join(s.manifests(), "---\n") + "EOF"}
+	lines = append(lines, s.preparations...)
+	if len(s.Clients[0].Planes) > 1 {
+		lines = append(lines, "# GATEWAY is the address of the Gateway.")
+	} else {
+		lines = append(lines, "# GATEWAY is the address of one of the Gateway's Pods.")
+	}
+	for _, c := range s.Clients {
+		lines = append(lines, s.commandsOf(c)...)
+	}
+	return strings.Join(append(lines, s.steps...), "\n")
+}
+
+const modelReference = "{group: workload.serving.volcano.sh, kind: ModelServing, name: llm}"
+
+func manifest(apiVersion, kind, metadata, rest string) string {
+	return fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {%s}\n%s", apiVersion, kind, metadata, rest)
+}
+
+func (s *setup) manifests() []string {
+	keys, clients := s.keysAndClients()
+	all := []string{
+		manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", "name: llm", s.modelSpec()),
+		manifest("gangway.dev/v1alpha1", "BackendLBPolicy", "name: llm",
+			"spec:\n  targetRefs: ["+modelReference+"]\n  loadBalancing: {type: PrefixAware}\n"+s.fields[backendPolicy]),
+		manifest("v1", "Secret", "name: keys", "stringData:\n"+keys),
+		manifest("gangway.dev/v1alpha1", "TokenPolicy", "name: clients",
+			"spec:\n  targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}]\n  apiKeys: {secret: keys}\n  usage: {}\n"+
+				s.fields[tokenPolicy]+"  clients:\n"+clients),
+	}
+	if s.Fallback {
+		all = append(all, s.fallbackManifests()...)
+	}
+	return all
+}
+
+func (s *setup) modelSpec() string {
+	// A gatewayRef cannot name a fallback, so the clients then use a route with another host.
+	host := s.host()
+	if s.Fallback {
+		host = "unused.example.com"
+	}
+	spec := fmt.Sprintf("spec:\n  plugins: [{name: vllm}]\n  gatewayRef:\n    name: llm\n    host: %s\n%s  template:\n    roles:\n", host, s.fields[gatewayRef])
+	roles, ranks := []string{"server"}, max(1, s.Ranks)
+	if s.PrefillDecode {
+		roles = []string{"prefill", "decode"}
+	}
+	for _, role := range roles {
+		spec += fmt.Sprintf(`    - name: %s
+      replicas: %d
+      entryTemplate:
+        spec:
+          containers:
+          - name: vllm
+            image: vllm/vllm-openai:v0.36.0
+            args: [Qwen/Qwen3-30B-A3B, --served-model-name=llm, --max-num-seqs=%d, --stream-interval=%d, --data-parallel-size=%d]
+            resources: {limits: {nvidia.com/gpu: %[5]d}}
+`, role, s.Engines, s.Slots, s.StreamInterval, ranks)
+	}
+	return spec
+}
+
+func (s *setup) keysAndClients() (keys, clients string) {
+	for _, c := range s.Clients {
+		key := fmt.Sprintf("  %s: %s\n", c.Name, c.apiKey())
+		if strings.Contains(keys, key) {
+			continue
+		}
+		terms := fmt.Sprintf("name: %s, priority: %d", c.Name, c.Priority)
+		if c.MaxOpenRequests > 0 {
+			terms += fmt.Sprint(", maxOpenRequests: ", c.MaxOpenRequests)
+		}
+		if c.BudgetTokens > 0 {
+			terms += fmt.Sprintf(", budget: {per: Day, tokens: %d}", c.BudgetTokens)
+		}
+		keys, clients = keys+key, clients+"  - {"+terms+"}\n"
+	}
+	return keys, clients
+}
+
+func (s *setup) fallbackManifests() []string {
+	metadata := "name: with-fallback"
+	if s.Alias != "" {
+		metadata += fmt.Sprintf(", annotations: {%s: '%v'}", reach.AnnotationAliases, reach.Aliases{s.Alias: modelName})
+	}
+	return []string{
+		manifest("gangway.dev/v1alpha1", "AIService", "name: provider",
+			"spec: {provider: openai-compat, model: llm, endpoint: 'https://provider.example.com/v1', fallback: true}\n"),
+		manifest("gateway.networking.k8s.io/v1", "HTTPRoute", metadata, fmt.Sprintf(`spec:
+  parentRefs: [{name: llm}]
+  hostnames: [%s]
+  rules:
+  - matches: [{headers: [{name: X-Gateway-Model-Name, value: %s}]}]
+    backendRefs: [%s, {group: gangway.dev, kind: AIService, name: provider, weight: 0}]
+`, s.host(), cmp.Or(s.Alias, modelName), modelReference)),
+	}
+}
+
+// filler matches the words that give a prompt its length.
+var filler = regexp.MustCompile(`(why )+`)
+
+// commandsOf returns when a client sends, and a command for each form of its requests.
+func (s *setup) commandsOf(c *client) []string {
+	var pace string
+	switch {
+	case c.AtOnce > 0:
+		pace = fmt.Sprint(c.AtOnce, " requests at once")
+	case c.Workers > 0:
+		pace = fmt.Sprint("one request after the other in each of ", c.Workers, " workers")
+	case c.PerSecond > 0:
+		pace = fmt.Sprint(c.PerSecond, " requests a second")
+	default:
+		return []string{"# " + c.Name + " sends nothing."}
+	}
+	lines := []string{fmt.Sprintf("# From %v to %v, %s sends %s. It gives up after %v without a byte, and tries %d more times.",
+		c.From, s.duration, c.Name, pace, c.IdleTimeout, c.Retries)}
+	options := fmt.Sprintf("-A '%s'", userAgents[c.Parser])
+	if c.UsesHTTP10 {
+		options += " --http1.0"
+	}
+	if limit := cmp.Or(c.StopWithin, c.Timeout); limit > 0 {
+		options += fmt.Sprint(" --max-time ", limit.Seconds())
+	}
+	forms := c.Forms
+	if forms == nil {
+		forms = []form{{c.API, c.Prompts, c.Choices}}
+	}
+	for _, f := range forms {
+		example := &call{client: c.withForm(f), deployment: &deployment{model: s.model}, topic: "'$RANDOM'", tokens: c.Tokens}
+		if c.RepeatsItself {
+			example.topic = c.Name
+		}
+		body := filler.ReplaceAllStringFunc(string(example.body()), func(words string) string {
+			return fmt.Sprintf(`'"$(printf 'why %%.0s' {1..%d})"'`, len(words)/bytesPerToken)
+		})
+		lines = append(lines, fmt.Sprintf("curl -N %s http://$GATEWAY%s -H 'Host: %s' -H 'Authorization: Bearer %s' --json '%s'",
+			options, example.api(), s.host(), c.apiKey(), body))
+	}
+	return lines
+}
+
+func TestTheManifestsOfLivesHaveOnlyFieldsOfTheAPIs(t *testing.T) {
+	for seed := range uint64(len(troubles)) {
+		for _, l := range livesOf(seed) {
+			types := map[string]any{
+				"ModelServing": &workloadv1alpha1.ModelServing{}, "BackendLBPolicy": &gangwayv1alpha1.BackendLBPolicy{}, "Secret": &object{},
+				"TokenPolicy": &gangwayv1alpha1.TokenPolicy{}, "AIService": &gangwayv1alpha1.AIService{}, "HTTPRoute": &gatewayv1.HTTPRoute{},
+			}
+			for _, text := range l.setup().manifests() {
+				kind := strings.Fields(text)[3]
+				if err := yaml.UnmarshalStrict([]byte(text), types[kind]); err != nil {
+					t.Fatalf("%v: %v in\n%s", l, err, text)
+				}
+			}
+		}
+	}
+}
