@@ -13,8 +13,9 @@ import (
 // While a window is full, the next client of a priority is the one that has had the least read. The order by slots would starve a
 // chat, which holds many slots for its answers, beside a job that holds few.
 
-// fullUpTo returns the highest priority for which a server has enough prompts to read, or load.NoPriority.
-func (all *slots) fullUpTo(s *server) int { return all.readerFor(s).FullUpTo() }
+// fullUpTo returns the highest priority for which a server has enough prompts to read, or load.NoPriority. A decode server has
+// prompts of its own too, from the requests that a pair cannot serve.
+func (all *slots) fullUpTo(s *server) int { return max(all.readerFor(s).FullUpTo(), s.FullUpTo()) }
 
 // readerFor returns the server in whose window a request counts when it gets its slots on s. With prefill and decode, the request
 // picks its prefill server later, and counts at the prefill server with the most room until then.
