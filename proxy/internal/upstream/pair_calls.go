@@ -89,12 +89,13 @@ func (p *pairCalls) Aside(call *engine.Call, r *http.Request) (*http.Response, e
 
 // callDecode goes on to the other decode servers of the pool while none accepts a connection, since the hand-over is unused then.
 // A call that was sent is never resent: a server that has died since can have read the blocks, which then belong to other requests.
+// A request on trial begins again instead, because only the quarantine may choose its next server.
 func (p *pairCalls) callDecode(d *Delivery, r *http.Request, l *lease, begin func(*lease)) (*http.Response, error) {
 	for {
 		begin(l)
 		d.request.Ticket.NoteCall(l.ID)
 		response, err := d.tryInRole(r, body.Of(r), l, false)
-		if !isUnsent(err) || r.Context().Err() != nil {
+		if !isUnsent(err) || r.Context().Err() != nil || d.request.Call.Quarantine.IsOnTrial() {
 			return response, err
 		}
 		d.tried = p.cluster.picker.WithPod(d.tried, l.Record)

@@ -83,6 +83,16 @@ func (l *list) isOnTrial() bool {
 	return !l.hasPassed && (len(l.places) == 0 || time.Now().Before(l.ends))
 }
 
+// IsOnTrial reports whether the request may reach only the servers that the quarantine allows.
+func (r *Request) IsOnTrial() bool {
+	if r.isSuspect || r.list == nil {
+		return r.isSuspect
+	}
+	r.list.mu.Lock()
+	defer r.list.mu.Unlock()
+	return r.list.isOnTrial()
+}
+
 // ListServers returns the only servers of a role that a part may reach now, or nil if any server will do. isStale says that
 // another part has failed since the last Check, which must then be repeated first.
 func (r *Request) ListServers(ofPrefill bool) (only []*Server, isStale bool) {
