@@ -69,7 +69,7 @@ func drawTrace(d *drawing, rows []routerRow) error {
 		for line, router := range routers {
 			at := slices.IndexFunc(rows, func(r routerRow) bool { return r["scenario"] == column.scenario && r["router"] == router })
 			if at < 0 {
-				return fmt.Errorf("the output has no row for %s in the scenario %s", router, column.scenario)
+				continue
 			}
 			var err error
 			seconds[line], err = strconv.ParseFloat(rows[at][column.figure], 64)
@@ -79,6 +79,10 @@ func drawTrace(d *drawing, rows []routerRow) error {
 		}
 		for line, router := range routers {
 			x, y := routersLeft+float64(i)*routersColumn, d.height+float64(line)*routersRow
+			if seconds[line] == 0 {
+				d.text("muted", x, y+routersBar-3, "not measured")
+				continue
+			}
 			color, width := "old", routersLongestBar*seconds[line]/slices.Max(seconds)
 			if router == "Gangway" {
 				color = "new"

@@ -39,7 +39,8 @@ chat                      held out   0.50
 	if _, err := drawRouters(strings.NewReplacer("agent_trace.jsonl.xz", "generated", "b.jsonl", "generated").Replace(output)); err == nil {
 		t.Error("generated traffic is drawn as a trace")
 	}
-	if _, err := drawRouters(strings.ReplaceAll(output, "chat-high-load", "ranks")); err == nil {
-		t.Error("a picture is drawn without one of its scenarios")
+	d, err = drawRouters(strings.ReplaceAll(output, "chat-high-load", "ranks"))
+	if err != nil || strings.Count(d.body.String(), "not measured") != 6 {
+		t.Errorf("the picture does not say that a scenario is missing: %v", err)
 	}
 }
