@@ -17,11 +17,15 @@ const maxIdentity = 1 << 10
 type Progress struct {
 	Operation *Operation
 	RequestID string
+	// EndsWithConnection says that the server ends its body by closing the connection, which it also does when it dies.
+	EndsWithConnection bool
 
 	// responseID, model, createdAt and nextNumber come from the events of the Responses API.
 	responseID, model     string
 	createdAt, nextNumber int64
 	ended                 bool
+	// lacksFinish says that the last event has a choice without a finish reason. It is only set with EndsWithConnection.
+	lacksFinish bool
 }
 
 // lastTypes are the types of the events that end a stream of Anthropic's API or of the Responses API.
@@ -44,6 +48,9 @@ func (p *Progress) Note(lines []byte) {
 			p.nextNumber = number.Int() + 1
 		}
 		p.noteResponse(lines)
+	case p.EndsWithConnection:
+		choice := gjson.GetBytes(data, "choices.0")
+		p.lacksFinish = choice.Exists() && choice.Get("finish_reason").Str == ""
 	}
 }
 
@@ -88,6 +95,13 @@ func (p *Progress) noteResponse(lines []byte) {
 
 // HasEnded reports whether the client has got the last event of its API, or an error event.
 func (p *Progress) HasEnded() bool { return p.ended }
+
+// IsCut reports whether a stream whose body has ended without an error lacks its end. Some servers send no [DONE], so a finish
+// reason is enough for a chat or a completion.
+func (p *Progress) IsCut() bool {
+	needsLastEvent := p.Operation.Dialect == Anthropic || p.Operation.Dialect == Ollama || p.isOfResponses()
+	return p.EndsWithConnection && !p.ended && (needsLastEvent && p.Operation.Work == Generates || p.lacksFinish)
+}
 
 // NextNumber returns the sequence_number of the next event of the Responses API.
 func (p *Progress) NextNumber() int64 { return p.nextNumber }

@@ -32,6 +32,9 @@ func slotsOf(s *Record, settings *balancing.Settings) int {
 // sequencesOfPeers estimates how many sequences of other data planes a server has. Those that they have just sent are not known
 // yet. But a burst is spread over the data planes, and they choose alike. So each is taken to have done what this one has just done.
 func (r *Record) sequencesOfPeers(peers int, now time.Time) int {
+	if peers == 0 {
+		return r.history.OfPeers()
+	}
 	own, heard := r.history.BegunSince(now.Add(-noticeDelay))
 	return r.history.OfPeers() + max(0, peers*own-heard)
 }

@@ -107,7 +107,7 @@ var (
 	errQuarantined = &Error{
 		Status: http.StatusUnprocessableEntity, Code: "request_quarantined", Limit: LimitQuarantine,
 		Header: http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
-		Message: fmt.Sprintf("two servers of the model have died while they had this request, so it may be what ends them, and is refused for %.0f minutes; "+
+		Message: fmt.Sprintf("several servers of the model have died while they had this request, so it may be what ends them, and is refused for %.0f minutes; "+
 			"change the request, or send it again after that", quarantine.Duration.Minutes()),
 	}
 )

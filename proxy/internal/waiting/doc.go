@@ -25,7 +25,8 @@
 //   - The next part of a list with a higher priority is expected at once (queue/parts.go).
 //   - The server does not know the name of the request's model, as during a rollout (queue/names.go).
 //   - A session, a stored response, a hash key or a chosen rank ties the request to another server (picking/queued.go).
-//   - Another server has the prompt in its cache, which is worth a wait in proportion to the prompt (queue/placement.go).
+//   - Another server has the prompt in its cache, which is worth a wait in proportion to the prompt. Beside an empty server, that
+//     wait takes at most 1.5 seconds (queue/placement.go).
 //   - The model has just woken, and its servers are not yet known to stay (queue/queue.go).
 //
 // A request also waits for reasons that have nothing to do with slots: for its client's tokens (package clients/quota), or for a

@@ -75,8 +75,10 @@ var nothingStated servers.Sizes
 func (in Input) withSizing(settings *balancing.Settings, b *backends.Backend) *balancing.Settings {
 	isModel, hasRequests := b.OfModel.Model.IsModel(), b.Protocol != ir.TCP && b.Protocol != ir.UDP
 	followsEngines := settings != nil && settings.Queue.FollowsEngines
-	isAutoscaled := isModel && hasRequests && in.Cluster.IsAutoscaled(b.OfModel.Model)
-	if !followsEngines && !isAutoscaled {
+	// A queue with a fixed number of slots still needs to know how fast a model reads prompts.
+	hasQueue := settings != nil && settings.Queue.RequestsPerServer > 0
+	watchesModel := isModel && hasRequests && (hasQueue || in.Cluster.IsAutoscaled(b.OfModel.Model))
+	if !followsEngines && !watchesModel {
 		return settings
 	}
 	stated := &nothingStated

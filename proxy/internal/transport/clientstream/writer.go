@@ -23,9 +23,8 @@ const (
 	JSONLines = "application/x-ndjson"
 )
 
-// ErrCut says that a stream has ended inside the JSON of an event. A server that ends its body by closing the connection shows a
-// cut in no other way.
-var ErrCut = errors.New("the stream has ended inside an event")
+// ErrCut says that the body of a stream has ended without an error, but the stream is not whole.
+var ErrCut = errors.New("the stream has ended before its last event")
 
 // HasType reports whether a response is a successful stream of a type, and is not compressed.
 func HasType(r *http.Response, contentType string) bool {
@@ -58,6 +57,7 @@ func NewWriter(progress inference.Progress, send func(p []byte, flush bool) erro
 func (w *Writer) Begin(r *http.Response) {
 	w.ofLines = HasType(r, JSONLines)
 	w.follows = r.ContentLength < 0 && (w.ofLines || HasType(r, Events))
+	w.progress.EndsWithConnection = r.Close && len(r.TransferEncoding) == 0
 }
 
 // Follows reports whether the body is a stream that can get an error event. The Writer can be nil.
@@ -147,14 +147,20 @@ func (w *Writer) note(text []byte) {
 
 // Finish follows the last part of a body that has ended without an error. The last line can lack its end.
 func (w *Writer) Finish() error {
-	if len(w.held) == 0 {
-		return nil
+	if len(w.held) > 0 {
+		lastLine := w.held[bytes.LastIndexByte(w.held, '\n')+1:]
+		if data := bytes.TrimSpace(bytes.TrimPrefix(lastLine, []byte("data:"))); bytes.HasPrefix(data, []byte("{")) && !json.Valid(data) {
+			return ErrCut
+		}
+		w.note(w.held)
+		if err := w.send(w.held, false); err != nil {
+			return err
+		}
 	}
-	lastLine := w.held[bytes.LastIndexByte(w.held, '\n')+1:]
-	if data := bytes.TrimSpace(bytes.TrimPrefix(lastLine, []byte("data:"))); bytes.HasPrefix(data, []byte("{")) && !json.Valid(data) {
+	if w.follows && w.progress.IsCut() {
 		return ErrCut
 	}
-	return w.send(w.held, false)
+	return nil
 }
 
 // Fail ends a stream that the Writer Follows with an error event, and returns the size of that event. A client that has got the

@@ -14,6 +14,11 @@ const chat, messages, ollama, unknown = "/v1/chat/completions", "/v1/messages", 
 
 // written returns a Writer that has got the parts, which are separated by |, and what its client has.
 func written(path, parts string) (*Writer, *strings.Builder) {
+	return writtenOf(http.Response{TransferEncoding: []string{"chunked"}}, path, parts)
+}
+
+// writtenOf is written for a body with the framing of a response.
+func writtenOf(response http.Response, path, parts string) (*Writer, *strings.Builder) {
 	operation, client := inference.Of(http.MethodPost, path), &strings.Builder{}
 	w := NewWriter(inference.Progress{Operation: &operation, RequestID: "7"}, func(p []byte, _ bool) error {
 		client.Write(p)
@@ -23,7 +28,8 @@ func written(path, parts string) (*Writer, *strings.Builder) {
 	if path == ollama {
 		contentType = JSONLines
 	}
-	w.Begin(&http.Response{StatusCode: http.StatusOK, ContentLength: -1, Header: http.Header{"Content-Type": {contentType}}})
+	response.StatusCode, response.ContentLength, response.Header = http.StatusOK, -1, http.Header{"Content-Type": {contentType}}
+	w.Begin(&response)
 	for part := range strings.SplitSeq(parts, "|") {
 		_ = w.Write([]byte(part), true)
 	}
@@ -90,6 +96,32 @@ func TestAnEndInsideJSONIsACut(t *testing.T) {
 	for last, want := range map[string]error{`data: {"a":`: ErrCut, "event: a\ndata: {": ErrCut, `data: {"a":1}`: nil, "data: [DONE]": nil} {
 		if w, _ := written(chat, "data: 1\n\n"+last); !errors.Is(w.Finish(), want) {
 			t.Errorf("%q: want the error %v", last, want)
+		}
+	}
+}
+
+func TestAClosedConnectionIsACutBeforeTheLastEvent(t *testing.T) {
+	const token = `data: {"choices":[{"text":"a","finish_reason":null}]}` + "\n\n"
+	for _, tc := range []struct {
+		path, parts string
+		want        error
+	}{
+		{chat, token, ErrCut},
+		{chat, token + "|data: [DONE]", nil},
+		{chat, token + `|data: {"choices": [{"finish_reason": "stop"}]}` + "\n\n", nil},
+		{chat, token + `|data: {"choices":[],"usage":{}}` + "\n\n", nil},
+		{messages, `data: {"type":"content_block_delta"}` + "\n\n", ErrCut},
+		{messages, `data: {"type":"message_stop"}` + "\n\n", nil},
+		{"/v1/responses", `data: {"type":"response.created"}` + "\n\n", ErrCut},
+		{ollama, `{"done":false}` + "\n", ErrCut},
+		{ollama, `{"done":true}`, nil},
+		{unknown, "data: a\n\n", nil},
+	} {
+		if w, _ := writtenOf(http.Response{Close: true}, tc.path, tc.parts); !errors.Is(w.Finish(), tc.want) {
+			t.Errorf("after %q at %s: want the error %v", tc.parts, tc.path, tc.want)
+		}
+		if w, _ := written(tc.path, tc.parts); w.Finish() != nil {
+			t.Errorf("after %q at %s: a body with its last chunk counts as cut", tc.parts, tc.path)
 		}
 	}
 }

@@ -34,11 +34,17 @@ func (b *Backend) advise(a demand.BackendAdvice) {
 	if !reflect.DeepEqual(next.BackendAdvice, &a) {
 		next.BackendAdvice = &a
 	}
-	isInAdvice := func(claims []demand.Claim) bool { return slices.Equal(claims, a.Claims[a.Own]) }
+	isInAdvice := func(claims []demand.Claim) bool { return slices.EqualFunc(claims, a.Claims[a.Own], isAdvised) }
 	if !a.HasPeers() || slices.ContainsFunc(b.reported[:], isInAdvice) {
 		next.confirmed = time.Now()
 	}
 	b.advice.Store(&next)
+}
+
+// isAdvised reports whether advice repeats a claim. The control plane of an earlier release leaves out what is Fillable.
+func isAdvised(reported, advised demand.Claim) bool {
+	reported.Fillable, advised.Fillable = 0, 0
+	return reported == advised
 }
 
 // SetCapacity tells the backend of the slots of its queue, or with nil that it has no queue. The value must not change.

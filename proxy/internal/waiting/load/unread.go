@@ -205,7 +205,11 @@ func (w *Work) NoteOutput() {
 	defer w.backend.mu.Unlock()
 	p := w.unread.Swap(nil)
 	for p != nil && p.at != nil {
-		p.at.window.prompts[0].leave()
+		window := &p.at.window
+		if window.begun == 0 { // Otherwise a reading has counted the prompt already.
+			window.begunSize += window.prompts[0].size
+		}
+		window.prompts[0].leave()
 	}
 }
 
@@ -228,6 +232,7 @@ func (p *unreadPrompt) moveTo(s *Server) {
 	s.publishWindow()
 }
 
+// leave does not count the prompt as begun, since a prompt also leaves when it is refused or goes to another server.
 func (p *unreadPrompt) leave() {
 	if p.at == nil {
 		return
@@ -239,7 +244,6 @@ func (p *unreadPrompt) leave() {
 		w.begun--
 	} else {
 		w.waitingSize -= p.size
-		w.begunSize += p.size
 	}
 	p.at.publishWindow()
 	p.at = nil

@@ -73,6 +73,18 @@ func TestWhichPromptsStillWaitInAnEngine(t *testing.T) {
 	}
 }
 
+// What an engine begins shows its speed, so a large prompt that it refuses would enlarge its window.
+func TestOnlyPromptsThatAreReadCountAsBegun(t *testing.T) {
+	withWindow(t, func(b *Backend, s *Server, all []*Work) {
+		all[1].NoteOutput()
+		all[2].Finish()
+		all[3].BeginCall(b.Server(demand.Main, "192.0.2.2:8000"))
+		if got := b.NoteReading(s, Gauges{CountedUntil: time.Now()}).Begun; got != 2*promptSize {
+			t.Errorf("%g bytes are begun, want the first two prompts", got)
+		}
+	})
+}
+
 func TestThePartOfADataPlaneInTheWindows(t *testing.T) {
 	backlog := func(n int) []demand.Claim { return []demand.Claim{{Slots: n + 1, Fillable: 1}} }
 	for name, tc := range map[string]struct {

@@ -13,6 +13,8 @@ const (
 	// A request waits for the server with its prompt for a time in proportion to the work that the cache saves.
 	patiencePerByte = 250 * time.Microsecond
 	maxPatience     = 30 * time.Second
+	// maxPatienceBesideEmpty takes its place while another server has nothing to do, and so can read the prompt at nobody's cost.
+	maxPatienceBesideEmpty = 1500 * time.Millisecond
 	// overtakenDivisor shortens that time while the other servers take requests that it should come before.
 	overtakenDivisor = 10
 )
@@ -93,7 +95,8 @@ func (q *queue) nextToChangeServer(rival *Ticket) (first *Ticket) {
 		}
 		// One long answer stalls a server too, so the stall must outlast the patience of the request.
 		hopeless := v.most(s) == 0 || q.Load.IsStalled(s.Server, q.slots.now.Add(-t.patience()))
-		if !t.wouldChangeServer(rival, hopeless, q.slots.now) {
+		leavesServerEmpty := rival == nil && q.slots.now.Sub(t.turn) >= maxPatienceBesideEmpty && v.fitsEmptyServer(t)
+		if !leavesServerEmpty && !t.wouldChangeServer(rival, hopeless, q.slots.now) {
 			continue
 		}
 		if v.fitsAnywhere(t) || hopeless && v.soonestFree(t) != nil {

@@ -239,7 +239,7 @@ func TestWaitForOneServer(t *testing.T) {
 		wantServer      int
 	}{
 		"a prompt waits briefly": {prompt, second, second, 1},
-		"and then moves":         {prompt, time.Minute, 2 * second, 2},
+		"and then moves":         {prompt, time.Minute, maxPatienceBesideEmpty, 2},
 		"a session stays":        {session, time.Minute, time.Minute, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -254,6 +254,16 @@ func TestWaitForOneServer(t *testing.T) {
 			})
 		})
 	}
+}
+
+func TestAPromptWaitsLongerBesideAServerThatHasWork(t *testing.T) {
+	const patience = 5 * second
+	simulate(t, balancing.Queue{RequestsPerServer: 2}, 2, func(b *bed) {
+		c := of("a", 0, second)
+		c.Prompt, c.size = &prefix.Prompt{}, int64(patience/patiencePerByte)
+		b.flood(3, of("a", 0, time.Minute))
+		b.expect(b.send(c), patience, nil)
+	})
 }
 
 func TestOnlyASessionIsRefusedBesideAnIdleSlot(t *testing.T) {
@@ -280,7 +290,7 @@ func TestOnlyASessionIsRefusedBesideAnIdleSlot(t *testing.T) {
 }
 
 func TestOnlyRequestsOfTheSamePriorityOvertakeAWaitingOne(t *testing.T) {
-	for priority, begins := range []time.Duration{5*second + second/2, 2 * second} {
+	for priority, begins := range []time.Duration{3*second + second/2, 2 * second} {
 		simulate(t, oneSlot, 2, func(b *bed) {
 			c := of("a", priority, second)
 			c.Prompt, c.size = &prefix.Prompt{}, int64(5*second/patiencePerByte)

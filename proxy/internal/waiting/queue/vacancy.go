@@ -158,6 +158,11 @@ func (v *vacancy) fitsAnywhere(t *Ticket) bool {
 	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return v.fits(s, t) })
 }
 
+// fitsEmptyServer reports whether a request can begin on a server on which this data plane has no other request.
+func (v *vacancy) fitsEmptyServer(t *Ticket) bool {
+	return slices.ContainsFunc(v.all.servers, func(s *server) bool { return s.Slots() == 0 && v.fits(s, t) })
+}
+
 // soonestFree is freest among the servers whose other slots can be expected to become free too.
 func (v *vacancy) soonestFree(t *Ticket) *server {
 	return v.freestOf(t, func(s *server) bool { return t.canUse(s) && !v.all.isStalled(s) })

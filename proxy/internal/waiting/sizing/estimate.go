@@ -35,7 +35,7 @@ const (
 	// jamReadings is about how many readings with waiting requests show what the engine is busy with. They must span a long prompt,
 	// which the engine counts only at its end.
 	jamReadings = 16
-	// fullCache is the use of the cache from which the cache is the limit even while the engine mostly reads prompts.
+	// fullCache is the cacheNeed from which the cache is the limit even while the engine mostly reads prompts.
 	fullCache = 0.8
 )
 
@@ -51,6 +51,9 @@ type Estimate struct {
 	jammed, restless int
 	// jam has fading sums of the input and output of the readings in which requests waited.
 	jam sample
+	// cacheNeed is a fading maximum of the part of the cache that one more sequence would have filled in these readings. A single
+	// reading can fall between the end of one sequence and the start of the next.
+	cacheNeed float64
 	// last is the previous reading, or nil.
 	last   *occupancy.Reading
 	window window
@@ -122,9 +125,11 @@ func (e *Estimate) followJam(r occupancy.Reading, did sample) {
 	e.jammed, e.step, e.restless = e.jammed+1, 0, calmSeconds
 	e.jam.input += did.input - e.jam.input/jamReadings
 	e.jam.output += did.output - e.jam.output/jamReadings
+	withOneMore := r.Cache + r.Cache/float64(max(1, r.Running))
+	e.cacheNeed = max(withOneMore, e.cacheNeed-e.cacheNeed/jamReadings)
 	switch {
 	case e.jammed < fullReadings:
-	case e.jam.isMostlyPrompts() && r.Cache < fullCache:
+	case e.jam.isMostlyPrompts() && e.cacheNeed < fullCache:
 		e.slots = max(e.slots, e.stated.Slots)
 	default:
 		// This at most halves what the engine has. Requests that end within one step hardly ever show as running, so their slots
@@ -142,6 +147,6 @@ func (e *Estimate) grow() {
 func (e *Estimate) calmDown() {
 	e.jammed, e.step, e.restless = 0, 0, max(0, e.restless-1)
 	if e.restless == 0 {
-		e.slots, e.jam = e.group.roomOf(e.stated), sample{}
+		e.slots, e.jam, e.cacheNeed = e.group.roomOf(e.stated), sample{}, 0
 	}
 }

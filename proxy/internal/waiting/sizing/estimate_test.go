@@ -116,6 +116,16 @@ func TestSlotsFallUnlessPromptsAreTheLimit(t *testing.T) {
 	}
 }
 
+func TestAGapInAFullCacheRaisesNoSlots(t *testing.T) {
+	withServer(t, flag64, func(t *testing.T, s *server) {
+		s.do(15, second{running: 4, waiting: 20, cache: 0.9, input: 4000, output: 8})
+		s.do(2, second{running: 2, waiting: 2, cache: 0.45, input: 4000, output: 8})
+		if s.Slots() > 4 {
+			t.Errorf("%d slots, want at most 4", s.Slots())
+		}
+	})
+}
+
 func TestReplicasThatEmptyTheCacheKeepItsLimit(t *testing.T) {
 	withServer(t, flag64, func(t *testing.T, s *server) {
 		s.do(15, second{running: 4, waiting: 20, cache: 1, input: 4000, output: 8})
