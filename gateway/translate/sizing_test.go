@@ -55,12 +55,12 @@ func TestAFixedNumberOfSlotsStays(t *testing.T) {
 	m.setQueue(gangwayv1alpha1.BackendQueue{RequestsPerServer: 4})
 	m.server(1).Args = []string{"--max-num-seqs=8"}
 	m.start(0, "decode")
-	if s := m.settings(); s.Sizing != nil {
-		t.Error("the engines are asked for a size that nobody needs")
-	}
-	m.AutoscaledModels = sets.New("ModelServing/demo/llm")
-	if s := m.settings(); s.Sizing == nil || s.Queue.FollowsEngines || s.Queue.RequestsPerServer != 4 {
-		t.Errorf("with an autoscaler, the settings are %+v", s)
+	// The engines are watched all the same, for the window of prompts.
+	for _, autoscaled := range []sets.Set[string]{nil, sets.New("ModelServing/demo/llm")} {
+		m.AutoscaledModels = autoscaled
+		if s := m.settings(); s.Sizing == nil || s.Queue.FollowsEngines || s.Queue.RequestsPerServer != 4 {
+			t.Errorf("with the autoscalers %v, the settings are %+v", autoscaled, s)
+		}
 	}
 }
 

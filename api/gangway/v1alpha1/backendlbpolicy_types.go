@@ -290,7 +290,7 @@ type OutlierDetection struct {
 	// +kubebuilder:validation:Minimum=1
 	Consecutive5xx int32 `json:"consecutive5xx,omitempty"`
 
-	// Interval is the time between two trial requests to an ejected server while the first has no result. For Envoy, it is how
+	// Interval is the time between two probes to an ejected server while the first has no result. For Envoy, it is how
 	// often ejected servers are reviewed.
 	// +optional
 	// +kubebuilder:default="6s"

@@ -73,6 +73,7 @@ gateways:
           session:
             name: gangway-session-dca3264f
             seed: uid
+          sizing: {}
           type: ConsistentHash
         model: true
         name: VLLMService/demo/llm/8000

@@ -314,7 +314,7 @@ spec:
                     type: integer
                   interval:
                     default: 6s
-                    description: 'Interval is the time between two trial requests
+                    description: 'Interval is the time between two probes
                       to an ejected server while the first has no result. For Envoy,
                       it is how often ejected servers are reviewed. Default: 6s. Limits:
                       up to 28 characters.'
