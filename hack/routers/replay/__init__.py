@@ -6,5 +6,5 @@ The program in ../wire has the network: it starts the router, and is its client 
 
 import sys
 
-# vLLM would try to load its GPU kernels, which need Triton, and report that as an error. Its scheduler needs none of them.
+# vLLM would try to load its GPU kernels, which need Triton, and report that as an error. Its scheduler needs none.
 sys.modules["vllm.third_party.triton_kernels"] = None  # type: ignore[assignment]

@@ -3,7 +3,6 @@
 import argparse
 import logging
 import math
-import os
 import re
 import subprocess
 import sys
@@ -41,7 +40,7 @@ def _speed(text: str) -> float:
 
 def _traces(text: str) -> list[Path]:
     """Takes one file, whose name can have spaces, or several with spaces between them."""
-    files = [Path(text)] if os.path.exists(text) else [Path(name) for name in text.split()]
+    files = [Path(text)] if Path(text).is_file() else [Path(name) for name in text.split()]
     if len({file.name for file in files}) < len(files):
         raise argparse.ArgumentTypeError(f"{text} has two files of one name; the report needs a name for each")
     return files
