@@ -316,11 +316,11 @@ func keptAliveAfterASecond(s *ir.Snapshot) *ir.Snapshot {
 	return s
 }
 
-// earlyHeader returns the headers of a stream that has no response yet.
+// earlyHeader returns the headers of a stream that has no response yet. The stream stays open, since a client that gives up can
+// eject its server.
 func (b *bed) earlyHeader(t *testing.T, headers ...string) http.Header {
 	t.Helper()
 	c := b.begin(t, "80", chatText(streamedChat, headers...))
-	defer c.Close()
 	return expectStatus(t, c, http.StatusOK).Header
 }
 
