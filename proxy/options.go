@@ -73,11 +73,11 @@ type Options struct {
 	listTrialTime time.Duration
 	// minWatchPeriod lets a test replace health.MinWatchPeriod.
 	minWatchPeriod time.Duration
-	twinOption
+	twinOption     //nolint:unused // Package twin calls its method through an interface.
 }
 
 // twinOption keeps the name of the embedded field unexported.
-type twinOption = twin.Option
+type twinOption = twin.Option //nolint:unused // Options embeds it.
 
 // WithDefaults returns the Options with the default in each limit that is not set.
 func (o Options) WithDefaults() Options {

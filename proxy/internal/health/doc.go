@@ -3,7 +3,7 @@
 // # Why is this server avoided?
 //
 // Server.AvoidedFor says so, as a Fault. A server is avoided while it fails a check, or while it is ejected. Each ejection and
-// each return writes a line to the log. Its Reason is the Fault in lower case, path_check or token_check.
+// each return writes a line to the log. Its Reason is the Fault in lower case. For a failed check, it is path_check or token_check.
 //
 //	Fault        cause                                                              first ejection
 //	Failing      outliers.Failures requests have failed there in a row              outliers.BaseEjection
@@ -33,8 +33,8 @@
 //	does not pass            move                   nothing happens: the engine is full, or reads a long prompt
 //	does not pass            are missing            the server is ejected as Silent, and the keep-alives stop
 //	is refused               stand still            the same
-//	fails                    stand still            the same, and each call without output goes to another server; after
-//	                                                three examinations, all calls with keep-alives are ended
+//	fails                    stand still            the same, and each call without output moves if a healthy server is left;
+//	                                                after three examinations, the other streams end, except background jobs
 //
 // Any output brings the keep-alives back. Only the servers of models are examined, so a provider gets no request that costs money.
 // Keep-alives also stop when a server has had a request for ten minutes without output, unless an examination explains that.

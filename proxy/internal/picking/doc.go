@@ -19,10 +19,11 @@
 //
 // The load of a server is its open sequences and its recent failures. During a slow start, the load weighs more.
 //
-// An engine whose slots are taken gets no request that another server would start sooner (slots.go).
+// With PrefixAware, an engine whose slots are taken gets no request that a server with a free slot would start sooner (slots.go).
+// Prefill servers have no slots.
 //
-// A request with several prompts or answers gets a rank like any other, and counts there. But the engine is not told that rank,
-// so it spreads the sequences over all ranks of the address (Record.CanSpread).
+// A request with several prompts or answers gets a rank like any other, and counts there. If all ranks of the address are
+// healthy and the request goes to no prefill server, the engine is not told that rank, and spreads the sequences (Record.CanSpread).
 //
 // A queue asks earlier, with Picker.Choose, which chooses among the servers that the queue offers, and asks no endpoint picker.
 // With prefill and decode, the balancer chooses the prefill server. Unless a slot or a session decides, the request then gets

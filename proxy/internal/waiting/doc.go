@@ -11,8 +11,9 @@
 //
 // A slot that is free in the engine is not free for every request. These are all the reasons, with the file that decides:
 //
-//   - The server's window is full of prompts of the request's priority or a higher one. With prefill and decode, the same holds if the
-//     windows of all prefill servers are full (queue/prompts.go). An engine that does not count its prompts has no window (sizing/window.go).
+//   - This data plane's part of the server's window is full of prompts of the request's priority or a higher one. With prefill and
+//     decode, the same holds if the windows of all prefill servers are full (queue/prompts.go). An engine that does not count its
+//     prompts has no window (sizing/window.go), and a request that a full queue would refuse ignores it (queue/refusal.go).
 //   - The slot belongs to another data plane, or a higher priority waits there. All data planes divide the slots by the rule of
 //     package internal/wire/demand, and a change of the division takes a report (queue/slots.go).
 //   - The slot is in the reserve, and the request's priority has no right to the reserve (queue/vacancy.go).

@@ -4,7 +4,8 @@
 // most requests that are open on a dying server are innocent, and go the same way. So the rule is:
 //
 //  1. A request gets a strike if it has failed at a server, and the server's /health or its own answer confirms a death.
-//  2. With two strikes, a request is a suspect. A server gets one suspect at a time, and the copies of a suspect share a server.
+//  2. With two strikes, a request is a suspect. A server has one suspect on trial at a time, and the copies of a suspect share a
+//     server. After a wait of 30 seconds, a suspect takes any server.
 //  3. With three strikes, a request is refused for five minutes. Two strikes are enough if it was alone on both servers. Copies
 //     that were open at the same time prove nothing, so one of the strikes must come from a repetition.
 //  4. A request that succeeds loses its strikes.

@@ -4,7 +4,7 @@
 // The next request is one of the highest priority. Within that, the client with the least service goes first: the one that
 // holds the fewest slots now, and among those the one that has held slots for the shortest time. Slot time is what a client
 // takes from the others, whatever its engine counts as a token. A client that returns starts level with those that are being
-// served, so it cannot save up.
+// served, so it cannot save up. While a window is full, the client with the fewest bytes of prompts read goes first (prompts.go).
 //
 // The server is picked when it is a request's turn. If that server is full but has the prompt in its cache, the request steps
 // into a line for that server, and the next one has its turn. After a short time it takes another server, if that would
