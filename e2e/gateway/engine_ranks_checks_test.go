@@ -40,6 +40,8 @@ type ranked struct {
 	ranks, portsOfAPod int
 	// modelDir is empty unless the test has written the model.
 	modelDir string
+	// hasFewSlots says that all ranks together cannot run 8 chats at once.
+	hasFewSlots bool
 }
 
 // readings returns what the engines say of each rank, by role and number.
@@ -131,7 +133,7 @@ func (r *ranked) ask(t *testing.T, path string, body members, rank string) model
 	return modelserver.Response{Code: response.StatusCode, Body: text}
 }
 
-// chat runs 8 chats of 4 turns at once. It returns how many tokens of earlier turns came from a cache, and how many could.
+// chat runs 8 chats of 4 turns. It returns how many tokens of earlier turns came from a cache, and how many could.
 func (r *ranked) chat(t *testing.T) (hits, possible int64) {
 	block := int64(blockTokens)
 	if r.engine().Engine == realengine.SGLang {
@@ -158,6 +160,9 @@ func (r *ranked) chat(t *testing.T) (hits, possible int64) {
 				turns, earlier = append(turns, " ok"), got.PromptTokens/block*block
 			}
 		})
+		if r.hasFewSlots { // A chat leaves a rank whose slots are taken.
+			chats.Wait()
+		}
 	}
 	chats.Wait()
 	return hits, possible

@@ -48,7 +48,7 @@ func TestVLLMWithRanksInEachPod(t *testing.T) {
 func TestVLLMWithAPortForEachRank(t *testing.T) {
 	gangwaytesting.Variant(t)
 	r := newRanked(t, vllmEngine(), 2, 0, expertsModel, "--data-parallel-size=2", "--data-parallel-multi-port-external-lb", "--max-num-seqs=2")
-	r.portsOfAPod = 2
+	r.portsOfAPod, r.hasFewSlots = 2, true
 	r.deploy(t)
 	t.Run("answers equal those of transformers", r.answersAsTransformers)
 	t.Run("chats stay on their ranks", r.keepsChatsOnTheirRanks)
@@ -58,6 +58,7 @@ func TestVLLMWithAPortForEachRank(t *testing.T) {
 
 func TestSGLangWithRanks(t *testing.T) {
 	r := newRanked(t, sglangEngine(), 2, 0, realengine.RandomModel, "--dp-size=2", "--max-running-requests=2")
+	r.hasFewSlots = true
 	r.deploy(t)
 	t.Run("chats stay on their ranks", r.keepsChatsOnTheirRanks)
 	t.Run("under load", func(t *testing.T) {

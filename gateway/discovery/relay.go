@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/relay"
 )
 
-// inboxSize is how many deliveries can wait for one data plane. A slow one loses the oldest, and delays nobody.
+// inboxSize is how many deliveries can wait for one data plane. A slow data plane loses them all, and delays nobody.
 const inboxSize = 32
 
 // handleRelay passes the messages of a data plane to the others of its Gateway.
@@ -68,12 +68,21 @@ func (in inbox) deliverTo(stream relay.Stream) {
 // put never blocks, provided that only one goroutine calls it at a time.
 func (in inbox) put(d relay.Delivery) {
 	if len(in) == cap(in) {
+		in.clear()
+		// A data plane that is told of no peers forgets their open calls, whose ends can be among the lost deliveries.
+		in <- relay.Delivery{Peers: 0}
+	}
+	in <- d
+}
+
+func (in inbox) clear() {
+	for {
 		select {
 		case <-in:
 		default:
+			return
 		}
 	}
-	in <- d
 }
 
 // inboxes has those of all data planes that have joined the relay. The zero value is empty.

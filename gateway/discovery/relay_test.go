@@ -6,15 +6,18 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 )
 
-func TestADataPlaneThatReadsNothingLosesItsOldestMessages(t *testing.T) {
+func TestADataPlaneThatReadsNothingIsToldThatItHasLostMessages(t *testing.T) {
 	var all inboxes
 	llm := types.NamespacedName{Namespace: "ai", Name: "llm"}
 	sender, frozen := all.add(llm), all.add(llm)
-	for i := range byte(2 * inboxSize) {
+	for i := range byte(inboxSize) {
 		all.pass(llm, sender, []byte{i})
 	}
-	if d := <-frozen; d.Peers != 1 || d.Message[0] != inboxSize {
-		t.Errorf("its next delivery is %+v", d)
+	if d := <-frozen; d.Peers != 0 || d.Message != nil {
+		t.Errorf("its next delivery is %+v, want one without peers", d)
+	}
+	if d := <-frozen; d.Peers != 1 || d.Message[0] != inboxSize-1 {
+		t.Errorf("the delivery after that is %+v, want the newest message", d)
 	}
 	all.remove(llm, sender)
 	all.remove(llm, frozen)

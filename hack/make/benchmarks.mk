@@ -73,6 +73,7 @@ bench-first-token: llama-server bin/random.gguf ## Time to the first token of ll
 	go test -vet=off -run='^$$' -bench=FirstToken -benchtime=1x -timeout=60m ./proxy -gguf='$(abspath $(or $(MODEL),bin/random.gguf))'
 
 bench-queue: llama-server vllm bin/random.gguf ## Waits, throughput, fairness and cost of the queue; optional: MODEL=FILE.gguf
+	@[[ -z "$(TRACE)" ]] || echo "note: the queue is measured with generated traffic; make bench-routers TRACE=$(TRACE) replays a trace without a queue" >&2
 	GANGWAY_VARIANTS=all go test -vet=off -v -run='TestTheQueue|Flood|TestDaysOfAJob' ./proxy/internal/simulation
 	PYTHONPATH=hack/routers e2e/vllm/run.sh python3 -m replay.queues
 	go test -vet=off -run='^$$' -bench=Backlog ./proxy/internal/waiting/queue

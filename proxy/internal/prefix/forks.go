@@ -38,8 +38,8 @@ type node struct {
 type Placement struct {
 	Shared, Own uint64
 	Width       int
-	// common is the size of the prefix that belongs on all of these servers, and everywhere that of the one for all servers.
-	common, everywhere int
+	// common is the size of the prefix that belongs on all of these servers.
+	common int
 }
 
 // Place records a prompt and returns its Placement among a number of servers.
@@ -55,9 +55,9 @@ func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 		}
 		switch width := int(math.Ceil(headroom * float64(servers) * excess / f.recent)); {
 		case width >= servers:
-			p = Placement{Shared: next.hash, Own: next.hash, Width: 1, common: marks[i].size, everywhere: marks[i].size}
+			p = Placement{Shared: next.hash, Own: next.hash, Width: 1, common: marks[i].size}
 		case width > 1:
-			p = Placement{Shared: p.Own, Own: next.hash, Width: width, common: marks[i].size, everywhere: p.everywhere}
+			p = Placement{Shared: p.Own, Own: next.hash, Width: width, common: marks[i].size}
 		}
 	}
 	return p

@@ -102,6 +102,7 @@ func (e *Exchange) Tell(n Notice) {
 // Serve uses a Stream until it fails. joined says that the relay had accepted it.
 func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ error) {
 	ctx, cancel := context.WithCancel(ctx)
+	defer e.clearOutbox()
 	defer cancel()
 	defer e.joined.Store(false)
 	defer e.setPeers(0)
@@ -115,6 +116,17 @@ func (e *Exchange) Serve(ctx context.Context, stream Stream) (joined bool, _ err
 		e.setPeers(delivery.Peers)
 		for line := range bytes.Lines(delivery.Message) {
 			e.receive(line)
+		}
+	}
+}
+
+// clearOutbox drops the notices that a stream has not sent. They can begin calls that end while there is no stream to tell that.
+func (e *Exchange) clearOutbox() {
+	for {
+		select {
+		case <-e.outbox:
+		default:
+			return
 		}
 	}
 }

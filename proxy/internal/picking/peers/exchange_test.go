@@ -200,3 +200,22 @@ func TestPeersLearnThatNoticesWereDropped(t *testing.T) {
 		}
 	})
 }
+
+func TestNoticesThatAStreamHasNotSentEndWithIt(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		e := NewExchange(&listener{heard: make(chan Notice, 1)})
+		e.joined.Store(true)
+		e.peers.Store(1)
+		ctx, breakStream := context.WithCancel(t.Context())
+		go e.Serve(ctx, loopback{ctx, make(chan []byte, 1)}) //nolint:errcheck // Its error is that of the context.
+		for range 2 {
+			e.Tell(Notice{Occupies: true}) // The second notice waits for the pause after the first.
+			synctest.Wait()
+		}
+		breakStream()
+		synctest.Wait()
+		if len(e.outbox) > 0 {
+			t.Error("a notice waits for the next stream")
+		}
+	})
+}
