@@ -314,10 +314,10 @@ spec:
                     type: integer
                   interval:
                     default: 6s
-                    description: 'Interval is the time between two probes
-                      to an ejected server while the first has no result. For Envoy,
-                      it is how often ejected servers are reviewed. Default: 6s. Limits:
-                      up to 28 characters.'
+                    description: 'Interval is the time between two probes to an ejected
+                      server while the first has no result. For Envoy, it is how often
+                      ejected servers are reviewed. Default: 6s. Limits: up to 28
+                      characters.'
                     maxLength: 28
                     type: string
                     x-kubernetes-validations:
