@@ -47,7 +47,7 @@ type TokenPolicyList struct {
 
 // TokenPolicySpec is the desired state of a TokenPolicy.
 //
-// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget) || has(self.usage)",message="has no effect: set apiKeys, jwt, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget, prices, usage or clients"
+// +kubebuilder:validation:XValidation:rule="has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour) || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests) || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget) || has(self.usage) || has(self.allowedClients)",message="has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute, tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget, prices, usage or clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.clients) || self.scope != 'model' || self.clients.all(c, !has(c.maxOpenRequests))",message="cannot have maxOpenRequests with scope: model, where all clients share a counter: remove it, or use another scope",fieldPath=".clients"
 // +kubebuilder:validation:XValidation:rule="!has(self.burst) || has(self.tokensPerMinute) || has(self.requestsPerMinute) || has(self.clients) && self.clients.exists(c, has(c.tokensPerMinute) || has(c.requestsPerMinute))",message="needs tokensPerMinute or requestsPerMinute: set one, or remove this field",fieldPath=".burst"
 // +kubebuilder:validation:XValidation:rule="!has(self.queue) || self.onLimit == 'queue'",message="needs onLimit: queue: set that, or remove this field",fieldPath=".queue"
@@ -74,6 +74,18 @@ type TokenPolicySpec struct {
 	// +kubebuilder:validation:XValidation:rule="self.filter(a, !has(a.name)).size() <= 1",message="has several issuers without a name, so a value of claimValues would count for each: give all but one a name, and write their values as NAME:VALUE"
 	// +kubebuilder:validation:XValidation:rule="self.all(a, !has(a.name) || self.exists_one(b, has(b.name) && b.name == a.name))",message="has a name twice: give each issuer its own"
 	JWT []TokenPolicyIssuer `json:"jwt,omitempty"`
+
+	// AllowedClients makes the targets private. Other clients get status 404, and /v1/models does not list the models for
+	// them. The names are clients of this policy if it has apiKeys or jwt, and otherwise of the nearest policy above it that
+	// has. Without such a policy, the targets are closed. Since: Gangway 0.6.0.
+	// +optional
+	// +listType=set
+	// +kubebuilder:example={support}
+	// +kubebuilder:validation:MaxItems=1000
+	// +kubebuilder:validation:items:MinLength=1
+	// +kubebuilder:validation:items:MaxLength=1024
+	// +kubebuilder:validation:XValidation:rule="size(self) > 0",message="must not be empty, since nobody could use the targets: name a client, or remove this field to allow all"
+	AllowedClients []string `json:"allowedClients,omitzero"`
 
 	// TokensPerMinute limits the sum of input and output tokens.
 	// +optional
@@ -224,7 +236,7 @@ type TokenPolicyClient struct {
 
 // TokenPolicyIssuer is an OpenID Connect issuer, such as a company's sign-in, or the cluster for its service accounts.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || (has(self.service) && has(self.service.scheme) ? self.service.scheme == 'https' : self.issuer.startsWith('https://'))",message="needs https: change the issuer or service.scheme, or remove this field",fieldPath=".caConfigMap"
+// +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || (has(self.service) && has(self.service.scheme) ? self.service.scheme == 'https' : (has(self.jwksURL) ? self.jwksURL : self.issuer).startsWith('https://'))",message="needs https: change the issuer or service.scheme, or remove this field",fieldPath=".caConfigMap"
 type TokenPolicyIssuer struct {
 	// Issuer is exactly what the tokens have in their claim iss.
 	// +kubebuilder:example="https://login.example.com/realms/staff"
@@ -240,7 +252,7 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="must have only lowercase letters, digits and -, such as cluster"
 	Name string `json:"name,omitempty"`
 
-	// Audiences are accepted in the claim aud. A token must have one of them.
+	// Audiences are accepted in the claim aud, or in the audienceClaim. A token must have one of them.
 	// +listType=set
 	// +kubebuilder:example={llm}
 	// +kubebuilder:validation:MinItems=1
@@ -248,6 +260,14 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:items:MinLength=1
 	// +kubebuilder:validation:items:MaxLength=512
 	Audiences []string `json:"audiences"`
+
+	// AudienceClaim is the claim that has the audience, such as client_id in the access tokens of Amazon Cognito.
+	// Default: aud. Since: Gangway 0.6.0.
+	// +optional
+	// +kubebuilder:example=client_id
+	// +kubebuilder:validation:MinLength=1
+	// +kubebuilder:validation:MaxLength=256
+	AudienceClaim string `json:"audienceClaim,omitempty"`
 
 	// ClientClaim is the claim whose value, a string or a list of strings, is looked up in the claimValues of the clients.
 	// +optional
@@ -261,6 +281,14 @@ type TokenPolicyIssuer struct {
 	// the value of the clientClaim. With a public issuer, that admits everybody who can get a token for the audience.
 	// +optional
 	AllowUnlisted bool `json:"allowUnlisted,omitempty"`
+
+	// JWKSURL is the URL of the issuer's keys. Set it if the issuer has no discovery document below its own URL, as with
+	// the access tokens of AD FS. Since: Gangway 0.6.0.
+	// +optional
+	// +kubebuilder:example="https://login.example.com/adfs/discovery/keys"
+	// +kubebuilder:validation:MaxLength=512
+	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user and fragment: copy jwks_uri from the issuer's metadata"
+	JWKSURL string `json:"jwksURL,omitempty"`
 
 	// Service is asked for the issuer's keys, instead of the host in its URL.
 	// +optional
@@ -318,6 +346,12 @@ type TokenPolicyPrice struct {
 	// +optional
 	// +kubebuilder:example="0.02"
 	CachedInput TokenPolicyAmount `json:"cachedInput,omitempty"`
+
+	// CacheWrite replaces input for the tokens that a provider has written to its cache, as Anthropic reports them.
+	// Since: Gangway 0.6.0.
+	// +optional
+	// +kubebuilder:example="0.25"
+	CacheWrite TokenPolicyAmount `json:"cacheWrite,omitempty"`
 
 	// Output is the price of a million tokens of answers. Without it they cost nothing.
 	// +optional
