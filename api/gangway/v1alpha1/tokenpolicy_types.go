@@ -236,7 +236,7 @@ type TokenPolicyClient struct {
 
 // TokenPolicyIssuer is an OpenID Connect issuer, such as a company's sign-in, or the cluster for its service accounts.
 //
-// +kubebuilder:validation:XValidation:rule="!has(self.caConfigMap) || (has(self.service) && has(self.service.scheme) ? self.service.scheme == 'https' : (has(self.jwksURL) ? self.jwksURL : self.issuer).startsWith('https://'))",message="needs https: change the issuer or service.scheme, or remove this field",fieldPath=".caConfigMap"
+// +kubebuilder:validation:XValidation:rule="!has(self.jwksURL) || has(self.service) || self.jwksURL.startsWith('https://') || !self.issuer.startsWith('https://')",message="needs https, as the issuer has: change this URL, or set service for a server in the cluster",fieldPath=".jwksURL"
 type TokenPolicyIssuer struct {
 	// Issuer is exactly what the tokens have in their claim iss.
 	// +kubebuilder:example="https://login.example.com/realms/staff"
@@ -252,7 +252,7 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')",message="must have only lowercase letters, digits and -, such as cluster"
 	Name string `json:"name,omitempty"`
 
-	// Audiences are accepted in the claim aud, or in the audienceClaim. A token must have one of them.
+	// Audiences are accepted in the audienceClaim, which is aud by default. A token must have one of them.
 	// +listType=set
 	// +kubebuilder:example={llm}
 	// +kubebuilder:validation:MinItems=1
@@ -290,12 +290,12 @@ type TokenPolicyIssuer struct {
 	// +kubebuilder:validation:XValidation:rule="isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')",message="must be an https or http URL without user and fragment: copy jwks_uri from the issuer's metadata"
 	JWKSURL string `json:"jwksURL,omitempty"`
 
-	// Service is asked for the issuer's keys, instead of the host in its URL.
+	// Service is asked for the issuer's keys, instead of the host in jwksURL or issuer.
 	// +optional
 	Service *TokenPolicyIssuerService `json:"service,omitempty"`
 
 	// CAConfigMap names a ConfigMap in the same namespace whose key ca.crt has the certificate authorities of the server
-	// with the keys. Without it, the public ones are trusted.
+	// with the keys, which must speak HTTPS. Without it, the public ones are trusted.
 	// +optional
 	// +kubebuilder:example=company-ca
 	// +kubebuilder:validation:MinLength=1
@@ -323,7 +323,7 @@ type TokenPolicyIssuerService struct {
 	// +kubebuilder:validation:Maximum=65535
 	Port int32 `json:"port"`
 
-	// Scheme is what the port speaks. Without it, that is the scheme of the issuer.
+	// Scheme is what the port speaks. Without it, that is the scheme of jwksURL, or else of the issuer.
 	// +optional
 	// +kubebuilder:validation:Enum=http;https
 	Scheme string `json:"scheme,omitempty"`
