@@ -66,6 +66,26 @@ spec:
           spec:
             description: Spec is the desired state.
             properties:
+              allowedClients:
+                description: 'AllowedClients makes the targets private. Other clients
+                  get status 404, and /v1/models does not list the models for them.
+                  The names are clients of this policy if it has apiKeys or jwt, and
+                  otherwise of the nearest policy above it that has. Without such
+                  a policy, the targets are closed. Since: Gangway 0.6.0. Limits:
+                  up to 1000 items. Example: ["support"]'
+                example:
+                - support
+                items:
+                  maxLength: 1024
+                  minLength: 1
+                  type: string
+                maxItems: 1000
+                type: array
+                x-kubernetes-list-type: set
+                x-kubernetes-validations:
+                - message: 'must not be empty, since nobody could use the targets:
+                    name a client, or remove this field to allow all'
+                  rule: size(self) > 0
               apiKeys:
                 description: APIKeys are those that clients can use. Requests without
                   one of them get status 401.
@@ -292,9 +312,19 @@ spec:
                         and the value of the clientClaim. With a public issuer, that
                         admits everybody who can get a token for the audience.
                       type: boolean
+                    audienceClaim:
+                      description: 'AudienceClaim is the claim that has the audience,
+                        such as client_id in the access tokens of Amazon Cognito.
+                        Default: aud. Since: Gangway 0.6.0. Limits: 1 to 256 characters.
+                        Example: client_id'
+                      example: client_id
+                      maxLength: 256
+                      minLength: 1
+                      type: string
                     audiences:
-                      description: 'Audiences are accepted in the claim aud. A token
-                        must have one of them. Limits: 1 to 16 items. Example: ["llm"]'
+                      description: 'Audiences are accepted in the audienceClaim, which
+                        is aud by default. A token must have one of them. Limits:
+                        1 to 16 items. Example: ["llm"]'
                       example:
                       - llm
                       items:
@@ -308,8 +338,8 @@ spec:
                     caConfigMap:
                       description: 'CAConfigMap names a ConfigMap in the same namespace
                         whose key ca.crt has the certificate authorities of the server
-                        with the keys. Without it, the public ones are trusted. Limits:
-                        1 to 253 characters. Example: company-ca'
+                        with the keys, which must speak HTTPS. Without it, the public
+                        ones are trusted. Limits: 1 to 253 characters. Example: company-ca'
                       example: company-ca
                       maxLength: 253
                       minLength: 1
@@ -334,6 +364,18 @@ spec:
                       - message: 'must be an https or http URL without user, query
                           and fragment: copy the claim iss of a token'
                         rule: isURL(self) && self.matches('^https?://[^/?#@]+(/[^?#]*)?$')
+                    jwksURL:
+                      description: 'JWKSURL is the URL of the issuer''s keys. Set
+                        it if the issuer has no discovery document below its own URL,
+                        as with the access tokens of AD FS. Since: Gangway 0.6.0.
+                        Limits: up to 512 characters. Example: https://login.example.com/adfs/discovery/keys'
+                      example: https://login.example.com/adfs/discovery/keys
+                      maxLength: 512
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be an https or http URL without user and fragment:
+                          copy jwks_uri from the issuer''s metadata'
+                        rule: isURL(self) && self.matches('^https?://[^/?#@]+([/?][^#]*)?$')
                     name:
                       description: 'Name tells the values of this issuer from those
                         of others: claimValues has them as NAME:VALUE. One issuer
@@ -348,7 +390,7 @@ spec:
                         rule: self.matches('^[a-z0-9]([-a-z0-9]*[a-z0-9])?$')
                     service:
                       description: Service is asked for the issuer's keys, instead
-                        of the host in its URL.
+                        of the host in jwksURL or issuer.
                       properties:
                         name:
                           description: 'Name is that of the Service. Limits: up to
@@ -374,7 +416,7 @@ spec:
                           type: integer
                         scheme:
                           description: Scheme is what the port speaks. Without it,
-                            that is the scheme of the issuer.
+                            that is the scheme of jwksURL, or else of the issuer.
                           enum:
                           - http
                           - https
@@ -388,11 +430,11 @@ spec:
                   - issuer
                   type: object
                   x-kubernetes-validations:
-                  - fieldPath: .caConfigMap
-                    message: 'needs https: change the issuer or service.scheme, or
-                      remove this field'
-                    rule: '!has(self.caConfigMap) || (has(self.service) && has(self.service.scheme)
-                      ? self.service.scheme == ''https'' : self.issuer.startsWith(''https://''))'
+                  - fieldPath: .jwksURL
+                    message: 'needs https, as the issuer has: change this URL, or
+                      set service for a server in the cluster'
+                    rule: '!has(self.jwksURL) || has(self.service) || self.jwksURL.startsWith(''https://'')
+                      || !self.issuer.startsWith(''https://'')'
                 maxItems: 8
                 minItems: 1
                 type: array
@@ -433,6 +475,19 @@ spec:
                   description: TokenPolicyPrice is what a million tokens of a model
                     cost. All prices and budgets of a policy have one currency.
                   properties:
+                    cacheWrite:
+                      description: 'CacheWrite replaces input for the tokens that
+                        a provider has written to its cache, as Anthropic reports
+                        them. Since: Gangway 0.6.0. Limits: up to 32 characters. Example:
+                        "0.25"'
+                      example: "0.25"
+                      maxLength: 32
+                      type: string
+                      x-kubernetes-validations:
+                      - message: 'must be a decimal number in quotes, with up to 9
+                          digits before the point and 6 after it: write it like "0.20",
+                          without a currency'
+                        rule: self.matches('^[0-9]{1,9}([.][0-9]{1,6})?$')
                     cachedInput:
                       description: 'CachedInput replaces input for the tokens that
                         the server had in its cache. Limits: up to 32 characters.
@@ -624,13 +679,13 @@ spec:
             - targetRefs
             type: object
             x-kubernetes-validations:
-            - message: 'has no effect: set apiKeys, jwt, tokensPerMinute, tokensPerHour,
-                requestsPerMinute, priority, maxOpenRequests, budget, prices, usage
-                or clients'
+            - message: 'has no effect: set apiKeys, jwt, allowedClients, tokensPerMinute,
+                tokensPerHour, requestsPerMinute, priority, maxOpenRequests, budget,
+                prices, usage or clients'
               rule: has(self.apiKeys) || has(self.tokensPerMinute) || has(self.tokensPerHour)
                 || has(self.requestsPerMinute) || has(self.priority) || has(self.maxOpenRequests)
                 || has(self.clients) || has(self.jwt) || has(self.prices) || has(self.budget)
-                || has(self.usage)
+                || has(self.usage) || has(self.allowedClients)
             - fieldPath: .clients
               message: 'cannot have maxOpenRequests with scope: model, where all clients
                 share a counter: remove it, or use another scope'
