@@ -67,6 +67,7 @@ func (p *Proxy) newChain() link.Chain {
 
 		// What does it cost, and has the client room for it?
 		{Link: metering.New(models, quarantined, p.ledger), For: link.Forwarded},
+		{Link: metering.Fetches(p.ledger), For: link.Forwarded},
 		{Link: budget.New(p.policies, p.ledger, o.Registry), For: link.Forwarded},
 		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.
 		{Link: openlimit.New(queues), For: link.Forwarded},
@@ -75,7 +76,8 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: fallback.New(p.providers), For: link.Balanced},
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
-		{Link: usageoption.New(), For: link.Forwarded | link.Fallback},
+		{Link: usageoption.Final(), For: link.Forwarded | link.Fallback},
+		{Link: usageoption.Running(p.policies, p.providers), For: link.Forwarded | link.Fallback},
 		{Link: batch.New(queues), For: link.Balanced}, // Each part of a list of prompts passes the rest alone.
 		{Link: link.Func(session.Link), For: link.Balanced},
 		{Link: link.Func(hashkey.Link), For: link.Forwarded},

@@ -148,6 +148,9 @@ func TestACallIsChargedWhatTheEngineHasDone(t *testing.T) {
 				if !isWithinATenth(charged, prompts+c.Work.Output) && !isWithinATenth(charged, answers*prompts+c.Work.Output) {
 					t.Errorf("%s is charged %d and %d tokens for %+v", c.Request, charge.InputTokens, charge.OutputTokens, c.Work)
 				}
+				if isExact := charged == prompts+c.Work.Output || charged == answers*prompts+c.Work.Output; !isExact && !charge.Estimated {
+					t.Errorf("%s is charged %d and %d tokens for %+v, and not marked as an estimate", c.Request, charge.InputTokens, charge.OutputTokens, c.Work)
+				}
 			})
 		}
 	}

@@ -12,7 +12,11 @@ import (
 func Spending(s *gangwayv1alpha1.TokenPolicySpec) *spending.Rules {
 	rules := &spending.Rules{Prices: spending.Prices{}, Budget: limitOf(s.Budget), ClientBudgets: map[string]*spending.Limit{}}
 	for _, p := range s.Prices {
-		rules.Prices[p.Model] = spending.Price{Input: moneyOf(p.Input), CachedInput: moneyOf(cmp.Or(p.CachedInput, p.Input)), Output: moneyOf(p.Output)}
+		price := spending.Price{Input: moneyOf(p.Input), CachedInput: moneyOf(cmp.Or(p.CachedInput, p.Input)), Output: moneyOf(p.Output)}
+		if p.CacheWrite != "" {
+			price.CacheWrite = new(moneyOf(p.CacheWrite))
+		}
+		rules.Prices[p.Model] = price
 	}
 	for _, client := range s.Clients {
 		if client.Budget != nil {

@@ -64,8 +64,11 @@ func (m Money) Plus(other Money) Money {
 	return Money{add(m.Units, other.Units+picos/picosPerUnit), picos % picosPerUnit}
 }
 
-// Minus requires an amount that is not greater.
+// Minus returns by how much the amount exceeds another, or zero.
 func (m Money) Minus(other Money) Money {
+	if m.Compare(other) <= 0 {
+		return Money{}
+	}
 	if m.Picos < other.Picos {
 		m = Money{m.Units - 1, m.Picos + picosPerUnit}
 	}
@@ -81,14 +84,21 @@ func add(a, b int64) int64 { return min(a+b, maxNumber) }
 type Price struct {
 	Input       Money `json:"input,omitzero"`
 	CachedInput Money `json:"cachedInput,omitzero"`
-	Output      Money `json:"output,omitzero"`
+	// CacheWrite is nil if tokens that are written to a cache cost what other input does.
+	CacheWrite *Money `json:"cacheWrite,omitempty"`
+	Output     Money  `json:"output,omitzero"`
 }
 
-// Cost returns what the tokens of one request cost. cached is a part of input, also if a server reports more.
-func (p Price) Cost(input, cached, output int64) Money {
+// Cost returns what the tokens of one request cost. cached and written are parts of input, also if a server reports more.
+func (p Price) Cost(input, cached, written, output int64) Money {
 	cached = min(cached, input)
-	return costOf(input-cached, p.Input).Plus(costOf(cached, p.CachedInput)).Plus(costOf(output, p.Output))
+	written = min(written, input-cached)
+	ofCache := costOf(cached, p.CachedInput).Plus(costOf(written, *cmp.Or(p.CacheWrite, &p.Input)))
+	return costOf(input-cached-written, p.Input).Plus(ofCache).Plus(costOf(output, p.Output))
 }
+
+// DependsOnCache reports whether a prompt has another cost if the server reads it from its cache, or writes it there.
+func (p Price) DependsOnCache() bool { return p.CachedInput != p.Input || p.CacheWrite != nil }
 
 func costOf(tokens int64, ofMillion Money) Money {
 	picosPerToken := ofMillion.Units*million + ofMillion.Picos/million

@@ -59,9 +59,18 @@ type Row struct {
 	// Model is a result of ModelOf.
 	Model string `json:"model,omitempty"`
 	Totals
+	// CacheWrite is the part of Input that has cost the price for writes to a cache.
+	CacheWrite int64 `json:"cacheWrite,omitempty"`
+	// Estimated is the part of the Totals from requests whose servers have not reported all their tokens.
+	Estimated Totals `json:"estimated,omitzero"`
 }
 
-// Compare sorts rows by all but their Totals.
+// Add adds the numbers of another row.
+func (r *Row) Add(o Row) {
+	r.Totals, r.CacheWrite, r.Estimated = r.Plus(o.Totals), add(r.CacheWrite, o.CacheWrite), r.Estimated.Plus(o.Estimated)
+}
+
+// Compare sorts rows by all but their numbers.
 func (r Row) Compare(o Row) int {
 	return cmp.Or(strings.Compare(r.Day, o.Day), strings.Compare(r.Policy, o.Policy), strings.Compare(r.Client, o.Client), strings.Compare(r.Model, o.Model))
 }
@@ -101,18 +110,17 @@ func Merge(reports ...Report) (sum Report) {
 			sum.Since = r.Since
 		}
 	}
-	sum.Rows = join(sum.Rows, Row.Compare, func(r *Row) *Totals { return &r.Totals })
-	sum.Budgets = join(sum.Budgets, Budget.Compare, func(b *Budget) *Totals { return &b.Spent })
+	sum.Rows = join(sum.Rows, Row.Compare, (*Row).Add)
+	sum.Budgets = join(sum.Budgets, Budget.Compare, func(b *Budget, o Budget) { b.Spent = b.Spent.Plus(o.Spent) })
 	return sum
 }
 
 // join sorts a list, and adds up the elements that compare as equal.
-func join[E any](list []E, compare func(a, b E) int, totalsOf func(*E) *Totals) (joined []E) {
+func join[E any](list []E, compare func(a, b E) int, addTo func(*E, E)) (joined []E) {
 	slices.SortFunc(list, compare)
 	for i := range list {
 		if last := len(joined) - 1; last >= 0 && compare(joined[last], list[i]) == 0 {
-			sum := totalsOf(&joined[last])
-			*sum = sum.Plus(*totalsOf(&list[i]))
+			addTo(&joined[last], list[i])
 		} else {
 			joined = append(joined, list[i])
 		}

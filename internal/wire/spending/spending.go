@@ -161,7 +161,7 @@ func (t Totals) Plus(o Totals) Totals {
 	return Totals{add(t.Requests, o.Requests), add(t.Input, o.Input), add(t.Cached, o.Cached), add(t.Output, o.Output), t.Cost.Plus(o.Cost)}
 }
 
-// Minus requires Totals that are a part of these.
+// Minus returns by how much each number exceeds the other one, or zero.
 func (t Totals) Minus(o Totals) Totals {
-	return Totals{t.Requests - o.Requests, t.Input - o.Input, t.Cached - o.Cached, t.Output - o.Output, t.Cost.Minus(o.Cost)}
+	return Totals{max(0, t.Requests-o.Requests), max(0, t.Input-o.Input), max(0, t.Cached-o.Cached), max(0, t.Output-o.Output), t.Cost.Minus(o.Cost)}
 }

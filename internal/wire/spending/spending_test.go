@@ -47,7 +47,7 @@ func TestABillEqualsExactArithmetic(t *testing.T) {
 			return money(t, text)
 		}
 		fresh, cached, output := upTo(9), upTo(9), upTo(9)
-		cost := Price{amountFor(fresh), amountFor(cached), amountFor(output)}.Cost(fresh+cached, cached, output)
+		cost := Price{Input: amountFor(fresh), CachedInput: amountFor(cached), Output: amountFor(output)}.Cost(fresh+cached, cached, 0, output)
 		if back := got.Plus(cost).Minus(cost); back != got {
 			t.Fatalf("%s plus and minus %s is %s", got, cost, back)
 		}
@@ -60,12 +60,12 @@ func TestABillEqualsExactArithmetic(t *testing.T) {
 
 func TestAbsurdCountsMakeNoCredit(t *testing.T) {
 	price := Price{Input: money(t, "999999999.999999"), CachedInput: money(t, "1")}
-	if got := price.Cost(10, 500, 0); got != money(t, "0.00001") {
+	if got := price.Cost(10, 500, 500, 0); got != money(t, "0.00001") {
 		t.Errorf("more cached tokens than input cost %s", got)
 	}
 	var sum Money
 	for range 5000 {
-		sum = sum.Plus(price.Cost(1<<62, 0, 0))
+		sum = sum.Plus(price.Cost(1<<62, 0, 0, 0))
 	}
 	if sum.Units != maxNumber {
 		t.Errorf("got %s", sum)

@@ -88,27 +88,29 @@ func (s usageSheet) writeTable(w io.Writer) {
 	columns := slices.DeleteFunc(s.nameColumns(), func(c nameColumn) bool {
 		return c.isScope && !slices.ContainsFunc(lines, func(l usageLine) bool { return c.of(l) != c.of(lines[0]) })
 	})
-	var total spending.Totals
+	var total spending.Row
 	for _, l := range lines {
-		total = total.Plus(l.Totals)
+		total.Add(*l.Row)
 	}
 	decimals, showsBudgets := figures.DecimalsFor(total.Cost), s.showsBudgets()
-	table := cli.Table{cli.Cells(strings.Fields(strings.ToUpper(strings.Join(append(headings(columns), "budget"), " ")))...)}
+	table := cli.Table{cli.Cells(strings.Fields(strings.ToUpper(strings.Join(append(headings(columns), "budget", "estimated"), " ")))...)}
 	for _, l := range lines {
 		var texts []string
 		for _, c := range columns {
 			texts = append(texts, figures.Printable(figures.OrNone(c.of(l))))
 		}
 		texts = append(texts, numbers(l.Totals, figures.Rounded(l.Cost, decimals))...)
+		budgets := ""
 		if showsBudgets {
-			texts = append(texts, describeBudgets(l))
+			budgets = describeBudgets(l)
 		}
-		table.Add(cli.Cells(texts...)...)
+		table.Add(cli.Cells(append(texts, budgets, describeEstimated(l.Estimated, decimals))...)...)
 	}
 	if len(lines) > 1 {
 		texts := make([]string, len(columns))
 		texts[0] = "(total)"
-		table.Add(cli.Cells(append(texts, numbers(total, figures.Rounded(total.Cost, decimals))...)...)...)
+		texts = append(texts, numbers(total.Totals, figures.Rounded(total.Cost, decimals))...)
+		table.Add(cli.Cells(append(texts, "", describeEstimated(total.Estimated, decimals))...)...)
 	}
 	out := bufio.NewWriter(w)
 	table.Write(out, 0)
@@ -122,13 +124,18 @@ func headings(columns []nameColumn) (all []string) {
 	return append(all, numberHeadings...)
 }
 
-// writeCSV has the same columns whatever the data, and rounds nothing.
+// writeCSV has the same columns whatever the data, and rounds nothing. Spreadsheets refer to columns by their places, so new
+// columns go last.
 func (s usageSheet) writeCSV(w io.Writer) error {
 	out, columns, showsBudgets := csv.NewWriter(w), s.nameColumns(), s.showsBudgets()
 	hasBudgetColumn := s.query.ByClient && !s.query.ByDay && !s.query.ByModel
 	record := headings(columns)
 	if hasBudgetColumn {
 		record = append(record, "budget")
+	}
+	record = append(record, "cache_write")
+	for _, heading := range numberHeadings {
+		record = append(record, "estimated_"+heading)
 	}
 	_ = out.Write(record) // The writer keeps its first error.
 	for _, l := range s.lines() {
@@ -146,10 +153,20 @@ func (s usageSheet) writeCSV(w io.Writer) error {
 		} else if hasBudgetColumn {
 			record = append(record, "")
 		}
+		record = append(record, strconv.FormatInt(l.CacheWrite, 10))
+		record = append(record, numbers(l.Estimated, l.Estimated.Cost.String())...)
 		_ = out.Write(record)
 	}
 	out.Flush()
 	return out.Error()
+}
+
+// describeEstimated returns a text such as "0.12 for 4200 tokens", or "" if all is exact.
+func describeEstimated(t spending.Totals, decimals int) string {
+	if t.Requests == 0 {
+		return ""
+	}
+	return fmt.Sprintf("%s for %d tokens", figures.Rounded(t.Cost, decimals), t.Tokens())
 }
 
 // describeBudgets returns texts such as "12.50 of 500 this month (2%)".

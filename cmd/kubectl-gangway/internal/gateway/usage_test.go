@@ -82,11 +82,13 @@ func TestUsageOutput(t *testing.T) {
 		}
 		return spending.Row{Day: day, Policy: "ai/keys", Client: client, Model: model, Totals: spending.Totals{Requests: 1, Input: 100, Cached: 40, Output: 20, Cost: amount}}
 	}
+	stopped := row("2026-12-31", "alice", "ai/small", "0.1")
+	stopped.Estimated, stopped.CacheWrite = stopped.Totals, 30
 	run := usageCommand(t, []string{"ai/llm", "lab/no-store", "lab/down", "odd/names"}, func(q spending.Query) any {
 		switch q.Gateway {
 		case "ai/llm":
 			usage := answerFor(q, row("2026-11-30", "alice", "ai/coder", "1"), row("2026-12-01", "alice", "ai/coder", "144.905"),
-				row("2026-12-31", "alice", "ai/small", "0.1"), row("2026-12-31", "batch", "ai/coder", "9007199254.000000000001"))
+				stopped, row("2026-12-31", "batch", "ai/coder", "9007199254.000000000001"))
 			if q.Budgets {
 				usage.Budgets = []spending.Budget{
 					{Policy: "ai/keys", FoundBy: "ai/keys", Client: "alice", Limit: spending.Limit{Per: spending.Month, Cost: spending.Money{Units: 500}}, Spent: spending.Totals{Cost: spending.Money{Units: 145}}},

@@ -6,7 +6,6 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
-	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
 // Budget returns that of the client, or nil.
@@ -20,29 +19,35 @@ func (all Accounts) KeepUsage() bool {
 	return slices.ContainsFunc(all, func(a Account) bool { return a.Spending != nil })
 }
 
-// Bill enters a request that a cluster has answered: for the budgets of each policy, and once as usage.
+// PricesCacheOf reports whether the policy has a price for a cluster that depends on what the cache of its server has.
+func (p *Policy) PricesCacheOf(cluster string) bool {
+	if p.Spending == nil {
+		return false
+	}
+	price, _ := p.Spending.Prices.Of(spending.ModelOf(cluster))
+	return price.DependsOnCache()
+}
+
+// Bill returns who pays for a request that a cluster has answered, without its tokens. It requires KeepUsage.
 //
 // A policy takes the prices that it lacks from those above it. It never takes them from below, where another team may set them.
 // The usage has the cost under the policy that has found the client or, if nothing up to that one keeps usage, under the first
 // that does.
-func (all Accounts) Bill(l *ledger.Ledger, arrived time.Time, cluster string, t usage.Tokens) {
-	model := spending.ModelOf(cluster)
-	totals := spending.Totals{Requests: 1, Input: t.Input, Cached: t.Cached, Output: t.Output}
+func (all Accounts) Bill(arrived time.Time, cluster string) *ledger.Bill {
+	b := &ledger.Bill{Arrived: arrived, Model: spending.ModelOf(cluster)}
 	finder := max(0, slices.IndexFunc(all, func(a Account) bool { return a.Client != "" }))
-	gateway, recorded := "", totals
+	var price spending.Price
 	for i, a := range all {
 		if a.Spending == nil {
 			continue
 		}
-		if price, found := a.Spending.Prices.Of(model); found {
-			totals.Cost = price.Cost(t.Input, t.Cached, t.Output)
+		if own, found := a.Spending.Prices.Of(b.Model); found {
+			price = own
 		}
-		l.Charge(arrived, a.Name, a.InLedger(), totals)
-		if i <= finder || gateway == "" {
-			gateway, recorded = a.Spending.Gateway, totals
+		b.Budgets = append(b.Budgets, ledger.Charge{Owner: a.Name, Client: a.InLedger(), Price: price})
+		if i <= finder || b.Usage.Owner == "" {
+			b.Usage = ledger.Charge{Owner: a.Spending.Gateway, Client: ledger.Client{FoundBy: all[finder].Name, Name: all[finder].Client}, Price: price}
 		}
 	}
-	if gateway != "" {
-		l.Record(arrived, gateway, ledger.Client{FoundBy: all[finder].Name, Name: all[finder].Client}, model, recorded)
-	}
+	return b
 }

@@ -1,6 +1,7 @@
 package ledger
 
 import (
+	"crypto/sha256"
 	"fmt"
 	"strings"
 	"time"
@@ -24,14 +25,58 @@ import (
 // One field has all models of a client, so that a month can be read in few steps. In the pages of budgets, MODEL is empty.
 //
 // The hash PAGE:WRITER has the running totals that the store has last seen of a writer, in the fields MODEL POLICY CLIENT.
+//
+// Data planes of 0.5.0 accept exactly these six numbers, and all data planes rely on sums that only grow. So each further figure has
+// pages of its own in the same form, with its name after gangway:usage:, such as gangway:usage:refunded:{GATEWAY:2026-12-29}.
+//
+// The hash gangway:usage:background:{ID} has the Bill of a background response in the field bill, as JSON. Once a fetch has
+// corrected that bill, the field claim has the token of the correction.
 
 const (
 	keyPrefix    = "gangway:usage:"
 	writerPrefix = "#"
 )
 
+// figure says what the numbers of a page count. It is a part of the key.
+type figure string
+
+const (
+	// Usage, and what is spent of a budget, is what was charged less what was refunded.
+	charged  figure = ""
+	refunded figure = "refunded:"
+	// The estimated part of usage is what was estimated less the estimates that were corrected.
+	estimated figure = "estimated:"
+	corrected figure = "corrected:"
+	// cacheWrites has only INPUT.
+	cacheWrites figure = "cache-writes:"
+)
+
+// figures has each figure before the one that is subtracted from it.
+var figures = [...]figure{charged, refunded, estimated, corrected, cacheWrites}
+
+// addTo enters the numbers of a line in a row of a report.
+func (f figure) addTo(r *spending.Row, t spending.Totals) {
+	switch f {
+	case charged:
+		r.Totals = r.Plus(t)
+	case refunded:
+		r.Totals = r.Minus(t)
+	case estimated:
+		r.Estimated = r.Estimated.Plus(t)
+	case corrected:
+		r.Estimated = r.Estimated.Minus(t)
+	case cacheWrites:
+		r.CacheWrite += t.Input
+	}
+}
+
+func backgroundKey(id string) string {
+	return fmt.Sprintf("%sbackground:{%.16x}", keyPrefix, sha256.Sum256([]byte(id)))
+}
+
 // page names the sums of one period.
 type page struct {
+	figure figure
 	// owner is a Gateway for usage, and a policy for budgets.
 	owner     string
 	forBudget bool
@@ -48,6 +93,12 @@ func budgetPage(policy string, per spending.Period, at time.Time) page {
 	return page{owner: policy, forBudget: true, per: per, start: per.Start(at).Unix()}
 }
 
+// of returns the page of the same owner and period for a figure.
+func (p page) of(f figure) page {
+	p.figure = f
+	return p
+}
+
 func (p page) end() time.Time { return p.per.End(time.Unix(p.start, 0)) }
 
 // expires returns the time at which the page is of no more use.
@@ -59,7 +110,7 @@ func (p page) expires() time.Time {
 }
 
 func (p page) key() string {
-	prefix, layout := keyPrefix, time.DateOnly
+	prefix, layout := keyPrefix+string(p.figure), time.DateOnly
 	if p.forBudget {
 		prefix += "spent:"
 	}

@@ -14,6 +14,8 @@
 // no round trip, and other data planes learn of a request up to two seconds after its end.
 //
 // Without a store the running totals are all there is.
+//
+// A response in the background is first billed with an estimate. background.go says how a fetch corrects that bill once.
 package ledger
 
 import (
@@ -45,7 +47,10 @@ const (
 )
 
 // Client is a name, and NAMESPACE/NAME of the policy that has found it.
-type Client struct{ FoundBy, Name string }
+type Client struct {
+	FoundBy string `json:"foundBy"`
+	Name    string `json:"name"`
+}
 
 // isUnlisted reports whether an issuer has named the client. There can be any number of those, so they must not crowd out the
 // clients of the configuration.
@@ -72,6 +77,8 @@ type Ledger struct {
 	// policies are those that keep usage, by NAMESPACE/NAME.
 	policies map[string]*spending.Rules
 
+	background background
+
 	// start runs the task of the Ledger, which a data plane without such policies never needs.
 	start sync.Once
 	open  context.Context
@@ -90,37 +97,24 @@ func New(storeURL, credentials string, log logr.Logger) *Ledger {
 	return l
 }
 
-// Record adds a request to the usage of a Gateway.
-func (l *Ledger) Record(at time.Time, gateway string, c Client, model string, t spending.Totals) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	l.add(l.sheet(usagePage(gateway, at)), row{c, model}, t)
-}
-
-// Charge counts a request for the budgets of a policy. It counts for both periods and also without a budget, so that a new or
-// changed budget knows what was used before.
-func (l *Ledger) Charge(at time.Time, policy string, c Client, t spending.Totals) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	for _, per := range periods {
-		s := l.sheet(budgetPage(policy, per, at))
-		s.raiseSpent(c, s.spent[c].Plus(t))
-		if l.store != nil {
-			l.add(s, row{Client: c}, t)
-		}
-	}
-}
-
 var periods = [...]spending.Period{spending.Day, spending.Month}
 
 // Spent returns what is known to have counted for a client's budget in the period that has a time.
 func (l *Ledger) Spent(at time.Time, policy string, per spending.Period, c Client) spending.Totals {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if s := l.sheets[budgetPage(policy, per, at)]; s != nil {
-		return s.spent[c]
+	return l.spent(budgetPage(policy, per, at), c)
+}
+
+// spent requires the lock.
+func (l *Ledger) spent(p page, c Client) (sum spending.Totals) {
+	if s := l.sheets[p]; s != nil {
+		sum = s.spent[c]
 	}
-	return spending.Totals{}
+	if s := l.sheets[p.of(refunded)]; s != nil {
+		sum = sum.Minus(s.spent[c])
+	}
+	return sum
 }
 
 // sheet requires the lock.

@@ -23,6 +23,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/internal/wire/storeurl"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/quota"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
 )
 
 const gateway, policy = "ai/llm", "ai/keys"
@@ -53,8 +54,15 @@ func open(t testing.TB, url, credentials string) *Ledger {
 }
 
 func (l *Ledger) bill(at time.Time, c Client, model string) {
-	l.Record(at, gateway, c, model, one)
-	l.Charge(at, policy, c, one)
+	l.Enter(billOfOne(at, c, model))
+}
+
+func billOfOne(at time.Time, c Client, model string) *Bill {
+	price := spending.Price{CachedInput: spending.Money{Units: 100_000, Picos: 1e6}, Output: spending.Money{Units: 99_999, Picos: 999_999e6}}
+	return &Bill{
+		Arrived: at, Model: model, Tokens: usage.Tokens{Input: one.Input, Cached: one.Cached, Output: one.Output},
+		Usage: Charge{gateway, c, price}, Budgets: []Charge{{policy, c, price}},
+	}
 }
 
 func (l *Ledger) mustSync(t testing.TB, now time.Time) {
@@ -110,7 +118,7 @@ func TestTheTurnOfADayAndOfAMonth(t *testing.T) {
 			l.mustSync(t, newYear)
 			l.bill(newYear.Add(-time.Nanosecond), alice, "ai/chat") // It has arrived in the old year.
 			l.bill(newYear, Client{policy, "bob"}, "ai/cha")
-			l.Record(noon, "ai/other", alice, "ai/chat", one)
+			l.Enter(&Bill{Arrived: noon, Model: "ai/chat", Usage: Charge{Owner: "ai/other", Client: alice}})
 			l.mustSync(t, newYear)
 
 			l.expect(t, spending.Query{ByDay: true, ByClient: true, ByModel: true},

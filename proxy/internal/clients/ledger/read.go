@@ -34,9 +34,9 @@ func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, e
 	if err != nil {
 		return spending.Report{}, err
 	}
-	report, readDay := spending.Report{Stored: l.store != nil}, l.readOwn
+	report, readPage := spending.Report{Stored: l.store != nil}, l.readOwn
 	if report.Stored {
-		readDay = l.readStored
+		readPage = l.readStored
 		_ = l.sync(time.Now()) // A store that takes no writes can still be read.
 	} else {
 		l.mu.Lock()
@@ -46,8 +46,10 @@ func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, e
 	sums := newSums(q)
 	for _, day := range days {
 		sums.begin(day)
-		if err := readDay(ctx, usagePage(q.Gateway, day), sums); err != nil {
-			return spending.Report{}, err
+		for _, sums.figure = range figures {
+			if err := readPage(ctx, usagePage(q.Gateway, day).of(sums.figure), sums); err != nil {
+				return spending.Report{}, err
+			}
 		}
 	}
 	report.Rows = sums.rows
@@ -97,8 +99,10 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 // sums adds up rows as a query asks for them.
 type sums struct {
 	query spending.Query
-	day   string
-	rows  []spending.Row
+	// day and figure are those of the page that is being read.
+	day    string
+	figure figure
+	rows   []spending.Row
 	// positions are those in rows, by client and model. Rows arrive by client, so most need only the small inner map.
 	positions map[Client]map[string]int
 	client    Client
@@ -132,7 +136,7 @@ func (s *sums) add(r row, t spending.Totals) {
 		s.client, s.ofClient = r.Client, s.positions[r.Client]
 	}
 	if i, found := s.ofClient[r.model]; found {
-		s.rows[i].Totals = s.rows[i].Plus(t)
+		s.figure.addTo(&s.rows[i], t)
 		return
 	}
 	model, found := s.models[r.model]
@@ -141,7 +145,8 @@ func (s *sums) add(r row, t spending.Totals) {
 		s.models[model] = model
 	}
 	s.ofClient[model] = len(s.rows)
-	s.rows = append(s.rows, spending.Row{Day: s.day, Policy: r.FoundBy, Client: r.Name, Model: model, Totals: t})
+	s.rows = append(s.rows, spending.Row{Day: s.day, Policy: r.FoundBy, Client: r.Name, Model: model})
+	s.figure.addTo(&s.rows[len(s.rows)-1], t)
 }
 
 // Budgets returns those of the clients that have used something in the period that has a time.
@@ -151,12 +156,16 @@ func (l *Ledger) Budgets(now time.Time) iter.Seq[spending.Budget] {
 		defer l.mu.Unlock()
 		policies := l.policies
 		for _, s := range l.budgetSheets(now) {
+			if s.figure != charged {
+				continue
+			}
 			resets := s.end()
-			for c, spent := range s.spent {
+			for c := range s.spent {
 				limit := policies[s.owner].BudgetOf(c.Name)
 				if limit == nil || limit.Per != s.per || c.Name == otherClients {
 					continue
 				}
+				spent := l.spent(s.page, c)
 				l.mu.Unlock() // Requests must not wait for a loop over all clients.
 				goesOn := yield(spending.Budget{Policy: s.owner, FoundBy: c.FoundBy, Client: c.Name, Limit: *limit, Spent: spent, Resets: resets})
 				l.mu.Lock()

@@ -20,7 +20,8 @@ func (l *Ledger) dropOld(now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, s := range l.oldestFirst() {
-		makesRoom := l.store == nil && l.isShortOfMemory() && now.After(s.end())
+		isOfDroppedDay := !s.forBudget && !s.end().After(l.since) // The figures of a day are right only together.
+		makesRoom := l.store == nil && now.After(s.end()) && (l.isShortOfMemory() || isOfDroppedDay)
 		if !makesRoom && now.Before(s.expires()) {
 			continue
 		}
@@ -79,7 +80,7 @@ func (l *Ledger) Close() {
 	defer l.store.Close()
 	for deadline := time.Now().Add(closeWait); ; time.Sleep(syncInterval / 4) {
 		err := l.retireAll(time.Now())
-		if !l.hasEntries() {
+		if !l.hasEntries() && (err == nil || !l.background.hasWaiting()) {
 			return
 		}
 		reason := quota.ReasonOf(err)
@@ -95,6 +96,9 @@ func (l *Ledger) retireAll(now time.Time) error {
 	l.store.turn.Lock()
 	defer l.store.turn.Unlock()
 	l.distrust()
+	if err := l.sendWaiting(now); err != nil {
+		return err
+	}
 	l.mu.Lock()
 	sheets := l.oldestFirst()
 	l.mu.Unlock()

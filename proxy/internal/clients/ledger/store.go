@@ -2,7 +2,8 @@ package ledger
 
 import (
 	"context"
-	_ "embed" // for the script
+	_ "embed" // for the scripts
+	"encoding/json"
 	"errors"
 	"fmt"
 	"strconv"
@@ -22,6 +23,12 @@ var (
 	//go:embed write.lua
 	writeSource string
 	writeScript = redis.NewScript(2, writeSource)
+	//go:embed keep.lua
+	keepSource string
+	keepScript = redis.NewScript(1, keepSource)
+	//go:embed claim.lua
+	claimSource string
+	claimScript = redis.NewScript(1, claimSource)
 )
 
 // The results of write.lua.
@@ -93,6 +100,29 @@ func (s *store) write(key string, b *batch) (r receipt, _ error) {
 		r.sums = append(r.sums, sum)
 	}
 	return r, nil
+}
+
+func (s *store) keepBill(key string, b *Bill) error {
+	text, _ := json.Marshal(b) // It has only numbers, a time and strings.
+	return s.Do(key, func(ctx context.Context, conn redis.Conn, key string) error {
+		_, err := keepScript.DoContext(ctx, conn, key, text, int64(keepTime.Seconds()))
+		return err
+	})
+}
+
+// claimBill returns nil if the store has no such bill, or another token has claimed it.
+func (s *store) claimBill(key, token string) (*Bill, error) {
+	var text []byte
+	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
+		text, err = redis.Bytes(claimScript.DoContext(ctx, conn, key, token, int64(mendingTime.Seconds())))
+		return err
+	})
+	b := &Bill{}
+	// A bill that cannot be read is as good as none. As an error, it would hold up all later commands.
+	if hasBill := err == nil && json.Unmarshal(text, b) == nil; !hasBill {
+		return nil, err
+	}
+	return b, nil
 }
 
 // scan returns about count fields of a page, each followed by its value, and the next cursor. A field can come twice.

@@ -51,7 +51,9 @@ func (l *Ledger) budgetSheets(now time.Time) (sheets []*sheet) {
 	for policy, rules := range l.policies {
 		for _, per := range periods {
 			if rules.HasBudget(func(b *spending.Limit) bool { return b.Per == per }) {
-				sheets = append(sheets, l.sheet(budgetPage(policy, per, now)))
+				p := budgetPage(policy, per, now)
+				// Refunds are read first, so that a new data plane refuses nobody for an estimate that was taken back.
+				sheets = append(sheets, l.sheet(p.of(refunded)), l.sheet(p))
 			}
 		}
 	}
@@ -109,6 +111,9 @@ func (l *Ledger) sync(now time.Time) error {
 
 // exchange requires the turn.
 func (l *Ledger) exchange(now time.Time) error {
+	if err := l.sendWaiting(now); err != nil {
+		return err
+	}
 	l.mu.Lock()
 	sheets, isNeeded := slices.Collect(maps.Values(l.sheets)), len(l.policies) > 0
 	l.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 // memoryTime is how long it is believed what a backend did with the option. A rollout can bring another engine.
 const memoryTime = 10 * time.Minute
 
-// Backends keeps the option that AskForUsage adds from doing harm. Its zero value is ready for use.
+// Backends keeps one option that the data plane adds from doing harm. Its zero value is ready for use.
 type Backends struct {
 	mu sync.RWMutex
 	// known has the time of each fact.
@@ -30,7 +30,7 @@ type fact struct {
 // Sender sends a request with or without the option, and returns the server that has answered, if it knows.
 type Sender func(withOption bool) (r *http.Response, server string, err error)
 
-// Send sends a request with the option. A backend that refuses it gets the request again as the client sent it, and later
+// Send sends a request with the option. A backend that refuses it gets the request again without the option, and later
 // ones at once. The last call of send gave the result.
 func (b *Backends) Send(backend string, call *engine.Call, send Sender) (*http.Response, error) {
 	refused, accepted := fact{backend: backend}, fact{backend: backend, accepted: true}

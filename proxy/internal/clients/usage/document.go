@@ -165,8 +165,12 @@ func (d *document) endMember(text []byte, r *report) {
 	name, value, _ := bytes.Cut(text, []byte(":"))
 	name = bytes.TrimSpace(name)
 	switch string(name) {
-	case `"usage"`, `"timings"`, `"meta_info"`, `"meta"`, `"prompt_eval_count"`, `"eval_count"`:
+	case `"usage"`, `"timings"`, `"meta_info"`, `"meta"`, `"prompt_eval_count"`, `"eval_count"`, `"duration"`:
 		r.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+	case `"id"`, `"status"`, `"background"`:
+		if r.stored != nil {
+			r.stored.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+		}
 	case `"response"`, `"thinking"`, `"message"`:
 		if d.lines != nil {
 			d.lines.readLine(gjson.ParseBytes(value))

@@ -27,8 +27,8 @@ type events struct {
 	key, offset int
 	// total is the number of all events with text.
 	total int64
-	// done says that the server has announced the end.
-	done bool
+	// done says that the server has announced the end, and summed that its last usage was that of the whole request.
+	done, summed bool
 }
 
 // lastEvents end the streams that have no [DONE].
@@ -57,6 +57,11 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	} else if event.Get("object").Str == "text_completion" && event.Get("timings").Exists() {
 		r.turnTo(event.Get("choices.0.index").Int()) // llama.cpp reports each answer alone.
 	}
+	if r.stored != nil {
+		for name, value := range event.Get("response").ForEach {
+			r.stored.member(name.Str, value)
+		}
+	}
 	usage, choices, before := false, false, r.Output
 	event.ForEach(func(name, value gjson.Result) bool {
 		usage = usage || name.Str == "usage" && value.IsObject()
@@ -66,8 +71,57 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 	})
 	if r.Output != before || usage && !choices && r.hasOutput {
 		s.count, s.size = 0, 0
+		s.summed = usage && !choices || event.Get("response.usage").IsObject()
 	}
 	return usage && !choices
+}
+
+// readRunning is read for the usual event of a stream with the running usage, in which only the text and the count of the output are
+// new. It returns where the event has its usage. For any other event, it counts nothing, and end is 0.
+func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
+	if size, _ := s.text(e); size == 0 || !r.hasInput || s.finishesChoice(e) {
+		return 0, 0
+	}
+	start, end, output := findUsage(e[s.offset:])
+	if end == 0 {
+		return 0, 0
+	}
+	r.Output = output
+	s.count, s.size, s.total = 0, 0, s.total+1
+	return s.offset + start, s.offset + end
+}
+
+// findUsage returns the place of the member usage with the comma before it, and its count of the output. It knows only the spelling of
+// vLLM and SGLang, which generated text cannot have, since its quotes are escaped. end is 0 if there is no such member.
+func findUsage(p []byte) (start, end int, output int64) {
+	const member, rareEnd = `,"usage":{`, `ge":{` // A search is faster if its first letter is rare.
+	before, usage, found := bytes.Cut(p, []byte(rareEnd))
+	end = len(before) + len(rareEnd)
+	if !found || !bytes.HasSuffix(p[:end], []byte(member)) {
+		return 0, 0, 0
+	}
+	size := sizeOfOpenObject(usage)
+	_, digits, _ := bytes.Cut(usage[:size], []byte(`completion_tokens":`))
+	for i := 0; i < len(digits) && '0' <= digits[i] && digits[i] <= '9'; i++ {
+		output = min(10*output+int64(digits[i]-'0'), maxCount)
+	}
+	if output == 0 {
+		return 0, 0, 0
+	}
+	return end - len(member), end + size, output
+}
+
+// sizeOfOpenObject returns how much of p is the rest of an object without braces in its strings, or 0 if the object does not end.
+func sizeOfOpenObject(p []byte) (size int) {
+	for depth := 1; depth > 0; {
+		n := bytes.IndexByte(p[size:], '}') + 1
+		if n == 0 {
+			return 0
+		}
+		depth += bytes.Count(p[size:size+n], []byte("{")) - 1
+		size += n
+	}
+	return size
 }
 
 // finishesChoice reports whether the event that was read last has a finish reason. Most servers put the reason after the text.

@@ -21,6 +21,14 @@ type Result struct {
 	Stream, Complete bool
 	// Size is the number of its bytes, and Events that of its events with text.
 	Size, Events int64
+	// Final says that the server has reported the usage of the whole request, also if the response was cut after that.
+	Final bool
+	// Stored is nil unless the Options ask for it.
+	Stored *Stored
+	// hasCached says that the server has reported Cached, and counted that Output includes text that it has not reported.
+	hasCached, counted bool
+	// seconds is the duration of a sound, or 0.
+	seconds float64
 	// escapeOverhead is the part of Size that plain UTF-8 would not have needed.
 	escapeOverhead int64
 	// onlyFirst says that Input is that of the first prompt of a batch.
@@ -62,12 +70,23 @@ type meter struct {
 	backlog bool
 }
 
-// Meter replaces the body of a response with one that counts its tokens, and removes the hidden usage from a stream.
-// That stream has so many answers.
-func Meter(r *http.Response, hidden Hidden, answers int64, o Observer) {
+// Options say what a Meter does besides counting.
+type Options struct {
+	// Hidden is removed from a stream, which has so many Answers.
+	Hidden  Hidden
+	Answers int64
+	// Stored asks for Result.Stored.
+	Stored bool
+}
+
+// Meter replaces the body of a response with one that counts its tokens.
+func Meter(r *http.Response, options Options, o Observer) {
 	m := &meter{source: r.Body, observer: o, length: r.ContentLength, stream: sse.Is(r.Header)}
-	if m.stream && hidden != HideNothing {
-		m.hidden, m.unfinished = hidden, answers
+	if options.Stored {
+		m.report.stored = &Stored{}
+	}
+	if m.stream && options.Hidden != HideNothing {
+		m.hidden, m.unfinished = options.Hidden, options.Answers
 		sse.DropLength(r)
 	}
 	if strings.HasPrefix(r.Header.Get("Content-Type"), "application/x-ndjson") {
@@ -135,7 +154,7 @@ func (m *meter) split(p []byte, last bool) {
 		m.splitter = sse.Splitter{}
 	}
 	if last {
-		m.releaseFinish()
+		m.pass(m.takeFinish(true))
 	}
 }
 
@@ -148,35 +167,48 @@ func (m *meter) outputSoFar() int64 {
 }
 
 func (m *meter) event(e sse.Event) {
+	if m.hidden&HideRunning != 0 && m.finish == nil {
+		start, end := m.events.readRunning(e, &m.report)
+		if end > 0 {
+			m.pass(e[:start])
+			m.pass(e[end:])
+			return
+		}
+	}
 	final := m.events.read(e, &m.report)
 	switch {
 	case m.hidden == HideNothing:
 		return
+	case final && m.hidden&HideFinal != 0:
+		m.pass(withoutUsage(m.takeFinish(false), e))
+		return
 	case final:
-		m.pass(withoutUsage(m.finish, e))
-		m.finish = nil
+		m.pass(m.takeFinish(false))
+		m.pass(e)
 		return
 	case m.finish != nil && e.Data() != nil: // A comment overtakes the finish.
-		m.releaseFinish()
+		m.pass(m.takeFinish(m.events.done))
 	}
 	finishes := m.events.finishesChoice(e)
 	if finishes {
 		m.unfinished--
 	}
-	if m.hidden == HideAll {
-		e = withoutContinuousUsage(e)
-	}
 	// Of a completion, only the last choice waits. With a list of prompts, the event after any other choice can be far off.
 	if finishes && (m.unfinished <= 0 || bytes.Contains(e, []byte(`"delta":`))) {
 		m.finish = bytes.Clone(e)
 	} else {
-		m.pass(e)
+		m.pass(m.hidden.fromChoice(e))
 	}
 }
 
-func (m *meter) releaseFinish() {
-	m.pass(m.finish)
+// takeFinish returns what the client gets of the finish that waits, or nil. If a finish ends the stream, its usage is the final one.
+func (m *meter) takeFinish(endsStream bool) sse.Event {
+	finish := m.finish
 	m.finish = nil
+	if hasWantedUsage := endsStream && m.hidden&HideFinal == 0; hasWantedUsage {
+		return finish
+	}
+	return m.hidden.fromChoice(finish)
 }
 
 // pass gives an event to the client.
@@ -197,9 +229,11 @@ func (m *meter) end(complete bool) {
 	m.ended = true
 	r := Result{Tokens: m.report.total(), Stream: m.stream || m.events.total > 0, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
-	if !complete || !m.report.hasOutput {
-		r.Output = m.outputSoFar()
-	}
+	r.Stored, r.hasCached, r.seconds = m.report.stored, m.report.hasCached, m.report.seconds
+	r.counted = m.outputSoFar() > r.Output
+	r.Output = m.outputSoFar()
+	isOneDocument := !m.stream && !m.document.batch
+	r.Final = r.HasInput && !r.counted && (isOneDocument || m.events.summed)
 	if m.document.batch {
 		r.listed = m.report.index
 	} else if answers := m.document.choices; m.report.hasTimings && answers.count > 1 {
@@ -208,6 +242,7 @@ func (m *meter) end(complete bool) {
 	}
 	r.escapeOverhead = m.document.escapes.overhead
 	r.Cached = min(r.Cached, r.Input)
+	r.CacheWrite = min(r.CacheWrite, r.Input-r.Cached)
 	m.observer.Ended(r)
 }
 

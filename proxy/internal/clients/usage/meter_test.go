@@ -28,7 +28,7 @@ func metered(source io.Reader, stream, hide bool) (io.ReadCloser, *results) {
 	if hide {
 		hidden = HideFinal
 	}
-	Meter(r, hidden, 1, seen)
+	Meter(r, Options{Hidden: hidden, Answers: 1}, seen)
 	return r.Body, seen
 }
 
@@ -56,42 +56,42 @@ var responses = map[string]struct {
 	text string
 	want Tokens
 }{
-	"chat":       {`{"choices":[{"message":{"content":"}]\\\",\"usage\":{\\"}}], ` + counts + "\n}", Tokens{10, 5, 3}},
+	"chat":       {`{"choices":[{"message":{"content":"}]\\\",\"usage\":{\\"}}], ` + counts + "\n}", Tokens{10, 5, 3, 0}},
 	"embeddings": {`{"data":[` + strings.Repeat("0.123,", 2000) + `1],"usage":{"prompt_tokens":4,"total_tokens":4}}`, Tokens{Input: 4}},
 	"rerank":     {`{"usage" : {"total_tokens":4},"results":[]}`, Tokens{Input: 4}},
-	"echo":       {`{` + counts + `,"metadata":{"a":1,"usage":{"prompt_tokens":0,"completion_tokens":0}}}`, Tokens{10, 5, 3}},
+	"echo":       {`{` + counts + `,"metadata":{"a":1,"usage":{"prompt_tokens":0,"completion_tokens":0}}}`, Tokens{10, 5, 3, 0}},
 	"nonsense":   {`{"usage":{"prompt_tokens":-5,"completion_tokens":1e300}}`, Tokens{Output: maxCount}},
-	"reasoning":  {`{"usage":{"prompt_tokens":10,"completion_tokens":5,"total_tokens":115}}`, Tokens{10, 105, 0}},
-	"batch":      {`[{"text":"]","meta_info":{"prompt_tokens":3,"completion_tokens":4}}, {"ids":[1],"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]`, Tokens{10, 5, 0}},
-	"Ollama":     {`{"response":"a"}` + "\n" + `{"done":true,"prompt_eval_count":10,"eval_count":5}` + "\n", Tokens{10, 5, 0}},
+	"reasoning":  {`{"usage":{"prompt_tokens":10,"completion_tokens":5,"total_tokens":115}}`, Tokens{10, 105, 0, 0}},
+	"batch":      {`[{"text":"]","meta_info":{"prompt_tokens":3,"completion_tokens":4}}, {"ids":[1],"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]`, Tokens{10, 5, 0, 0}},
+	"Ollama":     {`{"response":"a"}` + "\n" + `{"done":true,"prompt_eval_count":10,"eval_count":5}` + "\n", Tokens{10, 5, 0, 0}},
 
-	"Vertex AI":         {`{"predictions": [{"meta_info":{"prompt_tokens":3,"completion_tokens":4}},{"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]}`, Tokens{10, 5, 0}},
-	"other predictions": {`{"predictions":[[1],{"a":[2]},"]"],` + counts + `}`, Tokens{10, 5, 3}},
-	"Cohere's chat":     {`{"usage":{"billed_units":{"input_tokens":1},"tokens":{"input_tokens":10.0,"output_tokens":5.0},"cached_tokens":3.0}}`, Tokens{10, 5, 3}},
+	"Vertex AI":         {`{"predictions": [{"meta_info":{"prompt_tokens":3,"completion_tokens":4}},{"meta_info":{"prompt_tokens":7,"completion_tokens":1}}]}`, Tokens{10, 5, 0, 0}},
+	"other predictions": {`{"predictions":[[1],{"a":[2]},"]"],` + counts + `}`, Tokens{10, 5, 3, 0}},
+	"Cohere's chat":     {`{"usage":{"billed_units":{"input_tokens":1},"tokens":{"input_tokens":10.0,"output_tokens":5.0},"cached_tokens":3.0}}`, Tokens{10, 5, 3, 0}},
 	"Cohere's stream": {data(`{"type":"content-delta","index":0,"delta":{"message":{"content":{"text":"a"}}}}`,
-		`{"type":"message-end","delta":{"usage":{"tokens":{"input_tokens":10,"output_tokens":5}}}}`), Tokens{10, 5, 0}},
+		`{"type":"message-end","delta":{"usage":{"tokens":{"input_tokens":10,"output_tokens":5}}}}`), Tokens{10, 5, 0, 0}},
 	"tokens without text": {data(`{"choices":[{"token_ids":[1,2]}]}`, `{"choices":[{"token_ids":[3]}]}`), Tokens{Output: 3}},
 	"answers of llama.cpp": {`{"choices":[{"text":"12345678901234567890"},{"logprobs":{"content":[{"token":"abcdef"}]},` +
-		`"message":{"reasoning_content":"1234567890","content":"12345678\"0123456789"}}],"timings":{"prompt_n":10,"predicted_n":10}}`, Tokens{10, 25, 0}},
-	"a short first answer": {`{"choices":[{"text":""},{"text":"12345678901234567890"}],"timings":{"prompt_n":10,"predicted_n":1}}`, Tokens{10, 6, 0}},
+		`"message":{"reasoning_content":"1234567890","content":"12345678\"0123456789"}}],"timings":{"prompt_n":10,"predicted_n":10}}`, Tokens{10, 25, 0, 0}},
+	"a short first answer": {`{"choices":[{"text":""},{"text":"12345678901234567890"}],"timings":{"prompt_n":10,"predicted_n":1}}`, Tokens{10, 6, 0, 0}},
 
 	"compaction": {`{"usage":{"iterations":[{"type":"compaction","input_tokens":900,"cache_read_input_tokens":50,"output_tokens":70},` +
-		`{"type":"message","input_tokens":10,"output_tokens":5}],"input_tokens":10,"output_tokens":5}}`, Tokens{960, 75, 50}},
+		`{"type":"message","input_tokens":10,"output_tokens":5}],"input_tokens":10,"output_tokens":5}}`, Tokens{960, 75, 50, 0}},
 
-	"stream":             {data(role, token, final, "[DONE]"), Tokens{10, 5, 3}},
-	"unfinished event":   {data(token) + "data:" + final, Tokens{10, 5, 3}},
-	"usage with a token": {data(token, `{"choices":[{"text":"a"}],`+counts+`}`), Tokens{10, 5, 3}},
+	"stream":             {data(role, token, final, "[DONE]"), Tokens{10, 5, 3, 0}},
+	"unfinished event":   {data(token) + "data:" + final, Tokens{10, 5, 3, 0}},
+	"usage with a token": {data(token, `{"choices":[{"text":"a"}],`+counts+`}`), Tokens{10, 5, 3, 0}},
 	"no usage":           {data(role, token, `{"choices": [{"delta": {"content": null, "reasoning_content": "b"}}]}`, token), Tokens{Output: 3}},
-	"llama.cpp":          {data(token, `{"choices":[{"delta":{}}],"timings":{"cache_n":3,"prompt_n":7,"predicted_n":5}}`), Tokens{10, 5, 3}},
+	"llama.cpp":          {data(token, `{"choices":[{"delta":{}}],"timings":{"cache_n":3,"prompt_n":7,"predicted_n":5}}`), Tokens{10, 5, 3, 0}},
 	"streamed batch": {data(`{"text":"a","meta_info":{"prompt_tokens":3,"completion_tokens":1},"index":0}`,
 		`{"text":"a","meta_info":{"prompt_tokens":7,"completion_tokens":1},"index":1}`,
-		`{"text":"abcd","meta_info":{"prompt_tokens":3,"completion_tokens":4},"index":0}`), Tokens{10, 5, 0}},
+		`{"text":"abcd","meta_info":{"prompt_tokens":3,"completion_tokens":4},"index":0}`), Tokens{10, 5, 0, 0}},
 	"responses": {data(`{"response":{"usage":null}}`, `{"delta":"a"}`,
-		`{"response":{"output":[{"text":"a"}],"usage":{"input_tokens":10,"output_tokens":5,"input_tokens_details":{"cached_tokens":3}}}}`), Tokens{10, 5, 3}},
+		`{"response":{"output":[{"text":"a"}],"usage":{"input_tokens":10,"output_tokens":5,"input_tokens_details":{"cached_tokens":3}}}}`), Tokens{10, 5, 3, 0}},
 	"a response that fails": {data(`{"type":"response.output_text.delta","delta":"a"}`, `{"delta":"b","type":"response.output_text.delta"}`,
 		`{"type":"response.output_text.done","text":"ab"}`, `{"type":"response.failed","response":{"output":[{"text":"ab"}]}}`), Tokens{Output: 2}},
 	"messages": {data(`{"message":{"usage":{"input_tokens":5,"cache_read_input_tokens":3,"cache_creation_input_tokens":2,"output_tokens":1}}}`,
-		`{"delta":{"text":"a"}}`, `{"usage":{"output_tokens":5}}`), Tokens{10, 5, 3}},
+		`{"delta":{"text":"a"}}`, `{"usage":{"output_tokens":5}}`), Tokens{10, 5, 3, 2}},
 }
 
 func TestCounts(t *testing.T) {
@@ -111,11 +111,11 @@ func TestLinesOfOllama(t *testing.T) {
 	)
 	for text, want := range map[string]Tokens{
 		lines + end + "}\n": {Output: 3},
-		lines + end + `,"prompt_eval_count":10,"eval_count":5}` + "\n": {10, 5, 0},
+		lines + end + `,"prompt_eval_count":10,"eval_count":5}` + "\n": {10, 5, 0, 0},
 	} {
 		r, seen := &http.Response{Header: http.Header{"Content-Type": {"application/x-ndjson"}}, ContentLength: -1}, &results{}
 		r.Body = io.NopCloser(iotest.OneByteReader(strings.NewReader(text)))
-		Meter(r, HideNothing, 1, seen)
+		Meter(r, Options{Hidden: HideNothing, Answers: 1}, seen)
 		if out, err := io.ReadAll(r.Body); err != nil || string(out) != text || (*seen)[0].Tokens != want {
 			t.Errorf("%s: got %+v, want %v: %v", text, *seen, want, err)
 		}
@@ -180,7 +180,7 @@ func TestOnlyTheLastChoiceOfACompletionWaitsForTheUsage(t *testing.T) {
 	finish := data(`{"choices":[{"text":"a","finish_reason":"length"}]}`)
 	source := io.MultiReader(strings.NewReader(finish+finish+finish), iotest.ErrReader(errors.New("this read would block")))
 	r := &http.Response{Header: http.Header{"Content-Type": {"text/event-stream"}}, ContentLength: -1, Body: io.NopCloser(source)}
-	Meter(r, HideFinal, 3, &results{})
+	Meter(r, Options{Hidden: HideFinal, Answers: 3}, &results{})
 	if n, err := r.Body.Read(make([]byte, 512)); n != 2*len(finish) || err != nil {
 		t.Errorf("read %d bytes with the error %v, want two choices of %d", n, err, len(finish))
 	}
@@ -248,7 +248,7 @@ func FuzzGeneratedText(f *testing.F) {
 		}
 		answer := fmt.Sprintf(`{"choices":[%s],"usage":{"prompt_tokens":11,"completion_tokens":22},"metadata":%[1]s}`, value)
 		for stream, body := range map[bool]string{false: answer, true: data(answer)} {
-			if out, got := pass(t, body, stream, true, int(size)+1); got.Tokens != (Tokens{11, 22, 0}) || out != body {
+			if out, got := pass(t, body, stream, true, int(size)+1); got.Tokens != (Tokens{11, 22, 0, 0}) || out != body {
 				t.Errorf("got %v for %q", got.Tokens, body)
 			}
 		}

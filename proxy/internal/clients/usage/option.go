@@ -16,49 +16,72 @@ import (
 // maxOptions is the size of the largest stream_options that are kept.
 const maxOptions = 4 << 10
 
-// AskForUsage returns a request whose stream will end with the usage, or nil if the request needs no change.
-func AskForUsage(o *inference.Operation, p *payload.Request) *payload.Request {
+// The members of stream_options that ask for the usage at the end of a stream, and in each of its events.
+const finalOption, runningOption = "include_usage", "continuous_usage_stats"
+
+// AskForUsage returns a request whose stream will end with the usage, and what its client must not see of the answer. The request is
+// nil if it needs no change.
+func AskForUsage(o *inference.Operation, p *payload.Request) (*payload.Request, Hidden) {
 	// The other APIs always report it, and refuse the option.
 	if p.Form || !o.UsageOnRequest || !p.Bool(payload.Stream) {
-		return nil
+		return nil, HideNothing
 	}
-	value := []byte(`{"include_usage":true}`)
+	if hasOption(p, runningOption) {
+		return withOption(p, finalOption), HideFinal | hideUnlocked
+	}
+	return withOption(p, finalOption), HideFinal
+}
+
+// AskForRunningUsage is AskForUsage for the usage in each event, which tells the cached tokens of a stream that its client stops.
+// vLLM reports those early only in a chat, and only if the request asks for the final usage too.
+func AskForRunningUsage(o *inference.Operation, p *payload.Request) (*payload.Request, Hidden) {
+	if p.Form || o.Name != inference.Chat || !p.Bool(payload.Stream) || !hasOption(p, finalOption) || hasOption(p, runningOption) {
+		return nil, HideNothing
+	}
+	return withOption(p, runningOption), HideRunning
+}
+
+func hasOption(p *payload.Request, name string) bool {
+	return payload.Inner(gjson.ParseBytes(p.Raw(payload.StreamOptions)), name).Bool()
+}
+
+// withOption returns nil if the request has the option already.
+func withOption(p *payload.Request, name string) *payload.Request {
+	value := []byte(`{"` + name + `":true}`)
 	var options map[string]json.RawMessage
 	if raw := p.Raw(payload.StreamOptions); len(raw) > 0 && len(raw) <= maxOptions && json.Unmarshal(raw, &options) == nil && options != nil {
-		if string(options["include_usage"]) == "true" {
+		if string(options[name]) == "true" {
 			return nil
 		}
-		options["include_usage"] = json.RawMessage("true")
+		options[name] = json.RawMessage("true")
 		value, _ = json.Marshal(options) // They were just parsed.
 	}
 	return p.With(payload.Edit{Member: payload.StreamOptions, Value: value})
 }
 
-// Hidden is the usage that a stream has only because of AskForUsage.
-type Hidden int
+// Hidden is the set of usages that a stream has only because the data plane has asked for them.
+type Hidden uint8
 
 const (
-	// HideNothing is for a request that was sent as it came.
-	HideNothing Hidden = iota
 	// HideFinal is for the event that ends the stream.
-	HideFinal
-	// HideAll is also for the usage in each event. vLLM obeys continuous_usage_stats only together with include_usage.
-	HideAll
+	HideFinal Hidden = 1 << iota
+	// HideRunning is for the usage in each event.
+	HideRunning
+	// hideUnlocked is for a client that has asked only for the running usage, which vLLM sends only together with the final one.
+	hideUnlocked
+
+	// HideNothing is for a request that was sent as it came.
+	HideNothing Hidden = 0
 )
 
-// HiddenFrom returns what a client has not asked for, given its request before AskForUsage.
-func HiddenFrom(unasked *payload.Request) Hidden {
-	if payload.Inner(gjson.ParseBytes(unasked.Raw(payload.StreamOptions)), "continuous_usage_stats").Bool() {
-		return HideAll
+// fromChoice returns what a client gets of an event other than the final usage.
+func (h Hidden) fromChoice(e sse.Event) sse.Event {
+	if h&(HideRunning|hideUnlocked) == 0 || !hasCounts(e) {
+		return e
 	}
-	return HideFinal
-}
-
-// withoutContinuousUsage returns an event as it would be without include_usage. SGLang, whose choices have matched_stop,
-// and llama.cpp, which has timings, send their usage anyway.
-func withoutContinuousUsage(e sse.Event) sse.Event {
 	event := gjson.ParseBytes(e.Data())
-	sentAnyway := event.Get("choices.0.matched_stop").Exists() || event.Get("timings").Exists()
+	// SGLang, whose choices have matched_stop, obeys the client's option alone. llama.cpp, which has timings, needs no option.
+	sentAnyway := h&hideUnlocked != 0 && event.Get("choices.0.matched_stop").Exists() || event.Get("timings").Exists()
 	if sentAnyway || !event.Get("usage").IsObject() {
 		return e
 	}

@@ -3,7 +3,6 @@ package usage
 import (
 	"bytes"
 	"cmp"
-	"time"
 
 	"github.com/tidwall/gjson"
 
@@ -36,15 +35,19 @@ type Estimate struct {
 	documents int64
 	// background says that the server goes on after its response, and the client fetches the answer later.
 	background bool
+	// seconds is the likely duration of a sound to transcribe, and 0 for all other requests.
+	seconds float64
 }
 
 // OfSize returns the Estimate for a body that cannot be read. Its server may understand it.
-func OfSize(size int64) Estimate { return Estimate{text: max(0, size), choices: 1} }
+func OfSize(o *inference.Operation, size int64) Estimate {
+	return Estimate{text: max(0, size), choices: 1, seconds: likelySeconds(o, size, nil)}
+}
 
 // OfRequest returns the Estimate for a request.
 func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	if p.Form {
-		return Estimate{media: 1, choices: 1}
+		return Estimate{media: 1, choices: 1, seconds: likelySeconds(o, int64(len(p.Data)), p.Data)}
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
 	media, sizeOfMedia := findMedia(p.Data)
@@ -145,39 +148,3 @@ func (e Estimate) input() int64 { return (e.text+bytesPerToken-1)/bytesPerToken 
 
 // backgroundOutput is the cost of an answer that the data plane does not see.
 func (e Estimate) backgroundOutput() int64 { return min(cmp.Or(e.output, maxGuess), maxBackground) }
-
-// Complete returns the tokens of a request that a server has worked on for some time. What the Result lacks gets its
-// likely value.
-func (e Estimate) Complete(r Result, worked time.Duration) Tokens {
-	t := r.Tokens
-	switch {
-	case !r.HasInput:
-		t.Input = e.input()
-	case r.onlyFirst:
-		t.Input += e.prompts.tokensAfterFirst(t.Input)
-	case 0 < r.listed && r.listed < e.documents: // With top_n, SGLang reports only the documents that it returns.
-		t.Input = max(t.Input, e.input())
-	}
-	if e.choices > 1 {
-		t.Output = max(t.Output, r.Events) // In a chat, llama.cpp reports only one of the answers.
-	}
-	if reported := r.HasInput && r.Output > 0; e.background && r.Size > 0 && !reported {
-		t.Output = max(t.Output, e.backgroundOutput())
-		return t
-	}
-	reportsNoOutput := r.HasInput && r.Complete
-	cutBeforeOutput := r.Stream && !r.Complete
-	if r.HasOutput || reportsNoOutput || cutBeforeOutput || e.choices == 0 {
-		return t
-	}
-	t.Output = (r.Size - r.escapeOverhead) / bytesPerToken
-	if r.Size == 0 {
-		t.Output = int64(worked.Seconds() * tokensPerSecond)
-	}
-	if e.output > 0 {
-		t.Output = min(t.Output, e.choices*e.output)
-	} else {
-		t.Output = min(t.Output, maxGuess)
-	}
-	return t
-}

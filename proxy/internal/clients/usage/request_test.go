@@ -66,15 +66,15 @@ func TestMissingCountsAreEstimated(t *testing.T) {
 		seen Result
 		want Tokens
 	}{
-		"reported":                    {Result{Tokens: Tokens{7, 8, 1}, HasInput: true, HasOutput: true}, Tokens{7, 8, 1}},
+		"reported":                    {Result{Tokens: Tokens{7, 8, 1, 0}, HasInput: true, HasOutput: true}, Tokens{7, 8, 1, 0}},
 		"only input":                  {Result{Tokens: Tokens{Input: 7}, HasInput: true, Complete: true, Size: 1e6}, Tokens{Input: 7}},
-		"left during a stream":        {Result{Tokens: Tokens{Output: 9}, HasOutput: true, Stream: true}, Tokens{100, 9, 0}},
+		"left during a stream":        {Result{Tokens: Tokens{Output: 9}, HasOutput: true, Stream: true}, Tokens{100, 9, 0, 0}},
 		"left before the first event": {Result{Stream: true}, Tokens{Input: 100}},
-		"left before the response":    {Result{}, Tokens{100, 2 * tokensPerSecond, 0}},
-		"no usage":                    {Result{Complete: true, Size: 80}, Tokens{100, 20, 0}},
-		"no usage, and large":         {Result{Complete: true, Size: 1e6}, Tokens{100, 300, 0}},
+		"left before the response":    {Result{}, Tokens{100, 2 * tokensPerSecond, 0, 0}},
+		"no usage":                    {Result{Complete: true, Size: 80}, Tokens{100, 20, 0, 0}},
+		"no usage, and large":         {Result{Complete: true, Size: 1e6}, Tokens{100, 300, 0, 0}},
 	} {
-		if got := e.Complete(tc.seen, 2*time.Second); got != tc.want {
+		if got, _ := e.Complete(tc.seen, 2*time.Second); got != tc.want {
 			t.Errorf("%s: got %v, want %v", name, got, tc.want)
 		}
 	}
@@ -83,7 +83,7 @@ func TestMissingCountsAreEstimated(t *testing.T) {
 func TestAllAnswersOfAStreamCount(t *testing.T) {
 	answer := strings.Repeat(data(token), 5) + data(final)
 	_, seen := pass(t, answer+answer, true, true, 100)
-	if got := OfRequest(post("/v1/chat/completions"), scan(t, `{"n":2}`)).Complete(seen, 0); got.Output != 10 {
+	if got, _ := OfRequest(post("/v1/chat/completions"), scan(t, `{"n":2}`)).Complete(seen, 0); got.Output != 10 {
 		t.Errorf("got %v", got)
 	}
 }
@@ -100,7 +100,7 @@ func TestAskForUsage(t *testing.T) {
 		{"/v1/responses", `{"stream":true}`, ""},
 	} {
 		got := ""
-		if p := AskForUsage(post(tc.path), scan(t, tc.body)); p != nil {
+		if p, _ := AskForUsage(post(tc.path), scan(t, tc.body)); p != nil {
 			got = string(p.Data)
 		}
 		if got != tc.want {
@@ -119,14 +119,14 @@ func TestAnswersInTheBackgroundCount(t *testing.T) {
 	}{
 		{"responses", limited, queued, 900},
 		{"responses", limited, Result{Tokens: Tokens{Output: 1}, HasOutput: true, Stream: true, Size: 80}, 900},
-		{"responses", limited, Result{Tokens: Tokens{7, 8, 0}, HasInput: true, HasOutput: true, Size: 80}, 8},
+		{"responses", limited, Result{Tokens: Tokens{7, 8, 0, 0}, HasInput: true, HasOutput: true, Size: 80}, 8},
 		{"responses", limited, Result{}, 0},
 		{"responses", `{"background":true}`, queued, maxGuess},
 		{"responses", `{"background":true,"max_output_tokens":1e9}`, queued, 128 << 10},
 		{"responses", `{"background":false}`, queued, 20},
 		{"completions", limited, queued, 20},
 	} {
-		if got := OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Complete(tc.seen, 0); got.Output != tc.want {
+		if got, _ := OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Complete(tc.seen, 0); got.Output != tc.want {
 			t.Errorf("%s %s, %+v: got %d, want %d", tc.path, tc.body, tc.seen, got.Output, tc.want)
 		}
 	}
@@ -158,7 +158,8 @@ func TestAnAnswerWithoutCountsCostsTheSameWithEscapes(t *testing.T) {
 			answer = data(answer)
 		}
 		_, seen := pass(t, answer, stream, false, partSize)
-		return OfSize(0).Complete(seen, 0).Output
+		tokens, _ := OfSize(post("/v1/completions"), 0).Complete(seen, 0)
+		return tokens.Output
 	}
 	text := strings.Repeat("Ж船🚢/", 50)
 	for _, stream := range []bool{false, true} {

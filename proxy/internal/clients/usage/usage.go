@@ -2,13 +2,19 @@
 // own count while the response passes.
 package usage
 
-import "github.com/tidwall/gjson"
+import (
+	"cmp"
 
-// Tokens are those of one request.
+	"github.com/tidwall/gjson"
+)
+
+// Tokens are those of one request. The store has them under these names.
 type Tokens struct {
-	Input, Output int64
-	// Cached is the part of Input that the server did not have to compute.
-	Cached int64
+	Input  int64 `json:"input"`
+	Output int64 `json:"output"`
+	// Cached is the part of Input that the server did not have to compute, and CacheWrite the part that it has added to its cache.
+	Cached     int64 `json:"cached"`
+	CacheWrite int64 `json:"cacheWrite"`
 }
 
 // Total returns what counts against a limit.
@@ -29,7 +35,12 @@ type report struct {
 	// cacheRead and cacheWritten are Anthropic's. The last event of a stream can repeat the input without them.
 	cacheRead, cacheWritten int64
 
-	hasInput, hasOutput bool
+	// seconds is the duration of a sound that the server has transcribed.
+	seconds float64
+	// stored is nil unless the Options ask for it.
+	stored *Stored
+
+	hasInput, hasOutput, hasCached bool
 	// official says that there was a usage, which has priority over other members.
 	official bool
 	// hasTimings says that the server is llama.cpp.
@@ -58,7 +69,7 @@ func (r *report) turnTo(index int64) {
 func (r *report) total() Tokens { return r.rest.plus(r.Tokens, 1) }
 
 func (t Tokens) plus(other Tokens, factor int64) Tokens {
-	return Tokens{t.Input + factor*other.Input, t.Output + factor*other.Output, t.Cached + factor*other.Cached}
+	return Tokens{t.Input + factor*other.Input, t.Output + factor*other.Output, t.Cached + factor*other.Cached, t.CacheWrite + factor*other.CacheWrite}
 }
 
 // member reads a member of the top level of a response or an event.
@@ -70,11 +81,13 @@ func (r *report) member(name string, value gjson.Result) {
 		if value.IsObject() {
 			r.usage(value.Get("usage"))
 		}
+	case name == "duration": // A transcription in the format verbose_json
+		r.seconds = cmp.Or(r.seconds, value.Float())
 	case name == "meta": // Cohere's /v2/embed
 		r.usage(value.Get("billed_units"))
 	case name == "timings": // llama.cpp
 		r.hasTimings = true
-		set(&r.Cached, value.Get("cache_n"))
+		r.setCached(value.Get("cache_n"))
 		if prompt := value.Get("prompt_n"); !r.official && isCount(prompt) {
 			set(&r.Input, prompt)
 			r.Input += r.Cached
@@ -90,7 +103,7 @@ func (r *report) member(name string, value gjson.Result) {
 
 func (r *report) usage(u gjson.Result) {
 	if tokens := u.Get("tokens"); tokens.IsObject() { // Cohere's chat
-		set(&r.Cached, u.Get("cached_tokens"))
+		r.setCached(u.Get("cached_tokens"))
 		u = tokens
 	}
 	const absent int64 = -1
@@ -111,15 +124,20 @@ func (r *report) usage(u gjson.Result) {
 			output = max(output, n)
 		case "cache_read_input_tokens":
 			set(&r.cacheRead, value)
-			set(&r.Cached, value)
+			r.setCached(value)
 		case "cache_creation_input_tokens":
 			set(&r.cacheWritten, value)
+			set(&r.CacheWrite, value)
+		case "seconds":
+			r.seconds = value.Float()
 		case "iterations":
 			iterations = value
 		case "cached_tokens":
-			set(&r.Cached, value)
+			r.setCached(value)
 		case "prompt_tokens_details", "input_tokens_details":
-			set(&r.Cached, value.Get("cached_tokens"))
+			r.setCached(value.Get("cached_tokens"))
+			set(&r.CacheWrite, value.Get("cache_write_tokens"))
+			set(&r.CacheWrite, value.Get("created_cache_tokens")) // vLLM's chats
 		}
 		return true
 	})
@@ -140,9 +158,11 @@ func (r *report) usage(u gjson.Result) {
 		r.Output, r.hasOutput, r.official = output, true, true
 	}
 	if sum := sumOf(iterations); sum.Total() > r.Total() {
-		r.Input, r.Output, r.Cached = min(sum.Input, maxCount), min(sum.Output, maxCount), min(sum.Cached, maxCount)
+		r.Tokens = Tokens{min(sum.Input, maxCount), min(sum.Output, maxCount), min(sum.Cached, maxCount), min(sum.CacheWrite, maxCount)}
 	}
 }
+
+func (r *report) setCached(value gjson.Result) { r.hasCached = set(&r.Cached, value) || r.hasCached }
 
 // sumOf adds the times that Anthropic has run a model for a request. Its totals leave some out, such as a compaction.
 func sumOf(iterations gjson.Result) (sum Tokens) {
@@ -151,8 +171,8 @@ func sumOf(iterations gjson.Result) (sum Tokens) {
 			set(&n, u.Get(name))
 			return n
 		}
-		cached := count("cache_read_input_tokens")
-		sum = sum.plus(Tokens{count("input_tokens") + count("cache_creation_input_tokens") + cached, count("output_tokens"), cached}, 1)
+		cached, written := count("cache_read_input_tokens"), count("cache_creation_input_tokens")
+		sum = sum.plus(Tokens{count("input_tokens") + written + cached, count("output_tokens"), cached, written}, 1)
 		return true
 	})
 	return sum

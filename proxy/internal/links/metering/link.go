@@ -91,7 +91,7 @@ func (m *meter) estimate(r *http.Request) error {
 	m.Enforced = slices.ContainsFunc(m.req.Client.Accounts, func(a account.Account) bool {
 		return a.ReadsBodies() && a.OnLimit != tokenpolicy.Warn || a.Budget().Rejects()
 	})
-	m.Estimate = usage.OfSize(r.ContentLength)
+	m.Estimate = usage.OfSize(m.req.Operation(), r.ContentLength)
 	if content := body.Of(r); content == nil || !m.Enforced && !content.TryLoad() {
 		return content.Err()
 	}
@@ -105,7 +105,7 @@ func (m *meter) readPayload(r *http.Request) error {
 	p, err := m.req.Body.Payload(r)
 	if request.IsUnreadable(err) {
 		data, _ := body.Of(r).Bytes()
-		m.Estimate = usage.OfSize(int64(payload.UnescapedSize(data)))
+		m.Estimate = usage.OfSize(m.req.Operation(), int64(payload.UnescapedSize(data)))
 	}
 	if err != nil {
 		return err

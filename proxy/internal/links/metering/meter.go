@@ -28,17 +28,19 @@ type meter struct {
 // follow counts the tokens of a response while the client reads it, or settles a request that has got none.
 func (m *meter) follow(response *http.Response, err error) {
 	attempt := m.req.Attempt
+	sent, _ := attempt.Sent()
 	wasInterrupted := err != nil && m.req.Context.Err() != nil && !m.Abandoned
 	switch {
 	case m.call.Work == inference.NoWork:
-		m.settle(usage.Tokens{})
+		m.settle(charge{})
 	case err == nil && response.StatusCode/100 == 2:
-		usage.Meter(response, attempt.HiddenUsage, attempt.Answers, m)
+		usage.Meter(response, usage.Options{Hidden: attempt.HiddenUsage, Answers: attempt.Answers, Stored: m.call.Background}, m)
 	case wasInterrupted && !wasEvicted(m.req):
 		// The server has worked until the client left, or until the timeout. A stream would have shown its output.
 		m.Ended(usage.Result{Stream: attempt.Call.Streams})
 	default:
-		m.settle(usage.Tokens{})
+		mayHaveWorked := sent > 0 && (err != nil || response.StatusCode >= http.StatusInternalServerError)
+		m.settle(charge{estimated: mayHaveWorked})
 	}
 }
 
@@ -68,35 +70,66 @@ func (m *meter) Ended(r usage.Result) {
 		m.req.Attempt.NoteUsage(r.Tokens)
 	}
 	m.Series.ObserveTokens(r, m.FirstToken)
+	c := charge{stored: r.Stored}
 	switch {
 	case len(m.req.Client.Accounts) == 0:
-		m.settle(r.Tokens)
-	case failure != nil && (!failure.ByClient() || r.Events == 0):
-		m.settle(usage.Tokens{Output: r.Output}) // A failure costs only what the client got before it.
+		c.Tokens, c.estimated = r.Tokens, !r.IsReported()
+	case failure != nil && !r.Final && (!failure.ByClient() || r.Events == 0):
+		c.Output, c.estimated = r.Output, true // A failure costs only what the client got before it.
 	default:
-		m.settle(m.Estimate.Complete(r, time.Since(m.Sent)))
+		c.Tokens, c.estimated = m.Estimate.Complete(r, m.unseenWork())
 	}
+	m.settle(c)
+}
+
+// unseenWork returns for how long a server has worked for a client that has left. If the Gateway has ended the request, the client
+// pays for no output that nobody has seen.
+func (m *meter) unseenWork() time.Duration {
+	if hasLeft := errors.Is(context.Cause(m.req.Context), context.Canceled); !hasLeft {
+		return 0
+	}
+	return time.Since(m.Sent)
+}
+
+// charge is what a request costs.
+type charge struct {
+	usage.Tokens
+	// estimated says that the server may have counted other tokens.
+	estimated bool
+	// stored is nil unless the response goes on in the background.
+	stored *usage.Stored
 }
 
 // settle charges a request once. It comes before the end of the response, so that the next request of the client sees it.
-func (m *meter) settle(t usage.Tokens) {
+func (m *meter) settle(c charge) {
 	if m.settled {
 		return
 	}
 	m.settled = true
 	if m.Limits != nil {
-		m.Limits.Settle(t.Total())
+		m.Limits.Settle(c.Total())
 	}
 	log := &m.req.Log
-	log.InputTokens, log.OutputTokens, log.CachedTokens = t.Input, t.Output, t.Cached
-	m.req.Client.Accounts.CountTokens(m.req.Attempt.Backend(), t)
-	if wasServed := m.complete || t.Total() > 0; wasServed && m.req.Client.Accounts.KeepUsage() {
-		m.req.Client.Accounts.Bill(m.ledger, log.Time, m.req.Attempt.Backend(), t)
+	log.InputTokens, log.OutputTokens, log.CachedTokens, log.CacheWriteTokens = c.Input, c.Output, c.Cached, c.CacheWrite
+	log.Estimated = c.estimated
+	m.req.Client.Accounts.CountTokens(m.req.Attempt.Backend(), c.Tokens)
+	if wasServed := m.complete || c.Total() > 0; !wasServed || !m.req.Client.Accounts.KeepUsage() {
+		return
+	}
+	bill := billOf(m.req)
+	bill.Tokens, bill.Estimated = c.Tokens, c.estimated
+	m.ledger.Enter(bill)
+	if c.stored != nil && c.stored.ID != "" {
+		m.ledger.Keep(backgroundID(m.req, bill, c.stored.ID), bill)
 	}
 }
 
+func billOf(req *request.Request) *ledger.Bill {
+	return req.Client.Accounts.Bill(req.Log.Time, req.Attempt.Backend())
+}
+
 func (m *meter) end() {
-	m.settle(usage.Tokens{})
+	m.settle(charge{})
 	req := m.req
 	if m.complete && errors.Is(req.Err, request.ErrDisconnected) {
 		req.Err = nil // Clients leave as soon as they have the last event.

@@ -1,32 +1,65 @@
-// Package usageoption is the link that asks a backend for the usage of a stream, by stream_options, if the client has not. A
-// backend that refuses the option gets the request again as the client has sent it.
+// Package usageoption has the links that ask a backend for the usage of a stream, by stream_options, if the client has not. A
+// backend that refuses an option gets the request again without that option.
 package usageoption
 
 import (
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/payload"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 )
 
-// New returns the link.
-func New() link.Func {
+// Final returns the link that asks for the usage at the end of a stream.
+func Final() link.Func { return asking(usage.AskForUsage) }
+
+// Running returns the link that asks for the usage in each event. That costs the engine and the data plane some time for each token,
+// so it asks only where a stream that is stopped would otherwise lose the price of its cached tokens.
+func Running(policies *account.Policies, providers *provider.Clients) link.Func {
+	wrap := asking(usage.AskForRunningUsage)
+	return func(t link.Target, next link.Handler) link.Handler {
+		cluster := t.Destination.Cluster
+		// OpenAI refuses the option. For Anthropic, the data plane itself obeys it when it translates a chat.
+		if settings := t.Config.Provider(cluster); settings != nil {
+			if client := providers.Get(settings); client == nil || client.Format != aiservice.Anthropic {
+				return next
+			}
+		}
+		for _, p := range policies.OfAll(t.Filters(filter.TokenPolicy)) {
+			if p.PricesCacheOf(cluster) {
+				return wrap(t, next)
+			}
+		}
+		return next
+	}
+}
+
+// option is usage.AskForUsage or usage.AskForRunningUsage.
+type option func(*inference.Operation, *payload.Request) (*payload.Request, usage.Hidden)
+
+func asking(ask option) link.Func {
 	backends := &usage.Backends{}
 	return func(_ link.Target, next link.Handler) link.Handler {
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			asking, hidden, err := withOption(req, attempt, r)
+			changed, hidden, err := withOption(ask, req, attempt, r)
 			if err != nil && req.Usage.Enforced {
 				return nil, err
 			}
-			if asking == nil {
+			if changed == nil {
 				return next(req, attempt, r)
 			}
+			hiddenBefore := attempt.HiddenUsage
 			return backends.Send(attempt.Backend(), attempt.Call, func(asks bool) (*http.Response, string, error) {
 				message := r
-				attempt.HiddenUsage = usage.HideNothing
+				attempt.HiddenUsage = hiddenBefore
 				if asks {
-					message, attempt.HiddenUsage = asking, hidden
+					message, attempt.HiddenUsage = changed, hiddenBefore|hidden
 				}
 				response, err := next(req, attempt, message)
 				_, server := attempt.Sent()
@@ -38,7 +71,7 @@ func New() link.Func {
 
 // withOption returns a copy of the request that asks for the usage, and what the client must not see of its answer. The copy is
 // nil if the request needs no change, or must not get one. With a copy, it sets the Answers of the attempt.
-func withOption(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Request, usage.Hidden, error) {
+func withOption(ask option, req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Request, usage.Hidden, error) {
 	if req.Usage == nil || !req.Usage.Exact {
 		return nil, usage.HideNothing, nil
 	}
@@ -46,14 +79,14 @@ func withOption(req *request.Request, attempt *request.Attempt, r *http.Request)
 	if err != nil {
 		return nil, usage.HideNothing, err
 	}
-	edited := usage.AskForUsage(req.Operation(), original)
+	edited, hidden := ask(req.Operation(), original)
 	if edited == nil {
 		return nil, usage.HideNothing, nil
 	}
-	asking := r.Clone(r.Context())
-	if err := req.Body.SetPayload(asking, edited); err != nil {
+	changed := r.Clone(r.Context())
+	if err := req.Body.SetPayload(changed, edited); err != nil {
 		return nil, usage.HideNothing, err
 	}
 	attempt.Answers = req.Operation().Sequences(original)
-	return asking, usage.HiddenFrom(original), nil
+	return changed, hidden, nil
 }

@@ -18,8 +18,8 @@ const Version = "2023-06-01"
 
 // Wanted is what a request says about the translation of its answer.
 type Wanted struct {
-	// Usage ends a stream.
-	Usage bool
+	// Usage ends a stream. With EarlyUsage, its first event has the usage of the prompt too, as with vLLM.
+	Usage, EarlyUsage bool
 	// JSON is asked for with an instruction, which Anthropic does not enforce.
 	JSON bool
 	// Ping is the comment that the client gets for each ping of a stream.
@@ -46,6 +46,7 @@ func Request(data []byte, to *aiservice.Config) (translated []byte, wanted Wante
 	}
 	if options := in["stream_options"]; options.set() {
 		wanted.Usage = options.object("include_usage")["include_usage"].boolean()
+		wanted.EarlyUsage = wanted.Usage && options.Get("continuous_usage_stats").Bool()
 	}
 	if user := either(in["safety_identifier"], in["user"]); user.set() {
 		out.addf(`"metadata":{"user_id":%s}`, userID(user))

@@ -30,9 +30,13 @@ func (u *usage) update(v gjson.Result) {
 
 func (u *usage) openAI() object {
 	prompt := u.input + u.cacheWrite + u.cacheRead
+	details := object{"cached_tokens": u.cacheRead}
+	if u.cacheWrite > 0 {
+		details["cache_write_tokens"] = u.cacheWrite
+	}
 	return object{
 		"prompt_tokens": prompt, "completion_tokens": u.output, "total_tokens": prompt + u.output,
-		"prompt_tokens_details": object{"cached_tokens": u.cacheRead},
+		"prompt_tokens_details": details,
 	}
 }
 

@@ -87,7 +87,11 @@ func (s *stream) translate(event sse.Event) error {
 			return ErrInvalid
 		}
 		s.usage.update(in.Get("message.usage"))
+		if s.wanted.EarlyUsage {
+			s.chunk["usage"] = s.usage.openAI()
+		}
 		s.sendDelta(object{"role": "assistant", "content": ""}, nil)
+		delete(s.chunk, "usage")
 	case s.chunk == nil, len(s.calls) > maxToolCalls:
 		return ErrInvalid
 	case kind == "message_delta":

@@ -42,6 +42,10 @@ func (r *Record) AppendLine(to []byte) []byte {
 	l = l.optionalInt("inputTokens", r.InputTokens)
 	l = l.optionalInt("outputTokens", r.OutputTokens)
 	l = l.optionalInt("cachedTokens", r.CachedTokens)
+	l = l.optionalInt("cacheWriteTokens", r.CacheWriteTokens)
+	if r.Estimated {
+		l = append(l.name("estimated"), "true"...)
+	}
 	l = l.optionalText("fallback", r.Fallback)
 	l = l.optionalText("error", r.Error)
 	return append(l, "}\n"...)

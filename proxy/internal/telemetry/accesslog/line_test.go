@@ -38,6 +38,8 @@ func randomRecord(t *testing.T, random *rand.Rand) *Record {
 		case field.Anonymous, field.Name == "Time":
 		case value.Kind() == reflect.String:
 			value.SetString(texts[random.IntN(len(texts))])
+		case value.Kind() == reflect.Bool:
+			value.SetBool(random.IntN(2) == 0)
 		case value.CanInt():
 			value.SetInt(random.Int64N(4) * 101)
 		case value.CanFloat():

@@ -51,6 +51,10 @@ type Record struct {
 	InputTokens  int64  `json:"inputTokens,omitempty"`
 	OutputTokens int64  `json:"outputTokens,omitempty"`
 	CachedTokens int64  `json:"cachedTokens,omitempty"`
+	// CacheWriteTokens are a part of InputTokens, as CachedTokens are.
+	CacheWriteTokens int64 `json:"cacheWriteTokens,omitempty"`
+	// Estimated says that the tokens are not all the server's own counts.
+	Estimated bool `json:"estimated,omitempty"`
 	// Fallback says which backend has failed before the Cluster got the request, and how, and then the same of further fallbacks.
 	Fallback string `json:"fallback,omitempty"`
 	// Error says why the response is incomplete, or not that of the endpoint.

@@ -113,7 +113,7 @@ func WithoutRank(wasSentSo bool, content *body.Body) bool { return !wasSentSo &&
 // WithoutUsageOption reports whether a request to which the data plane has added stream_options goes again as its client has sent
 // it. text is that of the error, if there is one, and acceptedBefore says that this server has taken the option in the past.
 func WithoutUsageOption(status int, text string, acceptedBefore bool) bool {
-	named := strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage")
+	named := strings.Contains(text, "stream_options") || strings.Contains(text, "include_usage") || strings.Contains(text, "continuous_usage_stats")
 	// Not every server says which member it refuses.
 	invalid := status == http.StatusBadRequest || status == http.StatusUnprocessableEntity
 	return named || invalid && !acceptedBefore

@@ -1,0 +1,54 @@
+package metering
+
+import (
+	"cmp"
+	"fmt"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/usage"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+)
+
+// Fetches returns the link that corrects the bill of a background response, when a client fetches or cancels that response and the
+// answer has its usage.
+func Fetches(bills *ledger.Ledger) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		if len(t.Filters(filter.TokenPolicy)) == 0 {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			if !req.Client.Accounts.KeepUsage() || req.Operation().ResponseID == "" {
+				return next(req, attempt, r)
+			}
+			attempt.NeedPlainResponse(r)
+			response, err := next(req, attempt, r)
+			if err == nil && response.StatusCode == http.StatusOK {
+				usage.Meter(response, usage.Options{Stored: true}, fetch{req, bills})
+			}
+			return response, err
+		}
+	}
+}
+
+// fetch implements usage.Observer.
+type fetch struct {
+	req    *request.Request
+	ledger *ledger.Ledger
+}
+
+func (fetch) Generated(int64) {}
+
+func (f fetch) Ended(r usage.Result) {
+	if r.EndsBackground() {
+		f.ledger.Correct(backgroundID(f.req, billOf(f.req), f.req.Operation().ResponseID), r.Tokens)
+	}
+}
+
+// backgroundID names a response in the ledger. A server chooses its ids, so they count only for its own model or provider, and for one
+// client. All AIServices of a provider can fetch the same response.
+func backgroundID(req *request.Request, b *ledger.Bill, ofServer string) string {
+	return fmt.Sprintf("%q", []string{b.Usage.Owner, b.Usage.Client.FoundBy, b.Usage.Client.Name, cmp.Or(req.Attempt.ProviderHost, b.Model), ofServer})
+}
