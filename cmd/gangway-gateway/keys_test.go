@@ -97,9 +97,10 @@ func TestADataPlaneOfRelease040LeavesNoNewGuardOpen(t *testing.T) {
 	gangwaytesting.Eventually(t, "it refuses only the key that expires", keysWork)
 
 	for guard, spec := range map[string]string{
-		tokenpolicy.ModelsFilter: `{"clients": [{"name": "alice", "models": ["small"]}]}`,
-		tokenpolicy.BudgetFilter: `{"budget": {"tokens": 1000}}`,
-		tokenpolicy.JWTFilter:    fmt.Sprintf(`{"apiKeys": null, "jwt": [{"issuer": "http://%s", "audiences": ["llm"]}]}`, gangwaytesting.FreeAddress(t)),
+		tokenpolicy.ModelsFilter:         `{"clients": [{"name": "alice", "models": ["small"]}]}`,
+		tokenpolicy.AllowedClientsFilter: `{"allowedClients": ["alice"]}`,
+		tokenpolicy.BudgetFilter:         `{"budget": {"tokens": 1000}}`,
+		tokenpolicy.JWTFilter:            fmt.Sprintf(`{"apiKeys": null, "jwt": [{"issuer": "http://%s", "audiences": ["llm"]}]}`, gangwaytesting.FreeAddress(t)),
 	} {
 		staysClosed := func(planes dataPlanes) func(context.Context) error {
 			return func(ctx context.Context) (err error) {
@@ -124,7 +125,7 @@ func TestADataPlaneOfRelease040LeavesNoNewGuardOpen(t *testing.T) {
 			noError(t, staysClosed(restarted)(t.Context()))
 		}
 
-		g.patchPolicy(`{"apiKeys": {"secret": "keys"}, "clients": null, "budget": null, "jwt": null, "usage": {}}`)
+		g.patchPolicy(`{"apiKeys": {"secret": "keys"}, "clients": null, "allowedClients": null, "budget": null, "jwt": null, "usage": {}}`)
 		gangwaytesting.Eventually(t, "it serves a policy without "+guard, keysWork)
 	}
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 const (
@@ -137,8 +138,8 @@ type dataPlane struct {
 	gateway string
 	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
 	bootstrapOnly bool
-	// sendsKeepAlives says that the data plane has announced that feature.
-	sendsKeepAlives bool
+	// sendsKeepAlives and checksAllowedClients say that the data plane has announced these features.
+	sendsKeepAlives, checksAllowedClients bool
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -166,6 +167,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	}
 	d.node, d.gateway = first.node, gateway.String()
 	d.sendsKeepAlives = slices.Contains(first.features, balancing.KeepAliveFeature)
+	d.checksAllowedClients = slices.Contains(first.features, tokenpolicy.AllowedClientsFeature)
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it

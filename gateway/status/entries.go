@@ -81,7 +81,7 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 		if err != nil {
 			return reconcile.Result{}, err
 		}
-		recheckKeepAlives, err := w.addMissingKeepAlives(ctx, o, ours)
+		recheckReleases, err := w.addOlderDataPlanes(ctx, o, ours)
 		if err != nil {
 			return reconcile.Result{}, err
 		}
@@ -93,7 +93,7 @@ func (w *Writer) reconcileEntries(kind *shared) reconcile.Func {
 				return reconcile.Result{}, err
 			}
 		}
-		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots, recheckKeepAlives)}, nil
+		return reconcile.Result{RequeueAfter: cmp.Or(recheck, recheckSlots, recheckReleases)}, nil
 	}
 }
 

@@ -194,6 +194,7 @@ func (e *explanation) match(routes *routing.Routes) {
 		if route == chosen {
 			e.Route = m
 			e.act(route, source)
+			e.addAllowedClients(source)
 			e.addPolicies(object, source)
 		}
 		rules, _ := rulesOf(source)

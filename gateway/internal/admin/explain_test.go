@@ -191,3 +191,17 @@ func TestTextOfUnknownFieldsIsHidden(t *testing.T) {
 	must(t, err)
 	must(t, gangwaytesting.Equal(`{"bytes":"[hidden]","limit":5,"list":["[hidden]"],"map":"[hidden]","name":"[hidden]"}`, string(got)))
 }
+
+func TestExplainSaysForWhomAPrivateRouteExists(t *testing.T) {
+	text, err := os.ReadFile(modelsFile)
+	must(t, err)
+	file := filepath.Join(t.TempDir(), "objects.yaml")
+	must(t, os.WriteFile(file, []byte(strings.Replace(string(text), "apiKeys: {secret: missing}", "allowedClients: [key]", 1)), 0o600))
+	s := newServer(t, Options{}, file)
+	for model, isPrivate := range map[string]bool{"llama": true, "qwen": false} {
+		result := get[adminapi.Explanation](t, s, "/v1/explain?url=llm/v1/completions&model="+model).Items[0].Result
+		if strings.HasSuffix(result, "not in the allowedClients of TokenPolicy demo/broken get status 404") != isPrivate {
+			t.Errorf("%s: %s", model, result)
+		}
+	}
+}

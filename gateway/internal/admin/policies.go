@@ -16,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/spec/owner"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
 func (p parents) addPolicies(objects *translate.Resources, result *translate.Result) {
@@ -83,6 +84,15 @@ func (e *explanation) addPolicies(object *route, source *ir.Route) {
 	}
 	for _, target := range e.targets(object) {
 		take(func(p adminapi.Policy) bool { return slices.Contains(p.Targets, target) })
+	}
+}
+
+// addAllowedClients says for whom the result holds if the route is private. An explanation is for no particular client.
+func (e *explanation) addAllowedClients(source *ir.Route) {
+	for _, f := range source.Filters {
+		if f.Name == tokenpolicy.AllowedClientsFilter && source.Closed == "" {
+			e.Result += "; clients that are not in the allowedClients of " + strings.Replace(f.Policy, "/", " ", 1) + " get status 404"
+		}
 	}
 }
 

@@ -138,6 +138,8 @@ type Stored struct {
 	UsageStore storefailure.Usage `json:"usageStore,omitzero"`
 	// SendsKeepAlives says that it has announced the feature. Envoy and releases before 0.5.0 do not.
 	SendsKeepAlives bool `json:"sendsKeepAlives,omitempty"`
+	// ChecksAllowedClients says that it has announced the filter of private policies. Releases before 0.6.0 do not.
+	ChecksAllowedClients bool `json:"checksAllowedClients,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
 }

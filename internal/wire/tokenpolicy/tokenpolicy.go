@@ -13,9 +13,10 @@ const Filter = "token-policy"
 // A data plane ignores the members of a Config that it does not know. So a policy with such a guard has one of these filters too.
 // They are empty, and only say what a data plane must be able to do: one that lacks a filter of a route closes the route.
 const (
-	JWTFilter    = "token-policy-jwt"
-	ModelsFilter = "token-policy-models"
-	BudgetFilter = "token-policy-budget"
+	JWTFilter            = "token-policy-jwt"
+	ModelsFilter         = "token-policy-models"
+	BudgetFilter         = "token-policy-budget"
+	AllowedClientsFilter = "token-policy-allowed-clients"
 )
 
 // The values of Config.Scope and Config.OnLimit.
@@ -54,6 +55,11 @@ type Config struct {
 	ClientRates map[string]Rates `json:"clientRates,omitempty"`
 	// Models has the names that a client can ask for. Clients without an entry can ask for all.
 	Models map[string][]string `json:"models,omitempty"`
+
+	// AllowedClients are the only clients for which the routes exist. It is nil unless the policy is private.
+	AllowedClients []string `json:"allowedClients,omitzero"`
+	// Barrier is set by CloseForEarlierReleases. Their parser ignores case, and fails on this string in the place of APIKeys.
+	Barrier string `json:"APIKEYS,omitempty"`
 
 	// Spending is nil unless the policy keeps usage.
 	Spending *spending.Rules `json:"spending,omitempty"`

@@ -48,6 +48,10 @@ func (w *world) configuration() *ir.Snapshot {
 			Backends: []ir.WeightedBackend{{Backend: d.backendName(), Weight: 1}},
 			Filters:  []ir.FilterRef{{Name: policy.Name, Policy: policy.Policy}},
 		}
+		if d.AllowedClients != nil {
+			guard := ir.Filter{Name: tokenpolicy.AllowedClientsFilter, Policy: policy.Policy, Config: []byte("{}")}
+			s.Filters, route.Filters = append(s.Filters, guard), append(route.Filters, ir.FilterRef{Name: guard.Name, Policy: guard.Policy})
+		}
 		if d.Fallback {
 			d.addFallback(s, route)
 		}
@@ -158,7 +162,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	config := tokenpolicy.Config{
 		APIKeys: true, Scope: tokenpolicy.ScopeAPIKey, OnLimit: tokenpolicy.Reject,
 		TokensPerMinute: int64(m.TokensPerMinute), ReservedOutputTokens: reservedOutputTokens,
-		Clients: map[string]tokenpolicy.Terms{},
+		Clients: map[string]tokenpolicy.Terms{}, AllowedClients: m.AllowedClients,
 	}
 	if m.SharedLimit {
 		config.Scope = tokenpolicy.ScopeModel

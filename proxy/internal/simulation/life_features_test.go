@@ -90,8 +90,9 @@ var features = []feature{
 			c.Planes = bothPlanes
 		}
 	}},
-	// The last promise needs this client, which has a key and the highest priority, and sends nothing.
+	// A promise needs this client, which has a key and the highest priority, and sends nothing.
 	{idleClientFeature, func(s *setup, _ *rand.Rand) {
 		s.Clients = append(s.Clients, &client{Name: "support", Priority: 2})
 	}},
+	{"private", makePrivate},
 }

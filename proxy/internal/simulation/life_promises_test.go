@@ -21,6 +21,7 @@ var lifePromises = []struct {
 	{"The bill is what the engines did", []func(*judge){(*judge).usageIsBilledExactly, (*judge).ledgerHasEachRequestOnce}},
 	{"Within a priority, nobody starves", []func(*judge){(*judge).bystandersGetTheirTurn, (*judge).noServerIsNeglected}},
 	{"A client that sends nothing changes nothing", []func(*judge){(*judge).idleClientChangesNothing}},
+	{"A private model exists only for its clients", []func(*judge){(*judge).onlyOutsidersFindNoModel}},
 }
 
 const (

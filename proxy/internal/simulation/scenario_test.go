@@ -87,6 +87,8 @@ type model struct {
 	LimitSeconds int32
 
 	Clients []*client
+	// AllowedClients makes the model private.
+	AllowedClients []string
 }
 
 func (m *model) maxWaiting() int { return cmp.Or(m.MaxWaiting, defaultMaxWaiting) }

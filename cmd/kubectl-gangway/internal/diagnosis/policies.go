@@ -22,12 +22,7 @@ import (
 
 // addPolicies names the policies that a user may take to be in force for the model, but that are not.
 func (a *Answer) addPolicies(ctx context.Context, c client.Reader, m evidence.Model) error {
-	var model route.Input
-	if m.ModelServing != nil {
-		model = route.ForModelServing(m.ModelServing.ModelServing)
-	} else {
-		model = route.ForVLLMService(m.VLLMService.VLLMService)
-	}
+	model := routeInputOf(m)
 	namespaces := []string{model.Owner.Namespace}
 	if model.Ref != nil && model.Ref.Namespace != model.Owner.Namespace {
 		namespaces = append(namespaces, model.Ref.Namespace)
@@ -50,15 +45,27 @@ func (a *Answer) addPolicies(ctx context.Context, c client.Reader, m evidence.Mo
 	return nil
 }
 
+func routeInputOf(m evidence.Model) route.Input {
+	if m.ModelServing != nil {
+		return route.ForModelServing(m.ModelServing.ModelServing)
+	}
+	return route.ForVLLMService(m.VLLMService.VLLMService)
+}
+
+// nameFrom returns the name of an object, with its namespace unless the reader is in the same.
+func nameFrom(namespace string, o metav1.Object) string {
+	if o.GetNamespace() == namespace {
+		return o.GetName()
+	}
+	return o.GetNamespace() + "/" + o.GetName()
+}
+
 // addPoliciesOfKind gets the policies of one namespace.
 func (a *Answer) addPoliciesOfKind(kind string, all []metav1.Object, model route.Input) {
 	backend := policies.BackendTargets(model.Owner.Kind, model.Owner.Name)
 	inForce := policies.InForce(all, backend...)
 	for _, p := range all {
-		name, isLocal := p.GetName(), p.GetNamespace() == model.Owner.Namespace
-		if !isLocal {
-			name = p.GetNamespace() + "/" + name
-		}
+		name, isLocal := nameFrom(model.Owner.Namespace, p), p.GetNamespace() == model.Owner.Namespace
 		f := explain.Finding{Subject: kind, Names: []string{name}}
 		isSamePolicy := func(other explain.Finding) bool { return other.Subject == kind && slices.Equal(other.Names, f.Names) }
 		isForBackend := isLocal && hasAnyTarget(p, backend...)

@@ -66,6 +66,9 @@ type Effects struct {
 	IsGuard bool
 	// Authenticates: the policy asks for a key or a token. If it loses a conflict to one that does not, routes respond with status 503.
 	Authenticates bool
+	// IsPrivate: the policy admits only some clients. Routes respond with status 503 if it loses any conflict, or if neither it
+	// nor a policy above it Authenticates.
+	IsPrivate bool
 	// Issuers are those whose keys the control plane must fetch.
 	Issuers []policies.Issuer
 

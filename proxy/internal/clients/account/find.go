@@ -49,10 +49,12 @@ var (
 	errWrongKey = &Refusal{"invalid_api_key", "the API key is not valid for this route", knowsNothing}
 )
 
-// Find is the one place that says who a request is from. It returns an account for each of the policies of a route.
+// Find is the one place that says who a request is from, and whether the policies of a route admit that client. It returns an
+// account for each of the policies.
 //
-// If a policy refuses the request, Find returns the accounts under the policies before it, and a *Refusal. Any other error says
-// that a policy cannot be read. Find counts nothing, so it can be asked about routes that the request does not take.
+// If a policy refuses the request, Find returns the accounts under the policies before it, and a *Refusal. If a private policy
+// does not list the client, Find returns the account under that policy too, and ErrNotAllowed. Any other error says that a policy
+// cannot be enforced. Find counts nothing, so it can be asked about routes that the request does not take.
 func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts, error) {
 	// A policy without keys has the client of the one above it. Keys from below would let a route multiply a limit.
 	var who Account
@@ -70,6 +72,9 @@ func Find(ctx context.Context, policies []*Policy, sent *Credentials) (Accounts,
 		}
 		who.Policy = policy.For(who.Client)
 		accounts = append(accounts, who)
+		if err := policy.checkAllowed(who.Client); err != nil {
+			return accounts, err
+		}
 	}
 	return accounts, nil
 }

@@ -135,7 +135,7 @@ func (all *Policies) Of(f *routing.Filter) *Policy {
 	_, p.Name, _ = strings.Cut(f.Policy, "/")
 	err := json.Unmarshal(f.Config, &p.Config)
 	if err == nil && p.APIKeys {
-		err = json.Unmarshal(f.Secret, &p.Keys)
+		p.Keys, err = tokenpolicy.ParseKeys(f.Secret)
 	}
 	if err == nil {
 		p.expiries, err = p.Keys.TakeExpiries()

@@ -1,8 +1,9 @@
-// Package auth is the link that admits only the clients that the policies of a route know, and removes their credentials.
+// Package auth is the link that admits only the clients that the policies of a route know and allow, and removes their credentials.
 package auth
 
 import (
 	"errors"
+	"fmt"
 	"net/http"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 )
 
@@ -22,7 +24,11 @@ func New(policies *account.Policies) link.Func {
 		receivers := namespaces(t)
 		tokens := newTokenRule(policies, ofRoute, receivers, t)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			if err := admit(req, ofRoute, r); err != nil {
+			err := admit(req, ofRoute, r)
+			if errors.Is(err, account.ErrNotAllowed) {
+				return answerOutsider(req, r, err)
+			}
+			if err != nil {
 				return nil, err
 			}
 			owners, accounts := policies.Owners(), req.Client.Accounts
@@ -52,8 +58,8 @@ func New(policies *account.Policies) link.Func {
 func admit(req *request.Request, policies []*account.Policy, r *http.Request) error {
 	accounts, err := req.AccountsUnder(policies, r)
 	req.Client.Accounts = accounts
-	if err == nil {
-		return nil
+	if err == nil || errors.Is(err, account.ErrNotAllowed) {
+		return err
 	}
 	refusal, isRefusal := errors.AsType[*account.Refusal](err)
 	if !isRefusal {
@@ -64,6 +70,18 @@ func admit(req *request.Request, policies []*account.Policy, r *http.Request) er
 		Status: http.StatusUnauthorized, Code: refusal.Code, Message: refusal.Message, Format: request.API,
 		Header: http.Header{"Www-Authenticate": {"Bearer"}},
 	}
+}
+
+// answerOutsider answers a client for which the route does not exist. No later link sees the request, not even a plugin.
+func answerOutsider(req *request.Request, r *http.Request, reason error) (*http.Response, error) {
+	if forHost := req.Attempt.Answer; forHost != nil {
+		return forHost() // The route has only lent its keys, because the host has no model for this client.
+	}
+	response, err := modelhost.AnswerWithoutModels(req, r)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", err, reason)
+	}
+	return response, nil
 }
 
 // selectProtocol completes the handshake of a server that has selected no subprotocol: a browser that has offered any

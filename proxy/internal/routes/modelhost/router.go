@@ -59,6 +59,7 @@ func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Pol
 
 // Handle matches a request again with the model of its body, and returns its response.
 func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	_ = rt.dropPrivateRoute(req, r) // The body can still select another route.
 	if wanted, asksForList := bymodel.ListEntry(r, req.Path()); asksForList {
 		return rt.list(req, r, wanted)
 	}
@@ -85,6 +86,7 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 		req.Model.Name = name
 	}
 	req.SetRoute(routes.Match(r, req.Path()), r)
+	whyHidden := rt.dropPrivateRoute(req, r)
 	switch {
 	case routing.IsPreflight(r):
 		return rt.preflight(req, routes, r)
@@ -92,6 +94,9 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 		return rt.handlers.Handle(req, r)
 	case err == nil:
 		err = errorOf(bymodel.Unmatched(r, name), name)
+	}
+	if whyHidden != nil {
+		err = fmt.Errorf("%w: %w", err, whyHidden)
 	}
 	return rt.refuse(req, r, err)
 }
@@ -158,6 +163,8 @@ func (rt *Router) isUnknownToAll(req *request.Request, r *http.Request) bool {
 func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (*http.Response, error)) (*http.Response, error) {
 	lender, admits := cmp.Or(req.Route, req.Model.Offered[0].Route), false
 	var reason *account.Refusal
+	// private is a route that knows the client, and does not allow it.
+	var private *routing.Route
 	if req.Route != nil {
 		_, err := rt.accounts(req, req.Route, r)
 		reason, _ = errors.AsType[*account.Refusal](err)
@@ -169,10 +176,16 @@ func (rt *Router) answer(req *request.Request, r *http.Request, respond func() (
 			continue
 		}
 		_, err := rt.accounts(req, m.Route, r)
+		if errors.Is(err, account.ErrNotAllowed) {
+			private = m.Route
+		}
 		refusal, _ := errors.AsType[*account.Refusal](err)
 		if explains := refusal != nil && refusal.SaysMoreThan(reason) && !admits; err == nil || explains {
 			lender, admits, reason = m.Route, err == nil, refusal
 		}
+	}
+	if !admits && private != nil {
+		lender = private
 	}
 	AllowPage(req, nil, r)
 	req.SetRoute(nil, r) // The request does not count for the lender.

@@ -19,7 +19,7 @@ type decision struct {
 	action action
 	// on is the target that the policy applies to, or whose routes it closes.
 	on target
-	// problem is why the policy does not apply.
+	// problem is why the policy does not apply, or not on all listeners.
 	problem report.Problem
 	// isDetached: the policy is a guard, and its listener does not exist.
 	isDetached bool
@@ -62,10 +62,11 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 		return decision{action: skip, problem: missing}
 	}
 
-	// The loser of a conflict is skipped, even a guard. Only if it has keys and the winner has none is the target closed.
+	// The loser of a conflict is skipped, even a guard. The target is closed only if the loser is private, or has keys and the
+	// winner has none.
 	if winner, loses := j.displacedBy(p, ref.target); loses {
 		conflict := problem(gatewayv1.PolicyReasonConflicted, "%s %s has precedence for the same target; merge the two, or delete one", winner.Kind, winner.Name)
-		if result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
+		if result.IsPrivate || result.Authenticates && !j.resultOf(objectOnGateway{gateway, winner}).Authenticates {
 			return decision{action: closeRoutes, on: ref.target, problem: conflict}
 		}
 		return decision{action: skip, problem: conflict}
@@ -73,6 +74,12 @@ func (j *judge) decide(p *subject, index int, gateway types.NamespacedName, resu
 
 	if result.Invalid.Found() && result.IsGuard {
 		return decision{action: closeRoutes, on: ref.target, problem: result.Invalid}
+	}
+	if result.IsPrivate {
+		if l := j.listenerWithoutAuthentication(p.name.Kind, ref.target, gateway); l != nil {
+			return decision{action: apply, on: ref.target, problem: problem(reasonNoAuthentication,
+				"%s. Until then, its routes respond with status 503 there", describeNoAuthentication(l))}
+		}
 	}
 	// An invalid policy that is no guard keeps its place, but has no filters.
 	return decision{action: apply, on: ref.target}

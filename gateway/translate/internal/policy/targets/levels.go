@@ -35,14 +35,12 @@ func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (
 	if !l.IsHTTP() {
 		return OnRule{} // These policies handle requests. Connections get only those of their backends.
 	}
-	levels := []target{
-		{Ref: cluster.Ref{Kind: cluster.Gateway, NamespacedName: l.Gateway}},
-		{Ref: l.Parent}, // The ListenerSet, if the listener is in one.
-		{l.Parent, l.Name},
-		{Ref: route},
-		{route, rule},
-	}
-	for e := range p.effectsOn(l.Gateway, levels) {
+	knowsClient := false
+	for e := range p.effectsOn(l.Gateway, levelsOf(l, route, rule)) {
+		knowsClient = knowsClient || e.authenticates
+		if e.isPrivate && !knowsClient {
+			e.failure = describeNoAuthentication(l)
+		}
 		if e.failure != "" && result.Failure == nil {
 			result.Failure = &Failure{e.policy, e.failure}
 		}
@@ -53,6 +51,17 @@ func (p *Policies) ForRule(l *listeners.Point, route cluster.Ref, rule string) (
 		}
 	}
 	return result
+}
+
+// levelsOf returns the targets that the requests of a rule pass, the widest first.
+func levelsOf(l *listeners.Point, route cluster.Ref, rule string) []target {
+	return []target{
+		{Ref: cluster.Ref{Kind: cluster.Gateway, NamespacedName: l.Gateway}},
+		{Ref: l.Parent}, // The ListenerSet, if the listener is in one.
+		{l.Parent, l.Name},
+		{Ref: route},
+		{route, rule},
+	}
 }
 
 // forBackend returns the policies of a backend. Unlike those of a rule, they do not add up: the levels have the narrowest first,

@@ -2,6 +2,7 @@
 //
 //   - decide.go: whether a policy applies to one of its targets, loses to another policy, or closes the target.
 //   - levels.go: which targets a request passes, and so which policies a rule or a backend gets.
+//   - private.go: whether any policy finds the clients that a private policy names.
 //   - status.go: what the policy's status says of that.
 //
 // What a policy does where it applies is up to the package of its kind.
@@ -89,6 +90,8 @@ type effect struct {
 	onBackend policy.BackendChange
 	// failure is why all its requests get status 503, or empty.
 	failure string
+	// authenticates and isPrivate are the policy.Effects of these names.
+	authenticates, isPrivate bool
 }
 
 // detachedGuard is a guard that names a listener which does not exist.
@@ -225,7 +228,7 @@ func (o *Outcome) add(d decision, from origin, gateway types.NamespacedName, res
 		for _, f := range result.Filters {
 			e.filters = append(e.filters, ir.FilterRef{Name: f.Name, Policy: f.Policy, Optional: !result.IsGuard})
 		}
-		e.onBackend = result.OnBackend
+		e.onBackend, e.authenticates, e.isPrivate = result.OnBackend, result.Authenticates, result.IsPrivate
 		if result.RemovesServers {
 			e.failure = cmp.Or(result.Unresolved, result.Invalid).Message
 		}

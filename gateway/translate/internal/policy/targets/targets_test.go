@@ -26,6 +26,7 @@ func byName(name string, kinds ...string) policy.Kind {
 	return policy.Kind{Name: name, Targets: kinds, Translate: func(_ *cluster.Cluster, p metav1.Object, _ types.NamespacedName) (result policy.Result) {
 		has := func(word string) bool { return strings.Contains(p.GetName(), word) }
 		result.Filters, result.IsGuard, result.Authenticates = []ir.Filter{{Name: "test"}}, has("guard") || has("keys"), has("keys")
+		result.IsPrivate = has("private")
 		if has("invalid") {
 			result.Invalid = report.New("Invalid", "it is invalid")
 		}
@@ -101,5 +102,28 @@ func TestAGatewayKnowsKeysThatDoNotApply(t *testing.T) {
 	want := []ir.Filter{{Name: "test", Policy: "TokenPolicy/demo/a-keys"}, {Name: "test", Policy: "TokenPolicy/demo/b-keys"}}
 	if diff := cmp.Diff(want, p.Filters.Get(a.Gateways[0])); diff != "" {
 		t.Errorf("filters (-want +got):\n%s", diff)
+	}
+}
+
+func TestTheStatusOfAPrivatePolicySaysWhyItsRuleIsClosed(t *testing.T) {
+	levels := []string{"Gateway/gateway", "Gateway/gateway/http", "HTTPRoute/route", "HTTPRoute/route/main"}
+	for i, ofKeys := range levels {
+		for j, ofPrivate := range levels {
+			for _, name := range []string{"private", "private-keys"} {
+				want := "Accepted"
+				switch {
+				case i == j:
+					want = "Conflicted"
+				case i > j && name == "private":
+					want = reasonNoAuthentication
+				}
+				p, a := attach(t, on("TokenPolicy", "keys", ofKeys), on("TokenPolicy", name, ofPrivate))
+				accepted := p.Outcomes.Get(cluster.NewRef("TokenPolicy", "demo", name)).Status[0].Conditions[0]
+				isClosed := p.ForRule(a.Places[0].Point, a.Route.Ref, "main").Failure != nil
+				if accepted.Reason != want || isClosed != (want != "Accepted") || isClosed != strings.Contains(accepted.Message, "503") {
+					t.Errorf("keys on %s, %s on %s: closed is %t with %s (%s), want %s", ofKeys, name, ofPrivate, isClosed, accepted.Reason, accepted.Message, want)
+				}
+			}
+		}
 	}
 }

@@ -61,6 +61,10 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	}
 	tokens := signInOf(c, p)
 	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, cmp.Or(tokens.problem, result.Unresolved)
+	if config.AllowedClients != nil {
+		result.IsPrivate = true
+		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
+	}
 	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, guards...)
 	hasStore := c.Parameter(gateway, "rateLimitStore") != ""
 	result.Note = strings.TrimSpace(describeCounters(&config, hasStore) + " " + describeUsage(&config, hasStore))
@@ -76,7 +80,7 @@ func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 		APIKeys: policies.Authenticates(s), TokensPerMinute: s.TokensPerMinute, TokensPerHour: s.TokensPerHour, RequestsPerMinute: s.RequestsPerMinute,
 		Burst: s.Burst, Scope: cmp.Or(s.Scope, tokenpolicy.ScopeAPIKey), OnLimit: cmp.Or(s.OnLimit, tokenpolicy.Reject),
 		Terms: tokenpolicy.Terms{Priority: s.Priority, MaxOpenRequests: s.MaxOpenRequests}, Clients: map[string]tokenpolicy.Terms{},
-		Models: map[string][]string{},
+		Models: map[string][]string{}, AllowedClients: s.AllowedClients,
 	}
 	for _, client := range s.Clients {
 		c.Clients[client.Name] = tokenpolicy.Terms{Priority: client.Priority, MaxOpenRequests: client.MaxOpenRequests}

@@ -1,6 +1,7 @@
 package token
 
 import (
+	"encoding/json"
 	"slices"
 	"testing"
 
@@ -41,6 +42,7 @@ func TestANewGuardHasAFilterThatEarlierDataPlanesLack(t *testing.T) {
 		"budget: {tokens: 1}, onLimit: warn":                     {tokenpolicy.BudgetFilter},
 		"clients: [{name: a, budget: {tokens: 1}}]":              {tokenpolicy.BudgetFilter},
 		"clients: [{name: a, models: [small]}]":                  {tokenpolicy.ModelsFilter},
+		"allowedClients: [a], onLimit: warn":                     {tokenpolicy.AllowedClientsFilter},
 		"jwt: [{issuer: 'https://a.example', audiences: [llm]}]": {tokenpolicy.JWTFilter},
 	} {
 		c := cluster.New()
@@ -73,6 +75,29 @@ func TestTheStatusOfAPolicyWithSignIn(t *testing.T) {
 		c.Update(objects)
 		if got := Kind.Translate(c, objects.Policies[0], types.NamespacedName{}).Unresolved; got.Reason != want {
 			t.Errorf("%s: got %+v, want %q", spec, got, want)
+		}
+	}
+}
+
+func TestEarlierReleasesCannotReadAPrivatePolicy(t *testing.T) {
+	for keys, count := range map[string]int{"": 0, "apiKeys: {secret: empty}": 0, "apiKeys: {secret: keys}": 1} {
+		c := cluster.New()
+		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", "allowedClients: [a], "+keys),
+			clustertest.Manifest("v1", "Secret", "empty", "data: {}"), clustertest.Manifest("v1", "Secret", "keys", "data: {a: c2stYQ==}"))
+		c.Update(objects)
+		f := Kind.Translate(c, objects.Policies[0], types.NamespacedName{}).Filters[0]
+
+		// This is how a data plane of 0.5.0 reads a policy. After an error, it closes the policy's routes.
+		var config struct {
+			APIKeys bool `json:"apiKeys"`
+		}
+		var known map[string]string
+		err := json.Unmarshal(f.Config, &config)
+		if err == nil && config.APIKeys {
+			err = json.Unmarshal(f.Secret, &known)
+		}
+		if err == nil || count > 0 && known[tokenpolicy.Hash("sk-a")] != "a" {
+			t.Errorf("with %q: got the error %v and the keys %v, want an error and all keys", keys, err, known)
 		}
 	}
 }

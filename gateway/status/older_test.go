@@ -55,3 +55,31 @@ func TestPolicyNamesADataPlaneThatSendsNoKeepAlives(t *testing.T) {
 	expect("envoy", false, ". "+conditions.NoKeepAliveOnEnvoyNote)
 	expect("gangway", true, "")
 }
+
+func TestPrivatePolicyNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
+	t.Parallel()
+	b, policy := newBed(t), &gangwayv1alpha1.TokenPolicy{}
+	b.gateway()
+	b.dataPlane()
+	const spec = `{targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}], apiKeys: {secret: keys}, allowedClients: [a]}`
+	if err := yaml.UnmarshalStrict([]byte(spec), &policy.Spec); err != nil {
+		t.Fatal(err)
+	}
+	policy.Namespace, policy.Name = b.ns, "private"
+	b.create(policy)
+	keys := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: b.ns, Name: "keys"}, Data: map[string][]byte{"a": []byte("sk-a")}}
+	for _, note := range []string{". spec.allowedClients closes its routes with status 503 in the data plane pod-0, which is older than 0.6.0; upgrade it", ""} {
+		b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: demand.Stored{ChecksAllowedClients: note == ""}})
+		r := b.read()
+		r.Policies, r.Secrets = []metav1.Object{policy.DeepCopy()}, []*corev1.Secret{keys}
+		b.translate(r)
+		gangwaytesting.Eventually(t, "the policy is accepted"+note, func(context.Context) error {
+			b.get(policy)
+			var message string
+			for _, ancestor := range policy.Status.Ancestors {
+				message = meta.FindStatusCondition(ancestor.Conditions, "Accepted").Message
+			}
+			return gangwaytesting.Equal("The TokenPolicy is accepted"+note, message)
+		})
+	}
+}

@@ -1,0 +1,178 @@
+package diagnosis
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+	apierrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/spec/autoscalers"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/plan/explain"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// reference names a backend, or a target of a policy.
+type reference struct{ kind, namespace, name, section string }
+
+// addUncoveredRoutes names the HTTPRoutes that lead to a private model past its allowedClients.
+func (a *Answer) addUncoveredRoutes(ctx context.Context, c client.Reader, m evidence.Model) error {
+	model := routeInputOf(m)
+	if model.Ref == nil {
+		return nil
+	}
+	own := route.HTTPRoute(model)
+	private, err := privatePoliciesOn(ctx, c, own)
+	private = slices.DeleteFunc(private, func(p gangwayv1alpha1.TokenPolicy) bool { return !appliesTo(&p, own, own.Spec.ParentRefs[0], "") })
+	if err != nil || len(private) == 0 {
+		return err
+	}
+	backends, err := backendsOf(ctx, c, model.Owner, evidence.Pods(&m))
+	if err != nil {
+		return err
+	}
+	routes, err := a.listRoutes(ctx, c, own.Namespace)
+	if err != nil {
+		return err
+	}
+	for i := range routes {
+		r := &routes[i]
+		rules := rulesTo(r, backends)
+		if len(rules) == 0 || client.ObjectKeyFromObject(r) == client.ObjectKeyFromObject(own) {
+			continue
+		}
+		guards, err := privatePoliciesOn(ctx, c, r)
+		if err != nil {
+			return err
+		}
+		isBypassed := func(p gangwayv1alpha1.TokenPolicy) bool { return !keepTo(p.Spec.AllowedClients, guards, r, rules) }
+		if at := slices.IndexFunc(private, isBypassed); at >= 0 {
+			a.Findings = append(a.Findings, describeUncovered(r, &private[at], own.Namespace))
+		}
+	}
+	return nil
+}
+
+func describeUncovered(r *gatewayv1.HTTPRoute, p *gangwayv1alpha1.TokenPolicy, namespace string) explain.Finding {
+	advice := "add the HTTPRoute to the targetRefs of that policy, or remove the model from its rules"
+	if r.Namespace != p.Namespace {
+		advice = "give the HTTPRoute a TokenPolicy with the same allowedClients in its own namespace, or remove the model from its rules"
+	}
+	return explain.Finding{
+		Subject: "HTTPRoute", Names: []string{nameFrom(namespace, r)}, State: "can open this private model to other clients", Advice: advice,
+		Why: []string{fmt.Sprintf("it has the model as a backend, and the allowedClients of TokenPolicy %s do not cover it", nameFrom(namespace, p))},
+	}
+}
+
+// listRoutes returns the HTTPRoutes of all namespaces, or of one if the user may read no more.
+func (a *Answer) listRoutes(ctx context.Context, c client.Reader, namespace string) ([]gatewayv1.HTTPRoute, error) {
+	var list gatewayv1.HTTPRouteList
+	err := c.List(ctx, &list)
+	if apierrors.IsForbidden(err) {
+		a.Missing = append(a.Missing, err.Error())
+		err = c.List(ctx, &list, client.InNamespace(namespace))
+	}
+	return list.Items, unlessUnreadable("HTTPRoutes", err)
+}
+
+// unlessUnreadable returns the error of a list, or nil if the cluster lacks the kind or the user may not read it.
+func unlessUnreadable(kinds string, err error) error {
+	if err == nil || apierrors.IsForbidden(err) || autoscalers.IsAbsent(err) {
+		return nil
+	}
+	return fmt.Errorf("list %s: %w", kinds, err)
+}
+
+// privatePoliciesOn returns the policies with allowedClients in the namespaces of a route and of its parents.
+func privatePoliciesOn(ctx context.Context, c client.Reader, r *gatewayv1.HTTPRoute) (private []gangwayv1alpha1.TokenPolicy, _ error) {
+	namespaces := sets.New(r.Namespace)
+	for _, parent := range r.Spec.ParentRefs {
+		namespaces.Insert(namespaceOf(parent.Namespace, r))
+	}
+	for _, namespace := range sets.List(namespaces) {
+		var list gangwayv1alpha1.TokenPolicyList
+		if err := unlessUnreadable("TokenPolicies", c.List(ctx, &list, client.InNamespace(namespace))); err != nil {
+			return nil, err
+		}
+		private = append(private, list.Items...)
+	}
+	return slices.DeleteFunc(private, func(p gangwayv1alpha1.TokenPolicy) bool { return p.Spec.AllowedClients == nil }), nil
+}
+
+// backendsOf returns a model, its own Services, and other Services that select its Pods.
+func backendsOf(ctx context.Context, c client.Reader, model route.Owner, pods []*corev1.Pod) (sets.Set[reference], error) {
+	backends := sets.New(reference{model.Kind, model.Namespace, model.Name, ""}, reference{"Service", model.Namespace, names.Service(model.Name), ""})
+	var list corev1.ServiceList
+	err := c.List(ctx, &list, client.InNamespace(model.Namespace))
+	for i := range list.Items {
+		s := &list.Items[i]
+		isSelected := func(pod *corev1.Pod) bool {
+			return len(s.Spec.Selector) > 0 && labels.SelectorFromSet(s.Spec.Selector).Matches(labels.Set(pod.Labels))
+		}
+		if kind, name := owner.Model(s); kind == model.Kind && name == model.Name || slices.ContainsFunc(pods, isSelected) {
+			backends.Insert(reference{"Service", s.Namespace, s.Name, ""})
+		}
+	}
+	return backends, unlessUnreadable("Services", err)
+}
+
+// rulesTo returns the name, or "", of each rule that sends requests or their copies to one of the backends.
+func rulesTo(r *gatewayv1.HTTPRoute, backends sets.Set[reference]) (rules []string) {
+	isOfModel := func(ref gatewayv1.BackendObjectReference) bool {
+		return backends.Has(reference{string(ptr.Deref(ref.Kind, "Service")), namespaceOf(ref.Namespace, r), string(ref.Name), ""})
+	}
+	forwards := func(ref gatewayv1.HTTPBackendRef) bool { return isOfModel(ref.BackendObjectReference) }
+	mirrors := func(f gatewayv1.HTTPRouteFilter) bool {
+		return f.RequestMirror != nil && isOfModel(f.RequestMirror.BackendRef)
+	}
+	for _, rule := range r.Spec.Rules {
+		if slices.ContainsFunc(rule.BackendRefs, forwards) || slices.ContainsFunc(rule.Filters, mirrors) {
+			rules = append(rules, string(ptr.Deref(rule.Name, "")))
+		}
+	}
+	return rules
+}
+
+// keepTo reports whether the guards admit only allowed clients to some rules of a route, through each of its parents.
+func keepTo(allowed []string, guards []gangwayv1alpha1.TokenPolicy, r *gatewayv1.HTTPRoute, rules []string) bool {
+	for _, parent := range r.Spec.ParentRefs {
+		for _, rule := range rules {
+			covers := func(p gangwayv1alpha1.TokenPolicy) bool {
+				return appliesTo(&p, r, parent, rule) && sets.New(allowed...).HasAll(p.Spec.AllowedClients...)
+			}
+			if !slices.ContainsFunc(guards, covers) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// appliesTo reports whether a policy has a target on the way from a parent to a rule of a route.
+func appliesTo(p *gangwayv1alpha1.TokenPolicy, r *gatewayv1.HTTPRoute, parent gatewayv1.ParentReference, rule string) bool {
+	kind, namespace := string(ptr.Deref(parent.Kind, "Gateway")), namespaceOf(parent.Namespace, r)
+	levels := []reference{
+		{kind, namespace, string(parent.Name), ""},
+		{kind, namespace, string(parent.Name), string(ptr.Deref(parent.SectionName, ""))},
+		{"HTTPRoute", r.Namespace, r.Name, ""},
+		{"HTTPRoute", r.Namespace, r.Name, rule},
+	}
+	return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool {
+		return slices.Contains(levels, reference{t.Kind, p.Namespace, t.Name, t.Section})
+	})
+}
+
+func namespaceOf(written *gatewayv1.Namespace, r *gatewayv1.HTTPRoute) string {
+	return string(ptr.Deref(written, gatewayv1.Namespace(r.Namespace)))
+}

@@ -1,0 +1,61 @@
+package status
+
+import (
+	"context"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/discovery"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+)
+
+// newField is a field of a policy that the data planes of earlier releases lack.
+type newField struct {
+	// consequence is what the field does in such a data plane, and since is the first release that has the field.
+	consequence, since string
+	isLacking          func(*discovery.Report) bool
+}
+
+// newFieldOf returns nil if a policy has no such field.
+func newFieldOf(o client.Object) *newField {
+	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
+		return &newField{"spec.keepAlive has no effect", "0.5.0", func(r *discovery.Report) bool { return !r.Load.SendsKeepAlives }}
+	}
+	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && p.Spec.AllowedClients != nil {
+		return &newField{"spec.allowedClients closes its routes with status 503", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChecksAllowedClients }}
+	}
+	return nil
+}
+
+// addOlderDataPlanes names, in the accepted entries of a policy with a newField, a data plane that lacks the field.
+// For such a policy, it returns the time of the next pass.
+func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
+	field := newFieldOf(o)
+	if field == nil {
+		return 0, nil
+	}
+	for i, entry := range entries {
+		changed := slices.Clone(entry.Conditions)
+		accepted := meta.FindStatusCondition(changed, string(gatewayv1.PolicyConditionAccepted))
+		if !meta.IsStatusConditionTrue(changed, string(gatewayv1.PolicyConditionAccepted)) || strings.Contains(accepted.Message, conditions.NoKeepAliveOnEnvoyNote) {
+			continue
+		}
+		reports, _, err := w.reports(ctx, ancestorName(entry.ParentRef, o.GetNamespace()))
+		if err != nil {
+			return 0, err
+		}
+		if old := slices.IndexFunc(reports, field.isLacking); old >= 0 {
+			accepted.Message += fmt.Sprintf(". %s in the data plane %s, which is older than %s; upgrade it", field.consequence, path.Base(reports[old].Node), field.since)
+			entries[i].Conditions = changed
+		}
+	}
+	return slotsInterval, nil
+}

@@ -1,0 +1,57 @@
+package targets
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
+)
+
+// reasonNoAuthentication is the reason of the condition Accepted of a private policy whose clients no policy finds.
+const reasonNoAuthentication = "NoAuthentication"
+
+func describeNoAuthentication(l *listeners.Point) string {
+	return fmt.Sprintf("allowedClients needs a policy that finds the client, but on the listener %q of %s %s, neither this policy nor one above it has apiKeys or jwt; "+
+		"add one of them to this policy, or to the TokenPolicy of the Gateway", l.Name, l.Parent.Kind, l.Parent.NamespacedName)
+}
+
+// listenerWithoutAuthentication returns a listener on which requests reach a target before any policy has found their client, or
+// nil. It is for the status, which cannot read the effects of other policies. ForRule closes the rules on such listeners.
+func (j *judge) listenerWithoutAuthentication(kind string, t target, gateway types.NamespacedName) *listeners.Point {
+	authenticates := func(level target) bool {
+		contenders := j.contenders.Get(kindOnTarget{kind, level})
+		if len(contenders) == 0 {
+			return false
+		}
+		winner := cluster.Ref{Kind: kind, NamespacedName: cluster.NameOf(contenders[0])}
+		return j.resultOf(objectOnGateway{gateway, winner}).Authenticates
+	}
+	for _, l := range j.listenersOf(t) {
+		levels := levelsOf(l, t.Ref, t.section)
+		upToTarget := levels[:slices.Index(levels, t)+1]
+		if l.Gateway == gateway && l.IsHTTP() && !slices.ContainsFunc(upToTarget, authenticates) {
+			return l
+		}
+	}
+	return nil
+}
+
+// listenersOf returns the listeners through which requests reach a target.
+func (j *judge) listenersOf(t target) (all []*listeners.Point) {
+	if a := j.Attachments.Routes.Get(t.Ref); a != nil {
+		for _, place := range a.Places {
+			all = append(all, place.Point)
+		}
+	}
+	if parent := j.parentNamed(t.Ref); parent != nil {
+		for _, l := range parent.Listeners {
+			if t.section == "" || t.section == l.Name {
+				all = append(all, l.Point)
+			}
+		}
+	}
+	return all
+}

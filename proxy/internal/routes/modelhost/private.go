@@ -1,0 +1,46 @@
+package modelhost
+
+import (
+	"errors"
+	"net/http"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// dropPrivateRoute takes its route from a request if that route is private and does not admit the client, and returns the reason
+// for the access log. The request then gets the answer for an unknown name. It is not matched again, because a later route can
+// lead to the same model, or give the prompt to another team.
+func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reason error) {
+	// A preflight has no key, so the pages of the allowed clients need the route for it.
+	if req.Route == nil || rt.config.Filters(req.Route, tokenpolicy.AllowedClientsFilter) == nil || routing.IsPreflight(r) {
+		return nil
+	}
+	_, reason = rt.accounts(req, req.Route, r)
+	_, isUnknown := errors.AsType[*account.Refusal](reason)
+	// If the route has keys of its own, its status 401 would show the clients of other models that the name exists.
+	isHidden := errors.Is(reason, account.ErrNotAllowed) || isUnknown && !rt.isUnknownToAll(req, r)
+	if !isHidden {
+		return nil
+	}
+	req.SetRoute(nil, r)
+	return reason
+}
+
+// AnswerWithoutModels answers for a private route that the headers alone have selected, as a host without any model would.
+func AnswerWithoutModels(req *request.Request, r *http.Request) (*http.Response, error) {
+	name, asksForList := bymodel.ListEntry(r, req.Path())
+	if asksForList && name == "" {
+		return req.ReplyJSON(map[string]any{"object": "list", "data": []any{}}), nil
+	}
+	if !asksForList && req.Attempt.ToModel() && !req.Attempt.GRPC {
+		name, _ = readModel(req, r) // A body that cannot be read names no model.
+	}
+	if name == "" {
+		return nil, request.ErrNoRoute
+	}
+	return nil, UnknownModel(name)
+}
