@@ -12,6 +12,7 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	corev1apply "k8s.io/client-go/applyconfigurations/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -122,6 +123,53 @@ func TestTheLifeOfAKey(t *testing.T) {
 	b.expect(map[string]time.Duration{bob: never})
 	b.succeed("revoke bob --key=..." + bob[len(bob)-4:])
 	b.expect(nil)
+}
+
+func TestKeyNamesTheToolThatWritesTheSecretAgain(t *testing.T) {
+	type marks = map[string]string
+	b := newKeyBed(t)
+	for i, tc := range []struct {
+		labels, annotations marks
+		manager, want       string
+	}{
+		{labels: marks{"reconcile.external-secrets.io/managed": "true", "app.kubernetes.io/managed-by": "Helm"}, want: "External Secrets"},
+		{annotations: marks{"reconcile.external-secrets.io/data-hash": "0", "argocd.argoproj.io/tracking-id": "a"}, want: "External Secrets"},
+		{manager: "externalsecrets.external-secrets.io/keys", want: "External Secrets"},
+		{annotations: marks{"sealedsecrets.bitnami.com/skip-set-owner-references": "true"}, want: "Sealed Secrets"},
+		{annotations: marks{"sealedsecrets.bitnami.com/patch": "true"}, want: "Sealed Secrets"},
+		{annotations: marks{"argocd.argoproj.io/tracking-id": "a"}, want: "Argo CD"},
+		{manager: "argocd-controller", want: "Argo CD"},
+		{labels: marks{"kustomize.toolkit.fluxcd.io/name": "a"}, want: "Flux"},
+		{labels: marks{"helm.toolkit.fluxcd.io/name": "a"}, annotations: marks{"meta.helm.sh/release-name": "a"}, want: "Flux"},
+		{annotations: marks{"meta.helm.sh/release-name": "a"}, want: "Helm"},
+		{annotations: marks{corev1.LastAppliedConfigAnnotation: "{}"}, want: "a manifest"},
+		{labels: marks{"app.kubernetes.io/instance": "llm"}, manager: "kubectl-create"},
+	} {
+		secret := &corev1.Secret{
+			ObjectMeta: metav1.ObjectMeta{Namespace: b.namespace, Name: fmt.Sprint("keys-", i), Labels: tc.labels, Annotations: tc.annotations},
+			StringData: marks{"alice": "sk-alice"},
+		}
+		if err := server.Client.Create(t.Context(), secret, client.FieldOwner(tc.manager)); err != nil {
+			t.Fatal(err)
+		}
+		got := b.run("revoke alice --secret=" + secret.Name)
+		_, note, _ := strings.Cut(got.Stderr, "comes from ")
+		if source, _, _ := strings.Cut(note, ", which can undo"); source != tc.want || got.Code != 0 {
+			t.Errorf("%+v: got %+v", tc, got)
+		}
+	}
+}
+
+func TestRevokeNamesAManifestThatHadOnlyThisKey(t *testing.T) {
+	b := newKeyBed(t, "api-keys")
+	manifest := corev1apply.Secret("api-keys", b.namespace).WithData(map[string][]byte{"alice": []byte("sk-alice")})
+	if err := server.Client.Apply(t.Context(), manifest, client.FieldOwner("kubectl")); err != nil {
+		t.Fatal(err)
+	}
+	got := b.run("revoke alice")
+	if !strings.Contains(got.Stderr, "comes from a manifest") {
+		t.Errorf("got %+v", got)
+	}
 }
 
 func TestKeysThatWereWrittenByHand(t *testing.T) {

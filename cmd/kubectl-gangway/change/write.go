@@ -1,6 +1,7 @@
 package change
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -10,7 +11,6 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
-	corev1 "k8s.io/api/core/v1"
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -23,6 +23,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
 )
 
 // fieldManager owns the fields that the commands change.
@@ -169,27 +170,7 @@ func (e editModelServing) untyped(obj *unstructured.Unstructured) (outcome, erro
 
 // appliedBy returns the tool that applies an object from a manifest; "" for none.
 func appliedBy(obj *unstructured.Unstructured) string {
-	labels, annotations := obj.GetLabels(), obj.GetAnnotations()
-	switch {
-	case annotations["argocd.argoproj.io/tracking-id"] != "" || labels["argocd.argoproj.io/instance"] != "":
-		return "Argo CD"
-	case labels["kustomize.toolkit.fluxcd.io/name"] != "" || labels["helm.toolkit.fluxcd.io/name"] != "":
-		return "Flux"
-	case annotations["meta.helm.sh/release-name"] != "":
-		return "Helm"
-	case annotations[corev1.LastAppliedConfigAnnotation] != "":
-		return "kubectl apply"
-	}
-	for _, entry := range obj.GetManagedFields() {
-		if entry.Operation != metav1.ManagedFieldsOperationApply || entry.Subresource != "" {
-			continue
-		}
-		if entry.Manager == "kubectl" {
-			return "kubectl apply"
-		}
-		return entry.Manager
-	}
-	return ""
+	return cmp.Or(origin.Tool(obj), origin.Applier(obj))
 }
 
 // unknownField matches the error of the API server for a field that its schema does not have.

@@ -1,6 +1,7 @@
 package key
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -19,6 +20,7 @@ import (
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
 )
 
 // secrets finds and edits the Secrets with keys.
@@ -117,7 +119,8 @@ func (s *secrets) edit(ctx context.Context, clientName string, change func(*entr
 		if err := change(e); err != nil {
 			return err
 		}
-		return s.write(ctx, secret, e)
+		// The notes are about the Secret as it was read: a write drops the field manager whose only entry it changes.
+		return s.write(ctx, secret.DeepCopy(), e)
 	})
 	if err != nil {
 		return "", err
@@ -166,11 +169,10 @@ func sourceOf(secret *corev1.Secret) string {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
 		return fmt.Sprintf("the %s %s", printable(owner.Kind), printable(owner.Name))
 	}
-	if manager := secret.Labels["app.kubernetes.io/managed-by"]; manager != "" {
-		return manager
+	if tool := cmp.Or(origin.Tool(secret), secret.Labels["app.kubernetes.io/managed-by"]); tool != "" {
+		return tool
 	}
-	isApplied := slices.ContainsFunc(secret.ManagedFields, func(f metav1.ManagedFieldsEntry) bool { return f.Operation == metav1.ManagedFieldsOperationApply })
-	if isApplied || secret.Annotations[corev1.LastAppliedConfigAnnotation] != "" {
+	if origin.Applier(secret) != "" {
 		return "a manifest"
 	}
 	return ""
