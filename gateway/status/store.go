@@ -95,7 +95,8 @@ func withUsageAtRisk(translated []metav1.Condition, reports []*discovery.Report)
 	var risks []string
 	if slices.ContainsFunc(reports, func(r *discovery.Report) bool { return r.Load.UsageStore.Volatile }) {
 		reason = conditions.ReasonStoreNotPersistent
-		risks = append(risks, "The rateLimitStore has no append-only file, so a restart can lose usage and refill budgets; give it a volume, and set appendonly yes.")
+		risks = append(risks, "The rateLimitStore has no append-only file, so a restart can lose usage and refill budgets; give it a volume, and set appendonly yes.",
+			"If a managed service lacks that setting, add a replica with automatic failover there.")
 	}
 	if slices.ContainsFunc(reports, func(r *discovery.Report) bool { return r.Load.UsageStore.Evicts }) {
 		reason = cmp.Or(reason, conditions.ReasonStoreEvicts)

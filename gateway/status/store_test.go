@@ -98,6 +98,7 @@ func TestPolicyShowsAStoreThatRefusesOrCanLoseUsage(t *testing.T) {
 
 	b.reportUsage(storefailure.Usage{Volatile: true})
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True StoreNotPersistent: The rateLimitStore has no append-only file")
+	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "add a replica with automatic failover")
 	b.reportUsage(storefailure.Usage{Evicts: true})
 	b.expect(b.policy, b.conditions, conditions.UsageAtRisk, "True StoreEvicts")
 	b.expectNoFailure(conditions.StoredUsageNote)

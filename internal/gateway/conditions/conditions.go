@@ -28,7 +28,7 @@ const (
 	UsageAtRisk = "gangway.dev/UsageAtRisk"
 	// ReasonNoStore is the reason of UsageAtRisk for a Gateway without a store.
 	ReasonNoStore = "NoStore"
-	// ReasonStoreNotPersistent is that for a store which does not write each change to its disk.
+	// ReasonStoreNotPersistent is that for a store which writes its changes neither to its disk nor to a replica.
 	ReasonStoreNotPersistent = "StoreNotPersistent"
 	// ReasonStoreEvicts is that for a store which deletes keys when it is full.
 	ReasonStoreEvicts = "StoreEvicts"

@@ -64,7 +64,7 @@ func ExplainUsage(r Reason) string {
 // Usage is what a data plane knows of the store as a place for usage. It is zero while no policy keeps any.
 type Usage struct {
 	Failure Reason `json:"failure,omitempty"`
-	// Volatile says that the server has no append-only file, and Evicts that it removes keys when it is full.
+	// Volatile says that the server has neither an append-only file nor a replica, and Evicts that it removes keys when it is full.
 	Volatile bool `json:"volatile,omitempty"`
 	Evicts   bool `json:"evicts,omitempty"`
 }

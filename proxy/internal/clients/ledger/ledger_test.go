@@ -461,6 +461,24 @@ func TestWarningsAboutTheStore(t *testing.T) {
 	}
 }
 
+func TestAReplicaStandsInForAnAppendOnlyFile(t *testing.T) {
+	t.Parallel()
+	server := redis.Start(t, "--repl-diskless-sync-delay", "0")
+	l, now := open(t, server.URL, ""), noon
+	isVolatile := func(want bool) func(context.Context) error {
+		return func(context.Context) error {
+			now = now.Add(checkInterval)
+			err := l.sync(now)
+			return errors.Join(err, gangwaytesting.Equal(want, l.StoreState().Volatile))
+		}
+	}
+	gangwaytesting.Eventually(t, "the warning", isVolatile(true))
+	replica := redis.Start(t, "--replicaof", "127.0.0.1", server.Port)
+	gangwaytesting.Eventually(t, "a replica ends the warning", isVolatile(false))
+	replica.Kill()
+	gangwaytesting.Eventually(t, "the warning is back", isVolatile(true))
+}
+
 // addUser returns a directory with the credentials of a new user.
 func addUser(t *testing.T, server *redis.Server, prefix, access string) string {
 	allow(t, server, "on >secret "+access)
