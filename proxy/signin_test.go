@@ -199,3 +199,24 @@ func TestAModelWithoutAPolicyGetsNoTokenOfItsNamespace(t *testing.T) {
 		t.Errorf("the server got\n%s", got)
 	}
 }
+
+func TestTheAccessLogHasTheSubjectOfAnAcceptedToken(t *testing.T) {
+	s := addTokenPolicy(countingSnapshot(t), withSignIn(tokenpolicy.Config{}, false), "alice")
+	b := newObserved(t, s)
+	const subject = "ada#\"1\"\n"
+	forged := oidctest.NewKey(staffKey.ID, "EdDSA").Sign(nil, oidctest.Claims(staffIssuer, "llm", "ada"))
+	for _, tc := range []struct {
+		header          string
+		status          int
+		issuer, subject string
+	}{
+		{asUser(subject, "/research"), http.StatusOK, staffIssuer, subject},
+		{asAlice, http.StatusOK, "", ""},
+		{"Authorization: Bearer " + forged, http.StatusUnauthorized, "", ""},
+	} {
+		b.expectChat(t, tc.status, `{"user":"invented"}`, tc.header)
+		if r := <-b.records; r.Issuer != tc.issuer || r.Subject != tc.subject {
+			t.Errorf("got %q of %q, want %q of %q", r.Subject, r.Issuer, tc.subject, tc.issuer)
+		}
+	}
+}

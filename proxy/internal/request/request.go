@@ -220,6 +220,7 @@ func (req *Request) End() {
 	}
 	log := &req.Log
 	log.Client, log.APIClient = req.Client.Address, req.Client.Accounts.Verified().Client
+	log.Issuer, log.Subject = req.Client.Accounts.SignedIn()
 	log.Model = req.ModelName()
 	log.Cluster = req.Attempt.Backend()
 	_, log.Endpoint = req.Attempt.Sent()

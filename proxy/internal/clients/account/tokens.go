@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 
 	"github.com/gangway-serving/gangway/proxy/internal/clients/signin"
 )
@@ -50,6 +51,17 @@ func refusalOfToken(err error) *Refusal {
 		refusal.insight = knowsIssuer
 	}
 	return refusal
+}
+
+// SignedIn returns the issuer and the subject of the first token that a policy has accepted. Both are empty without a token.
+func (all Accounts) SignedIn() (issuer, subject string) {
+	for _, a := range all {
+		if a.User != "" {
+			issuer, subject, _ = strings.Cut(a.User, "#") // The URL of an issuer has no fragment.
+			break
+		}
+	}
+	return issuer, subject
 }
 
 // IsVerifiedToken reports whether a policy has accepted a credential as a token.

@@ -37,6 +37,8 @@ func (r *Record) AppendLine(to []byte) []byte {
 	l = l.optionalSeconds("prefillDuration", r.PrefillDuration)
 	l = l.optionalInt("attempts", int64(r.Attempts))
 	l = l.optionalText("userAgent", r.UserAgent)
+	l = l.optionalText("issuer", r.Issuer)
+	l = l.optionalText("subject", r.Subject)
 	l = l.optionalText("apiClient", r.APIClient)
 	l = l.optionalText("limit", r.Limit)
 	l = l.optionalInt("inputTokens", r.InputTokens)

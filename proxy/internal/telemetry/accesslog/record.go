@@ -45,6 +45,9 @@ type Record struct {
 	pair.Record
 	Attempts  int    `json:"attempts,omitempty"`
 	UserAgent string `json:"userAgent,omitempty"`
+	// Issuer and Subject are the claims iss and sub of a token that a policy has accepted.
+	Issuer  string `json:"issuer,omitempty"`
+	Subject string `json:"subject,omitempty"`
 	// APIClient is the name of the client of its API key or token, and Limit that of a TokenPolicy which it has exceeded.
 	APIClient    string `json:"apiClient,omitempty"`
 	Limit        string `json:"limit,omitempty"`
