@@ -24,6 +24,8 @@ func policyMessages() []messageCase {
 	signIn := limit("sign-in")
 	signIn.Spec.JWT = []gangwayv1alpha1.TokenPolicyIssuer{{Issuer: "https://login.example.com"}, {Name: "cluster", Issuer: "https://kubernetes.default.svc"}}
 	signIn.Spec.Clients = []gangwayv1alpha1.TokenPolicyClient{{Name: "a", ClaimValues: &[]string{"/staff"}}, {Name: "b", ClaimValues: &[]string{"/staff"}}}
+	withoutTLS := limit("without-tls")
+	withoutTLS.Spec.JWT = []gangwayv1alpha1.TokenPolicyIssuer{{Issuer: "http://login.example.com", CAConfigMap: "ca", AllowUnlisted: true}}
 	named := signIn.DeepCopy()
 	named.Spec.JWT[0].Name = "staff"
 	withoutIssuer := signIn.DeepCopy()
@@ -37,6 +39,7 @@ func policyMessages() []messageCase {
 		of("a policy that wins a conflict", limit("a"), validating.PolicyState{Others: []metav1.Object{limit("c"), limit("b")}}),
 		of("limits of a client on a shared counter", shared, validating.PolicyState{}),
 		of("a claim value twice, and an issuer without any", signIn, validating.PolicyState{}),
+		of("an authority for an issuer without TLS", withoutTLS, validating.PolicyState{}),
 		of("claim values without the name of their issuer", named, validating.PolicyState{}),
 		of("claim values without jwt", withoutIssuer, validating.PolicyState{}),
 		of("models without keys, and a cost without prices", alone, validating.PolicyState{}),

@@ -48,6 +48,12 @@ var (
 		Example:     "jwt without clients",
 		Fix:         "add a client with claimValues, or set allowUnlisted: true",
 	})
+	warnAuthorityWithoutTLS = newRule(Rule{
+		ID: "issuer-authority", Effect: Warns, Field: "spec.jwt[].caConfigMap (TokenPolicy)",
+		Requirement: "needs https, or the issuer's keys are not fetched",
+		Example:     "caConfigMap with service.scheme: http",
+		Fix:         "ask for the keys with https, or remove this field",
+	})
 	warnCostWithoutPrices = newRule(Rule{
 		ID: "budget-prices", Effect: Warns, Field: "spec.budget.cost, spec.clients[].budget.cost (TokenPolicy)",
 		Requirement: "is never reached without prices, because all requests cost nothing",
@@ -76,7 +82,7 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 	if i := slices.IndexFunc(spec.Clients, hasValues); i >= 0 && len(spec.JWT) == 0 {
 		return []Warning{warnValuesWithoutJWT.warn(path.Child("clients").Index(i).Child("claimValues"), "%s", warnValuesWithoutJWT.Fix)}
 	}
-	var ofNoIssuer, taken, ofNobody []Warning
+	var ofNoIssuer, taken, ofNobody, withoutTLS []Warning
 	owners, hasClients := map[string]string{}, map[string]bool{}
 	for i, client := range spec.Clients {
 		for j, written := range ptr.Deref(client.ClaimValues, nil) {
@@ -92,12 +98,15 @@ func signInWarnings(spec *gangwayv1alpha1.TokenPolicySpec, path *field.Path) []W
 		}
 	}
 	for i, issuer := range spec.JWT {
+		if fault := policies.AuthorityWithoutTLS(&issuer); fault != "" {
+			withoutTLS = append(withoutTLS, warnAuthorityWithoutTLS.warn(path.Child("jwt").Index(i).Child("caConfigMap"), "%s", fault))
+		}
 		// A value without its issuer's name explains why that has no clients.
 		if !issuer.AllowUnlisted && !hasClients[issuer.Name] && ofNoIssuer == nil {
 			ofNobody = append(ofNobody, warnIssuerOfNobody.warn(path.Child("jwt").Index(i), "%s has none: %s", clip(issuer.Issuer), warnIssuerOfNobody.Fix))
 		}
 	}
-	return slices.Concat(ofNoIssuer, taken, ofNobody)
+	return slices.Concat(ofNoIssuer, taken, ofNobody, withoutTLS)
 }
 
 // topPolicyWarnings are those for a policy that has none above it.

@@ -42,6 +42,14 @@ var tokenPolicyEntries = []entry{
 		advice: ways{`remove it from one of the two`: `policy.spec.clients.0.claimValues: [/research]`},
 	},
 	{
+		rule: "issuer-authority", harm: issuerIsUnavailable, because: "tokens get status 401",
+		given: given(vllmService, tokenPolicy, `policy.spec.jwt: [{issuer: "http://login.example.com", audiences: [llm], allowUnlisted: true, caConfigMap: ca}]`),
+		advice: ways{
+			`set jwksURL to an https URL`: `policy.spec.jwt.0.jwksURL: "https://login.example.com/keys"`,
+			`remove this field`:           `policy.spec.jwt.0.caConfigMap: null`,
+		},
+	},
+	{
 		rule: "issuer-clients", given: given(vllmService, tokenPolicy, signIn), harm: issuerIsUseless, because: "no token",
 		advice: ways{
 			`add a client with claimValues`: `policy.spec.clients: [{name: research, claimValues: [/research]}]`,
@@ -84,6 +92,16 @@ func clientGetsNoToken(w *world) error {
 		}
 	}
 	return err
+}
+
+func issuerIsUnavailable(w *world) error {
+	result, _ := w.translate()
+	for _, ancestors := range result.Policies {
+		if c := meta.FindStatusCondition(ancestors[0].Conditions, "ResolvedRefs"); c.Reason == "IssuerUnavailable" {
+			return errors.New(c.Message)
+		}
+	}
+	return nil
 }
 
 func issuerIsUseless(w *world) error {
