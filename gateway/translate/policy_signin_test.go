@@ -69,13 +69,15 @@ func TestATeamCannotSupplyTheKeysOfAnother(t *testing.T) {
 	for _, namespace := range []string{"a", "b"} {
 		for _, issuer := range []gangwayv1alpha1.TokenPolicyIssuer{
 			{Issuer: url},
+			{Issuer: url, AudienceClaim: "client_id"},
+			{Issuer: url, JWKSURL: "https://" + namespace + ".example.com/keys"},
 			{Issuer: url, CAConfigMap: "ca"},
 			{Issuer: url, Service: &gangwayv1alpha1.TokenPolicyIssuerService{Name: "login", Port: 443}},
 		} {
 			ids[policies.KeySetID(namespace, &issuer)] = true
 		}
 	}
-	if len(ids) != 5 {
-		t.Errorf("there are %d sets of keys, want one that is shared and two for each namespace", len(ids))
+	if len(ids) != 7 {
+		t.Errorf("there are %d sets of keys, want one that is shared and three for each namespace", len(ids))
 	}
 }

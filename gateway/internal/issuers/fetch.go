@@ -31,7 +31,7 @@ const (
 
 // +kubebuilder:rbac:urls=/.well-known/openid-configuration;/openid/v1/jwks,verbs=get
 
-// fetcher gets keys by OpenID Connect Discovery.
+// fetcher gets keys from the URL that a policy names, or else by OpenID Connect Discovery.
 type fetcher struct {
 	apiServer *url.URL
 	// apiClient has the credentials of the control plane, so it is used for the API server alone.
@@ -49,21 +49,24 @@ type metadata struct {
 func (f *fetcher) fetch(ctx context.Context, w *Wanted) (jwks.Set, error) {
 	ctx, cancel := context.WithTimeout(ctx, fetchTimeout)
 	defer cancel()
-	if w.Service.Name == "" && f.isClusterIssuer(ctx, w.URL) {
-		return getKeys(ctx, f.apiClient, f.apiServer.JoinPath(clusterKeysPath).String())
+	if w.Service.Name == "" && w.KeysURL == "" && f.isClusterIssuer(ctx, w.URL) {
+		return getKeys(ctx, f.apiClient, f.apiServer.JoinPath(clusterKeysPath).String(), "the issuer")
 	}
 	c, err := f.clientFor(ctx, w)
 	if err != nil {
 		return nil, err
 	}
+	if w.KeysURL != "" {
+		return getKeys(ctx, c, w.KeysURL, "jwksURL")
+	}
 	m, err := getMetadata(ctx, c, strings.TrimSuffix(w.URL, "/")+discoveryPath)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("%w. If the issuer has no such document, set jwksURL", err)
 	}
 	if m.Issuer != w.URL {
-		return nil, fmt.Errorf("its server calls itself %.200q; set issuer to exactly what tokens have in their claim iss", m.Issuer)
+		return nil, fmt.Errorf("its server calls itself %.200q; set issuer to exactly what tokens have in their claim iss. If it has that value already, set jwksURL", m.Issuer)
 	}
-	return getKeys(ctx, c, m.Keys)
+	return getKeys(ctx, c, m.Keys, "the issuer")
 }
 
 // isClusterIssuer reports whether an issuer is that of the cluster's service accounts. An API server whose issuer is no URL
@@ -74,29 +77,30 @@ func (f *fetcher) isClusterIssuer(ctx context.Context, issuer string) bool {
 }
 
 func getMetadata(ctx context.Context, c *http.Client, address string) (m metadata, err error) {
-	document, err := get(ctx, c, address)
+	document, err := get(ctx, c, address, "the issuer")
 	if err == nil && (json.Unmarshal(document, &m) != nil || m.Keys == "") {
 		err = fmt.Errorf("%.200s is no document of OpenID Connect with a jwks_uri; correct the issuer", address)
 	}
 	return m, err
 }
 
-func getKeys(ctx context.Context, c *http.Client, address string) (jwks.Set, error) {
-	document, err := get(ctx, c, address)
+func getKeys(ctx context.Context, c *http.Client, address, setting string) (jwks.Set, error) {
+	document, err := get(ctx, c, address, setting)
 	if err != nil {
 		return nil, err
 	}
 	keys, err := jwks.Parse(document)
 	if err != nil {
-		return nil, fmt.Errorf("%.200s: %w; correct the keys of the issuer", address, err)
+		return nil, fmt.Errorf("%.200s: %w; correct %s, or the keys on its server", address, err, setting)
 	}
 	return keys, nil
 }
 
-func get(ctx context.Context, c *http.Client, address string) (document []byte, err error) {
+// get returns a document. Its errors name the setting of the policy that has led to the address.
+func get(ctx context.Context, c *http.Client, address, setting string) (document []byte, err error) {
 	defer func() {
 		if err != nil {
-			err = fmt.Errorf("%.200s: %.400s", address, explain(err))
+			err = fmt.Errorf("%.200s: %.400s", address, explain(err, setting))
 		}
 	}()
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, address, http.NoBody)
@@ -120,7 +124,7 @@ func get(ctx context.Context, c *http.Client, address string) (document []byte, 
 
 // explain adds the way out. It leaves out the addresses of connections and the time, because each new text is a write of
 // the status.
-func explain(err error) string {
+func explain(err error, setting string) string {
 	if ofProxy, ok := errors.AsType[*egress.ProxyError](err); ok {
 		return ofProxy.Error()
 	}
@@ -130,7 +134,7 @@ func explain(err error) string {
 	if withAddresses, ok := errors.AsType[*net.OpError](err); ok {
 		err = withAddresses.Err
 	}
-	const check = "; check the issuer, and that the control plane can reach its server"
+	check := "; check " + setting + ", and that the control plane can reach its server"
 	if lookup, ok := errors.AsType[*net.DNSError](err); ok {
 		return "the name " + lookup.Name + " cannot be resolved" + check
 	}

@@ -37,6 +37,7 @@ func TestFetch(t *testing.T) {
 	for name, tc := range map[string]struct {
 		server    http.Handler
 		address   string
+		keysURL   string
 		untrusted bool
 		want      string
 	}{
@@ -45,6 +46,12 @@ func TestFetch(t *testing.T) {
 		"a redirect": {server: http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 			redirect("https://keys.example.com"+r.URL.Path).ServeHTTP(w, r)
 		})},
+
+		"a jwksURL":                   {server: http.NotFoundHandler(), keysURL: "https://keys.example.com/keys?appid=llm"},
+		"a private jwksURL":           {server: keys, keysURL: "https://database.example.com/keys", want: "10.2.0.1 is private"},
+		"a jwksURL in the cluster":    {server: keys, keysURL: "https://service.example.com/keys", want: "belongs to the cluster"},
+		"a misspelled jwksURL":        {server: keys, keysURL: issuer + "typo", want: "status 404; check jwksURL"},
+		"the metadata as the jwksURL": {server: keys, keysURL: issuer + discoveryPath[1:], want: "correct jwksURL"},
 
 		"a private address":          {server: keys, address: "10.2.0.2", want: "10.2.0.2 is private; add it to the parameter allowedPrivateRanges"},
 		"loopback":                   {server: keys, address: "127.0.0.1", want: "is a loopback address"},
@@ -69,7 +76,7 @@ func TestFetch(t *testing.T) {
 				tc.address = "10.1.0.1"
 			}
 			w := &Wanted{
-				Issuer: policies.Issuer{URL: issuer, Authorities: others + ServeTLS(t, "login.example.com", tc.address, tc.server)},
+				Issuer: policies.Issuer{URL: issuer, KeysURL: tc.keysURL, Authorities: others + ServeTLS(t, "login.example.com", tc.address, tc.server)},
 				Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16,127.0.0.0/8"), Cluster: egress.ParseRanges("192.88.99.0/24")},
 			}
 			if tc.untrusted {
@@ -81,6 +88,17 @@ func TestFetch(t *testing.T) {
 			}
 		})
 	}
+
+	t.Run("a jwksURL keeps its TLS if the issuer has none", func(t *testing.T) {
+		authority := ServeTLS(t, "login.example.com", "10.1.0.1", redirect("http://keys.example.com/keys"))
+		_, err := f.fetch(t.Context(), &Wanted{
+			Issuer: policies.Issuer{URL: "http://login.example.com", KeysURL: issuer + "keys", Authorities: authority},
+			Guard:  egress.Guard{Private: egress.ParseRanges("10.1.0.0/16")},
+		})
+		if !strings.Contains(fmt.Sprint(err), "a URL without HTTPS") {
+			t.Errorf("got %v", err)
+		}
+	})
 
 	t.Run("the end of the time", func(t *testing.T) {
 		ctx, cancel := context.WithTimeout(t.Context(), 0)

@@ -168,6 +168,10 @@ func TestSignInProviderAndPluginBehindSquid(t *testing.T) {
 			if log := c.squid.AccessLog(); strings.Contains(log, "unlisted") {
 				t.Errorf("squid was asked for a name that nobody has checked:\n%s", log)
 			}
+
+			const withoutDiscovery = "http://fs.outside.test/adfs/services/trust"
+			c.applyPolicy("jwt: [{issuer: %q, jwksURL: %q, audiences: [llm], allowUnlisted: true}]", withoutDiscovery, c.squid.HTTPS("login.outside.test")+"/keys")
+			d.await(first.Sign(nil, oidctest.Claims(withoutDiscovery, "llm", "alice")), admitted, "")
 		})
 	}
 }

@@ -217,3 +217,68 @@ func TestTheAdviceOfTheStatusLeadsToAnIssuerInTheCluster(t *testing.T) {
 	grant("AIService")
 	d.await(token, refused, "the keys of the token's issuer are not known")
 }
+
+func TestKeysAndTokensOutlastEachOthersFaults(t *testing.T) {
+	b := newBed(t)
+	issuer, tokenWith := b.startIssuer()
+	const spec = "apiKeys: {secret: keys}, jwt: [{issuer: %q, audiences: [llm], allowUnlisted: true, caConfigMap: %s}]"
+	b.applyPolicy(spec, issuer.URL, "ca")
+	r := b.startReplica()
+	r.awaitStatus("SecretNotFound", "only tokens are accepted")
+	d := r.startDataPlane("")
+	d.await(tokenWith(first), admitted, "")
+	d.expect("sk-batch", refused, "invalid_api_key")
+	d.expect("", refused, "")
+
+	b.applyPolicy(spec, issuer.URL, "missing")
+	r.awaitStatus("SecretNotFound", "spec.apiKeys.secret", "spec.jwt[0].caConfigMap")
+	b.apply("{apiVersion: v1, kind: Secret, metadata: {name: keys}, stringData: {batch: sk-batch}}")
+	d.await("sk-batch", admitted, "")
+	d.await(tokenWith(first), refused, "are not known")
+}
+
+func TestTheAdviceLeadsToTheAccessTokensOfADFS(t *testing.T) {
+	b := newBed(t)
+	issuer, _ := b.startIssuer()
+	const ofAccessTokens = "http://fs.example.com/adfs/services/trust"
+	claims := oidctest.Claims(ofAccessTokens, "llm", "").With(oidctest.Object{"sub": nil, "group": "Research"})
+	token := first.Sign(oidctest.Object{"kid": nil, "x5t": first.ID}, claims)
+	apply := func(more string) {
+		b.applyPolicy("jwt: [{issuer: %q, audiences: [llm], clientClaim: group, allowUnlisted: true, %s}]", ofAccessTokens, more)
+	}
+	r := b.startReplica()
+	d := r.startDataPlane("")
+	d.await(token, refused, "must list with a jwksURL")
+	apply("")
+	r.awaitStatus("IssuerUnavailable", "no such document, set jwksURL")
+	apply("caConfigMap: ca")
+	r.awaitStatus("IssuerUnavailable", "needs https", "set jwksURL")
+	apply("jwksURL: " + issuer.URL + "/adfs/discovery/keys")
+	r.awaitStatus("IssuerUnavailable", "name its authority in caConfigMap")
+	apply("caConfigMap: ca, jwksURL: " + issuer.URL + "/adfs/discovery/keys")
+	d.await(token, admitted, "")
+
+	// Another server has other keys, so the token that the data plane remembers ends.
+	inCluster := &oidctest.Issuer{}
+	inCluster.Publish(second.Public())
+	pod := httptest.NewServer(inCluster)
+	t.Cleanup(pod.Close)
+	issuers.Place(t, "10.2.0.8:8080", pod.Listener.Addr().String())
+	b.applyService(b.namespace, "10.2.0.8")
+	apply("jwksURL: https://keys.example.com/keys, service: {name: login, port: 80, scheme: http}")
+	d.await(token, refused, "the signature of the token")
+	d.expect(second.Sign(nil, claims), admitted, "")
+}
+
+func TestTheAdviceLeadsToTheAccessTokensOfCognito(t *testing.T) {
+	b := newBed(t)
+	issuer, idTokenWith := b.startIssuer()
+	token := first.Sign(nil, oidctest.Claims(issuer.URL, "", "ada").With(oidctest.Object{"aud": nil, "client_id": "llm", "token_use": "access"}))
+	d := b.startReplica().startDataPlane("")
+	d.await(idTokenWith(first), admitted, "")
+	d.expect(token, refused, "set audienceClaim")
+
+	b.applyPolicy("jwt: [{issuer: %q, audiences: [llm], audienceClaim: client_id, caConfigMap: ca, allowUnlisted: true}]", issuer.URL)
+	d.await(token, admitted, "")
+	d.expect(idTokenWith(first), refused, "the audience of the token")
+}

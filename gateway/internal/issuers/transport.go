@@ -1,6 +1,7 @@
 package issuers
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -31,19 +32,22 @@ var dial = egress.DialWithin(connectTimeout)
 
 // transport decides where each request of a fetch goes, so the same rules hold for the issuer, its jwks_uri and redirects.
 type transport struct {
-	issuer *url.URL
-	// toService gets the requests for the host of the issuer, with the serviceScheme. It is nil without a Service.
+	// start is the URL at which the fetch begins: the jwksURL, or else the issuer.
+	start *url.URL
+	// needsTLS says that only the Service may be asked without TLS.
+	needsTLS bool
+	// toService gets the requests for the host of start, with the serviceScheme. It is nil without a Service.
 	toService     http.RoundTripper
 	serviceScheme string
 	guarded       http.RoundTripper
 }
 
 func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error) {
-	issuer, err := url.Parse(w.URL)
+	start, err := url.Parse(cmp.Or(w.KeysURL, w.URL))
 	if err != nil {
-		return nil, fmt.Errorf("%w; correct the issuer", err)
+		return nil, fmt.Errorf("%w; correct that URL", err)
 	}
-	t := &transport{issuer: issuer, serviceScheme: w.Service.Scheme}
+	t := &transport{start: start, needsTLS: start.Scheme == "https" || strings.HasPrefix(w.URL, "https:"), serviceScheme: w.Service.Scheme}
 	t.guarded = egress.NewTransport(egress.Way{Guard: w.Guard, Proxy: w.Proxy, Authorities: w.Authorities, Dial: dial}, limits())
 	if w.Service.Name != "" {
 		endpoints, err := f.endpointsOf(ctx, w.Service)
@@ -67,13 +71,13 @@ func (f *fetcher) clientFor(ctx context.Context, w *Wanted) (*http.Client, error
 // RoundTrip implements http.RoundTripper.
 func (t *transport) RoundTrip(r *http.Request) (*http.Response, error) {
 	switch {
-	case t.toService != nil && strings.EqualFold(r.URL.Hostname(), t.issuer.Hostname()):
+	case t.toService != nil && strings.EqualFold(r.URL.Hostname(), t.start.Hostname()):
 		r = r.Clone(r.Context())
 		r.URL.Scheme = t.serviceScheme
 		// An issuer that builds its URLs from the request then names itself as it does to its users.
-		r.Header.Set("X-Forwarded-Proto", t.issuer.Scheme)
+		r.Header.Set("X-Forwarded-Proto", t.start.Scheme)
 		return t.toService.RoundTrip(r)
-	case r.URL.Scheme != "https" && t.issuer.Scheme == "https":
+	case r.URL.Scheme != "https" && t.needsTLS:
 		return nil, errors.New("it leads to a URL without HTTPS")
 	}
 	return t.guarded.RoundTrip(r)

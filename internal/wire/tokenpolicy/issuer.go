@@ -9,6 +9,8 @@ type Issuer struct {
 	Audiences     []string `json:"audiences"`
 	ClientClaim   string   `json:"clientClaim"`
 	AllowUnlisted bool     `json:"allowUnlisted,omitempty"`
+	// AudienceClaim has one of the Audiences. Without it, that claim is aud.
+	AudienceClaim string `json:"audienceClaim,omitempty"`
 	// Clients have the order of the policy: a token belongs to the first that has one of its values.
 	Clients []ListedClient `json:"clients,omitempty"`
 
@@ -17,6 +19,44 @@ type Issuer struct {
 	KeySetID string `json:"keySetID"`
 	// KeySet has the public keys, as package jwks writes them. It is empty until they have been fetched.
 	KeySet json.RawMessage `json:"keySet,omitempty"`
+}
+
+// HasOwnAudienceClaim reports whether the audience is in another claim than aud.
+func (i *Issuer) HasOwnAudienceClaim() bool { return i.AudienceClaim != "" && i.AudienceClaim != "aud" }
+
+// issuerMembers is an Issuer without its methods for JSON.
+type issuerMembers Issuer
+
+// encodedIssuer is an Issuer in JSON. A data plane of 0.5.0 would overlook an AudienceClaim, and accept tokens by their claim aud.
+// So such an issuer has its keys under names that this data plane does not know. It then refuses all tokens of the issuer, while
+// API keys and other issuers keep working, which a filter that closes the route would not allow.
+type encodedIssuer struct {
+	issuerMembers
+	HiddenKeySetID string          `json:"audienceClaimKeySetID,omitempty"`
+	HiddenKeySet   json.RawMessage `json:"audienceClaimKeySet,omitempty"`
+}
+
+// MarshalJSON implements json.Marshaler.
+func (i Issuer) MarshalJSON() ([]byte, error) {
+	e := encodedIssuer{issuerMembers: issuerMembers(i)}
+	if i.HasOwnAudienceClaim() {
+		e.HiddenKeySetID, e.HiddenKeySet = i.KeySetID, i.KeySet
+		e.KeySetID, e.KeySet = "", nil
+	}
+	return json.Marshal(e)
+}
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (i *Issuer) UnmarshalJSON(text []byte) error {
+	var e encodedIssuer
+	if err := json.Unmarshal(text, &e); err != nil {
+		return err
+	}
+	*i = Issuer(e.issuerMembers)
+	if i.HasOwnAudienceClaim() {
+		i.KeySetID, i.KeySet = e.HiddenKeySetID, e.HiddenKeySet
+	}
+	return nil
 }
 
 // ListedClient has the values of the ClientClaim that belong to a client.

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/go-jose/go-jose/v4"
 	"github.com/go-jose/go-jose/v4/jwt"
@@ -25,6 +26,8 @@ var otherTypes = []string{"logout+jwt", "secevent+jwt"}
 type Token struct {
 	signed     *jwt.JSONWebToken
 	registered jwt.Claims
+	// claims returns all claims. It reads them only if a policy asks, and once for all policies.
+	claims func() (map[string]any, error)
 }
 
 // IsToken tells a JWT from an API key by its form: three parts, of which the first is a JSON object in Base64.
@@ -47,6 +50,10 @@ func Parse(text string) (*Token, error) {
 	if slices.Contains(otherTypes, strings.TrimPrefix(strings.ToLower(kind), "application/")) {
 		return nil, errType
 	}
+	t.claims = sync.OnceValues(func() (all map[string]any, err error) {
+		err = signed.UnsafeClaimsWithoutVerification(&all)
+		return all, err
+	})
 	return t, nil
 }
 

@@ -34,8 +34,8 @@ func GroupOf(client string) string {
 
 // userOf finds the client of a token whose signature is valid.
 func (i *issuer) userOf(t *Token) (User, error) {
-	var claims map[string]any
-	if t.signed.UnsafeClaimsWithoutVerification(&claims) != nil {
+	claims, err := t.claims()
+	if err != nil {
 		return User{}, errMalformed
 	}
 	// Some issuers let their users enter any address. Some write the flag as a string.

@@ -10,6 +10,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/go-jose/go-jose/v4/jwt"
@@ -26,7 +27,10 @@ var (
 	// ErrIssuer says that a token may be meant for another policy.
 	ErrIssuer = errors.New("the issuer of the token (iss) is not accepted on this route")
 	// ErrAudience says the same of a token whose issuer the policy has.
-	ErrAudience = errors.New("the audience of the token (aud) is not accepted on this route")
+	ErrAudience = errors.New("the audience of the token is not accepted on this route")
+
+	// The discovery document of AD FS names only the issuer of its ID tokens as the issuer.
+	errIssuerOfADFS = fmt.Errorf("%w; the access tokens of AD FS have an issuer of their own, which the TokenPolicy must list with a jwksURL", ErrIssuer)
 
 	errExpired    = errors.New("the token has expired; get a new one")
 	errNoExpiry   = errors.New("the token has no expiry (exp), which is required")
@@ -159,12 +163,35 @@ func (v *Verifier) issuerOf(t *Token) (*issuer, error) {
 		if !i.hasIssued(t) {
 			continue
 		}
-		if !slices.ContainsFunc(i.Audiences, t.registered.Audience.Contains) {
-			return nil, fmt.Errorf("%w; get a token for %q", ErrAudience, i.Audiences[0])
+		if err := i.checkAudience(t); err != nil {
+			return nil, err
 		}
 		return i, nil
 	}
+	if strings.HasSuffix(t.registered.Issuer, "/adfs/services/trust") {
+		return nil, errIssuerOfADFS
+	}
 	return nil, ErrIssuer
+}
+
+// checkAudience reads one claim only. With an AudienceClaim, a fitting aud counts for nothing.
+func (i *issuer) checkAudience(t *Token) error {
+	claim, audiences := "aud", t.registered.Audience
+	if i.HasOwnAudienceClaim() {
+		claims, err := t.claims()
+		if err != nil {
+			return errMalformed
+		}
+		claim, audiences = i.AudienceClaim, texts(find(claims, i.AudienceClaim))
+	}
+	switch {
+	case slices.ContainsFunc(i.Audiences, audiences.Contains):
+		return nil
+	case len(audiences) == 0:
+		return fmt.Errorf("%w: the token has no claim %q; get a token for %q, or set audienceClaim in the TokenPolicy to the claim with the audience",
+			ErrAudience, claim, i.Audiences[0])
+	}
+	return fmt.Errorf("%w; get a token for %q in the claim %q", ErrAudience, i.Audiences[0], claim)
 }
 
 func (i *issuer) hasIssued(t *Token) bool {

@@ -152,6 +152,36 @@ func TestBadTokensAreRefusedWithTheReason(t *testing.T) {
 	}
 }
 
+func TestOnlyTheNamedClaimHasTheAudience(t *testing.T) {
+	for name, tc := range map[string]struct {
+		claim  string
+		claims object
+		want   error
+	}{
+		"a string":                  {"client_id", object{"aud": nil, "client_id": "llm"}, nil},
+		"a list beside another aud": {"client_id", object{"aud": "wiki", "client_id": []string{"mail", "llm"}}, nil},
+		"a path":                    {"app.id", object{"aud": nil, "app": object{"id": "llm"}}, nil},
+		"aud by its name":           {"aud", nil, nil},
+		"only aud fits":             {"client_id", object{"client_id": "wiki"}, ErrAudience},
+		"a missing claim":           {"client_id", nil, ErrAudience},
+		"an empty list":             {"client_id", object{"client_id": []string{}}, ErrAudience},
+		"an object":                 {"client_id", object{"client_id": object{"llm": true}}, ErrAudience},
+		"a claim that is not named": {"", object{"aud": nil, "client_id": "llm"}, ErrAudience},
+	} {
+		issuer := staffWith(otherKey.Public())
+		issuer.AudienceClaim = tc.claim
+		v, text := configure(&Shared{}, issuer), otherKey.Sign(nil, claims(tc.claims))
+		if _, err := verify(v, text); !errors.Is(err, tc.want) {
+			t.Errorf("%s: got %v, want %v", name, err, tc.want)
+		}
+		// This keeps the token from the models of other teams.
+		token, _ := Parse(text)
+		if got := v.IsAudienceOf(token); got != (tc.want == nil) {
+			t.Errorf("%s: IsAudienceOf is %t", name, got)
+		}
+	}
+}
+
 func TestTheClientOfAToken(t *testing.T) {
 	const noClient, noClaim, tooLong = "belongs to no client", `has no claim "groups"`, "has left the claim"
 	for name, tc := range map[string]struct {

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -50,7 +49,8 @@ func signInOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (s signIn) {
 		}
 		fetched := c.KeySets.Get(way.KeySetID)
 		s.issuers = append(s.issuers, tokenpolicy.Issuer{
-			URL: spec.Issuer, Audiences: spec.Audiences, ClientClaim: cmp.Or(spec.ClientClaim, "sub"), AllowUnlisted: spec.AllowUnlisted,
+			URL: spec.Issuer, Audiences: spec.Audiences, AudienceClaim: spec.AudienceClaim,
+			ClientClaim: cmp.Or(spec.ClientClaim, "sub"), AllowUnlisted: spec.AllowUnlisted,
 			Clients: listed[spec.Name], KeySetID: way.KeySetID, KeySet: json.RawMessage(fetched.Keys),
 		})
 		s.problem = cmp.Or(s.problem, withConsequence(cmp.Or(problem, fetchProblem(spec, path, fetched)), fetched))
@@ -81,12 +81,16 @@ func listedClients(spec *gangwayv1alpha1.TokenPolicySpec) (byIssuer map[string][
 
 // wayTo resolves the references of an issuer. The KeySetID is set even if there is a problem.
 func wayTo(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, spec *gangwayv1alpha1.TokenPolicyIssuer, path string) (way policies.Issuer, problem report.Problem) {
-	way = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer}
+	way = policies.Issuer{KeySetID: policies.KeySetID(p.Namespace, spec), URL: spec.Issuer, KeysURL: spec.JWKSURL}
 	if spec.Service != nil {
 		way.Service, problem = serviceOf(c, p, spec)
 		if problem.Found() {
 			return way, problem.At(path + ".service")
 		}
+	}
+	// The user expects a verified server, so keys that anybody on the network could replace are not fetched.
+	if fault := policies.AuthorityWithoutTLS(spec); fault != "" {
+		return way, report.Newf(reasonIssuerUnavailable, "%s.caConfigMap: needs https, but %s", path, fault)
 	}
 	if spec.CAConfigMap != "" {
 		const envoy = false // The control plane reads them.
@@ -117,8 +121,8 @@ func serviceOf(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, issuer *gangw
 	if i < 0 {
 		return policies.IssuerService{}, report.Newf(reasonServiceNotFound, "Service %s has no TCP port %d; use one of its ports", to.NamespacedName, ref.Port)
 	}
-	scheme, _, _ := strings.Cut(issuer.Issuer, ":")
-	return policies.IssuerService{NamespacedName: to.NamespacedName, PortName: service.Spec.Ports[i].Name, Scheme: cmp.Or(ref.Scheme, scheme)}, report.Problem{}
+	scheme, _ := policies.KeysScheme(issuer)
+	return policies.IssuerService{NamespacedName: to.NamespacedName, PortName: service.Spec.Ports[i].Name, Scheme: scheme}, report.Problem{}
 }
 
 func fetchProblem(spec *gangwayv1alpha1.TokenPolicyIssuer, path string, fetched policies.KeySet) report.Problem {
@@ -140,4 +144,13 @@ func withConsequence(problem report.Problem, fetched policies.KeySet) report.Pro
 		problem.Message += ". Until then, the last keys stay in use"
 	}
 	return problem
+}
+
+// problemBeside returns the one problem that the status has room for, given the problem of the API keys. A missing Secret can
+// last until somebody needs a key, so it neither hides the problem of an issuer nor is hidden by it.
+func (s signIn) problemBeside(ofKeys report.Problem) report.Problem {
+	if ofKeys.Reason == reasonKeysNotFound && s.problem.Found() {
+		return report.New(ofKeys.Reason, ofKeys.Message+". Also, "+s.problem.Message)
+	}
+	return cmp.Or(s.problem, ofKeys)
 }

@@ -60,7 +60,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 		result.Unresolved = unknownClient(p, nil)
 	}
 	tokens := signInOf(c, p)
-	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, cmp.Or(tokens.problem, result.Unresolved)
+	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.problemBeside(result.Unresolved)
 	if config.AllowedClients != nil {
 		result.IsPrivate = true
 		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
@@ -101,13 +101,18 @@ func configOf(s *gangwayv1alpha1.TokenPolicySpec) tokenpolicy.Config {
 	return c
 }
 
-// apiKeys returns nil if the Secret does not exist. An empty one is valid: the last key can be withdrawn.
+// apiKeys returns nil if the Secret does not exist, and the policy has no other way to find a client. An empty Secret is valid:
+// the last key can be withdrawn.
 func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Keys, report.Problem) {
 	name := types.NamespacedName{Namespace: p.Namespace, Name: p.Spec.APIKeys.Secret}
 	subject := fmt.Sprintf("spec.apiKeys.secret: the Secret %s", name)
 	secret := c.Secrets.Get(name)
 	if secret == nil {
-		return nil, report.New(reasonKeysNotFound, subject+" does not exist; create it with an entry CLIENT=KEY for each client")
+		missing := subject + " does not exist; create it with an entry CLIENT=KEY for each client"
+		if len(p.Spec.JWT) > 0 {
+			return tokenpolicy.Keys{}, report.New(reasonKeysNotFound, missing+". Until then, only tokens are accepted")
+		}
+		return nil, report.New(reasonKeysNotFound, missing)
 	}
 	keys, problems := tokenpolicy.ReadKeys(secret.Data)
 	switch {

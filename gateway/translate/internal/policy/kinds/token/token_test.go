@@ -3,6 +3,7 @@ package token
 import (
 	"encoding/json"
 	"slices"
+	"strings"
 	"testing"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -98,6 +99,23 @@ func TestEarlierReleasesCannotReadAPrivatePolicy(t *testing.T) {
 		}
 		if err == nil || count > 0 && known[tokenpolicy.Hash("sk-a")] != "a" {
 			t.Errorf("with %q: got the error %v and the keys %v, want an error and all keys", keys, err, known)
+		}
+	}
+}
+
+func TestAnAuthorityNeedsTLS(t *testing.T) {
+	for issuer, want := range map[string]string{
+		"issuer: 'http://a.example'":                                                  "issuer has http",
+		"issuer: 'http://a.example', jwksURL: 'http://a.example/keys'":                "jwksURL has http",
+		"issuer: 'https://a.example', service: {name: login, port: 80, scheme: http}": "service.scheme has http",
+	} {
+		c := cluster.New()
+		objects := clustertest.Parse(t, clustertest.Gangway("TokenPolicy", "a", "jwt: [{audiences: [llm], caConfigMap: ca, "+issuer+"}]"),
+			clustertest.Manifest("v1", "Service", "login", "spec: {ports: [{port: 80}]}"))
+		c.Update(objects)
+		r := Kind.Translate(c, objects.Policies[0], types.NamespacedName{})
+		if !strings.Contains(r.Unresolved.Message, "needs https, but "+want) || len(r.Issuers) > 0 {
+			t.Errorf("%s: got %+v, and %d issuers to ask", issuer, r.Unresolved, len(r.Issuers))
 		}
 	}
 }
