@@ -27,7 +27,10 @@ type scanner struct {
 	start    int
 	elements []int
 	// within is the key of the member whose value is being skipped.
-	within     []byte
+	within []byte
+	// place is where that value stands, and part describes the innermost object.
+	place      place
+	part       partMembers
 	linksMedia bool
 	media      []Span
 	// whiteSpace is the number of bytes that peek has skipped.
@@ -35,7 +38,7 @@ type scanner struct {
 }
 
 func (r *Request) scanJSON() error {
-	s := scanner{request: r, data: r.Data}
+	s := scanner{request: r, data: r.Data, place: inRequest}
 	s.word(byteOrderMark)
 	if s.peek() != '{' {
 		return s.unexpected()
@@ -46,7 +49,7 @@ func (r *Request) scanJSON() error {
 	if s.peek(); s.at < len(s.data) {
 		return s.unexpected()
 	}
-	r.LinksMedia, r.Media, r.whiteSpace = s.linksMedia, s.media, s.whiteSpace
+	r.LinksMedia, r.Media, r.whiteSpace = s.linksMedia, s.foundMedia(), s.whiteSpace
 	return nil
 }
 
@@ -73,11 +76,15 @@ func (s *scanner) value(depth int) error {
 	var ok bool
 	switch s.peek() {
 	case '{':
-		return s.list(depth+1, '}')
+		return s.object(depth + 1)
 	case '[':
 		return s.list(depth+1, ']')
 	case '"':
+		start := s.at
 		ok = s.text()
+		if ok && s.place != inText {
+			s.noteString(Span{start, s.at})
+		}
 	case 't', 'f', 'n':
 		ok = s.word("true") || s.word("false") || s.word("null")
 	default:
@@ -89,13 +96,21 @@ func (s *scanner) value(depth int) error {
 	return nil
 }
 
+func (s *scanner) object(depth int) error {
+	outer := s.part
+	s.part = partMembers{earlierMedia: len(s.media)}
+	err := s.list(depth, '}')
+	s.notePart()
+	s.part = outer
+	return err
+}
+
 // list skips an object or an array.
 func (s *scanner) list(depth int, closing byte) (err error) {
 	if depth > MaxDepth {
 		return ErrTooDeep
 	}
 	s.at++
-	hasMedia := closing == ']' && s.isListOfMedia()
 	for first := true; ; first = false {
 		if s.peek(); s.take(closing) {
 			return nil
@@ -105,13 +120,6 @@ func (s *scanner) list(depth int, closing byte) (err error) {
 			err = s.unexpected()
 		case closing == '}':
 			err = s.member(depth)
-		case hasMedia:
-			s.peek()
-			start := s.at
-			err = s.value(depth)
-			if err == nil {
-				s.noteListedMedia(Span{start, s.at})
-			}
 		default:
 			err = s.value(depth)
 			if depth == 2 && s.data[s.at-1] == '}' && len(s.elements) < maxElements {
@@ -137,24 +145,25 @@ func (s *scanner) member(depth int) error {
 	if s.peek(); depth == 1 {
 		s.start, s.elements = s.at, nil
 	}
-	outer, value := s.within, s.at
-	s.within = key
-	err := s.value(depth)
-	if err == nil && s.data[value] == '"' {
-		s.noteMedia(outer, key, Span{value, s.at})
+	name, isEscaped := key[1:len(key)-1], bytes.IndexByte(key, '\\') >= 0
+	if isEscaped && len(key) <= longestKey {
+		name = []byte(nameOf(key))
 	}
-	if s.within = outer; err != nil || depth > 1 || len(key) > longestKey {
+	outer, outerPlace, value := s.within, s.place, s.at
+	s.within, s.place = key, s.place.of(name)
+	err := s.value(depth)
+	s.within, s.place = outer, outerPlace
+	if err == nil && s.data[value] == '"' {
+		s.noteLink(outer, name, Span{value, s.at})
+	}
+	if err != nil || depth > 1 || len(key) > longestKey {
 		return err
 	}
-	if bytes.IndexByte(key, '\\') < 0 {
-		return s.request.record(key[1:len(key)-1], Span{s.start, s.at}, s.elements)
-	}
-	var name string
-	if json.Unmarshal(key, &name) != nil {
+	if isEscaped && !json.Valid(key) {
 		s.at = start
 		return s.unexpected()
 	}
-	return s.request.record([]byte(name), Span{s.start, s.at}, s.elements)
+	return s.request.record(name, Span{s.start, s.at}, s.elements)
 }
 
 // text skips a string. It ends with the first quote after an even number of backslashes.

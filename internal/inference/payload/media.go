@@ -3,93 +3,208 @@ package payload
 import (
 	"bytes"
 	"slices"
-	"strings"
 )
 
-// maxMedia limits Request.Media.
+// This file says which strings of a request are media: images, sounds, videos and files. The pick, the queue and the bill all
+// take them from here.
+//
+// The place of a string decides, since an engine reads base64 as text wherever it expects no media. Otherwise a client could
+// pay for one image, and have the model read a book in the description of a tool.
+
+// maxMedia limits Request.Media. Further media count as text.
 const maxMedia = 1024
 
-var (
-	// mediaURLs are the members of OpenAI's APIs that have a URL, or an object with one. Anthropic's have it in a source.
-	mediaURLs = []string{"image_url", "audio_url", "video_url"}
-	// mediaHolders are the members of other APIs that have base64 or a link, or a list of them. The same names can have text, as in
-	// the arguments of a tool.
-	mediaHolders = []string{"image", "images", "audio", "video", "input_audio", "image_data", "audio_data", "video_data", "multimodal_data"}
+// MediaIn returns the Media within a range of the body.
+func (r *Request) MediaIn(within Span) []Span {
+	first, _ := slices.BinarySearchFunc(r.Media, within.Start, func(s Span, start int) int { return s.Start - start })
+	end := first
+	for end < len(r.Media) && within.contains(r.Media[end]) {
+		end++
+	}
+	return r.Media[first:end]
+}
+
+// place says what an engine expects of a value. The items of an array have the place of the array.
+type place uint8
+
+const (
+	// inText has no media at any depth.
+	inText place = iota
+	inRequest
+	// inPart is a message, a part of its content, or the result of a tool. A string there is text.
+	inPart
+	// inNamedParts is an object with a part under each name.
+	inNamedParts
+	// inMedia is a string with base64 or a link, or an object around that string.
+	inMedia
+	// inTensors is base64, or an object with base64 under each name.
+	inTensors
+	// inFile is base64 that can have a text.
+	inFile
+
+	// The members at the following places are judged together, as a part.
+	atType
+	atData
+	atURL
+	atID
 )
 
-// noteMedia looks at a member whose value is a string. outer is the key of the member that it is within, or nil.
-func (s *scanner) noteMedia(outer, key []byte, value Span) {
-	if max(len(outer), len(key)) > longestKey || !mayBeMedia(key) {
+// of returns the place of a member of an object. The name has no quotes and no escapes.
+func (p place) of(name []byte) place {
+	switch p {
+	case inRequest:
+		return placeInRequest(name)
+	case inPart:
+		return placeInPart(name)
+	case inNamedParts:
+		return inPart
+	case inMedia:
+		return placeInMedia(name)
+	case inTensors:
+		return inTensors
+	}
+	return inText
+}
+
+func placeInRequest(name []byte) place {
+	switch string(name) {
+	case "tools", "functions", "tool_choice", "response_format", "text", "chat_template_kwargs", "metadata":
+		return inText // These take any JSON, and a chat template can print it.
+	case "instances":
+		return inRequest
+	}
+	if known := placeInPart(name); known != inText {
+		return known
+	}
+	return inPart // Each API has its own names for its input: messages, input, prompt, query, text_1 and so on.
+}
+
+func placeInPart(name []byte) place {
+	switch string(name) {
+	case "content", "output", "outputs", "source", "file", "reasoning", "messages", "parts", "multi_modal_data", "kwargs_data":
+		return inPart
+	case "variables":
+		return inNamedParts
+	case "image_url", "audio_url", "video_url", "file_url", "input_audio", "input_video", "image", "images", "audio", "video", "mask",
+		"ref_audio", "image_data", "audio_data", "video_data", "multimodal_data", "inline_data", "inlineData":
+		return inMedia
+	case "image_embeds", "audio_embeds", "video_embeds", "prompt_embeds":
+		return inTensors
+	case "file_data":
+		return inFile
+	case "type":
+		return atType
+	case "data", "result":
+		return atData
+	case "url":
+		return atURL
+	case "file_id", "uuid":
+		return atID
+	}
+	return inText
+}
+
+func placeInMedia(name []byte) place {
+	switch string(name) {
+	case "url", "data", "image_url":
+		return inMedia
+	case "id", "file_id":
+		return atID
+	}
+	return inText
+}
+
+// partMembers has the members of an object whose meaning depends on each other. They come in any order.
+type partMembers struct {
+	kind, data, url, id Span
+	// earlierMedia is the number of media before the object.
+	earlierMedia int
+}
+
+// noteString looks at any string that is no key.
+func (s *scanner) noteString(value Span) {
+	switch text := s.textOf(value); s.place {
+	case inMedia:
+		s.addMediaIf(isLink(text) || isEncoded(text), value)
+	case inTensors:
+		s.addMediaIf(isEncoded(text), value)
+	case inFile:
+		s.addMediaIf(isEncoded(text) && !encodesText(text), value)
+	case atType:
+		s.part.kind = value
+	case atData:
+		s.part.data = value
+	case atURL:
+		s.part.url = value
+	case atID:
+		s.part.id = value
+	}
+}
+
+// notePart looks at an object that has ended.
+func (s *scanner) notePart() {
+	p := &s.part
+	if p.data == (Span{}) && p.url == (Span{}) && p.id == (Span{}) {
 		return
 	}
-	within, name, text := "", nameOf(key), s.textOf(value)
-	if outer != nil {
-		within = nameOf(outer)
+	kind := ""
+	if p.kind != (Span{}) {
+		kind = nameOf(s.data[p.kind.Start:p.kind.End])
 	}
-	isURL := outer != nil && slices.Contains(mediaURLs, name) || name == "url" && (slices.Contains(mediaURLs, within) || within == "source")
-	s.linksMedia = s.linksMedia || isURL && !bytes.HasPrefix(text, []byte("data:")) || name == "uuid" && within == "content"
-
-	isFile := name == "file_url" || name == "file_data"
-	isHolder := slices.Contains(mediaHolders, name) || name == "url" && slices.Contains(mediaHolders, within)
-	// The input of a tool is text for the model, whatever it looks like.
-	mayBeEncoded := name == "data" && within != "input" || strings.HasSuffix(name, "_embeds") || strings.HasSuffix(within, "_embeds")
-	if isURL || isFile || isHolder && looksLikeMedia(text) || mayBeEncoded && looksEncoded(text) {
-		s.addMedia(value)
+	for _, value := range [...]Span{p.data, p.url} {
+		s.addMediaIf(value != (Span{}) && isMediaOfType(kind, s.textOf(value)), value)
+	}
+	// An ID stands for media that the server has already. Some clients also give one to each message.
+	isMessage := kind == "message" || kind == "text" || string(s.within) == `"messages"` || s.place == inRequest
+	if p.id != (Span{}) && len(s.media) == p.earlierMedia && !isMessage {
+		s.addMediaIf(isLink(s.textOf(p.id)), p.id)
 	}
 }
 
-// isListOfMedia reports whether the strings in the present array can be media. It is asked for each array, so it decodes no key.
-func (s *scanner) isListOfMedia() bool {
-	return s.within != nil && slices.ContainsFunc(mediaHolders, func(name string) bool { return string(s.within[1:len(s.within)-1]) == name })
-}
-
-// noteListedMedia looks at any item of such an array.
-func (s *scanner) noteListedMedia(item Span) {
-	if s.data[item.Start] == '"' && looksLikeMedia(s.textOf(item)) {
-		s.addMedia(item)
+// isMediaOfType tells the source of an image from a document in plain text, which Anthropic's API has in the same member.
+func isMediaOfType(kind string, text []byte) bool {
+	switch kind {
+	case "url", "image", "audio", "video", "image_generation_call", "prompt_embeds":
+		return isLink(text) || isEncoded(text)
+	case "base64", "":
+		return isEncoded(text) && !encodesText(text)
 	}
+	return false
 }
 
-func (s *scanner) addMedia(value Span) {
-	if len(s.media) < maxMedia {
+func (s *scanner) addMediaIf(isMedia bool, value Span) {
+	if isMedia && len(s.media) < maxMedia {
 		s.media = append(s.media, value)
 	}
+}
+
+// foundMedia returns Request.Media at the end of the body.
+func (s *scanner) foundMedia() []Span {
+	slices.SortFunc(s.media, func(a, b Span) int { return a.Start - b.Start })
+	if s.request.Has(Messages) {
+		// The documents of a reranker can be images, but a chat template prints all members of the documents of a chat.
+		return slices.DeleteFunc(s.media, s.request.Span(Documents).contains)
+	}
+	return s.media
 }
 
 // textOf returns a string without its quotes.
 func (s *scanner) textOf(value Span) []byte { return s.data[value.Start+1 : value.End-1] }
 
-// mayBeMedia is a cheap test of a quoted key, which those of text fail.
-func mayBeMedia(key []byte) bool {
-	for _, end := range [...]string{`url"`, `data"`, `embeds"`, `"uuid"`, `"image"`, `"images"`, `audio"`, `"video"`} {
-		if len(key) >= len(end) && string(key[len(key)-len(end):]) == end {
-			return true
-		}
+// noteLink sets Request.LinksMedia for a member whose value is a string. outer is the key of the member that it is within, or
+// nil. A link that is overlooked can crash a decode server, so the place does not matter here.
+func (s *scanner) noteLink(outer, name []byte, value Span) {
+	if outer == nil || len(outer) > longestKey {
+		return
 	}
-	return bytes.IndexByte(key, '\\') >= 0
-}
-
-func looksLikeMedia(text []byte) bool {
-	return bytes.HasPrefix(text, []byte("http:")) || bytes.HasPrefix(text, []byte("https:")) || looksEncoded(text)
-}
-
-// looksEncoded tells base64 from a document in plain text, which Anthropic's API has in the same place.
-func looksEncoded(text []byte) bool {
-	const sample = 128
-	if len(text) < sample {
-		return false
+	var isURL bool
+	switch string(name) {
+	case "image_url", "audio_url", "video_url":
+		isURL = true
+	case "url":
+		isURL = slices.Contains([]string{"image_url", "audio_url", "video_url", "source"}, nameOf(outer))
+	case "uuid":
+		s.linksMedia = s.linksMedia || nameOf(outer) == "content"
 	}
-	text = text[:sample]
-	if bytes.HasPrefix(text, []byte("data:")) {
-		return bytes.Contains(text, []byte(";base64,"))
-	}
-	// Some encoders escape a + or an =, but only text has other scripts.
-	hasOtherScript := bytes.Count(text, []byte(`\u`)) > bytes.Count(text, []byte(`\u00`))+1
-	return !hasOtherScript && !slices.ContainsFunc(text, isNoBase64)
-}
-
-// isNoBase64 is false for both alphabets, and for the backslash of an escape.
-func isNoBase64(c byte) bool {
-	isAlphanumeric := 'a' <= c && c <= 'z' || 'A' <= c && c <= 'Z' || '0' <= c && c <= '9'
-	return !isAlphanumeric && strings.IndexByte(`+/-_=\`, c) < 0
+	s.linksMedia = s.linksMedia || isURL && !bytes.HasPrefix(s.textOf(value), []byte("data:"))
 }

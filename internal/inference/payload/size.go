@@ -16,6 +16,25 @@ func (r *Request) TextSize() int {
 	return UnescapedSize(r.Data) - r.whiteSpace
 }
 
+// Weight returns the TextSize of the whole body, in which each of the Media counts as mediaSize. Models differ in what they make
+// of an image, but hardly by its size in bytes.
+func (r *Request) Weight(mediaSize int) int {
+	return r.TextSize() + r.mediaSurplus(Span{0, len(r.Data)}, mediaSize)
+}
+
+// WeightOf is Weight for one value in the body.
+func (r *Request) WeightOf(value Span, mediaSize int) int {
+	return TextSize(r.Data[value.Start:value.End]) + r.mediaSurplus(value, mediaSize)
+}
+
+// mediaSurplus returns how much more the media within a value weigh than their strings.
+func (r *Request) mediaSurplus(value Span, mediaSize int) (surplus int) {
+	for _, s := range r.MediaIn(value) {
+		surplus += mediaSize - UnescapedSize(r.Data[s.Start:s.End])
+	}
+	return surplus
+}
+
 // TextSize returns the size of a JSON value without the white space between its parts, and with its strings in plain UTF-8.
 //
 // Use it wherever a size stands for a number of tokens. Encoders spell the same prompt very differently: Python's writes

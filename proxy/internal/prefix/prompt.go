@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"net/http"
-	"slices"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -23,7 +22,7 @@ const (
 	checkpointStep, checkpointDivisor = 1 << 10, 64
 	// shortPreamble is the size up to which tools and system prompts are cheap enough to compute on every server.
 	shortPreamble = 2 << 10
-	// mediaSize is about 1,000 tokens. Models differ in what they make of an image, but hardly by its size in bytes.
+	// mediaSize is about 1,000 tokens.
 	mediaSize = 4 << 10
 )
 
@@ -85,13 +84,7 @@ var openers = [...]payload.Member{
 }
 
 // TextSize returns that of a body, in which media weigh what they do in a Prompt.
-func TextSize(r *payload.Request) int {
-	size := r.TextSize()
-	for _, s := range r.Media {
-		size += mediaSize - payload.UnescapedSize(r.Data[s.Start:s.End])
-	}
-	return size
-}
+func TextSize(r *payload.Request) int { return r.Weight(mediaSize) }
 
 // Of returns the Prompt of a request, or nil if it has none that is worth a cache.
 func Of(o *inference.Operation, header http.Header, r *payload.Request) *Prompt {
@@ -228,12 +221,8 @@ func afterAttribution(data []byte, start, end int) int {
 
 // add appends the message in a range of the body.
 func (h *hasher) add(start, end int) {
-	data, media := h.request.Data, h.request.Media
-	first, _ := slices.BinarySearchFunc(media, start, func(s payload.Span, start int) int { return s.Start - start })
-	for _, s := range media[first:] {
-		if s.End > end {
-			break
-		}
+	data := h.request.Data
+	for _, s := range h.request.MediaIn(payload.Span{Start: start, End: end}) {
 		h.addText(data[start:s.Start])
 		h.write(data[s.Start:s.End], mediaSize)
 		start = s.End

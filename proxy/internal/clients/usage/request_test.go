@@ -51,12 +51,33 @@ func TestReservationBesidesTheBody(t *testing.T) {
 	} {
 		text := tc.body
 		if strings.Contains(tc.body, "base64") {
-			text = strings.ReplaceAll(text, image, "")
+			text = strings.NewReplacer(`"data:image/png;base64,`+image+`"`, "", `"`+image+`"`, "").Replace(text)
 		}
 		text = strings.NewReplacer(`\/`, "/", " ", "").Replace(text)
 		if got := int(OfRequest(post("/v1/"+tc.path), scan(t, tc.body)).Likely(1000)) - (len(text)+3)/4 - templateTokens; got != tc.want {
 			t.Errorf("%.80s: got %d, want %d", tc.body, got, tc.want)
 		}
+	}
+}
+
+func TestMediaCostTheSameInEachFormAndAtAnySize(t *testing.T) {
+	fill := strings.NewReplacer("*", strings.Repeat("iV+/", 50_000)).Replace
+	for _, tc := range []struct {
+		path, body string
+		media      int64
+	}{
+		{"/v1/chat/completions", `{"messages":[{"content":[{"image_url":{"url":"https://images.example/a.png"}},{"image_url":{"url":"*"}}]}]}`, 2},
+		{"/api/chat", `{"messages":[{"images":["*","*"]}]}`, 2},
+		{"/generate", `{"text":"a","image_data":["*"]}`, 1},
+		{"/v1/rerank", `{"query":{"content":[{"image_url":{"url":"*"}}]},"documents":["a","b","c"]}`, 3},
+	} {
+		if text := OfRequest(post(tc.path), scan(t, fill(tc.body))).input() - tc.media*mediaTokens; text < 0 || text > 50 {
+			t.Errorf("%s costs %d tokens beside its %d media", tc.body, text, tc.media)
+		}
+	}
+	const list = `{"prompt": [ "a", {"multimodal_data":["*"]} ]}`
+	if got, want := OfRequest(post("/completion"), scan(t, fill(list))).prompts.others, mediaSize+len(`{"multimodal_data":[]}`); got != int64(want) {
+		t.Errorf("the second prompt of a list has the size %d, want %d", got, want)
 	}
 }
 
