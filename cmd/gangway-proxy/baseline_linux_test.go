@@ -2,6 +2,7 @@ package main
 
 import (
 	"flag"
+	"fmt"
 	"io"
 	"math"
 	"net/http"
@@ -14,6 +15,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
 var (
@@ -36,11 +38,22 @@ var setups = []struct {
 		guardChat(s)
 		shareHost(s)
 	}},
+	{"price", withPrice(`"input":"1","cachedInput":"1"`)},
+	{"cached-price", withPrice(`"input":"1","cachedInput":"0.1"`)},
 	{"queue", withSlots(2 * openStreams)},
 	{"keys-and-queue", func(s *ir.Snapshot) {
 		guardChat(s)
 		withSlots(2 * openStreams)(s)
 	}},
+}
+
+// withPrice is guardChat with a budget, and with a price that is given as members of JSON.
+func withPrice(members string) func(*ir.Snapshot) {
+	return func(s *ir.Snapshot) {
+		guardChat(s)
+		s.Filters[len(s.Filters)-1].Config = fmt.Appendf(nil,
+			`{"apiKeys":true,"spending":{"gateway":"ai/llm","budget":{"per":"Month","cost":"1000000"},"prices":{%q:{%s}}}}`, spending.ModelOf(s.Backends[0].Name), members)
+	}
 }
 
 // shareHost lets the model of a chat select its route among 20.
@@ -97,7 +110,7 @@ var longChat = strings.Replace(prompt, "What is", strings.Repeat("A ship has a b
 func BenchmarkAgainstBaseline(b *testing.B) {
 	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
 	b.Cleanup(backend.Close)
-	programs := buildBaselineAndCheckout(b)
+	programs := buildWithCheckout(b, *baseline)
 	for _, load := range workloads {
 		for _, setup := range setups {
 			b.Run(load.name+"/"+setup.name, func(b *testing.B) {
@@ -152,8 +165,8 @@ func standardError(values []float64) float64 {
 	return math.Sqrt(mean(squares) / float64(len(values)-1))
 }
 
-// buildBaselineAndCheckout returns the paths of the two programs.
-func buildBaselineAndCheckout(b *testing.B) [2]string {
+// buildWithCheckout returns the paths of the data planes of a commit and of the checkout.
+func buildWithCheckout(b testing.TB, commit string) [2]string {
 	b.Setenv("CGO_ENABLED", "0") // As for the baseline.
 	output := func(program string, args ...string) string {
 		cmd := exec.Command(program, args...)
@@ -165,7 +178,7 @@ func buildBaselineAndCheckout(b *testing.B) [2]string {
 		return strings.TrimSpace(string(out))
 	}
 	const name = "gangway-proxy"
-	before, now := output("../../hack/build-release.sh", *baseline, name), b.TempDir()
+	before, now := output("../../hack/build-release.sh", commit, name), b.TempDir()
 	output("go", "build", "-o", now, ".")
 	return [2]string{filepath.Join(before, name), filepath.Join(now, name)}
 }

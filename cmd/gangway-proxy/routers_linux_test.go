@@ -23,7 +23,7 @@ func BenchmarkRouters(b *testing.B) {
 	if err != nil {
 		b.Fatalf("-routers must be a regular expression: %v", err)
 	}
-	programs := buildBaselineAndCheckout(b)
+	programs := buildWithCheckout(b, *baseline)
 	released := gangwayRouter("Gangway 0.5.0", programs[0])
 	released.isBaseline = true
 	routers := slices.DeleteFunc([]router{

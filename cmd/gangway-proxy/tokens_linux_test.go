@@ -15,8 +15,11 @@ import (
 const (
 	countedEvents = 500
 	countedEvent  = `data: {"id":"chatcmpl-8f4c1f0a5d3e4b7f9a2c6e1d0b3a5c7e","object":"chat.completion.chunk","created":1767225600,"model":"llm",` +
-		`"choices":[{"index":0,"delta":{"content":" token"},"logprobs":null,"finish_reason":null}],"usage":null}` + "\n\n"
-	usageEvent = `data: {"choices":[],"usage":{"prompt_tokens":9,"completion_tokens":500}}` + "\n\n"
+		`"choices":[{"index":0,"delta":{"content":" token"},"logprobs":null,"finish_reason":null}]` + eventEnd
+	eventEnd = `,"kv_transfer_params":null}` + "\n\n"
+	// runningUsage is what vLLM adds to each event for continuous_usage_stats.
+	runningUsage = `,"usage":{"prompt_tokens":9,"total_tokens":259,"completion_tokens":250,"completion_tokens_details":null}`
+	usageEvent   = `data: {"choices":[],"usage":{"prompt_tokens":9,"completion_tokens":500}}` + "\n\n"
 )
 
 // BenchmarkTokenCost compares the CPU time of data planes that count tokens with that of one that only forwards.
@@ -66,9 +69,13 @@ func respondWithUsage(w http.ResponseWriter, r *http.Request) {
 func streamWithUsage(w http.ResponseWriter, r *http.Request, events int, interval time.Duration) {
 	request, _ := io.ReadAll(r.Body)
 	w.Header().Set("Content-Type", "text/event-stream")
+	event := countedEvent
+	if strings.Contains(string(request), "continuous_usage_stats") {
+		event = strings.Replace(event, eventEnd, runningUsage+eventEnd, 1)
+	}
 	for range events {
 		time.Sleep(interval)
-		_, _ = io.WriteString(w, countedEvent)
+		_, _ = io.WriteString(w, event)
 		w.(http.Flusher).Flush()
 	}
 	if strings.Contains(string(request), "include_usage") {

@@ -39,6 +39,7 @@ func (w *world) configuration() *ir.Snapshot {
 	s := &ir.Snapshot{
 		Listeners: []ir.Listener{{Port: 80, Chains: []ir.Chain{{Table: "http"}}}},
 		Tables:    []ir.RouteTable{{Name: "http"}},
+		Filters:   []ir.Filter{{Name: balancing.ResponsesFilter, Policy: "Gateway/" + gatewayName, Secret: []byte("uid")}},
 	}
 	for _, d := range w.deployments {
 		policy := d.tokenPolicy(w.KeepsUsage)
@@ -172,6 +173,9 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	}
 	if keepsUsage {
 		config.Spending = &spending.Rules{Gateway: gatewayName, ClientBudgets: map[string]*spending.Limit{}}
+	}
+	if m.PricesCache {
+		config.Spending.Prices = spending.Prices{modelName: modelPrice}
 	}
 	keys := tokenpolicy.Keys{}
 	for _, c := range m.Clients {

@@ -54,13 +54,15 @@ var dialects = map[apiPath]dialect{
 type answer struct {
 	w   http.ResponseWriter
 	api apiPath
-	// stream, includeUsage, handsOver and logprobs are what the request asks for.
-	stream, includeUsage, handsOver bool
-	logprobs                        string
+	// These are what the request asks for.
+	stream, includeUsage, runningUsage, handsOver bool
+	logprobs                                      string
 
 	// texts has an element for each sequence.
-	texts                              []string
-	promptTokens, outputTokens, events int
+	texts                                            []string
+	promptTokens, cachedTokens, outputTokens, events int
+	// reportsCache stands for vLLM's flag --enable-prompt-tokens-details.
+	reportsCache bool
 }
 
 func newAnswer(w http.ResponseWriter, api apiPath, body map[string]gjson.Result) *answer {
@@ -68,6 +70,7 @@ func newAnswer(w http.ResponseWriter, api apiPath, body map[string]gjson.Result)
 		w: w, api: api, stream: body["stream"].Bool(), logprobs: "null",
 		includeUsage: body["stream_options"].Get("include_usage").Bool(), handsOver: isForPrefill(body),
 	}
+	a.runningUsage = a.includeUsage && body["stream_options"].Get("continuous_usage_stats").Bool()
 	if body["logprobs"].Exists() {
 		a.logprobs = logprobs
 	}
@@ -88,6 +91,9 @@ func (a *answer) begin() {
 
 func (a *answer) add(t tokens) {
 	text := strings.Repeat(tokenText, t.count)
+	if a.outputTokens == 0 {
+		a.cachedTokens = t.cached // vLLM reports those of the sequence that answers first.
+	}
 	if a.stream {
 		dialects[a.api].add(a, t, text)
 		a.w.(http.Flusher).Flush()
@@ -129,9 +135,10 @@ func (choicesDialect) begin(*answer) {}
 
 func (d choicesDialect) add(a *answer, t tokens, text string) {
 	if d.isChat && a.texts[t.sequence] == "" {
-		a.data(d.members(a, fmt.Sprintf(`{"index":%d,"delta":{"role":"assistant","content":""},"finish_reason":null}`, t.sequence)))
+		role := fmt.Sprintf(`{"index":%d,"delta":{"role":"assistant","content":""},"finish_reason":null}`, t.sequence)
+		a.data(d.members(a, role) + d.usageSoFar(a, 0, d.cacheDetails(a)))
 	}
-	members := d.members(a, d.choice(a, t.sequence, text, t.last))
+	members := d.members(a, d.choice(a, t.sequence, text, t.last)) + d.usageSoFar(a, len(a.texts[t.sequence])+t.count, "")
 	if t.last && !a.includeUsage {
 		members += fingerprint
 	}
@@ -178,8 +185,27 @@ func (d choicesDialect) choice(a *answer, index int, text string, last bool) str
 	return fmt.Sprintf(`{"index":%d,%s,"logprobs":%s,"finish_reason":%s}`, index, content, a.logprobs, reason)
 }
 
-func (choicesDialect) usage(a *answer) string {
-	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d}`, a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
+func (choicesDialect) cacheDetails(a *answer) string {
+	if !a.reportsCache {
+		return ""
+	}
+	return fmt.Sprintf(`,"prompt_tokens_details":{"cached_tokens":%d}`, a.cachedTokens)
+}
+
+func (d choicesDialect) usage(a *answer) string {
+	return d.usageWith(a, a.outputTokens, d.cacheDetails(a))
+}
+
+// usageSoFar is that of one choice. Only the first event of a chat has the details.
+func (d choicesDialect) usageSoFar(a *answer, output int, details string) string {
+	if !a.runningUsage {
+		return ""
+	}
+	return d.usageWith(a, output, details)
+}
+
+func (choicesDialect) usageWith(a *answer, output int, details string) string {
+	return fmt.Sprintf(`,"usage":{"prompt_tokens":%d,"completion_tokens":%d,"total_tokens":%d%s}`, a.promptTokens, output, a.promptTokens+output, details)
 }
 
 // responsesDialect is that of OpenAI's Responses API. vLLM opens such a stream also while its engine is frozen.

@@ -7,6 +7,7 @@ import (
 	"io"
 	"net/http"
 	"strconv"
+	"strings"
 
 	"github.com/tidwall/gjson"
 
@@ -28,6 +29,10 @@ type engineAPI struct {
 func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	if dialects[apiPath(r.URL.Path)] != nil {
 		api.complete(w, r)
+		return
+	}
+	if number, isFetch := strings.CutPrefix(r.URL.Path, string(responsesAPI)+"/resp_"); isFetch {
+		api.fetch(w, must(strconv.Atoi(number)))
 		return
 	}
 	switch r.URL.Path {
@@ -78,7 +83,13 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		ranks = ranks[rank : rank+1]
 	}
 	a := newAnswer(w, apiPath(r.URL.Path), body)
-	jobs, end := api.world.receive(ranks, api.senderOf(r, data), body)
+	a.reportsCache = api.engine.PricesCache
+	sender := api.senderOf(r, data)
+	jobs, end := api.world.receive(ranks, sender, body)
+	if body["background"].Bool() {
+		writeBackground(w, sender.number, "queued", "null")
+		return
+	}
 	defer api.world.locked(end)
 	for _, j := range jobs {
 		for _, s := range j.sequences {

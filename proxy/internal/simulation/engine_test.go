@@ -58,12 +58,14 @@ type sequence struct {
 	isAdmitted bool
 	// unread tokens are of the prompt. unsent ones are generated, and wait for the next event.
 	unread, generated, unsent int
+	// cached is the part of the prompt that the engine did not have to read.
+	cached int
 }
 
 // tokens are the next ones of a sequence.
 type tokens struct {
-	sequence, count int
-	last            bool
+	sequence, count, cached int
+	last                    bool
 }
 
 func (s *sequence) isFinished() bool { return s.generated == s.answerTokens }
@@ -127,6 +129,7 @@ func (e *engine) beginPass() (read int) {
 				continue
 			}
 			s.isAdmitted, s.unread = true, e.uncachedTokens(&s.prompt)
+			s.cached = s.tokens() - s.unread
 		}
 		n := min(s.unread, budget-read)
 		s.unread, read = s.unread-n, read+n
@@ -164,7 +167,7 @@ func (e *engine) endPass(now time.Duration) {
 			s.generated++
 			s.unsent++
 			if s.generated == 1 || s.isFinished() || s.unsent >= e.StreamInterval {
-				j.output <- tokens{sequence: i, count: s.unsent, last: s.isFinished()}
+				j.output <- tokens{sequence: i, count: s.unsent, cached: s.cached, last: s.isFinished()}
 				s.unsent = 0
 			}
 			// vLLM does not show what has just finished. Where prompts take no time, the next sequence has its place at once.

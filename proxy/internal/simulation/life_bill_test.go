@@ -11,19 +11,22 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
-// These checks cover the requests whose usage has passed the Gateway, and those that no engine has seen. All others cost an
-// estimate, which nothing marks as such.
+// modelPrice is that of a model with PricesCache.
+var modelPrice = spending.Price{Input: spending.Money{Units: 10}, CachedInput: spending.Money{Units: 1}, Output: spending.Money{Units: 40}}
 
 // bill is a number of tokens.
 type bill struct{ input, output int64 }
 
 // ledger has the bill of each client, as kubectl gangway usage shows it.
-type ledger map[string]bill
+type ledger map[string]spending.Row
 
-func (l ledger) add(client string, input, output int64) {
-	l[client] = bill{l[client].input + input, l[client].output + output}
+func (l ledger) add(client string, r spending.Row) {
+	sum := l[client]
+	sum.Add(r)
+	l[client] = sum
 }
 
 func (w *world) readLedger() ledger {
@@ -37,7 +40,7 @@ func (w *world) readLedger() ledger {
 			panic(response.Body.String())
 		}
 		for _, row := range usage.Rows {
-			all.add(row.Client, row.Input, row.Output)
+			all.add(row.Client, row)
 		}
 	}
 	return all
@@ -59,23 +62,73 @@ func (j *judge) usageIsBilledExactly() {
 			j.violate(violation{kind: "a request is not in the access log once", detail: fmt.Sprintf("%v has %d lines", r, len(lines))}, r)
 			continue
 		}
-		billed := bill{lines[0].InputTokens, lines[0].OutputTokens}
-		switch {
-		case r.result.outcome == answered && len(r.result.flaws) == 0 && billed != r.work():
-			detail := fmt.Sprintf("%v costs %+v instead of %+v", r, billed, r.work())
-			j.violate(violation{kind: "an answer does not cost its usage", detail: detail}, r)
-		case r.result.outcome == refused && r.delivered == 0 && billed != bill{}:
-			detail := fmt.Sprintf("%v costs %+v", r, billed)
-			j.violate(violation{kind: "a refusal costs tokens although no engine has worked", detail: detail}, r)
+		if fault := j.faultOfBill(r, &lines[0]); fault != "" {
+			j.violate(violation{kind: fault, detail: fmt.Sprintf("%v asks for %+v, and engines have generated %d tokens", r, r.work(), r.generated())}, r)
 		}
 	}
+}
+
+func (r *request) generated() (tokens int64) {
+	for _, j := range r.jobs {
+		for _, s := range j.sequences {
+			tokens += int64(s.generated)
+		}
+	}
+	return tokens
+}
+
+// faultOfBill returns what is wrong with the tokens of a request in the access log, or "".
+func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
+	billed := bill{line.InputTokens, line.OutputTokens}
+	isWhole := r.result.outcome == answered && len(r.result.flaws) == 0 && !r.InBackground
+	// An engine can generate some more tokens before it notices that its client has left.
+	isWhatEnginesDid := billed.input == r.work().input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
+	switch {
+	case isWhole && (billed != r.work() || line.Estimated):
+		return "an answer does not cost its usage"
+	case !line.Estimated && !isWhatEnginesDid:
+		return "an estimate is not marked"
+	case r.result.outcome == refused && r.delivered == 0 && billed != bill{}:
+		return "a refusal costs tokens although no engine has worked"
+	case r.result.outcome == refused && billed.output > r.generated():
+		return "an error costs output that no engine has generated"
+	case j.PricesCache && r.losesItsCache(line):
+		return "a chat does not cost the cached tokens that its engine has reported"
+	}
+	return ""
+}
+
+// losesItsCache judges each streamed chat with one answer that has begun at an engine of the model, also if its client stops it.
+func (r *request) losesItsCache(line *accesslog.Record) bool {
+	hasBegun := line.InputTokens > 0 && line.OutputTokens > 0 && line.Fallback == ""
+	if r.api() != chatAPI || !r.Stream || r.sequences() > 1 || !hasBegun {
+		return false
+	}
+	// The cached tokens of a pair are those of prefill.
+	return line.Estimated || !r.deployment.PrefillDecode && line.CachedTokens != int64(r.jobs[len(r.jobs)-1].sequences[0].cached)
+}
+
+// rowOf returns what a request adds to the usage: its line in the access log, unless a fetch has corrected that.
+func (j *judge) rowOf(r *request, line accesslog.Record) (row spending.Row) {
+	if r.InBackground && r.result.outcome == answered {
+		line.InputTokens, line.OutputTokens, line.Estimated = r.work().input, r.work().output, false
+	}
+	row.Input, row.Cached, row.Output = line.InputTokens, line.CachedTokens, line.OutputTokens
+	row.Requests = min(1, row.Tokens())
+	if j.PricesCache && line.Cluster == j.backendName() {
+		row.Cost = modelPrice.Cost(row.Input, row.Cached, 0, row.Output)
+	}
+	if line.Estimated {
+		row.Estimated = row.Totals
+	}
+	return row
 }
 
 func (j *judge) ledgerHasEachRequestOnce() {
 	logged := ledger{}
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
-			logged.add(r.Name, line.InputTokens, line.OutputTokens)
+			logged.add(r.Name, j.rowOf(r, line))
 		}
 	}
 	for _, c := range j.Clients {

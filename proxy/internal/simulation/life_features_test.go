@@ -94,5 +94,13 @@ var features = []feature{
 	{idleClientFeature, func(s *setup, _ *rand.Rand) {
 		s.Clients = append(s.Clients, &client{Name: "support", Priority: 2})
 	}},
+	{"cached-price", func(s *setup, _ *rand.Rand) {
+		s.PricesCache = true
+		s.set(tokenPolicy, "prices: [{model: %s, input: %q, cachedInput: %q, output: %q}]", modelName, modelPrice.Input, modelPrice.CachedInput, modelPrice.Output)
+	}},
+	{"background", func(s *setup, _ *rand.Rand) {
+		s.add(&client{Name: "research", PerSecond: 0.15, API: responsesAPI, InBackground: true, Planes: s.client("app").Planes})
+		s.before("Give the engines VLLM_ENABLE_RESPONSES_API_STORE=1. Fetch each response of research at /v1/responses/ID until it is completed, and once more.")
+	}},
 	{"private", makePrivate},
 }

@@ -3,6 +3,7 @@ package simulation
 import (
 	"bytes"
 	"encoding/json"
+	"net/http"
 	"strconv"
 	"sync"
 
@@ -23,6 +24,9 @@ func (l *accessLog) Write(lines []byte) (int, error) {
 		var record accesslog.Record
 		if err := json.Unmarshal(line, &record); err != nil {
 			panic(err)
+		}
+		if record.Method == http.MethodGet { // A fetch is a part of the request that has created its response.
+			continue
 		}
 		number := must(strconv.Atoi(record.RequestID))
 		l.lines[number] = append(l.lines[number], record)

@@ -149,6 +149,7 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 		r.reached = w.now
 	}
 	r.delivered += len(prompts)
+	r.jobs = append(r.jobs, jobs...)
 	r.noteEngine(jobs[0].engine, w.now)
 	d.arrivals = append(d.arrivals, jobs...)
 	d.story.note(w.now, "%v reaches %s with %d of its %d sequences", r, jobs[0].engine.name, len(prompts), r.sequences())

@@ -33,6 +33,8 @@ type request struct {
 	conn          net.Conn
 	// delivered is the number of its sequences that have reached an engine.
 	delivered int
+	// jobs are what engines have got of it, apart from prefill.
+	jobs []*job
 	// atPrefill is the number of calls that prefill servers have open for it.
 	atPrefill int
 	// reached is when the first of them did, and firstToken when an engine has generated one for it, or 0.
@@ -89,6 +91,9 @@ func (c *call) body() []byte {
 	switch c.api() {
 	case responsesAPI:
 		fields["input"], fields["max_output_tokens"] = c.messages(), c.tokens
+		if c.InBackground {
+			fields["background"], fields["max_output_tokens"] = true, 10*c.tokens
+		}
 	case messagesAPI:
 		fields["messages"], fields["max_tokens"] = c.messages(), c.tokens
 	case ollamaAPI:
@@ -143,6 +148,8 @@ func (r *request) exchange() *result {
 		return failure(err)
 	case response.StatusCode != http.StatusOK:
 		return r.readRefusal(response)
+	case r.InBackground:
+		return r.fetchTwice(response, in)
 	case r.Parser != "":
 		text, err := io.ReadAll(response.Body)
 		return r.parse(string(text), err)

@@ -78,6 +78,8 @@ type model struct {
 	// Alias is the name that the clients ask for. Fallback gives the route a provider in reserve.
 	Alias    string
 	Fallback bool
+	// PricesCache gives cached tokens a price of their own, and lets the engines report them.
+	PricesCache bool
 
 	// TokensPerMinute is the limit of each client, or with SharedLimit that of all together.
 	TokensPerMinute int
@@ -147,6 +149,8 @@ type client struct {
 	// ReadsSlowly asks for large events, and reads them more slowly than the engine sends them.
 	ReadsSlowly  bool
 	AsksForUsage bool
+	// InBackground creates each response in the background, and fetches it until it has got it twice.
+	InBackground bool
 	// Parser makes it as strict as the software of real clients. UsesHTTP10 is what nginx does by default.
 	Parser     parser
 	UsesHTTP10 bool

@@ -1,0 +1,87 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+	"github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+)
+
+func TestADataPlaneOfRelease050SharesTheUsageOfToday(t *testing.T) {
+	engine := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		answer := `{"id":"resp_1","usage":{"input_tokens":100,"output_tokens":10,"input_tokens_details":{"cache_write_tokens":7}}}`
+		if request, _ := io.ReadAll(r.Body); strings.Contains(string(request), "background") {
+			answer = `{"id":"resp_1","status":"queued"}`
+		}
+		_, _ = io.WriteString(w, answer)
+	}))
+	t.Cleanup(engine.Close)
+	store, programs := redis.Start(t), buildWithCheckout(t, "7a36acb")
+	start := func(program string) *contender {
+		return startGangway(t, program, program, engine.Listener.Addr(), func(s *ir.Snapshot) {
+			withPrice(`"input":"1","cacheWrite":"2"`)(s)
+			s.Tables[0].Hosts[0].Routes[0].Match.Path.Value = "/v1/responses"
+		}, "--rate-limit-store="+store.URL)
+	}
+	released, today := start(programs[0]), start(programs[1])
+
+	released.askResponses(t, http.MethodPost, "", `{}`)
+	today.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":50}`)
+	today.expectBill(t, "2 requests, 111 in, 60 out, 0 written, 1 estimated")
+	for _, c := range []*contender{released, today, released, today} {
+		c.askResponses(t, http.MethodGet, "/resp_1", "")
+	}
+	today.expectBill(t, "2 requests, 200 in, 20 out, 7 written, 0 estimated")
+
+	// Nobody has kept the bill of this response, so it stays as the release has charged it.
+	released.askResponses(t, http.MethodPost, "", `{"background":true,"max_output_tokens":30}`)
+	today.askResponses(t, http.MethodGet, "/resp_1", "")
+	today.expectBill(t, "3 requests, 211 in, 50 out, 7 written, 0 estimated")
+	// The release knows no refunds, so it has the higher of an estimate and its correction.
+	released.expectBill(t, "3 requests, 211 in, 90 out, 0 written, 0 estimated")
+}
+
+func (c *contender) askResponses(t *testing.T, method, path, body string) {
+	t.Helper()
+	r, err := http.NewRequestWithContext(t.Context(), method, "http://"+c.address+"/v1/responses"+path, strings.NewReader(body))
+	if err != nil {
+		t.Fatal(err)
+	}
+	r.Header.Set("X-Api-Key", apiKey)
+	response, err := http.DefaultClient.Do(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	if text, err := io.ReadAll(response.Body); err != nil || response.StatusCode != http.StatusOK {
+		t.Fatalf("got %s %s: %v", response.Status, text, err)
+	}
+}
+
+func (c *contender) expectBill(t *testing.T, want string) {
+	t.Helper()
+	now := time.Now().UTC()
+	query := adminapi.UsageValues(spending.Query{Gateway: "ai/llm", From: now.AddDate(0, 0, -1).Format(time.DateOnly), To: now.Format(time.DateOnly)})
+	gangwaytesting.Eventually(t, c.name+" reports the usage", func(ctx context.Context) error {
+		var usage adminapi.Usage
+		text, err := gangwaytesting.Get(ctx, "http://"+c.admin+adminapi.UsagePath+"?"+query.Encode())
+		err = errors.Join(err, json.Unmarshal([]byte(text), &usage))
+		got := strings.Join(usage.Problems, " ")
+		for _, r := range usage.Rows {
+			got += fmt.Sprintf("%d requests, %d in, %d out, %d written, %d estimated", r.Requests, r.Input, r.Output, r.CacheWrite, r.Estimated.Requests)
+		}
+		return errors.Join(err, gangwaytesting.Equal(want, got))
+	})
+}
