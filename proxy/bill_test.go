@@ -221,6 +221,17 @@ func TestATimeoutOfTheGatewayCostsNoUnseenOutput(t *testing.T) {
 	}
 }
 
+func TestAStoppedListCostsOnlyThePromptsThatWereSent(t *testing.T) {
+	engine := &listEngine{}
+	b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine))), keeping(t, flatPrices), "alice"))
+	list := b.beginList(t, fmt.Sprintf(`"prompt":[%q,"stall",%q],"stream":true`, strings.Repeat("a", 400), strings.Repeat("b", 8000)), asAlice)
+	engine.awaitLists(t, 2)
+	_ = list.Close()
+	if line := b.logged(t, http.StatusOK, "the client disconnected"); line.InputTokens < 100 || line.InputTokens > 120 || !line.Estimated {
+		t.Errorf("the access log has %+v", line)
+	}
+}
+
 func TestATranscriptionCostsByItsDuration(t *testing.T) {
 	form := "--x\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.mp3\"\r\n\r\n" + strings.Repeat("a", 40_000) + "\r\n--x--\r\n"
 	request := strings.Replace(chatText(form, asAlice, "Content-Type: multipart/form-data; boundary=x"), "chat/completions", "audio/transcriptions", 1)

@@ -12,6 +12,9 @@ type List struct {
 	rest []byte
 }
 
+// Size returns the bytes that are left.
+func (l *List) Size() int { return len(l.rest) }
+
 // List returns the items of a member. A member that is no JSON array has none.
 func (r *Request) List(m Member) List {
 	rest, isArray := bytes.CutPrefix(r.Raw(m), []byte("["))

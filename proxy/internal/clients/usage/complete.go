@@ -18,6 +18,12 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 	return t, t != r.Tokens || !r.IsReported() || !isUpToDate
 }
 
+// Without returns the Estimate for a list of prompts that has ended before a share of it was sent.
+func (e Estimate) Without(share float64) Estimate {
+	e.text = max(0, e.text-int64(share*float64(e.prompts.first+e.prompts.others)))
+	return e
+}
+
 // IsReported reports whether all Tokens are the server's own counts.
 func (r Result) IsReported() bool { return r.HasInput && !r.counted && !r.onlyFirst }
 

@@ -30,8 +30,8 @@ type list struct {
 	hasShortAnswers bool
 	// repeated is the size of what each part has beside its prompts.
 	repeated int64
-	// meanPromptSize is in bytes, and at least 1.
-	meanPromptSize int64
+	// size is that of all prompts in bytes. meanPromptSize is at least 1.
+	size, meanPromptSize int64
 }
 
 // rest has the prompts that no part has had yet.
@@ -47,7 +47,8 @@ func newList(o *inference.Operation, p *payload.Request, content *body.Body, roo
 		content: content.Clone(), payload: p, member: member, room: room, rest: rest{prompts: p.List(member), count: o.Prompts(p)},
 		perPrompt: o.SequencesPerPrompt(p), hasShortAnswers: hasShortAnswers(o, p), repeated: int64(len(p.Data) - len(p.Raw(member))),
 	}
-	l.meanPromptSize = max(1, int64(len(p.Raw(member)))/l.rest.count)
+	l.size = int64(len(p.Raw(member)))
+	l.meanPromptSize = max(1, l.size/l.rest.count)
 	l.isCertain = l.perPrompt == 1 || o.HasChoices(p) && !p.Has(payload.NCmpl) && !p.Has(payload.BestOf)
 	return l
 }
@@ -101,6 +102,9 @@ func (l *list) take(prompts int64) payload.Edit {
 	l.rest.count -= prompts
 	return payload.Edit{Member: l.member, Value: slices.Concat([]byte("["), l.rest.prompts.Take(int(prompts)), []byte("]"))}
 }
+
+// shareOfRest returns how much of its bytes no part has had yet.
+func (l *list) shareOfRest() float64 { return float64(l.rest.prompts.Size()) / float64(l.size) }
 
 // release frees the list. No part may be sent after that.
 func (l *list) release() {
