@@ -156,9 +156,9 @@ linters:
         translate-targets:
           files: ["${base-path}/gateway/translate/internal/policy/*.go", "${base-path}/gateway/translate/internal/policy/kinds/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets, desc: it is a later step}]
-        translate-unpriced:
+        translate-crosscheck:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
-          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/unpriced, desc: it is a later step}]
+          deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck, desc: it is a later step}]
         translate-hosts:
           files: ["${base-path}/gateway/translate/internal/{memo,report,cluster,certificates,sessions,listeners,backends,servers,routes,attachment,policy}/**"]
           deny: [{pkg: github.com/gangway-serving/gangway/gateway/translate/internal/hosts, desc: it is a later step}]

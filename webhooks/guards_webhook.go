@@ -61,8 +61,7 @@ func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (wa
 		return nil, err
 	}
 	for _, g := range gateways {
-		// Other implementations ignore TokenPolicies. A class that is not known may have been applied a moment ago.
-		if controller := h.cluster.controllerName(ctx, g); controller != "" && controller != names.GatewayController {
+		if !h.mayBeOurs(ctx, g) {
 			continue
 		}
 		state, err := reader.State(ctx, g, applied)
@@ -70,9 +69,28 @@ func (h *guardsHandler) warnings(ctx context.Context, applied metav1.Object) (wa
 			return warnings, err
 		}
 		found := guards.Warnings(applied, state)
-		if len(found) > 0 && (g.Namespace == applied.GetNamespace() || h.cluster.permissions.isAllowed(ctx, "get", gatewaysResource, g.Namespace, g.Name)) {
+		if len(found) > 0 && h.isVisible(ctx, g, applied) {
 			warnings = append(warnings, found...)
 		}
 	}
-	return warnings, nil
+	policy, isPolicy := applied.(*gangwayv1alpha1.TokenPolicy)
+	if !isPolicy {
+		return warnings, nil
+	}
+	around, err := reader.Surroundings(ctx, policy, func(g *gatewayv1.Gateway) bool { return h.mayBeOurs(ctx, g) && h.isVisible(ctx, g, applied) })
+	if err != nil {
+		return warnings, err
+	}
+	return append(warnings, around.Warnings()...), nil
+}
+
+// mayBeOurs is false for other implementations, which ignore TokenPolicies. A class that is not known may have been applied a
+// moment ago.
+func (h *guardsHandler) mayBeOurs(ctx context.Context, g *gatewayv1.Gateway) bool {
+	controller := h.cluster.controllerName(ctx, g)
+	return controller == "" || controller == names.GatewayController
+}
+
+func (h *guardsHandler) isVisible(ctx context.Context, g *gatewayv1.Gateway, applied metav1.Object) bool {
+	return g.Namespace == applied.GetNamespace() || h.cluster.permissions.isAllowed(ctx, "get", gatewaysResource, g.Namespace, g.Name)
 }

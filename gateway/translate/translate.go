@@ -11,6 +11,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/crosscheck"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/hosts"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy"
@@ -23,7 +24,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/servers"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/unpriced"
 )
 
 // policyKinds has a line for each kind of policy.
@@ -73,8 +73,8 @@ func New(o Options) *Translator {
 		Cluster: objects, Kinds: policyKinds, Gateways: gateways, Attachments: attachments, Controller: o.ControllerName,
 	})
 
-	// The status of policies, with the models that their budgets do not count.
-	policyStatus := unpriced.New(objects, attachments, allPolicies)
+	// The status of policies, with the prices and clients that do not fit the models behind them and the policies above them.
+	policyStatus := crosscheck.New(objects, attachments, allPolicies)
 
 	// The rules of each host name, with their policies, by their precedence.
 	allHosts := hosts.New(objects, gateways, attachments, allPolicies)

@@ -123,7 +123,7 @@ func accepted(list []metav1.Condition) bool { return meta.IsStatusConditionTrue(
 var abnormal = map[string]metav1.ConditionStatus{
 	"Accepted": metav1.ConditionFalse, "ResolvedRefs": metav1.ConditionFalse, "Programmed": metav1.ConditionFalse,
 	"Conflicted": metav1.ConditionTrue, "PartiallyInvalid": metav1.ConditionTrue, conditions.IgnoredFields: metav1.ConditionTrue,
-	conditions.DetachedGuard: metav1.ConditionTrue, conditions.DataPlanesBehind: metav1.ConditionTrue,
+	conditions.DetachedGuard: metav1.ConditionTrue, conditions.DataPlanesBehind: metav1.ConditionTrue, conditions.UnmatchedPrices: metav1.ConditionTrue,
 }
 
 func appendProblems(problems []string, list []metav1.Condition) []string {

@@ -62,7 +62,7 @@ func (s *Server) usage(q *query) (any, error) {
 	if err != nil {
 		return nil, fail(http.StatusBadRequest, "%s", err)
 	}
-	usage := adminapi.Usage{Report: spending.Report{Rows: []spending.Row{}}}
+	usage := adminapi.Usage{Report: spending.Report{Rows: []spending.Row{}}, Unpriced: unpricedModels(g.snapshot)}
 	if g.envoy {
 		usage.Problems = []string{"its data planes run Envoy, which counts no usage"}
 		return usage, nil
@@ -83,7 +83,7 @@ func (s *Server) usage(q *query) (any, error) {
 			continue
 		}
 		if response.Header.Get(adminapi.StoredHeader) != "" {
-			return response.Body, nil
+			return withUnpriced(response.Body, usage.Unpriced)
 		}
 		report, err := readOwnCounts(response.Body, room)
 		if err != nil {

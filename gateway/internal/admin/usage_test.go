@@ -24,6 +24,10 @@ const usageOfDecember = "/v1/usage?gateway=demo/llm&from=2026-12-01&to=2026-12-3
 
 // serverWithPlanes returns a Server whose Gateway has a data plane for each handler. They are asked in this order.
 func serverWithPlanes(t *testing.T, planes ...http.HandlerFunc) *Server {
+	return serverWithPlanesFor(t, objectsFile, planes...)
+}
+
+func serverWithPlanesFor(t *testing.T, file string, planes ...http.HandlerFunc) *Server {
 	var asked atomic.Int32
 	all := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if q, err := adminapi.ParseUsageQuery(r.URL.Query()); err != nil || q.Gateway != "demo/llm" || !q.ByClient || q.ByModel {
@@ -38,7 +42,7 @@ func serverWithPlanes(t *testing.T, planes ...http.HandlerFunc) *Server {
 		live.Put(&corev1.Pod{ObjectMeta: meta, Status: corev1.PodStatus{PodIP: "127.0.0.1"}},
 			&coordinationv1.Lease{ObjectMeta: meta, Spec: coordinationv1.LeaseSpec{RenewTime: new(metav1.NowMicro())}})
 	}
-	s := newServer(t, Options{Live: live}, objectsFile)
+	s := newServer(t, Options{Live: live}, file)
 	s.dataPlanePort = all.Listener.Addr().(*net.TCPAddr).Port
 	return s
 }

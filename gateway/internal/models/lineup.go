@@ -13,6 +13,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/vllmspec"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
@@ -116,11 +117,7 @@ func addStandIns(all *balancing.Names, models, routed []string) {
 
 // namesOfVLLMService returns those that the next Pod of a VLLMService gets. It reads only the fields of ForNames.
 func namesOfVLLMService(v *aiinfrav1alpha1.VLLMService) balancing.Revision {
-	s := &v.Spec
-	return namesOf(engine.Read(&corev1.PodSpec{Containers: []corev1.Container{{
-		Name: engine.VLLM.Name, Image: s.Image, Command: s.Command, Env: s.Env, EnvFrom: s.EnvFrom,
-		Args: slices.Concat([]string{"--model", s.ModelPath, engine.ServedNameFlag, s.ModelName}, s.ExtraArgs),
-	}}}), s.Port)
+	return namesOf(vllmspec.ServerForNames(&v.Spec), v.Spec.Port)
 }
 
 // ForNames returns the fields of a spec that decide the names of its servers.

@@ -200,7 +200,9 @@ policies:
     demo/gateway:
     - 'Accepted=True Accepted: The TokenPolicy is accepted. Each data plane counts
       usage from its start; set the Gateway''s parameter rateLimitStore to keep it.'
-    - 'ResolvedRefs=True ResolvedRefs: All references are resolved'
+    - 'ResolvedRefs=False UnknownClient: spec.clients: no request is from "alice",
+      because no policy asks for a key or a token; add apiKeys or jwt to this policy,
+      or to a policy above it'
     - 'gangway.dev/UsageAtRisk=True NoStore: The Gateway has no rateLimitStore, so
       each data plane grants each client the whole budget, and forgets what was spent
       when it restarts; set the Gateway''s parameter rateLimitStore, or the chart''s

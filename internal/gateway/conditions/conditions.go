@@ -37,6 +37,15 @@ const (
 	UnpricedModels = "gangway.dev/UnpricedModels"
 	// ReasonNoPrice is the reason of UnpricedModels.
 	ReasonNoPrice = "NoPrice"
+	// UnmatchedPrices is True on a TokenPolicy with a price that matches none of the models that it applies to. Otherwise a policy
+	// does not have it.
+	UnmatchedPrices = "gangway.dev/UnmatchedPrices"
+	// ReasonNoSuchModel is the reason of UnmatchedPrices.
+	ReasonNoSuchModel = "NoSuchModel"
+	// ReasonUnknownClient is the reason of ResolvedRefs of a TokenPolicy with a name that is no client.
+	ReasonUnknownClient = "UnknownClient"
+	// ReasonNoCommonCredential is the reason of ResolvedRefs of a TokenPolicy whose keys and tokens the policies above it refuse.
+	ReasonNoCommonCredential = "NoCommonCredential"
 	// Slots is on a BackendLBPolicy whose queue has no requestsPerServer. It says how many slots a server has, and why. It is
 	// False if that is a guess, and Unknown until a server runs.
 	Slots = "gangway.dev/Slots"

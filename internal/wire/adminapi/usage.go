@@ -20,6 +20,8 @@ type Usage struct {
 	spending.Report
 	// Problems say what the numbers lack.
 	Problems []string `json:"problems,omitempty"`
+	// Unpriced are the models that have no price now, if a policy of the Gateway has prices.
+	Unpriced []string `json:"unpriced,omitempty"`
 }
 
 // The columns by which usage can be summed up.

@@ -105,6 +105,9 @@ func (w *world) admit() (all complaints) {
 	if policy := w.object("policy"); policy != nil {
 		all.add(nil, validating.Policy(policy, w.policyState(policy)))
 	}
+	if policy := get[*gangwayv1alpha1.TokenPolicy](w, "policy"); policy != nil {
+		all.add(nil, w.surroundings(policy).Warnings())
+	}
 	for _, applied := range w.guardedObjects() {
 		all.add(nil, guards.Warnings(applied, w.guardsState()))
 	}

@@ -22,6 +22,11 @@ type sample struct {
 
 func (s sample) isModel() bool { return s.GetKind() == "ModelServing" || s.GetKind() == "VLLMService" }
 
+func (s sample) hasKeys() bool {
+	_, found, _ := unstructured.NestedMap(s.Object, "spec", "apiKeys")
+	return found
+}
+
 // readSamples returns the objects of all files that a new user applies. Those in a folder named invalid are meant to fail.
 func readSamples(t *testing.T) (all []sample) {
 	root, files := os.DirFS("../../.."), []string{"README.md"}
@@ -115,6 +120,9 @@ func TestSamplesGetNoWarning(t *testing.T) {
 				set(w.document, []string{"model"}, nil)
 				if model := neighbor(all, s, func(m sample) bool { return m.isModel() && m.GetName() == target }); model != nil {
 					w.document["model"] = model
+					if s.GetKind() == "TokenPolicy" {
+						w.document["otherPolicy"] = neighbor(all, s, sample.hasKeys)
+					}
 				}
 			}
 			if name := w.value("ref.name"); name != nil {

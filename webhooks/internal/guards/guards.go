@@ -1,6 +1,7 @@
 // Package guards warns if API keys guard too much or too little of a Gateway: the challenges with which cert-manager gets its
 // certificates, or not all of its models. Several objects decide that together, so whichever is applied last gets the warning.
-// It also warns of a budget on a Gateway without a store.
+// It also warns of a budget on a Gateway without a store, and of the prices and clients of a TokenPolicy that do not fit its
+// Surroundings.
 package guards
 
 import (
@@ -31,7 +32,11 @@ var (
 )
 
 // Rules returns the rules of this package, for the documentation.
-func Rules() []validating.Rule { return []validating.Rule{warnChallenge, warnOpenModel, warnNoStore} }
+func Rules() []validating.Rule {
+	return []validating.Rule{
+		warnChallenge, warnOpenModel, warnNoStore, warnPriceOfNoModel, warnUnknownClient, warnNobodyAllowed, warnNoCommonCredential, warnNotPrivate,
+	}
+}
 
 func warn(rule validating.Rule, field, detail string, args ...any) validating.Warning {
 	return validating.Warning{Rule: rule.ID, Field: field, Message: rule.Requirement + "; " + fmt.Sprintf(detail, args...)}
@@ -84,11 +89,15 @@ func (s State) guardOfListener(l gatewayv1.Listener) string {
 	return s.guardOf(s.Gateway.Namespace, "Gateway", s.Gateway.Name, l.Name)
 }
 
+func isHTTP(l gatewayv1.Listener) bool {
+	return l.Protocol == gatewayv1.HTTPProtocolType || l.Protocol == gatewayv1.HTTPSProtocolType
+}
+
 // listeners returns those for HTTP and HTTPS that need a key, and those that do not.
 func (s State) listeners() (guarded, open []gatewayv1.Listener) {
 	for _, l := range s.Gateway.Spec.Listeners {
 		switch {
-		case l.Protocol != gatewayv1.HTTPProtocolType && l.Protocol != gatewayv1.HTTPSProtocolType:
+		case !isHTTP(l):
 		case s.guardOfListener(l) != "":
 			guarded = append(guarded, l)
 		default:

@@ -73,13 +73,18 @@ func (r Route) matchesHostOf(l gatewayv1.Listener) bool {
 	})
 }
 
-// openListenerOf returns a listener without keys that serves a route, or false. A selector of namespaces is taken to match.
+// serves reports whether one of the parentRefs of a route attaches it to a listener. A selector of namespaces is taken to match.
+func (s State) serves(l gatewayv1.Listener, r Route, parents ...gatewayv1.ParentReference) bool {
+	hasSelector := l.AllowedRoutes != nil && l.AllowedRoutes.Namespaces != nil && l.AllowedRoutes.Namespaces.Selector != nil
+	isAllowed := hasSelector || route.NamespaceNotAllowed(&l, s.Gateway.Namespace, r.namespace, nil) == ""
+	return isAllowed && s.selects(parents, r.namespace, l) && r.matchesHostOf(l)
+}
+
+// openListenerOf returns a listener without keys that serves a route, or false.
 func (s State) openListenerOf(r Route) (gatewayv1.SectionName, bool) {
 	_, open := s.listeners()
 	for _, l := range open {
-		hasSelector := l.AllowedRoutes != nil && l.AllowedRoutes.Namespaces != nil && l.AllowedRoutes.Namespaces.Selector != nil
-		isAllowed := hasSelector || route.NamespaceNotAllowed(&l, s.Gateway.Namespace, r.namespace, nil) == ""
-		if isAllowed && s.selects(r.parents, r.namespace, l) && r.matchesHostOf(l) {
+		if s.serves(l, r, r.parents...) {
 			return l.Name, true
 		}
 	}

@@ -23,6 +23,7 @@ func UsageNotes(q spending.Query, gateways []admin.GatewayUsage) (notes []string
 			notes = append(notes, fmt.Sprintf("Gateway %s has no store, so this is only what its data planes have counted since they started, the first at %s. "+
 				"To keep usage, set the Helm value gateway.store.enabled=true.", g.Gateway, g.Since.UTC().Format("2006-01-02 15:04 MST")))
 		}
+		notes = append(notes, unpricedNotes(g)...)
 		for _, problem := range g.Problems {
 			notes = append(notes, fmt.Sprintf("Warning: Gateway %s: %s", g.Gateway, Printable(problem)))
 		}

@@ -5,12 +5,9 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/utils/ptr"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -21,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -29,9 +27,8 @@ var Kind = policy.Kind{Name: gangwayv1alpha1.TokenPolicyKind, Targets: policy.Ro
 
 // Reasons of the condition ResolvedRefs of a TokenPolicy.
 const (
-	reasonKeysNotFound  = "SecretNotFound"
-	reasonInvalidKeys   = "InvalidKeys"
-	reasonUnknownClient = "UnknownClient"
+	reasonKeysNotFound = "SecretNotFound"
+	reasonInvalidKeys  = "InvalidKeys"
 )
 
 func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types.NamespacedName) policy.Result {
@@ -124,18 +121,10 @@ func apiKeys(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy) (tokenpolicy.Ke
 	return keys, report.Problem{}
 }
 
-// unknownClient finds a misspelled name, whose client would silently get the terms of the rest.
+// unknownClient checks the names of a policy that has its own clients. The step crosscheck does that for the others.
 func unknownClient(p *gangwayv1alpha1.TokenPolicy, keys tokenpolicy.Keys) report.Problem {
-	known := sets.New(slices.Collect(maps.Values(keys))...)
-	for i, client := range p.Spec.Clients {
-		switch {
-		case known.Has(client.Name) || client.ClaimValues != nil && len(p.Spec.JWT) > 0:
-		case p.Spec.APIKeys == nil:
-			return report.Newf(reasonUnknownClient, "spec.clients[%d]: no token belongs to %q, because a name is not compared with claims; add claimValues", i, client.Name)
-		default:
-			return report.Newf(reasonUnknownClient, "spec.clients[%d].name: the Secret %s/%s has no entry %q; add it there, or correct the name",
-				i, p.Namespace, p.Spec.APIKeys.Secret, client.Name)
-		}
+	if mistakes := tokenrules.UnknownClients(p, tokenrules.NewFinder(p, keys)); len(mistakes) > 0 {
+		return report.New(conditions.ReasonUnknownClient, tokenrules.Message(mistakes))
 	}
 	return report.Problem{}
 }

@@ -11,6 +11,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
@@ -65,7 +66,7 @@ func TestTheStatusOfAPolicyWithSignIn(t *testing.T) {
 	for spec, want := range map[string]string{
 		"clients: [{name: ada, claimValues: [ada], models: [small]}]": "",
 		// Ada would be unlisted, and could use all models.
-		"clients: [{name: ada, models: [small]}]": reasonUnknownClient,
+		"clients: [{name: ada, models: [small]}]": conditions.ReasonUnknownClient,
 		// The last key has been revoked, and tokens still work.
 		"apiKeys: {secret: empty}": "",
 	} {

@@ -1,0 +1,22 @@
+package figures
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
+)
+
+// unpricedNotes names the models of a Gateway that have no price, so that a cost of 0 is not taken for the truth.
+func unpricedNotes(g admin.GatewayUsage) []string {
+	const most = 20
+	if len(g.Unpriced) == 0 {
+		return nil
+	}
+	list := Printable(strings.Join(g.Unpriced[:min(most, len(g.Unpriced))], ", "))
+	if more := len(g.Unpriced) - most; more > 0 {
+		list += fmt.Sprintf(" and %d more, which kubectl gangway usage -o json lists", more)
+	}
+	return []string{fmt.Sprintf("These models of Gateway %s have no price, so their requests cost nothing: %s. "+
+		`Add them to the prices of the TokenPolicy that checks the keys, with input: "0" if they are free.`, g.Gateway, list)}
+}

@@ -1,0 +1,98 @@
+package admin
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// unpricedModels returns the models whose requests cost nothing in the usage of a Gateway, if one of its policies has prices.
+// The reader of a bill may not be allowed to read policies and routes, so the answer with the usage has these names.
+func unpricedModels(s *ir.Snapshot) []string {
+	if s == nil {
+		return nil
+	}
+	configs, hasPrices := map[string]*tokenpolicy.Config{}, false
+	for _, f := range s.Filters {
+		if f.Name == tokenpolicy.Filter {
+			config := &tokenpolicy.Config{}
+			_ = json.Unmarshal(f.Config, config) // The translator has encoded this type.
+			configs[f.Policy] = config
+			hasPrices = hasPrices || config.Spending != nil && len(config.Spending.Prices) > 0
+		}
+	}
+	if !hasPrices {
+		return nil
+	}
+	isModel := map[string]bool{}
+	for _, b := range s.Backends {
+		isModel[b.Name] = b.Model
+	}
+	unpriced := sets.New[string]()
+	for _, table := range s.Tables {
+		for _, host := range table.Hosts {
+			for _, r := range host.Routes {
+				for _, model := range modelsOfRoute(r, isModel) {
+					if !hasPriceInUsage(model, r, configs) {
+						unpriced.Insert(model)
+					}
+				}
+			}
+		}
+	}
+	return sets.List(unpriced)
+}
+
+// modelsOfRoute leaves out the backends that nothing shows to be models, such as a web page on the same Gateway.
+func modelsOfRoute(r *ir.Route, isModel map[string]bool) (models []string) {
+	matchesName := false
+	for _, h := range r.Match.Headers {
+		matchesName = matchesName || strings.EqualFold(h.Name, bymodel.Header)
+	}
+	for _, b := range r.Backends {
+		if isKnownModel, exists := isModel[b.Backend]; isKnownModel || exists && matchesName {
+			models = append(models, spending.ModelOf(b.Backend))
+		}
+	}
+	return models
+}
+
+// hasPriceInUsage follows the bill of a data plane. The usage has the prices of the policies down to the first that finds the
+// client or, if none of these keeps usage, down to the first that does.
+func hasPriceInUsage(model string, r *ir.Route, configs map[string]*tokenpolicy.Config) bool {
+	var passed []*tokenpolicy.Config
+	for _, f := range r.Filters {
+		if config := configs[f.Policy]; f.Name == tokenpolicy.Filter && config != nil {
+			passed = append(passed, config)
+		}
+	}
+	finder := slices.IndexFunc(passed, func(c *tokenpolicy.Config) bool { return c.APIKeys })
+	keeper := slices.IndexFunc(passed, func(c *tokenpolicy.Config) bool { return c.Spending != nil })
+	return slices.ContainsFunc(passed[:max(finder, keeper)+1], func(c *tokenpolicy.Config) bool { return c.Spending.HasPrice(model) })
+}
+
+// withUnpriced adds adminapi.Usage.Unpriced to the JSON object of a data plane, which can be too large to decode.
+func withUnpriced(body io.ReadCloser, models []string) (io.ReadCloser, error) {
+	if len(models) == 0 {
+		return body, nil
+	}
+	if _, err := io.CopyN(io.Discard, body, int64(len("{"))); err != nil {
+		_ = body.Close()
+		return nil, fmt.Errorf("read the usage from a data plane: %w", err)
+	}
+	list, _ := json.Marshal(models) // They are strings.
+	return struct {
+		io.Reader
+		io.Closer
+	}{io.MultiReader(bytes.NewReader(fmt.Appendf(nil, `{"unpriced":%s,`, list)), body), body}, nil
+}

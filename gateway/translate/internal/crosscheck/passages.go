@@ -1,0 +1,130 @@
+package crosscheck
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// passage is what the requests of some rules of a route pass, and where they end.
+type passage struct {
+	chain
+	// isClosed: a policy cannot be enforced, and is missing in the chain.
+	isClosed bool
+	backends []backend
+}
+
+// chain has TokenPolicies that apply together. Thousands of routes can have the same chain, so it can be the key of a Table.
+type chain struct {
+	gateway types.NamespacedName
+	// names has KIND/NAMESPACE/NAME of each policy, the widest first, separated by spaces.
+	names string
+}
+
+func (c chain) policies() (all []cluster.Ref) {
+	for name := range strings.FieldsSeq(c.names) {
+		parts := strings.SplitN(name, "/", 3)
+		all = append(all, cluster.NewRef(parts[0], parts[1], parts[2]))
+	}
+	return all
+}
+
+func (c chain) compare(other chain) int {
+	return cmp.Or(cluster.CompareNames(c.gateway, other.gateway), strings.Compare(c.names, other.names))
+}
+
+// backend is an object to which a rule sends requests.
+type backend struct {
+	// id is the name under which the backend counts in the usage.
+	id     string
+	object cluster.Ref
+	// route is the name of the route, and requested the name of a model that the rule matches, or "".
+	route, requested string
+	// isModel is false if nothing shows the backend to be a model, as with a web page on the same Gateway.
+	isModel bool
+}
+
+// newPassages returns those of each route. They do not depend on the content of policies, and no route is looked at unless
+// a policy needs that.
+func newPassages(c *cluster.Cluster, attachments *attachment.Attachments, all *targets.Policies) *memo.Table[cluster.Ref, *[]passage] {
+	count := memo.Count(c.Policies, func(o metav1.Object, put func(struct{})) {
+		if p, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy && needsPassages(p) {
+			put(struct{}{})
+		}
+	})
+	// Routes read this instead of the count, which changes with each new policy.
+	anyPolicy := memo.Each(count, func(struct{}, []struct{}) *struct{} { return &struct{}{} })
+	return memo.Each(attachments.Routes, func(_ cluster.Ref, a *attachment.Attachment) *[]passage {
+		if anyPolicy.Get(struct{}{}) == nil {
+			return nil
+		}
+		var found []passage
+		for _, place := range a.Places {
+			for _, rule := range a.Route.Rules {
+				next := passageOf(place.Gateway, all.ForRule(place.Point, a.Route.Ref, rule.Section))
+				if next.names == "" {
+					continue
+				}
+				if last := len(found) - 1; last < 0 || found[last].chain != next.chain || found[last].isClosed != next.isClosed {
+					found = append(found, next)
+				}
+				found[len(found)-1].addBackends(a.Route, rule)
+			}
+		}
+		if len(found) == 0 {
+			return nil
+		}
+		return &found
+	})
+}
+
+// needsPassages is false for the most common policy, which has the keys and limits of a whole Gateway.
+func needsPassages(p *gangwayv1alpha1.TokenPolicy) bool {
+	switch {
+	case policies.Spending(&p.Spec) != nil:
+		return true
+	case policies.Authenticates(&p.Spec):
+		return slices.ContainsFunc(policies.TargetsOf(p), func(t policies.Target) bool { return t.Kind != cluster.Gateway || t.Section != "" })
+	}
+	return len(p.Spec.Clients)+len(p.Spec.AllowedClients) > 0
+}
+
+func passageOf(gateway types.NamespacedName, on targets.OnRule) passage {
+	var names []string
+	for _, filter := range on.Filters {
+		if filter.Name == tokenpolicy.Filter {
+			names = append(names, filter.Policy)
+		}
+	}
+	return passage{chain: chain{gateway, strings.Join(names, " ")}, isClosed: on.Failure != nil}
+}
+
+func (p *passage) addBackends(route *routes.Route, rule routes.Rule) {
+	requested := routes.ModelOf(rule.Route)
+	for _, used := range rule.Backends {
+		b := route.Backend(used.Backend)
+		if b == nil {
+			continue
+		}
+		next := backend{
+			id: spending.ModelOf(b.Name), object: cmp.Or(b.OfModel.Model, b.ID.Ref),
+			route: route.Name, requested: requested, isModel: b.Model || requested != "",
+		}
+		if !slices.Contains(p.backends, next) {
+			p.backends = append(p.backends, next)
+		}
+	}
+}

@@ -1,0 +1,169 @@
+package crosscheck
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+)
+
+// prices compares the prices of policies with the backends behind them.
+type prices struct {
+	rules *memo.Table[cluster.Ref, *spending.Rules]
+	// withoutPrice has the models that a budget in money does not count.
+	withoutPrice *memo.Table[policyOnGateway, []string]
+	// matches counts the backends that an entry of prices matches.
+	matches *memo.Table[entry, []struct{}]
+	// models are those behind each policy that keeps usage. They are read only to explain a mistake.
+	models      *memo.Table[cluster.Ref, []backend]
+	servedNames func(cluster.Ref) []string
+}
+
+type policyOnGateway struct {
+	policy  cluster.Ref
+	gateway types.NamespacedName
+}
+
+// entry is a value of prices[].model in a policy.
+type entry struct {
+	policy cluster.Ref
+	name   string
+}
+
+// charge is a backend behind a policy that keeps usage.
+type charge struct {
+	policyOnGateway
+	backend
+	// matched are the names in the policy's prices that match the backend.
+	matched []string
+	// escapesBudget: the policy has a budget in money, and neither it nor a policy above it has a price for the model.
+	escapesBudget bool
+}
+
+func newPrices(c *cluster.Cluster, passages *memo.Table[cluster.Ref, *[]passage]) *prices {
+	p := &prices{}
+	p.rules = memo.Each(c.Policies, func(_ cluster.Ref, o metav1.Object) *spending.Rules {
+		if policy, isTokenPolicy := o.(*gangwayv1alpha1.TokenPolicy); isTokenPolicy {
+			return policies.Spending(&policy.Spec)
+		}
+		return nil
+	})
+	charges := memo.Each(passages, p.chargesOf)
+	p.withoutPrice = memo.Group(charges, strings.Compare, func(_ cluster.Ref, all *[]charge, put func(policyOnGateway, string)) {
+		for _, one := range *all {
+			if one.escapesBudget {
+				put(one.policyOnGateway, one.id)
+			}
+		}
+	})
+	p.matches = memo.Count(charges, func(all *[]charge, put func(entry)) {
+		for _, one := range *all {
+			for _, name := range one.matched {
+				put(entry{one.policy, name})
+			}
+		}
+	})
+	p.models = memo.Group(charges, compareModels, func(_ cluster.Ref, all *[]charge, put func(cluster.Ref, backend)) {
+		for _, one := range *all {
+			if one.isModel {
+				put(one.policy, one.backend)
+			}
+		}
+	})
+	p.servedNames = memo.Func(c.Graph, func(object cluster.Ref) []string { return tokenrules.ServedNames(modelNamed(c, object)) })
+	return p
+}
+
+func compareModels(a, b backend) int {
+	return cmp.Or(strings.Compare(a.id, b.id), strings.Compare(a.object.Kind, b.object.Kind), strings.Compare(a.object.Name, b.object.Name),
+		strings.Compare(a.route, b.route), strings.Compare(a.requested, b.requested))
+}
+
+// modelNamed returns a ModelServing, a VLLMService, an AIService or nil.
+func modelNamed(c *cluster.Cluster, object cluster.Ref) metav1.Object {
+	switch object.Kind {
+	case cluster.ModelServing:
+		if ms := c.ModelServings.Get(object.NamespacedName); ms != nil {
+			return ms
+		}
+	case cluster.VLLMService:
+		if v := c.VLLMServices.Get(object.NamespacedName); v != nil {
+			return v
+		}
+	case cluster.AIService:
+		return c.Policies.Get(object)
+	}
+	return nil
+}
+
+func (p *prices) chargesOf(_ cluster.Ref, passages *[]passage) *[]charge {
+	var found []charge
+	for _, way := range *passages {
+		hasPrice := make([]bool, len(way.backends))
+		for _, policy := range way.policies() {
+			rules := p.rules.Get(policy)
+			if rules == nil {
+				continue
+			}
+			isInMoney := rules.HasBudget((*spending.Limit).IsInMoney)
+			for i, b := range way.backends {
+				matched := slices.DeleteFunc(tokenrules.PriceNames(b.id), func(name string) bool {
+					_, isListed := rules.Prices[name]
+					return !isListed
+				})
+				hasPrice[i] = hasPrice[i] || len(matched) > 0
+				found = append(found, charge{policyOnGateway{policy, way.gateway}, b, matched, isInMoney && b.isModel && !hasPrice[i]})
+			}
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return &found
+}
+
+// unpriced returns the problem of the condition UnpricedModels.
+func (p *prices) unpriced(policy cluster.Ref, gateway types.NamespacedName) report.Problem {
+	const most = 20
+	models := slices.Compact(slices.Clone(p.withoutPrice.Get(policyOnGateway{policy, gateway})))
+	if len(models) == 0 {
+		return report.Problem{}
+	}
+	list := strings.Join(models[:min(most, len(models))], ", ")
+	if more := len(models) - most; more > 0 {
+		list += fmt.Sprintf(" and %d more", more)
+	}
+	return report.Newf(conditions.ReasonNoPrice,
+		`These models have no price, so no budget in money counts them: %s. Add them to spec.prices, with input: "0" if they are free`, list)
+}
+
+// unmatched returns the problem of the condition UnmatchedPrices. A price may match on any Gateway of its policy.
+func (p *prices) unmatched(name cluster.Ref, policy *gangwayv1alpha1.TokenPolicy) report.Problem {
+	matches := func(written string) bool { return len(p.matches.Get(entry{name, written})) > 0 }
+	models := func() (all []tokenrules.Model) {
+		for _, b := range p.models.Get(name) {
+			all = append(all, tokenrules.Model{ID: b.id, Kind: b.object.Kind, Names: append([]string{b.route, b.requested}, p.servedNames(b.object)...)})
+		}
+		return all
+	}
+	return problemOf(conditions.ReasonNoSuchModel, tokenrules.UnmatchedPrices(&policy.Spec, matches, models))
+}
+
+func problemOf(reason string, mistakes []tokenrules.Mistake) report.Problem {
+	if len(mistakes) == 0 {
+		return report.Problem{}
+	}
+	return report.New(reason, tokenrules.Message(mistakes))
+}

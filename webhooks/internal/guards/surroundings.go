@@ -1,0 +1,187 @@
+package guards
+
+import (
+	"path"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// Surroundings are what admission sees of the policies above a TokenPolicy, and of the models behind it. The manager may read
+// neither Secrets nor AIServices, and does not follow ListenerSets and GRPCRoutes. The status of the policy covers all cases.
+type Surroundings struct {
+	Policy *gangwayv1alpha1.TokenPolicy
+	// Gateways are those of the policy's targets that the requester may know of.
+	Gateways []*gatewayv1.Gateway
+	// Policies are those of the namespaces of the policy and the Gateways.
+	Policies []gangwayv1alpha1.TokenPolicy
+	// Objects are models and HTTPRoutes. A model stands for its own HTTPRoute, which may still have to be created.
+	Objects []client.Object
+}
+
+// objectOf returns the model or HTTPRoute that a target names, or nil.
+func (s Surroundings) objectOf(t policies.Target) client.Object {
+	for _, o := range s.Objects {
+		if t.Kind == "HTTPRoute" && o.GetNamespace() == s.Policy.Namespace && o.GetName() == t.Name && len(routeOf(o).parents) > 0 {
+			return o
+		}
+	}
+	return nil
+}
+
+// ways returns those on which requests reach the policy. areAll is false if there may be others.
+func (s Surroundings) ways() (ways []tokenrules.Way, areAll bool) {
+	areAll = true
+	for _, t := range policies.TargetsOf(s.Policy) {
+		switch o := s.objectOf(t); {
+		case t.Kind == "Gateway":
+			ways = append(ways, s.wayThrough(s.levels(s.Policy.Namespace, t)))
+		case o == nil:
+			areAll = false
+		default:
+			r := routeOf(o)
+			for _, parent := range r.parents {
+				found := s.waysFrom(parent, r, t)
+				ways, areAll = append(ways, found...), areAll && len(found) > 0
+			}
+		}
+	}
+	return ways, areAll
+}
+
+// waysFrom returns a way for each listener that a parentRef of a route selects.
+func (s Surroundings) waysFrom(parent gatewayv1.ParentReference, r Route, t policies.Target) (ways []tokenrules.Way) {
+	for _, g := range s.Gateways {
+		for _, l := range g.Spec.Listeners {
+			if isHTTP(l) && (State{Gateway: g}).serves(l, r, parent) {
+				listener := policies.Target{Group: gatewayv1.GroupName, Kind: "Gateway", Name: g.Name, Section: string(l.Name)}
+				ways = append(ways, s.wayThrough(append(s.levels(g.Namespace, listener), s.levels(r.namespace, t)...)))
+			}
+		}
+	}
+	return ways
+}
+
+// levels returns the policies that are in force on the whole object of a target, and on its section.
+func (s Surroundings) levels(namespace string, t policies.Target) (inForce []*gangwayv1alpha1.TokenPolicy) {
+	var local []metav1.Object
+	for i := range s.Policies {
+		if s.Policies[i].Namespace == namespace {
+			local = append(local, &s.Policies[i])
+		}
+	}
+	whole := policies.Target{Group: t.Group, Kind: t.Kind, Name: t.Name}
+	for _, level := range slices.Compact([]policies.Target{whole, t}) {
+		if p, exists := policies.InForce(local, level).(*gangwayv1alpha1.TokenPolicy); exists {
+			inForce = append(inForce, p)
+		}
+	}
+	return inForce
+}
+
+// wayThrough returns the Finders that come before the policy.
+func (s Surroundings) wayThrough(levels []*gangwayv1alpha1.TokenPolicy) (way tokenrules.Way) {
+	for _, p := range levels {
+		if client.ObjectKeyFromObject(p) == client.ObjectKeyFromObject(s.Policy) {
+			break
+		}
+		if f := tokenrules.NewFinder(p, nil); f != nil {
+			way = append(way, f)
+		}
+	}
+	return way
+}
+
+// losesConflict reports whether another policy takes the place of this one on a target.
+func (s Surroundings) losesConflict() bool {
+	return slices.ContainsFunc(policies.TargetsOf(s.Policy), func(t policies.Target) bool {
+		inForce := s.levels(s.Policy.Namespace, t)
+		return len(inForce) > 0 && inForce[len(inForce)-1].Name != s.Policy.Name
+	})
+}
+
+// backend is an object to which a route sends requests.
+type backend struct {
+	tokenrules.Model
+	// isModel is false if nothing shows the backend to be a model behind the policy. A price can match it all the same.
+	isModel bool
+}
+
+// backends returns those behind the policy. areAll is false if there may be others.
+func (s Surroundings) backends() (all []backend, areAll bool) {
+	for _, t := range policies.TargetsOf(s.Policy) {
+		isTarget := func(g *gatewayv1.Gateway) bool {
+			return t.Kind == "Gateway" && g.Namespace == s.Policy.Namespace && g.Name == t.Name
+		}
+		switch o, i := s.objectOf(t), slices.IndexFunc(s.Gateways, isTarget); {
+		case o != nil:
+			all = append(all, backendsOf(o, t.Section)...)
+		case i >= 0:
+			all = append(all, s.backendsOn(s.Gateways[i], t.Section)...)
+		default:
+			return nil, false
+		}
+	}
+	return all, true
+}
+
+// backendsOn returns those of a listener, or for "" those of a whole Gateway.
+func (s Surroundings) backendsOn(g *gatewayv1.Gateway, listener string) (all []backend) {
+	isListenerSet := func(ref gatewayv1.ParentReference) bool { return ptr.Deref(ref.Kind, "") == "ListenerSet" }
+	for _, o := range s.Objects {
+		r := routeOf(o)
+		isServed := slices.ContainsFunc(g.Spec.Listeners, func(l gatewayv1.Listener) bool {
+			return (listener == "" || listener == string(l.Name)) && State{Gateway: g}.serves(l, r, r.parents...)
+		})
+		if isServed || g.Spec.AllowedListeners != nil && slices.ContainsFunc(r.parents, isListenerSet) {
+			for _, b := range backendsOf(o, "") {
+				all = append(all, backend{b.Model, b.isModel && isServed})
+			}
+		}
+	}
+	return all
+}
+
+// backendsOf returns a model itself, or the backends of the rule of an HTTPRoute, or for "" those of all its rules.
+func backendsOf(o client.Object, section string) (all []backend) {
+	h, isRoute := o.(*gatewayv1.HTTPRoute)
+	if !isRoute {
+		in, _ := route.For(o)
+		return []backend{{tokenrules.Model{ID: client.ObjectKeyFromObject(o).String(), Kind: in.Owner.Kind, Names: in.Models}, true}}
+	}
+	for _, rule := range h.Spec.Rules {
+		if section != "" && section != string(ptr.Deref(rule.Name, "")) {
+			continue
+		}
+		requested := requestedNames(rule)
+		for _, ref := range rule.BackendRefs {
+			kind, namespace := string(ptr.Deref(ref.Kind, "Service")), string(ptr.Deref(ref.Namespace, gatewayv1.Namespace(h.Namespace)))
+			model := tokenrules.Model{ID: spending.ModelOf(path.Join(kind, namespace, string(ref.Name))), Kind: kind, Names: append([]string{h.Name}, requested...)}
+			// Anyone can refer to a model of another namespace, and must not learn its names without a ReferenceGrant.
+			all = append(all, backend{model, namespace == h.Namespace && (isModel(ref) || len(requested) > 0)})
+		}
+	}
+	return all
+}
+
+func requestedNames(rule gatewayv1.HTTPRouteRule) (names []string) {
+	for _, match := range rule.Matches {
+		for _, header := range match.Headers {
+			if strings.EqualFold(string(header.Name), bymodel.Header) {
+				names = append(names, header.Value)
+			}
+		}
+	}
+	return names
+}

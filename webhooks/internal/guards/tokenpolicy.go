@@ -1,0 +1,135 @@
+package guards
+
+import (
+	"fmt"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/policies"
+	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
+	"github.com/gangway-serving/gangway/plan/route"
+	"github.com/gangway-serving/gangway/webhooks/validating"
+)
+
+var (
+	warnPriceOfNoModel = validating.Rule{
+		ID: "price-model", Effect: validating.Warns, Field: "spec.prices[].model (TokenPolicy)",
+		Requirement: "a price that matches no model counts for no request",
+		Example:     "model: Qwen/Qwen3-8B for the ModelServing qwen3-8b",
+		Fix:         "write the name of the ModelServing, VLLMService or AIService",
+	}
+	warnUnknownClient = validating.Rule{
+		ID: "client-unknown", Effect: validating.Warns, Field: "spec.clients[].name, spec.allowedClients[] (TokenPolicy)",
+		Requirement: "a name that is no client applies to nobody",
+		Example:     "allowedClients: [/staff], which is one of the claimValues of the client staff",
+		Fix:         "write the name of a client that has a key or claimValues",
+	}
+	warnNobodyAllowed = validating.Rule{
+		ID: "allowed-clients-keys", Effect: validating.Warns, Field: "spec.allowedClients (TokenPolicy)",
+		Requirement: "closes its targets where no policy asks for a key or a token",
+		Example:     "allowedClients for a model on a Gateway without a TokenPolicy",
+		Fix:         tokenrules.AddFinder,
+	}
+	warnNoCommonCredential = validating.Rule{
+		ID: "common-credential", Effect: validating.Warns, Field: "spec.apiKeys, spec.jwt (TokenPolicy)",
+		Requirement: "a request must pass all policies of its route",
+		Example:     "apiKeys for a route, and only jwt for its Gateway",
+		Fix:         tokenrules.UseClientsAbove,
+	}
+	warnNotPrivate = validating.Rule{
+		ID: "clients-not-private", Effect: validating.Warns, Field: "spec.clients[].models (TokenPolicy)",
+		Requirement: "restricts only its own client, so the model stays open to all others",
+		Example:     "clients: [{name: support, models: [support-8b]}] for the HTTPRoute of that model",
+		Fix:         "to make the model private, name its clients in allowedClients",
+	}
+)
+
+// Warnings returns those for the policy.
+func (s Surroundings) Warnings() []validating.Warning {
+	if s.losesConflict() {
+		return nil // The rule policy-conflict says that the policy has no effect.
+	}
+	return slices.Concat(s.priceWarnings(), s.clientWarnings(), s.notPrivateWarnings())
+}
+
+func warnOf(rule validating.Rule, mistakes []tokenrules.Mistake) (warnings []validating.Warning) {
+	for _, m := range mistakes {
+		warnings = append(warnings, warn(rule, m.Field, "%s: %s", m.Problem, m.Fix))
+	}
+	return warnings
+}
+
+// priceWarnings is silent while there is no backend at all, since a new Gateway should get its keys before its models.
+func (s Surroundings) priceWarnings() []validating.Warning {
+	backends, areAll := s.backends()
+	if !areAll || len(backends) == 0 {
+		return nil
+	}
+	matching := sets.New[string]()
+	for _, b := range backends {
+		matching.Insert(tokenrules.PriceNames(b.ID)...)
+	}
+	return warnOf(warnPriceOfNoModel, tokenrules.UnmatchedPrices(&s.Policy.Spec, matching.Has, func() []tokenrules.Model { return s.modelsAmong(backends) }))
+}
+
+// modelsAmong adds the names that only the servers know. It includes the models that other namespaces have attached to the
+// policy's Gateway, as the status of the policy will.
+func (s Surroundings) modelsAmong(backends []backend) (models []tokenrules.Model) {
+	ids := sets.New[string]()
+	for _, b := range backends {
+		if b.isModel {
+			models = append(models, b.Model)
+			ids.Insert(b.ID)
+		}
+	}
+	for _, o := range s.Objects {
+		id := client.ObjectKeyFromObject(o).String()
+		if in, isModel := route.For(o); isModel && ids.Has(id) {
+			models = append(models, tokenrules.Model{ID: id, Kind: in.Owner.Kind, Names: tokenrules.ServedNames(o)})
+		}
+	}
+	return models
+}
+
+func (s Surroundings) clientWarnings() []validating.Warning {
+	ways, areAll := s.ways()
+	own, nearest := tokenrules.NewFinder(s.Policy, nil), tokenrules.NearestFinders(ways)
+	switch {
+	case own != nil:
+		return append(warnOf(warnUnknownClient, tokenrules.UnknownClients(s.Policy, own)), warnOf(warnNoCommonCredential, tokenrules.NoCommonCredential(own, ways))...)
+	case len(s.Policy.Spec.AllowedClients) > 0 && len(nearest) < len(ways):
+		return []validating.Warning{warn(warnNobodyAllowed, "spec.allowedClients", "%s", warnNobodyAllowed.Fix)}
+	case areAll:
+		return warnOf(warnUnknownClient, tokenrules.UnknownClients(s.Policy, nearest...))
+	}
+	return nil
+}
+
+// notPrivateWarnings finds lists of models that can only be meant to grant access, because each has all names of the targets.
+// Other entries of clients have an effect, so for them the status has only a note.
+func (s Surroundings) notPrivateWarnings() []validating.Warning {
+	spec := &s.Policy.Spec
+	if len(spec.AllowedClients) > 0 || policies.Authenticates(spec) {
+		return nil
+	}
+	var names []string
+	for _, t := range policies.TargetsOf(s.Policy) {
+		in, _ := route.For(s.objectOf(t))
+		if len(in.Models) == 0 {
+			return nil
+		}
+		names = append(names, in.Models...)
+	}
+	listsModels := func(c gangwayv1alpha1.TokenPolicyClient) bool { return c.Models != nil }
+	isRestricted := func(c gangwayv1alpha1.TokenPolicyClient) bool {
+		return listsModels(c) && !sets.New(*c.Models...).HasAll(names...)
+	}
+	first := slices.IndexFunc(spec.Clients, listsModels)
+	if first < 0 || slices.ContainsFunc(spec.Clients, isRestricted) {
+		return nil
+	}
+	return []validating.Warning{warn(warnNotPrivate, fmt.Sprintf("spec.clients[%d].models", first), "%s", warnNotPrivate.Fix)}
+}
