@@ -18,6 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/statement"
 	"github.com/gangway-serving/gangway/proxy/internal/links/tokenlimit"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -40,10 +41,11 @@ type Proxy struct {
 	catalog  *modelhost.Catalog
 
 	// Several links use these, or a link and the Proxy.
-	policies  *account.Policies
-	providers *provider.Clients
-	sleepers  *hold.Models
-	ledger    *ledger.Ledger
+	policies   *account.Policies
+	providers  *provider.Clients
+	sleepers   *hold.Models
+	ledger     *ledger.Ledger
+	statements *statement.Reader
 
 	mu sync.Mutex
 	// config is in force. Each server has a copy with its own listener.
@@ -104,6 +106,7 @@ func New(o Options) *Proxy {
 			return jwks.Refresh(ctx, o.ControlPlane, jwks.Request{Node: o.Node, KeySetID: keySetID})
 		}
 	}
+	p.statements = statement.NewReader(p.ledger)
 	p.chain = p.newChain()
 	p.upstream.OnOutdated, p.upstream.Journal.Log, p.upstream.MinWatchPeriod = p.renewServers, o.Log, o.minWatchPeriod
 	return p
@@ -149,7 +152,7 @@ func (p *Proxy) use(table *routing.Table) {
 	p.latest.Store(c)
 	p.catalog.Configure(c)
 	handlers := p.chain.Configure(c, endOfChain)
-	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(c, handlers, p.policies, p.catalog)}
+	p.config = config{Config: c, handlers: handlers, models: modelhost.NewRouter(c, handlers, p.policies, p.catalog, p.statements)}
 	p.open()
 	for address, s := range p.servers {
 		if table.Listeners[address] == nil {

@@ -19,6 +19,7 @@ import (
 
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
 // usagePage follows docs/usage.md in the namespace of a Gateway with two data planes and a store. The test on kind installs the
@@ -56,10 +57,24 @@ func TestThePageOnUsage(t *testing.T) {
 		})
 	}
 
+	t.Run("a client reads its own", p.testOwnUsage)
 	t.Run("who may read it", p.testAccess)
 
 	p.store.Kill()
 	p.awaitOutput(t, "kubectl gangway usage -n "+p.Namespace, "error: no usage of Gateway default/llm: the store cannot be read: ")
+}
+
+func (p usagePage) testOwnUsage(t *testing.T) {
+	_, shown, _ := strings.Cut(p.blocks(t, "Let a client see its own usage")[0], "\n")
+	now := time.Now().UTC()
+	want := strings.NewReplacer(
+		"\n", "", " ", "", "default/", p.Namespace+"/", "2026-12", now.Format("2006-01"), "2027-01", spending.Month.End(now).Format("2006-01"),
+	).Replace(shown)
+	gangwaytesting.Eventually(t, "bob gets the answer that the page shows", func(ctx context.Context) error {
+		var got []byte
+		err := p.api.Get(ctx, "gangway/usage", nil, &got, keyOf("bob"))
+		return errors.Join(err, gangwaytesting.Equal(want, strings.TrimSpace(string(got))))
+	})
 }
 
 func (p usagePage) testAccess(t *testing.T) {

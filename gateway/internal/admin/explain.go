@@ -173,8 +173,11 @@ func (e *explanation) forwardConnection(chains []ir.Chain) {
 func (e *explanation) match(routes *routing.Routes) {
 	r := e.request
 	e.respond(http.StatusNotFound, "no route matches the request")
-	if e.answerPreflight(routes) || e.readModel(routes) {
+	if e.answerOwnUsage(routes) || e.answerPreflight(routes) || e.readModel(routes) {
 		return
+	}
+	if e.answerOwnUsage(routes) {
+		return // The model in the query has selected another route.
 	}
 	chosen := routes.Match(r.Request, r.path)
 	var compiled []*routing.Route

@@ -42,6 +42,7 @@ func TestExplainModels(t *testing.T) {
 		"llm/v1/completions&method=POST",
 		"llm/v1/completions&model=down",
 		"llm/v1/models",
+		"llm/v1/gangway/usage",
 		"llm/tokenize&model=down",
 		"llm/v1/messages&model=down",
 	)

@@ -17,7 +17,10 @@ import (
 // Header has the model of a request, as in the Inference Extension.
 const Header = "X-Gateway-Model-Name"
 
-const listPath = "/v1/models"
+const (
+	listPath  = "/v1/models"
+	usagePath = "/v1/gangway/usage"
+)
 
 // Outcome is what happens to a request that gets to no model by its name.
 type Outcome int
@@ -63,6 +66,17 @@ func ListEntry(r *http.Request, path string) (entry string, asks bool) {
 
 // InList reports whether a path is that of the list of models, or of an entry.
 func InList(path string) bool { return path == listPath || strings.HasPrefix(path, listPath+"/") }
+
+// AsksForUsage reports whether a request is for the usage of its client, or is the preflight for that. A route can have the API
+// of its model below a prefix, so the path that the backend would get counts too.
+func AsksForUsage(r *http.Request, path, backendPath string) bool {
+	method := r.Method
+	if method == http.MethodOptions && r.Header.Get("Origin") != "" {
+		method = r.Header.Get("Access-Control-Request-Method")
+	}
+	isRead := method == http.MethodGet || method == http.MethodHead
+	return isRead && (strings.TrimSuffix(path, "/") == usagePath || strings.TrimSuffix(backendPath, "/") == usagePath)
+}
 
 // PreflightPasses reports whether a browser sends its request after an answer with these headers. A preflight names no
 // model, so the data plane answers it if it passes with the CORS filter of any.

@@ -22,6 +22,9 @@ type Query struct {
 	ByDay    bool `json:"byDay,omitempty"`
 	ByClient bool `json:"byClient,omitempty"`
 	ByModel  bool `json:"byModel,omitempty"`
+	// FoundBy and Client, if set, keep the rows to one client of one policy. Only a data plane itself asks for that.
+	FoundBy string `json:"-"`
+	Client  string `json:"-"`
 	// Budgets asks for Report.Budgets.
 	Budgets bool `json:"budgets,omitempty"`
 }

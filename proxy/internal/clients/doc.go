@@ -5,4 +5,5 @@
 //   - usage finds out how many tokens a request takes.
 //   - quota decides whether a client has room for a request within its limits.
 //   - ledger keeps what clients have used, for bills and budgets.
+//   - statement tells a client its own usage, budgets and limits.
 package clients

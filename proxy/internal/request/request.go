@@ -135,6 +135,8 @@ func (c *Client) Name() string {
 type Model struct {
 	// SelectsRoute is false on other hosts, where the other fields are empty.
 	SelectsRoute bool
+	// AsksForUsage says that the client wants its own usage. Then Offered also has the models without a name, on any host.
+	AsksForUsage bool
 	// Name is the model that the client has asked for, and Offered are those of the host.
 	Name    string
 	Offered []*routing.Model

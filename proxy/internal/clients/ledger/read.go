@@ -35,10 +35,13 @@ func (l *Ledger) Read(ctx context.Context, q spending.Query) (spending.Report, e
 		return spending.Report{}, err
 	}
 	report, readPage := spending.Report{Stored: l.store != nil}, l.readOwn
-	if report.Stored {
+	switch {
+	case report.Stored && q.Client != "":
+		readPage = l.readStoredClient // Any client can ask for this, so it causes no write.
+	case report.Stored:
 		readPage = l.readStored
 		_ = l.sync(time.Now()) // A store that takes no writes can still be read.
-	} else {
+	default:
 		l.mu.Lock()
 		report.Since = l.since
 		l.mu.Unlock()
@@ -83,9 +86,7 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 		}
 		switch {
 		case err != nil:
-			// The text of the error can quote a password.
-			l.log.Error(err, "Cannot read usage", "key", p.key())
-			return fmt.Errorf("%w: %s", ErrStore, storefailure.ExplainUsage(quota.ReasonOf(err)))
+			return l.readError(p, err)
 		case len(into.rows) > maxRows:
 			return ErrTooManyRows
 		case next == firstCursor:
@@ -96,13 +97,38 @@ func (l *Ledger) readStored(ctx context.Context, p page, into *sums) error {
 	return ctx.Err()
 }
 
+// readStoredClient costs the store the same for any number of other clients.
+func (l *Ledger) readStoredClient(ctx context.Context, p page, into *sums) error {
+	if into.figure != charged && !into.dayHasRows {
+		return nil // The other figures are parts of what was charged.
+	}
+	field := into.only.field()
+	value, err := l.store.field(p.key(), field)
+	if err == nil && value != "" {
+		err = parseField(field, value, into.add)
+	}
+	if err != nil {
+		return l.readError(p, err)
+	}
+	return ctx.Err()
+}
+
+// readError leaves the text of the error to the log, since it can quote a password.
+func (l *Ledger) readError(p page, err error) error {
+	l.log.Error(err, "Cannot read usage", "key", p.key())
+	return fmt.Errorf("%w: %s", ErrStore, storefailure.ExplainUsage(quota.ReasonOf(err)))
+}
+
 // sums adds up rows as a query asks for them.
 type sums struct {
 	query spending.Query
+	// only is the one client whose rows count, unless it has no name.
+	only Client
 	// day and figure are those of the page that is being read.
-	day    string
-	figure figure
-	rows   []spending.Row
+	day        string
+	figure     figure
+	dayHasRows bool
+	rows       []spending.Row
 	// positions are those in rows, by client and model. Rows arrive by client, so most need only the small inner map.
 	positions map[Client]map[string]int
 	client    Client
@@ -112,10 +138,11 @@ type sums struct {
 }
 
 func newSums(q spending.Query) *sums {
-	return &sums{query: q, positions: map[Client]map[string]int{}, models: map[string]string{}}
+	return &sums{query: q, only: Client{q.FoundBy, q.Client}, positions: map[Client]map[string]int{}, models: map[string]string{}}
 }
 
 func (s *sums) begin(day time.Time) {
+	s.dayHasRows = false
 	if s.query.ByDay {
 		s.day, s.ofClient = day.Format(time.DateOnly), nil
 		clear(s.positions)
@@ -123,6 +150,10 @@ func (s *sums) begin(day time.Time) {
 }
 
 func (s *sums) add(r row, t spending.Totals) {
+	if s.only.Name != "" && r.Client != s.only {
+		return
+	}
+	s.dayHasRows = true
 	if !s.query.ByClient {
 		r.Client = Client{}
 	}

@@ -144,6 +144,18 @@ func (s *store) scan(key, cursor string, count int) (fields []string, next strin
 	return fields, next, err
 }
 
+// field returns the value of one field of a page, or "".
+func (s *store) field(key, name string) (value string, _ error) {
+	err := s.Do(key, func(ctx context.Context, conn redis.Conn, key string) (err error) {
+		value, err = redis.String(redis.DoContext(conn, ctx, "HGET", key, name))
+		if errors.Is(err, redis.ErrNil) {
+			return nil
+		}
+		return err
+	})
+	return value, err
+}
+
 // inspect tries all commands, so that the status tells of an access list before the first request, and reads the settings of
 // the server. In a cluster, one server speaks for all.
 func (s *store) inspect() error {

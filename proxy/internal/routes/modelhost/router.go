@@ -1,7 +1,8 @@
 // Package modelhost routes the requests of a host with many models, where the model in the body selects the route.
 //
-// Some requests are for no single model: the list of models, the preflights of browsers, and those with an unknown name. The
-// models of a host can belong to different teams, so no model's keys, plugins or state may decide these answers for the others.
+// Some requests are for no single model: the list of models, the usage of a client, the preflights of browsers, and those with
+// an unknown name. The models of a host can belong to different teams, so no model's keys, plugins or state may decide these
+// answers for the others.
 package modelhost
 
 import (
@@ -14,6 +15,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/statement"
 	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
 	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
@@ -34,6 +36,9 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 	if req.Attempt.GRPC || req.Client.GRPC && req.Route == nil {
 		return request.Model{}
 	}
+	if models := modelsForUsage(req, routes, r); len(models) > 0 {
+		return request.Model{SelectsRoute: true, AsksForUsage: true, Offered: models}
+	}
 	models, decides := routes.Models(r, req.Path())
 	h := bymodel.Host{HasModels: len(models) > 0, Decides: decides, Matches: req.Route != nil}
 	if !h.Applies(r, req.Path()) {
@@ -44,21 +49,25 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 
 // Router handles the requests for which Find has found models, under one configuration.
 type Router struct {
-	config   *request.Config
-	handlers *link.Handlers
-	policies *account.Policies
-	catalog  *Catalog
+	config     *request.Config
+	handlers   *link.Handlers
+	policies   *account.Policies
+	catalog    *Catalog
+	statements *statement.Reader
 	// responseKey opens the ids of stored responses. It can be nil.
 	responseKey *stored.Key
 }
 
 // NewRouter returns a Router that passes requests on to the handlers.
-func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies, catalog *Catalog) *Router {
-	return &Router{config: c, handlers: handlers, policies: policies, catalog: catalog, responseKey: stored.KeyOf(c.Table)}
+func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies, catalog *Catalog, statements *statement.Reader) *Router {
+	return &Router{config: c, handlers: handlers, policies: policies, catalog: catalog, statements: statements, responseKey: stored.KeyOf(c.Table)}
 }
 
 // Handle matches a request again with the model of its body, and returns its response.
 func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.Request) (*http.Response, error) {
+	if req.Model.AsksForUsage {
+		return rt.usage(req, r)
+	}
 	_ = rt.dropPrivateRoute(req, r) // The body can still select another route.
 	if wanted, asksForList := bymodel.ListEntry(r, req.Path()); asksForList {
 		return rt.list(req, r, wanted)
@@ -90,6 +99,8 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	switch {
 	case routing.IsPreflight(r):
 		return rt.preflight(req, routes, r)
+	case req.Route != nil && selected && len(modelsForUsage(req, routes, r)) > 0:
+		return rt.usage(req, r) // Another application has the path, unless the query names a model.
 	case req.Route != nil:
 		return rt.handlers.Handle(req, r)
 	case err == nil:

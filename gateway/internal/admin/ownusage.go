@@ -1,0 +1,45 @@
+package admin
+
+import (
+	"net/http"
+	"slices"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// answerOwnUsage returns true if the data plane answers the request with the usage of its client.
+func (e *explanation) answerOwnUsage(routes *routing.Routes) bool {
+	r := e.request
+	matched, backendPath := routes.Match(r.Request, r.path), r.path
+	if matched != nil && matched.Forward != nil {
+		backendPath = matched.Forward.Path.Apply(r.path)
+	}
+	if e.gateway.envoy || !bymodel.AsksForUsage(r.Request, r.path, backendPath) {
+		return false
+	}
+	named, _ := routes.Models(r.Request, r.path)
+	hasModels := len(named) > 0
+	routes.Trace(r.Request, r.path, func(route *routing.Route, _ string) { hasModels = hasModels || e.gateway.isOfModel(route) })
+	switch {
+	case !hasModels, matched != nil && matched.Closed == "" && !e.gateway.isOfModel(matched):
+		return false
+	case routing.IsPreflight(r.Request):
+		e.respond(http.StatusOK, "the data plane answers this preflight request, and allows it if the CORS filter of any model does")
+	default:
+		e.respond(http.StatusOK, "the data plane answers with the client's own usage, if a TokenPolicy of a model knows its key or token")
+	}
+	return true
+}
+
+func (g *gateway) isOfModel(route *routing.Route) bool {
+	if route.Forward == nil {
+		return slices.ContainsFunc(route.Filters, func(ref routing.FilterRef) bool {
+			rules, _ := reach.Decode(ref.ID)
+			return rules.Unlisted
+		})
+	}
+	return slices.ContainsFunc(route.Forward.Destinations(), func(to routing.Destination) bool { return g.isModel(ir.WeightedBackend{Backend: to.Cluster}) })
+}
