@@ -262,7 +262,7 @@ type TokenPolicyIssuer struct {
 	Audiences []string `json:"audiences"`
 
 	// AudienceClaim is the claim that has the audience, such as client_id in the access tokens of Amazon Cognito.
-	// Default: aud. Since: Gangway 0.6.0.
+	// Since: Gangway 0.6.0. Default: aud.
 	// +optional
 	// +kubebuilder:example=client_id
 	// +kubebuilder:validation:MinLength=1

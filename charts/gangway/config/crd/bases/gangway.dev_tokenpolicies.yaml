@@ -315,7 +315,7 @@ spec:
                     audienceClaim:
                       description: 'AudienceClaim is the claim that has the audience,
                         such as client_id in the access tokens of Amazon Cognito.
-                        Default: aud. Since: Gangway 0.6.0. Limits: 1 to 256 characters.
+                        Since: Gangway 0.6.0. Default: aud. Limits: 1 to 256 characters.
                         Example: client_id'
                       example: client_id
                       maxLength: 256
