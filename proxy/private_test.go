@@ -137,9 +137,10 @@ func TestAClientMustBeInEachListOfAllowedClients(t *testing.T) {
 
 func TestAPrivateRouteThatCannotBeEnforcedIsClosed(t *testing.T) {
 	for name, s := range map[string]*ir.Snapshot{
-		"without keys":       newHost(t).model("b", "").tokenPolicy("HTTPRoute", "b", onlyAlice).snapshot(),
-		"after a conflict":   hostWithKeys(t).model("b", "").tokenPolicy("HTTPRoute", "b", "priority: 1").tokenPolicy("HTTPRoute", "b", onlyAlice).snapshot(),
-		"before its routing": addTokenPolicy(countingSnapshot(t), tokenpolicy.Config{AllowedClients: []string{"alice"}}),
+		"without keys":                         newHost(t).model("b", "").tokenPolicy("HTTPRoute", "b", onlyAlice).snapshot(),
+		"after a conflict":                     hostWithKeys(t).model("b", "").tokenPolicy("HTTPRoute", "b", "priority: 1").tokenPolicy("HTTPRoute", "b", onlyAlice).snapshot(),
+		"before its routing":                   addTokenPolicy(countingSnapshot(t), tokenpolicy.Config{AllowedClients: []string{"alice"}}),
+		"after a conflict, without its Secret": hostWithKeys(t).model("b", "").tokenPolicy("Gateway", "llm", "apiKeys: {secret: missing}, "+onlyAlice).snapshot(),
 	} {
 		if got := newBed(t, s).answer(t, chatOf("secret"), asAlice); !strings.HasPrefix(got, "503 ") {
 			t.Errorf("%s: got %s", name, got)

@@ -40,6 +40,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	refuses := config.OnLimit != tokenpolicy.Warn && (config.LimitsAnyClient() || config.LimitsOpenRequests())
 	guards := guardFilters(&p.Spec)
 	result := policy.Result{Effects: policy.Effects{IsGuard: config.APIKeys || refuses || len(guards) > 0, Authenticates: config.APIKeys}}
+	result.IsPrivate = config.AllowedClients != nil
 	var hashes []byte
 	if config.APIKeys {
 		hashes = []byte("{}")
@@ -58,8 +59,7 @@ func translate(c *cluster.Cluster, p *gangwayv1alpha1.TokenPolicy, gateway types
 	}
 	tokens := signInOf(c, p)
 	config.Issuers, result.Issuers, result.Unresolved = tokens.issuers, tokens.toFetch, tokens.problemBeside(result.Unresolved)
-	if config.AllowedClients != nil {
-		result.IsPrivate = true
+	if result.IsPrivate {
 		config, hashes = tokenpolicy.CloseForEarlierReleases(config, hashes)
 	}
 	result.Filters = append([]ir.Filter{policy.NewFilter(tokenpolicy.Filter, config, hashes)}, guards...)
