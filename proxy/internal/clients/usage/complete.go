@@ -13,6 +13,10 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 	}
 	t = r.Tokens
 	t.Input, t.Output = e.completeInput(r), e.completeOutput(r, unseen)
+	if r.cachedOfOne && e.prefix.prompts > 1 {
+		t.Cached = e.prefix.cached(t)
+		return t, true
+	}
 	// The running usage of a stream is that of one answer, and not every API has the cached tokens in it.
 	isUpToDate := r.Final || r.Complete || r.hasCached && e.choices == 1
 	return t, t != r.Tokens || !r.IsReported() || !isUpToDate

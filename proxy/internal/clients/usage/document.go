@@ -167,6 +167,8 @@ func (d *document) endMember(text []byte, r *report) {
 	switch string(name) {
 	case `"usage"`, `"timings"`, `"meta_info"`, `"meta"`, `"prompt_eval_count"`, `"eval_count"`, `"duration"`:
 		r.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))
+	case `"system_fingerprint"`:
+		r.isVLLM = bytes.Contains(value, []byte(vllmFingerprint))
 	case `"id"`, `"status"`, `"background"`:
 		if r.stored != nil {
 			r.stored.member(string(name[1:len(name)-1]), gjson.ParseBytes(value))

@@ -27,6 +27,8 @@ type Result struct {
 	Stored *Stored
 	// hasCached says that the server has reported Cached, and counted that Output includes text that it has not reported.
 	hasCached, counted bool
+	// cachedOfOne says that Cached covers only one prompt if a completion has a list of them.
+	cachedOfOne bool
 	// seconds is the duration of a sound, or 0.
 	seconds float64
 	// escapeOverhead is the part of Size that plain UTF-8 would not have needed.
@@ -230,6 +232,7 @@ func (m *meter) end(complete bool) {
 	r := Result{Tokens: m.report.total(), Stream: m.stream || m.events.total > 0, Complete: complete, Size: m.size, Events: m.events.total}
 	r.HasInput, r.HasOutput = m.report.hasInput, m.report.hasOutput || m.events.total > 0
 	r.Stored, r.hasCached, r.seconds = m.report.stored, m.report.hasCached, m.report.seconds
+	r.cachedOfOne = r.hasCached && m.report.isVLLM
 	r.counted = m.outputSoFar() > r.Output
 	r.Output = m.outputSoFar()
 	isOneDocument := !m.stream && !m.document.batch

@@ -34,6 +34,7 @@ type Estimate struct {
 	// prompts has the sizes of a batch that gets answers. documents is the number of inputs of a request that gets none.
 	prompts   texts
 	documents int64
+	prefix    sharedPrefix
 	// background says that the server goes on after its response, and the client fetches the answer later.
 	background bool
 	// seconds is the likely duration of a sound to transcribe, and 0 for all other requests.
@@ -66,7 +67,11 @@ func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	}
 	e.choices = min(o.Sequences(p), maxCount)
 	if m, ok := o.BatchMember(p); ok && e.choices > 1 && p.Batch(m) > 1 {
-		for _, prompt := range gjson.ParseBytes(p.Raw(m)).ForEach {
+		list := gjson.ParseBytes(p.Raw(m))
+		if m == payload.Prompt {
+			e.prefix = sharedPrefixOf(list)
+		}
+		for _, prompt := range list.ForEach {
 			e.prompts.add(promptSize(p, m, prompt))
 		}
 	}

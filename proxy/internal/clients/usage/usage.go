@@ -4,6 +4,7 @@ package usage
 
 import (
 	"cmp"
+	"strings"
 
 	"github.com/tidwall/gjson"
 )
@@ -45,6 +46,7 @@ type report struct {
 	official bool
 	// hasTimings says that the server is llama.cpp.
 	hasTimings bool
+	isVLLM     bool
 }
 
 // maxAnswers is the number of answers in one stream whose counts are told apart.
@@ -83,6 +85,8 @@ func (r *report) member(name string, value gjson.Result) {
 		}
 	case name == "duration": // A transcription in the format verbose_json
 		r.seconds = cmp.Or(r.seconds, value.Float())
+	case name == "system_fingerprint":
+		r.isVLLM = strings.HasPrefix(value.Raw, vllmFingerprint)
 	case name == "meta": // Cohere's /v2/embed
 		r.usage(value.Get("billed_units"))
 	case name == "timings": // llama.cpp
