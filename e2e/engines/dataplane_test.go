@@ -55,9 +55,14 @@ func configurationFor(t *testing.T, servers ...*server) *ir.Snapshot {
 
 func startDataPlane(t *testing.T, config *ir.Snapshot) *dataPlane {
 	t.Helper()
+	return startLoggingDataPlane(t, config, nil)
+}
+
+func startLoggingDataPlane(t *testing.T, config *ir.Snapshot, log *proxy.AccessLog) *dataPlane {
+	t.Helper()
 	address := gangwaytesting.FreeAddress(t)
 	d := &dataPlane{server: &server{url: "http://" + address}, metrics: prometheus.NewRegistry()}
-	d.proxy = proxy.New(proxy.Options{Registry: d.metrics, Listen: func(string) (net.Listener, error) { return net.Listen("tcp", address) }})
+	d.proxy = proxy.New(proxy.Options{Registry: d.metrics, AccessLog: log, Listen: func(string) (net.Listener, error) { return net.Listen("tcp", address) }})
 	t.Cleanup(d.proxy.Close)
 	d.apply(t, config)
 	return d
