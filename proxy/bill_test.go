@@ -221,10 +221,24 @@ func TestATimeoutOfTheGatewayCostsNoUnseenOutput(t *testing.T) {
 	}
 }
 
+func TestAStreamThatFailsCostsItsUsageOrElseItsOutput(t *testing.T) {
+	delta := eventOf(`{"type":"response.output_text.delta","delta":"a"}`)
+	for usage, want := range map[string]string{`{"input_tokens":10,"output_tokens":5}`: "15 0", "null": "1 1"} {
+		failed := eventOf(`{"type":"response.failed","response":{"error":{"code":"server_error"},"usage":` + usage + `}}`)
+		b := newObserved(t, addTokenPolicy(modelWith("", []ir.Endpoint{backend(t, streaming(delta, failed))}), keeping(t, flatPrices), "alice"))
+		b.begin(t, "80", strings.Replace(chatText(`{"stream":true}`, asAlice), "chat/completions", "responses", 1))
+		b.logged(t, http.StatusOK, "the stream has failed")
+		if row := b.onlyRow(t); fmt.Sprint(row.Cost, row.Estimated.Cost) != want {
+			t.Errorf("with the usage %s: got %+v, want the cost and its estimated part %s", usage, row, want)
+		}
+	}
+}
+
 func TestAStoppedListCostsOnlyThePromptsThatWereSent(t *testing.T) {
 	engine := &listEngine{}
 	b := newObserved(t, addTokenPolicy(queued(snapshot(backend(t, engine))), keeping(t, flatPrices), "alice"))
 	list := b.beginList(t, fmt.Sprintf(`"prompt":[%q,"stall",%q],"stream":true`, strings.Repeat("a", 400), strings.Repeat("b", 8000)), asAlice)
+	awaitLine(t, bufio.NewReader(expectStatus(t, list, http.StatusOK).Body), `"text"`)
 	engine.awaitLists(t, 2)
 	_ = list.Close()
 	if line := b.logged(t, http.StatusOK, "the client disconnected"); line.InputTokens < 100 || line.InputTokens > 120 || !line.Estimated {

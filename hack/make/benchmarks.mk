@@ -22,8 +22,8 @@ bench-proxy-release: ## Compare the CPU time and memory of the data plane with t
 	go test -vet=off -count=1 -v -run='PriorityHolds|OverloadEnds' ./proxy/internal/simulation
 	go test -vet=off -run='^$$' -bench=AgainstBaseline -benchtime=1x -timeout=60m ./cmd/gangway-proxy -baseline=$(LAST_RELEASE) $(if $(PAIRS),-pairs=$(PAIRS))
 
-bench-proxy-short: ## The same in two minutes: the CPU time of a request and of an event, with and without a queue, and the memory of a stream
-	go test -vet=off -run='^$$' -bench='AgainstBaseline/^(request|event)$$/^(model|queue)$$|Routers/memory' -benchtime=1x -timeout=60m ./cmd/gangway-proxy \
+bench-proxy-short: ## The same in a few minutes: the CPU time of a request and of an event, with and without a queue or prices, and the memory of a stream
+	go test -vet=off -run='^$$' -bench='AgainstBaseline/^(request|event)$$/^(model|queue|price|cached-price)$$|Routers/memory' -benchtime=1x -timeout=60m ./cmd/gangway-proxy \
 	  -baseline=$(LAST_RELEASE) -routers=Gangway $(if $(PAIRS),-pairs=$(PAIRS))
 
 bench-gateway: need-root programs build traefik need-iproute bench-proxy ## Compare Gangway's Gateway with nginx, HAProxy and traefik; requires root
