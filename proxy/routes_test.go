@@ -40,7 +40,7 @@ const uncountedSocket = "WEBSOCKET /v1/realtime"
 // uncalledPaths are counted, but the engines of the tests cannot answer them.
 var uncalledPaths = map[recorded.Engine][]string{
 	recorded.VLLM: {
-		"/v1/audio/transcriptions", "/v1/audio/translations", // No model of the tests reads sound.
+		"/v1/audio/transcriptions", "/v1/audio/translations", // They need a real model, which TestVLLMGuideToSpeech downloads.
 		"/v1/decisions", "/v1/systemone", // They need other architectures.
 		"/cohere/v2/chat", // It needs Cohere's SDK.
 	},

@@ -40,7 +40,7 @@ func TestThePageOnUsage(t *testing.T) {
 	p.mustRun(t, "kubectl create secret generic api-keys --from-literal=alice=sk-alice --from-literal=bob=sk-bob")
 	// The policy gets its target last, so data planes that ask for a key have the prices too.
 	p.mustRun(t, "sed 's/name: llm/name: none/' config/samples/policies/tokenpolicy.yaml | kubectl apply -f -")
-	p.mustRun(t, p.blocks(t, "Set prices and a budget")[0])
+	p.mustRun(t, codeUnder(t, p.text, "Set prices and a budget")[0])
 	p.mustRun(t, "kubectl apply -f config/samples/policies/tokenpolicy.yaml")
 	p.awaitStatus(t, "stranger", http.StatusUnauthorized)
 	for _, name := range []string{"alice", "bob", "bob"} {
@@ -49,7 +49,7 @@ func TestThePageOnUsage(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	for _, example := range strings.Split(p.blocks(t, "See the usage")[0], "$ ")[1:] {
+	for _, example := range strings.Split(codeUnder(t, p.text, "See the usage")[0], "$ ")[1:] {
 		line, want, _ := strings.Cut(example, "\n")
 		gangwaytesting.Eventually(t, line, func(ctx context.Context) error {
 			got, err := p.run(ctx, line+" -n "+p.Namespace)
@@ -65,7 +65,7 @@ func TestThePageOnUsage(t *testing.T) {
 }
 
 func (p usagePage) testOwnUsage(t *testing.T) {
-	_, shown, _ := strings.Cut(p.blocks(t, "Let a client see its own usage")[0], "\n")
+	_, shown, _ := strings.Cut(codeUnder(t, p.text, "Let a client see its own usage")[0], "\n")
 	now := time.Now().UTC()
 	want := strings.NewReplacer(
 		"\n", "", " ", "", "default/", p.Namespace+"/", "2026-12", now.Format("2006-01"), "2027-01", spending.Month.End(now).Format("2006-01"),
@@ -85,7 +85,7 @@ func (p usagePage) testAccess(t *testing.T) {
 	viewer := "viewer-" + p.Namespace
 	p.mustRun(t, fmt.Sprintf("kubectl -n gangway-system create rolebinding %s --role=gangway-gateway-viewer --user=%[1]s", viewer))
 	p.awaitOutput(t, "kubectl gangway usage --as="+viewer, "you may not list the ServiceAccounts of namespace default")
-	grants := p.blocks(t, "Let others see it")
+	grants := codeUnder(t, p.text, "Let others see it")
 	p.mustRun(t, grants[0])
 	p.awaitOutput(t, asFinance, "you may not reach the admin API")
 	t.Cleanup(func() {
@@ -120,10 +120,10 @@ func (p usagePage) testAccess(t *testing.T) {
 	}
 }
 
-// blocks returns the blocks of code in a section.
-func (p usagePage) blocks(t *testing.T, heading string) (blocks []string) {
+// codeUnder returns the blocks of code in the section of a page that has a heading or its title.
+func codeUnder(t *testing.T, page, heading string) (blocks []string) {
 	t.Helper()
-	_, section, _ := strings.Cut(p.text, "\n## "+heading+"\n")
+	_, section, _ := strings.Cut(page, "# "+heading+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
 	for _, match := range regexp.MustCompile("(?s)```\\w+\n(.*?)```").FindAllStringSubmatch(section, -1) {
 		blocks = append(blocks, match[1])

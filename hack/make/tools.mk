@@ -97,6 +97,9 @@ need-agents: e2e/agents/node_modules/.package-lock.json
 need-bucket: vllm
 	@e2e/bucket/install.sh
 
+need-flite:
+	@hack/need.sh flite flite
+
 need-keycloak:
 	@hack/keycloak.sh
 
