@@ -538,3 +538,9 @@
   files: {model.safetensors: 3.09, model.fp32-00001-of-00002.safetensors: 4.99, pytorch_model.bin: 3.09}
   config: {model_type: whisper, architectures: [WhisperForConditionalGeneration], encoder_layers: 32, encoder_attention_heads: 20, max_source_positions: 1500, is_encoder_decoder: true, decoder_layers: 32, decoder_attention_heads: 20, d_model: 1280, max_target_positions: 448}
   task: transcription
+- name: openai/whisper-tiny
+  tag: automatic-speech-recognition
+  source: config.json
+  files: {model.safetensors: 0.151}
+  config: {model_type: whisper, architectures: [WhisperForConditionalGeneration], encoder_layers: 4, encoder_attention_heads: 6, max_source_positions: 1500, is_encoder_decoder: true, decoder_layers: 4, decoder_attention_heads: 6, d_model: 384, max_target_positions: 448}
+  task: transcription
