@@ -3,7 +3,6 @@ package engines
 import (
 	"flag"
 	"math"
-	"slices"
 	"strings"
 	"testing"
 
@@ -19,10 +18,9 @@ var mixSeed = flag.Uint64("seed", 1, "the `number` that chooses the prompts and 
 const blockSize = 64
 
 // A mix of requests passes the data plane one by one, and vLLM's metrics judge what each is charged.
-func TestTheBillIsWhatVLLMHasDone(t *testing.T) {
-	if !slices.Contains(strings.Split(*selected, ","), vllm.name) {
-		t.Skip("-engines does not have vllm")
-	}
+func TestTheBillIsWhatVLLMHasDone(t *testing.T) { withVLLM(t, testBill) }
+
+func testBill(t *testing.T) {
 	t.Run("generation", func(t *testing.T) {
 		// The pause limits what a fast machine generates until a timeout.
 		env := []string{"VLLM_ENABLE_RESPONSES_API_STORE=1", "PLAINCPU_STEP_SECONDS=0.005"}
