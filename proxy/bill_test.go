@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/internal/testing/recorded"
 	"github.com/gangway-serving/gangway/internal/testing/redis"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 )
 
@@ -94,6 +95,18 @@ func TestABackgroundResponseCostsItsUsageOnce(t *testing.T) {
 			creator.expectChat(t, http.StatusOK, `{}`, asAlice)
 		})
 	}
+}
+
+func TestTwoServersCanHaveBackgroundResponsesWithOneID(t *testing.T) {
+	var isDone atomic.Bool
+	s := modelWith(balancing.RoundRobin, []ir.Endpoint{backend(t, backgroundServer(&isDone)), backend(t, backgroundServer(&isDone))})
+	b := newObserved(t, addTokenPolicy(storing(s), keeping(t, flatPrices), "alice"))
+	ids := []string{b.createInBackground(t, false), b.createInBackground(t, false)}
+	isDone.Store(true)
+	for _, id := range ids {
+		b.fetch(t, id, false)
+	}
+	b.expectUsage(t, "ai/p1 alice llm 2 1800 0 60 1860")
 }
 
 // createInBackground returns the id of a response of alice, once the access log has its estimate.

@@ -73,5 +73,8 @@ func (r *Request) recordPart(header string, value Span) error {
 	if name == Model.String() && (encoded || disposition["filename"] != "") {
 		return ErrAmbiguousModel
 	}
+	if name == "file" {
+		r.File = value
+	}
 	return r.record([]byte(name), value, nil)
 }

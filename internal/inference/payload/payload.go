@@ -137,6 +137,8 @@ type Request struct {
 	Data []byte
 	// Form says that Data is multipart/form-data, whose values are plain text.
 	Form bool
+	// File is the content of the part of a form with that name.
+	File Span
 	// Model is empty if the member is absent or not a string. It outlives the Data, so it is cut when it is longer than MaxModel.
 	Model string
 	// Ambiguous names a member that occurs twice or in another case. The last one in lower case counts, as for most servers.

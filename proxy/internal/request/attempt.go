@@ -49,6 +49,8 @@ type Attempt struct {
 	HiddenUsage usage.Hidden
 	// Answers is the number of the choices in a stream with HiddenUsage.
 	Answers int64
+	// Parts is what the bill must know of a list that runs in parts.
+	Parts usage.Parts
 	// Chosen is called with the address of each server before that server gets the request. Optional.
 	Chosen func(address string)
 

@@ -24,8 +24,6 @@ type Usage struct {
 	Sent, FirstToken time.Time
 	// Abandoned says that the request has ended while it waited, so no server has worked on it.
 	Abandoned bool
-	// Unsent is the share of the bytes of a list of prompts that no server has got yet, from 0 to 1.
-	Unsent float64
 }
 
 // TokenLimits is the room of a request under the token limits of its client. A request that can have to wait for its backend

@@ -19,17 +19,29 @@ const (
 )
 
 // likelySeconds estimates the duration of the sound in a form, for the formats of answers that do not have it. It returns 0 for a
-// request that is no transcription or translation. The form is nil if only its size is known.
-func likelySeconds(o *inference.Operation, size int64, form []byte) float64 {
+// request that is no transcription or translation. The file is nil if only the size of the form is known.
+func likelySeconds(o *inference.Operation, size int64, file []byte) float64 {
 	if !strings.HasPrefix(o.Name, "audio/trans") {
 		return 0
 	}
-	const rateOffset = 12
-	rate := uint32(usualByteRate)
-	if _, format, _ := bytes.Cut(form, []byte("WAVEfmt ")); len(format) >= rateOffset+4 {
-		rate = min(max(binary.LittleEndian.Uint32(format[rateOffset:]), minByteRate), maxByteRate)
+	return float64(max(1, size)) / float64(byteRate(file))
+}
+
+// byteRate returns the bytes for a second of a sound. A WAV file has them in its chunk fmt, which other chunks can precede.
+func byteRate(file []byte) uint32 {
+	const firstChunk, chunkHeader, rateOffset, maxChunks = 12, 8, 16, 16
+	if !bytes.HasPrefix(file, []byte("RIFF")) {
+		return usualByteRate
 	}
-	return float64(max(1, size)) / float64(rate)
+	for at, n := int64(firstChunk), 0; n < maxChunks && at+rateOffset+4 <= int64(len(file)); n++ {
+		chunk := file[at:]
+		if bytes.HasPrefix(chunk, []byte("fmt ")) {
+			return min(max(binary.LittleEndian.Uint32(chunk[rateOffset:]), minByteRate), maxByteRate)
+		}
+		size := int64(binary.LittleEndian.Uint32(chunk[4:]))
+		at += chunkHeader + size + size%2
+	}
+	return usualByteRate
 }
 
 // audioTokens counts each second that has begun, as vLLM and OpenAI do in their usage. The text costs nothing more.

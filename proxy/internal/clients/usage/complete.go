@@ -13,18 +13,25 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 	}
 	t = r.Tokens
 	t.Input, t.Output = e.completeInput(r), e.completeOutput(r, unseen)
-	if r.cachedOfOne && e.prefix.prompts > 1 {
-		t.Cached = e.prefix.cached(t)
+	if reports := max(1, e.parts); r.cachedOfOne && e.prefix.prompts > reports {
+		t.Cached = e.prefix.cached(t, reports)
 		return t, true
 	}
-	// The running usage of a stream is that of one answer, and not every API has the cached tokens in it.
-	isUpToDate := r.Final || r.Complete || r.hasCached && e.choices == 1
+	// Only counts beside text show that a stream has a running usage. That usage is for one answer, and can lack the cached tokens.
+	isUpToDate := r.Final || r.Complete || r.Events > 0 && r.hasCached && e.choices == 1
 	return t, t != r.Tokens || !r.IsReported() || !isUpToDate
 }
 
-// Without returns the Estimate for a list of prompts that has ended before a share of it was sent.
-func (e Estimate) Without(share float64) Estimate {
-	e.text = max(0, e.text-int64(share*float64(e.prompts.first+e.prompts.others)))
+// Parts says how far a list of prompts that runs in parts has got. It is zero for other requests.
+type Parts struct {
+	// Sent is their number, and Unsent the share of the bytes of the list that no server has got yet, from 0 to 1.
+	Sent   int64
+	Unsent float64
+}
+
+// In returns the Estimate for what was sent of a list.
+func (e Estimate) In(p Parts) Estimate {
+	e.text, e.parts = max(0, e.text-int64(p.Unsent*float64(e.prompts.first+e.prompts.others))), p.Sent
 	return e
 }
 

@@ -57,7 +57,7 @@ func TestWhatIsAnEstimate(t *testing.T) {
 		"cut after its usage":          {list, data(token, final) + "...", Tokens{10, 5, 3, 0}, false},
 		"a document cut after usage":   {two, "{" + counts + ",...", Tokens{10, 5, 3, 0}, false},
 		"a stopped chat":               {one, data(opening, running(textChoice, 1), running(textChoice, 17)) + "...", Tokens{10, 17, 3, 4}, false},
-		"stopped before its text":      {one, data(opening) + "...", Tokens{10, 0, 3, 4}, false},
+		"stopped before its text":      {one, data(opening) + "...", Tokens{10, 0, 3, 4}, true},
 		"stopped without its cache":    {one, data(running(textChoice, 2)) + "...", Tokens{10, 2, 0, 0}, true},
 		"two stopped answers":          {two, data(opening, opening, running(textChoice, 1), running(textChoice, 1)) + "...", Tokens{10, 2, 3, 4}, true},
 		"a stopped list":               {list, data(running(textChoice, 1)) + "...", Tokens{100, 1, 0, 0}, true},
@@ -102,7 +102,11 @@ func TestTheRunningUsageIsHidden(t *testing.T) {
 
 func TestTheDurationOfAnUpload(t *testing.T) {
 	const wav = "RIFF....WAVEfmt \x10\x00\x00\x00\x01\x00\x01\x00...."
-	for header, want := range map[string]float64{"ID3": 36, wav + "\x00\x7d\x00\x00": 18, wav + "\x00\x00\x00\x00": 72, wav + "\xff\xff\xff\xff": 2, wav: 36} {
+	withJunk := strings.Replace(wav, "WAVE", "WAVEJUNK\x01\x00\x00\x00..", 1)
+	for header, want := range map[string]float64{
+		"ID3" + wav + "zzzz": 36, withJunk + "\x00\x7d\x00\x00": 18,
+		wav + "\x00\x7d\x00\x00": 18, wav + "\x00\x00\x00\x00": 72, wav + "\xff\xff\xff\xff": 2, wav: 36,
+	} {
 		if got := likelySeconds(post("/v1/audio/translations"), 576_000, []byte(header)); got != want {
 			t.Errorf("%q: got %v s, want %v", header, got, want)
 		}
@@ -124,6 +128,24 @@ func TestWhichFetchEndsTheBackground(t *testing.T) {
 			if _, seen := readThrough(text, Options{Stored: true}); seen.EndsBackground() != want || seen.Stored.ID != "resp_1" {
 				t.Errorf("%s: got %t for %+v", text, !want, seen.Stored)
 			}
+		}
+	}
+}
+
+func TestTheRunningCountsOfSeveralAnswersAddUp(t *testing.T) {
+	second := func(choice string) string { return strings.Replace(choice, `[{`, `[{"index":1,`, 1) }
+	sent := data(opening, second(opening), running(textChoice, 10), running(second(textChoice), 20), running(second(lastChoice), 25), running(textChoice, 30))
+	if _, seen := readThrough(sent+"...", Options{Hidden: HideRunning, Answers: 2}); seen.Tokens != (Tokens{10, 55, 3, 4}) {
+		t.Errorf("got %v", seen.Tokens)
+	}
+}
+
+func TestEachPartOfAListReportsTheCacheOfOnePrompt(t *testing.T) {
+	list := Estimate{choices: 10, prefix: sharedPrefix{prompts: 10, total: 4400, common: 400}}
+	seen := Result{Tokens: Tokens{Input: 1100, Cached: 300}, HasInput: true, Complete: true, cachedOfOne: true}
+	for parts, want := range map[int64]string{10: "300 false", 5: "600 true"} {
+		if got, estimated := list.In(Parts{Sent: parts}).Complete(seen, 0); fmt.Sprint(got.Cached, estimated) != want {
+			t.Errorf("in %d parts: got %d and %t, want %s", parts, got.Cached, estimated, want)
 		}
 	}
 }

@@ -27,6 +27,8 @@ type events struct {
 	key, offset int
 	// total is the number of all events with text.
 	total int64
+	// outputs has the running count of each answer, and is nil unless the data plane has asked for those of several.
+	outputs []int64
 	// done says that the server has announced the end, and summed that its last usage was that of the whole request.
 	done, summed bool
 }
@@ -69,6 +71,9 @@ func (s *events) read(e sse.Event, r *report) (final bool) {
 		r.member(name.Str, value)
 		return true
 	})
+	if usage && choices && s.outputs != nil {
+		r.Output = s.withOtherAnswers(e, min(max(0, event.Get("usage.completion_tokens").Int()), maxCount))
+	}
 	if r.Output != before || usage && !choices && r.hasOutput {
 		s.count, s.size = 0, 0
 		s.summed = usage && !choices || event.Get("response.usage").IsObject()
@@ -86,9 +91,21 @@ func (s *events) readRunning(e sse.Event, r *report) (start, end int) {
 	if end == 0 {
 		return 0, 0
 	}
-	r.Output = output
+	r.Output = s.withOtherAnswers(e, output)
 	s.count, s.size, s.total = 0, 0, s.total+1
 	return s.offset + start, s.offset + end
+}
+
+// withOtherAnswers returns the output of the whole stream, given the running count in an event, which covers only its own choice.
+func (s *events) withOtherAnswers(e sse.Event, output int64) (sum int64) {
+	if s.outputs == nil {
+		return output
+	}
+	s.outputs[gjson.GetBytes(e.Data(), "choices.0.index").Uint()%uint64(len(s.outputs))] = output
+	for _, n := range s.outputs {
+		sum += n
+	}
+	return sum
 }
 
 // findUsage returns the place of the member usage with the comma before it, and its count of the output. It knows only the spelling of

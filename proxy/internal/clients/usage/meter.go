@@ -87,6 +87,9 @@ func Meter(r *http.Response, options Options, o Observer) {
 	if options.Stored {
 		m.report.stored = &Stored{}
 	}
+	if options.Hidden&HideRunning != 0 && options.Answers > 1 {
+		m.events.outputs = make([]int64, min(options.Answers, maxAnswers))
+	}
 	if m.stream && options.Hidden != HideNothing {
 		m.hidden, m.unfinished = options.Hidden, options.Answers
 		sse.DropLength(r)

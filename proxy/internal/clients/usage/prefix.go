@@ -35,8 +35,9 @@ func sharedPrefixOf(list gjson.Result) (s sharedPrefix) {
 	return s
 }
 
-// cached estimates the cached tokens of the list. What one prompt has found of the prefix in the cache, the others have too.
-func (s sharedPrefix) cached(reported Tokens) int64 {
+// cached estimates the cached tokens of the list. What one prompt has found of the prefix in the cache, the others have too. The
+// reported tokens are the sum of so many reports, one for each part of the list.
+func (s sharedPrefix) cached(reported Tokens, reports int64) int64 {
 	ofPrefix := reported.Input * s.common / max(1, s.total)
-	return max(reported.Cached, s.prompts*min(reported.Cached, ofPrefix))
+	return max(reported.Cached, s.prompts*min(reported.Cached/reports, ofPrefix))
 }

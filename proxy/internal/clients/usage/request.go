@@ -35,6 +35,8 @@ type Estimate struct {
 	prompts   texts
 	documents int64
 	prefix    sharedPrefix
+	// parts is the number of requests in which a list was sent, or 0.
+	parts int64
 	// background says that the server goes on after its response, and the client fetches the answer later.
 	background bool
 	// seconds is the likely duration of a sound to transcribe, and 0 for all other requests.
@@ -49,7 +51,7 @@ func OfSize(o *inference.Operation, size int64) Estimate {
 // OfRequest returns the Estimate for a request.
 func OfRequest(o *inference.Operation, p *payload.Request) Estimate {
 	if p.Form {
-		return Estimate{text: mediaSize, choices: 1, seconds: likelySeconds(o, int64(len(p.Data)), p.Data)}
+		return Estimate{text: mediaSize, choices: 1, seconds: likelySeconds(o, int64(len(p.Data)), p.Data[p.File.Start:p.File.End])}
 	}
 	e := Estimate{background: o.Stores && p.Bool(payload.Background)}
 	e.text = int64(p.Weight(mediaSize))

@@ -65,7 +65,8 @@ func (prefillUsage) Member(of splice.Role, name []byte) splice.Role {
 	return splice.Other
 }
 
-var hints = [][]byte{[]byte(`_tokens"`)}
+// hints leave out the running usage beside each token, which has no counts of the cache. The final usage of a chat has empty choices.
+var hints = [][]byte{[]byte(`d_tokens"`), []byte(`put_tokens"`), []byte(`[]`)}
 
 // Hints implements splice.Editor.
 func (prefillUsage) Hints() [][]byte { return hints }

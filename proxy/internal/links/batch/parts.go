@@ -171,7 +171,8 @@ func (all *parts) follow(n news) (isOwn bool) {
 		if all.list.rest.count == 0 {
 			all.list.release()
 		}
-		all.req.Usage.Unsent = all.list.shareOfRest()
+		all.whole.Parts.Sent++
+		all.whole.Parts.Unsent = all.list.shareOfRest()
 		return true
 	case n.kind != ended:
 		return false

@@ -1,7 +1,6 @@
 package metering
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
 
@@ -47,8 +46,9 @@ func (f fetch) Ended(r usage.Result) {
 	}
 }
 
-// backgroundID names a response in the ledger. A server chooses its ids, so they count only for its own model or provider, and for one
-// client. All AIServices of a provider can fetch the same response.
-func backgroundID(req *request.Request, b *ledger.Bill, ofServer string) string {
-	return fmt.Sprintf("%q", []string{b.Usage.Owner, b.Usage.Client.FoundBy, b.Usage.Client.Name, cmp.Or(req.Attempt.ProviderHost, b.Model), ofServer})
+// backgroundID names a response in the ledger. With vLLM a client can choose an id, so an id counts only for one client, and at one
+// server or provider.
+func backgroundID(req *request.Request, b *ledger.Bill, id string) string {
+	_, server := req.Attempt.Sent()
+	return fmt.Sprintf("%q", []string{b.Usage.Owner, b.Usage.Client.FoundBy, b.Usage.Client.Name, server, id})
 }
