@@ -179,6 +179,39 @@ func TestAStoppedChatKeepsThePriceOfItsCache(t *testing.T) {
 	}
 }
 
+func TestAStoppedResponseCostsWhatItsServerIsLikelyToHaveCached(t *testing.T) {
+	known, unknown := strings.Repeat("ship ", 8000), strings.Repeat("pier ", 8000)
+	for name, tc := range map[string]struct {
+		reported    int
+		input       string
+		least, most int64
+	}{
+		"the same conversation":          {64, known, 9500, 10_000},
+		"another conversation":           {64, unknown, 0, 0},
+		"a server that reports no cache": {0, known, 0, 0},
+	} {
+		whole := answerWith(http.StatusOK, fmt.Sprintf(`{"usage":{"input_tokens":10000,"output_tokens":1,"input_tokens_details":{"cached_tokens":%d}}}`, tc.reported),
+			"Content-Type", "application/json")
+		server := backend(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+			if request, _ := io.ReadAll(r.Body); strings.Contains(string(request), `"stream"`) {
+				freezing(eventOf(`{"type":"response.output_text.delta","delta":"a"}`))(w, r)
+			} else {
+				whole(w, r)
+			}
+		}))
+		b := newObserved(t, addTokenPolicy(modelWith("", []ir.Endpoint{server}), keeping(t, chatPrices), "alice"))
+		c := b.responses(t, "llm", option.WithAPIKey("sk-alice"))
+		c.create(known, "")
+		b.logged(t, http.StatusOK, "")
+		stream := c.NewStreaming(t.Context(), c.params(tc.input+"Go on.", ""))
+		stream.Next()
+		stream.Close()
+		if line := b.logged(t, http.StatusOK, "the client disconnected"); line.CachedTokens < tc.least || line.CachedTokens > tc.most || !line.Estimated {
+			t.Errorf("%s: the access log has %+v", name, line)
+		}
+	}
+}
+
 func TestTheRunningUsageIsAskedForOnlyWhereItCanMatter(t *testing.T) {
 	var requests atomic.Int32
 	strict := refusingIf("continuous_usage_stats", answerWith(400, "unknown member continuous_usage_stats"), &requests)

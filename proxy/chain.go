@@ -87,7 +87,7 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: picker.New(o.PickerTimeout, o.Registry), For: link.Balanced | link.Continued, Filter: filter.EndpointPicker},
 
 		// Which server, and when? The body is final from here on.
-		{Link: link.Func(prompt.Link), For: link.Forwarded},
+		{Link: prompt.New(p.policies), For: link.Forwarded},
 		{Link: link.Func(rank.Link), For: link.Forwarded},
 		{Link: link.Func(prefill.Link), For: link.Forwarded},
 		{Link: queueing.New(queues, p.sleepers, p.upstream.Load(), o.Registry), For: link.Forwarded},

@@ -349,16 +349,19 @@ func (r *Request) apply(edit Edit) {
 	r.whiteSpace += whiteSpaceIn(edit.Value) - whiteSpaceIn(r.Raw(edit.Member))
 	r.Data = r.Concat(r.Data[:old.Start], []byte(key), edit.Value, r.Data[old.End:])
 	value := Span{old.Start + len(key), old.Start + len(key) + len(edit.Value)}
-	for m, s := range &r.spans {
+	moved := func(s Span) Span {
 		if s.Start > old.Start {
-			r.spans[m] = Span{s.Start + value.End - old.End, s.End + value.End - old.End}
+			return Span{s.Start + value.End - old.End, s.End + value.End - old.End}
 		}
+		return s
 	}
+	for m, s := range &r.spans {
+		r.spans[m] = moved(s)
+	}
+	r.File = moved(r.File)
 	r.place(edit.Member, value, nil)
 	r.Media = slices.DeleteFunc(slices.Clone(r.Media), old.contains)
 	for i, s := range r.Media {
-		if s.Start > old.Start {
-			r.Media[i] = Span{s.Start + value.End - old.End, s.End + value.End - old.End}
-		}
+		r.Media[i] = moved(s)
 	}
 }

@@ -120,6 +120,13 @@ func (s *SentPrompt) Learn(t Target, u prefix.Usage) {
 	t.Server.history.Learn(s.forecast, u, &m.caches)
 }
 
+// CachedShare is prefix.Cache.CachedShare for this prompt.
+func (s *SentPrompt) CachedShare(t Target, operation string) float64 {
+	t.Picker.memory.mu.Lock()
+	defer t.Picker.memory.mu.Unlock()
+	return t.Server.history.CachedShare(s.forecast, operation)
+}
+
 func (s *SentPrompt) tellPeers(t Target, n peers.Notice) {
 	n.Cluster, n.Server, n.ID = t.Picker.config.Name, t.Server.ID, s.id
 	t.Picker.config.Peers.Tell(n)

@@ -86,6 +86,14 @@ func (c *Cache) forecast(p *Prompt, found match, m *Model) Forecast {
 	return f
 }
 
+// CachedShare returns how much of a prompt an answer in some API is expected to report as cached, from 0 to 1.
+func (c *Cache) CachedShare(f Forecast, operation string) float64 {
+	if f.size == 0 || !slices.Contains(c.reportsIn, operation) {
+		return 0
+	}
+	return float64(f.size-f.Uncached) / float64(f.size)
+}
+
 // Usage is what an answer says of its tokens.
 type Usage struct {
 	// Operation is the name of the API.

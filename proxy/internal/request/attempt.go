@@ -144,6 +144,9 @@ func (a *Attempt) NoteUsage(t usage.Tokens) {
 	}
 }
 
+// CachedShare returns how much of the prompt the picture of its server's cache has had, from 0 to 1.
+func (a *Attempt) CachedShare() float64 { return a.delivery.CachedShare() }
+
 // NoteStoredResponse passes on the id under which the server stores its answer.
 func (a *Attempt) NoteStoredResponse(id string) { a.delivery.NoteStoredResponse(id) }
 

@@ -125,6 +125,15 @@ func (d *Delivery) NoteStoredResponse(id string) {
 	}
 }
 
+// CachedShare returns how much of its prompt the server of the last Send was expected to report as cached, from 0 to 1.
+func (d *Delivery) CachedShare() float64 {
+	l := d.prompted
+	if l == nil || d.request.Call == nil {
+		return 0
+	}
+	return l.prompt.CachedShare(l.target(), d.request.Call.Name)
+}
+
 // NoteUsage is for the tokens that the server of the last Send has reported for a whole answer. They show what its cache had.
 func (d *Delivery) NoteUsage(u prefix.Usage) {
 	l := d.prompted

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/ledger"
+	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // Budget returns that of the client, or nil.
@@ -19,13 +20,15 @@ func (all Accounts) KeepUsage() bool {
 	return slices.ContainsFunc(all, func(a Account) bool { return a.Spending != nil })
 }
 
-// PricesCacheOf reports whether the policy has a price for a cluster that depends on what the cache of its server has.
-func (p *Policy) PricesCacheOf(cluster string) bool {
-	if p.Spending == nil {
-		return false
-	}
-	price, _ := p.Spending.Prices.Of(spending.ModelOf(cluster))
-	return price.DependsOnCache()
+// PriceCacheOf reports whether the policy of any filter has a price for a cluster that depends on what its servers have cached.
+func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) bool {
+	return slices.ContainsFunc(all.OfAll(filters), func(p *Policy) bool {
+		if p.Spending == nil {
+			return false
+		}
+		price, _ := p.Spending.Prices.Of(spending.ModelOf(cluster))
+		return price.DependsOnCache()
+	})
 }
 
 // Bill returns who pays for a request that a cluster has answered, without its tokens. It requires KeepUsage.

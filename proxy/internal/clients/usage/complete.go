@@ -13,6 +13,9 @@ func (e Estimate) Complete(r Result, unseen time.Duration) (t Tokens, estimated 
 	}
 	t = r.Tokens
 	t.Input, t.Output = e.completeInput(r), e.completeOutput(r, unseen)
+	if !r.hasCached && !r.Final {
+		t.Cached += int64(r.LikelyCached * float64(t.Input))
+	}
 	if reports := max(1, e.parts); r.cachedOfOne && e.prefix.prompts > reports {
 		t.Cached = e.prefix.cached(t, reports)
 		return t, true

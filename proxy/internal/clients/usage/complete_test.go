@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"testing/iotest"
+
+	"github.com/gangway-serving/gangway/internal/inference/payload"
 )
 
 // readThrough returns what a client gets of a response, and what a Meter sees. A response that ends with "..." is cut there.
@@ -113,6 +115,19 @@ func TestTheDurationOfAnUpload(t *testing.T) {
 	}
 	if got := likelySeconds(post("/v1/images/edits"), 576_000, nil); got != 0 {
 		t.Errorf("an image takes %v s", got)
+	}
+}
+
+func TestAnAliasDoesNotHideTheHeaderOfAnUpload(t *testing.T) {
+	const part = "--x\r\nContent-Disposition: form-data; name=%q\r\n\r\n%s\r\n"
+	form := fmt.Sprintf(part+part+"--x--", "model", strings.Repeat("a", 100), "file", "RIFF....WAVEfmt ............\x00\x7d\x00\x00")
+	p, err := payload.Scan([]byte(form), "multipart/form-data; boundary=x")
+	if err != nil {
+		t.Fatal(err)
+	}
+	p = p.With(p.ModelEdit("b"))
+	if got := OfRequest(post("/v1/audio/transcriptions"), p).seconds; got != float64(len(p.Data))/32_000 {
+		t.Errorf("got %v s for %d bytes", got, len(p.Data))
 	}
 }
 

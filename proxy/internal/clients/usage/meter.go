@@ -23,6 +23,8 @@ type Result struct {
 	Size, Events int64
 	// Final says that the server has reported the usage of the whole request, also if the response was cut after that.
 	Final bool
+	// LikelyCached is the share of the input that stands in for Cached if the response was cut before that. The caller sets it.
+	LikelyCached float64
 	// Stored is nil unless the Options ask for it.
 	Stored *Stored
 	// hasCached says that the server has reported Cached, and counted that Output includes text that it has not reported.

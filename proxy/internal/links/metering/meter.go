@@ -77,6 +77,9 @@ func (m *meter) Ended(r usage.Result) {
 	case failure != nil && !r.Final && (!failure.ByClient() || r.Events == 0):
 		c.Output, c.estimated = r.Output, true // A failure costs only what the client got before it.
 	default:
+		if !r.Complete {
+			r.LikelyCached = m.req.Attempt.CachedShare()
+		}
 		c.Tokens, c.estimated = m.Estimate.In(m.req.Attempt.Parts).Complete(r, m.unseenWork())
 	}
 	m.settle(c)

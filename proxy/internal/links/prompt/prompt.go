@@ -1,24 +1,32 @@
-// Package prompt is the link that reads what an attempt needs of a body: its prompt, for prefix-aware picking, and how it asks
-// to be answered, for timeouts and the health of servers.
+// Package prompt is the link that reads what an attempt needs of a body: its prompt, for prefix-aware picking and the bill, and
+// how it asks to be answered, for timeouts and the health of servers.
 package prompt
 
 import (
 	"net/http"
 
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
-// Link neither changes nor refuses a request that it cannot read.
-func Link(t link.Target, next link.Handler) link.Handler {
+// New returns the link. It neither changes nor refuses a request that it cannot read.
+func New(policies *account.Policies) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler { return wrap(policies, t, next) }
+}
+
+func wrap(policies *account.Policies, t link.Target, next link.Handler) link.Handler {
+	// The picture of a cache also estimates the cached tokens of a request that ends before its server has reported them.
+	cacheHasPrice := t.Config.IsEngine(t.Destination.Cluster) && policies.PriceCacheOf(t.Filters(filter.TokenPolicy), t.Destination.Cluster)
 	picksServer := t.Destination.Picker == nil && t.Kind == link.Balanced
 	hasTimeouts := t.Cluster.Balancing.Timeouts != balancing.Timeouts{}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		// One server or none leaves no choice. There can be more at the turn of a request that waits, so the queue reads its prompt.
 		picker := attempt.Cluster.Picker()
-		needsPrefix := picksServer && (picker.UsesPrompts() || picker.QueueCountsPrompts())
+		needsPrefix := picksServer && (picker.UsesPrompts() || picker.QueueCountsPrompts() || cacheHasPrice && picker.IsPrefixAware())
 		// The usual time for a request depends on its mode. A large body is not loaded only for that.
 		mayEject := attempt.Cluster.CanEjectSilent() && isLoaded(body.Of(r))
 		needsMode := attempt.Call != nil && (hasTimeouts || mayEject || attempt.Call.Stores && attempt.ToModel())

@@ -64,7 +64,7 @@ func (b *bed) send(accounts ...account.Account) *call {
 	req.SetTarget(r.Method, r.URL.Path)
 	req.Attempt = &request.Attempt{Destination: &routing.Destination{Cluster: b.cluster}}
 	req.Client.Accounts = accounts
-	req.Usage = &request.Usage{Series: modelmetrics.New(nil).Open(b.cluster, ""), Estimate: usage.OfSize(40)}
+	req.Usage = &request.Usage{Series: modelmetrics.New(nil).Open(b.cluster, ""), Estimate: usage.OfSize(req.Operation(), 40)}
 	c := &call{admission: b.link.newAdmission(req, b.queued), leave: cancel, done: make(chan struct{})}
 	go func() {
 		defer close(c.done)

@@ -31,12 +31,10 @@ func Running(policies *account.Policies, providers *provider.Clients) link.Func 
 				return next
 			}
 		}
-		for _, p := range policies.OfAll(t.Filters(filter.TokenPolicy)) {
-			if p.PricesCacheOf(cluster) {
-				return wrap(t, next)
-			}
+		if !policies.PriceCacheOf(t.Filters(filter.TokenPolicy), cluster) {
+			return next
 		}
-		return next
+		return wrap(t, next)
 	}
 }
 
