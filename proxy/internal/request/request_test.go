@@ -44,7 +44,7 @@ func TestANewAttemptTakesNothingOfWhatHasHappened(t *testing.T) {
 	earlier.Pinned, earlier.Preferred = 3, []string{"server"}
 	earlier.Key, earlier.Session = 1, 2
 	earlier.ProviderHost, earlier.ProviderCalls = "provider.example.com", 2
-	earlier.HiddenUsage = usage.HideAll
+	earlier.HiddenUsage = usage.HideFinal
 
 	got := req.NewAttempt(earlier, reserve)
 	if !reflect.DeepEqual(got, want) {
