@@ -36,8 +36,8 @@ func (all *Policies) PriceCacheOf(filters []*routing.Filter, cluster string) boo
 // A policy takes the prices that it lacks from those above it. It never takes them from below, where another team may set them.
 // The usage has the cost under the policy that has found the client or, if nothing up to that one keeps usage, under the first
 // that does.
-func (all Accounts) Bill(arrived time.Time, cluster string) *ledger.Bill {
-	b := &ledger.Bill{Arrived: arrived, Model: spending.ModelOf(cluster)}
+func (all Accounts) Bill(arrived time.Time, cluster string) ledger.Bill {
+	b := ledger.Bill{Arrived: arrived, Model: spending.ModelOf(cluster)}
 	finder := max(0, slices.IndexFunc(all, func(a Account) bool { return a.Client != "" }))
 	var price spending.Price
 	for i, a := range all {

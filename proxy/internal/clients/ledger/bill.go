@@ -37,7 +37,7 @@ func (c *Charge) totals(t usage.Tokens) spending.Totals {
 func (l *Ledger) Enter(b *Bill) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.post(b, charged, func(c *Charge) spending.Totals { return c.totals(b.Tokens) })
+	l.post(b, charged, b.Tokens, nil)
 	l.recordCacheWrites(b, b.Tokens.CacheWrite)
 	if b.Estimated {
 		l.record(b, estimated, b.Usage.totals(b.Tokens))
@@ -52,14 +52,21 @@ func (l *Ledger) correct(b *Bill, reported usage.Tokens) {
 	}
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	l.post(b, charged, func(c *Charge) spending.Totals { return c.totals(reported).Minus(c.totals(b.Tokens)) })
-	l.post(b, refunded, func(c *Charge) spending.Totals { return c.totals(b.Tokens).Minus(c.totals(reported)) })
+	l.post(b, charged, reported, &b.Tokens)
+	l.post(b, refunded, b.Tokens, &reported)
 	l.recordCacheWrites(b, max(0, reported.CacheWrite-b.Tokens.CacheWrite))
 	l.record(b, corrected, b.Usage.totals(b.Tokens))
 }
 
-// post adds to a figure of the usage and of all budgets of a bill. It requires the lock.
-func (l *Ledger) post(b *Bill, f figure, amount func(*Charge) spending.Totals) {
+// post adds some tokens to a figure of the usage and of all budgets of a bill. Unless less is nil, it adds only what exceeds these
+// other tokens. It requires the lock.
+func (l *Ledger) post(b *Bill, f figure, tokens usage.Tokens, less *usage.Tokens) {
+	amount := func(c *Charge) spending.Totals {
+		if less == nil {
+			return c.totals(tokens)
+		}
+		return c.totals(tokens).Minus(c.totals(*less))
+	}
 	l.record(b, f, amount(&b.Usage))
 	for i := range b.Budgets {
 		c := &b.Budgets[i]

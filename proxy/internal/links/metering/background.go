@@ -19,7 +19,7 @@ func Fetches(bills *ledger.Ledger) link.Func {
 			return next
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			if !req.Client.Accounts.KeepUsage() || req.Operation().ResponseID == "" {
+			if req.Operation().ResponseID == "" || !req.Client.Accounts.KeepUsage() {
 				return next(req, attempt, r)
 			}
 			attempt.NeedPlainResponse(r)
@@ -42,13 +42,13 @@ func (fetch) Generated(int64) {}
 
 func (f fetch) Ended(r usage.Result) {
 	if r.EndsBackground() {
-		f.ledger.Correct(backgroundID(f.req, billOf(f.req), f.req.Operation().ResponseID), r.Tokens)
+		f.ledger.Correct(backgroundID(f.req, billOf(f.req).Usage, f.req.Operation().ResponseID), r.Tokens)
 	}
 }
 
 // backgroundID names a response in the ledger. With vLLM a client can choose an id, so an id counts only for one client, and at one
 // server or provider.
-func backgroundID(req *request.Request, b *ledger.Bill, id string) string {
+func backgroundID(req *request.Request, payer ledger.Charge, id string) string {
 	_, server := req.Attempt.Sent()
-	return fmt.Sprintf("%q", []string{b.Usage.Owner, b.Usage.Client.FoundBy, b.Usage.Client.Name, server, id})
+	return fmt.Sprintf("%q", []string{payer.Owner, payer.Client.FoundBy, payer.Client.Name, server, id})
 }

@@ -121,13 +121,13 @@ func (m *meter) settle(c charge) {
 	}
 	bill := billOf(m.req)
 	bill.Tokens, bill.Estimated = c.Tokens, c.estimated
-	m.ledger.Enter(bill)
+	m.ledger.Enter(&bill)
 	if c.stored != nil && c.stored.ID != "" {
-		m.ledger.Keep(backgroundID(m.req, bill, c.stored.ID), bill)
+		m.ledger.Keep(backgroundID(m.req, bill.Usage, c.stored.ID), new(bill))
 	}
 }
 
-func billOf(req *request.Request) *ledger.Bill {
+func billOf(req *request.Request) ledger.Bill {
 	return req.Client.Accounts.Bill(req.Log.Time, req.Attempt.Backend())
 }
 
