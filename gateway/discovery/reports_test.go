@@ -1,6 +1,7 @@
 package discovery
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"sync"
@@ -16,6 +17,7 @@ import (
 	"google.golang.org/protobuf/types/known/wrapperspb"
 
 	"github.com/gangway-serving/gangway/gateway/xds/report"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
 // journal is an Observer that writes down what it gets.
@@ -126,9 +128,10 @@ func TestReportsOfDataPlanes(t *testing.T) {
 	if err := connection.Invoke(t.Context(), "/gangway.gateway.v1.Reports/Report", wrapperspb.String("?"), &emptypb.Empty{}); err == nil {
 		t.Error("a malformed report was accepted")
 	}
-	if got := testutil.ToFloat64(f.metrics.refusedReports.WithLabelValues(other)); got != 1 {
-		t.Errorf("%v malformed reports were refused, want 1", got)
-	}
+	// gRPC answers a message that it cannot decode before the handler learns of that.
+	gangwaytesting.Eventually(t, "the malformed report is counted", func(context.Context) error {
+		return gangwaytesting.Equal(1.0, testutil.ToFloat64(f.metrics.refusedReports.WithLabelValues(other)))
+	})
 
 	f.publish("a")
 	stream, err := discoveryv3.NewAggregatedDiscoveryServiceClient(connection).DeltaAggregatedResources(t.Context())
