@@ -25,6 +25,7 @@ var families = []struct {
 	{"llama-405b", map[*engine]string{vllm: "--enable-auto-tool-choice --tool-call-parser=llama3_json"}},
 	{"llama-3.3", map[*engine]string{vllm: "--enable-auto-tool-choice --tool-call-parser=llama3_json"}},
 	{"deepseek-v3.1", map[*engine]string{vllm: "--enable-auto-tool-choice --tool-call-parser=deepseek_v31 --reasoning-parser=deepseek_v3"}},
+	{"whisper", map[*engine]string{vllm: ""}}, // It has no chat.
 	{"gemma-4", map[*engine]string{llamaCpp: ""}},
 	{"--model /weights", map[*engine]string{llamaCpp: ""}}, // The demo serves any file.
 }
