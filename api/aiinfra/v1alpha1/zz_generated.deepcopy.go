@@ -103,6 +103,11 @@ func (in *GatewayReference) DeepCopyInto(out *GatewayReference) {
 			copy(*out, *in)
 		}
 	}
+	if in.Weight != nil {
+		in, out := &in.Weight, &out.Weight
+		*out = new(int32)
+		**out = **in
+	}
 	if in.AllowedNamespaces != nil {
 		in, out := &in.AllowedNamespaces, &out.AllowedNamespaces
 		*out = new([]string)

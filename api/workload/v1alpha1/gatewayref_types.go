@@ -53,6 +53,25 @@ type GatewayReference struct {
 	// +kubebuilder:validation:items:MaxLength=256
 	Aliases *[]string `json:"aliases,omitempty"`
 
+	// Weight is the model's share of the requests for its aliases. Models of one namespace share an alias if they all list it
+	// and all have a weight. A conversation stays with one model. With 0, the model gets requests only while no other model
+	// has a server. It needs Gangway's own data plane.
+	// Since: Gangway 0.6.0.
+	// +optional
+	// +kubebuilder:example=90
+	// +kubebuilder:validation:Minimum=0
+	// +kubebuilder:validation:Maximum=1000000
+	Weight *int32 `json:"weight,omitempty"`
+
+	// Fallback is another name on the same host, which answers when this model has no server, fails before its first output,
+	// or has no room in its queue in time. The name must belong to a model or an HTTPRoute in this namespace. It needs
+	// Gangway's own data plane.
+	// Since: Gangway 0.6.0.
+	// +optional
+	// +kubebuilder:example="small"
+	// +kubebuilder:validation:MaxLength=256
+	Fallback string `json:"fallback,omitempty"`
+
 	// AllowedNamespaces are the other namespaces whose objects may share the host, or "*" for all. Only the list of
 	// the first object of the namespace that owns the host counts.
 	// Since: Gangway 0.2.0.

@@ -17,6 +17,12 @@ const (
 	Remove                   = "Remove"
 )
 
+// The annotations that have gatewayRef.weight and gatewayRef.fallback. They count only on the HTTPRoute of a model.
+const (
+	AnnotationWeight   = "gangway.dev/alias-weight"
+	AnnotationFallback = "gangway.dev/fallback"
+)
+
 // AllPaths as an entry of gatewayRef.paths, and as Rules.Open, opens every operator path.
 const AllPaths = "/"
 
@@ -36,6 +42,11 @@ type Rules struct {
 	// Alias is the name that the match has, if the servers get Model in its place.
 	Alias string `json:"alias,omitzero"`
 	Model string `json:"model,omitzero"`
+	// Shares says that the route shares the Alias by its Weight, with the other routes of its namespace that say so.
+	Shares bool  `json:"shares,omitzero"`
+	Weight int32 `json:"weight,omitzero"`
+	// Fallback is the name that answers when the backend of the route cannot. Only routes of the same namespace count.
+	Fallback string `json:"fallback,omitzero"`
 }
 
 // Encode returns what follows Filter and a slash in the ID of the reference.

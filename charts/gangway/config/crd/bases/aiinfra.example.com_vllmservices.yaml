@@ -1468,6 +1468,16 @@ spec:
                     example: 60
                     format: int32
                     type: integer
+                  fallback:
+                    description: 'Fallback is another name on the same host, which
+                      answers when this model has no server, fails before its first
+                      output, or has no room in its queue in time. The name must belong
+                      to a model or an HTTPRoute in this namespace. It needs Gangway''s
+                      own data plane. Since: Gangway 0.6.0. Limits: up to 256 characters.
+                      Example: small'
+                    example: small
+                    maxLength: 256
+                    type: string
                   host:
                     description: 'Host is the host name under which the model is served.
                       It may start with "*.". Required. Limits: up to 253 characters.
@@ -1600,6 +1610,18 @@ spec:
                     - Remove
                     example: Remove
                     type: string
+                  weight:
+                    description: 'Weight is the model''s share of the requests for
+                      its aliases. Models of one namespace share an alias if they
+                      all list it and all have a weight. A conversation stays with
+                      one model. With 0, the model gets requests only while no other
+                      model has a server. It needs Gangway''s own data plane. Since:
+                      Gangway 0.6.0. Limits: 0 to 1000000. Example: 90'
+                    example: 90
+                    format: int32
+                    maximum: 1000000
+                    minimum: 0
+                    type: integer
                 type: object
               hostIPC:
                 description: HostIPC shares the node's IPC namespace with the Pods.

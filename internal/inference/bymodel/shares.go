@@ -1,0 +1,66 @@
+package bymodel
+
+import (
+	"cmp"
+	"encoding/binary"
+	"math"
+
+	"github.com/cespare/xxhash/v2"
+)
+
+// Readiness says how soon a model can answer. A higher value is sooner.
+type Readiness int
+
+const (
+	// Down: the model has no server, and a request does not change that.
+	Down Readiness = iota
+	// FallsBack: the model is down, but has a fallback.
+	FallsBack
+	// Asleep: a request wakes the model, and waits for it.
+	Asleep
+	// Serving: the model has a server.
+	Serving
+)
+
+// Share is a model's part in an alias.
+type Share struct {
+	// Route is NAMESPACE/NAME of the model's HTTPRoute.
+	Route     string
+	Weight    int32
+	Readiness Readiness
+}
+
+// Choose returns the indexes of the model that answers a conversation, and of the model that it is due to by the weights. They
+// differ while the latter is less ready than another. There must be a share.
+//
+// This is weighted rendezvous hashing: each model draws a lot from its name and the conversation, and the best lot wins. So all
+// data planes agree without any state, and when the weight or the readiness of one model changes, conversations move only to
+// or from that model. The lots must stay the same in all releases.
+func Choose(conversation uint64, shares []Share) (answers, due int) {
+	var lotOfAnswering, lotOfDue float64
+	for i, s := range shares {
+		lot := s.draw(conversation)
+		if i == 0 || lot > lotOfDue {
+			due, lotOfDue = i, lot
+		}
+		isBetter := cmp.Or(cmp.Compare(s.Readiness, shares[answers].Readiness), cmp.Compare(lot, lotOfAnswering)) > 0
+		if i == 0 || isBetter {
+			answers, lotOfAnswering = i, lot
+		}
+	}
+	return answers, due
+}
+
+// draw returns a lot that is the highest with a probability in proportion to the weight. The lots for the weight 0 are
+// negative, so these models come last, and are equal among themselves.
+func (s Share) draw(conversation uint64) float64 {
+	var seed [16]byte
+	binary.LittleEndian.PutUint64(seed[:], conversation)
+	binary.LittleEndian.PutUint64(seed[8:], xxhash.Sum64String(s.Route))
+	const bits = 52
+	betweenZeroAndOne := (float64(xxhash.Sum64(seed[:])>>(64-bits)) + 0.5) / (1 << bits)
+	if s.Weight == 0 {
+		return -betweenZeroAndOne
+	}
+	return float64(s.Weight) / -math.Log(betweenZeroAndOne)
+}
