@@ -106,7 +106,7 @@ func specChanged[T client.Object](before, now T) bool {
 
 func httpRouteChanged(before, now *gatewayv1.HTTPRoute) bool {
 	differs := func(key string) bool { return before.Annotations[key] != now.Annotations[key] }
-	return specChanged(before, now) || differs(reach.AnnotationOperatorPaths) || differs(reach.AnnotationTransferParams) || differs(reach.AnnotationAliases) ||
+	return specChanged(before, now) || slices.ContainsFunc(reach.Annotations, differs) ||
 		!equality.Semantic.DeepEqual(before.OwnerReferences, now.OwnerReferences) || turn.PhaseOf(before) != turn.PhaseOf(now)
 }
 

@@ -18,6 +18,12 @@ const (
 	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model. Other
 	// routes do not have it.
 	Shadowed = "gangway.dev/Shadowed"
+	// FallbackResolved is on the HTTPRoute of a gatewayRef with a fallback, and says whether a route answers that name. The model
+	// is served either way.
+	FallbackResolved = "gangway.dev/FallbackResolved"
+	// ReasonFallbackFound and ReasonFallbackNotFound are reasons of FallbackResolved. On Envoy, it is ReasonUnsupportedField.
+	ReasonFallbackFound    = "FallbackFound"
+	ReasonFallbackNotFound = "FallbackNotFound"
 	// Closed is True on the HTTPRoute of a gatewayRef while its requests fail because a policy cannot be enforced. Other routes
 	// do not have it.
 	Closed = "gangway.dev/Closed"

@@ -23,12 +23,18 @@ const (
 	AnnotationFallback = "gangway.dev/fallback"
 )
 
+// Annotations are all that the Rules depend on.
+var Annotations = []string{AnnotationOperatorPaths, AnnotationTransferParams, AnnotationAliases, AnnotationWeight, AnnotationFallback}
+
 // AllPaths as an entry of gatewayRef.paths, and as Rules.Open, opens every operator path.
 const AllPaths = "/"
 
 // Filter is the name of the optional reference by which a route carries its Rules, in the place of a policy's name. No filter
 // belongs to it, so data planes that do not know it serve the route as before.
 const Filter = "reach"
+
+// ChoiceFeature is announced like a filter by the data planes that follow Shares, Weight and Fallback.
+const ChoiceFeature = "model-choice"
 
 // Rules apply to one match of a route. The zero value closes the operator paths. Data planes save them, so the names in JSON
 // never change.

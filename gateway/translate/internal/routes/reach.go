@@ -32,11 +32,17 @@ func (r *reader) addReach() {
 	if err != nil {
 		r.ignored.Add("metadata.annotations[%s] has no effect; %v", reach.AnnotationAliases, err)
 	}
-	for _, x := range r.rules {
-		rules := reach.Rules{RemoveTransferParams: removes && len(x.Backends) > 0}
-		if name := ModelOf(x.Route); name != "" && aliases[name] != "" && len(x.Backends) > 0 {
-			rules.Alias, rules.Model = name, aliases[name]
+	r.route.Choice = r.readChoice()
+	for i, x := range r.rules {
+		var rules reach.Rules
+		if len(x.Backends) > 0 {
+			rules.RemoveTransferParams, rules.Fallback = removes, r.route.Choice.Fallback
+			if name := ModelOf(x.Route); name != "" && aliases[name] != "" {
+				rules.Alias, rules.Model = name, aliases[name]
+				rules.Shares, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
+			}
 		}
+		r.rules[i].Shares = rules.Shares
 		if opensAll {
 			rules.Open = reach.AllPaths
 		} else if r.reachesModel(x.Route) {
@@ -103,7 +109,7 @@ func (r *reader) closeUnlistedPaths() {
 				Name: x.Name, Match: ir.Match{Path: AllPaths, Headers: x.Match.Headers},
 				Status: http.StatusNotFound, CORS: x.CORS, Filters: referTo(reach.Rules{Unlisted: true}),
 			}
-			x.Index, x.IsUnlisted = len(r.rules), true
+			x.Index, x.IsUnlisted, x.Shares = len(r.rules), true, false
 			r.rules = append(r.rules, x)
 		}
 	}

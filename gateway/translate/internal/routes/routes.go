@@ -40,6 +40,7 @@ type Route struct {
 	RuleNames []string
 	// IsOfModel: the manager keeps the route as a gatewayRef says.
 	IsOfModel bool
+	Choice    Choice
 
 	// TooLarge says which limit the route exceeds. Then it has no Content.
 	TooLarge string
@@ -69,6 +70,8 @@ type Rule struct {
 	ServiceLength int
 	// IsHostDefault marks the paths of a gatewayRef without models, and IsUnlisted the 404 for the paths that one does not list.
 	IsHostDefault, IsUnlisted bool
+	// Shares: the rule forwards an alias, and its route has a weight.
+	Shares bool
 }
 
 // Limits protect the control plane from large routes.

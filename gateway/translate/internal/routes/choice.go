@@ -1,0 +1,54 @@
+package routes
+
+import (
+	"strconv"
+	"unicode/utf8"
+
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// The limits of gatewayRef.weight and gatewayRef.fallback.
+const (
+	maxWeight         = 1_000_000
+	maxFallbackLength = 256
+)
+
+// Choice is how the route of a model lets other routes answer: its gatewayRef.weight and gatewayRef.fallback.
+type Choice struct {
+	HasWeight bool
+	Weight    int32
+	Fallback  string
+}
+
+// readChoice returns what the annotations of an HTTPRoute say. The status names those that have no effect.
+func (r *reader) readChoice() (c Choice) {
+	if text := r.annotationOfModel(reach.AnnotationWeight, "gatewayRef.weight"); text != "" {
+		weight, err := strconv.ParseInt(text, 10, 32)
+		if err == nil && weight >= 0 && weight <= maxWeight {
+			c.HasWeight, c.Weight = true, int32(weight)
+		} else {
+			r.ignored.Add("metadata.annotations[%s] is %.100q, which has no effect; set gatewayRef.weight to a whole number from 0 to %d",
+				reach.AnnotationWeight, text, maxWeight)
+		}
+	}
+	name := r.annotationOfModel(reach.AnnotationFallback, "gatewayRef.fallback")
+	if utf8.RuneCountInString(name) <= maxFallbackLength {
+		c.Fallback = name
+	} else {
+		r.ignored.Add("metadata.annotations[%s] is %.100q, which has no effect; set gatewayRef.fallback to a name of at most %d characters",
+			reach.AnnotationFallback, name, maxFallbackLength)
+	}
+	return c
+}
+
+// annotationOfModel returns "" for the route of a user. The owner reference decides, and not IsOfModel: a model that is being
+// deleted must keep its weight, or its route would take the whole alias. A forged reference affects only its own namespace.
+func (r *reader) annotationOfModel(key, field string) string {
+	value := r.object.GetAnnotations()[key]
+	if kind, _ := owner.Model(r.object); kind == "" && value != "" {
+		r.ignored.Add("metadata.annotations[%s] is %.100q, which has an effect only on the HTTPRoute of a model; remove it, and set %s in the model", key, value, field)
+		return ""
+	}
+	return value
+}
