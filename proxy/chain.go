@@ -59,11 +59,15 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(share.Link), For: link.All},
 		{Link: plugins.New(o.BodyBufferBudget, o.Log, o.Registry), For: link.All, Filter: filter.Wasm},
 
+		// Which model answers? A request that goes to another model begins again with the first link, under that model's route.
+		{Link: link.Func(alias.Restore), For: link.Balanced},
+		{Link: fallback.ToModels(p.policies), For: link.Balanced},
+
 		// What is asked for? The gate follows the plugins, which can change the path. An alias is resolved before anything
 		// counts, so that a model has the same limits and prefix caches under all its names.
 		{Link: stored.New(p.providers), For: link.Balanced, Filter: filter.StoredResponses},
 		{Link: link.Func(gate.Link), For: link.Forwarded | link.Local},
-		{Link: link.Func(alias.Link), For: link.Forwarded},
+		{Link: link.Func(alias.Resolve), For: link.Forwarded},
 
 		// What does it cost, and has the client room for it?
 		{Link: metering.New(models, quarantined, p.ledger), For: link.Forwarded},
@@ -72,8 +76,9 @@ func (p *Proxy) newChain() link.Chain {
 		{Link: link.Func(keepalive.Link), For: link.Forwarded}, // Any later link can make the request wait.
 		{Link: openlimit.New(queues), For: link.Forwarded},
 		{Link: tokenlimit.New(o.RateLimitStore, o.RateLimitStoreCredentials, waiting, o.Log, o.Registry), For: link.Forwarded},
+		{Link: queueing.WakeSleeper(p.sleepers), For: link.Balanced}, // A request that is refused wakes no model.
 		{Link: link.Func(timeout.Link), For: link.Forwarded, Filter: filter.Timeout},
-		{Link: fallback.New(p.providers), For: link.Balanced},
+		{Link: fallback.ToServices(p.providers), For: link.Balanced},
 
 		// The following links run for each attempt. Sessions and hash keys are read before the route rewrites the headers.
 		{Link: usageoption.Final(), For: link.Forwarded | link.Fallback},

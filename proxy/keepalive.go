@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/keepalive"
 )
@@ -77,6 +78,9 @@ func (e *exchange) stopKeepAlives() {
 func (e *exchange) respondWithKeepAlives(r *http.Response) error {
 	if inTime := e.keepAlives.SendHeader(r); inTime {
 		return e.endBody(e.copyBody(r))
+	}
+	if name := r.Header[bymodel.AnswerHeader]; name != nil {
+		r.Trailer = http.Header{bymodel.AnswerHeader: name} // The early headers could not know which model would answer.
 	}
 	if failure := e.lateFailure(r); failure != nil {
 		e.stopKeepAlives()

@@ -25,6 +25,11 @@ type Model struct {
 	others, headers matcher
 }
 
+// Matches reports whether the Route would match a request that asked for this model. path is the canonical path.
+func (m *Model) Matches(r *http.Request, path string) bool {
+	return m.others.matches(&request{Request: r, path: path})
+}
+
 // addModel notes the last Route of the host if it depends on the model.
 func (h *host) addModel(source *routev3.Route) {
 	conditions := source.GetMatch().GetHeaders()

@@ -4,6 +4,7 @@ package reach
 
 import (
 	"encoding/json"
+	"net/http"
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
@@ -72,6 +73,9 @@ func Decode(id string) (r Rules, ok bool) {
 func (r Rules) Refusal(method, escapedPath string) string {
 	if r.Unlisted {
 		return "the model does not serve this path; to open it, add it to gatewayRef.paths"
+	}
+	if method == http.MethodPost && escapedPath == "/v1/chat/completions" {
+		return "" // Most requests are chats, which then need no search among the closed paths.
 	}
 	name := inference.OperatorPath(method, escapedPath)
 	if name == "" || name == r.Open || r.Open == AllPaths {

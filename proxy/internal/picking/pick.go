@@ -203,6 +203,14 @@ func (p *Picker) HasAlternative(r *Request) bool {
 	})
 }
 
+// HasHealthyServer reports whether any server is healthy, or due for its probe, and stays in the backend.
+func (p *Picker) HasHealthyServer() bool {
+	now := time.Now()
+	p.memory.mu.Lock()
+	defer p.memory.mu.Unlock()
+	return slices.ContainsFunc(p.config.Servers, func(s Server) bool { return s.tier(now) == 0 })
+}
+
 // HasTriedAll reports whether a request has no server left to try, whatever the health of the servers.
 func (p *Picker) HasTriedAll(r *Request) bool {
 	within := p.scopeOf(r.Affinity)

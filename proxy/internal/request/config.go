@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/internal/picking/affinity"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
@@ -65,6 +66,25 @@ func (c *Config) HasReadyServer(cluster string) bool {
 		return settings.Balancing.PrefillDecode.CanServe()
 	}
 	return slices.ContainsFunc(c.Servers(cluster), func(s routing.Server) bool { return !s.Draining })
+}
+
+// Readiness returns how soon the model of a cluster can answer, by the latest endpoints and the health of its servers.
+func (c *Config) Readiness(name string) bymodel.Readiness {
+	latest, cluster := c.Latest(), c.Clusters[name]
+	if cluster != nil && latest != c {
+		cluster = latest.successorOf(cluster)
+	}
+	if cluster == nil {
+		return bymodel.Down
+	}
+	sleep := latest.Table.Clusters[cluster.Name()].ScaleToZero
+	switch isReady := latest.HasReadyServer(cluster.Name()) && !sleep.HoldsRequests; {
+	case isReady && cluster.Picker().HasHealthyServer():
+		return bymodel.Serving
+	case !isReady && sleep.Model != "":
+		return bymodel.Asleep
+	}
+	return bymodel.Down
 }
 
 // successorOf returns the present version of a cluster of an earlier Config, or nil. The name of a cluster has a port, so a model

@@ -25,6 +25,8 @@ type Error struct {
 	Header http.Header
 	// Limit is the label of gangway_proxy_refused_total, or empty.
 	Limit string
+	// ByPolicy says that the client is over a limit or a budget of its own. No fallback must get it around that.
+	ByPolicy bool
 	// Cause takes the place of the Message in the access log. Optional.
 	Cause error
 }
@@ -174,6 +176,9 @@ var errNoServerForName = &Error{
 	Status: http.StatusServiceUnavailable, Code: "no_server",
 	Message: "the model is being updated, and none of its ready servers has this name; try again",
 }
+
+// StatusOf returns the status for the error of an attempt.
+func StatusOf(err error) int { return forClient(err).Status }
 
 // forClient returns what the client is told of an error, which may name a server.
 func forClient(err error) *Error {

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 )
 
@@ -102,6 +103,14 @@ func (req *Request) AddID(h http.Header) {
 	}
 }
 
+// AnnounceModel names the model in headers that can go out before its answer, unless a fallback may still take its place.
+func (req *Request) AnnounceModel(early http.Header) {
+	delete(early, bymodel.AnswerHeader)
+	if req.Log.AnsweredBy != "" && !req.HasFallback {
+		early[bymodel.AnswerHeader] = []string{req.Log.AnsweredBy}
+	}
+}
+
 // ResponseHeaders returns headers that replace those of the response, wherever it comes from.
 func (req *Request) ResponseHeaders() http.Header {
 	if req.responseHeaders == nil {
@@ -114,6 +123,9 @@ func (req *Request) ResponseHeaders() http.Header {
 func (req *Request) Respond(r *http.Response) {
 	req.Log.Status = cmp.Or(req.Log.Status, r.StatusCode)
 	maps.Copy(r.Header, req.responseHeaders)
+	if req.Log.AnsweredBy != "" {
+		r.Header[bymodel.AnswerHeader] = []string{req.Log.AnsweredBy}
+	}
 	req.responseHeaders = nil // A stream would keep them for long.
 }
 

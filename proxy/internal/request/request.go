@@ -54,7 +54,7 @@ type Request struct {
 	Span *spans.Request
 	// Replied says that the data plane has made the response itself.
 	Replied bool
-	// HasFallback says that an AIService gets the request if its backend refuses it.
+	// HasFallback says that an AIService or another model gets the request if its backend refuses it.
 	HasFallback bool
 	// Err says why the response is incomplete, or not that of a server.
 	Err error
@@ -64,6 +64,8 @@ type Request struct {
 	// first is the memory of the first attempt, which for most requests is the only one. The others are in later.
 	first Attempt
 	later []*Attempt
+	// earlier is empty unless the request was handed over.
+	earlier []earlierRoute
 
 	responseHeaders http.Header
 	cleanups        []func()
@@ -137,9 +139,23 @@ type Model struct {
 	SelectsRoute bool
 	// AsksForUsage says that the client wants its own usage. Then Offered also has the models without a name, on any host.
 	AsksForUsage bool
+	// IsFallback says that the request has taken the one step to a gatewayRef.fallback.
+	IsFallback bool
 	// Name is the model that the client has asked for, and Offered are those of the host.
 	Name    string
 	Offered []*routing.Model
+	// Sleeper is the cluster of the model to which the request was due by the weights, if another answers because it sleeps.
+	Sleeper string
+}
+
+// NameOfRoute returns the name that the route of a request matches, or "" if it takes several or any.
+func (req *Request) NameOfRoute() string {
+	for _, m := range req.Model.Offered {
+		if m.Route == req.Route {
+			return m.Name
+		}
+	}
+	return ""
 }
 
 // Begin reads what the headers of a request say about it and its client.

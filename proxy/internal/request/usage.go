@@ -24,6 +24,18 @@ type Usage struct {
 	Sent, FirstToken time.Time
 	// Abandoned says that the request has ended while it waited, so no server has worked on it.
 	Abandoned bool
+
+	closed bool
+}
+
+// Close ends the request in the metrics of its model. Only the first call counts, and the Usage can be nil.
+func (u *Usage) Close(errorType string, seconds float64) {
+	if u == nil || u.closed {
+		return
+	}
+	u.closed = true
+	u.Series.ObserveDuration(errorType, seconds)
+	u.Series.Close()
 }
 
 // TokenLimits is the room of a request under the token limits of its client. A request that can have to wait for its backend

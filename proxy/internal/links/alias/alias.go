@@ -1,4 +1,4 @@
-// Package alias is the link that lets clients call a model by a name that its servers do not know.
+// Package alias has the links that let clients call a model by a name that its servers do not know.
 package alias
 
 import (
@@ -13,29 +13,51 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/transport/sse"
 )
 
-// Link gives servers the name of the model where a client says the alias, and the client the alias in the answer. A server that
-// has another name during a rollout gets that one from package upstream.
-func Link(t link.Target, next link.Handler) link.Handler {
-	rules := request.Rules(t.Route)
-	if rules.Alias == "" {
+// Resolve gives servers the name of the model where a client says the alias. A server that has another name during a rollout gets
+// that one from package upstream.
+func Resolve(t link.Target, next link.Handler) link.Handler {
+	a := aliasOf(t)
+	if a == nil {
 		return next
 	}
-	quoted, _ := json.Marshal(rules.Alias) // It is a string.
-	a := &alias{name: rules.Alias, model: rules.Model, escaped: string(quoted[1 : len(quoted)-1])}
+	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if attempt.GRPC {
+			return next(req, attempt, r)
+		}
+		if err := a.resolve(&req.Body, attempt, r); err != nil && !request.IsUnreadable(err) {
+			return nil, err
+		}
+		return next(req, attempt, r)
+	}
+}
+
+// Restore gives the client the alias in the answer.
+func Restore(t link.Target, next link.Handler) link.Handler {
+	a := aliasOf(t)
+	if a == nil {
+		return next
+	}
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 		if attempt.GRPC {
 			return next(req, attempt, r)
 		}
 		attempt.NeedPlainResponse(r)
-		if err := a.resolve(&req.Body, attempt, r); err != nil && !request.IsUnreadable(err) {
-			return nil, err
-		}
 		response, err := next(req, attempt, r)
 		if err == nil {
 			a.restore(response)
 		}
 		return response, err
 	}
+}
+
+// aliasOf returns nil if the route matches no alias.
+func aliasOf(t link.Target) *alias {
+	rules := request.Rules(t.Route)
+	if rules.Alias == "" {
+		return nil
+	}
+	quoted, _ := json.Marshal(rules.Alias) // It is a string.
+	return &alias{name: rules.Alias, model: rules.Model, escaped: string(quoted[1 : len(quoted)-1])}
 }
 
 type alias struct {

@@ -22,7 +22,7 @@ func TestTheServerGetsTheModelInTheBody(t *testing.T) {
 		{`{"model":"other"}`, `{"model":"other"}`},
 		{"no JSON", "no JSON"},
 	} {
-		sent := newBed(t).Send(Link, linktest.Post("/v1/completions", c.text)).Forwarded(t)
+		sent := newBed(t).Send(Resolve, linktest.Post("/v1/completions", c.text)).Forwarded(t)
 		if sent.Body != c.want {
 			t.Errorf("%s becomes %s, want %s", c.text, sent.Body, c.want)
 		}
@@ -32,7 +32,7 @@ func TestTheServerGetsTheModelInTheBody(t *testing.T) {
 func TestTheServerGetsTheModelInTheQueryAndTheHeader(t *testing.T) {
 	r := linktest.Post("/v1/realtime?z=%41&model=fast&a=fast", "")
 	r.Header.Set(routing.ModelHeader, "fast")
-	sent := newBed(t).Send(Link, r).Forwarded(t)
+	sent := newBed(t).Send(Resolve, r).Forwarded(t)
 	if sent.URI != "/v1/realtime?z=%41&model=meta%2Fllama&a=fast" || sent.Header.Get(routing.ModelHeader) != "meta/llama" {
 		t.Errorf("the server gets %+v", sent)
 	}
@@ -50,7 +50,7 @@ func TestTheClientGetsTheAliasInASuccessfulAnswer(t *testing.T) {
 	} {
 		bed := newBed(t)
 		bed.Next = linktest.Answer(c.status, http.Header{"Content-Type": {c.contentType}}, fmt.Sprintf(c.format, "meta/llama"))
-		got := bed.Send(Link, linktest.Post("/v1/messages", `{"model":"fast"}`))
+		got := bed.Send(Restore, linktest.Post("/v1/messages", `{"model":"fast"}`))
 		if want := fmt.Sprintf(c.format, c.want); got.Body != want {
 			t.Errorf("%d %s: the client gets %s, want %s", c.status, c.contentType, got.Body, want)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 )
 
@@ -19,12 +20,12 @@ var selectAdapters = []string{inference.Chat, inference.Messages, "completions",
 
 // runsHiddenBase reports whether SGLang would answer a request for an adapter with a base model that the client may not use.
 // Other names have colons too, such as llama3:8b, so the engine's list decides.
-func (rt *route) runsHiddenBase(req *request.Request, name string) bool {
+func (rt *route) runsHiddenBase(req *request.Request, client account.Accounts, name string) bool {
 	if rules := request.Rules(req.Route); name != "" && rules.Alias == name {
 		name = rules.Model
 	}
 	end := strings.LastIndexByte(name, ':')
-	if end < 0 || slices.Contains(selectAdapters, req.Operation().Name) || req.Client.Accounts.MayUse(name[:end]) {
+	if end < 0 || slices.Contains(selectAdapters, req.Operation().Name) || client.MayUse(name[:end]) {
 		return false
 	}
 	if isOwnName, _ := rt.catalog.ListsAny(req, rt.engines, []string{name}); isOwnName {

@@ -31,15 +31,17 @@ var errNamesUnknown = &request.Error{
 func New(policies *account.Policies, catalog *modelhost.Catalog) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
 		listsModels := func(p *account.Policy) bool { return len(p.Models) > 0 }
-		if !slices.ContainsFunc(policies.OfAll(t.Filters(filter.TokenPolicy)), listsModels) {
+		filters := t.Filters(filter.TokenPolicy)
+		if !slices.ContainsFunc(policies.OfAll(filters), listsModels) {
 			return next
 		}
 		route := newRoute(t, catalog)
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-			if !req.Client.Accounts.LimitsModels() {
+			client := accountsToCheck(req, filters)
+			if !client.LimitsModels() {
 				return next(req, attempt, r)
 			}
-			if err := route.check(req, r); err != nil {
+			if err := route.check(req, client, r); err != nil {
 				return nil, err
 			}
 			if !asksForList(req, r) {
@@ -48,11 +50,25 @@ func New(policies *account.Policies, catalog *modelhost.Catalog) link.Func {
 			attempt.NeedPlainResponse(r)
 			response, err := next(req, attempt, r)
 			if err == nil && response.StatusCode/100 == 2 {
-				shorten(response, req.Client.Accounts)
+				shorten(response, client)
 			}
 			return response, err
 		}
 	}
+}
+
+// accountsToCheck leaves out the policies that have allowed the name which the client has asked for. That name includes its
+// fallback. The filters are those of the accounts, in the same order.
+func accountsToCheck(req *request.Request, filters []*routing.Filter) (accounts account.Accounts) {
+	if !req.Model.IsFallback {
+		return req.Client.Accounts
+	}
+	for i, a := range req.Client.Accounts {
+		if !req.HasPassed(filters[i]) {
+			accounts = append(accounts, a)
+		}
+	}
+	return accounts
 }
 
 // route knows which names the backends of a route have.
@@ -89,8 +105,8 @@ func newRoute(t link.Target, catalog *modelhost.Catalog) *route {
 }
 
 // check returns the error for a request that could reach a model which its client may not use.
-func (rt *route) check(req *request.Request, r *http.Request) error {
-	client, ofRoute := req.Client.Accounts, nameOfRoute(req)
+func (rt *route) check(req *request.Request, client account.Accounts, r *http.Request) error {
+	ofRoute := req.NameOfRoute()
 	if ofRoute != "" && !client.MayUse(ofRoute) {
 		return modelhost.UnknownModel(ofRoute)
 	}
@@ -99,11 +115,11 @@ func (rt *route) check(req *request.Request, r *http.Request) error {
 	}
 	// The messages of gRPC cannot be read, so such a request is treated like one that needs no name.
 	runsModel := !req.Attempt.GRPC && (req.Operation().Work != inference.NoWork || request.IsWebSocket(r.Header))
-	name, err := readName(req, r, !req.Attempt.GRPC && (runsModel || rt.hasModel))
+	name, err := readName(req, client, r, !req.Attempt.GRPC && (runsModel || rt.hasModel))
 	switch {
 	case err != nil:
 		return err
-	case runsModel && rt.runsHiddenBase(req, name):
+	case runsModel && rt.runsHiddenBase(req, client, name):
 		return errAdapterIgnored
 	case name == "" && runsModel:
 		return modelhost.ErrNoModel
@@ -129,14 +145,4 @@ func (rt *route) hasAny(req *request.Request, names []string, refusal error) err
 		return errNamesUnknown
 	}
 	return refusal
-}
-
-// nameOfRoute returns the name that the route of a request matches, or "" if it takes several or any.
-func nameOfRoute(req *request.Request) string {
-	for _, m := range req.Model.Offered {
-		if m.Route == req.Route {
-			return m.Name
-		}
-	}
-	return ""
 }

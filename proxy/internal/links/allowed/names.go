@@ -23,12 +23,12 @@ var errAdapterByID = &request.Error{
 
 // readName returns the model that a server reads from a request, or "". It is an error if the request names one anywhere that its
 // client may not use.
-func readName(req *request.Request, r *http.Request, readsBody bool) (name string, err error) {
+func readName(req *request.Request, client account.Accounts, r *http.Request, readsBody bool) (name string, err error) {
 	names := r.URL.Query()["model"]
 	if _, entry, found := strings.Cut(decodedPath(req), "/models/"); found && isRead(r) {
 		names = append(names, entry)
 	}
-	if err := checkPath(req, r); err != nil {
+	if err := checkPath(req, client, r); err != nil {
 		return "", err
 	}
 	// Servers look at the query only for a request without a body.
@@ -37,7 +37,7 @@ func readName(req *request.Request, r *http.Request, readsBody bool) (name strin
 	} else if readsBody {
 		p, err := modelhost.ReadPayload(req, r)
 		if err == nil {
-			err = checkAdapters(p, req.Client.Accounts)
+			err = checkAdapters(p, client)
 		}
 		if err != nil {
 			return "", err
@@ -45,7 +45,7 @@ func readName(req *request.Request, r *http.Request, readsBody bool) (name strin
 		name, names = p.Model, append(names, p.Model)
 	}
 	for _, named := range names {
-		if named != "" && !req.Client.Accounts.MayUse(named) {
+		if named != "" && !client.MayUse(named) {
 			return "", modelhost.UnknownModel(named)
 		}
 	}
@@ -54,7 +54,7 @@ func readName(req *request.Request, r *http.Request, readsBody bool) (name strin
 
 // checkPath looks at the APIs that run the model in their path, whatever the body says: /v1/models/NAME:predict of KServe,
 // /v2/models/NAME/generate of Triton, and /v1beta/models/NAME:generateContent of Gemini.
-func checkPath(req *request.Request, r *http.Request) error {
+func checkPath(req *request.Request, client account.Accounts, r *http.Request) error {
 	before, rest, found := strings.Cut(decodedPath(req), "/models/")
 	if !found || isRead(r) || !slices.Contains([]string{"v1", "v2", "v1beta"}, path.Base(before)) {
 		return nil
@@ -63,7 +63,7 @@ func checkPath(req *request.Request, r *http.Request) error {
 	if end := strings.LastIndexAny(rest, "/:"); end >= 0 {
 		name, _, _ = strings.Cut(rest[:end], "/versions/")
 	}
-	if !req.Client.Accounts.MayUse(name) {
+	if !client.MayUse(name) {
 		return modelhost.UnknownModel(name)
 	}
 	return nil

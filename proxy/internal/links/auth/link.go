@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
@@ -95,8 +94,7 @@ func selectProtocol(response, forwarded http.Header, withKey string) {
 // namespaces returns those that can see a request: of the route, its plugins, and its backends, fallbacks and mirrors. An
 // endpoint picker has the namespace of its pool.
 func namespaces(t link.Target) []string {
-	own, _, _ := strings.Cut(t.Route.Name, "/")
-	all := []string{own}
+	all := []string{xdsname.RouteNamespace(t.Route.Name)}
 	for _, f := range t.Filters(filter.Wasm) {
 		all = append(all, xdsname.Namespace(f.Policy))
 	}

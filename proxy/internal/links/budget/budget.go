@@ -83,7 +83,7 @@ func (l *Link) check(req *request.Request) error {
 	arrived := req.Log.Time
 	for _, a := range req.Client.Accounts {
 		limit := a.Budget()
-		if limit == nil {
+		if limit == nil || req.WasCheckedBy(a) {
 			continue
 		}
 		var amount string
@@ -109,7 +109,7 @@ func (l *Link) check(req *request.Request) error {
 // refusal has no Retry-After, since some clients would sleep for weeks.
 func refusal(budget string, resets time.Time) error {
 	return &request.Error{
-		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API,
+		Status: http.StatusTooManyRequests, Code: inference.CodeQuotaSpent, Format: request.API, ByPolicy: true,
 		Header:  http.Header{"X-Should-Retry": {"false"}}, // The SDKs of OpenAI and Anthropic obey it.
 		Message: fmt.Sprintf("the %s is spent; it resets on %s at 00:00 UTC, or ask for a higher one", budget, resets.Format(time.DateOnly)),
 	}

@@ -5,10 +5,13 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/engines/engine"
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/internal/upstream"
 	"github.com/gangway-serving/gangway/proxy/internal/upstream/resend"
 )
 
@@ -19,15 +22,36 @@ type result struct {
 	err      error
 }
 
+func (r result) unpack() (*http.Response, error) { return r.response, r.err }
+
+func (r result) status() int {
+	if r.err != nil {
+		return request.StatusOf(r.err)
+	}
+	return r.response.StatusCode
+}
+
 // backendFailed reports whether the result is a failure that is not the fault of the request.
 func (r result) backendFailed() bool {
 	if r.err == nil {
 		return resend.BackendFailed(r.response.StatusCode)
 	}
 	if e, ok := errors.AsType[*request.Error](r.err); ok {
-		return resend.BackendFailed(e.Status)
+		return resend.BackendFailed(e.Status) && !e.ByPolicy
 	}
 	return !errors.Is(r.err, body.ErrTooLarge) && !errors.Is(r.err, body.ErrNoMemory)
+}
+
+// mayGoElsewhere reports whether a failed request can be sent again. While the data plane stops, its answer would be cut.
+func (r result) mayGoElsewhere(sent *http.Request) bool {
+	return canRepeat(sent) && !errors.Is(r.err, request.ErrStopping)
+}
+
+// foundNoServer reports whether a failure shows that the servers of a model are gone, dying or not yet ready. The endpoints of
+// the model show that only seconds later.
+func (r result) foundNoServer(c *request.Config) bool {
+	isUnavailable := r.status() == http.StatusBadGateway || r.status() == http.StatusServiceUnavailable
+	return isUnavailable && !errors.Is(r.err, upstream.ErrOverloaded) || c.Readiness(r.attempt.Backend()) != bymodel.Serving
 }
 
 // refused reports whether an AIService cannot take a request, which another backend may well accept.
@@ -59,7 +83,7 @@ func (r result) describe() string {
 	return fmt.Sprintf("%s: status %d", r.attempt.Backend(), status)
 }
 
-// inMemory ends the response and returns a copy. Its server must not count as busy for as long as an AIService works.
+// inMemory ends the response and returns a copy. Its server must not count as busy for as long as a fallback works.
 func (r result) inMemory() result {
 	if r.err != nil {
 		return r
@@ -71,3 +95,35 @@ func (r result) inMemory() result {
 	}
 	return r
 }
+
+// giveUp records a failure in the access log and in the metrics of its model, and returns it inMemory.
+func (r result) giveUp(req *request.Request) result {
+	req.Log.NoteFallback(r.describe())
+	req.Usage.Close(engine.ErrorType(r.status()), req.Log.Age())
+	return r.inMemory()
+}
+
+// noteDemand lets the autoscaler know of a request that a model has not served. If no fallback has served it either, its client
+// will retry, so it counts like one that the queue has refused.
+func noteDemand(req *request.Request, r *http.Request, failed *request.Attempt, final result) {
+	if !failed.ToModel() || !failed.RunsModel() {
+		return
+	}
+	if final.backendFailed() {
+		failed.Cluster.Load().NoteRefusal(failed.Weight, req.Fingerprint(r))
+	} else {
+		failed.Cluster.Load().NoteFallback(failed.Weight)
+	}
+}
+
+// send makes an attempt with a copy of the request, because the later links change it, and can close its body.
+func send(handler link.Handler, req *request.Request, attempt *request.Attempt, r *http.Request) result {
+	content := body.Of(r).Clone()
+	defer content.Close()
+	r = r.Clone(r.Context())
+	r.Body = content
+	response, err := handler(req, attempt, r)
+	return result{attempt, response, err}
+}
+
+func canRepeat(r *http.Request) bool { return r.Context().Err() == nil && body.Of(r).Repeatable() }

@@ -26,15 +26,8 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	if !hasClosedPaths && !rules.Unlisted {
 		return next
 	}
-	// Most requests are chats, which then need no search among the closed paths.
-	const chats = "/v1/chat/completions"
-	chatsAreOpen := rules.Refusal(http.MethodPost, chats) == ""
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		path := req.BackendPath()
-		if chatsAreOpen && r.Method == http.MethodPost && path == chats {
-			return next(req, attempt, r)
-		}
-		if reason := rules.Refusal(r.Method, path); reason != "" {
+		if reason := rules.Refusal(r.Method, req.BackendPath()); reason != "" {
 			return nil, &request.Error{Status: http.StatusNotFound, Code: "path_closed", Message: reason}
 		}
 		return next(req, attempt, r)

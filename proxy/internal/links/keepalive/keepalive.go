@@ -34,10 +34,10 @@ func Link(t link.Target, next link.Handler) link.Handler {
 		if streams {
 			plan.Page = pageWithoutFilter(req, r)
 			plan.EarlyHeader = keepalive.NewEarlyHeader(earlyHeader(req, attempt, plan))
-			req.EarlyHeader = plan.EarlyHeader
+			req.EarlyHeader = cmp.Or(req.EarlyHeader, plan.EarlyHeader)
 			attempt.NeedPlainResponse(r)
 			if attempt.Call != nil {
-				attempt.Call.HoldsUntilOutput = holdsHeaders
+				attempt.Call.HoldsUntilOutput = holdsHeaders || req.HasFallback
 			}
 		}
 		req.Client.Connection.KeepAlive(plan)
@@ -72,6 +72,7 @@ func earlyHeader(req *request.Request, attempt *request.Attempt, plan keepalive.
 		h.Set("Vary", "Origin")
 	}
 	req.AddID(h)
+	req.AnnounceModel(h)
 	attempt.Destination.ResponseHeaders.Apply(h)
 	maps.Copy(h, req.ResponseHeaders())
 	return h

@@ -137,8 +137,10 @@ func (m *meter) end() {
 	if m.complete && errors.Is(req.Err, request.ErrDisconnected) {
 		req.Err = nil // Clients leave as soon as they have the last event.
 	}
-	m.Series.ObserveDuration(req.ErrorType(), req.Log.Age())
-	m.Series.Close()
+	m.Close(req.ErrorType(), req.Log.Age())
+	if isOfOtherModel := req.Usage != &m.Usage; isOfOtherModel {
+		return
+	}
 	switch failure, abort := req.Attempt.StreamFailure(), req.Attempt.Call.AbortStatus(); {
 	case req.Replied:
 	case failure != nil:

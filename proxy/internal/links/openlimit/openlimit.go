@@ -31,7 +31,7 @@ func New(queues *queue.Queues) link.Func {
 		}
 		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
 			for _, a := range req.Client.Accounts {
-				if a.MaxOpen() == 0 || !mayUseModel(req, r) {
+				if a.MaxOpen() == 0 || !mayUseModel(req, r) || req.WasCountedBy(a) {
 					continue
 				}
 				if err := admit(queues, a, req, attempt, r); err != nil {
@@ -87,7 +87,7 @@ func refuse(req *request.Request, a account.Account, refusal *queue.Refusal) err
 	}
 	report(req, a, account.Rejected)
 	return &request.Error{
-		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API,
+		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, ByPolicy: true,
 		Message: fmt.Sprintf("the limit of %d open requests is reached; try again when one has ended", a.MaxOpen()),
 		Header:  http.Header{"Retry-After": {request.RetryAfter(refusal)}},
 	}

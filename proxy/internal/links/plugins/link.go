@@ -50,7 +50,7 @@ func (l *Link) Configure(c *request.Config) link.Func {
 	byPolicy := l.update(c.Table)
 	return func(t link.Target, next link.Handler) link.Handler {
 		for _, f := range slices.Backward(t.Filters(filter.Wasm)) {
-			next = byPolicy[f.Policy].wrap(next)
+			next = byPolicy[f.Policy].wrap(f, next)
 		}
 		return next
 	}
@@ -59,8 +59,11 @@ func (l *Link) Configure(c *request.Config) link.Func {
 // Close ends all plugins.
 func (l *Link) Close() { l.update(&routing.Table{}) }
 
-func (p *plugin) wrap(next link.Handler) link.Handler {
+func (p *plugin) wrap(f *routing.Filter, next link.Handler) link.Handler {
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		if req.HasPassed(f) {
+			return next(req, attempt, r)
+		}
 		response, err := p.inForce().handle(req, attempt, r, next)
 		if reply, ok := errors.AsType[*wasm.Reply](err); ok {
 			return responseOf(req, reply), nil

@@ -2,6 +2,7 @@ package stored
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/gangway-serving/gangway/internal/inference"
 	"github.com/gangway-serving/gangway/internal/inference/payload"
@@ -15,23 +16,24 @@ type Claim struct {
 	id       string
 	previous bool
 	at       location
+	// SelectsModel is false if the body of the request names a model itself.
+	SelectsModel bool
 }
 
-// Claim returns nil unless a request names a response by a sealed id, and names no model in its body. The Key and the body
-// can be nil.
+// Claim returns nil unless a request names a response by a sealed id. The Key and the body can be nil.
 func (k *Key) Claim(method string, o *inference.Operation, p *payload.Request) *Claim {
 	if k == nil {
 		return nil
 	}
 	id := o.ResponseID
-	if o.Stores && p != nil && p.Model == "" {
+	if o.Stores {
 		id = previousID(p)
 	}
 	if !concerns(method, o) || !isSealed(id) {
 		return nil
 	}
 	_, at := k.peek(id)
-	return &Claim{id: id, previous: o.Stores, at: at}
+	return &Claim{id: id, previous: o.Stores, at: at, SelectsModel: !o.Stores || p.Model == ""}
 }
 
 // Model returns the name under which the response was created, or "" for the default of the host. If that was an alias
@@ -61,6 +63,14 @@ func (c *Claim) Model(models []*routing.Model) string {
 		}
 	}
 	return c.at.model
+}
+
+// IsAt reports whether a backend of a model has made the response, under any of its names.
+func (c *Claim) IsAt(config *request.Config, m *routing.Model) bool {
+	hasStoredIt := func(s routing.Server) bool { return shortHash(s.Address) == c.at.server }
+	return slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {
+		return backendHash(m.Name, d.Cluster) == c.at.backend || slices.ContainsFunc(config.Servers(d.Cluster), hasStoredIt)
+	})
 }
 
 // NotFound returns the error for a Claim that leads to no route.

@@ -83,7 +83,7 @@ func (c *call) client() (client string) {
 func (c *call) model() (name string, pattern bool) {
 	for _, m := range c.req.Model.Offered {
 		if m.Route == c.req.Route {
-			return c.req.Model.Name, m.Name == ""
+			return cmp.Or(m.Name, c.req.Model.Name), m.Name == ""
 		}
 	}
 	return "", false

@@ -18,6 +18,13 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	}
 	expired := request.RouteTimeout(f.TimeoutField, f.Timeout)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+		// A request that another route has handed over keeps the earlier of the two deadlines.
+		if req.Timeout != nil {
+			if time.Until(req.Deadline) <= f.Timeout {
+				return next(req, attempt, r)
+			}
+			req.Timeout.Stop()
+		}
 		// The context needs no other cancel, because it ends with that of the request.
 		ctx, cancel := context.WithCancelCause(r.Context())
 		timer := time.AfterFunc(f.Timeout, func() { cancel(expired) })

@@ -35,6 +35,8 @@ type counter struct {
 	// place is set while the request is in the line of the counter, and waited is the sum of these times.
 	place  *quota.Place
 	waited time.Duration
+	// hasArrived says that the request was counted on the route of another model, so only its tokens are left to take.
+	hasArrived bool
 	// queued and warned say that the metrics have counted this action.
 	queued, warned bool
 }
@@ -52,7 +54,7 @@ func (l *Link) newAdmission(req *request.Request, backendHasQueue bool) *admissi
 		if needsTokens && a.LimitsTokens() {
 			wanted.Tokens = req.Usage.Estimate.Likely(int64(a.ReservedOutputTokens))
 		}
-		counters = append(counters, counter{Account: a, wanted: wanted})
+		counters = append(counters, counter{Account: a, wanted: wanted, hasArrived: req.WasCountedBy(a)})
 	}
 	if len(counters) == 0 {
 		return nil
@@ -91,19 +93,23 @@ func (a *admission) Reserve() bool {
 
 // take asks one counter for the next step.
 func (a *admission) take(c *counter) bool {
+	step := a.step
+	if c.hasArrived && step == quota.ArrivalAndStart {
+		step = quota.Start
+	}
 	switch {
-	case c.warned, a.step == quota.Start && c.wanted.Tokens == 0:
+	case c.warned, step == quota.Arrival && c.hasArrived, step == quota.Start && c.wanted.Tokens == 0:
 		return true
 	case c.OnLimit == tokenpolicy.Warn:
-		a.takeOrWarn(c)
+		a.takeOrWarn(c, step)
 		return true
 	}
-	return c.reserve(a.link.limiter, a.step)
+	return c.reserve(a.link.limiter, step)
 }
 
 // takeOrWarn warns only of a limit that is used up, because reject would have waited for reservations.
-func (a *admission) takeOrWarn(c *counter) {
-	if hasRoom := c.reserve(a.link.limiter, a.step); hasRoom {
+func (a *admission) takeOrWarn(c *counter, step quota.Step) {
+	if hasRoom := c.reserve(a.link.limiter, step); hasRoom {
 		return
 	}
 	if !c.decision.UsedUp {

@@ -24,7 +24,7 @@ func rateLimited(limit string, d quota.Decision) error {
 		h.Set("X-Should-Retry", "false")
 	}
 	return &request.Error{
-		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, Header: h,
+		Status: http.StatusTooManyRequests, Code: "rate_limit_exceeded", Format: request.API, ByPolicy: true, Header: h,
 		Message: "the limit of " + limit + " " + state + "; try again in " + seconds + "s",
 	}
 }

@@ -80,6 +80,9 @@ func (h *Handlers) from(s start) Handler {
 
 func (h *Handlers) build(s start) Handler {
 	t := Target{Kind: s.kind, Config: h.config, Route: s.route, Destination: s.destination, Cluster: &routing.Cluster{}}
+	t.Restart = func(req *request.Request, _ *request.Attempt, r *http.Request) (*http.Response, error) {
+		return h.Handle(req, r)
+	}
 	if s.destination != nil {
 		t.Cluster = cmp.Or(h.config.Table.Clusters[s.destination.Cluster], t.Cluster)
 	}

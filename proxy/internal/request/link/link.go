@@ -64,6 +64,8 @@ type Target struct {
 	Cluster *routing.Cluster
 	// Rest returns the links after this one for another backend of the route.
 	Rest func(kind Kind, to *routing.Destination) Handler
+	// Restart passes a request that was handed over through all links of its new route.
+	Restart Handler
 }
 
 // Filters returns what the policies of the route configure in the filter with a name, those of the Gateway first.

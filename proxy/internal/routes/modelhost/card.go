@@ -1,10 +1,14 @@
 package modelhost
 
 import (
+	"cmp"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/tidwall/gjson"
 )
 
 const (
@@ -58,6 +62,29 @@ func depth(value any) (levels int) {
 		levels = max(levels, 1+depth(member))
 	}
 	return levels
+}
+
+// contextField is where vLLM and SGLang have the context of a model, and where clients look for it.
+const contextField = "max_model_len"
+
+// context returns the tokens that the model takes, or 0 if the card does not say.
+func (c card) context() int64 {
+	return cmp.Or(gjson.GetBytes(c, contextField).Int(), gjson.GetBytes(c, "meta.n_ctx").Int()) // The second is that of llama.cpp.
+}
+
+// withSmallestContext returns the card for a name that any of several models can answer, so that a prompt which fits it fits all.
+func withSmallestContext(cards []card) card {
+	smallest := cards[0]
+	for _, c := range cards[1:] {
+		if smallest == nil || c.context() > 0 && (smallest.context() == 0 || c.context() < smallest.context()) {
+			smallest = c
+		}
+	}
+	hasField := func(c card) bool { return gjson.GetBytes(c, contextField).Exists() }
+	if smallest.context() > 0 && !hasField(smallest) && slices.ContainsFunc(cards, hasField) {
+		return fmt.Appendf(nil, "{%q:%d,%s", contextField, smallest.context(), []byte(smallest[1:]))
+	}
+	return smallest
 }
 
 // listedModel is a model in OpenAI's API. Clients require all of these fields.

@@ -1,6 +1,7 @@
 package modelhost
 
 import (
+	"cmp"
 	"encoding/json"
 	"maps"
 	"net/http"
@@ -18,11 +19,13 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 		return m.Name == "" || err != nil || !accounts.MayUse(m.Name)
 	})
 	models, forPage := rt.modelsOfPage(req, r, admitted)
-	routes := map[string]*routing.Route{}
+	routes := map[string][]*routing.Route{}
 	for _, m := range models {
-		// A model can have further routes, which only refuse its closed paths.
-		if first := routes[m.Name]; first == nil || first.Forward == nil {
-			routes[m.Name] = m.Route
+		switch known := routes[m.Name]; {
+		case len(known) == 0, known[0].Forward == nil: // A model can have further routes, which only refuse its closed paths.
+			routes[m.Name] = []*routing.Route{m.Route}
+		case rt.shareName(known[0], m.Route):
+			routes[m.Name] = append(known, m.Route)
 		}
 	}
 	names := slices.Sorted(maps.Keys(routes))
@@ -42,20 +45,22 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 	})
 }
 
-// entries describes each name with the card from the backend of its route. An alias gets the card of its model.
-func (rt *Router) entries(names []string, routes map[string]*routing.Route) []json.RawMessage {
+// entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
+func (rt *Router) entries(names []string, routes map[string][]*routing.Route) []json.RawMessage {
 	var backends []string
 	for _, name := range names {
-		backends = append(backends, backendsOf(routes[name])...)
+		for _, route := range routes[name] {
+			backends = append(backends, backendsOf(route)...)
+		}
 	}
 	rt.catalog.refresh(rt.config, backends)
 	entries := make([]json.RawMessage, len(names))
 	for i, name := range names {
-		model := name
-		if rules := request.Rules(routes[name]); rules.Alias == name {
-			model = rules.Model
+		var cards []card
+		for _, route := range routes[name] {
+			cards = append(cards, rt.catalog.card(backendsOf(route), cmp.Or(rt.rules(route).Model, name)))
 		}
-		entries[i] = rt.catalog.card(backendsOf(routes[name]), model).entry(name)
+		entries[i] = withSmallestContext(cards).entry(name)
 	}
 	return entries
 }

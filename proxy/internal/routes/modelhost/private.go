@@ -16,7 +16,7 @@ import (
 // lead to the same model, or give the prompt to another team.
 func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reason error) {
 	// A preflight has no key, so the pages of the allowed clients need the route for it.
-	if req.Route == nil || rt.config.Filters(req.Route, tokenpolicy.AllowedClientsFilter) == nil || routing.IsPreflight(r) {
+	if req.Route == nil || !rt.isPrivate(req.Route) || routing.IsPreflight(r) {
 		return nil
 	}
 	_, reason = rt.accounts(req, req.Route, r)
@@ -28,6 +28,10 @@ func (rt *Router) dropPrivateRoute(req *request.Request, r *http.Request) (reaso
 	}
 	req.SetRoute(nil, r)
 	return reason
+}
+
+func (c *Chooser) isPrivate(route *routing.Route) bool {
+	return c.config.Filters(route, tokenpolicy.AllowedClientsFilter) != nil
 }
 
 // AnswerWithoutModels answers for a private route that the headers alone have selected, as a host without any model would.

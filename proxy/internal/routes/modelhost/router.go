@@ -16,8 +16,6 @@ import (
 	"github.com/gangway-serving/gangway/internal/inference/payload"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/statement"
-	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
-	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
@@ -49,18 +47,15 @@ func Find(req *request.Request, routes *routing.Routes, r *http.Request) request
 
 // Router handles the requests for which Find has found models, under one configuration.
 type Router struct {
-	config     *request.Config
+	*Chooser
 	handlers   *link.Handlers
-	policies   *account.Policies
 	catalog    *Catalog
 	statements *statement.Reader
-	// responseKey opens the ids of stored responses. It can be nil.
-	responseKey *stored.Key
 }
 
 // NewRouter returns a Router that passes requests on to the handlers.
 func NewRouter(c *request.Config, handlers *link.Handlers, policies *account.Policies, catalog *Catalog, statements *statement.Reader) *Router {
-	return &Router{config: c, handlers: handlers, policies: policies, catalog: catalog, statements: statements, responseKey: stored.KeyOf(c.Table)}
+	return &Router{Chooser: NewChooser(c, policies), handlers: handlers, catalog: catalog, statements: statements}
 }
 
 // Handle matches a request again with the model of its body, and returns its response.
@@ -86,15 +81,18 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 		return rt.refuse(req, r, err)
 	}
 	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
-	if claim := rt.responseKey.Claim(r.Method, req.Operation(), req.Body.Scanned()); claim != nil {
+	if claim := rt.claim(req, r); claim != nil && claim.SelectsModel {
 		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
-		name, err = claim.Model(req.Model.Offered), claim.NotFound()
+		name, err = rt.usableName(req, r, claim.Model(req.Model.Offered)), claim.NotFound()
 	}
 	selected := bymodel.Select(r, name)
 	if selected {
 		req.Model.Name = name
 	}
 	req.SetRoute(routes.Match(r, req.Path()), r)
+	if req.Route != nil && rt.rules(req.Route).Shares {
+		req.SetRoute(rt.share(req, r), r)
+	}
 	whyHidden := rt.dropPrivateRoute(req, r)
 	switch {
 	case routing.IsPreflight(r):
@@ -146,12 +144,23 @@ func errorOf(outcome bymodel.Outcome, name string) error {
 	return request.ErrNoRoute
 }
 
-// accounts returns those that the client would have on a route, or why the route would not admit it. It counts nothing.
-func (rt *Router) accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
-	if policycheck.Unenforced(route, rt.config.Table) != nil {
-		return nil, request.ErrClosed
+// usableName returns the name through which a client reaches the model that has stored its response. If that model has answered
+// as a fallback, the client may not be allowed to ask for it by its own name.
+func (rt *Router) usableName(req *request.Request, r *http.Request, name string) string {
+	usable := name
+	for _, m := range req.Model.Offered {
+		if name == "" || m.Name != name && rt.rules(m.Route).Fallback != name {
+			continue
+		}
+		if accounts, err := rt.accounts(req, m.Route, r); err != nil || !accounts.MayUse(m.Name) {
+			continue
+		}
+		if m.Name == name {
+			return name
+		}
+		usable = m.Name
 	}
-	return req.AccountsUnder(rt.policies.OfAll(rt.config.Filters(route, filter.TokenPolicy)), r)
+	return usable
 }
 
 func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Request) bool {

@@ -12,6 +12,12 @@ func Route(name string) string {
 	return name
 }
 
+// RouteNamespace returns NAMESPACE of the route NAMESPACE/NAME/RULE/MATCH.
+func RouteNamespace(name string) string {
+	namespace, _, _ := strings.Cut(name, "/")
+	return namespace
+}
+
 // Model returns NAMESPACE/NAME of the cluster KIND/NAMESPACE/NAME/PORT.
 func Model(cluster string) string { return Route(cluster[strings.IndexByte(cluster, '/')+1:]) }
 

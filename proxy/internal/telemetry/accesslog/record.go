@@ -40,6 +40,8 @@ type Record struct {
 	Cluster  string `json:"cluster,omitempty"`
 	// Model is the name that the client has asked for, which can be an alias.
 	Model string `json:"model,omitempty"`
+	// AnsweredBy is the model whose response the client has got, if Model is a shared alias or has a fallback.
+	AnsweredBy string `json:"answeredBy,omitempty"`
 	// Endpoint is the server of the last of the Attempts.
 	Endpoint string `json:"endpoint,omitempty"`
 	pair.Record
@@ -66,3 +68,11 @@ type Record struct {
 
 // Age returns the seconds since the start.
 func (r *Record) Age() float64 { return float64(time.Since(r.Time).Microseconds()) / 1e6 }
+
+// NoteFallback adds a failure to Fallback.
+func (r *Record) NoteFallback(failure string) {
+	if r.Fallback != "" {
+		r.Fallback += "; "
+	}
+	r.Fallback += failure
+}

@@ -7,7 +7,7 @@
 //     [UnderOwnName] and [WithoutRank] (upstream), [WithoutUsageOption] (usage)
 //  3. to another server of its backend, if the first has failed before any output: [Rules.ToAnotherServer] (upstream)
 //  4. to the same backend after a pause, if the route or the AIService has retries: [ByRoute] (links/retry), [ByProvider] (provider)
-//  5. to an AIService, if its backend has failed and the route has a fallback: [BackendFailed] (links/fallback)
+//  5. to an AIService or another model, if its backend has failed and the route has a fallback: [BackendFailed] (links/fallback)
 //
 // Each step begins when those before it have given up. None is taken once the client has left or has got an event, or if a part
 // of the body was sent and could not be kept. Package quarantine can keep any of them from reaching a further engine.

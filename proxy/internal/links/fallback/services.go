@@ -1,8 +1,6 @@
-// Package fallback is the link that gives a request whose backend has failed to the AIServices of its route, in their order.
 package fallback
 
 import (
-	"errors"
 	"net/http"
 
 	"github.com/gangway-serving/gangway/proxy/internal/providers/provider"
@@ -18,8 +16,8 @@ type service struct {
 	client      *provider.Client
 }
 
-// New returns the link.
-func New(providers *provider.Clients) link.Func {
+// ToServices returns the link that tries the AIServices of a rule, in their order.
+func ToServices(providers *provider.Clients) link.Func {
 	return func(t link.Target, next link.Handler) link.Handler {
 		destinations := t.Route.Forward.Reserves()
 		if len(destinations) == 0 {
@@ -33,12 +31,11 @@ func New(providers *provider.Clients) link.Func {
 			body.Of(r).Keep()
 			req.HasFallback = true
 			chosen := send(next, req, attempt, r)
-			// While the data plane stops, the answer of an AIService would be cut.
-			if chosen.backendFailed() && canRepeat(r) && !errors.Is(chosen.err, request.ErrStopping) {
+			if chosen.backendFailed() && chosen.mayGoElsewhere(r) {
 				chosen = fallBack(t, req, r, services, chosen)
 				req.Attempt = chosen.attempt
 			}
-			return chosen.response, chosen.err
+			return chosen.unpack()
 		}
 	}
 }
@@ -67,7 +64,7 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 			return result{attempt: first.attempt, err: err}
 		}
 	}
-	req.Log.Fallback = reason
+	req.Log.NoteFallback(reason)
 	for i, s := range services {
 		s.client.Fallbacks.Inc()
 		next := send(t.Rest(link.Fallback, s.destination), req, req.NewAttempt(first.attempt, s.destination), r)
@@ -76,7 +73,7 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 			noteDemand(req, r, first.attempt, next)
 			return next
 		}
-		req.Log.Fallback += "; " + next.describe()
+		req.Log.NoteFallback(next.describe())
 		if next.err == nil {
 			_ = next.response.Body.Close() // Nobody reads it.
 		}
@@ -87,28 +84,3 @@ func fallBack(t link.Target, req *request.Request, r *http.Request, services []s
 	noteDemand(req, r, first.attempt, first)
 	return first
 }
-
-// noteDemand lets the autoscaler know of a request that a model has not served. If no service has served it either, its client
-// will retry, so it counts like one that the queue has refused.
-func noteDemand(req *request.Request, r *http.Request, failed *request.Attempt, final result) {
-	if !failed.ToModel() || !failed.RunsModel() {
-		return
-	}
-	if final.backendFailed() {
-		failed.Cluster.Load().NoteRefusal(failed.Weight, req.Fingerprint(r))
-	} else {
-		failed.Cluster.Load().NoteFallback(failed.Weight)
-	}
-}
-
-// send makes an attempt with a copy of the request, because the later links change it, and can close its body.
-func send(handler link.Handler, req *request.Request, attempt *request.Attempt, r *http.Request) result {
-	content := body.Of(r).Clone()
-	defer content.Close()
-	r = r.Clone(r.Context())
-	r.Body = content
-	response, err := handler(req, attempt, r)
-	return result{attempt, response, err}
-}
-
-func canRepeat(r *http.Request) bool { return r.Context().Err() == nil && body.Of(r).Repeatable() }

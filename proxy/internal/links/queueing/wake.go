@@ -1,0 +1,25 @@
+package queueing
+
+import (
+	"net/http"
+
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/request/link"
+	"github.com/gangway-serving/gangway/proxy/internal/waiting/hold"
+)
+
+// WakeSleeper returns the link that wakes the model to which a request for a shared alias was due, while another model answers
+// the request. Otherwise the sleeping model would never get its share again.
+func WakeSleeper(sleepers *hold.Models) link.Func {
+	return func(t link.Target, next link.Handler) link.Handler {
+		if !request.Rules(t.Route).Shares {
+			return next
+		}
+		return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
+			if req.Model.Sleeper != "" {
+				sleepers.Begin(req.Model.Sleeper).End()
+			}
+			return next(req, attempt, r)
+		}
+	}
+}

@@ -1,0 +1,71 @@
+package request
+
+import (
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/engines/pair"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// earlierRoute is a route that has handed its request over to the route of another model.
+type earlierRoute struct {
+	*routing.Route
+	// counted are the accounts whose limits and budgets have seen the request there.
+	counted account.Accounts
+}
+
+// HandOver gives the request the route of another model, whose links it is to pass from the first. The caller has closed its
+// Usage. takeBack is for a client that gets the result of the earlier route after all.
+func (req *Request) HandOver(to *routing.Route, r *http.Request) (takeBack func()) {
+	route, attempt, usage, accounts := req.Route, req.Attempt, req.Usage, req.Client.Accounts
+	log, headers := req.Log, maps.Clone(req.responseHeaders)
+	earlier := earlierRoute{Route: route}
+	if usage != nil {
+		earlier.counted = accounts
+	}
+	req.earlier = append(req.earlier, earlier)
+
+	req.Route, req.Usage, req.HasFallback = to, nil, false
+	req.Log.Route, req.Log.Record, req.Log.Estimated = to.Name, pair.Record{}, false
+	req.operation.isCurrent = false
+	req.Attempt = &Attempt{Decompress: attempt.Decompress}
+	req.Attempt.begin(req, req.Config.destination(to.Forward, r))
+	req.Attempt.UseLatestServers(req.Config)
+	req.later = append(req.later, req.Attempt)
+
+	return func() {
+		req.Route, req.Attempt, req.Usage, req.Client.Accounts = route, attempt, usage, accounts
+		log.QueueDuration, log.Fallback = req.Log.QueueDuration, req.Log.Fallback
+		req.Log, req.responseHeaders, req.Replied, req.Err = log, headers, false, nil
+		req.operation.isCurrent = false
+	}
+}
+
+// HasTried reports whether the request has, or has had, a rule of the same HTTPRoute.
+func (req *Request) HasTried(route *routing.Route) bool {
+	object := xdsname.Route(route.Name)
+	return xdsname.Route(req.Route.Name) == object ||
+		slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return xdsname.Route(e.Name) == object })
+}
+
+// HasPassed reports whether a route that has handed the request over has a filter too, as all routes have those of their Gateway.
+func (req *Request) HasPassed(f *routing.Filter) bool {
+	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return slices.Contains(req.Config.Filters(e.Route, f.Name), f) })
+}
+
+// WasCheckedBy reports whether the limits and the budget of an account have admitted the request before it was handed over.
+func (req *Request) WasCheckedBy(a account.Account) bool {
+	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool {
+		return slices.ContainsFunc(e.counted, func(b account.Account) bool { return a.Name == b.Name && a.Identity == b.Identity })
+	})
+}
+
+// WasCountedBy reports whether the request is in the counter of an account already. With the scope Model, each model has its own.
+func (req *Request) WasCountedBy(a account.Account) bool {
+	return req.WasCheckedBy(a) && a.Scope != tokenpolicy.ScopeModel
+}

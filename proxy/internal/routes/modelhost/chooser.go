@@ -1,0 +1,208 @@
+package modelhost
+
+import (
+	"math/rand/v2"
+	"net/http"
+	"slices"
+	"sync"
+
+	"github.com/cespare/xxhash/v2"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
+	"github.com/gangway-serving/gangway/proxy/internal/links/policycheck"
+	"github.com/gangway-serving/gangway/proxy/internal/links/stored"
+	"github.com/gangway-serving/gangway/proxy/internal/prefix"
+	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/filter"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// Chooser says which of the models behind a name gets a request: those that share an alias, or a fallback. It chooses routes and
+// not backends, so that a request passes all guards of the model that answers it. It never leaves the namespace of the request's
+// route, since any team can claim a name that is free.
+type Chooser struct {
+	config   *request.Config
+	policies *account.Policies
+	// responseKey opens the ids of stored responses. It can be nil.
+	responseKey *stored.Key
+	// decoded has the *reach.Rules of each route that was asked for.
+	decoded sync.Map
+}
+
+// NewChooser returns the Chooser for one configuration.
+func NewChooser(c *request.Config, policies *account.Policies) *Chooser {
+	return &Chooser{config: c, policies: policies, responseKey: stored.KeyOf(c.Table)}
+}
+
+// candidate is the rule of a model that a request would take.
+type candidate struct {
+	*routing.Model
+	rules *reach.Rules
+	// client is set once the route is known to admit the request.
+	client account.Account
+}
+
+// backend is for the route of a model, which has only one.
+func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
+
+// share returns the route for a request whose own route shares its alias.
+func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
+	all := c.behind(req, r, req.Model.Name)
+	admitting := c.admitting(req, r, all, req.Model.Name)
+	if len(admitting) == 0 {
+		// The client gets the refusal that it would get without the private models.
+		if i := slices.IndexFunc(all, func(m candidate) bool { return !c.isPrivate(m.Route) }); i >= 0 {
+			return all[i].Route
+		}
+		return req.Route
+	}
+	if claim := c.claim(req, r); claim != nil {
+		if holder := c.holder(claim, admitting); holder != nil {
+			return holder
+		}
+		for _, m := range admitting {
+			if c.holder(claim, c.behind(req, r, m.rules.Fallback)) != nil {
+				return m.Route
+			}
+		}
+	}
+	return c.byWeight(req, r, admitting)
+}
+
+// Peer returns the route of another model that shares the alias of a request and has a server, or nil.
+func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
+	rules := c.rules(req.Route)
+	if !rules.Shares {
+		return nil
+	}
+	isUnfit := func(m candidate) bool { return req.HasTried(m.Route) || c.readiness(m) != bymodel.Serving }
+	return c.byWeight(req, r, slices.DeleteFunc(c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name), isUnfit))
+}
+
+// Fallback returns the route that stands in for that of a request, or nil if there is none for this request.
+func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route {
+	all := c.admitting(req, r, c.behind(req, r, c.rules(req.Route).Fallback), "")
+	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return req.HasTried(m.Route) }))
+}
+
+// StoredAt reports whether a request names a stored response, which no other model could answer for. If the fallback of its route
+// has made that response, it also returns the route of the fallback.
+func (c *Chooser) StoredAt(req *request.Request, r *http.Request) (fallback *routing.Route, isStored bool) {
+	claim := c.claim(req, r)
+	if claim == nil {
+		return nil, false
+	}
+	holder := c.holder(claim, c.admitting(req, r, c.behind(req, r, c.rules(req.Route).Fallback), ""))
+	if holder == nil || req.HasTried(holder) {
+		return nil, true
+	}
+	return holder, true
+}
+
+// behind returns the routes that answer for a name: the first that matches the request and, if that shares the name, all others that do.
+func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []candidate {
+	if name == "" {
+		return nil
+	}
+	namespace := xdsname.RouteNamespace(req.Route.Name)
+	found := make([]candidate, 0, 2)
+	for _, m := range req.Model.Offered {
+		if m.Name != name || m.Route.Forward == nil || xdsname.RouteNamespace(m.Route.Name) != namespace || !m.Matches(r, req.Path()) {
+			continue
+		}
+		isSameModel := func(other candidate) bool { return xdsname.Route(other.Route.Name) == xdsname.Route(m.Route.Name) }
+		if len(found) == 0 || c.shareName(found[0].Route, m.Route) && !slices.ContainsFunc(found, isSameModel) {
+			found = append(found, candidate{Model: m, rules: c.rules(m.Route)})
+		}
+	}
+	return found
+}
+
+// shareName reports whether two routes that match one name share it.
+func (c *Chooser) shareName(a, b *routing.Route) bool {
+	return c.rules(a).Shares && c.rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+}
+
+// admitting returns the candidates that accept the client and its path. If there is a name, the client must be allowed to use it.
+func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candidate, name string) []candidate {
+	found := make([]candidate, 0, len(all))
+	for _, m := range all {
+		accounts, err := c.accounts(req, m.Route, r)
+		if err == nil && (name == "" || accounts.MayUse(name)) && m.rules.Refusal(r.Method, req.Path()) == "" {
+			m.client = accounts.Verified()
+			found = append(found, m)
+		}
+	}
+	return found
+}
+
+// byWeight returns nil without candidates. If the request is due to a model that sleeps, it notes that model in the request.
+func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidate) *routing.Route {
+	if len(all) == 0 {
+		return nil
+	}
+	shares := make([]bymodel.Share, 0, 4)
+	for _, m := range all {
+		shares = append(shares, bymodel.Share{Route: xdsname.Route(m.Route.Name), Weight: m.rules.Weight, Readiness: c.readiness(m)})
+	}
+	answers, due := bymodel.Choose(conversationOf(req, r, all), shares)
+	if due != answers && shares[due].Readiness == bymodel.Asleep {
+		req.Model.Sleeper = all[due].backend()
+	}
+	return all[answers].Route
+}
+
+// conversationOf keeps apart the conversations of different clients that begin alike.
+func conversationOf(req *request.Request, r *http.Request, all []candidate) uint64 {
+	conversation := prefix.Conversation(req.Operation(), r.Header, req.Body.Scanned())
+	if conversation == 0 {
+		return rand.Uint64()
+	}
+	// Routes with their own keys can know the client by different names, and the order of the routes changes with their weights.
+	var client, user string
+	for _, m := range all {
+		client, user = max(client, m.client.Client), max(user, m.client.User)
+	}
+	return conversation + xxhash.Sum64String(client) + xxhash.Sum64String(user)
+}
+
+func (c *Chooser) readiness(m candidate) bymodel.Readiness {
+	readiness := c.config.Readiness(m.backend())
+	if readiness == bymodel.Down && m.rules.Fallback != "" {
+		return bymodel.FallsBack
+	}
+	return readiness
+}
+
+func (c *Chooser) claim(req *request.Request, r *http.Request) *stored.Claim {
+	return c.responseKey.Claim(r.Method, req.Operation(), req.Body.Scanned())
+}
+
+// holder returns the route of the candidate that has stored a response, or nil.
+func (c *Chooser) holder(claim *stored.Claim, all []candidate) *routing.Route {
+	for _, m := range all {
+		if claim.IsAt(c.config, m.Model) {
+			return m.Route
+		}
+	}
+	return nil
+}
+
+func (c *Chooser) rules(route *routing.Route) *reach.Rules {
+	rules, isKnown := c.decoded.Load(route)
+	if !isKnown {
+		rules, _ = c.decoded.LoadOrStore(route, new(request.Rules(route)))
+	}
+	return rules.(*reach.Rules)
+}
+
+// accounts returns those that the client would have on a route, or why the route would not admit it. It counts nothing.
+func (c *Chooser) accounts(req *request.Request, route *routing.Route, r *http.Request) (account.Accounts, error) {
+	if policycheck.Unenforced(route, c.config.Table) != nil {
+		return nil, request.ErrClosed
+	}
+	return req.AccountsUnder(c.policies.OfAll(c.config.Filters(route, filter.TokenPolicy)), r)
+}
