@@ -38,7 +38,7 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-const controller = "example.com/own"
+const controller = "gangway.dev/own"
 
 // world is a cluster with the Gateway infra/llm. Its objects are replaced, never changed, as those of a cache.
 type world struct {

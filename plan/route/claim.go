@@ -12,14 +12,18 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/internal/spec/sharing"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
 // Claim returns what the object asks for. Ref must not be nil.
 func (in Input) Claim() Claim {
 	past := in.past
-	past.Routed = routedNames(in)
-	return Claim{Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels, past: &past}
+	past.Routed, past.RoutedWeights = routedNames(in), routedWeights(in)
+	return Claim{
+		Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels,
+		past: &past, hasServerReport: hasServerReport(in), carrier: sharing.Carry(in.offer()),
+	}
 }
 
 // pastOf returns what a status says of the host that the object asks for now.
@@ -105,12 +109,16 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Clai
 	slices.SortStableFunc(claims, compareAge)
 	// A caller that builds its own Claims says nothing of what they hold, so that only their order can count.
 	hasPasts := !slices.ContainsFunc(claims, func(c Claim) bool { return c.past == nil })
+	canShare := !ignoresWeights(in)
 	all := make([]hosts.Claim, len(claims))
 	for i := range claims {
 		c := &claims[i]
 		all[i] = hosts.Claim{
 			UID: c.Owner.UID, Namespace: c.Owner.Namespace, Host: strings.ToLower(hostpattern.Narrower(c.Ref.Host, cmp.Or(listenerHostname(listener), c.Ref.Host))),
 			Wants: c.wants(), Allows: c.Allows,
+		}
+		if canShare {
+			all[i].Offer = sharing.Of(c)
 		}
 		if hasPasts {
 			all[i].Past = *c.past
@@ -157,10 +165,17 @@ func conflictMessage(in Input, c *hosts.Conflict, rival Claim) string {
 		return fmt.Sprintf("the default of %s would get requests for the models of %s; set gatewayRef.models, or use another host or listener", host, other)
 	case c.Name == hosts.Default:
 		return fmt.Sprintf("%s is already used by %s; use another host or listener", host, other)
-	case c.Kind == hosts.StandsBy:
-		return fmt.Sprintf("model %q of %s is already served by %s; remove it there to move it here, or use another name in gatewayRef.%s", c.Name, host, other, field)
+	case c.Kind == hosts.AboutToShare:
+		return fmt.Sprintf("model %q of %s is shared as soon as the HTTPRoute of %s has it as an alias with a weight", c.Name, host, other)
 	}
-	return fmt.Sprintf("model %q of %s is already served by %s; use another name in gatewayRef.%s", c.Name, host, other, field)
+	wayOut := "use another name in gatewayRef." + field
+	if c.Kind == hosts.StandsBy {
+		wayOut = "remove it there to move it here, or " + wayOut
+	}
+	if how := howToShare(in, rival, c.Name); how != "" {
+		wayOut += "; " + how
+	}
+	return fmt.Sprintf("model %q of %s is already served by %s; %s", c.Name, host, other, wayOut)
 }
 
 // compareAge orders claims by their Tenure, then by the age, namespace, name and kind of their objects.

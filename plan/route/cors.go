@@ -3,14 +3,18 @@ package route
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 )
 
 // defaultMaxAge is the default of the HTTPRoute's CRD.
 const defaultMaxAge = 5
+
+// maxExposeHeaders is the limit of the HTTPRoute's CRD.
+const maxExposeHeaders = 64
 
 // clientHeaders are the headers of responses that SDKs read.
 var clientHeaders = []string{
@@ -21,7 +25,8 @@ var clientHeaders = []string{
 
 // corsFilters returns the filters of a rule for gatewayRef.cors. With the defaults of the Gateway API, a page could send
 // neither JSON nor a key.
-func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
+func corsFilters(in Input) []gatewayv1.HTTPRouteFilter {
+	c := in.cors
 	if c == nil {
 		return nil
 	}
@@ -37,7 +42,21 @@ func corsFilters(c *workloadv1alpha1.GatewayCORS) []gatewayv1.HTTPRouteFilter {
 		filter.AllowCredentials = new(true)
 		filter.ExposeHeaders = listOr[gatewayv1.HTTPHeaderName](c.ExposeHeaders, clientHeaders...)
 	}
+	if in.weight != nil || in.fallback != "" {
+		filter.ExposeHeaders = withAnswerHeader(filter.ExposeHeaders)
+	}
 	return []gatewayv1.HTTPRouteFilter{{Type: gatewayv1.HTTPRouteFilterCORS, CORS: filter}}
+}
+
+// withAnswerHeader lets pages read which model has answered.
+func withAnswerHeader(exposed []gatewayv1.HTTPHeaderName) []gatewayv1.HTTPHeaderName {
+	coversIt := func(name gatewayv1.HTTPHeaderName) bool {
+		return name == "*" || strings.EqualFold(string(name), bymodel.AnswerHeader)
+	}
+	if slices.ContainsFunc(exposed, coversIt) || len(exposed) >= maxExposeHeaders {
+		return exposed
+	}
+	return append(exposed, bymodel.AnswerHeader)
 }
 
 // corsHint ends the message of RouteReady until the HTTPRoute has the filter. Older CRDs refuse the whole write.

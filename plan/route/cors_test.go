@@ -28,9 +28,28 @@ func TestEachRuleHasTheCORSFilter(t *testing.T) {
 			}
 		}
 	}
-	f := corsFilters(&workloadv1alpha1.GatewayCORS{AllowOrigins: origins, AllowCredentials: true})[0].CORS
+	f := corsFilters(Input{cors: &workloadv1alpha1.GatewayCORS{AllowOrigins: origins, AllowCredentials: true}})[0].CORS
 	if !*f.AllowCredentials || !slices.Contains(f.ExposeHeaders, "Retry-After") {
 		t.Errorf("with credentials, got %+v", f)
+	}
+}
+
+func TestPagesCanReadWhoHasAnswered(t *testing.T) {
+	for name, c := range map[string]struct {
+		in       Input
+		cors     workloadv1alpha1.GatewayCORS
+		wantLast gatewayv1.HTTPHeaderName
+	}{
+		"neither field":      {Input{}, workloadv1alpha1.GatewayCORS{AllowCredentials: true}, "X-Ratelimit-Reset-Tokens"},
+		"with credentials":   {Input{weight: new(int32(0))}, workloadv1alpha1.GatewayCORS{AllowCredentials: true}, "X-Gangway-Model"},
+		"all headers":        {Input{fallback: "small"}, workloadv1alpha1.GatewayCORS{}, "*"},
+		"a list":             {Input{fallback: "small"}, workloadv1alpha1.GatewayCORS{ExposeHeaders: []string{"A"}}, "X-Gangway-Model"},
+		"a list that has it": {Input{fallback: "small"}, workloadv1alpha1.GatewayCORS{ExposeHeaders: []string{"x-gangway-model", "A"}}, "A"},
+	} {
+		c.in.cors = &c.cors
+		if got := corsFilters(c.in)[0].CORS.ExposeHeaders; got[len(got)-1] != c.wantLast {
+			t.Errorf("%s: exposes %v, want %s last", name, got, c.wantLast)
+		}
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 // retryAfter is when a missing Gateway or listener, or a name conflict, is checked again without an event.
 const retryAfter = time.Minute
 
-// handoverCheck is when an object looks again whether the successor of a name serves it. It gets no events of that HTTPRoute.
+// handoverCheck is when an object looks again whether another object serves or shares a name. It gets no events of that HTTPRoute.
 const handoverCheck = 2 * time.Second
 
 // Reasons of the actions.
@@ -93,12 +93,15 @@ func decide(in Input) Output {
 
 	got, rival := share(in, resolution.Listener)
 	put, ready := sharedRouteActions(in, got)
-	if rival != nil {
+	switch {
+	case rival != nil && got.Conflict.Kind == hosts.AboutToShare:
+		ready = waiting(conflictMessage(in, got.Conflict, *rival))
+	case rival != nil:
 		ready = routeReady(metav1.ConditionFalse, workloadv1alpha1.ReasonHostConflict, conflictMessage(in, got.Conflict, *rival))
 	}
 	out := output(in, ready, 0, service, put)
 	out.Host = hostStatus(in, got.Record)
-	if len(got.Leaving) > 0 {
+	if got.AwaitsRoute {
 		out.RequeueAfter = handoverCheck
 	}
 	if ready.Status == metav1.ConditionTrue {

@@ -57,6 +57,7 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
 		in.addAliases(ref.Aliases)
+		in.weight, in.fallback = ref.Weight, ref.Fallback
 		in.paths = ptr.Deref(ref.Paths, nil)
 		in.removeTransferParams = ref.TransferParams == workloadv1alpha1.TransferParamsRemove
 		in.cors = ref.CORS
@@ -120,6 +121,7 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 		}
 		in.Models, in.AllowedNamespaces = ptr.Deref(ref.Models, nil), ptr.Deref(ref.AllowedNamespaces, nil)
 		in.addAliases(ref.Aliases)
+		in.weight, in.fallback = ref.Weight, ref.Fallback
 		in.paths = ptr.Deref(ref.Paths, nil)
 		in.removeTransferParams = ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove
 		in.cors = (*workloadv1alpha1.GatewayCORS)(ref.CORS)

@@ -16,6 +16,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/sharing"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
@@ -73,7 +74,13 @@ type Claim struct {
 
 	// past is nil unless the Claim is from Input.Claim.
 	past *hosts.Past
+	// hasServerReport: the status of its HTTPRoute shows that the Gateway runs Gangway's own data plane.
+	hasServerReport bool
+	carrier
 }
+
+// carrier has the sharing.Offer of a Claim, under a name that is not exported.
+type carrier = sharing.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {
@@ -92,6 +99,9 @@ type Input struct {
 	StillAliases []string
 	// aliases has those of the Models that are rewritten.
 	aliases reach.Aliases
+	// weight and fallback are those fields of the gatewayRef.
+	weight   *int32
+	fallback string
 	// past is what the status says of the host.
 	past hosts.Past
 	// AllowedNamespaces may share the host, if the object is the first on it.

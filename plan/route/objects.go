@@ -79,9 +79,16 @@ func HTTPRoute(in Input) *gatewayv1.HTTPRoute {
 		Spec: httpRouteSpec(in),
 	}
 	in.Owner.SetMetadata(r, in.Labels, in.UserLabels)
+	setAnnotations(r, in)
+	return r
+}
+
+// setAnnotations tells Gangway's own Gateway what the spec of an HTTPRoute cannot say.
+func setAnnotations(r *gatewayv1.HTTPRoute, in Input) {
 	setReach(r, in)
 	setAliases(r, in)
-	return r
+	setWeight(r, in)
+	setFallback(r, in)
 }
 
 func httpRouteSpec(in Input) gatewayv1.HTTPRouteSpec {
@@ -105,7 +112,6 @@ func httpRouteUpdate(in Input, current *gatewayv1.HTTPRoute) (updated *gatewayv1
 	updated = current.DeepCopy()
 	updated.Spec = httpRouteSpec(in)
 	in.Owner.SetMetadata(updated, in.Labels, in.UserLabels)
-	setReach(updated, in)
-	setAliases(updated, in)
+	setAnnotations(updated, in)
 	return updated, !equality.Semantic.DeepEqual(current, updated), !equality.Semantic.DeepEqual(current.Spec, updated.Spec)
 }

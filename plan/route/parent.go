@@ -101,3 +101,17 @@ func isGatewayRef(p gatewayv1.ParentReference, in Input) bool {
 		string(p.Name) == in.Ref.Name &&
 		string(ptr.Deref(p.SectionName, "")) == in.Ref.SectionName
 }
+
+// reported returns a condition that the Gateway has put on the object's HTTPRoute, or nil. The condition may be for an earlier
+// generation of the route, so that a change of the route neither wakes a model nor ends the sharing of an alias.
+func reported(in Input, conditionType string) *metav1.Condition {
+	if !in.ownsRoute() {
+		return nil
+	}
+	for _, p := range in.HTTPRoute.Status.Parents {
+		if c := meta.FindStatusCondition(p.Conditions, conditionType); c != nil && isOwnEntry(p, in) {
+			return c
+		}
+	}
+	return nil
+}

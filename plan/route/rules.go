@@ -22,7 +22,7 @@ func httpRouteRules(in Input) (rules []gatewayv1.HTTPRouteRule) {
 	for matches := range slices.Chunk(httpRouteMatches(in.Models, in.paths), matchesPerRule) {
 		rules = append(rules, gatewayv1.HTTPRouteRule{
 			Matches:  matches,
-			Filters:  corsFilters(in.cors),
+			Filters:  corsFilters(in),
 			Timeouts: in.Timeouts.DeepCopy(),
 			BackendRefs: []gatewayv1.HTTPBackendRef{{
 				BackendRef: gatewayv1.BackendRef{

@@ -19,7 +19,7 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 	}
 	c := &metav1.Condition{Type: workloadv1alpha1.ConditionAsleep, Status: metav1.ConditionFalse, Reason: workloadv1alpha1.ReasonAwake}
 	wasAsleep := meta.IsStatusConditionTrue(observed, c.Type)
-	switch idle := reportedIdle(in); {
+	switch idle := reported(in, names.ConditionIdle); {
 	case idle == nil:
 		c.Reason = workloadv1alpha1.ReasonNoDemandReports
 		c.Message = "the model stays awake until its route is served by Gangway's own Gateway with gangway-proxy, which reports requests"
@@ -36,18 +36,4 @@ func Asleep(in Input, observed []metav1.Condition, rollingOut bool) *metav1.Cond
 		}
 	}
 	return c
-}
-
-// reportedIdle returns the condition by which the Gateway says whether the model is idle, or nil. The condition may be for
-// an earlier generation of the route, so that a change of the route wakes nothing.
-func reportedIdle(in Input) *metav1.Condition {
-	if !in.ownsRoute() {
-		return nil
-	}
-	for _, p := range in.HTTPRoute.Status.Parents {
-		if c := meta.FindStatusCondition(p.Conditions, names.ConditionIdle); c != nil && isOwnEntry(p, in) {
-			return c
-		}
-	}
-	return nil
 }

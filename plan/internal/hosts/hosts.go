@@ -8,7 +8,7 @@
 // Its allowedNamespaces admit the members of other namespaces, which are guests.
 //
 // Each object is planned on its own, from the claims of all: first who is admitted (admission.go), then who gets each of
-// its names (names.go).
+// its names (names.go). A name has one holder, except for an alias that objects of one namespace share by weight.
 package hosts
 
 import (
@@ -17,6 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/spec/sharing"
 )
 
 // Default is the name that an object without models wants.
@@ -30,8 +31,10 @@ type Claim struct {
 	UID       types.UID
 	Namespace string
 	// Host is in lower case, and no wider than the hostname of the listener.
-	Host   string
-	Wants  []string
+	Host  string
+	Wants []string
+	// Offer says which of the Wants it shares, and with whom.
+	Offer  sharing.Offer
 	Allows func(namespace string) bool
 	Past
 }
@@ -42,6 +45,8 @@ type Past struct {
 	Record Record
 	// Routed are the names in its HTTPRoute, which is written before the Record.
 	Routed []string
+	// RoutedWeights has the aliases that its HTTPRoute has with a weight.
+	RoutedWeights map[string]int32
 	// Unrecorded: the status is from a release without records, so the HTTPRoute says what the object holds.
 	Unrecorded bool
 	// Refused: the status reports a conflict.
@@ -53,6 +58,8 @@ type Share struct {
 	Record Record
 	// Leaving are the names that it has given up, and serves until their successor in its namespace does.
 	Leaving []string
+	// AwaitsRoute: the Share changes when the HTTPRoute of another object does.
+	AwaitsRoute bool
 	// Conflict is the first reason why it does not get all that it wants, or nil.
 	Conflict *Conflict
 }
@@ -78,6 +85,9 @@ const (
 	StandsBy
 	// HidesModels: the rival has models on a wider host, whose requests a default on this one would get.
 	HidesModels
+	// AboutToShare: the rival's spec shares the name, but its HTTPRoute does not yet. Until it does, the older of the two routes
+	// would get all requests, even with the weight 0.
+	AboutToShare
 )
 
 // claimant is a Claim during one decision. Its Record changes when it is admitted, or its admission is revoked.
@@ -104,6 +114,7 @@ func Divide(claims []Claim, own int) Share {
 		return Share{Conflict: refusal}
 	}
 	share := Share{Record: Record{Admitted: true, AdmittedBy: h.admittedBy(self)}, Leaving: h.leaving(self)}
+	share.AwaitsRoute = len(share.Leaving) > 0
 	for _, name := range self.Wants {
 		conflict := refusal
 		if refusal == nil || self.priorityFor(name) > wanted {
@@ -112,8 +123,9 @@ func Divide(claims []Claim, own int) Share {
 		switch {
 		case conflict == nil:
 			share.Record.Models = append(share.Record.Models, name)
-		case conflict.Kind == StandsBy:
+		case conflict.Kind == StandsBy, conflict.Kind == AboutToShare:
 			share.Record.Standby = append(share.Record.Standby, name)
+			share.AwaitsRoute = share.AwaitsRoute || conflict.Kind == AboutToShare
 		}
 		if share.Conflict == nil {
 			share.Conflict = conflict
@@ -122,4 +134,4 @@ func Divide(claims []Claim, own int) Share {
 	return share
 }
 
-func (c *claimant) isDefault() bool { return slices.Contains(c.Wants, Default) }
+func (c *claimant) isDefault() bool { return c.wants(Default) }

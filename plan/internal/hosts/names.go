@@ -2,13 +2,15 @@ package hosts
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 )
 
 // priority is how strong the claim of an object to a name is. The higher priority wins. Among equal priorities, the object
-// that came to the host first wins.
+// whose HTTPRoute gets most of the name's requests wins, so that a canary does not inherit an alias that is no longer shared.
+// After that, the object that came to the host first wins.
 type priority int
 
 const (
@@ -27,13 +29,13 @@ const (
 
 func (c *claimant) priorityFor(name string) priority {
 	isRecorded := slices.Contains(c.Record.Models, name)
-	isRouted := slices.Contains(c.Routed, name)
+	isRouted := c.routes(name)
 	switch {
 	case isRecorded && isRouted:
 		return served
 	case isRecorded:
 		return recorded
-	case !slices.Contains(c.Wants, name):
+	case !c.wants(name):
 		return none
 	case slices.Contains(c.Record.Standby, name):
 		return standby
@@ -89,7 +91,7 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 		}
 	}
 	slices.SortFunc(candidates, func(a, b candidate) int {
-		return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(a.rank, b.rank))
+		return cmp.Or(cmp.Compare(b.priority, a.priority), cmp.Compare(b.routedWeight(name), a.routedWeight(name)), cmp.Compare(a.rank, b.rank))
 	})
 	return candidates
 }
@@ -97,7 +99,7 @@ func (h *host) candidates(self *claimant, name string) (candidates []candidate) 
 // isLeaving reports whether a member in the namespace has given up a name that its route still has.
 func (h *host) isLeaving(namespace, name string) bool {
 	return slices.ContainsFunc(h.members, func(m *claimant) bool {
-		return m.Namespace == namespace && slices.Contains(m.Routed, name) && !slices.Contains(m.Wants, name)
+		return m.Namespace == namespace && m.routes(name) && !m.wants(name)
 	})
 }
 
@@ -105,13 +107,20 @@ func (h *host) isLeaving(namespace, name string) bool {
 func (h *host) conflictWithWinners(c candidate, name string, winners []candidate) *Conflict {
 	var conflict *Conflict
 	for _, w := range winners {
-		if !w.excludes(c) {
+		// Two objects have shared the name, and the winner has dropped it from its spec.
+		leavesIt := w.Namespace == c.Namespace && !w.wants(name) && c.routes(name)
+		switch {
+		case !w.excludes(c), leavesIt:
 			continue
-		}
-		if w.Namespace != c.Namespace || w.priority < standby {
+		case w.Offer.Shares(c.Offer, name):
+			if w.routedWeight(name) == allRequests && !c.routes(name) {
+				conflict = cmp.Or(conflict, &Conflict{AboutToShare, w.rank, name})
+			}
+		case w.Namespace != c.Namespace || w.priority < standby:
 			return &Conflict{Taken, w.rank, name}
+		default:
+			conflict = cmp.Or(conflict, &Conflict{StandsBy, w.rank, name})
 		}
-		conflict = cmp.Or(conflict, &Conflict{StandsBy, w.rank, name})
 	}
 	isNewDefault := name == Default && (c.priority == wanted || c.priority == standby)
 	if conflict == nil && isNewDefault {
@@ -132,15 +141,18 @@ func (c *claimant) wouldHide(other *claimant) bool {
 	return other.isWiderThan(c) && slices.ContainsFunc(names, func(name string) bool { return name != Default })
 }
 
-// leaving returns the names that a member has given up, and that their successor does not serve yet.
+// leaving returns the names that a member has given up, and that have a successor, but nobody else to serve them yet.
 func (h *host) leaving(self *claimant) (names []string) {
 	if self.isDefault() {
 		return nil
 	}
 	for _, name := range self.Routed {
-		isGivenUp := name != Default && !slices.Contains(self.Wants, name)
+		isGivenUp := name != Default && !self.wants(name)
 		isSuccessor := func(m *claimant) bool { return m.Namespace == self.Namespace && h.isAboutToServe(m, name) }
-		if isGivenUp && slices.ContainsFunc(h.members, isSuccessor) {
+		servesIt := func(m *claimant) bool {
+			return m.Namespace == self.Namespace && m.Host == self.Host && m.wants(name) && m.routes(name)
+		}
+		if isGivenUp && slices.ContainsFunc(h.members, isSuccessor) && !slices.ContainsFunc(h.members, servesIt) {
 			names = append(names, name)
 		}
 	}
@@ -149,7 +161,7 @@ func (h *host) leaving(self *claimant) (names []string) {
 
 // isAboutToServe reports whether a member can expect a name that its HTTPRoute does not have yet.
 func (h *host) isAboutToServe(m *claimant, name string) bool {
-	if !slices.Contains(m.Wants, name) || slices.Contains(m.Routed, name) {
+	if !m.wants(name) || m.routes(name) {
 		return false
 	}
 	if m.priorityFor(name) >= standby {
@@ -158,3 +170,21 @@ func (h *host) isAboutToServe(m *claimant, name string) bool {
 	// A member that was not planned since it asked for the name has no record of it, and reports no conflict either.
 	return !m.Refused && h.refusal(m) == nil
 }
+
+// allRequests is the routedWeight of an HTTPRoute that has a name without a weight.
+const allRequests = math.MaxInt32
+
+// routedWeight says how much of a name's requests the HTTPRoute of an object asks for. It is negative if the route lacks the name.
+func (c *claimant) routedWeight(name string) int32 {
+	if !c.routes(name) {
+		return -1
+	}
+	if weight, isWeighted := c.RoutedWeights[name]; isWeighted {
+		return weight
+	}
+	return allRequests
+}
+
+func (c *claimant) routes(name string) bool { return slices.Contains(c.Routed, name) }
+
+func (c *claimant) wants(name string) bool { return slices.Contains(c.Wants, name) }

@@ -1,0 +1,76 @@
+package route
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
+
+	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/servers"
+	"github.com/gangway-serving/gangway/plan/names"
+)
+
+// setWeight records gatewayRef.weight, for the Gateway and for the plans of the other models of an alias.
+func setWeight(r *gatewayv1.HTTPRoute, in Input) {
+	delete(r.Annotations, reach.AnnotationWeight)
+	if in.weight != nil {
+		metav1.SetMetaDataAnnotation(&r.ObjectMeta, reach.AnnotationWeight, strconv.Itoa(int(*in.weight)))
+	}
+}
+
+// routedWeights returns the aliases that the object's HTTPRoute has with a weight.
+func routedWeights(in Input) map[string]int32 {
+	if !in.ownsRoute() || in.HTTPRoute.Annotations[reach.AnnotationWeight] == "" {
+		return nil
+	}
+	weight, err := strconv.ParseInt(in.HTTPRoute.Annotations[reach.AnnotationWeight], 10, 32)
+	if err != nil {
+		return nil // The Gateway ignores such an annotation too, and the object's next plan corrects it.
+	}
+	aliases, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is an alias.
+	weights := map[string]int32{}
+	for alias := range aliases {
+		weights[alias] = int32(weight)
+	}
+	return weights
+}
+
+// offer returns what the spec says about sharing. Ref must not be nil.
+func (in Input) offer() sharing.Offer {
+	o := sharing.Offer{Namespace: in.Owner.Namespace, Host: in.Ref.Host, HasWeight: in.weight != nil}
+	for _, name := range in.Models {
+		if in.aliases[name] == "" {
+			o.Models = append(o.Models, name)
+		} else {
+			o.Aliases = append(o.Aliases, name)
+		}
+	}
+	return o
+}
+
+// ignoresWeights reports whether the Gateway is known to run another data plane than Gangway's own. That would give all requests
+// for a shared alias to the oldest HTTPRoute, so the alias stays with the model that has it.
+func ignoresWeights(in Input) bool {
+	if meta.IsStatusConditionTrue(in.Gateway.Status.Conditions, names.ConditionEnvoy) {
+		return true
+	}
+	// Gangway's controller can have any name, but only it reports on servers.
+	domain, _, _ := strings.Cut(names.GatewayController, "/")
+	hasOtherName := in.ControllerName != "" && !strings.HasPrefix(string(in.ControllerName), domain+"/")
+	return hasOtherName && !hasServerReport(in) && !slices.ContainsFunc(in.Claims, func(c Claim) bool { return c.hasServerReport })
+}
+
+func hasServerReport(in Input) bool { return reported(in, servers.ConditionType) != nil }
+
+// howToShare says what keeps the object from sharing a name with a rival, or nothing if they are not meant to share it.
+func howToShare(in Input, rival Claim, name string) string {
+	if in.weight != nil && ignoresWeights(in) {
+		return "gatewayRef.weight needs Gangway's own Gateway and data plane"
+	}
+	return in.offer().Advice(sharing.Of(rival), name)
+}
