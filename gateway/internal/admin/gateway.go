@@ -43,6 +43,8 @@ type gateway struct {
 	backends  map[string]adminapi.Backend
 	// providers has the valid AIServices by the names of their backends.
 	providers map[string]*aiservice.Config
+
+	sharedAliases func() []adminapi.SharedAlias
 }
 
 // parents has the Gateways by their own kind and name, and by those of their ListenerSets.
@@ -79,6 +81,7 @@ func newGateways(objects *translate.Resources, result *translate.Result, publish
 			g.addListener("", l, status.Listeners[i])
 		}
 		g.addBackends()
+		g.sharedAliases = sync.OnceValue(g.findSharedAliases)
 		p["Gateway/"+g.name] = g
 	}
 	gateways := slices.SortedFunc(maps.Values(p), func(a, b *gateway) int { return cmp.Compare(a.name, b.name) })

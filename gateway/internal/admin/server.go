@@ -87,7 +87,7 @@ var (
 		"/v1/policies":      {(*Server).policies, filters},
 		"/v1/backends":      {(*Server).backends, append([]string{"load"}, filters...)},
 		"/v1/nodes":         {(*Server).nodes, filters},
-		"/v1/top":           {(*Server).top, []string{"window"}},
+		"/v1/top":           {(*Server).top, []string{"window", "model"}},
 		explainPath:         {(*Server).explain, []string{"url", "explain", "method", "header", "model"}},
 		adminapi.UsagePath:  {nil, []string{"from", "to", "by"}},
 		snapshotPath:        {(*Server).snapshot, []string{"name"}},

@@ -27,6 +27,13 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 	if err != nil || window < minWindow || window > maxWindow {
 		return nil, invalid("window", q.values.Get("window"), fmt.Sprintf("use a time from %s to %s", minWindow, maxWindow))
 	}
+	selected, err := q.selectModels()
+	if err != nil {
+		return nil, err
+	}
+	if selected != nil {
+		q.gateways = slices.DeleteFunc(q.gateways, func(g *gateway) bool { return selected[g] == nil })
+	}
 	nodes, err := s.readNodes(q.Context(), q.gateways)
 	if err != nil {
 		return nil, err
@@ -34,15 +41,16 @@ func (s *Server) top(q *query) (rows []row, _ error) {
 	rows = make([]row, len(q.gateways))
 	var all sync.WaitGroup
 	for i, g := range q.gateways {
-		namespace := q.values.Get("namespace")
-		if namespace == g.key.Namespace {
-			namespace = ""
-		}
+		namespace := q.namespaceOn(g)
 		all.Go(func() {
 			sum, problems := s.measure(q.Context(), trusted(nodes[g]), window)
 			item := adminapi.Traffic{Gateway: g.name, Models: sum.Models(namespace), Clients: sum.Clients(namespace), Checks: sum.Checks(namespace), Problems: problems}
+			item.Aliases = g.sharedAliasesIn(namespace)
 			s.addDrains(q.Context(), &item, namespace)
 			s.addRanks(q.Context(), &item, g, trusted(nodes[g]), namespace)
+			if selected != nil {
+				keepModels(&item, selected[g])
+			}
 			if err := s.addAutoscalers(q.Context(), item.Models); err != nil {
 				item.Problems = append(item.Problems, "the replicas are missing: "+err.Error())
 			}

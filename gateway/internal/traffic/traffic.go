@@ -84,6 +84,7 @@ func (s *Sum) Models(namespace string) []adminapi.Model {
 			RequestsPerSecond:     of(duration, all).count,
 			ErrorsPerSecond:       of(duration, "5xx").count + of(duration, "incomplete").count,
 			LimitedPerSecond:      of(duration, "429").count,
+			RefusedPerSecond:      of(duration, "4xx").count,
 			InputTokensPerSecond:  of(tokens, "input").sum,
 			CachedTokensPerSecond: of(tokens, "cached").sum,
 			OutputTokensPerSecond: of(tokens, "output").sum,

@@ -12,7 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
 )
 
-// sampleOf returns the metrics of a data plane after n rounds of 10 good requests, 2 failed ones and a limited one.
+// sampleOf returns the metrics of a data plane after n rounds of 10 good requests, 2 failed ones, 3 refused ones and a limited one.
 func sampleOf(t *testing.T, second int64, route string, n int) sample {
 	t.Helper()
 	var text strings.Builder
@@ -26,6 +26,7 @@ func sampleOf(t *testing.T, second int64, route string, n int) sample {
 	}{
 		{duration + "_count", `error_type=""`, 10},
 		{duration + "_count", `error_type="5xx"`, 2},
+		{duration + "_count", `error_type="4xx"`, 3},
 		{duration + "_count", `error_type="429"`, 1},
 		{tokens + "_sum", `gen_ai_token_type="input"`, 400},
 		{tokens + "_sum", `gen_ai_token_type="cached"`, 100},
@@ -53,7 +54,7 @@ func TestRatesOfDataPlanesAddUp(t *testing.T) {
 	sum.add(sample{time: time.Unix(1, 0)}, sampleOf(t, 2, "b/chat", 1))
 	for namespace, n := range map[string]float64{"": 3, "ai": 3, "a": 2, "b": 1} {
 		want := []adminapi.Model{{
-			Name: "ai/qwen", Open: 3 * int(n), RequestsPerSecond: 13 * n, ErrorsPerSecond: 2 * n, LimitedPerSecond: n,
+			Name: "ai/qwen", Open: 3 * int(n), RequestsPerSecond: 16 * n, RefusedPerSecond: 3 * n, ErrorsPerSecond: 2 * n, LimitedPerSecond: n,
 			InputTokensPerSecond: 400 * n, CachedTokensPerSecond: 100 * n, OutputTokensPerSecond: 50 * n,
 			TimeToFirstToken: &adminapi.Latency{Mean: 0.6, P95: 1.5},
 		}}

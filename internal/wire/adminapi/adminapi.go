@@ -261,6 +261,8 @@ type Other struct {
 type Traffic struct {
 	Gateway string  `json:"gateway"`
 	Models  []Model `json:"models"`
+	// Aliases are sorted by name. The traffic of their models is in Models, unless a model has had no request.
+	Aliases []SharedAlias `json:"aliases,omitempty"`
 	// Clients are those of TokenPolicies that have used tokens, sorted by name, policy and model.
 	Clients []Client `json:"clients,omitempty"`
 	// Checks are those of healthCheck.generate that fail for some data plane.
@@ -270,6 +272,32 @@ type Traffic struct {
 	Ranks []Rank `json:"ranks,omitempty"`
 	// Problems name the data planes whose numbers are missing.
 	Problems []string `json:"problems,omitempty"`
+}
+
+// SharedAlias is a name on a host that several models of a namespace answer, by their gatewayRef.weight.
+type SharedAlias struct {
+	Name      string `json:"name"`
+	Namespace string `json:"namespace"`
+	Host      string `json:"host"`
+	// Models are sorted by name.
+	Models []AliasModel `json:"models"`
+}
+
+// ModelNames returns NAMESPACE/NAME of each model.
+func (a SharedAlias) ModelNames() (names []string) {
+	for _, m := range a.Models {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+// AliasModel is a model of a SharedAlias.
+type AliasModel struct {
+	Name   string `json:"name"`
+	Weight int32  `json:"weight"`
+	// Servers counts the ready servers, without those for prefill.
+	Servers        int  `json:"servers"`
+	WakesOnRequest bool `json:"wakesOnRequest,omitempty"`
 }
 
 // Client is the traffic of a client with one model.
@@ -325,6 +353,8 @@ type Model struct {
 	InputTokensPerSecond  float64 `json:"inputTokensPerSecond"`
 	CachedTokensPerSecond float64 `json:"cachedTokensPerSecond"`
 	OutputTokensPerSecond float64 `json:"outputTokensPerSecond"`
+	// RefusedPerSecond counts the statuses 4xx other than 429.
+	RefusedPerSecond float64 `json:"refusedPerSecond,omitempty"`
 	// These are nil if nothing was measured.
 	TimeToFirstToken   *Latency `json:"timeToFirstToken,omitempty"`
 	TimePerOutputToken *Latency `json:"timePerOutputToken,omitempty"`

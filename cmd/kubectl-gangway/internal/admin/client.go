@@ -129,9 +129,11 @@ func (c *Client) get(ctx context.Context, token, path string, values url.Values,
 	ctx, cancel := context.WithTimeout(ctx, time.Minute)
 	defer cancel()
 	request := c.rest.Get().AbsPath(c.prefix, path).SetHeader(adminapi.TokenHeader, token).SetHeader(adminapi.ExplainHeader, explained...)
-	for name := range values {
-		if value := values.Get(name); value != "" {
-			request.Param(name, value)
+	for name, list := range values {
+		for _, value := range list {
+			if value != "" {
+				request.Param(name, value)
+			}
 		}
 	}
 	result, status := request.Do(ctx), 0

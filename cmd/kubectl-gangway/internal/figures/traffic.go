@@ -25,6 +25,14 @@ func Seconds(seconds float64) string {
 	return fmt.Sprintf("%.1fs", seconds)
 }
 
+// Latency returns "-" if nothing was measured.
+func Latency(l *adminapi.Latency) (mean, p95 string) {
+	if l == nil {
+		return "-", "-"
+	}
+	return Seconds(l.Mean), Seconds(l.P95)
+}
+
 // BusiestFirst returns clients in the order of their tokens.
 func BusiestFirst(clients []adminapi.Client) []adminapi.Client {
 	return slices.SortedStableFunc(slices.Values(clients), func(a, b adminapi.Client) int {

@@ -63,6 +63,19 @@ var responses = map[string]any{
 		}},
 		Status: 503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
 	}),
+	"/v1/top?model=vllm%2Fqwen4&model=qwen4&window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Models: []adminapi.Model{
+		{Name: "ai/qwen3", Open: 9, RequestsPerSecond: 18.4, TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 0.48}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125}},
+		{
+			Name: "ai/qwen4", Open: 1, RequestsPerSecond: 1.6, ErrorsPerSecond: 0.2, RefusedPerSecond: 0.2, LimitedPerSecond: 0.2,
+			TimeToFirstToken: &adminapi.Latency{Mean: 0.35, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.011},
+		},
+	}, Aliases: []adminapi.SharedAlias{
+		{Name: "chat", Host: "llm.example.com", Models: []adminapi.AliasModel{{Name: "ai/qwen3", Weight: 90, Servers: 3, WakesOnRequest: true}, {Name: "ai/qwen4", Weight: 10, Servers: 1}}},
+		{Name: "code\x1b[2J", Host: "llm.example.com", Models: []adminapi.AliasModel{
+			{Name: "ai/asleep", Weight: 30, WakesOnRequest: true}, {Name: "ai/down"}, {Name: "ai/qwen4", Weight: 10, Servers: 1},
+		}},
+		{Name: "unused", Host: "llm.example.com", Models: []adminapi.AliasModel{{Name: "ai/down"}, {Name: "ai/spare", Servers: 1}}},
+	}}),
 	"/v1/top?window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Drains: []adminapi.Drain{{Model: "ai/qwen", Pod: "qwen-1-a-0-0", Open: 3}}, Problems: []string{"b is missing"}, Models: []adminapi.Model{{Name: "ai/idle"}, {
 		Name: "ai/qwen", Open: 12, RequestsPerSecond: 4, ErrorsPerSecond: 0.2, InputTokensPerSecond: 8000, CachedTokensPerSecond: 6000, OutputTokensPerSecond: 900,
 		TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 1.4}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125},
@@ -101,7 +114,7 @@ func TestOutput(t *testing.T) {
 	var out bytes.Buffer
 	for _, line := range []string{
 		"gateway status llm -n ai", "gateway routes", "gateway nodes", "gateway nodes --problems", "gateway nodes --problems -o json", "gateway nodes x",
-		"gateway explain a/v1 -X put -H A:1,2 -H B:3 --model=qwen", "top",
+		"gateway explain a/v1 -X put -H A:1,2 -H B:3 --model=qwen", "top", "top vllm/qwen4",
 	} {
 		fmt.Fprintln(&out, "$", line)
 		o := cli.NewOptions(genericiooptions.IOStreams{Out: &out, ErrOut: &out})

@@ -21,18 +21,21 @@ func NewTop(o *cli.Options) *cobra.Command {
 	var window time.Duration
 	watch := false
 	cmd := &cobra.Command{
-		Use:   "top",
+		Use:   "top [MODEL | ALIAS]",
 		Short: "Show the requests, tokens and latency of each model",
 		Long: `Measure the requests, tokens and latency of each model for a few seconds, in all data planes. Prometheus is not needed.
-A request and its tokens count when it ends, so use a longer window for long answers.` + scope,
-		Example: "  kubectl gangway top\n  kubectl gangway top -n ai-demo --window=30s --watch",
-		Args:    cli.Arguments(0),
-		RunE: func(cmd *cobra.Command, _ []string) error {
+A request and its tokens count when it ends, so use a longer window for long answers.
+
+Models that share an alias also stand side by side, with their weights. An argument selects a model, by the name of its object
+or by a name in requests, together with the models that share an alias with it.` + scope,
+		Example: "  kubectl gangway top\n  kubectl gangway top -n ai-demo --window=30s --watch\n  kubectl gangway top chat",
+		Args:    cli.Arguments(0, "MODEL"),
+		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx := cmd.Context()
 			for first := true; ; first = false {
 				// Without data planes, the answer comes at once.
 				next := time.After(window)
-				switch err := v.show(ctx, o, url.Values{"window": {window.String()}}); {
+				switch err := v.show(ctx, o, url.Values{"window": {window.String()}, "model": meanings(args)}); {
 				case watch && ctx.Err() != nil:
 					return nil
 				case !watch || first && err != nil:
@@ -58,6 +61,19 @@ A request and its tokens count when it ends, so use a longer window for long ans
 	return cmd
 }
 
+// meanings returns the names that the argument can stand for. vllm/qwen can be a VLLMService, a model in namespace vllm, or a
+// name in requests.
+func meanings(args []string) []string {
+	if len(args) == 0 {
+		return nil
+	}
+	_, name, err := cli.Parse(args[0], cli.ModelServing, cli.VLLMService)
+	if err != nil || name == args[0] {
+		return args
+	}
+	return []string{args[0], name}
+}
+
 // printTraffic prints the busiest models of each Gateway first.
 func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT")}
@@ -69,8 +85,8 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 			return cmp.Or(cmp.Compare(b.Open, a.Open), cmp.Compare(b.RequestsPerSecond, a.RequestsPerSecond))
 		})
 		for _, m := range g.Models {
-			first, firstP95 := latency(m.TimeToFirstToken)
-			each, _ := latency(m.TimePerOutputToken)
+			first, firstP95 := figures.Latency(m.TimeToFirstToken)
+			each, _ := figures.Latency(m.TimePerOutputToken)
 			table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(m.Open), strconv.Itoa(m.Waiting),
 				fmt.Sprintf("%.2f", m.RequestsPerSecond), figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond), figures.Percent(m.LimitedPerSecond, m.RequestsPerSecond),
 				fmt.Sprintf("%.0f", m.InputTokensPerSecond), figures.Percent(m.CachedTokensPerSecond, m.InputTokensPerSecond),
@@ -81,6 +97,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		fmt.Fprintln(o.ErrOut, "No data plane reports requests to a model.")
 	}
 	table.Write(o.Out, 0)
+	printAliases(o, gateways)
 	printQueues(o, gateways)
 	printRoles(o, gateways)
 	printRanks(o, gateways)
@@ -89,12 +106,29 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	printClients(o, gateways)
 }
 
+// printAliases prints the models of each shared alias side by side.
+func printAliases(o *cli.Options, gateways []adminapi.Traffic) {
+	table := cli.Table{cli.Cells("ALIAS", "HOST", "MODEL", "GATEWAY", "SERVERS", "WEIGHT", "SHARE", "REQ/S", "ERRORS", "4XX", "TTFT", "TTFT P95", "TPOT")}
+	for _, g := range gateways {
+		for _, alias := range g.Aliases {
+			for _, m := range figures.Compare(alias, g.Models) {
+				table.Add(cli.Cells(figures.Printable(alias.Name), plain(alias.Host), plain(m.Model), g.Gateway, m.Servers, m.Weight, m.Share, m.Requests,
+					m.Errors, m.Refused, m.FirstToken, m.FirstTokenP95, m.PerToken)...)
+			}
+		}
+	}
+	printFurther(o, table)
+	if len(table) > 1 {
+		fmt.Fprintln(o.Out, figures.ComparisonNote)
+	}
+}
+
 func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "USED SLOTS", "QUEUE WAIT", "QUEUE WAIT P95")}
 	for _, g := range gateways {
 		for _, m := range g.Models {
 			if q := m.Queue; q != nil {
-				mean, p95 := latency(q.Wait)
+				mean, p95 := figures.Latency(q.Wait)
 				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(q.UsedSlots), mean, p95)...)
 			}
 		}
@@ -108,7 +142,7 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 	for _, g := range gateways {
 		for _, m := range g.Models {
 			if r := m.Roles; r != nil {
-				mean, _ := latency(r.PrefillTime)
+				mean, _ := figures.Latency(r.PrefillTime)
 				share := func(part float64) string { return figures.Percent(part, r.RequestsPerSecond) }
 				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
 					share(r.TransferredPerSecond), share(r.NoHandOverPerSecond), share(r.NoPrefillPerSecond))...)
@@ -171,11 +205,4 @@ func printFurther(o *cli.Options, table cli.Table) {
 		fmt.Fprintln(o.Out)
 		table.Write(o.Out, 0)
 	}
-}
-
-func latency(l *adminapi.Latency) (mean, p95 string) {
-	if l == nil {
-		return "-", "-"
-	}
-	return figures.Seconds(l.Mean), figures.Seconds(l.P95)
 }

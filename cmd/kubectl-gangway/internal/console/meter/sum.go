@@ -28,6 +28,7 @@ func Sum(a, b adminapi.Model) adminapi.Model {
 	a.RequestsPerSecond += b.RequestsPerSecond
 	a.ErrorsPerSecond += b.ErrorsPerSecond
 	a.LimitedPerSecond += b.LimitedPerSecond
+	a.RefusedPerSecond += b.RefusedPerSecond
 	a.InputTokensPerSecond += b.InputTokensPerSecond
 	a.CachedTokensPerSecond += b.CachedTokensPerSecond
 	a.OutputTokensPerSecond += b.OutputTokensPerSecond

@@ -55,6 +55,7 @@ type modelValues struct {
 	Download              *download
 	Picture               picture.Picture
 	Charts                []chart
+	Aliases               []aliasCard
 	Autoscalers           []autoscaler
 	Servers               servers
 	Clients               []clientRow
@@ -94,6 +95,7 @@ func (v Model) View(frame Frame) View {
 		Picture:     picture.Draw(found.Status.Parts, func(pod string) bool { return found.Pods[pod].IsEarlier }),
 		Description: found.Description, IsRollingOut: found.Status.Rollout != "", Log: v.Log.values(frame),
 		Clients: clientRows(v.Traffic, func(model string) bool { return model == v.Meter }),
+		Aliases: aliasCards(v.Traffic, frame, v.Model),
 	}
 	if v.Since != nil {
 		out.Age = ageOf(v.Since.Time, frame.Now)

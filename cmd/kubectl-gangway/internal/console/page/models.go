@@ -57,6 +57,7 @@ type modelsValues struct {
 	Filter, ShowAllURL string
 	Matches            int
 	Rows               []row
+	Aliases            []aliasCard
 	Clients            []clientRow
 }
 
@@ -104,6 +105,7 @@ func (v Models) View(frame Frame) View {
 	for _, m := range shown {
 		out.Rows = append(out.Rows, v.row(m, frame.Now))
 	}
+	out.Aliases = aliasCards(v.Traffic, frame, shown...)
 	out.Clients = clientRows(v.Traffic, func(string) bool { return true })
 	title := "Models"
 	if out.Tone == fleet.Failing {

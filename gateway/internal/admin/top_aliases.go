@@ -1,0 +1,66 @@
+package admin
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/spending"
+)
+
+// findSharedAliases returns the aliases that several models share. It reads what the data planes get, and not the specs, so a
+// model that asks for an alias in vain is left out.
+func (g *gateway) findSharedAliases() (aliases []adminapi.SharedAlias) {
+	if g.envoy {
+		return nil // Envoy ignores the weights.
+	}
+	for _, table := range g.snapshot.Tables {
+		for _, host := range table.Hosts {
+			aliases = append(aliases, g.sharedAliasesOn(host)...)
+		}
+	}
+	// The same routes can be on several listeners, and on each host below their wildcard. The wildcard sorts first, and stays.
+	compare := func(a, b adminapi.SharedAlias) int {
+		return cmp.Or(cmp.Compare(a.Name, b.Name), slices.CompareFunc(a.Models, b.Models, compareAliasModels))
+	}
+	slices.SortFunc(aliases, func(a, b adminapi.SharedAlias) int { return cmp.Or(compare(a, b), cmp.Compare(a.Host, b.Host)) })
+	return slices.CompactFunc(aliases, func(a, b adminapi.SharedAlias) bool { return compare(a, b) == 0 })
+}
+
+func compareAliasModels(a, b adminapi.AliasModel) int { return cmp.Compare(a.Name, b.Name) }
+
+func (g *gateway) sharedAliasesOn(host ir.Host) (aliases []adminapi.SharedAlias) {
+	type aliasKey struct{ namespace, name string }
+	// A route has the alias once for each of its paths.
+	found := map[aliasKey]map[string]adminapi.AliasModel{}
+	for _, r := range host.Routes {
+		rules, _ := rulesOf(r)
+		if !rules.Shares || len(r.Backends) == 0 {
+			continue
+		}
+		namespace, _, _ := strings.Cut(r.Name, "/")
+		key := aliasKey{namespace, rules.Alias}
+		if found[key] == nil {
+			found[key] = map[string]adminapi.AliasModel{}
+		}
+		backend := g.backends[r.Backends[0].Backend]
+		model := spending.ModelOf(backend.Name)
+		found[key][model] = adminapi.AliasModel{Name: model, Weight: rules.Weight, Servers: len(backend.Servers), WakesOnRequest: backend.WakesOnRequest}
+	}
+	for key, models := range found {
+		if len(models) > 1 {
+			aliases = append(aliases, adminapi.SharedAlias{
+				Name: key.name, Namespace: key.namespace, Host: host.Domain, Models: slices.SortedFunc(maps.Values(models), compareAliasModels),
+			})
+		}
+	}
+	return aliases
+}
+
+// sharedAliasesIn returns the shared aliases of a namespace, or all for "".
+func (g *gateway) sharedAliasesIn(namespace string) []adminapi.SharedAlias {
+	return slices.DeleteFunc(slices.Clone(g.sharedAliases()), func(a adminapi.SharedAlias) bool { return namespace != "" && a.Namespace != namespace })
+}
