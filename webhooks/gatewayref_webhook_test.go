@@ -369,3 +369,40 @@ func TestOptionalAPIs(t *testing.T) {
 		return nil
 	})
 }
+
+func TestTheHTTPRouteOfAUserMakesAFallbackKnown(t *testing.T) {
+	cluster := sharedCluster(t)
+	c, warnings := cluster.recordingClient(t, "")
+	ns, stranger := cluster.Namespace(t, nil), cluster.Namespace(t, nil)
+	createGateway(t, cluster, ns, nil)
+	for _, tc := range []struct {
+		name, namespace string
+		host            gatewayv1.Hostname
+		section         gatewayv1.SectionName
+		isKnown         bool
+	}{
+		{"same-host", ns, "llm.example.com", "http", true},
+		{"wider-host", ns, "*.example.com", "http", true},
+		{"other-host", ns, "other.example.com", "http", false},
+		{"other-listener", ns, "llm.example.com", "open", false},
+		{"other-namespace", stranger, "llm.example.com", "http", false},
+	} {
+		r := &gatewayv1.HTTPRoute{ObjectMeta: metav1.ObjectMeta{Namespace: tc.namespace, Name: tc.name}}
+		r.Spec.ParentRefs = []gatewayv1.ParentReference{{Namespace: new(gatewayv1.Namespace(ns)), Name: "llm", SectionName: &tc.section}}
+		r.Spec.Hostnames = []gatewayv1.Hostname{tc.host}
+		r.Spec.Rules = []gatewayv1.HTTPRouteRule{{Matches: []gatewayv1.HTTPRouteMatch{{Headers: []gatewayv1.HTTPHeaderMatch{{Name: "X-Gateway-Model-Name", Value: tc.name}}}}}}
+		if err := cluster.Client.Create(t.Context(), r); err != nil {
+			t.Fatal(err)
+		}
+		ms, v := routed(ns, ns, "http", "llm.example.com"), qwen()
+		ms.Spec.GatewayRef.Fallback = tc.name
+		v.Namespace, v.Spec.GatewayRef = ns, &aiinfrav1alpha1.GatewayReference{Name: "llm", SectionName: "http", Host: "llm.example.com", Fallback: tc.name}
+		for _, model := range []client.Object{ms, v} {
+			err := warnings.dryRunInTime(t, c, model)
+			got := strings.Join(warnings.take(), "\n")
+			if err != nil || strings.Contains(got, "there is no fallback") == tc.isKnown {
+				t.Errorf("%s: a %T gets %v and the warnings %q", tc.name, model, err, got)
+			}
+		}
+	}
+}

@@ -25,6 +25,7 @@ var kindModelServing = workloadv1alpha1.GroupVersion.WithKind(workloadv1alpha1.M
 func (v *modelServingValidator) ValidateCreate(ctx context.Context, ms *workloadv1alpha1.ModelServing) (admission.Warnings, error) {
 	state := v.state(ctx, ms, nil)
 	errs, warnings := validating.ModelServing(ms, state)
+	warnings = v.cluster.withoutKnownFallback(ctx, ms, warnings)
 	if len(errs) == 0 {
 		warnings = append(warnings, v.cluster.checkSize(ctx, ms, nil)...)
 	}
@@ -44,6 +45,7 @@ func (v *modelServingValidator) ValidateUpdate(ctx context.Context, old, ms *wor
 		}
 	}
 	errs, warnings := validating.ModelServingUpdate(ms, old, state)
+	warnings = v.cluster.withoutKnownFallback(ctx, ms, warnings)
 	if len(errs) == 0 {
 		warnings = append(warnings, v.cluster.checkSize(ctx, ms, old)...)
 	}

@@ -21,6 +21,7 @@ var kindVLLMService = aiinfrav1alpha1.GroupVersion.WithKind(aiinfrav1alpha1.VLLM
 func (v *vllmServiceValidator) ValidateCreate(ctx context.Context, s *aiinfrav1alpha1.VLLMService) (admission.Warnings, error) {
 	state := v.state(ctx, s, nil)
 	errs, warnings := validating.VLLMService(s, state)
+	warnings = v.cluster.withoutKnownFallback(ctx, s, warnings)
 	if len(errs) == 0 {
 		warnings = append(warnings, v.cluster.checkSize(ctx, s, nil)...)
 	}
@@ -33,6 +34,7 @@ func (v *vllmServiceValidator) ValidateUpdate(ctx context.Context, old, s *aiinf
 		state = v.state(ctx, s, vllmServiceTemplates(old))
 	}
 	errs, warnings := validating.VLLMServiceUpdate(s, old, state)
+	warnings = v.cluster.withoutKnownFallback(ctx, s, warnings)
 	if len(errs) == 0 {
 		warnings = append(warnings, v.cluster.checkSize(ctx, s, old)...)
 	}

@@ -12,7 +12,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
-	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
 )
 
@@ -22,7 +22,7 @@ func (in Input) Claim() Claim {
 	past.Routed, past.RoutedWeights = routedNames(in), routedWeights(in)
 	return Claim{
 		Owner: in.Owner, Ref: *in.Ref, Tenure: in.Tenure, Models: in.Models, AllowedNamespaces: in.AllowedNamespaces, NamespaceLabels: in.NamespaceLabels,
-		past: &past, hasServerReport: hasServerReport(in), carrier: sharing.Carry(in.offer()),
+		past: &past, hasServerReport: hasServerReport(in), carrier: sharedalias.Carry(in.offer()),
 	}
 }
 
@@ -118,7 +118,7 @@ func share(in Input, listener *gatewayv1.Listener) (got hosts.Share, rival *Clai
 			Wants: c.wants(), Allows: c.Allows,
 		}
 		if canShare {
-			all[i].Offer = sharing.Of(c)
+			all[i].Offer = sharedalias.Of(c)
 		}
 		if hasPasts {
 			all[i].Past = *c.past

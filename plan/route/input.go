@@ -16,7 +16,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/internal/hosts"
@@ -79,8 +79,8 @@ type Claim struct {
 	carrier
 }
 
-// carrier has the sharing.Offer of a Claim, under a name that is not exported.
-type carrier = sharing.Carrier
+// carrier has the sharedalias.Offer of a Claim, under a name that is not exported.
+type carrier = sharedalias.Carrier
 
 // Input is what was observed for one object's route. The planner treats it as read-only.
 type Input struct {

@@ -9,7 +9,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
-	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/plan/names"
@@ -41,8 +41,8 @@ func routedWeights(in Input) map[string]int32 {
 }
 
 // offer returns what the spec says about sharing. Ref must not be nil.
-func (in Input) offer() sharing.Offer {
-	o := sharing.Offer{Namespace: in.Owner.Namespace, Host: in.Ref.Host, HasWeight: in.weight != nil}
+func (in Input) offer() sharedalias.Offer {
+	o := sharedalias.Offer{Namespace: in.Owner.Namespace, Host: in.Ref.Host, HasWeight: in.weight != nil}
 	for _, name := range in.Models {
 		if in.aliases[name] == "" {
 			o.Models = append(o.Models, name)
@@ -72,5 +72,5 @@ func howToShare(in Input, rival Claim, name string) string {
 	if in.weight != nil && ignoresWeights(in) {
 		return "gatewayRef.weight needs Gangway's own Gateway and data plane"
 	}
-	return in.offer().Advice(sharing.Of(rival), name)
+	return in.offer().Advice(sharedalias.Of(rival), name)
 }

@@ -70,7 +70,7 @@ func modelServingGateway(ms *workloadv1alpha1.ModelServing, s ClusterState) (fie
 		return nil, nil
 	}
 	in := route.ForModelServing(ms)
-	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, ms.Status.Host}, s)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, servedByModelServing(ms), s)
 	exposed := exposure{paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == workloadv1alpha1.TransferParamsRemove}
 	if role, _ := findRole(ms, engine.RequestRole(ms)); role != nil {
 		exposed.servers = role.EntryTemplate.Spec.Containers
@@ -85,7 +85,7 @@ func vllmServiceGateway(v *aiinfrav1alpha1.VLLMService, s ClusterState) (field.E
 		return nil, nil
 	}
 	in := route.ForVLLMService(v)
-	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, served{ref.Models, ref.Aliases, (*workloadv1alpha1.HostStatus)(v.Status.Host)}, s)
+	errs, warnings := validateGateway(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, in, servedByVLLMService(v), s)
 	exposed := exposure{
 		paths: ref.Paths, hasModels: len(in.Models) > 0, removesTransferParams: ref.TransferParams == aiinfrav1alpha1.TransferParamsRemove,
 		servers: []corev1.Container{{Command: v.Spec.Command, Args: v.Spec.ExtraArgs, Env: v.Spec.Env}},
@@ -107,7 +107,7 @@ func validateGateway(ref refFields, in route.Input, models served, s ClusterStat
 	if len(validateRef(ref, path)) > 0 {
 		return nil, nil
 	}
-	conflicts := claimWarnings(in, models, s.Claims, path)
+	conflicts := append(claimWarnings(in, models, s.Claims, path), choiceWarnings(in, models, s.Claims, path)...)
 	if s.GatewayHidden {
 		return nil, conflicts
 	}
@@ -115,7 +115,7 @@ func validateGateway(ref refFields, in route.Input, models served, s ClusterStat
 	errs, warnings := validateResolution(r, ref, s, path)
 	if len(errs) == 0 {
 		warnings = slices.Concat(warnings, conflicts, bodyRoutingWarnings(in, s, path), aliasWarnings(models, s, path),
-			timeoutWarnings(in, s, path), sleepWarnings(in, s, path))
+			ignoredChoiceWarnings(models, s, path), timeoutWarnings(in, s, path), sleepWarnings(in, s, path))
 	}
 	return errs, warnings
 }

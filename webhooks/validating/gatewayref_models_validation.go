@@ -10,8 +10,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 	"k8s.io/utils/ptr"
 
+	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 )
@@ -39,7 +41,7 @@ var (
 		ID: "model-claimed", Effect: Warns, Field: "spec.gatewayRef.models",
 		Requirement: "another object has the same model on the same host; the first to serve it keeps it",
 		Example:     "two ModelServings with the same host and models: [qwen]",
-		Fix:         "use another name; to move a name, now remove it from the other object",
+		Fix:         "use another name; to move a name, now remove it from the other object; to share an alias, give both a weight",
 	})
 	warnHostNotShared = newRule(Rule{
 		ID: "host-not-shared", Effect: Warns, Field: "spec.gatewayRef.host",
@@ -67,7 +69,27 @@ const maxNames = 64
 // served has the names in a gatewayRef of either kind, and status.host.
 type served struct {
 	models, aliases *[]string
+	weight          *int32
+	fallback        string
 	held            *workloadv1alpha1.HostStatus
+}
+
+func servedByModelServing(ms *workloadv1alpha1.ModelServing) served {
+	ref := ms.Spec.GatewayRef
+	return served{ref.Models, ref.Aliases, ref.Weight, ref.Fallback, ms.Status.Host}
+}
+
+func servedByVLLMService(v *aiinfrav1alpha1.VLLMService) served {
+	ref := v.Spec.GatewayRef
+	return served{ref.Models, ref.Aliases, ref.Weight, ref.Fallback, (*workloadv1alpha1.HostStatus)(v.Status.Host)}
+}
+
+// heldNames returns the names that the object has on the host that it asks for now.
+func (s served) heldNames(in route.Input) []string {
+	if s.held == nil || in.Tenure.Joining {
+		return nil
+	}
+	return s.held.Models
 }
 
 func (s served) names() []string {
@@ -96,13 +118,17 @@ func validateModels(s served, path *field.Path) (errs field.ErrorList) {
 		switch name := all[i]; {
 		case strings.Contains(name, "*"):
 			errs = append(errs, rule.invalid(at, name, "list each name, or remove models to get the requests for all other models"))
-		case name == "" || strings.ContainsFunc(name, func(r rune) bool { return r <= ' ' || r > '~' }):
+		case !isPrintableName(name):
 			errs = append(errs, rule.invalid(at, name, "use a name such as \"Qwen/Qwen3-8B\""))
 		case slices.Contains(all[:i], name):
 			errs = append(errs, rule.duplicate(at, name, "remove it"))
 		}
 	}
 	return errs
+}
+
+func isPrintableName(name string) bool {
+	return name != "" && !strings.ContainsFunc(name, func(r rune) bool { return r <= ' ' || r > '~' })
 }
 
 func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.ErrorList) {
@@ -116,11 +142,7 @@ func validateAllowedNamespaces(in route.Input, path *field.Path) (errs field.Err
 
 // claimWarnings describes the conflicts with the objects whose hosts overlap. What the object holds already is none.
 func claimWarnings(in route.Input, s served, others []route.Claim, path *field.Path) (warnings []Warning) {
-	var held []string
-	if s.held != nil && !in.Tenure.Joining {
-		held = s.held.Models
-	}
-	namespace, all := in.Owner.Namespace, s.names()
+	namespace, all, held := in.Owner.Namespace, s.names(), s.heldNames(in)
 	isNew := func(name string) bool { return !slices.Contains(held, name) }
 	if len(all) == 0 && !isNew("*") || len(all) > 0 && !slices.ContainsFunc(all, isNew) {
 		return nil
@@ -146,17 +168,28 @@ func claimWarnings(in route.Input, s served, others []route.Claim, path *field.P
 	others = slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
 		return !slices.ContainsFunc(owners, func(owner route.Claim) bool { return owner.Allows(c.Owner.Namespace) })
 	})
+	own := sharedalias.Of(in.Claim())
 	for i, name := range all {
-		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return !slices.Contains(c.Models, name) })
+		rivals := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool {
+			return !slices.Contains(c.Models, name) || own.Shares(sharedalias.Of(c), name)
+		})
 		if at, _ := s.field(i, path); len(rivals) > 0 && isNew(name) {
-			fix := "use another name"
-			if slices.ContainsFunc(rivals, func(c route.Claim) bool { return c.Owner.Namespace == namespace }) {
-				fix += ", or remove it there to move it here"
-			}
-			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: %s", clip(name), claimants(rivals, namespace), fix))
+			warnings = append(warnings, warnModelClaimed.warn(at, "%q is a model of %s: %s", clip(name), claimants(rivals, namespace), takenNameFix(own, rivals, name)))
 		}
 	}
 	return warnings
+}
+
+// takenNameFix is about the rival that claimants names.
+func takenNameFix(own sharedalias.Offer, rivals []route.Claim, name string) string {
+	fix, rival := "use another name", rivals[0]
+	if i := slices.IndexFunc(rivals, func(c route.Claim) bool { return c.Owner.Namespace == own.Namespace }); i >= 0 {
+		fix, rival = fix+", or remove it there to move it here", rivals[i]
+	}
+	if advice := own.Advice(sharedalias.Of(rival), name); advice != "" {
+		fix += "; " + advice
+	}
+	return fix
 }
 
 // hostOwners returns the owner of each host that overlaps with that of the object.

@@ -99,7 +99,8 @@ func gatewayNameFix(written string) string {
 // validateRouteOptions validates the optional fields that the gatewayRefs of both kinds have in common.
 func validateRouteOptions(in route.Input, models served, paths *[]string, sleep *workloadv1alpha1.ScaleToZero, path *field.Path) field.ErrorList {
 	return slices.Concat(validateModels(models, path), validateAllowedNamespaces(in, path), validateTimeouts(in.Timeouts, path.Child("timeouts")),
-		validatePaths(paths, len(in.Models), path.Child("paths")), validateScaleToZero(sleep, path.Child("scaleToZero")))
+		validatePaths(paths, len(in.Models), path.Child("paths")), validateScaleToZero(sleep, path.Child("scaleToZero")),
+		validateFallback(models, path.Child("fallback")))
 }
 
 // hostFix returns how to correct a host that is not a DNS name, or "" for a DNS name.

@@ -26,6 +26,7 @@ func TestMessages(t *testing.T) {
 	cases = append(cases, podTemplateMessages()...)
 	cases = append(cases, gatewayMessages()...)
 	cases = append(cases, modelMessages()...)
+	cases = append(cases, choiceMessages()...)
 	cases = append(cases, corsMessages()...)
 	cases = append(cases, pathMessages()...)
 	cases = append(cases, prefillMessages()...)

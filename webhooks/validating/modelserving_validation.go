@@ -72,7 +72,7 @@ func modelServingSpec(written *workloadv1alpha1.ModelServing, templates []PodTem
 	if ref := ms.Spec.GatewayRef; ref != nil {
 		path := spec.Child("gatewayRef")
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, path)...)
-		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), served{models: ref.Models, aliases: ref.Aliases}, ref.Paths, ref.ScaleToZero, path)...)
+		errs = append(errs, validateRouteOptions(route.ForModelServing(ms), servedByModelServing(ms), ref.Paths, ref.ScaleToZero, path)...)
 		errs = append(errs, validateCORS(ref.CORS, path.Child("cors"))...)
 		errs = append(errs, validatePrefillDecode(ms)...)
 		errs = append(errs, validateRefTarget(ms, path)...)

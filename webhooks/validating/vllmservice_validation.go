@@ -92,7 +92,7 @@ func vllmServiceSpec(v *aiinfrav1alpha1.VLLMService, templates []PodTemplateResu
 	if ref := s.GatewayRef; ref != nil {
 		errs = append(errs, validateRef(refFields{ref.Name, ref.Namespace, ref.SectionName, ref.Host}, spec.Child("gatewayRef"))...)
 		sleep := (*workloadv1alpha1.ScaleToZero)(ref.ScaleToZero)
-		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), served{models: ref.Models, aliases: ref.Aliases}, ref.Paths, sleep, spec.Child("gatewayRef"))...)
+		errs = append(errs, validateRouteOptions(route.ForVLLMService(v), servedByVLLMService(v), ref.Paths, sleep, spec.Child("gatewayRef"))...)
 		errs = append(errs, validateCORS((*workloadv1alpha1.GatewayCORS)(ref.CORS), spec.Child("gatewayRef", "cors"))...)
 	}
 	return append(errs, podTemplateErrors(templates, inVLLMService(&v.Spec), errs)...)

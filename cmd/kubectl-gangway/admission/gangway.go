@@ -1,6 +1,8 @@
 package admission
 
 import (
+	"slices"
+
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
@@ -18,17 +20,22 @@ func ModelServing(ms, old *workloadv1alpha1.ModelServing, observed route.Input, 
 		state.Volcano = validating.Present
 	}
 	if old == nil {
-		return validating.ModelServing(ms, state)
+		return withoutUnknownFallback(validating.ModelServing(ms, state))
 	}
-	return validating.ModelServingUpdate(ms, old, state)
+	return withoutUnknownFallback(validating.ModelServingUpdate(ms, old, state))
 }
 
 // VLLMService is ModelServing for VLLMServices.
 func VLLMService(v, old *aiinfrav1alpha1.VLLMService, observed route.Input) (field.ErrorList, []validating.Warning) {
 	if old == nil {
-		return validating.VLLMService(v, clusterState(observed))
+		return withoutUnknownFallback(validating.VLLMService(v, clusterState(observed)))
 	}
-	return validating.VLLMServiceUpdate(v, old, clusterState(observed))
+	return withoutUnknownFallback(validating.VLLMServiceUpdate(v, old, clusterState(observed)))
+}
+
+// withoutUnknownFallback drops a warning that may be wrong: the HTTPRoutes of users, which can have the name, are not observed.
+func withoutUnknownFallback(errs field.ErrorList, warnings []validating.Warning) (field.ErrorList, []validating.Warning) {
+	return errs, slices.DeleteFunc(warnings, func(w validating.Warning) bool { return w.Rule == "fallback-unknown" })
 }
 
 // installedClass is the name of the GatewayClass that is installed with Gangway.

@@ -185,12 +185,14 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 // findObstacle asks admission whether the Gateway would serve the names of a restored gatewayRef.
 func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed route.Input) error {
 	gainsAlias := slices.ContainsFunc(aliasesOf(restored), func(name string) bool { return !slices.Contains(aliasesOf(before), name) })
+	// An alias that becomes the name of the model again can no longer be shared.
+	losesAlias := slices.ContainsFunc(aliasesOf(before), func(name string) bool { return !slices.Contains(aliasesOf(restored), name) })
 	_, warnings := admission.ModelServing(restored, before, observed, true)
 	for _, w := range warnings {
 		switch {
 		case w.Rule == "gateway-aliases-not-rewritten" && gainsAlias:
 			return errors.New("its Pods know the model by another name, and the Gateway has no aliases; apply the earlier manifest instead")
-		case w.Rule == "model-claimed":
+		case w.Rule == "model-claimed", w.Rule == "alias-not-shared" && losesAlias:
 			return fmt.Errorf("another model holds a name that it needs: %s", w.Message)
 		}
 	}

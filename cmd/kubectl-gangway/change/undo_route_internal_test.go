@@ -46,6 +46,8 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		// newerServes: a Ready Pod has the spec. controller is that of the Gateway, and rival has the name first.
 		newerServes, rival bool
 		controller         gatewayv1.GatewayController
+		// shares is an alias that the model holds together with another one.
+		shares string
 		// sets are the fields in the warning, and refuses is a part of the error.
 		sets, refuses string
 	}{
@@ -70,6 +72,12 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 		"another holder of the name": {
 			earlierRef: "models: [first]", ref: "models: [second]", rival: true, refuses: "another model holds a name that it needs",
 		},
+		"a rename beside a shared alias": {
+			earlierRef: "models: [first]", ref: "models: [second], aliases: [chat], weight: 9", shares: "chat", sets: `{"aliases":["chat","second"],"models":["first"]}`,
+		},
+		"the earlier name is a shared alias": {
+			earlierRef: "models: [first]", ref: "models: [second], aliases: [first], weight: 9", shares: "first", refuses: "another model holds a name that it needs",
+		},
 		"the default of a host": {earlierRef: "paths: [/v1]", ref: "models: [second]", refuses: "apply the earlier manifest instead"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -79,6 +87,9 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 			}
 			ms := withFlags(t, tc.ref, tc.flags)
 			ms.Status.CurrentRevision = target.Name
+			if tc.shares != "" {
+				ms.Status.Host = &workloadv1alpha1.HostStatus{Admitted: true, Models: []string{"second", tc.shares}}
+			}
 			pod := gangwaytesting.WrapPod(&corev1.Pod{Spec: revision.TemplateOf(ms).Roles[0].EntryTemplate.Spec}, time.Now())
 			if tc.newerServes {
 				pod.Ready(time.Now())
@@ -87,6 +98,11 @@ func TestUndoKeepsEveryNameOrRefuses(t *testing.T) {
 				in := route.ForModelServing(ms)
 				in.Gateway = &gatewayv1.Gateway{Spec: gatewayv1.GatewaySpec{Listeners: []gatewayv1.Listener{{Name: "http", Protocol: gatewayv1.HTTPProtocolType}}}}
 				in.Gateway.Name, in.Gateway.Namespace, in.ControllerName = "llm", "team", cmp.Or(tc.controller, names.GatewayController)
+				if tc.shares != "" {
+					canary := withFlags(t, "models: [canary], weight: 1, aliases: ["+tc.shares+"]", "")
+					canary.Name, canary.UID = "canary", "canary"
+					in.Claims = []route.Claim{route.ForModelServing(canary).Claim()}
+				}
 				if tc.rival {
 					in.Claims = []route.Claim{{Owner: route.Owner{Namespace: "team", Name: "other", UID: "other"}, Ref: *in.Ref, Models: []string{"first"}}}
 				}

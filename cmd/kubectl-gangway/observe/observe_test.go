@@ -34,7 +34,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
-	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -229,7 +229,7 @@ func gatherers(t *testing.T) (*gather.ModelServings, *gather.VLLMServices) {
 var equivalent = gocmp.Options{
 	cmpopts.IgnoreTypes(metav1.TypeMeta{}, []metav1.ManagedFieldsEntry{}),
 	cmpopts.EquateEmpty(),
-	gocmp.AllowUnexported(route.Input{}, route.Claim{}, sharing.Carrier{}, vllm.Snapshot{}),
+	gocmp.AllowUnexported(route.Input{}, route.Claim{}, sharedalias.Carrier{}, vllm.Snapshot{}),
 	byName[*corev1.Pod](), byName[*corev1.Service](), byName[*schedulingv1beta1.PodGroup](), byName[*appsv1.ControllerRevision](),
 	gocmp.Comparer(func(a, b *corev1.Node) bool { return a.Name == b.Name }),
 	gocmp.Comparer(func(a, b *corev1.PersistentVolumeClaim) bool {

@@ -17,7 +17,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/sharing"
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
 )
 
 // Default is the name that an object without models wants.
@@ -34,7 +34,7 @@ type Claim struct {
 	Host  string
 	Wants []string
 	// Offer says which of the Wants it shares, and with whom.
-	Offer  sharing.Offer
+	Offer  sharedalias.Offer
 	Allows func(namespace string) bool
 	Past
 }

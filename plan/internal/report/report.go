@@ -1,7 +1,7 @@
 // Package report describes the rulings and the writes of a plan for its status and its Events. It changes no decision.
 //
 // The rules for counts and conditions are in package status, for which this package prepares the Input. It adds only
-// what needs the internal types of the planner: coordination, names, stuck Pods, hung engines, and the Events about writes.
+// what needs the internal types of the planner: coordination, names, the fallback, stuck Pods, hung engines, and the Events about writes.
 package report
 
 import (

@@ -30,6 +30,7 @@ import (
 	"github.com/gangway-serving/gangway/plan/vllm"
 	"github.com/gangway-serving/gangway/webhooks/internal/firstpod"
 	"github.com/gangway-serving/gangway/webhooks/internal/guards"
+	"github.com/gangway-serving/gangway/webhooks/internal/userroutes"
 	"github.com/gangway-serving/gangway/webhooks/mutating"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
@@ -101,6 +102,11 @@ func (w *world) admit() (all complaints) {
 		} else {
 			all.add(validating.VLLMService(model, w.clusterState(model)))
 		}
+	}
+	if r := get[*gatewayv1.HTTPRoute](w, "route"); r != nil {
+		all = slices.DeleteFunc(all, func(c complaint) bool {
+			return userroutes.IsUnknownFallback(validating.Warning{Rule: c.rule}) && userroutes.HasFallback(r, w.routeInput(w.object("model")))
+		})
 	}
 	if policy := w.object("policy"); policy != nil {
 		all.add(nil, validating.Policy(policy, w.policyState(policy)))

@@ -1,6 +1,6 @@
-// Package sharing says whether the gatewayRefs of two models share an alias, and what to change if they do not. The planner
+// Package sharedalias says whether the gatewayRefs of two models share an alias, and what to change if they do not. The planner
 // and admission both ask it, so that a warning and the later conflict agree.
-package sharing
+package sharedalias
 
 import (
 	"fmt"

@@ -1,0 +1,123 @@
+package validating
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/validation/field"
+	"k8s.io/utils/ptr"
+
+	"github.com/gangway-serving/gangway/internal/spec/sharedalias"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// These rules are about weight and fallback, by which the Gateway chooses among several models.
+var (
+	ruleFallbackName = newRule(Rule{
+		ID: "fallback-name", Effect: Rejects, Field: "spec.gatewayRef.fallback",
+		Requirement: "the fallback must be one exact name in printable ASCII without spaces",
+		Example:     "fallback: small-*",
+		Fix:         "use the name that clients send for the other model",
+	})
+	ruleFallbackToItself = newRule(Rule{
+		ID: "fallback-to-itself", Effect: Rejects, Field: "spec.gatewayRef.fallback",
+		Requirement: "the fallback must not be a name that only this model answers",
+		Example:     "models: [qwen] with fallback: qwen",
+		Fix:         "use the name of another model",
+	})
+	warnFallbackUnknown = newRule(Rule{
+		ID: "fallback-unknown", Effect: Warns, Field: "spec.gatewayRef.fallback",
+		Requirement: "no other model or HTTPRoute of this namespace has the name on this host, so that there is no fallback",
+		Example:     "a misspelled name, or the model of another namespace",
+		Fix:         "correct the name, or give it to a model or an HTTPRoute of this namespace",
+	})
+	warnWeightWithoutAliases = newRule(Rule{
+		ID: "weight-without-aliases", Effect: Warns, Field: "spec.gatewayRef.weight",
+		Requirement: "a weight divides only the requests for aliases, and the model has none",
+		Example:     "weight: 10 without aliases",
+		Fix:         "list the name to share in gatewayRef.aliases of each model",
+	})
+	warnAliasNotShared = newRule(Rule{
+		ID: "alias-not-shared", Effect: Warns, Field: "spec.gatewayRef.aliases",
+		Requirement: "two models list a name without sharing it, so that the one with most of its requests gets all",
+		Example:     "weight is removed from one of two models with the same alias",
+		Fix:         "give both models a weight, or remove the alias from one",
+	})
+	warnChoiceIgnored = newRule(Rule{
+		ID: "gateway-ignores-weight-and-fallback", Effect: Warns, Field: "spec.gatewayRef",
+		Requirement: "only Gangway's own data plane shares an alias by weight, and calls a fallback",
+		Example:     "weight or fallback with Envoy, or with a Gateway of Istio",
+		Fix:         "use Gangway's own Gateway and data plane",
+	})
+)
+
+func validateFallback(s served, path *field.Path) field.ErrorList {
+	switch name := s.fallback; {
+	case name == "":
+	case strings.Contains(name, "*") || !isPrintableName(name):
+		return field.ErrorList{ruleFallbackName.invalid(path, name, "%s", ruleFallbackName.Fix)}
+	case slices.Contains(ptr.Deref(s.models, nil), name):
+		return field.ErrorList{ruleFallbackToItself.invalid(path, name, "it is in gatewayRef.models: %s", ruleFallbackToItself.Fix)}
+	case slices.Contains(ptr.Deref(s.aliases, nil), name) && s.weight == nil:
+		return field.ErrorList{ruleFallbackToItself.invalid(path, name,
+			"it is in gatewayRef.aliases: %s, or set gatewayRef.weight to share the alias", ruleFallbackToItself.Fix)}
+	}
+	return nil
+}
+
+// choiceWarnings looks only at the models of the object's own namespace, so it reveals nothing of others.
+func choiceWarnings(in route.Input, s served, others []route.Claim, path *field.Path) (warnings []Warning) {
+	if s.weight != nil && len(ptr.Deref(s.aliases, nil)) == 0 {
+		warnings = append(warnings, warnWeightWithoutAliases.warn(path.Child("weight"), "%d has no effect: %s", *s.weight, warnWeightWithoutAliases.Fix))
+	}
+	team := slices.DeleteFunc(slices.Clone(others), func(c route.Claim) bool { return c.Owner.Namespace != in.Owner.Namespace })
+	return slices.Concat(warnings, unsharedWarnings(in, s, team, path), unknownFallbackWarnings(in, s, team, path.Child("fallback")))
+}
+
+// unsharedWarnings is about the names that the object holds. claimWarnings has those that it asks for.
+func unsharedWarnings(in route.Input, s served, team []route.Claim, path *field.Path) (warnings []Warning) {
+	own, held := sharedalias.Of(in.Claim()), s.heldNames(in)
+	for i, name := range s.names() {
+		if !slices.Contains(held, name) {
+			continue
+		}
+		for _, rival := range team {
+			if advice := own.Advice(sharedalias.Of(rival), name); advice != "" {
+				at, _ := s.field(i, path)
+				warnings = append(warnings, warnAliasNotShared.warn(at, "%s %q also lists %q: remove it from one; %s",
+					rival.Owner.Kind, clip(rival.Owner.Name), clip(name), advice))
+				break
+			}
+		}
+	}
+	return warnings
+}
+
+// unknownFallbackWarnings knows only models. The webhook drops the warning if the HTTPRoute of a user has the name.
+func unknownFallbackWarnings(in route.Input, s served, team []route.Claim, path *field.Path) []Warning {
+	hasName := func(c route.Claim) bool {
+		return slices.Contains(c.Models, s.fallback) && route.HostCovers(c.Ref.Host, in.Ref.Host)
+	}
+	if s.fallback == "" || len(validateFallback(s, path)) > 0 || slices.ContainsFunc(team, hasName) {
+		return nil
+	}
+	return []Warning{warnFallbackUnknown.warn(path, "correct %q, or give that name to a model or an HTTPRoute here", clip(s.fallback))}
+}
+
+func ignoredChoiceWarnings(models served, s ClusterState, path *field.Path) (warnings []Warning) {
+	if s.Gateway == nil || !s.hasForeignDataPlane() {
+		return nil
+	}
+	wayOut := fmt.Sprintf("the Gateway has the class %q: %s", clip(string(s.Gateway.Spec.GatewayClassName)), warnChoiceIgnored.Fix)
+	if runsEnvoy(s.Gateway) {
+		wayOut = "the Gateway runs Envoy: set its parameter proxy to gangway"
+	}
+	if models.weight != nil {
+		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("weight"), "%d has no effect, and an alias stays with one model, since %s", *models.weight, wayOut))
+	}
+	if models.fallback != "" {
+		warnings = append(warnings, warnChoiceIgnored.warn(path.Child("fallback"), "%q has no effect, since %s", clip(models.fallback), wayOut))
+	}
+	return warnings
+}
