@@ -6,7 +6,6 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 prefix=${XDG_CACHE_HOME:-$HOME/.cache}/gangway/llama.cpp
 alternative="install micromamba and run this again"
 mkdir -p bin
-rm -f bin/llama-server
 
 if ! program=$(command -v llama-server); then
   program=$prefix/bin/llama-server
@@ -23,9 +22,11 @@ if ! program=$(command -v llama-server); then
   fi
 fi
 if [[ -x $program ]]; then
-  ln -s "$(realpath "$program")" bin/llama-server
+  # A demo that runs may start a Pod at any time, so the link is replaced in one step.
+  ln -sf "$(realpath "$program")" bin/llama-server
   exit
 fi
+rm -f bin/llama-server
 advice="put it on PATH (https://github.com/ggml-org/llama.cpp/releases), or $alternative"
 if [[ -n ${CI:-} ]]; then
   echo "error: llama-server is missing: $advice" >&2

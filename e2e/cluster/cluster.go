@@ -55,6 +55,8 @@ type Cluster struct {
 // ErrNotRunning is returned by Attach.
 var ErrNotRunning = errors.New("no cluster is running")
 
+const defaultStateDir = ".cluster"
+
 // minFree is the free disk space that a cluster requires.
 const minFree = 1 << 30
 
@@ -68,7 +70,7 @@ func (o *Options) complete() error {
 			return err
 		}
 		for dir, fallback := range map[*string]string{
-			&o.StateDir: ".cluster", &o.BinDir: "bin/assets", &o.ManifestDir: "bin/manifests",
+			&o.StateDir: defaultStateDir, &o.BinDir: "bin/assets", &o.ManifestDir: "bin/manifests",
 		} {
 			if *dir == "" {
 				*dir = filepath.Join(root, fallback)

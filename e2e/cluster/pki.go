@@ -122,7 +122,7 @@ func writePKI(dir string, apiServer int) error {
 	if err != nil {
 		return err
 	}
-	serverCert, serverKey, err := ca.issue(pkix.Name{CommonName: "kube-apiserver"}, net.ParseIP(loopback), net.ParseIP(firstServiceIP))
+	serverCert, serverKey, err := ca.issue(pkix.Name{CommonName: "kube-apiserver"}, net.ParseIP(loopback), NetworkOf(dir).apiServerIP())
 	if err != nil {
 		return err
 	}

@@ -17,14 +17,6 @@ var auditPolicy []byte
 //go:embed config/kwok-deletes.yaml
 var kwokDeletes []byte
 
-// PodCIDR and ServiceCIDR are the ranges of the addresses of simulated Pods and of Services. No host has them unless a
-// test adds them to this machine.
-const (
-	PodCIDR        = "10.244.0.0/16"
-	ServiceCIDR    = "10.96.0.0/16"
-	firstServiceIP = "10.96.0.1"
-)
-
 // The programs of a cluster, in the order in which they start.
 const (
 	etcdName        = "etcd"
@@ -87,7 +79,7 @@ func command(name, dir string, ports map[string]int, stageFiles []string) (args 
 			"--service-account-issuer=https://kubernetes.default.svc.cluster.local",
 			"--service-account-key-file=" + in(accountKeyFile),
 			"--service-account-signing-key-file=" + in(accountKeyFile),
-			"--service-cluster-ip-range=" + ServiceCIDR,
+			"--service-cluster-ip-range=" + NetworkOf(dir).ServiceCIDR,
 			"--profiling=false",
 			"--audit-policy-file=" + in(auditPolicyFile),
 			"--audit-log-path=" + in(auditLogFile),
@@ -161,7 +153,7 @@ func command(name, dir string, ports map[string]int, stageFiles []string) (args 
 			"--kubeconfig=" + in(kwokKubeconfigFile),
 			"--manage-all-nodes=true",
 			"--node-lease-duration-seconds=40",
-			"--cidr=" + PodCIDR,
+			"--cidr=" + NetworkOf(dir).PodCIDR,
 			"--node-ip=" + loopback,
 			"--server-address=" + address(port),
 			// The API server reads the logs of Pods there.

@@ -62,6 +62,17 @@ start_program() {
   done
 }
 
+# Stops the program $1 if start_program has started it, and waits for its end.
+stop_program() {
+  local deadline=$((SECONDS + 60))
+  runs "$1" || return 0
+  kill "$(<".cluster/$1.pid")"
+  while runs "$1"; do
+    ((SECONDS < deadline)) || { echo "bin/$1 has not stopped after 60s; its log is .cluster/logs/$1.log"; return 1; }
+    sleep 0.2
+  done
+}
+
 # Removes what an earlier run has left in the cluster.
 reset() {
   kubectl delete modelserving sample too-big --ignore-not-found --wait &&
@@ -70,5 +81,5 @@ reset() {
     kubectl -n ai-demo delete pods --all --now &&
     kubectl delete namespace ai-demo --ignore-not-found --wait &&
     kubectl delete persistentvolume qwen-model --ignore-not-found --wait &&
-    hack/demo/stop-node.sh # It may serve another model.
+    stop_program gateway-node # It may serve another model.
 }

@@ -85,7 +85,6 @@ need-linux: need-go
 
 need-root:
 	@[[ $$EUID == 0 ]] || { echo "error: this target adds network addresses to the machine; run it as root" >&2; exit 1; }
-	@hack/demo/stop-node.sh
 
 need-npm:
 	@hack/need.sh npm nodejs npm

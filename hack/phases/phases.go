@@ -56,7 +56,7 @@ var tests = []phase{
 	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, background: true, programs: []string{"git"}},
 	{name: "unit-go", suite: fullSuite, after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
-	// Only one cluster at a time can have the Pod addresses.
+	// Only one cluster at a time can have the Pod addresses of the tests.
 	{
 		name: "e2e-gangway-gateway", split: true,
 		clusters: []string{".cluster-gateway"}, network: true, programs: []string{"ip", "npm", "redis-server", "python3", "chromium"},

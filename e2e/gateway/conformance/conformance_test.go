@@ -50,7 +50,7 @@ func TestConformance(t *testing.T) {
 			suite.GatewayTCPConformanceProfileName, suite.GatewayUDPConformanceProfileName,
 		}
 	}
-	options.UsableNetworkAddresses = addresses("10.97.0.10") // in node.LoadBalancerCIDR
+	options.UsableNetworkAddresses = addresses("10.97.0.10") // in the LoadBalancerCIDR of the cluster
 	options.UnusableNetworkAddresses = addresses("192.0.2.1")
 	options.Implementation = conformancev1.Implementation{
 		Organization: "gangway-serving", Project: "gangway", URL: projectURL,

@@ -16,13 +16,13 @@ import (
 const clusterDomain = "cluster.local"
 
 // resolvConf is what a kubelet gives to a Pod with the default dnsPolicy.
-func resolvConf(namespace string) string {
-	return fmt.Sprintf("search %s.svc.%[2]s svc.%[2]s %[2]s\nnameserver %s\noptions ndots:5\n", namespace, clusterDomain, machineIP)
+func resolvConf(namespace, nameserver string) string {
+	return fmt.Sprintf("search %s.svc.%[2]s svc.%[2]s %[2]s\nnameserver %s\noptions ndots:5\n", namespace, clusterDomain, nameserver)
 }
 
 // serveDNS answers for the names of Services until the result is closed. It knows no names outside the cluster.
 func (s *services) serveDNS() (io.Closer, error) {
-	conn, err := net.ListenPacket("udp", net.JoinHostPort(machineIP, "53"))
+	conn, err := net.ListenPacket("udp", net.JoinHostPort(s.network.MachineIP, "53"))
 	if err != nil {
 		return nil, err
 	}

@@ -28,5 +28,6 @@
 //
 // A Pod with the annotation test.gangway.dev/behavior is left to kwok.
 //
-// It requires root. Stop removes the routes, the network namespaces and the volumes. A machine can run one Node at a time.
+// It requires root. Stop removes the routes, the network namespaces and the volumes. A machine can run one Node for each
+// cluster.Network at a time: one for the demo, and one for tests.
 package node

@@ -12,35 +12,29 @@ import (
 	"syscall"
 )
 
-const (
-	// namespacePrefix is that of the names of network namespaces. The device that leads to one has the same name.
-	namespacePrefix = "gangway-"
-	// router is the namespace that connects those of the Pods with each other and with this machine. The machine itself
-	// may not forward packets, for example if it runs Docker.
-	router = namespacePrefix + "router"
-	// The addresses of this machine and of the router on the links between them and the Pods.
-	machineIP, routerIP = "169.254.1.1", "169.254.1.2"
-)
+// oldDevice matches the devices that a killed run of Gangway 0.1.0 leaves behind.
+var oldDevice = regexp.MustCompile(`^gangway[0-9a-f]{4}$`)
 
-// ownDevice matches the device of the router, and those that a killed run of Gangway 0.1.0 leaves behind.
-var ownDevice = regexp.MustCompile(`^(` + router + `|gangway[0-9a-f]{4})$`)
+// router returns the name of the namespace that connects the Pods with each other and with this machine. The machine itself
+// may not forward packets, for example if it runs Docker. The device that leads to a namespace has the same name.
+func (n *network) router() string { return n.Prefix + "router" }
 
-func addRouter(ctx context.Context) error {
-	if err := addNamespace(ctx, "", machineIP, router, routerIP); err != nil {
+func (n *network) addRouter(ctx context.Context) error {
+	if err := addNamespace(ctx, "", n.MachineIP, n.router(), n.RouterIP); err != nil {
 		return err
 	}
-	_, err := ip(ctx, "", "netns", "exec", router, "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward")
+	_, err := ip(ctx, "", "netns", "exec", n.router(), "sh", "-c", "echo 1 >/proc/sys/net/ipv4/ip_forward")
 	return err
 }
 
 // addPodNamespace creates a network namespace that has a Pod's address, and returns its name. From there, all addresses
 // of the cluster can be reached.
-func addPodNamespace(ctx context.Context, pod netip.Addr) (string, error) {
-	name := fmt.Sprintf("%s%x", namespacePrefix, pod.AsSlice()[2:])
-	if err := addNamespace(ctx, router, routerIP, name, pod.String()); err != nil {
+func (n *network) addPodNamespace(ctx context.Context, pod netip.Addr) (string, error) {
+	name := fmt.Sprintf("%s%x", n.Prefix, pod.AsSlice()[2:])
+	if err := addNamespace(ctx, n.router(), n.RouterIP, name, pod.String()); err != nil {
 		return "", err
 	}
-	_, err := ip(ctx, "", "route", "replace", pod.String(), "via", routerIP, "dev", router, "table", "local")
+	_, err := ip(ctx, "", "route", "replace", pod.String(), "via", n.RouterIP, "dev", n.router(), "table", "local")
 	return name, err
 }
 
@@ -73,9 +67,9 @@ route add default via PARENT
 }
 
 // removePodNamespace frees the address at once, not when the last connection of the namespace has ended.
-func removePodNamespace(ctx context.Context, name, address string) error {
+func (n *network) removePodNamespace(ctx context.Context, name, address string) error {
 	_, routeErr := ip(ctx, "", "route", "del", address, "table", "local")
-	_, linkErr := ip(ctx, "", "-n", router, "link", "del", name)
+	_, linkErr := ip(ctx, "", "-n", n.router(), "link", "del", name)
 	return errors.Join(routeErr, linkErr, removeNamespace(ctx, name))
 }
 
@@ -94,14 +88,14 @@ func removeNamespace(ctx context.Context, name string) error {
 	return err
 }
 
-func removeNamespaces(ctx context.Context) error {
+func (n *network) removeNamespaces(ctx context.Context) error {
 	devices, err := net.Interfaces()
 	if err != nil {
 		return err
 	}
 	// The routes to all Pods go with the devices, which the kernel would remove only later.
 	for _, device := range devices {
-		if ownDevice.MatchString(device.Name) {
+		if device.Name == n.router() || oldDevice.MatchString(device.Name) {
 			if _, err := ip(ctx, "", "link", "del", device.Name); err != nil {
 				return err
 			}
@@ -113,7 +107,7 @@ func removeNamespaces(ctx context.Context) error {
 	}
 	var errs []error
 	for line := range strings.Lines(string(out)) {
-		if name := strings.Fields(line); len(name) > 0 && strings.HasPrefix(name[0], namespacePrefix) {
+		if name := strings.Fields(line); len(name) > 0 && strings.HasPrefix(name[0], n.Prefix) {
 			errs = append(errs, removeNamespace(ctx, name[0]))
 		}
 	}

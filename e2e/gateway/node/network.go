@@ -10,19 +10,17 @@ import (
 	"net/netip"
 	"os/exec"
 	"strings"
+
+	"github.com/gangway-serving/gangway/e2e/cluster"
 )
 
-const (
-	// routeProtocol identifies Gangway's routes. ip-route(8) reserves such numbers for administrators.
-	routeProtocol = "197"
-	// lockName is an abstract socket. The kernel releases it when the process exits.
-	lockName = "@gangway-pod-addresses"
-)
+// routeProtocol identifies Gangway's routes. ip-route(8) reserves such numbers for administrators.
+const routeProtocol = "197"
 
 // network adds the addresses of Pods and Services to this machine.
 type network struct {
-	cidrs []netip.Prefix
-	lock  net.Listener
+	cluster.Network
+	lock net.Listener
 }
 
 // hostRoute is an item in the output of `ip -j route`.
@@ -34,16 +32,15 @@ type hostRoute struct {
 }
 
 // openNetwork adds the routes, and removes what remains from an interrupted command.
-func openNetwork(ctx context.Context, cidrs ...string) (*network, error) {
+func openNetwork(ctx context.Context, addresses cluster.Network) (*network, error) {
+	// The kernel releases an abstract socket when the process exits.
+	lockName := "@" + addresses.Prefix + "pod-addresses"
 	lock, err := net.Listen("unix", lockName)
 	if err != nil {
 		return nil, fmt.Errorf("another command uses the Pod addresses on this machine; wait for it, run make demo-stop in its clone, "+
 			"or find its process with `ss -xlp | grep %s`: %w", lockName, err)
 	}
-	n := &network{lock: lock}
-	for _, cidr := range cidrs {
-		n.cidrs = append(n.cidrs, netip.MustParsePrefix(cidr))
-	}
+	n := &network{Network: addresses, lock: lock}
 	if err := n.add(ctx); err != nil {
 		return nil, errors.Join(err, lock.Close())
 	}
@@ -51,7 +48,7 @@ func openNetwork(ctx context.Context, cidrs ...string) (*network, error) {
 }
 
 func (n *network) add(ctx context.Context) error {
-	if err := removeNamespaces(ctx); err != nil {
+	if err := n.removeNamespaces(ctx); err != nil {
 		return err
 	}
 	out, err := ip(ctx, "", "-j", "-4", "route", "show", "table", "all")
@@ -62,7 +59,7 @@ func (n *network) add(ctx context.Context) error {
 	if err := json.Unmarshal(out, &routes); err != nil {
 		return fmt.Errorf("read the routes of this machine: %w", err)
 	}
-	for _, cidr := range n.cidrs {
+	for _, cidr := range n.CIDRs() {
 		exists, err := find(routes, cidr)
 		if err != nil {
 			return err
@@ -73,7 +70,7 @@ func (n *network) add(ctx context.Context) error {
 			}
 		}
 	}
-	return addRouter(ctx)
+	return n.addRouter(ctx)
 }
 
 // find reports whether the route exists. It returns an error if another route overlaps the CIDR.
@@ -102,8 +99,8 @@ func localRoute(cidr netip.Prefix) []string {
 
 // close removes the routes.
 func (n *network) close() error {
-	errs := []error{removeNamespaces(context.Background())}
-	for _, cidr := range n.cidrs {
+	errs := []error{n.removeNamespaces(context.Background())}
+	for _, cidr := range n.CIDRs() {
 		_, err := ip(context.Background(), "", append([]string{"route", "del"}, localRoute(cidr)...)...)
 		errs = append(errs, err)
 	}

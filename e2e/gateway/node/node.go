@@ -60,7 +60,7 @@ func Check(o Options) error {
 		}
 	}
 	if os.Geteuid() != 0 {
-		return fmt.Errorf("adding the Pod addresses (%s) to this machine requires root: run the command as root, or in a container with CAP_NET_ADMIN and CAP_SYS_ADMIN", cluster.PodCIDR)
+		return errors.New("adding the Pod addresses to this machine requires root: run the command as root, or in a container with CAP_NET_ADMIN and CAP_SYS_ADMIN")
 	}
 	if _, err := exec.LookPath("ip"); err != nil {
 		return errors.New("ip is missing: install iproute2 (Debian: apt-get install iproute2)")
@@ -108,10 +108,10 @@ func Start(ctx context.Context, o Options) (n *Node, err error) {
 	if err != nil {
 		return n, fmt.Errorf("create a client of the cluster: %w", err)
 	}
-	if n.network, err = openNetwork(ctx, cluster.PodCIDR, cluster.ServiceCIDR, LoadBalancerCIDR); err != nil {
+	if n.network, err = openNetwork(ctx, cluster.NetworkOf(o.StateDir)); err != nil {
 		return n, err
 	}
-	if n.services, err = serveServices(ctx, k8s, cfg.Host, filepath.Join(o.StateDir, hostsFile), o.Out); err != nil {
+	if n.services, err = serveServices(ctx, k8s, n.network.Network, cfg.Host, filepath.Join(o.StateDir, hostsFile), o.Out); err != nil {
 		return n, err
 	}
 	// Only engines on several nodes need it, so a machine whose own DNS server has the port can run all else.
@@ -128,7 +128,7 @@ func Start(ctx context.Context, o Options) (n *Node, err error) {
 	if err != nil {
 		return n, fmt.Errorf("provide volumes: %w", err)
 	}
-	n.pods, err = runPods(ctx, k8s, n.storage, o)
+	n.pods, err = runPods(ctx, k8s, n.network, n.storage, o)
 	if err != nil {
 		return n, err
 	}

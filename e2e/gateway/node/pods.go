@@ -21,6 +21,7 @@ type pods struct {
 	k8s      kubernetes.Interface
 	lister   corelisters.PodLister
 	options  Options
+	network  *network
 	storage  *storage
 	ctx      context.Context
 	cancel   context.CancelFunc
@@ -31,11 +32,11 @@ type pods struct {
 }
 
 // runPods returns when all running Pods have their containers.
-func runPods(ctx context.Context, k8s kubernetes.Interface, volumes *storage, o Options) (*pods, error) {
+func runPods(ctx context.Context, k8s kubernetes.Interface, podNetwork *network, volumes *storage, o Options) (*pods, error) {
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	factory := informers.NewSharedInformerFactory(k8s, 0)
 	p := &pods{
-		k8s: k8s, lister: factory.Core().V1().Pods().Lister(), options: o, storage: volumes,
+		k8s: k8s, lister: factory.Core().V1().Pods().Lister(), options: o, network: podNetwork, storage: volumes,
 		ctx: ctx, cancel: cancel, shutdown: factory.Shutdown, containers: map[types.UID]*container{},
 	}
 	handler, err := factory.Core().V1().Pods().Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{

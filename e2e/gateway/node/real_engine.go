@@ -144,7 +144,7 @@ func (c *container) systemMounts() ([]mount, error) {
 		c.writeFile(c.pod.Spec.Containers[0].TerminationMessagePath, ""),
 		c.writeFile("/etc/hosts", fmt.Sprintf("127.0.0.1 localhost\n%s %s\n", c.pod.Status.PodIP, c.pod.Name)),
 		c.writeFile("/etc/nsswitch.conf", "hosts: files dns\n"),
-		c.writeFile("/etc/resolv.conf", resolvConf(c.pod.Namespace)),
+		c.writeFile("/etc/resolv.conf", resolvConf(c.pod.Namespace, c.network.MachineIP)),
 	)...)
 }
 

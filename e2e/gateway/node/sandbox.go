@@ -90,7 +90,7 @@ func (c *container) addNetwork() error {
 		return fmt.Errorf("parse the Pod's address: %w", err)
 	}
 	// An interrupted command would leave a part of the namespace behind.
-	if c.namespace, err = addPodNamespace(context.Background(), address); err != nil {
+	if c.namespace, err = c.network.addPodNamespace(context.Background(), address); err != nil {
 		return err
 	}
 	return c.setSysctls()
@@ -159,7 +159,7 @@ func (c *container) removeSandbox() error {
 	}
 	err := os.RemoveAll(c.root())
 	if c.namespace != "" {
-		err = errors.Join(err, removePodNamespace(context.Background(), c.namespace, c.pod.Status.PodIP))
+		err = errors.Join(err, c.network.removePodNamespace(context.Background(), c.namespace, c.pod.Status.PodIP))
 	}
 	return err
 }

@@ -35,14 +35,12 @@ import (
 // hostsFile is in the state directory of the cluster.
 const hostsFile = "hosts"
 
-// LoadBalancerCIDR has the addresses that Services of type LoadBalancer can request.
-const LoadBalancerCIDR = "10.97.0.0/24"
-
 // services does what kube-proxy, the cluster's DNS and a cloud's load balancer do: connections to the address of a
 // Service go to its endpoints, hosts has the names of all Services, and those of type LoadBalancer can be reached at
 // their cluster IP, or at the address in LoadBalancerCIDR that they request.
 type services struct {
 	k8s       kubernetes.Interface
+	network   cluster.Network
 	apiServer string
 	hosts     string
 	out       io.Writer
@@ -59,7 +57,7 @@ type services struct {
 type listeners map[string]io.Closer
 
 // serveServices returns when all existing Services have listeners. hosts is a file in the format of /etc/hosts.
-func serveServices(ctx context.Context, k8s kubernetes.Interface, apiServer, hosts string, out io.Writer) (*services, error) {
+func serveServices(ctx context.Context, k8s kubernetes.Interface, addresses cluster.Network, apiServer, hosts string, out io.Writer) (*services, error) {
 	u, err := url.Parse(apiServer)
 	if err != nil {
 		return nil, fmt.Errorf("parse the address of the API server: %w", err)
@@ -67,7 +65,7 @@ func serveServices(ctx context.Context, k8s kubernetes.Interface, apiServer, hos
 	ctx, cancel := context.WithCancel(context.WithoutCancel(ctx))
 	factory := informers.NewSharedInformerFactory(k8s, 0)
 	s := &services{
-		k8s: k8s, apiServer: u.Host, hosts: hosts, out: out, cancel: cancel, shutdown: factory.Shutdown,
+		k8s: k8s, network: addresses, apiServer: u.Host, hosts: hosts, out: out, cancel: cancel, shutdown: factory.Shutdown,
 		services: factory.Core().V1().Services().Lister(), slices: factory.Discovery().V1().EndpointSlices().Lister(),
 		listeners: map[types.UID]listeners{},
 	}
@@ -127,7 +125,7 @@ func (s *services) observe(ctx context.Context, service *corev1.Service) {
 	if service.Spec.ClusterIP == "" || service.Spec.ClusterIP == corev1.ClusterIPNone {
 		return
 	}
-	ingress := ingressOf(service)
+	ingress := ingressOf(service, s.network.LoadBalancerCIDR)
 	s.listen(ctx, service, ingress)
 	if err := s.writeHosts(); err != nil {
 		s.log("%v", err)
@@ -142,7 +140,7 @@ func (s *services) observe(ctx context.Context, service *corev1.Service) {
 }
 
 // ingressOf returns the external address of a Service. There is none if the requested one is not available.
-func ingressOf(service *corev1.Service) []corev1.LoadBalancerIngress {
+func ingressOf(service *corev1.Service, availableCIDR string) []corev1.LoadBalancerIngress {
 	if service.Spec.Type != corev1.ServiceTypeLoadBalancer {
 		return nil
 	}
@@ -150,7 +148,7 @@ func ingressOf(service *corev1.Service) []corev1.LoadBalancerIngress {
 	if requested == "" {
 		return []corev1.LoadBalancerIngress{{IP: service.Spec.ClusterIP}}
 	}
-	if ip, err := netip.ParseAddr(requested); err != nil || !netip.MustParsePrefix(LoadBalancerCIDR).Contains(ip) {
+	if ip, err := netip.ParseAddr(requested); err != nil || !netip.MustParsePrefix(availableCIDR).Contains(ip) {
 		return nil
 	}
 	return []corev1.LoadBalancerIngress{{IP: requested}}

@@ -19,7 +19,7 @@ func TestExternalAddress(t *testing.T) {
 	} {
 		service := &corev1.Service{Spec: corev1.ServiceSpec{Type: tc.kind, ClusterIP: "10.96.0.7", LoadBalancerIP: tc.requested}}
 		var got string
-		if ingress := ingressOf(service); len(ingress) > 0 {
+		if ingress := ingressOf(service, "10.97.0.0/24"); len(ingress) > 0 {
 			got = ingress[0].IP
 		}
 		if got != tc.want {
