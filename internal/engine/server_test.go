@@ -235,20 +235,3 @@ func TestServersOfAModel(t *testing.T) {
 		}
 	}
 }
-
-func BenchmarkRead(b *testing.B) {
-	for form, s := range readBoth(b, `{name: vllm, `+official+`, args: [org/m, --served-model-name, m, --port, "8000", --max-num-seqs, "8"], ports: [{containerPort: 8000}]}`) {
-		b.Run(form, func(b *testing.B) {
-			for b.Loop() {
-				server := Read(&s.Template().Spec)
-				server.NamesAt(server.RequestPort(8000, nil))
-				server.Size()
-			}
-		})
-		b.Run(form+"/size", func(b *testing.B) {
-			for b.Loop() {
-				SizeOf(&s.Template().Spec)
-			}
-		})
-	}
-}

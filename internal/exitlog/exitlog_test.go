@@ -141,10 +141,3 @@ func FuzzLineIsShortText(f *testing.F) {
 		}
 	})
 }
-
-func BenchmarkDescribe(b *testing.B) {
-	exit := &corev1.ContainerStateTerminated{ExitCode: 1, Reason: "Error", Message: message(log(b, "vllm-context"))}
-	for b.Loop() {
-		Describe(exit)
-	}
-}

@@ -46,19 +46,3 @@ func TestAnEscapeThatIsCutOffCountsAsText(t *testing.T) {
 		}
 	}
 }
-
-func BenchmarkUnescapedSize(b *testing.B) {
-	for name, line := range map[string]string{
-		"prose":   "The ship came into the harbor soon after dawn. ",
-		"code":    `\tif err := load(\"model\", options); err != nil {\n`,
-		"escaped": `\u041a\u043e\u0440\u0430\u0431\u043b\u044c `,
-	} {
-		b.Run(name, func(b *testing.B) {
-			data := []byte(`{"prompt":"` + strings.Repeat(line, 2000) + `"}`)
-			b.SetBytes(int64(len(data)))
-			for b.Loop() {
-				UnescapedSize(data)
-			}
-		})
-	}
-}
