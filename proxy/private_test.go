@@ -167,9 +167,8 @@ func TestAClientThatIsNoLongerAllowedLosesItsStoredResponses(t *testing.T) {
 	allowing := func(clients string) *ir.Snapshot {
 		s := hostWithKeys(t).model("a", "models: [public]").model("b", "models: [secret], aliases: [best]").
 			tokenPolicy("HTTPRoute", "b", "allowedClients: ["+clients+"]").snapshot()
-		s.Tables[0].Hosts[slices.IndexFunc(s.Tables[0].Hosts, func(h ir.Host) bool { return h.Domain == "llm" })].Domain = "llm.example.com"
 		s.Endpoints[0].Addresses, s.Endpoints[1].Addresses = endpoints[:1], endpoints[1:]
-		return storing(s)
+		return forSDK(s)
 	}
 	b := newBed(t, allowing("alice, bob"))
 	client := b.responses(t, "best", option.WithAPIKey("sk-bob"))

@@ -33,6 +33,7 @@ var setups = []struct {
 }{
 	{"service", func(s *ir.Snapshot) { s.Backends[0].Model = false }},
 	{"model", nil},
+	{"alias", plainAlias},
 	{"keys", guardChat},
 	{"keys-on-a-shared-host", func(s *ir.Snapshot) {
 		guardChat(s)
@@ -104,9 +105,6 @@ var workloads = []workload{
 var longChat = strings.Replace(prompt, "What is", strings.Repeat("A ship has a bridge to the pier. ", 3000)+"What is", 1)
 
 // BenchmarkAgainstBaseline compares the CPU time, the memory and the time to the first token with those of an earlier commit.
-//
-// Two processes of one program differ by a few percent for all their lives, so it compares several pairs of new processes.
-// error is the standard error of their mean ratio: a difference of less than twice that can be chance.
 func BenchmarkAgainstBaseline(b *testing.B) {
 	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
 	b.Cleanup(backend.Close)
@@ -114,25 +112,32 @@ func BenchmarkAgainstBaseline(b *testing.B) {
 	for _, load := range workloads {
 		for _, setup := range setups {
 			b.Run(load.name+"/"+setup.name, func(b *testing.B) {
-				var ratios, values []float64
-				for pair := range *pairs {
-					var sides [2]*contender
-					for side, program := range programs {
-						sides[side] = startGangway(b, setup.name, program, backend.Listener.Addr(), setup.change)
-					}
-					before, now := load.compare(b, sides, pair%2)
-					ratios, values = append(ratios, now/before), append(values, now)
-					for _, c := range sides {
-						c.stop()
-					}
-				}
-				b.ReportMetric(mean(ratios), "now/before")
-				b.ReportMetric(standardError(ratios), "error")
-				b.ReportMetric(mean(values), load.unit)
-				b.ReportMetric(0, "ns/op")
+				load.comparePairs(b, "now/before", func(side int) *contender {
+					return startGangway(b, setup.name, programs[side], backend.Listener.Addr(), setup.change)
+				})
 			})
 		}
 	}
+}
+
+// comparePairs reports the ratio of side 1 to side 0.
+//
+// Two processes of one program differ by a few percent for all their lives, so it compares several pairs of new processes.
+// error is the standard error of their mean ratio: a difference of less than twice that can be chance.
+func (load workload) comparePairs(b *testing.B, ratioName string, start func(side int) *contender) {
+	var ratios, values []float64
+	for pair := range *pairs {
+		sides := [2]*contender{start(0), start(1)}
+		before, now := load.compare(b, sides, pair%2)
+		ratios, values = append(ratios, now/before), append(values, now)
+		for _, c := range sides {
+			c.stop()
+		}
+	}
+	b.ReportMetric(mean(ratios), ratioName)
+	b.ReportMetric(standardError(ratios), "error")
+	b.ReportMetric(mean(values), load.unit)
+	b.ReportMetric(0, "ns/op")
 }
 
 // compare lets two processes take short turns, so that other load on the machine affects both alike. It returns means, because

@@ -1,0 +1,47 @@
+package main
+
+import (
+	"net/http"
+	"net/http/httptest"
+	"testing"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+)
+
+// withAlias makes the model of the chats an alias, with a route for each of the rules.
+func withAlias(models ...reach.Rules) func(*ir.Snapshot) {
+	return func(s *ir.Snapshot) {
+		host := &s.Tables[0].Hosts[0]
+		original := host.Routes[0]
+		for _, rules := range models {
+			route := *original
+			route.Name, rules.Alias = "ai/"+rules.Model+"/0/0", "llm"
+			route.Match.Headers = []ir.NamedValue{{Name: "x-gateway-model-name", Value: ir.Value{Kind: ir.Exact, Value: rules.Alias}}}
+			route.Filters = []ir.FilterRef{{Name: reach.Filter, Policy: rules.Encode(), Optional: true}}
+			host.Routes = append([]*ir.Route{&route}, host.Routes...)
+		}
+	}
+}
+
+var plainAlias = withAlias(reach.Rules{Model: "old"})
+
+// BenchmarkSharedAlias compares the CPU time for an alias that two models share, and for one with a fallback, with that for a plain alias.
+func BenchmarkSharedAlias(b *testing.B) {
+	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
+	b.Cleanup(backend.Close)
+	program := buildWithCheckout(b, *baseline)[1]
+	for _, load := range workloads[:3] {
+		for name, change := range map[string]func(*ir.Snapshot){
+			"weight":   withAlias(reach.Rules{Model: "old", Shares: true, Weight: 90}, reach.Rules{Model: "new", Shares: true, Weight: 10}),
+			"fallback": withAlias(reach.Rules{Model: "old", Fallback: "small"}),
+		} {
+			b.Run(load.name+"/"+name, func(b *testing.B) {
+				changes := [2]func(*ir.Snapshot){plainAlias, change}
+				load.comparePairs(b, name+"/plain", func(side int) *contender {
+					return startGangway(b, name, program, backend.Listener.Addr(), changes[side])
+				})
+			})
+		}
+	}
+}
