@@ -138,7 +138,7 @@ func TestAFailureCountsForItsModelAlthoughAFallbackAnswers(t *testing.T) {
 			}
 		}
 	}
-	if want := []string{"ai/b ", "ai/a 500"}; !slices.Equal(got, want) {
+	if want := []string{"ai/b ", "ai/a 5xx"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
 }

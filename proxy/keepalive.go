@@ -80,7 +80,8 @@ func (e *exchange) respondWithKeepAlives(r *http.Response) error {
 		return e.endBody(e.copyBody(r))
 	}
 	if name := r.Header[bymodel.AnswerHeader]; name != nil {
-		r.Trailer = http.Header{bymodel.AnswerHeader: name} // The early headers could not know which model would answer.
+		// The early headers could not know which model would answer. The end of the body replaces the trailers.
+		defer func() { r.Trailer = http.Header{bymodel.AnswerHeader: name} }()
 	}
 	if failure := e.lateFailure(r); failure != nil {
 		e.stopKeepAlives()

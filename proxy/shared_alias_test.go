@@ -131,5 +131,8 @@ func TestAStoredResponseStaysWithItsModelUnderASharedAlias(t *testing.T) {
 	}
 	before, after := plane("weight: 1", "weight: 0"), plane("weight: 0", "weight: 1")
 	useAllOperations(before.responses(t, "chat"), after.responses(t, "chat"))
-	useAllOperations(after.responses(t, "new"), before.responses(t, "chat"))
+	underOwnName := after.responses(t, "new").create("one", "").ID
+	if got := before.responses(t, "chat").create("two", underOwnName); got.Instructions.OfString != "one two" {
+		t.Errorf("got %s", got.RawJSON())
+	}
 }

@@ -37,10 +37,11 @@ func (r *reader) addReach() {
 		var rules reach.Rules
 		if len(x.Backends) > 0 {
 			rules.RemoveTransferParams, rules.Fallback = removes, r.route.Choice.Fallback
-			if name := ModelOf(x.Route); name != "" && aliases[name] != "" {
-				rules.Alias, rules.Model = name, aliases[name]
-				rules.Shares, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
-			}
+		}
+		// A deleted model can lose its Service before its route. The rule then still shares the alias, so that the others answer.
+		if name := ModelOf(x.Route); name != "" && aliases[name] != "" && (len(x.Backends) > 0 || r.route.Choice.HasWeight) {
+			rules.Alias, rules.Model = name, aliases[name]
+			rules.Shares, rules.Weight = r.route.Choice.HasWeight, r.route.Choice.Weight
 		}
 		r.rules[i].Shares = rules.Shares
 		if opensAll {
