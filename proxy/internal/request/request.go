@@ -64,7 +64,7 @@ type Request struct {
 	// first is the memory of the first attempt, which for most requests is the only one. The others are in later.
 	first Attempt
 	later []*Attempt
-	// earlier is empty unless the request was handed over.
+	// earlier is empty unless the request was rerouted.
 	earlier []earlierRoute
 
 	responseHeaders http.Header

@@ -50,7 +50,7 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 	hasFallback := m.rules.Fallback != "" && !req.Model.IsFallback
 	holder, isStored := m.chooser.StoredAt(req, r)
 	if holder != nil && hasFallback {
-		req.HandOver(holder, r)
+		req.Reroute(holder, r)
 		return m.sendToFallback(req, r).unpack()
 	}
 	// Other requests are about the model itself, such as those for its tokenizer or its adapters.
@@ -76,7 +76,7 @@ func (m *model) afterFailure(req *request.Request, r *http.Request, first result
 	if first.foundNoServer(req.Config) {
 		if peer := m.chooser.Peer(req, r); peer != nil {
 			first.giveUp(req)
-			req.HandOver(peer, r)
+			req.Reroute(peer, r)
 			return m.sendToNewRoute(req, r)
 		}
 	}
@@ -97,7 +97,7 @@ func (m *model) fallBack(req *request.Request, r *http.Request, first result) re
 		req.Log.NoteFallback(fmt.Sprintf("no route of the namespace admits the request for %q", m.rules.Fallback))
 		return first
 	}
-	takeBack := req.HandOver(route, r)
+	takeBack := req.Reroute(route, r)
 	second := m.sendToFallback(req, r)
 	if second.err == nil && second.status() < http.StatusBadRequest || req.Context.Err() != nil {
 		return second
@@ -107,7 +107,7 @@ func (m *model) fallBack(req *request.Request, r *http.Request, first result) re
 	return first
 }
 
-// sendToFallback passes a request that was handed over through its new route, as if its client had asked for the fallback.
+// sendToFallback passes a request that was rerouted through its new route, as if its client had asked for the fallback.
 func (m *model) sendToFallback(req *request.Request, r *http.Request) result {
 	name := m.rules.Fallback
 	req.Model.IsFallback, req.Log.AnsweredBy = true, cmp.Or(request.Rules(req.Route).Model, name)

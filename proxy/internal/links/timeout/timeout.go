@@ -18,7 +18,7 @@ func Link(t link.Target, next link.Handler) link.Handler {
 	}
 	expired := request.RouteTimeout(f.TimeoutField, f.Timeout)
 	return func(req *request.Request, attempt *request.Attempt, r *http.Request) (*http.Response, error) {
-		// A request that another route has handed over keeps the earlier of the two deadlines.
+		// A rerouted request keeps the earlier of the two deadlines.
 		if req.Timeout != nil {
 			if time.Until(req.Deadline) <= f.Timeout {
 				return next(req, attempt, r)

@@ -64,7 +64,7 @@ type Target struct {
 	Cluster *routing.Cluster
 	// Rest returns the links after this one for another backend of the route.
 	Rest func(kind Kind, to *routing.Destination) Handler
-	// Restart passes a request that was handed over through all links of its new route.
+	// Restart passes a request that was rerouted through all links of its new route.
 	Restart Handler
 }
 

@@ -12,16 +12,16 @@ import (
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
-// earlierRoute is a route that has handed its request over to the route of another model.
+// earlierRoute is a route that a request has left for the route of another model.
 type earlierRoute struct {
 	*routing.Route
 	// counted are the accounts whose limits and budgets have seen the request there.
 	counted account.Accounts
 }
 
-// HandOver gives the request the route of another model, whose links it is to pass from the first. The caller has closed its
+// Reroute gives the request the route of another model, whose links it is to pass from the first. The caller has closed its
 // Usage. takeBack is for a client that gets the result of the earlier route after all.
-func (req *Request) HandOver(to *routing.Route, r *http.Request) (takeBack func()) {
+func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()) {
 	route, attempt, usage, accounts := req.Route, req.Attempt, req.Usage, req.Client.Accounts
 	log, headers := req.Log, maps.Clone(req.responseHeaders)
 	earlier := earlierRoute{Route: route}
@@ -53,12 +53,12 @@ func (req *Request) HasTried(route *routing.Route) bool {
 		slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return xdsname.Route(e.Name) == object })
 }
 
-// HasPassed reports whether a route that has handed the request over has a filter too, as all routes have those of their Gateway.
+// HasPassed reports whether a route that the request has left has a filter too, as all routes have those of their Gateway.
 func (req *Request) HasPassed(f *routing.Filter) bool {
 	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool { return slices.Contains(req.Config.Filters(e.Route, f.Name), f) })
 }
 
-// WasCheckedBy reports whether the limits and the budget of an account have admitted the request before it was handed over.
+// WasCheckedBy reports whether the limits and the budget of an account have admitted the request before it was rerouted.
 func (req *Request) WasCheckedBy(a account.Account) bool {
 	return slices.ContainsFunc(req.earlier, func(e earlierRoute) bool {
 		return slices.ContainsFunc(e.counted, func(b account.Account) bool { return a.Name == b.Name && a.Identity == b.Identity })
