@@ -15,6 +15,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 
@@ -102,5 +103,16 @@ func TestPodIsWithdrawnWithItsLabel(t *testing.T) {
 	labeled.Labels = map[string]string{names.LabelServing: prefilldecode.Serving}
 	if !podGone(labeled, unlabeled) || podGone(unlabeled, labeled) || podGone(unlabeled, unlabeled) {
 		t.Error("only the loss of the label is urgent")
+	}
+}
+
+// An annotation does not change the generation of its route.
+func TestANewWeightOrFallbackIsTranslated(t *testing.T) {
+	for key, want := range map[string]bool{reach.AnnotationWeight: true, reach.AnnotationFallback: true, "example.com/note": false} {
+		now := &gatewayv1.HTTPRoute{}
+		now.Annotations = map[string]string{key: "1"}
+		if got := httpRouteChanged(&gatewayv1.HTTPRoute{}, now); got != want {
+			t.Errorf("%s counts as a change: %t, want %t", key, got, want)
+		}
 	}
 }

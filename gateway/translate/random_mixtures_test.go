@@ -15,6 +15,7 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/internal/egress"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
 // TestMixturesOfTheTestCasesGiveTheSameResultAsNewTranslation moves the objects of all test cases into one cluster and out of it,
@@ -37,7 +38,7 @@ func TestMixturesOfTheTestCasesGiveTheSameResultAsNewTranslation(t *testing.T) {
 			}
 		}
 	}
-	if missing := sets.New("OtherRoute", "OtherListener", "PolicyNotEnforced", "LimitExceeded").Difference(seen); len(missing) > 0 {
+	if missing := sets.New("OtherRoute", "ModelRoute", "FallbackFound", "FallbackNotFound", "OtherListener", "PolicyNotEnforced", "LimitExceeded").Difference(seen); len(missing) > 0 {
 		t.Errorf("no route had the reasons %v; the test does not show what it should", sets.List(missing))
 	}
 }
@@ -116,6 +117,9 @@ func (m *mixture) changeRouteOnSharedHost() string {
 	if w.IntN(3) > 0 {
 		model := &aiinfrav1alpha1.VLLMService{ObjectMeta: metav1.ObjectMeta{Namespace: "demo", Name: name, UID: types.UID(name)}}
 		r.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(model, aiinfrav1alpha1.GroupVersion.WithKind(cluster.VLLMService))}
+		r.Annotations = map[string]string{
+			reach.AnnotationAliases: `{"x": "z"}`, reach.AnnotationWeight: pick(w, "", "1", "9"), reach.AnnotationFallback: pick(w, "", "x", "y"),
+		}
 		put(w, &w.VLLMServices, model)
 	}
 	return put(w, &w.HTTPRoutes, r)

@@ -15,8 +15,8 @@ const (
 	DataPlanesBehind = "gangway.dev/DataPlanesBehind"
 	// ReasonOutdatedConfiguration is the reason of DataPlanesBehind.
 	ReasonOutdatedConfiguration = "OutdatedConfiguration"
-	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model. Other
-	// routes do not have it.
+	// Shadowed is True on the HTTPRoute of a gatewayRef if another route or listener gets requests for its model, and on
+	// the HTTPRoute of a user if the route of a model gets its requests. Other routes do not have it.
 	Shadowed = "gangway.dev/Shadowed"
 	// FallbackResolved is on the HTTPRoute of a gatewayRef with a fallback, and says whether a route answers that name. The model
 	// is served either way.
@@ -65,3 +65,6 @@ const (
 
 // NoKeepAliveOnEnvoyNote is a part of the message of Accepted of a BackendLBPolicy.
 const NoKeepAliveOnEnvoyNote = "spec.keepAlive has no effect, because the Gateway runs Envoy; remove it, or set the parameter proxy to gangway"
+
+// NoModelChoiceOnEnvoyNote is a message of IgnoredFields and of FallbackResolved on the HTTPRoute of a gatewayRef.
+const NoModelChoiceOnEnvoyNote = "gatewayRef.weight and gatewayRef.fallback have no effect, because the Gateway runs Envoy; remove them, or set the parameter proxy to gangway"

@@ -3,6 +3,7 @@ package assembly
 import (
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	inferencev1 "sigs.k8s.io/gateway-api-inference-extension/api/v1"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
@@ -25,17 +26,20 @@ func (a *Assembly) ListenerSetStatus(s *listeners.Parent) *gatewayv1.ListenerSet
 	return s.SetStatus(a.in.Attachments.AttachedRoutes)
 }
 
-// routeStatus tells the manager what later steps have found out about the route of a model.
+// routeStatus adds what later steps have found out about a route. The manager reads it from the route of a model.
 func (in Input) routeStatus(_ cluster.Ref, a *attachment.Attachment) *[]gatewayv1.RouteParentStatus {
-	if !a.Route.IsOfModel {
-		return &a.Status
+	var ofPolicies []metav1.Condition
+	if a.Route.IsOfModel {
+		ofPolicies = in.Policies.ModelConditions(a)
 	}
-	later := append(in.Policies.ModelConditions(a), in.Hosts.ModelConditions(a.Route)...)
-	parents := slices.Clone(a.Status)
-	for i := range parents {
-		parents[i].Conditions = slices.Concat(parents[i].Conditions, later)
+	parents := &a.Status
+	for i, parent := range a.Status {
+		if later := slices.Concat(ofPolicies, in.Hosts.Conditions(a, i)); len(later) > 0 {
+			parents = new(slices.Clone(*parents))
+			(*parents)[i].Conditions = slices.Concat(parent.Conditions, later)
+		}
 	}
-	return &parents
+	return parents
 }
 
 // poolStatus has an entry for each Gateway whose routes refer to an InferencePool. It is nil without one.

@@ -9,6 +9,7 @@ package attachment
 import (
 	"slices"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
@@ -29,6 +30,15 @@ type Attachment struct {
 	Places   []Place
 	// Status has an entry for each parentRef to one of our Gateways.
 	Status []gatewayv1.RouteParentStatus
+	// claims have what each entry of the Status has asked for.
+	claims []claim
+}
+
+// AcceptedOn reports whether an entry of the Status is accepted and selects the listener with an ID, and returns its Gateway.
+func (a *Attachment) AcceptedOn(parent int, listener string) (gateway types.NamespacedName, ok bool) {
+	c := a.claims[parent]
+	isAccepted := meta.IsStatusConditionTrue(a.Status[parent].Conditions, string(gatewayv1.RouteConditionAccepted))
+	return c.gateway, isAccepted && slices.ContainsFunc(c.places, func(p Place) bool { return p.ID == listener })
 }
 
 // Place is a listener, with the domains on which it serves a route. It can have none.
@@ -98,7 +108,7 @@ func (a *Attachments) GatewaysReferringTo(object cluster.Ref) []types.Namespaced
 }
 
 func attach(c *claimant, setbacks []setback, controller gatewayv1.GatewayController) *Attachment {
-	a := &Attachment{Route: c.route}
+	a := &Attachment{Route: c.route, claims: c.claims}
 	for i, claim := range c.claims {
 		if at := slices.IndexFunc(setbacks, func(s setback) bool { return s.position == i }); at >= 0 {
 			claim = setbacks[at].left

@@ -44,7 +44,14 @@ func (c claim) conditions(r *routes.Route) []metav1.Condition {
 	if r.PartiallyInvalid.Found() {
 		all = append(all, report.True(gatewayv1.RouteConditionPartiallyInvalid, r.PartiallyInvalid, r.Generation))
 	}
-	all = append(all, r.Ignored.Conditions(r.Generation)...)
+	ignored := slices.Clip(r.Ignored)
+	if c.envoy && r.Envoy.HasChoice {
+		ignored.Add(conditions.NoModelChoiceOnEnvoyNote)
+	}
+	all = append(all, ignored.Conditions(r.Generation)...)
+	if c.envoy && r.Choice.Fallback != "" {
+		all = append(all, report.False(conditions.FallbackResolved, report.New(conditions.ReasonUnsupportedField, conditions.NoModelChoiceOnEnvoyNote), r.Generation))
+	}
 	isOutranked := func(p Place) bool { return p.Table != "" && len(p.Domains) == 0 }
 	if r.IsOfModel && len(r.Rules) > 0 && slices.ContainsFunc(c.places, isOutranked) {
 		all = append(all, report.True(conditions.Shadowed, report.New(reasonOtherListener,

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/apimachinery/pkg/api/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -17,9 +18,7 @@ import (
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/memo"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
-	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/spec/hostpattern"
 )
 
@@ -28,7 +27,8 @@ type Hosts struct {
 	// OfTable has the hosts of each listeners.Table by its ID, sorted by domain.
 	OfTable *memo.Table[string, []ir.Host]
 
-	shadows *memo.Table[cluster.Ref, []shadow]
+	cluster  *cluster.Cluster
+	findings *memo.Table[cluster.Ref, []finding]
 }
 
 // hostName identifies a host.
@@ -51,7 +51,28 @@ func (e entry) isOfModel() bool { return e.source != nil && e.source.IsOfModel }
 
 type host struct {
 	ir.Host
-	shadows []shadow
+	findings []finding
+}
+
+// finding is a condition that a route gets because of the other routes of a host.
+type finding struct {
+	route cluster.Ref
+	// listener is the ID of the one that serves the route.
+	listener string
+	// domain makes the findings of different hosts differ, as memo.Group needs.
+	domain    string
+	condition metav1.Condition
+	// needsNameFromBody: the finding does not hold on Envoy, which does not route by the model in the body.
+	needsNameFromBody bool
+}
+
+func (e entry) finding(c metav1.Condition) finding {
+	return finding{route: e.source.Ref, listener: e.listener, condition: c}
+}
+
+func compareFindings(a, b finding) int {
+	return cmp.Or(cmp.Compare(a.condition.Type, b.condition.Type), cmp.Compare(a.condition.Status, b.condition.Status),
+		cmp.Compare(a.listener, b.listener), cmp.Compare(a.domain, b.domain))
 }
 
 // New adds the step.
@@ -61,29 +82,35 @@ func New(c *cluster.Cluster, gateways *listeners.Gateways, attachments *attachme
 	modelsOn := memo.Func(c.Graph, func(name hostName) []entry {
 		return slices.DeleteFunc(slices.Clone(byPrecedence(entries.Get(name))), func(e entry) bool { return !e.isOfModel() })
 	})
-	all := memo.Each(entries, func(name hostName, own []entry) *host { return newHost(name, own, modelsOn) })
+	usersOn := memo.Func(c.Graph, func(name hostName) []entry {
+		return slices.DeleteFunc(slices.Clone(entries.Get(name)), func(e entry) bool { return !e.isUsersRuleForModels() })
+	})
+	all := memo.Each(entries, func(name hostName, own []entry) *host { return newHost(name, own, modelsOn, usersOn) })
 
 	return &Hosts{
+		cluster: c,
 		OfTable: memo.Group(all, func(a, b ir.Host) int { return strings.Compare(a.Domain, b.Domain) },
 			func(name hostName, h *host, put func(string, ir.Host)) { put(name.table, h.Host) }),
-		shadows: memo.Group(all, func(a, b shadow) int {
-			return cmp.Or(cmp.Compare(a.host.table, b.host.table), cmp.Compare(a.host.domain, b.host.domain))
-		},
-			func(_ hostName, h *host, put func(cluster.Ref, shadow)) {
-				for _, s := range h.shadows {
-					put(s.route, s)
-				}
-			}),
+		findings: memo.Group(all, compareFindings, func(name hostName, h *host, put func(cluster.Ref, finding)) {
+			for _, f := range h.findings {
+				f.domain = name.domain
+				put(f.route, f)
+			}
+		}),
 	}
 }
 
-// ModelConditions returns the condition Shadowed for the route of a model whose requests another route gets, or none.
-func (h *Hosts) ModelConditions(r *routes.Route) []metav1.Condition {
-	all := h.shadows.Get(r.Ref)
-	if len(all) == 0 {
-		return nil
+// Conditions returns Shadowed and FallbackResolved, where they apply, for an entry of a route's status. A condition that the
+// entry has already is left out.
+func (h *Hosts) Conditions(a *attachment.Attachment, parent int) (list []metav1.Condition) {
+	for _, f := range h.findings.Get(a.Route.Ref) {
+		isNew := meta.FindStatusCondition(list, f.condition.Type) == nil && meta.FindStatusCondition(a.Status[parent].Conditions, f.condition.Type) == nil
+		gateway, isAccepted := a.AcceptedOn(parent, f.listener)
+		if isNew && isAccepted && !(f.needsNameFromBody && h.cluster.RunsEnvoy(gateway)) {
+			list = append(list, f.condition)
+		}
 	}
-	return []metav1.Condition{report.True(conditions.Shadowed, report.New(reasonOtherRoute, all[len(all)-1].message), r.Generation)}
+	return list
 }
 
 var misdirected = &routes.Rule{Route: &ir.Route{Name: "misdirected", Match: ir.Match{Path: routes.AllPaths}, Status: http.StatusMisdirectedRequest}}
@@ -111,13 +138,23 @@ func entriesOfRoute(_ cluster.Ref, placements *[]placement, put func(hostName, e
 	}
 }
 
-func newHost(name hostName, own []entry, modelsOn func(hostName) []entry) *host {
+func newHost(name hostName, own []entry, modelsOn, usersOn func(hostName) []entry) *host {
 	rules := byPrecedence(own)
 	all := append(slices.Clip(rules), inherited(name, own, modelsOn)...)
-	h := &host{Host: ir.Host{Domain: name.domain, Routes: make([]*ir.Route, len(all))}, shadows: findShadows(name, all, len(rules))}
-	for i, e := range all {
+	h := &host{Host: ir.Host{Domain: name.domain, Routes: make([]*ir.Route, len(all))}}
+	for i, e := range heaviestFirst(all) {
 		h.Routes[i] = e.served
 	}
+	if !slices.ContainsFunc(all, entry.isOfModel) {
+		return h
+	}
+	var widerUsers []entry
+	for _, wider := range append(hostpattern.Wildcards(name.domain), "*") {
+		widerUsers = append(widerUsers, usersOn(hostName{name.table, wider})...)
+	}
+	known := newComparisons()
+	h.findings = slices.Concat(findShadowedModels(all, len(rules), known), findShadowedUsers(name.domain, rules, widerUsers, known),
+		resolveFallbacks(all, len(rules), known))
 	return h
 }
 

@@ -5,18 +5,12 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/types"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/attachment"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/backends"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster/clustertest"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/listeners"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/policy/targets"
-	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
 )
 
 func TestRedirectPort(t *testing.T) {
@@ -44,13 +38,8 @@ func TestRedirectPort(t *testing.T) {
 
 // routesByHost returns the names of the rules of each host of the port 80.
 func routesByHost(t *testing.T, manifests ...string) map[string]string {
-	c := cluster.New()
-	gateways, all := listeners.New(c, clustertest.Controller, 0), backends.New(c)
-	attachments := attachment.New(attachment.Input{Cluster: c, Gateways: gateways, Routes: routes.New(c, gateways, all, routes.Limits{})})
-	h := New(c, gateways, attachments, targets.New(targets.Input{Cluster: c, Gateways: gateways, Attachments: attachments}))
-	c.Update(clustertest.Parse(t, manifests...))
 	got := map[string]string{}
-	for _, host := range h.OfTable.Get(gateways.All.Get(types.NamespacedName{Namespace: "demo", Name: "gateway"}).Ports[0].Tables[0].ID) {
+	for _, host := range newBed(clustertest.Parse(t, manifests...)).hosts() {
 		var list []string
 		for _, r := range host.Routes {
 			list = append(list, strings.Split(r.Name, "/")[1])

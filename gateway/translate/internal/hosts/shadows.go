@@ -11,70 +11,86 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
 	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/internal/inference"
 )
 
 // The manager divides a host among gatewayRefs, but not among the HTTPRoutes that users write. Those have the precedence of
-// the specification, and the status of a model's route says when one gets its requests.
+// the specification, and the status of a model's route says when one gets its requests. shadowed_users.go has the reverse.
 
 // reasonOtherRoute is a reason of the condition Shadowed.
 const reasonOtherRoute = "OtherRoute"
 
-// shadow says that the route of a model loses requests on a host.
-type shadow struct {
-	route   cluster.Ref
-	host    hostName
-	message string
+func (e entry) shadowed(reason, message string) finding {
+	return e.finding(report.True(conditions.Shadowed, report.New(reason, message), e.source.Generation))
 }
 
-// findShadows returns one for each model that loses requests to a user's route. The entries are those of a host by their
-// precedence, and the first own of them are not inherited.
-func findShadows(host hostName, entries []entry, own int) (shadows []shadow) {
-	if !slices.ContainsFunc(entries, entry.isOfModel) {
-		return nil
-	}
+// findShadowedModels returns a finding for each model that loses requests to a user's route. The entries are those of a host by
+// their precedence, and the first own of them are not inherited.
+func findShadowedModels(entries []entry, own int, known *comparisons) (findings []finding) {
 	var users []entry
-	known := &comparisons{patterns: map[string]*regexp.Regexp{}, shared: map[[2]ir.Value]bool{}}
 	found := sets.New[cluster.Ref]()
+	// reached has the paths on which a shared alias gets its requests. The later sharers get their part of these.
+	reached := map[teamName][]ir.Value{}
 	for i, e := range entries {
+		overlaps := func(path ir.Value) bool { return known.shareOperation(path, e.Match.Path) }
 		switch {
 		case e.source == nil:
 		case !e.source.IsOfModel:
 			users = append(users, e)
-		case !e.IsUnlisted && !found.Has(e.source.Ref):
-			if at := slices.IndexFunc(users, func(user entry) bool { return user.shadows(e, i >= own, known) }); at >= 0 {
+		case e.IsUnlisted || e.Shares && slices.ContainsFunc(reached[e.teamName()], overlaps):
+		default:
+			at := slices.IndexFunc(users, func(user entry) bool { return user.shadows(e, i >= own, known) })
+			if at < 0 && e.Shares {
+				reached[e.teamName()] = append(reached[e.teamName()], e.Match.Path)
+			}
+			if at >= 0 && !found.Has(e.source.Ref) {
 				found.Insert(e.source.Ref)
-				shadows = append(shadows, shadow{e.source.Ref, host, describeShadow(users[at], e)})
+				findings = append(findings, e.shadowed(reasonOtherRoute, describeShadow(users[at], e)))
 			}
 		}
 	}
-	return shadows
+	return findings
 }
 
 // shadows reports whether e, which has precedence, gets requests that would run a model. A team can still set some of its
 // own requests aside, by a header, a query or a narrower host, and can put its own route in front of its model.
 func (e entry) shadows(model entry, onNarrowerHost bool, known *comparisons) bool {
-	conditional := onNarrowerHost || len(e.Match.Query) > 0
+	hasOtherHeader := slices.ContainsFunc(e.Match.Headers, func(h ir.NamedValue) bool { return h.Name != routes.ModelHeader })
+	conditional := onNarrowerHost || len(e.Match.Query) > 0 || hasOtherHeader
+	setAside := conditional && e.source.Namespace == model.source.Namespace
+	return !setAside && e.competesWith(model, known) && !e.reaches(model)
+}
+
+// competesWith reports whether a request that runs a model can match both rules, of which only one then gets it.
+func (e entry) competesWith(model entry, known *comparisons) bool {
 	for _, h := range e.Match.Headers {
-		if h.Name != routes.ModelHeader {
-			conditional = true
-		} else if !known.matches(h.Value, routes.ModelOf(model.Route)) {
+		if h.Name == routes.ModelHeader && !known.matches(h.Value, routes.ModelOf(model.Route)) {
 			return false
 		}
 	}
-	setAside := conditional && e.source.Namespace == model.source.Namespace
-	reachesModel := slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool {
+	return e.canPost() && !e.sharesAliasWith(model) && known.shareOperation(e.Match.Path, model.Match.Path)
+}
+
+func (e entry) canPost() bool { return e.Match.Method == "" || e.Match.Method == http.MethodPost }
+
+// reaches reports whether e has a model, or the Service of its route, as a backend.
+func (e entry) reaches(model entry) bool {
+	return slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool {
 		return b.Weight > 0 && b.Backend != "" && e.source.Backend(b.Backend).ID.NamespacedName == model.source.NamespacedName
 	})
-	canPost := e.Match.Method == "" || e.Match.Method == http.MethodPost
-	return canPost && !setAside && !reachesModel && known.shareOperation(e.Match.Path, model.Match.Path)
 }
 
 // comparisons keeps what is costly to find out, since each route of a user is compared with each of a model.
 type comparisons struct {
 	patterns map[string]*regexp.Regexp
 	shared   map[[2]ir.Value]bool
+}
+
+func newComparisons() *comparisons {
+	return &comparisons{patterns: map[string]*regexp.Regexp{}, shared: map[[2]ir.Value]bool{}}
 }
 
 // shareOperation reports whether a path that runs a model matches both. The second is a prefix.

@@ -12,6 +12,8 @@ type OnEnvoy struct {
 	Refusal string
 	// HasSessions: some rule has sessions, of which Envoy knows less.
 	HasSessions bool
+	// HasChoice: the route has a weight or a fallback, which Envoy ignores.
+	HasChoice bool
 }
 
 // maxProgramSize is well below the about 700,000 instructions that fit into the memory that RE2 has for an expression.

@@ -33,6 +33,7 @@ func (r *reader) addReach() {
 		r.ignored.Add("metadata.annotations[%s] has no effect; %v", reach.AnnotationAliases, err)
 	}
 	r.route.Choice = r.readChoice()
+	r.envoy.HasChoice = r.route.Choice != Choice{}
 	for i, x := range r.rules {
 		var rules reach.Rules
 		if len(x.Backends) > 0 {

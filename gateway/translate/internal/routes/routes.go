@@ -70,7 +70,7 @@ type Rule struct {
 	ServiceLength int
 	// IsHostDefault marks the paths of a gatewayRef without models, and IsUnlisted the 404 for the paths that one does not list.
 	IsHostDefault, IsUnlisted bool
-	// Shares: the rule forwards an alias, and its route has a weight.
+	// Shares: the rule matches an alias, and its route has a weight.
 	Shares bool
 }
 

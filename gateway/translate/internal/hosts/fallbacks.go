@@ -1,0 +1,71 @@
+package hosts
+
+import (
+	"slices"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/report"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+)
+
+// resolveFallbacks returns the condition FallbackResolved for each model with a fallback. The entries are those of a host by
+// their precedence, and the first own of them are not inherited.
+func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []finding) {
+	var models []cluster.Ref
+	rulesOf := map[cluster.Ref][]entry{}
+	for _, e := range entries[:own] {
+		if e.isOfModel() && e.source.Choice.Fallback != "" && !e.IsUnlisted {
+			if rulesOf[e.source.Ref] == nil {
+				models = append(models, e.source.Ref)
+			}
+			rulesOf[e.source.Ref] = append(rulesOf[e.source.Ref], e)
+		}
+	}
+	if len(models) == 0 {
+		return nil
+	}
+	byName := map[teamName][]entry{}
+	for _, e := range entries {
+		if e.source != nil && e.source.Kind == cluster.HTTPRoute && !e.IsUnlisted {
+			byName[e.teamName()] = append(byName[e.teamName()], e)
+		}
+	}
+	for _, model := range models {
+		rules := rulesOf[model]
+		named := byName[teamName{model.Namespace, rules[0].source.Choice.Fallback}]
+		findings = append(findings, rules[0].finding(resolveFallback(rules, named, known)))
+	}
+	return findings
+}
+
+// resolveFallback gets the rules of a model, and those of its namespace that match the name of its fallback. As in a data plane,
+// the first rule that forwards answers, together with the rules that share the name with it.
+func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition {
+	model := rules[0].source
+	notFound := func(format string, args ...any) metav1.Condition {
+		why := report.Newf(conditions.ReasonFallbackNotFound, "gatewayRef.fallback is %q, but "+format, append([]any{model.Choice.Fallback}, args...)...)
+		return report.False(conditions.FallbackResolved, why, model.Generation)
+	}
+	if len(named) == 0 {
+		return notFound("no model or HTTPRoute of this namespace has exactly that name on this host; use a name from gatewayRef.models or " +
+			"gatewayRef.aliases of another model there, or add an HTTPRoute that matches it in the header X-Gateway-Model-Name")
+	}
+	usable := slices.DeleteFunc(slices.Clone(named), func(e entry) bool {
+		sharesPath := slices.ContainsFunc(rules, func(own entry) bool { return known.shareOperation(e.Match.Path, own.Match.Path) })
+		return !e.forwards() || !e.canPost() || !sharesPath
+	})
+	for i, e := range usable {
+		if e.source.Ref != model.Ref && (i == 0 || e.sharesAliasWith(usable[0])) {
+			why := report.Newf(conditions.ReasonFallbackFound, "the fallback %q has a route on this host", model.Choice.Fallback)
+			return report.True(conditions.FallbackResolved, why, model.Generation)
+		}
+	}
+	for i, e := range named {
+		if e.source.Ref != model.Ref && (i == 0 || e.sharesAliasWith(named[0])) {
+			return notFound("HTTPRoute %q, which has that name, forwards none of this model's requests; check the status and the paths of that route", e.source.Name)
+		}
+	}
+	return notFound("that name leads only to this model itself; use the name of another model of this namespace on this host")
+}

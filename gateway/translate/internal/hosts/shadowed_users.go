@@ -1,0 +1,101 @@
+package hosts
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/cluster"
+	"github.com/gangway-serving/gangway/gateway/translate/internal/routes"
+)
+
+// reasonModelRoute is the reason of the condition Shadowed on the route of a user.
+const reasonModelRoute = "ModelRoute"
+
+// findShadowedUsers returns a finding for each route of a user that loses requests to the route of a model. own has the rules
+// of a host by their precedence. wider has rules of users on wider hosts, which data planes do not look at for this host.
+func findShadowedUsers(domain string, own, wider []entry, known *comparisons) (findings []finding) {
+	var models []entry
+	present, found := sets.New[cluster.Ref](), sets.New[cluster.Ref]()
+	check := func(user entry, loses func(model entry) bool) {
+		if found.Has(user.source.Ref) {
+			return
+		}
+		if at := slices.IndexFunc(models, loses); at >= 0 {
+			found.Insert(user.source.Ref)
+			f := user.shadowed(reasonModelRoute, describeLoss(domain, user, models[at]))
+			f.needsNameFromBody = present.Has(user.source.Ref) && routes.ModelOf(user.Route) == "" && models[at].exactName() != ""
+			findings = append(findings, f)
+		}
+	}
+	for _, e := range own {
+		switch {
+		case e.source == nil || e.IsUnlisted:
+		case e.source.IsOfModel:
+			models = append(models, e)
+		default:
+			present.Insert(e.source.Ref)
+			check(e, func(model entry) bool { return e.losesOnSameHost(model, known) })
+		}
+	}
+	for _, e := range wider {
+		if !present.Has(e.source.Ref) {
+			check(e, func(model entry) bool { return e.losesOnNarrowerHost(model, known) })
+		}
+	}
+	return findings
+}
+
+// losesOnSameHost reports whether the rule of a model, which has precedence, gets all requests of e, or some that e is meant for.
+// A web page or a default beside the models is meant only for the requests that they leave.
+func (e entry) losesOnSameHost(model entry, known *comparisons) bool {
+	name := model.exactName()
+	hasSameName := name == e.exactName()
+	if hasSameName && e.Match.Path == model.Match.Path {
+		return !e.sharesAliasWith(model)
+	}
+	isSecondDefault := hasSameName && name == "" && e.hasModelBackend() && !e.reaches(model)
+	return (isSecondDefault || e.isMeantFor(model)) && e.competesWith(model, known)
+}
+
+// losesOnNarrowerHost says nothing of the hosts of other teams, which may well use the same names.
+func (e entry) losesOnNarrowerHost(model entry, known *comparisons) bool {
+	isRelated := e.source.Namespace == model.source.Namespace || e.reaches(model)
+	return isRelated && e.isMeantFor(model) && e.competesWith(model, known)
+}
+
+// isMeantFor reports whether e has the name of a model, or does more with the model than to make it the default for other names.
+func (e entry) isMeantFor(model entry) bool {
+	if name := e.exactName(); name != "" {
+		return name == model.exactName()
+	}
+	isPlainDefault := len(e.Backends) == 1 && len(e.Mirrors)+len(e.Match.Headers)+len(e.Match.Query) == 0
+	return !isPlainDefault && e.reaches(model)
+}
+
+func (e entry) hasModelBackend() bool {
+	return slices.ContainsFunc(e.Backends, func(b ir.WeightedBackend) bool { return b.Backend != "" && e.source.Backend(b.Backend).Model })
+}
+
+// isUsersRuleForModels is false for the rules that no model on a narrower host can shadow.
+func (e entry) isUsersRuleForModels() bool {
+	return e.Rule != nil && e.source != nil && e.source.Kind == cluster.HTTPRoute && !e.source.IsOfModel && !e.IsUnlisted &&
+		(routes.ModelOf(e.Route) != "" || e.hasModelBackend())
+}
+
+// describeLoss names the model's route, name and host only in the same namespace, whose readers may know them.
+func describeLoss(domain string, user, model entry) string {
+	rule := "spec.rules[" + strings.Split(user.Name, "/")[2] + "]" // The name is NAMESPACE/NAME/RULE/MATCH.
+	if user.source.Namespace != model.source.Namespace {
+		return "the route of a model in another namespace has precedence over " + rule + ", and gets its requests; use another model name or another host"
+	}
+	requests := "the requests"
+	if name := model.exactName(); name != "" {
+		requests += fmt.Sprintf(" for %.256q", name)
+	}
+	return fmt.Sprintf("the route of the model %q has precedence over %s, and gets %s on %s; to split requests, give the models the same alias and a "+
+		"gatewayRef.weight; for a fallback, set gatewayRef.fallback; or use another model name or another host in this route", model.source.Name, rule, requests, domain)
+}
