@@ -72,7 +72,7 @@ func (d *dataPlane) announce() {
 
 // setLoad keeps a state for the loadLifetime.
 func (d *dataPlane) setLoad(state demand.Stored) {
-	state.SendsKeepAlives, state.ChecksAllowedClients = d.sendsKeepAlives, d.checksAllowedClients
+	state.SendsKeepAlives, state.ChecksAllowedClients, state.ChoosesModels = d.sendsKeepAlives, d.checksAllowedClients, d.choosesModels
 	d.observe(func() {
 		d.load = state
 		if d.loadExpiry == nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/demand/exchange"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/storefailure"
 )
 
@@ -96,15 +97,17 @@ func TestOnlyKnownStoreFailuresArePassedOnWhenTheyChange(t *testing.T) {
 	})
 }
 
-// keepAliveJournal notes in each Report whether the data plane sends keep-alives.
-type keepAliveJournal struct{ loadJournal }
+// featureJournal notes in each Report whether the data plane sends keep-alives, and chooses among models.
+type featureJournal struct{ loadJournal }
 
-func (j *keepAliveJournal) Report(r Report) { j.add("%t", r.Load.SendsKeepAlives) }
+func (j *featureJournal) Report(r Report) {
+	j.add("%t %t", r.Load.SendsKeepAlives, r.Load.ChoosesModels)
+}
 
-func TestTheFirstReportSaysWhetherADataPlaneSendsKeepAlives(t *testing.T) {
-	for want, features := range map[string][]string{"false": nil, "true": {balancing.KeepAliveFeature}} {
+func TestTheFirstReportHasTheFeaturesOfADataPlane(t *testing.T) {
+	for want, features := range map[string][]string{"false false": nil, "true false": {balancing.KeepAliveFeature}, "false true": {reach.ChoiceFeature}} {
 		synctest.Test(t, func(t *testing.T) {
-			f, j := newFixture(t), &keepAliveJournal{}
+			f, j := newFixture(t), &featureJournal{}
 			f.Observer = j
 			f.delta(9).requests <- &discoveryv3.DeltaDiscoveryRequest{Node: &corev3.Node{Id: node.GetId(), ClientFeatures: features}, TypeUrl: clusters}
 			synctest.Wait()

@@ -26,6 +26,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
 	"github.com/gangway-serving/gangway/internal/wire/jwks"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 )
 
@@ -138,8 +139,8 @@ type dataPlane struct {
 	gateway string
 	// bootstrapOnly says that the stream ends if the data plane has a configuration from before.
 	bootstrapOnly bool
-	// sendsKeepAlives and checksAllowedClients say that the data plane has announced these features.
-	sendsKeepAlives, checksAllowedClients bool
+	// sendsKeepAlives, checksAllowedClients and choosesModels say that the data plane has announced these features.
+	sendsKeepAlives, checksAllowedClients, choosesModels bool
 	// newest is the version of the newest snapshot. published is its time, until the data plane has answered all of it.
 	newest    string
 	published time.Time
@@ -168,6 +169,7 @@ func (d *dataPlane) run(ctx context.Context, requests <-chan *request) error {
 	d.node, d.gateway = first.node, gateway.String()
 	d.sendsKeepAlives = slices.Contains(first.features, balancing.KeepAliveFeature)
 	d.checksAllowedClients = slices.Contains(first.features, tokenpolicy.AllowedClientsFeature)
+	d.choosesModels = slices.Contains(first.features, reach.ChoiceFeature)
 	fresh := d.Freshness.WhileFresh()
 	if fresh.Err() != nil {
 		// No replica may be fresh, and an old configuration is better than none. The data plane is not registered, so it

@@ -9,22 +9,25 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/gateway/discovery"
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/spec/owner"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
 )
 
-// newField is a field of a policy that the data planes of earlier releases lack.
+// newField is a field of a policy or a model that the data planes of earlier releases lack.
 type newField struct {
 	// consequence is what the field does in such a data plane, and since is the first release that has the field.
 	consequence, since string
 	isLacking          func(*discovery.Report) bool
 }
 
-// newFieldOf returns nil if a policy has no such field.
+// newFieldOf returns nil if a policy, or the route of a model, has no such field.
 func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.BackendLBPolicy); ok && p.Spec.KeepAlive != nil {
 		return &newField{"spec.keepAlive has no effect", "0.5.0", func(r *discovery.Report) bool { return !r.Load.SendsKeepAlives }}
@@ -32,11 +35,24 @@ func newFieldOf(o client.Object) *newField {
 	if p, ok := o.(*gangwayv1alpha1.TokenPolicy); ok && p.Spec.AllowedClients != nil {
 		return &newField{"spec.allowedClients closes its routes with status 503", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChecksAllowedClients }}
 	}
+	if r, ok := o.(*gatewayv1.HTTPRoute); ok && hasModelChoice(r) {
+		return &newField{"gatewayRef.weight and gatewayRef.fallback have no effect", "0.6.0", func(r *discovery.Report) bool { return !r.Load.ChoosesModels }}
+	}
 	return nil
 }
 
-// addOlderDataPlanes names, in the accepted entries of a policy with a newField, a data plane that lacks the field.
-// For such a policy, it returns the time of the next pass.
+func hasModelChoice(r *gatewayv1.HTTPRoute) bool {
+	kind, _ := owner.Model(r)
+	return kind != "" && (r.Annotations[reach.AnnotationWeight] != "" || r.Annotations[reach.AnnotationFallback] != "")
+}
+
+// blamesEnvoy reports whether a condition says that Envoy lacks a newField, which no upgrade changes.
+func blamesEnvoy(c metav1.Condition) bool {
+	return strings.Contains(c.Message, conditions.NoKeepAliveOnEnvoyNote) || strings.Contains(c.Message, conditions.NoModelChoiceOnEnvoyNote)
+}
+
+// addOlderDataPlanes names, in the accepted entries of an object with a newField, a data plane that lacks the field.
+// For such an object, it returns the time of the next pass.
 func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entries []gatewayv1.RouteParentStatus) (recheck time.Duration, _ error) {
 	field := newFieldOf(o)
 	if field == nil {
@@ -45,7 +61,7 @@ func (w *Writer) addOlderDataPlanes(ctx context.Context, o client.Object, entrie
 	for i, entry := range entries {
 		changed := slices.Clone(entry.Conditions)
 		accepted := meta.FindStatusCondition(changed, string(gatewayv1.PolicyConditionAccepted))
-		if !meta.IsStatusConditionTrue(changed, string(gatewayv1.PolicyConditionAccepted)) || strings.Contains(accepted.Message, conditions.NoKeepAliveOnEnvoyNote) {
+		if !meta.IsStatusConditionTrue(changed, string(gatewayv1.PolicyConditionAccepted)) || slices.ContainsFunc(changed, blamesEnvoy) {
 			continue
 		}
 		reports, _, err := w.reports(ctx, ancestorName(entry.ParentRef, o.GetNamespace()))

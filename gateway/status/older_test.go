@@ -83,3 +83,38 @@ func TestPrivatePolicyNamesADataPlaneThatClosesItsRoutes(t *testing.T) {
 		})
 	}
 }
+
+func TestRouteOfAModelNamesADataPlaneThatIgnoresItsWeight(t *testing.T) {
+	t.Parallel()
+	b, route := newBed(t), &gatewayv1.HTTPRoute{}
+	b.gateway()
+	b.dataPlane()
+	const manifest = `{spec: {parentRefs: [{name: llm}]}, metadata: {name: chat, annotations: {gangway.dev/alias-weight: "0"},
+		ownerReferences: [{apiVersion: aiinfra.example.com/v1alpha1, kind: VLLMService, name: chat, uid: u, controller: true}]}}`
+	if err := yaml.UnmarshalStrict([]byte(manifest), route); err != nil {
+		t.Fatal(err)
+	}
+	route.Namespace = b.ns
+	b.create(route)
+	expect := func(proxy string, choosesModels bool, note string) {
+		t.Helper()
+		b.nodes.Report(discovery.Report{Node: b.ns + "/llm/pod-0", Version: "1", Load: demand.Stored{ChoosesModels: choosesModels}})
+		r := b.read()
+		r.Parameters = map[types.NamespacedName]map[string]string{{Namespace: b.ns, Name: "llm"}: {"proxy": proxy}}
+		b.translate(r)
+		gangwaytesting.Eventually(t, "the route is accepted"+note, func(context.Context) error {
+			b.get(route)
+			var message string
+			for _, parent := range route.Status.Parents {
+				message = meta.FindStatusCondition(parent.Conditions, "Accepted").Message
+				if ignored := meta.FindStatusCondition(parent.Conditions, conditions.IgnoredFields); ignored != nil {
+					message += ". " + ignored.Message
+				}
+			}
+			return gangwaytesting.Equal("The HTTPRoute is accepted"+note, message)
+		})
+	}
+	expect("gangway", false, ". gatewayRef.weight and gatewayRef.fallback have no effect in the data plane pod-0, which is older than 0.6.0; upgrade it")
+	expect("envoy", false, ". "+conditions.NoModelChoiceOnEnvoyNote)
+	expect("gangway", true, "")
+}

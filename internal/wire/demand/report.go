@@ -140,6 +140,8 @@ type Stored struct {
 	SendsKeepAlives bool `json:"sendsKeepAlives,omitempty"`
 	// ChecksAllowedClients says that it has announced the filter of private policies. Releases before 0.6.0 do not.
 	ChecksAllowedClients bool `json:"checksAllowedClients,omitempty"`
+	// ChoosesModels says that it has announced the weights and fallbacks of models. Envoy and releases before 0.6.0 do not.
+	ChoosesModels bool `json:"choosesModels,omitempty"`
 	// Awaited says that the data plane has just connected, and that its first Report is not late yet.
 	Awaited bool `json:"-"`
 }

@@ -34,8 +34,8 @@ const AllPaths = "/"
 // belongs to it, so data planes that do not know it serve the route as before.
 const Filter = "reach"
 
-// ChoiceFeature is announced like a filter by the data planes that follow Shares, Weight and Fallback.
-const ChoiceFeature = "model-choice"
+// ChoiceFeature is the client feature of xDS by which a data plane announces that it follows Shares, Weight and Fallback.
+const ChoiceFeature = "gangway.dev/filter/model-choice"
 
 // Rules apply to one match of a route. The zero value closes the operator paths. Data planes save them, so the names in JSON
 // never change.
