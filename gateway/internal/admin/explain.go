@@ -1,6 +1,7 @@
 package admin
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 	"slices"
@@ -179,40 +180,62 @@ func (e *explanation) match(routes *routing.Routes) {
 	if e.answerOwnUsage(routes) {
 		return // The model in the query has selected another route.
 	}
-	chosen := routes.Match(r.Request, r.path)
-	var compiled []*routing.Route
-	var failed []string
-	sources := e.sourcesOf(routes.Trace(r.Request, r.path, func(route *routing.Route, condition string) {
-		compiled, failed = append(compiled, route), append(failed, condition)
-	}))
-	for i, route := range compiled {
-		// Both lists have the same order, but data planes do not get a route whose match is not valid.
-		at := slices.IndexFunc(sources, func(s *ir.Route) bool { return s.Name == route.Name })
-		if at < 0 {
-			continue
-		}
-		source := sources[at]
-		sources = sources[at+1:]
-		object, m := e.gateway.origin(source, r.host)
-		if route == chosen {
+	chosen, compared := routes.Match(r.Request, r.path), e.compare(routes, r.Request)
+	sharers := e.sharers(routes, compared)
+	if len(sharers) > 0 {
+		chosen, e.Sharers = sharers[0].compiled, describeCandidates(sharers)
+	}
+	for _, c := range compared {
+		object, m := e.gateway.origin(c.source, r.host)
+		e.compared[object] = true
+		if c.compiled == chosen {
 			e.Route = m
-			e.act(route, source)
-			e.addAllowedClients(source)
-			e.addPolicies(object, source)
+			e.act(c.compiled, c.source)
+			e.addFallback(routes, c)
+			e.addAllowedClients(c.source)
+			e.addPolicies(object, c.source)
 		}
-		rules, _ := rulesOf(source)
-		if e.compared[object] = true; route == chosen || m == nil || rules.Unlisted {
+		rules, _ := rulesOf(c.source)
+		isSharer := slices.ContainsFunc(sharers, func(s candidate) bool { return s.compiled == c.compiled })
+		if c.compiled == chosen || isSharer || m == nil || rules.Unlisted {
 			continue
 		}
-		switch name := fmt.Sprintf("%s %s rules[%d].matches[%d]", m.Kind, m.Name, m.Rule, m.Match); failed[i] {
-		case "":
-			addOther(&e.Others, name, "it matches too, but has a lower precedence")
-		case ":path":
-			addOther(&e.unlikely, name, "it needs "+describeFailed(&source.Match, failed[i]))
+		name := fmt.Sprintf("%s %s rules[%d].matches[%d]", m.Kind, m.Name, m.Rule, m.Match)
+		refusal := cmp.Or(c.source.Closed, rules.Refusal(r.Method, r.path))
+		switch {
+		case c.failed == ":path":
+			addOther(&e.unlikely, name, "it needs "+describeFailed(&c.source.Match, c.failed))
+		case c.failed != "":
+			addOther(&e.Others, name, "it needs "+describeFailed(&c.source.Match, c.failed))
+		case rules.Shares && len(sharers) > 0 && refusal != "":
+			addOther(&e.Others, name, "it shares the alias, but "+refusal)
 		default:
-			addOther(&e.Others, name, "it needs "+describeFailed(&source.Match, failed[i]))
+			addOther(&e.Others, name, "it matches too, but has a lower precedence")
 		}
 	}
+}
+
+// comparison is a rule of a host, with the name of its first condition that a request fails, or "".
+type comparison struct {
+	compiled *routing.Route
+	source   *ir.Route
+	failed   string
+}
+
+// compare returns the rules of a request's host by their precedence.
+func (e *explanation) compare(routes *routing.Routes, r *http.Request) (all []comparison) {
+	var traced []comparison
+	sources := e.sourcesOf(routes.Trace(r, e.request.path, func(route *routing.Route, failed string) {
+		traced = append(traced, comparison{compiled: route, failed: failed})
+	}))
+	for _, c := range traced {
+		// Both lists have the same order, but data planes do not get a route whose match is not valid.
+		if at := slices.IndexFunc(sources, func(s *ir.Route) bool { return s.Name == c.compiled.Name }); at >= 0 {
+			c.source, sources = sources[at], sources[at+1:]
+			all = append(all, c)
+		}
+	}
+	return all
 }
 
 // sourcesOf returns the routes of the VirtualHost TABLE/DOMAIN, and notes its domain.

@@ -123,6 +123,11 @@ func explainAll(t *testing.T, s *Server, golden string, requests ...string) {
 			if e.Route != nil {
 				line("  route", *e.Route, "filters", e.Filters)
 			}
+			if e.Sharers != nil || e.Fallback != nil {
+				text, err := json.Marshal([]any{e.Sharers, e.Fallback})
+				must(t, err)
+				line("  sharers and fallback", string(text))
+			}
 			if e.Operation != "" {
 				line("  operation", e.Operation)
 			}

@@ -183,12 +183,32 @@ type Explanation struct {
 	// Operation says what the request asks of a model. It is empty for other backends.
 	Operation string  `json:"operation,omitempty"`
 	Backends  []Share `json:"backends,omitempty"`
+	// Sharers are the models that share the alias of the request. The other fields follow the first, which gets the most.
+	Sharers  []Candidate `json:"sharers,omitempty"`
+	Fallback *Fallback   `json:"fallback,omitempty"`
 	// Status is that of the data plane's own response. 0: there is none.
 	Status int    `json:"status,omitempty"`
 	Result string `json:"result"`
 	// Others are the first listeners and routes that do not get the request, and Omitted is the number of the rest.
 	Others  []Other `json:"others,omitempty"`
 	Omitted int     `json:"omitted,omitempty"`
+}
+
+// Candidate is an HTTPRoute that can answer for a name.
+type Candidate struct {
+	Route string `json:"route"`
+	// Model is set if the name is an alias, and Weight if the route shares it.
+	Model  string `json:"model,omitempty"`
+	Weight *int32 `json:"weight,omitempty"`
+	// Percent is its part of the name's conversations at this moment, for a client that all routes admit.
+	Percent float64 `json:"percent"`
+	Note    string  `json:"note,omitempty"`
+}
+
+// Fallback is the gatewayRef.fallback of a model, with the routes that would take the request. There can be none.
+type Fallback struct {
+	Name   string      `json:"name"`
+	Routes []Candidate `json:"routes,omitempty"`
 }
 
 // Match is a match of a rule of a route.

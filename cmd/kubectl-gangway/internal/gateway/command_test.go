@@ -61,7 +61,11 @@ var responses = map[string]any{
 				{Server: "10.0.0.5:80\x1b[2J", Sequences: 40, PassedOver: true},
 			}}},
 		}},
-		Status: 503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
+		Sharers: []adminapi.Candidate{
+			{Route: "ai/a", Model: "qwen3", Weight: new(int32(90)), Percent: 100}, {Route: "ai/b", Model: "qwen4", Weight: new(int32(0)), Note: "asleep"},
+		},
+		Fallback: &adminapi.Fallback{Name: "small", Routes: []adminapi.Candidate{{Route: "ai/small", Percent: 100}}},
+		Status:   503, Result: "no backend has a server", Others: []adminapi.Other{{Name: "GRPCRoute ai/b", Reason: "it is for b"}}, Omitted: 2,
 	}),
 	"/v1/top?model=vllm%2Fqwen4&model=qwen4&window=5s": page("", adminapi.Traffic{Gateway: "ai/llm", Models: []adminapi.Model{
 		{Name: "ai/qwen3", Open: 9, RequestsPerSecond: 18.4, TimeToFirstToken: &adminapi.Latency{Mean: 0.21, P95: 0.48}, TimePerOutputToken: &adminapi.Latency{Mean: 0.0125}},

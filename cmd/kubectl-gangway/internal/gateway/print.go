@@ -108,6 +108,9 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 		}
 		line("Listener:", fmt.Sprintf("%s (%s, port %d, %s)", name, l.Protocol, l.Port, cmp.Or(l.Hostname, "all hosts")), l.Problems...)
 	}
+	for _, c := range e.Sharers {
+		line("Share:", describeCandidate(c))
+	}
 	if r := e.Route; r != nil {
 		line("Route:", fmt.Sprintf("%s %s rules[%d].matches[%d] (host %s, %s)", r.Kind, r.Name, r.Rule, r.Match, e.Host, strings.Join(r.Conditions, ", ")))
 	}
@@ -156,11 +159,33 @@ func printWay(o *cli.Options, e *adminapi.Explanation) {
 			line("Choice:", b.Choice)
 		}
 	}
+	if f := e.Fallback; f != nil {
+		for _, c := range f.Routes {
+			line("Fallback:", fmt.Sprintf("%q, %s", f.Name, describeCandidate(c)))
+		}
+		if len(f.Routes) == 0 {
+			line("Fallback:", fmt.Sprintf("%q", f.Name), "no other route of the namespace forwards this request under that name")
+		}
+	}
 	if e.Status == 0 {
 		line("Result:", e.Result)
 	} else {
 		line("Result:", fmt.Sprintf("status %d: %s", e.Status, e.Result))
 	}
+}
+
+func describeCandidate(c adminapi.Candidate) string {
+	text := "HTTPRoute " + c.Route
+	if c.Model != "" {
+		text += fmt.Sprintf(" as %q", c.Model)
+	}
+	if c.Weight != nil {
+		text += fmt.Sprintf(", weight %d, now %.3g%%", *c.Weight, c.Percent)
+	}
+	if c.Note != "" {
+		text += " (" + c.Note + ")"
+	}
+	return text
 }
 
 func printOthers(o *cli.Options, e *adminapi.Explanation) {

@@ -1,0 +1,140 @@
+package admin
+
+import (
+	"cmp"
+	"net/http"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/proxy/routing"
+)
+
+// With gatewayRef.weight and gatewayRef.fallback, other routes than the first that matches can answer a request.
+
+// candidate is a rule that can answer for a name.
+type candidate struct {
+	comparison
+	rules     reach.Rules
+	readiness bymodel.Readiness
+}
+
+func (c comparison) namespace() string { return path.Dir(objectOf(c.compiled)) }
+
+func (c comparison) isOfSameRoute(other comparison) bool {
+	return objectOf(c.compiled) == objectOf(other.compiled)
+}
+
+// behind returns the rules that answer for a name in the namespace of a rule, the likeliest first. As in a data plane, these are
+// the first rule that matches and, if that shares the name, a rule of each other route that shares it.
+func (e *explanation) behind(routes *routing.Routes, from comparison, name string) (found []candidate) {
+	r := e.request.Clone(e.request.Context())
+	bymodel.Select(r, name)
+	isName := func(h ir.NamedValue) bool { return strings.EqualFold(h.Name, bymodel.Header) && h.Kind == ir.Exact }
+	for _, c := range e.compare(routes, r) {
+		if c.failed != "" || c.compiled.Forward == nil || c.namespace() != from.namespace() || !slices.ContainsFunc(c.source.Match.Headers, isName) {
+			continue
+		}
+		rules, _ := rulesOf(c.source)
+		isKnown := slices.ContainsFunc(found, func(other candidate) bool { return other.isOfSameRoute(c) })
+		if len(found) == 0 || found[0].rules.Shares && rules.Shares && !isKnown {
+			found = append(found, candidate{c, rules, e.gateway.readiness(c.source, rules)})
+		}
+	}
+	slices.SortStableFunc(found, func(a, b candidate) int {
+		return cmp.Or(cmp.Compare(b.readiness, a.readiness), cmp.Compare(b.rules.Weight, a.rules.Weight))
+	})
+	return slices.DeleteFunc(found, func(c candidate) bool { return c.rules.Refusal(r.Method, e.request.path) != "" })
+}
+
+func (g *gateway) readiness(source *ir.Route, rules reach.Rules) bymodel.Readiness {
+	readiness := bymodel.Down
+	if rules.Fallback != "" {
+		readiness = bymodel.FallsBack
+	}
+	for _, weighted := range source.Backends {
+		holdsRequests := func(b ir.Backend) bool { return b.Name == weighted.Backend && b.ScaleToZero.HoldsRequests }
+		switch b := g.backends[weighted.Backend]; {
+		case len(b.Servers) > 0 && !slices.ContainsFunc(g.snapshot.Backends, holdsRequests):
+			return bymodel.Serving
+		case b.WakesOnRequest:
+			readiness = bymodel.Asleep
+		}
+	}
+	return readiness
+}
+
+// sharers returns the rules among which a data plane chooses if the first rule that matches shares its alias.
+func (e *explanation) sharers(routes *routing.Routes, compared []comparison) []candidate {
+	first := slices.IndexFunc(compared, func(c comparison) bool { return c.failed == "" })
+	if first < 0 || e.gateway.envoy {
+		return nil
+	}
+	rules, _ := rulesOf(compared[first].source)
+	if !rules.Shares {
+		return nil
+	}
+	return e.behind(routes, compared[first], rules.Alias)
+}
+
+// addFallback adds the fallback of the chosen rule, and corrects the result if the fallback answers at this moment.
+func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
+	rules, _ := rulesOf(chosen.source)
+	operation := inference.Of(e.request.Method, e.request.path)
+	runsModel := operation.Known() && operation.Work != inference.NoWork
+	if rules.Fallback == "" || !runsModel || e.gateway.envoy || chosen.compiled.Forward == nil {
+		return
+	}
+	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.isOfSameRoute(chosen) })
+	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
+	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.Asleep {
+		e.respond(0, "%s, so the fallback %q gets the request", e.Result, rules.Fallback)
+	}
+}
+
+// describeCandidates gets the likeliest first. As in bymodel.Choose, only the readiest get requests, and equally if none has a weight.
+func describeCandidates(all []candidate) (list []adminapi.Candidate) {
+	var readiest, weights float64
+	for _, c := range all {
+		if c.readiness == all[0].readiness {
+			readiest, weights = readiest+1, weights+float64(c.rules.Weight)
+		}
+	}
+	for _, c := range all {
+		item := adminapi.Candidate{Route: objectOf(c.compiled), Model: c.rules.Model, Note: c.note()}
+		if c.rules.Shares {
+			item.Weight = new(c.rules.Weight)
+		}
+		switch {
+		case c.readiness != all[0].readiness:
+		case weights == 0:
+			item.Percent = 100 / readiest
+		default:
+			item.Percent = 100 * float64(c.rules.Weight) / weights
+		}
+		list = append(list, item)
+	}
+	return list
+}
+
+func (c candidate) note() string {
+	var notes []string
+	switch c.readiness {
+	case bymodel.Down, bymodel.FallsBack:
+		notes = append(notes, "no server is ready")
+	case bymodel.Asleep:
+		notes = append(notes, "asleep")
+	}
+	for _, f := range c.source.Filters {
+		if f.Name == tokenpolicy.AllowedClientsFilter {
+			notes = append(notes, "only for the allowedClients of "+strings.Replace(f.Policy, "/", " ", 1))
+		}
+	}
+	return strings.Join(notes, "; ")
+}
