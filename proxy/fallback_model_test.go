@@ -77,6 +77,10 @@ func TestAFallbackIsNoWayAroundAGuard(t *testing.T) {
 
 	down(newHost(t).fallingBack("", "paths: [/v1/embeddings]")).expectAnswerer(t, "big", "503 big")
 	down(hostWithKeys(t).fallingBack("", "").tokenPolicy("HTTPRoute", "b", "clients: [{name: bob, models: [other]}]")).expectAnswerer(t, "big", "503 big", asBob)
+	const small = "headers: [{name: x-gateway-model-name, value: small}]"
+	blocking := down(newHost(t).model("a", "models: [big], fallback: small").
+		route("", "{matches: [{path: {value: /v1/chat}, "+small+"}]}", "{matches: [{"+small+"}], backendRefs: [{name: engine, port: 80}]}"))
+	blocking.expectAnswers(t, map[string]string{chatOf("big"): "^503 ", `POST /v1/completions {"model":"big"}`: "^200 "})
 
 	for route, afterLimit := range map[string]string{"a": "429 big", "b": "503 big"} {
 		b := down(hostWithKeys(t).fallingBack("", "").tokenPolicy("HTTPRoute", route, "requestsPerMinute: 1"))
@@ -100,6 +104,38 @@ func TestEachPluginOfAModelAndItsFallbackRunsOnce(t *testing.T) {
 	b.expectAnswerer(t, "big", "500 big", "X-Do: reply")
 	if line := b.logged(t, 500, ""); !strings.HasSuffix(line.Fallback, "status 403") {
 		t.Errorf("the access log has %+v", line)
+	}
+}
+
+func TestAFallbackSeesTheKeyThatTheClientHasSent(t *testing.T) {
+	s := newHost(t).fallingBack("", "").requireKey("b").served(nil, countingServer)
+	addProbe(t, s, "big", "ai/a/")
+	b := newBed(t, s)
+	b.expectAnswerer(t, "big", "200 small", "X-Api-Key: "+aliceKey, "X-Do: remove", "X-Argument: x-api-key")
+	b.expectAnswerer(t, "big", "503 big", "X-Do: set", "X-Argument: x-api-key", "X-Value: "+aliceKey)
+}
+
+func TestAnAnswerOfAFallbackThatWasBilledIsNotHidden(t *testing.T) {
+	s := hostWithKeys(t).fallingBack("", "").served(nil, countingServer)
+	addProbe(t, s, "guard", "ai/b/")
+	newBed(t, s).expectAnswerer(t, "big", "403 small", asAlice, "X-Do: reply-to-response")
+}
+
+func TestARequestAtAFallbackIsNoLongerOpenAtItsModel(t *testing.T) {
+	b := newBed(t, newHost(t).fallingBack("", "").tokenPolicy("HTTPRoute", "a", "scope: model, maxOpenRequests: 1").served(nil, countingServer))
+	b.startChat(t, `{"model":"big","stream":true,"stall":true,"max_tokens":1}`)
+	b.expectAnswerer(t, "big", "200 small")
+}
+
+func TestAFallbackThatSurvivesARequestDoesNotClearIt(t *testing.T) {
+	h := newHost(t).fallingBack("", "")
+	withNewServer := func() *ir.Snapshot {
+		return h.served(inTurn(readsBody, streaming(eventOf(deadEngine))), countingServer)
+	}
+	b := newBed(t, withNewServer())
+	for _, want := range []string{"200 small", "500 big", "422 big"} {
+		b.expectAnswerer(t, "big", want)
+		b.apply(t, withNewServer())
 	}
 }
 

@@ -65,7 +65,8 @@ type Request struct {
 	first Attempt
 	later []*Attempt
 	// earlier is empty unless the request was rerouted.
-	earlier []earlierRoute
+	earlier   []earlierRoute
+	atReroute []func()
 
 	responseHeaders http.Header
 	cleanups        []func()
@@ -116,9 +117,12 @@ func (req *Request) AccountsUnder(policies []*account.Policy, r *http.Request) (
 	if len(policies) == 0 {
 		return nil, nil
 	}
-	req.Client.credentials.Read(r.Header)
+	req.Client.ReadCredentials(r)
 	return account.Find(req.Context, policies, &req.Client.credentials)
 }
+
+// ReadCredentials notes the keys and tokens that the client has sent. Only the first call counts.
+func (c *Client) ReadCredentials(r *http.Request) { c.credentials.Read(r.Header) }
 
 // IsVerifiedToken reports whether a credential is the token by which a policy has found the client.
 func (c *Client) IsVerifiedToken(credential string) bool {

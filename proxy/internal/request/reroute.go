@@ -29,6 +29,10 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 		earlier.counted = accounts
 	}
 	req.earlier = append(req.earlier, earlier)
+	for _, f := range req.atReroute {
+		f()
+	}
+	req.atReroute = nil
 
 	req.Route, req.Usage, req.HasFallback = to, nil, false
 	req.Log.Route, req.Log.Record, req.Log.Estimated = to.Name, pair.Record{}, false
@@ -45,6 +49,9 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 		req.operation.isCurrent = false
 	}
 }
+
+// AtReroute calls f if the request leaves its model for another.
+func (req *Request) AtReroute(f func()) { req.atReroute = append(req.atReroute, f) }
 
 // HasTried reports whether the request has, or has had, a rule of the same HTTPRoute.
 func (req *Request) HasTried(route *routing.Route) bool {

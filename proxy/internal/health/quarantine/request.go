@@ -2,12 +2,17 @@ package quarantine
 
 import (
 	"context"
+	"errors"
 
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
 )
 
 // Identity is what a retry has in common with its request, besides the body.
-type Identity struct{ Client, Host, Path string }
+type Identity struct {
+	Client, Host, Path string
+	// Model is set if several models can get the request. That one of them survives it says nothing of the others.
+	Model string
+}
 
 // Request is one request, or one part of a list of prompts. Its zero value is never refused, and neither is a request whose body
 // does not fit into memory.
@@ -63,6 +68,12 @@ func (r *Request) Check(ctx context.Context) error {
 		return errListFailed
 	}
 	return err
+}
+
+// IsRefused reports whether the request is in quarantine, also if its last failure has only just put it there.
+func (r *Request) IsRefused(ctx context.Context) bool {
+	_, err := r.check(ctx)
+	return errors.Is(err, ErrRefused)
 }
 
 func (r *Request) check(ctx context.Context) (strikes int, err error) {

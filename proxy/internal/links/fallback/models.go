@@ -2,7 +2,6 @@ package fallback
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"net/http"
 
@@ -11,12 +10,12 @@ import (
 	"github.com/gangway-serving/gangway/internal/wire/naming"
 	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/proxy/internal/clients/account"
-	"github.com/gangway-serving/gangway/proxy/internal/health/quarantine"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
 	"github.com/gangway-serving/gangway/proxy/internal/request/link"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/modelhost"
 	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/internal/transport/body"
+	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
 // ToModels returns the link for the routes of models with a weight or a fallback.
@@ -70,21 +69,26 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 
 func (m *model) afterFailure(req *request.Request, r *http.Request, first result) result {
 	// A request in quarantine would end the servers of the other model too.
-	if !first.mayGoElsewhere(r) || errors.Is(first.err, quarantine.ErrRefused) {
+	isQuarantined := first.attempt.Call != nil && first.attempt.Call.Quarantine.IsRefused(r.Context())
+	if isQuarantined || !first.mayGoElsewhere(r) {
 		return first
 	}
+	var peer *routing.Route
 	if first.foundNoServer(req.Config) {
-		if peer := m.chooser.Peer(req, r); peer != nil {
-			first.giveUp(req)
-			req.Reroute(peer, r)
-			return m.sendToNewRoute(req, r)
-		}
+		peer = m.chooser.Peer(req, r)
 	}
-	if !req.HasFallback {
-		return first
+	final, hasFallback := first, req.HasFallback
+	switch {
+	case peer != nil:
+		first.giveUp(req)
+		req.Reroute(peer, r)
+		final = m.sendToNewRoute(req, r)
+	case hasFallback:
+		final = m.fallBack(req, r, first)
 	}
-	final := m.fallBack(req, r, first)
-	noteDemand(req, r, first.attempt, final)
+	if hasFallback {
+		noteDemand(req, r, first.attempt, final)
+	}
 	return final
 }
 
@@ -102,7 +106,11 @@ func (m *model) fallBack(req *request.Request, r *http.Request, first result) re
 	if second.err == nil && second.status() < http.StatusBadRequest || req.Context.Err() != nil {
 		return second
 	}
-	second.giveUp(req)
+	second = second.giveUp(req)
+	// A plugin can withhold an answer that the client has paid for. After the first failure, the client would retry and pay again.
+	if wasBilled := req.Log.InputTokens+req.Log.OutputTokens > 0; wasBilled {
+		return second
+	}
 	takeBack()
 	return first
 }

@@ -62,7 +62,7 @@ func New(metrics *modelmetrics.Metrics, quarantined *quarantine.Records, bills *
 // newMeter is apart from the handler, whose frame stays on the stack below all later links.
 func newMeter(req *request.Request, r *http.Request, quarantined *quarantine.Records) *meter {
 	m := &meter{req: req}
-	identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path()}
+	identity := quarantine.Identity{Client: req.Client.Name(), Host: r.Host, Path: req.Path(), Model: req.Log.AnsweredBy}
 	m.call = engine.Call{Operation: *req.Operation(), Client: identity.Client, Quarantine: quarantined.Track(identity, req.Body.Received)}
 	return m
 }

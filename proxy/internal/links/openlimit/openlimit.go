@@ -62,6 +62,9 @@ func admit(queues *queue.Queues, a account.Account, req *request.Request, attemp
 	} else {
 		req.AfterWork(ticket.Leave)
 	}
+	if a.Scope == tokenpolicy.ScopeModel {
+		req.AtReroute(ticket.Leave)
+	}
 	switch {
 	case ticket.Admitted():
 		return nil

@@ -68,7 +68,7 @@ func (c *Claim) Model(models []*routing.Model) string {
 // IsAt reports whether a backend of a model has made the response, under any of its names.
 func (c *Claim) IsAt(config *request.Config, m *routing.Model) bool {
 	hasStoredIt := func(s routing.Server) bool { return shortHash(s.Address) == c.at.server }
-	return slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {
+	return m.Route.Forward != nil && slices.ContainsFunc(m.Route.Forward.Destinations(), func(d routing.Destination) bool {
 		return backendHash(m.Name, d.Cluster) == c.at.backend || slices.ContainsFunc(config.Servers(d.Cluster), hasStoredIt)
 	})
 }

@@ -48,6 +48,17 @@ type candidate struct {
 // backend is for the route of a model, which has only one.
 func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
 
+// chooseRoute is for a request that its name has given a route.
+func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
+	rules := c.rules(req.Route)
+	if rules.Shares || rules.Fallback != "" {
+		req.Client.ReadCredentials(r) // A later route can need them, after the first has removed or replaced them.
+	}
+	if rules.Shares {
+		req.SetRoute(c.share(req, r), r)
+	}
+}
+
 // share returns the route for a request whose own route shares its alias.
 func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 	all := c.behind(req, r, req.Model.Name)
@@ -59,15 +70,8 @@ func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
 		}
 		return req.Route
 	}
-	if claim := c.claim(req, r); claim != nil {
-		if holder := c.holder(claim, admitting); holder != nil {
-			return holder
-		}
-		for _, m := range admitting {
-			if c.holder(claim, c.behind(req, r, m.rules.Fallback)) != nil {
-				return m.Route
-			}
-		}
+	if route := c.wayToStored(req, r, admitting); route != nil {
+		return route
 	}
 	return c.byWeight(req, r, admitting)
 }
@@ -79,27 +83,19 @@ func (c *Chooser) Peer(req *request.Request, r *http.Request) *routing.Route {
 		return nil
 	}
 	isUnfit := func(m candidate) bool { return req.HasTried(m.Route) || c.readiness(m) != bymodel.Serving }
-	return c.byWeight(req, r, slices.DeleteFunc(c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name), isUnfit))
+	all := c.admitting(req, r, c.behind(req, r, rules.Alias), req.Model.Name)
+	return c.byWeight(req, r, slices.DeleteFunc(all, isUnfit))
 }
 
 // Fallback returns the route that stands in for that of a request, or nil if there is none for this request.
 func (c *Chooser) Fallback(req *request.Request, r *http.Request) *routing.Route {
-	all := c.admitting(req, r, c.behind(req, r, c.rules(req.Route).Fallback), "")
+	all := c.fallbacksOf(req, r, req.Route)
 	return c.byWeight(req, r, slices.DeleteFunc(all, func(m candidate) bool { return req.HasTried(m.Route) }))
 }
 
-// StoredAt reports whether a request names a stored response, which no other model could answer for. If the fallback of its route
-// has made that response, it also returns the route of the fallback.
-func (c *Chooser) StoredAt(req *request.Request, r *http.Request) (fallback *routing.Route, isStored bool) {
-	claim := c.claim(req, r)
-	if claim == nil {
-		return nil, false
-	}
-	holder := c.holder(claim, c.admitting(req, r, c.behind(req, r, c.rules(req.Route).Fallback), ""))
-	if holder == nil || req.HasTried(holder) {
-		return nil, true
-	}
-	return holder, true
+// fallbacksOf returns several candidates if the fallback of a route is a shared alias.
+func (c *Chooser) fallbacksOf(req *request.Request, r *http.Request, route *routing.Route) []candidate {
+	return c.admitting(req, r, c.behind(req, r, c.rules(route).Fallback), "")
 }
 
 // behind returns the routes that answer for a name: the first that matches the request and, if that shares the name, all others that do.
@@ -110,7 +106,7 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 	namespace := xdsname.RouteNamespace(req.Route.Name)
 	found := make([]candidate, 0, 2)
 	for _, m := range req.Model.Offered {
-		if m.Name != name || m.Route.Forward == nil || xdsname.RouteNamespace(m.Route.Name) != namespace || !m.Matches(r, req.Path()) {
+		if m.Name != name || xdsname.RouteNamespace(m.Route.Name) != namespace || !m.Matches(r, req.Path()) {
 			continue
 		}
 		isSameModel := func(other candidate) bool { return xdsname.Route(other.Route.Name) == xdsname.Route(m.Route.Name) }
@@ -131,7 +127,8 @@ func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candida
 	found := make([]candidate, 0, len(all))
 	for _, m := range all {
 		accounts, err := c.accounts(req, m.Route, r)
-		if err == nil && (name == "" || accounts.MayUse(name)) && m.rules.Refusal(r.Method, req.Path()) == "" {
+		servesPath := m.Route.Forward != nil && m.rules.Refusal(r.Method, req.Path()) == ""
+		if err == nil && (name == "" || accounts.MayUse(name)) && servesPath {
 			m.client = accounts.Verified()
 			found = append(found, m)
 		}
@@ -175,20 +172,6 @@ func (c *Chooser) readiness(m candidate) bymodel.Readiness {
 		return bymodel.FallsBack
 	}
 	return readiness
-}
-
-func (c *Chooser) claim(req *request.Request, r *http.Request) *stored.Claim {
-	return c.responseKey.Claim(r.Method, req.Operation(), req.Body.Scanned())
-}
-
-// holder returns the route of the candidate that has stored a response, or nil.
-func (c *Chooser) holder(claim *stored.Claim, all []candidate) *routing.Route {
-	for _, m := range all {
-		if claim.IsAt(c.config, m.Model) {
-			return m.Route
-		}
-	}
-	return nil
 }
 
 func (c *Chooser) rules(route *routing.Route) *reach.Rules {

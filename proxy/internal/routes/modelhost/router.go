@@ -83,15 +83,15 @@ func (rt *Router) Handle(req *request.Request, routes *routing.Routes, r *http.R
 	req.SetRoute(nil, r) // The rewrite of the host's default route must not change the operation.
 	if claim := rt.claim(req, r); claim != nil && claim.SelectsModel {
 		// The id also has precedence over the header: a client must not choose the policies that apply to a response.
-		name, err = rt.usableName(req, r, claim.Model(req.Model.Offered)), claim.NotFound()
+		name, err = rt.nameOfStored(req, r, claim), claim.NotFound()
 	}
 	selected := bymodel.Select(r, name)
 	if selected {
 		req.Model.Name = name
 	}
 	req.SetRoute(routes.Match(r, req.Path()), r)
-	if req.Route != nil && rt.rules(req.Route).Shares {
-		req.SetRoute(rt.share(req, r), r)
+	if req.Route != nil {
+		rt.chooseRoute(req, r)
 	}
 	whyHidden := rt.dropPrivateRoute(req, r)
 	switch {
@@ -142,25 +142,6 @@ func errorOf(outcome bymodel.Outcome, name string) error {
 		return ErrNoModel
 	}
 	return request.ErrNoRoute
-}
-
-// usableName returns the name through which a client reaches the model that has stored its response. If that model has answered
-// as a fallback, the client may not be allowed to ask for it by its own name.
-func (rt *Router) usableName(req *request.Request, r *http.Request, name string) string {
-	usable := name
-	for _, m := range req.Model.Offered {
-		if name == "" || m.Name != name && rt.rules(m.Route).Fallback != name {
-			continue
-		}
-		if accounts, err := rt.accounts(req, m.Route, r); err != nil || !accounts.MayUse(m.Name) {
-			continue
-		}
-		if m.Name == name {
-			return name
-		}
-		usable = m.Name
-	}
-	return usable
 }
 
 func (rt *Router) admits(req *request.Request, route *routing.Route, r *http.Request) bool {
