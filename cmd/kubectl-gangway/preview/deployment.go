@@ -56,6 +56,7 @@ func (p *planner) vllmService(ctx context.Context, result applied, o *Object) er
 	if err != nil {
 		return err
 	}
+	p.assumeWeights(snapshot.Route.Claims)
 	observed := snapshot.Route // Admission must not warn about an assumed controller.
 	p.assumeController(&snapshot.Route)
 	if old != nil && old.UID == manifestUID {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -19,6 +20,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/plan/forecast"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/webhooks/validating"
 )
 
@@ -91,6 +93,8 @@ type planner struct {
 	now      time.Time
 	// autoscalers are the accepted ModelAutoscalers of the input, as they would be stored.
 	autoscalers []gangwayv1alpha1.ModelAutoscaler
+	// weighted are the routes of the stored models that have a weight after the input is applied.
+	weighted []route.Input
 	// skipped says which objects of the input could not be planned, and why.
 	skipped []string
 }
@@ -102,15 +106,20 @@ func (p *planner) planAll(ctx context.Context, input []*unstructured.Unstructure
 	if err != nil {
 		return plan, err
 	}
-	for _, local := range input {
-		if local.GroupVersionKind() == autoscalerKind {
-			continue
-		}
-		result, err := p.applier.apply(ctx, local)
+	models := slices.DeleteFunc(slices.Clone(input), func(obj *unstructured.Unstructured) bool { return obj.GroupVersionKind() == autoscalerKind })
+	results := make([]applied, len(models))
+	for i, local := range models {
+		results[i], err = p.applier.apply(ctx, local)
 		if err != nil {
 			return plan, err
 		}
-		model, err := p.planModel(ctx, local, result)
+	}
+	p.weighted, err = weightedRoutes(results)
+	if err != nil {
+		return plan, err
+	}
+	for i, local := range models {
+		model, err := p.planModel(ctx, local, results[i])
 		if err != nil {
 			return plan, err
 		}
@@ -171,6 +180,7 @@ func (p *planner) modelServing(ctx context.Context, result applied, o *Object) e
 	if err != nil {
 		return err
 	}
+	p.assumeWeights(snapshot.Route.Claims)
 	observed := snapshot.Route // Admission must not warn about an assumed controller.
 	p.assumeController(&snapshot.Route)
 	if old != nil && old.UID == manifestUID {
