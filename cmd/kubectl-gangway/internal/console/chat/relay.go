@@ -17,6 +17,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 )
 
 const (
@@ -73,8 +75,18 @@ func (r Relay) Serve(w http.ResponseWriter, in *http.Request, t Target) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/event-stream")
+	writeAnsweredBy(w, answer.Header)
 	if _, err := io.Copy(flushing{w}, answer.Body); err != nil {
 		panic(http.ErrAbortHandler) // The page must not take a part for the whole.
+	}
+	writeAnsweredBy(w, answer.Trailer)
+}
+
+// writeAnsweredBy tells the page which model has answered, if the Gateway says so. The name is a line of the stream, because
+// after keep-alives the Gateway sends it as a trailer, which browsers cannot read.
+func writeAnsweredBy(stream io.Writer, h http.Header) {
+	if model := h.Get(bymodel.AnswerHeader); model != "" {
+		fmt.Fprintf(stream, "\nanswered-by: %s\n\n", model)
 	}
 }
 
@@ -128,6 +140,8 @@ func describeRefusal(answer *http.Response, hasKey bool) string {
 		return "This model needs an API key (status 401). Paste one into the field above, and send again."
 	case code/100 == 3:
 		return fmt.Sprintf("The Gateway redirects to %q (status %d), and the chat follows no redirect.", answer.Header.Get("Location"), code)
+	case answer.Header.Get(bymodel.AnswerHeader) != "":
+		return fmt.Sprintf("The request has failed at model %q (status %d): %s", answer.Header.Get(bymodel.AnswerHeader), code, said)
 	default:
 		return fmt.Sprintf("The request has failed (status %d): %s", code, said)
 	}

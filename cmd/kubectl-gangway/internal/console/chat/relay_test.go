@@ -18,6 +18,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/intstr"
 
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/plan/names"
 )
@@ -64,6 +65,27 @@ func TestOnlyTheKeyAndTheQuestionReachTheGateway(t *testing.T) {
 	want := "200 text/event-stream: llm.example.com/v1/chat/completions Bearer sk-alice [Authorization Connection Content-Length Content-Type User-Agent]"
 	if got := ask(r, r.Recipient(target)); got != want {
 		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestThePageLearnsWhichModelHasAnswered(t *testing.T) {
+	for _, tc := range []struct {
+		header string
+		status int
+		want   string
+	}{
+		{bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: answered-by: small\n\nthe body"},
+		{http.TrailerPrefix + bymodel.AnswerHeader, http.StatusOK, "200 text/event-stream: the body\nanswered-by: small"},
+		{bymodel.AnswerHeader, http.StatusBadRequest, `502 text/plain; charset=utf-8: The request has failed at model "small" (status 400): the body`},
+	} {
+		r := relayTo(t, func(w http.ResponseWriter, _ *http.Request) {
+			w.Header().Set(tc.header, "small")
+			w.WriteHeader(tc.status)
+			fmt.Fprint(w, "the body")
+		})
+		if got := ask(r, r.Recipient(target)); got != tc.want {
+			t.Errorf("got %q, want %q", got, tc.want)
+		}
 	}
 }
 

@@ -19,6 +19,8 @@ export class Answer {
   /** @type {import('./stream.js').Chunk['usage']} */
   #usage
   #isCutOff = false
+  #asked
+  #answeredBy
   /** @type {Map<number, HTMLElement>} */
   #calls = new Map()
   #element
@@ -30,8 +32,11 @@ export class Answer {
   /**
    * @param {Element} thread
    * @param {string} waiting What to say until the first token.
+   * @param {string} asked The name of the model in the request.
    */
-  constructor(thread, waiting) {
+  constructor(thread, waiting, asked) {
+    this.#asked = asked
+    this.#answeredBy = asked
     this.#element = add(thread, 'div', 'message answer')
     this.#element.ariaBusy = 'true' // A screen reader waits for the end.
     this.#reasoning = Object.assign(add(this.#element, 'details', 'reasoning'), { hidden: true, open: true })
@@ -61,6 +66,7 @@ export class Answer {
     const delta = choice?.delta ?? {}
     const thought = delta.reasoning || delta.reasoning_content || ''
     this.#usage = chunk.usage ?? this.#usage
+    this.#answeredBy = chunk.answeredBy ?? this.#answeredBy
     this.#isCutOff ||= choice?.finish_reason === 'length'
     if (!thought && !delta.content && !delta.tool_calls?.length) return
     this.#lastToken = performance.now()
@@ -98,9 +104,10 @@ export class Answer {
   }
 
   #figures() {
-    if (!this.#firstToken) return []
+    const figures = this.#answeredBy === this.#asked ? [] : [`answered by ${this.#answeredBy}`]
+    if (!this.#firstToken) return figures
     const wait = this.#firstToken - this.#start
-    const figures = [`first token after ${wait < 1000 ? `${Math.round(wait)}ms` : `${(wait / 1000).toFixed(1)}s`}`]
+    figures.push(`first token after ${wait < 1000 ? `${Math.round(wait)}ms` : `${(wait / 1000).toFixed(1)}s`}`)
     if (!this.#usage) return figures
     const { prompt_tokens: input, completion_tokens: output, prompt_tokens_details: details } = this.#usage
     figures.push(`${input} tokens in${details?.cached_tokens ? ` (${details.cached_tokens} cached)` : ''}`, `${output} out`)

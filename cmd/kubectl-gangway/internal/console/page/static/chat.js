@@ -65,11 +65,13 @@ async function ask(form) {
   const model = /** @type {HTMLElement} */ (form.closest('#chat')).dataset
   const thread = /** @type {HTMLElement} */ (form.querySelector('.thread'))
   add(thread, 'p', 'message question', question.content)
-  const answer = new Answer(thread, 'asleep' in model ? 'Waking the model. The Gateway holds the question until it has started.' : 'Waiting for the first token')
+  const request = requestOf(form, model.name ?? '', [...conversation.messages, question])
+  const waiting = 'asleep' in model ? 'Waking the model. The Gateway holds the question until it has started.' : 'Waiting for the first token'
+  const answer = new Answer(thread, waiting, request.model)
   thread.scrollTop = thread.scrollHeight
   let end = {}
   try {
-    const response = await send(model.url ?? '', requestOf(form, model.name ?? '', [...conversation.messages, question]), running.signal)
+    const response = await send(model.url ?? '', request, running.signal)
     answer.discount(Number(response.headers.get('X-Gangway-Setup')))
     for await (const chunk of chunksOf(response)) following(thread, () => answer.take(chunk))
   } catch (error) {

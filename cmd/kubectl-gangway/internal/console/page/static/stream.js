@@ -5,6 +5,7 @@
  * @property {{delta?: Delta, finish_reason?: string}[]} [choices]
  * @property {{prompt_tokens: number, completion_tokens: number, prompt_tokens_details?: {cached_tokens?: number}}} [usage]
  * @property {{message?: string} | string} [error]
+ * @property {string} [answeredBy] The model that the Gateway names, for a shared alias or a model with a fallback.
  *
  * @typedef {object} Delta
  * @property {string} [content]
@@ -25,9 +26,11 @@ export async function* chunksOf(response) {
   }
   let isFinished = false
   for await (const line of linesOf(response.body)) {
+    const answeredBy = /^answered-by: (.+)/s.exec(line)?.[1]
+    if (answeredBy) yield { answeredBy }
     const data = /^data: ?(.+)/s.exec(line.trimEnd())?.[1] // Without the flag, the match would end at U+2028.
-    if (data === '[DONE]') return
-    if (!data) continue
+    isFinished ||= data === '[DONE]' // The name of the model can still follow.
+    if (!data || data === '[DONE]') continue
     /** @type {Chunk} */
     const chunk = JSON.parse(data)
     if (chunk.error) throw new Error(typeof chunk.error === 'string' ? chunk.error : chunk.error.message)
