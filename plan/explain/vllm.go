@@ -13,6 +13,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/gateway/conditions"
 	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 	"github.com/gangway-serving/gangway/plan/status"
@@ -55,7 +56,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 	seen := map[string]bool{}
 	for i := range p.Status.Conditions {
 		c := &p.Status.Conditions[i]
-		if c.Type == workloadv1alpha1.ConditionAsleep || c.Type == workloadv1alpha1.ConditionWeightsReady {
+		if c.Type == workloadv1alpha1.ConditionAsleep || c.Type == workloadv1alpha1.ConditionWeightsReady || c.Type == conditions.ModelFallbackResolved {
 			continue
 		}
 		// Ready and Available repeat the others or the problems of the Pods.
@@ -70,6 +71,7 @@ func VLLMService(s vllm.Snapshot, o Observed) Answer {
 		})
 	}
 	a.Findings = append(a.Findings, x.deploymentPods(s, describeSequence(p.Sequences, "cleanup"))...)
+	a.Findings = append(a.Findings, unresolvedFallback("VLLMService", v.Name, v.Status.Conditions)...)
 	return a
 }
 

@@ -21,6 +21,8 @@ const (
 	// FallbackResolved is on the HTTPRoute of a gatewayRef with a fallback, and says whether a route answers that name. The model
 	// is served either way.
 	FallbackResolved = "gangway.dev/FallbackResolved"
+	// ModelFallbackResolved is the condition in which the manager repeats FallbackResolved on the model.
+	ModelFallbackResolved = "FallbackResolved"
 	// ReasonFallbackFound and ReasonFallbackNotFound are reasons of FallbackResolved. On Envoy, it is ReasonUnsupportedField.
 	ReasonFallbackFound    = "FallbackFound"
 	ReasonFallbackNotFound = "FallbackNotFound"

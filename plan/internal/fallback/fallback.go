@@ -12,7 +12,7 @@ import (
 )
 
 // ConditionResolved is the type of the model's condition.
-const ConditionResolved = "FallbackResolved"
+const ConditionResolved = conditions.ModelFallbackResolved
 
 // Resolved returns that condition without its time and its generation. It is nil without a fallback, and until Gangway's own
 // Gateway has reported on an HTTPRoute with the fallback of the spec.

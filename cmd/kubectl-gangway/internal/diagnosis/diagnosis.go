@@ -33,7 +33,9 @@ func Of(ctx context.Context, c client.Reader, m evidence.Model) (Answer, error) 
 		a.Answer = explain.VLLMService(*m.VLLMService, m.Observed)
 	}
 	a.addGatewayLag(m)
-	for _, add := range []func(context.Context, client.Reader, evidence.Model) error{a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers} {
+	for _, add := range []func(context.Context, client.Reader, evidence.Model) error{
+		a.addStandIns, a.addQueues, a.addPolicies, a.addUncoveredRoutes, a.addAutoscalers,
+	} {
 		if err := add(ctx, c, m); err != nil {
 			return a, err
 		}
