@@ -15,9 +15,10 @@ import (
 // A client fetches a response once in pollInterval, and gives up after maxPolls.
 const pollInterval, maxPolls = 7 * step, 15
 
-func writeBackground(w http.ResponseWriter, number int, status, usage string) {
+func (api engineAPI) writeBackground(w http.ResponseWriter, number int, status, usage string) {
 	w.Header().Set("Content-Type", "application/json")
-	fmt.Fprintf(w, `{"id":"resp_%d","object":"response","model":"llm","background":true,"status":%q,"usage":%s}`, number, status, usage)
+	fmt.Fprintf(w, `{"id":"resp_%d","object":"response","model":%q,"background":true,"status":%q,"usage":%s}`,
+		number, api.engine.model.name(), status, usage)
 }
 
 func (api engineAPI) fetch(w http.ResponseWriter, number int) {
@@ -33,9 +34,9 @@ func (api engineAPI) fetch(w http.ResponseWriter, number int) {
 	case j.engine.ip != api.engine.ip:
 		refuse(w, http.StatusNotFound, "Response not found.")
 	case isFinished:
-		writeBackground(w, number, "completed", fmt.Sprintf(`{"input_tokens":%d,"output_tokens":%d}`, r.work().input, r.work().output))
+		api.writeBackground(w, number, "completed", fmt.Sprintf(`{"input_tokens":%d,"output_tokens":%d}`, r.work().input, r.work().output))
 	default:
-		writeBackground(w, number, "queued", "null")
+		api.writeBackground(w, number, "queued", "null")
 	}
 }
 
@@ -44,11 +45,12 @@ func (r *request) fetchTwice(created *http.Response, in patientReader) *result {
 	text, _ := io.ReadAll(created.Body) // Without an id, the fetch fails.
 	fetch := func() (isCompleted bool, _ error) {
 		_, _ = fmt.Fprintf(r.conn, "GET %s/%s HTTP/1.1\r\nHost: %s\r\nAuthorization: Bearer %s\r\n\r\n",
-			responsesAPI, gjson.GetBytes(text, "id").Str, r.deployment.host(), r.apiKey())
+			responsesAPI, gjson.GetBytes(text, "id").Str, r.way().host, r.apiKey())
 		response, err := http.ReadResponse(bufio.NewReader(in), nil)
 		if err != nil {
 			return false, err
 		}
+		r.wasNotFound = r.wasNotFound || response.StatusCode == http.StatusNotFound
 		fetched, err := io.ReadAll(response.Body)
 		return gjson.GetBytes(fetched, "status").Str == "completed", err
 	}

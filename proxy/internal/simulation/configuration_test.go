@@ -16,11 +16,8 @@ import (
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/inference/bymodel"
-	"github.com/gangway-serving/gangway/internal/wire/aiservice"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
-	"github.com/gangway-serving/gangway/internal/wire/reach"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
 	"github.com/gangway-serving/gangway/proxy/routing"
@@ -28,13 +25,13 @@ import (
 
 const gatewayName = "gateway/llm"
 
-func (m *model) host() string { return m.Team + ".example.com" }
+func (m *model) policyName(name string) string { return "TokenPolicy/" + m.Team + "/" + name }
 
-func (m *model) key() string { return demand.Key("ModelServing", m.Team, "llm") }
+func (m *model) key() string { return demand.Key("ModelServing", m.Team, m.name()) }
 
 func (m *model) backendName() string { return fmt.Sprint(m.key(), "/", enginePort) }
 
-// configuration returns that of a Gateway with a host for each model.
+// configuration returns that of a Gateway with a host for each team.
 func (w *world) configuration() *ir.Snapshot {
 	s := &ir.Snapshot{
 		Listeners: []ir.Listener{{Port: 80, Chains: []ir.Chain{{Table: "http"}}}},
@@ -42,22 +39,10 @@ func (w *world) configuration() *ir.Snapshot {
 		Filters:   []ir.Filter{{Name: balancing.ResponsesFilter, Policy: "Gateway/" + gatewayName, Secret: []byte("uid")}},
 	}
 	for _, d := range w.deployments {
-		policy := d.tokenPolicy(w.KeepsUsage)
-		route := &ir.Route{
-			Name:     d.Team + "/llm/0/0",
-			Match:    ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}},
-			Backends: []ir.WeightedBackend{{Backend: d.backendName(), Weight: 1}},
-			Filters:  []ir.FilterRef{{Name: policy.Name, Policy: policy.Policy}},
+		if d.Name == "" {
+			s.Filters = append(s.Filters, d.tokenPolicy(w.KeepsUsage))
 		}
-		if d.AllowedClients != nil {
-			guard := ir.Filter{Name: tokenpolicy.AllowedClientsFilter, Policy: policy.Policy, Config: []byte("{}")}
-			s.Filters, route.Filters = append(s.Filters, guard), append(route.Filters, ir.FilterRef{Name: guard.Name, Policy: guard.Policy})
-		}
-		if d.Fallback {
-			d.addFallback(s, route)
-		}
-		s.Tables[0].Hosts = append(s.Tables[0].Hosts, ir.Host{Domain: d.host(), Routes: []*ir.Route{d.withAlias(route)}})
-		s.Filters = append(s.Filters, policy)
+		d.addRoutes(s)
 		s.Backends = append(s.Backends, d.withPods(d.withSizing(d.backend(w.WithoutRules))))
 		s.Endpoints = append(s.Endpoints, ir.Endpoints{Backend: d.backendName(), Addresses: d.endpoints()})
 	}
@@ -69,24 +54,6 @@ func (d *deployment) endpoints() (all []ir.Endpoint) {
 		all = append(all, ir.Endpoint{Address: e.ip, Port: enginePort, Draining: e.isLeaving})
 	}
 	return all
-}
-
-func (m *model) addFallback(s *ir.Snapshot, route *ir.Route) {
-	name := "AIService/" + m.Team + "/provider"
-	config := aiservice.Config{URL: fmt.Sprint("http://", providerIP, ":", enginePort, "/v1"), Model: modelName, Format: aiservice.OpenAI, Fallback: true}
-	provider := ir.Filter{Name: aiservice.Filter, Policy: name, Config: must(json.Marshal(config))}
-	route.Backends = append(route.Backends, ir.WeightedBackend{Backend: name})
-	s.Filters, s.Endpoints = append(s.Filters, provider), append(s.Endpoints, ir.Endpoints{Backend: name})
-	s.Backends = append(s.Backends, ir.Backend{Name: name, Protocol: ir.HTTP1, Model: true, Filter: provider.ID()})
-}
-
-func (m *model) withAlias(route *ir.Route) *ir.Route {
-	if m.Alias != "" {
-		route.Match.Headers = []ir.NamedValue{{Name: strings.ToLower(bymodel.Header), Value: ir.Value{Kind: ir.Exact, Value: m.Alias}}}
-		rules := reach.Rules{Alias: m.Alias, Model: modelName}
-		route.Filters = append(route.Filters, ir.FilterRef{Name: reach.Filter, Policy: rules.Encode(), Optional: true})
-	}
-	return route
 }
 
 // withPods adds the ranks and the roles of the engines.
@@ -130,7 +97,7 @@ func (m *model) backend(withoutRules bool) ir.Backend {
 		}
 	}
 	b := ir.Backend{Name: m.backendName(), Protocol: ir.HTTP1, Model: true, Balancing: settings}
-	if m.Engines == 0 || m.Sleeps {
+	if m.Engines == 0 && !m.IsStopped || m.Sleeps {
 		b.ScaleToZero = demand.Settings{Model: m.key(), Idle: time.Hour, Hold: m.queueTimeout(), MaxHeld: m.maxWaiting()}
 	}
 	return b
@@ -163,7 +130,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 	config := tokenpolicy.Config{
 		APIKeys: true, Scope: tokenpolicy.ScopeAPIKey, OnLimit: tokenpolicy.Reject,
 		TokensPerMinute: int64(m.TokensPerMinute), ReservedOutputTokens: reservedOutputTokens,
-		Clients: map[string]tokenpolicy.Terms{}, AllowedClients: m.AllowedClients,
+		Clients: map[string]tokenpolicy.Terms{},
 	}
 	if m.SharedLimit {
 		config.Scope = tokenpolicy.ScopeModel
@@ -175,7 +142,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 		config.Spending = &spending.Rules{Gateway: gatewayName, ClientBudgets: map[string]*spending.Limit{}}
 	}
 	if m.PricesCache {
-		config.Spending.Prices = spending.Prices{modelName: modelPrice}
+		config.Spending.Prices = prices
 	}
 	keys := tokenpolicy.Keys{}
 	for _, c := range m.Clients {
@@ -186,7 +153,7 @@ func (m *model) tokenPolicy(keepsUsage bool) ir.Filter {
 		}
 	}
 	return ir.Filter{
-		Name: tokenpolicy.Filter, Policy: "TokenPolicy/" + m.Team + "/clients",
+		Name: tokenpolicy.Filter, Policy: m.policyName("clients"),
 		Config: must(json.Marshal(config)), Secret: must(json.Marshal(keys)),
 	}
 }

@@ -11,13 +11,17 @@
 // TestLives combines each two features with each trouble. No life has an expected result. These promises are the judge, some of
 // them by a twin, which is the same life without a feature or without its trouble:
 //
-//  1. A feature makes no trouble worse. A crashing request ends at most three servers for each data plane. No call hangs that the
-//     twin without a feature answers, and no feature makes many calls fail. Status 429 is the purpose of queues and limits.
+//  1. A feature makes no trouble worse. A crashing request ends at most three servers for each data plane and model. No call hangs
+//     that the twin without a feature answers, and no feature makes many calls fail. Status 429 is the purpose of queues and limits.
 //  2. An answer is whole, or its client can tell that it is not. Each event is valid for its API, and no parser loses one.
-//  3. The bill is what the engines did. An answer costs exactly its usage, once. The estimates for other requests are not judged.
+//  3. The bill is what the engines did. An answer costs exactly its usage, once, at the price of the model that has answered.
+//     The estimates for other requests are not judged.
 //  4. Within a priority, nobody starves. That needs a queue, since an engine serves by arrival. No request waits for two seconds in
 //     a data plane beside an empty server that it may use, or in an engine beside a server that has had room since the pick.
 //  5. A client that sends nothing changes nothing.
+//  6. A private model exists only for its clients, also behind a shared alias or a fallback.
+//  7. Who has answered is never hidden. The header or the trailer, and the access log, name the model whose engine has answered.
+//  8. A request stays with its model. So does a conversation while nothing fails, and a stored response. A fallback is one step.
 //
 // A new feature is an entry in life_features_test.go, and a new trouble an entry in life_troubles_test.go. life_covering_test.go
 // combines them, life_promises_test.go has the promises, and parsers_test.go has what real clients make of an answer. The lives

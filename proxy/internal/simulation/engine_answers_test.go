@@ -52,8 +52,9 @@ var dialects = map[apiPath]dialect{
 
 // answer is what an engine writes for one request.
 type answer struct {
-	w   http.ResponseWriter
-	api apiPath
+	w     http.ResponseWriter
+	api   apiPath
+	model string
 	// These are what the request asks for.
 	stream, includeUsage, runningUsage, handsOver bool
 	logprobs                                      string
@@ -117,6 +118,8 @@ func (a *answer) end() {
 	fmt.Fprint(a.w, "{", members, "}")
 }
 
+func (a *answer) modelMember() string { return `"model":"` + a.model + `"` }
+
 func (a *answer) data(members string) { fmt.Fprint(a.w, "data: {", members, "}\n\n") }
 
 // event writes an event with a name. Each of its further members begins with a comma.
@@ -168,7 +171,7 @@ func (d choicesDialect) members(a *answer, choices string) string {
 	case d.isChat:
 		kind = "chat.completion"
 	}
-	return `"id":"cmpl-1","object":"` + kind + `","created":1,"model":"llm","choices":[` + choices + `]`
+	return `"id":"cmpl-1","object":"` + kind + `","created":1,` + a.modelMember() + `,"choices":[` + choices + `]`
 }
 
 func (d choicesDialect) choice(a *answer, index int, text string, last bool) string {
@@ -212,13 +215,13 @@ func (choicesDialect) usageWith(a *answer, output int, details string) string {
 type responsesDialect struct{}
 
 const (
-	responseHead = `"id":"resp_1","object":"response","created_at":1,"model":"llm"`
+	responseHead = `"id":"resp_1","object":"response","created_at":1,`
 	textPlace    = `,"item_id":"msg_1","output_index":0,"content_index":0`
 )
 
 func (responsesDialect) begin(a *answer) {
 	for _, name := range []string{"response.created", "response.in_progress"} {
-		a.event(name, `,"response":{`+responseHead+`,"status":"in_progress","output":[],"usage":null}`)
+		a.event(name, `,"response":{`+responseHead+a.modelMember()+`,"status":"in_progress","output":[],"usage":null}`)
 	}
 }
 
@@ -236,7 +239,7 @@ func (d responsesDialect) end(a *answer) {
 
 func (d responsesDialect) whole(a *answer) string {
 	return fmt.Sprintf(`%s,"status":"completed","output":[%s],"usage":{"input_tokens":%d,"output_tokens":%d,"total_tokens":%d}`,
-		responseHead, d.item(a.texts[0]), a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
+		responseHead+a.modelMember(), d.item(a.texts[0]), a.promptTokens, a.outputTokens, a.promptTokens+a.outputTokens)
 }
 
 func (responsesDialect) item(text string) string {
@@ -246,13 +249,13 @@ func (responsesDialect) item(text string) string {
 // messagesDialect is that of Anthropic.
 type messagesDialect struct{}
 
-const messageHead = `"id":"msg_1","type":"message","role":"assistant","model":"llm"`
+const messageHead = `"id":"msg_1","type":"message","role":"assistant",`
 
 func (messagesDialect) begin(*answer) {}
 
 func (d messagesDialect) add(a *answer, _ tokens, text string) {
 	if a.outputTokens == 0 {
-		a.event("message_start", `,"message":{`+messageHead+`,"content":[],"stop_reason":null`+d.usage(a)+`}`)
+		a.event("message_start", `,"message":{`+messageHead+a.modelMember()+`,"content":[],"stop_reason":null`+d.usage(a)+`}`)
 		a.event("content_block_start", `,"index":0,"content_block":{"type":"text","text":""}`)
 	}
 	a.event("content_block_delta", `,"index":0,"delta":{"type":"text_delta","text":"`+text+`"}`)
@@ -265,7 +268,7 @@ func (d messagesDialect) end(a *answer) {
 }
 
 func (d messagesDialect) whole(a *answer) string {
-	return messageHead + `,"content":[{"type":"text","text":"` + a.texts[0] + `"}],"stop_reason":"end_turn"` + d.usage(a)
+	return messageHead + a.modelMember() + `,"content":[{"type":"text","text":"` + a.texts[0] + `"}],"stop_reason":"end_turn"` + d.usage(a)
 }
 
 func (messagesDialect) usage(a *answer) string {
@@ -278,15 +281,15 @@ type ollamaDialect struct{}
 func (ollamaDialect) begin(*answer) {}
 
 func (d ollamaDialect) add(a *answer, _ tokens, text string) {
-	fmt.Fprint(a.w, "{", d.message(text), `,"done":false}`, "\n")
+	fmt.Fprint(a.w, "{", d.message(a, text), `,"done":false}`, "\n")
 }
 
-func (d ollamaDialect) end(a *answer) { fmt.Fprint(a.w, "{", d.message(""), d.done(a), "}\n") }
+func (d ollamaDialect) end(a *answer) { fmt.Fprint(a.w, "{", d.message(a, ""), d.done(a), "}\n") }
 
-func (d ollamaDialect) whole(a *answer) string { return d.message(a.texts[0]) + d.done(a) }
+func (d ollamaDialect) whole(a *answer) string { return d.message(a, a.texts[0]) + d.done(a) }
 
-func (ollamaDialect) message(text string) string {
-	return `"model":"llm","created_at":"2000-01-01T00:00:00Z","message":{"role":"assistant","content":"` + text + `"}`
+func (ollamaDialect) message(a *answer, text string) string {
+	return a.modelMember() + `,"created_at":"2000-01-01T00:00:00Z","message":{"role":"assistant","content":"` + text + `"}`
 }
 
 func (ollamaDialect) done(a *answer) string {

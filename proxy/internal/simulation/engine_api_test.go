@@ -16,7 +16,7 @@ import (
 
 const (
 	enginePort = 8000
-	// modelName is the only name that an engine answers.
+	// modelName is the name of the first model of a team. An engine answers only the name of its model.
 	modelName = "llm"
 )
 
@@ -38,7 +38,7 @@ func (api engineAPI) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/health":
 	case "/v1/models":
-		fmt.Fprint(w, `{"object":"list","data":[{"id":"llm","object":"model","owned_by":"vllm"}]}`)
+		fmt.Fprintf(w, `{"object":"list","data":[{"id":%q,"object":"model","owned_by":"vllm"}]}`, api.engine.model.name())
 	case "/metrics":
 		api.world.locked(func() { api.writeMetrics(w) })
 	default:
@@ -69,7 +69,7 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	body := gjson.ParseBytes(data).Map()
-	if name := body["model"]; name.Exists() && name.Str != modelName {
+	if name := body["model"]; name.Exists() && name.Str != api.engine.model.name() {
 		refuse(w, http.StatusNotFound, "The model does not exist.")
 		return
 	}
@@ -83,11 +83,11 @@ func (api engineAPI) complete(w http.ResponseWriter, r *http.Request) {
 		ranks = ranks[rank : rank+1]
 	}
 	a := newAnswer(w, apiPath(r.URL.Path), body)
-	a.reportsCache = api.engine.PricesCache
+	a.model, a.reportsCache = api.engine.model.name(), api.engine.PricesCache
 	sender := api.senderOf(r, data)
 	jobs, end := api.world.receive(ranks, sender, body)
 	if body["background"].Bool() {
-		writeBackground(w, sender.number, "queued", "null")
+		api.writeBackground(w, sender.number, "queued", "null")
 		return
 	}
 	defer api.world.locked(end)

@@ -3,6 +3,7 @@ package simulation
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"time"
@@ -14,24 +15,30 @@ import (
 	"github.com/gangway-serving/gangway/proxy/internal/telemetry/accesslog"
 )
 
-// modelPrice is that of a model with PricesCache.
-var modelPrice = spending.Price{Input: spending.Money{Units: 10}, CachedInput: spending.Money{Units: 1}, Output: spending.Money{Units: 40}}
+// prices are those of the models with PricesCache. The provider has none.
+var prices = spending.Prices{modelName: priceTimes(1), canaryName: priceTimes(2), spareName: priceTimes(3), retiredName: priceTimes(4)}
+
+func priceTimes(n int64) spending.Price {
+	return spending.Price{Input: spending.Money{Units: 10 * n}, CachedInput: spending.Money{Units: n}, Output: spending.Money{Units: 40 * n}}
+}
 
 // bill is a number of tokens.
 type bill struct{ input, output int64 }
 
-// ledger has the bill of each client, as kubectl gangway usage shows it.
-type ledger map[string]spending.Row
+// ledger has the bill of each client for each model, as kubectl gangway usage shows it.
+type ledger map[ledgerKey]spending.Row
 
-func (l ledger) add(client string, r spending.Row) {
-	sum := l[client]
+type ledgerKey struct{ client, model string }
+
+func (l ledger) add(key ledgerKey, r spending.Row) {
+	sum := l[key]
 	sum.Add(r)
-	l[client] = sum
+	l[key] = sum
 }
 
 func (w *world) readLedger() ledger {
 	today, all := time.Now().UTC().Format(time.DateOnly), ledger{}
-	query := adminapi.UsageValues(spending.Query{Gateway: gatewayName, From: today, To: today, ByClient: true})
+	query := adminapi.UsageValues(spending.Query{Gateway: gatewayName, From: today, To: today, ByClient: true, ByModel: true})
 	for _, p := range w.dataPlanes {
 		response := httptest.NewRecorder()
 		p.ServeUsage(response, httptest.NewRequest(http.MethodGet, adminapi.UsagePath+"?"+query.Encode(), http.NoBody))
@@ -40,7 +47,7 @@ func (w *world) readLedger() ledger {
 			panic(response.Body.String())
 		}
 		for _, row := range usage.Rows {
-			all.add(row.Client, row)
+			all.add(ledgerKey{row.Client, row.Model}, row)
 		}
 	}
 	return all
@@ -100,9 +107,9 @@ func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
 	return ""
 }
 
-// losesItsCache judges each streamed chat with one answer that has begun at an engine of the model, also if its client stops it.
+// losesItsCache judges each streamed chat with one answer that has begun at an engine of a model, also if its client stops it.
 func (r *request) losesItsCache(line *accesslog.Record) bool {
-	hasBegun := line.InputTokens > 0 && line.OutputTokens > 0 && line.Fallback == ""
+	hasBegun := line.InputTokens > 0 && line.OutputTokens > 0 && r.jobs != nil && !r.lastEngine().isProvider
 	if r.api() != chatAPI || !r.Stream || r.sequences() > 1 || !hasBegun {
 		return false
 	}
@@ -117,8 +124,10 @@ func (j *judge) rowOf(r *request, line accesslog.Record) (row spending.Row) {
 	}
 	row.Input, row.Cached, row.Output = line.InputTokens, line.CachedTokens, line.OutputTokens
 	row.Requests = min(1, row.Tokens())
-	if j.PricesCache && line.Cluster == j.backendName() {
-		row.Cost = modelPrice.Cost(row.Input, row.Cached, 0, row.Output)
+	for _, m := range j.models {
+		if j.PricesCache && line.Cluster == m.backendName() {
+			row.Cost = prices[m.name()].Cost(row.Input, row.Cached, 0, row.Output)
+		}
 	}
 	if line.Estimated {
 		row.Estimated = row.Totals
@@ -130,12 +139,14 @@ func (j *judge) ledgerHasEachRequestOnce() {
 	logged := ledger{}
 	for r := range j.requests {
 		for _, line := range j.world.log.lines[r.number] {
-			logged.add(r.Name, j.rowOf(r, line))
+			logged.add(ledgerKey{r.Name, spending.ModelOf(line.Cluster)}, j.rowOf(r, line))
 		}
 	}
-	for _, c := range j.Clients {
-		if got, want := j.ledger[c.Name], logged[c.Name]; got != want {
-			detail := fmt.Sprintf("%s has used %+v, but its requests have cost %+v", c.Name, got, want)
+	either := maps.Clone(logged)
+	maps.Copy(either, j.ledger)
+	for key := range either {
+		if got, want := j.ledger[key], logged[key]; got != want {
+			detail := fmt.Sprintf("%s has used %+v of %s, but its requests have cost %+v", key.client, got, key.model, want)
 			j.violate(violation{kind: "the usage differs from the access log", detail: detail}, nil)
 		}
 	}

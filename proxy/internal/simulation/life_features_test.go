@@ -1,7 +1,9 @@
 package simulation
 
 import (
+	"maps"
 	"math/rand/v2"
+	"slices"
 	"time"
 )
 
@@ -21,7 +23,6 @@ var features = []feature{
 	{queueFeature, func(s *setup, random *rand.Rand) {
 		s.NoQueue, s.QueueTimeout = false, pick(random, defaultQueueTimeout, 10*time.Second)
 		s.ReservedPercent = pick(random, 0, 0, 25)
-		s.set(backendPolicy, "queue: {timeout: %v, reservedPercent: %d}", s.QueueTimeout, s.ReservedPercent)
 	}},
 	{"priorities", func(s *setup, random *rand.Rand) {
 		s.client("chat").Priority = 1
@@ -72,14 +73,9 @@ var features = []feature{
 	{"fallback", func(s *setup, _ *rand.Rand) { s.Fallback = true }},
 	{"scale-to-zero", func(s *setup, _ *rand.Rand) {
 		s.Sleeps = true
-		s.set(gatewayRef, "scaleToZero: {idleSeconds: 60, holdSeconds: %.0f}", s.queueTimeout().Seconds())
-		s.before("Wait until the model has no Pods.")
+		s.before("Wait until the models with scaleToZero have no Pods.")
 	}},
-	{"alias", func(s *setup, _ *rand.Rand) {
-		s.Alias = "assistant"
-		s.set(gatewayRef, "models: [%s]", modelName)
-		s.set(gatewayRef, "aliases: [%s]", s.Alias)
-	}},
+	{"alias", func(s *setup, _ *rand.Rand) { s.Alias = aliasName }},
 	{"streams", func(s *setup, _ *rand.Rand) {
 		for _, c := range s.Clients {
 			c.Stream = true
@@ -96,11 +92,18 @@ var features = []feature{
 	}},
 	{"cached-price", func(s *setup, _ *rand.Rand) {
 		s.PricesCache = true
-		s.set(tokenPolicy, "prices: [{model: %s, input: %q, cachedInput: %q, output: %q}]", modelName, modelPrice.Input, modelPrice.CachedInput, modelPrice.Output)
+		s.set(tokenPolicy, "prices:")
+		for _, name := range slices.Sorted(maps.Keys(prices)) {
+			p := prices[name]
+			s.set(tokenPolicy, "- {model: %s, input: %q, cachedInput: %q, output: %q}", name, p.Input, p.CachedInput, p.Output)
+		}
 	}},
 	{"background", func(s *setup, _ *rand.Rand) {
 		s.add(&client{Name: "research", PerSecond: 0.15, API: responsesAPI, InBackground: true, Planes: s.client("app").Planes})
 		s.before("Give the engines VLLM_ENABLE_RESPONSES_API_STORE=1. Fetch each response of research at /v1/responses/ID until it is completed, and once more.")
 	}},
+	// A feature that changes the model belongs above, so that the further models get it too.
+	{"shared-alias", shareAlias},
+	{"own-fallback", fallBackToOwnModel},
 	{"private", makePrivate},
 }

@@ -17,40 +17,62 @@ type neglect struct {
 	lastServed map[*request]time.Duration
 	// waitsSince is when a job has begun to wait in its engine.
 	waitsSince map[*job]time.Duration
-	// found has the first case of each kind.
-	found []neglected
+	// inEngine is the first request that has waited in an engine, or nil.
+	inEngine *neglected
+	// inDataPlane has the moments at which a request has waited beside empty servers of any models. Only the access log tells
+	// later for which model it has waited.
+	inDataPlane map[*request][]emptyServers
 }
 
+// vacancy is a server that has been free since some time.
+type vacancy struct {
+	server *engine
+	since  time.Duration
+}
+
+type emptyServers map[*model]vacancy
+
 type neglected struct {
-	flaw
+	vacancy
 	request *request
+}
+
+func (n neglected) String() string {
+	return fmt.Sprintf("%v has waited for more than %v, and %s has been free since %v", n.request, neglectTime, n.server.name, n.since)
 }
 
 func newNeglect() neglect {
 	return neglect{
-		empty:      vacancies{isVacant: func(e *engine) bool { return len(e.jobs) == 0 }, lastTaken: map[*engine]time.Duration{}},
-		withRoom:   vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
-		lastServed: map[*request]time.Duration{},
-		waitsSince: map[*job]time.Duration{},
+		empty:       vacancies{isVacant: func(e *engine) bool { return len(e.jobs) == 0 }, lastTaken: map[*engine]time.Duration{}},
+		withRoom:    vacancies{isVacant: (*engine).couldBeginAtOnce, lastTaken: map[*engine]time.Duration{}},
+		lastServed:  map[*request]time.Duration{},
+		waitsSince:  map[*job]time.Duration{},
+		inDataPlane: map[*request][]emptyServers{},
 	}
 }
 
 // watch is for each step.
-func (n *neglect) watch(d *deployment, now time.Duration) {
-	n.watchDataPlanes(d, now)
-	n.watchEngines(d, now)
+func (n *neglect) watch(deployments []*deployment, now time.Duration) {
+	// A data plane has good reasons to keep a slot free, but none to leave a whole server empty.
+	empty := emptyServers{}
+	for _, d := range deployments {
+		if server, since := n.empty.longest(d, now); now-since > neglectTime {
+			empty[d.model] = vacancy{server, since}
+		}
+		n.watchEngines(d, now)
+	}
+	n.watchDataPlanes(deployments[0], empty, now)
 }
 
-func (n *neglect) watchDataPlanes(d *deployment, now time.Duration) {
-	// A data plane has good reasons to keep a slot free, but none to leave a whole server empty.
-	server, since := n.empty.longest(d, now)
+// watchDataPlanes is for the deployment that has the clients.
+func (n *neglect) watchDataPlanes(d *deployment, empty emptyServers, now time.Duration) {
 	usage := d.usage()
 	for _, r := range d.requests {
 		if r.atPrefill > 0 || d.mayBeAtLimit(r, usage[d.accountOf(r)]) {
 			n.lastServed[r] = now
 		}
-		if now-max(since, r.sent, n.lastServed[r]) > neglectTime && d.holds(r) {
-			n.note("a request waits in the data plane beside an empty server", r, server, since)
+		if len(empty) > 0 && now-max(r.sent, n.lastServed[r]) > neglectTime && d.holds(r) {
+			n.inDataPlane[r] = append(n.inDataPlane[r], empty)
 		}
 	}
 }
@@ -65,15 +87,26 @@ func (n *neglect) watchEngines(d *deployment, now time.Duration) {
 			picked = j.request.sent
 		}
 		if since < picked && now-n.waitsSince[j] > neglectTime {
-			n.note("a request waits in an engine beside a server with room", j.request, server, since)
+			n.inEngine = cmp.Or(n.inEngine, &neglected{vacancy{server, since}, j.request})
 		}
 	}
 }
 
-func (n *neglect) note(kind string, r *request, server *engine, since time.Duration) {
-	if !slices.ContainsFunc(n.found, func(other neglected) bool { return other.kind == kind }) {
-		detail := fmt.Sprintf("%v has waited for more than %v, and %s has been free since %v", r, neglectTime, server.name, since)
-		n.found = append(n.found, neglected{flaw{kind, detail}, r})
+func (j *judge) noServerIsNeglected() {
+	if n := j.neglect.inEngine; n != nil {
+		j.violate(violation{kind: "a request waits in an engine beside a server with room", detail: n.String()}, n.request)
+	}
+	for r := range j.requests {
+		tried := j.modelsTriedBy(r)
+		if tried == nil { // Its client has left before the log could name a model.
+			tried = slices.DeleteFunc(slices.Clone(j.models), func(m *model) bool { return m.IsStopped })
+		}
+		for _, empty := range j.neglect.inDataPlane[r] {
+			if !slices.ContainsFunc(tried, func(m *model) bool { return empty[m].server == nil }) {
+				detail := neglected{empty[tried[0]], r}.String()
+				j.violate(violation{kind: "a request waits in the data plane beside an empty server", detail: detail}, r)
+			}
+		}
 	}
 }
 

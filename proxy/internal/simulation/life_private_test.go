@@ -5,32 +5,54 @@ import (
 	"math/rand/v2"
 	"net/http"
 	"slices"
-	"strings"
 )
 
 // outsider is the client that has a key, and is not among the allowedClients.
 const outsider = "outsider"
 
-// makePrivate allows the clients that a life has so far, so it is the last feature.
-func makePrivate(s *setup, _ *rand.Rand) {
+// makePrivate allows the clients that a life has so far, so it is the last feature. The retired model stays open to all, so that
+// its fallback leads the outsider to a private model.
+func makePrivate(s *setup, random *rand.Rand) {
 	for _, c := range s.Clients {
 		if !slices.Contains(s.AllowedClients, c.Name) {
 			s.AllowedClients = append(s.AllowedClients, c.Name)
 		}
 	}
-	s.set(tokenPolicy, "allowedClients: [%s]", strings.Join(s.AllowedClients, ", "))
+	for _, m := range s.models[1:] {
+		if !m.IsStopped && oneIn(random, 2) {
+			m.AllowedClients = s.AllowedClients
+		}
+	}
 	app := s.client("app")
 	s.add(&client{Name: outsider, PerSecond: 0.4, Forms: app.Forms, Stream: app.Stream, Planes: app.Planes})
 }
 
+func (j *judge) outsidersReachNoPrivateModel() {
+	for r := range j.requests {
+		for _, m := range j.models {
+			if r.Name != outsider || m.AllowedClients == nil {
+				continue
+			}
+			detail := fmt.Sprintf("%v asks for %v, and %s is private", r, r.way(), m.name())
+			if slices.ContainsFunc(r.seenBy, func(e *engine) bool { return e.model == m }) {
+				j.violate(violation{kind: "another client reaches the model", detail: detail}, r)
+			}
+			if r.told.header == m.name() || r.told.trailer == m.name() {
+				j.violate(violation{kind: "another client is told of the model", detail: detail}, r)
+			}
+		}
+	}
+}
+
 func (j *judge) onlyOutsidersFindNoModel() {
 	for r := range j.requests {
+		isAllowed := r.Name != outsider || slices.ContainsFunc(j.modelsAt(r.way()), func(m *model) bool { return m.AllowedClients == nil })
 		for _, line := range j.world.log.lines[r.number] {
 			detail := fmt.Sprintf("%v has status %d after %d attempts", r, line.Status, line.Attempts)
 			switch isHidden := line.Status == http.StatusNotFound && line.Attempts == 0 && r.delivered == 0; {
-			case r.Name == outsider && !isHidden:
+			case !isAllowed && !isHidden:
 				j.violate(violation{kind: "another client finds the model", detail: detail}, r)
-			case r.Name != outsider && isHidden:
+			case isAllowed && isHidden:
 				j.violate(violation{kind: "an allowed client does not find the model", detail: detail}, r)
 			}
 		}

@@ -21,11 +21,15 @@ var lifePromises = []struct {
 	{"The bill is what the engines did", []func(*judge){(*judge).usageIsBilledExactly, (*judge).ledgerHasEachRequestOnce}},
 	{"Within a priority, nobody starves", []func(*judge){(*judge).bystandersGetTheirTurn, (*judge).noServerIsNeglected}},
 	{"A client that sends nothing changes nothing", []func(*judge){(*judge).idleClientChangesNothing}},
-	{"A private model exists only for its clients", []func(*judge){(*judge).onlyOutsidersFindNoModel}},
+	{"A private model exists only for its clients", []func(*judge){(*judge).onlyOutsidersFindNoModel, (*judge).outsidersReachNoPrivateModel}},
+	{"Who has answered is never hidden", []func(*judge){(*judge).answersNameTheirModel, (*judge).bodiesNameTheirModel}},
+	{"A request stays with its model", []func(*judge){
+		(*judge).conversationsStayWithTheirModel, (*judge).storedResponsesAreFound, (*judge).fallbacksTakeOneStep,
+	}},
 }
 
 const (
-	// maxDeaths is how many servers a request may crash, for each data plane.
+	// maxDeaths is how many servers a request may crash, for each data plane and model.
 	maxDeaths = 3
 	// unluckyCalls is by how many failed calls two runs can differ, because a trouble hits other calls in each.
 	unluckyCalls = 3
@@ -73,7 +77,7 @@ func (j *judge) violate(v violation, r *request) {
 		return
 	}
 	if r != nil {
-		v.story = fmt.Sprintf("The call to %s:\n%s", r.api(), j.storyOf(r.call))
+		v.story = fmt.Sprintf("The call to %s%s for %s:\n%s", r.way().host, r.api(), r.way().name, j.storyOf(r.call))
 	}
 	j.violations[v.kind] = v
 }
@@ -106,10 +110,12 @@ func (r *record) requests(yield func(*request) bool) {
 }
 
 func (j *judge) fewServersDie() {
-	for plane, deaths := range j.world.deployments[0].deaths {
-		if deaths > maxDeaths {
-			detail := fmt.Sprintf("%d servers have died through data plane %d", deaths, plane)
-			j.violate(violation{kind: "a request crashes too many servers", detail: detail}, j.callsOf("crasher")[0].last)
+	for _, d := range j.world.deployments {
+		for plane, deaths := range d.deaths {
+			if deaths > maxDeaths {
+				detail := fmt.Sprintf("%d servers of %s have died through data plane %d", deaths, d.name(), plane)
+				j.violate(violation{kind: "a request crashes too many servers", detail: detail}, j.callsOf("crasher")[0].last)
+			}
 		}
 	}
 }
@@ -201,12 +207,6 @@ func (j *judge) bystandersGetTheirTurn() {
 			calls := j.callsOf(c.Name)
 			j.violate(violation{kind: "a bystander waits behind a load", detail: detail, needsTwin: true}, calls[len(calls)-1].last)
 		}
-	}
-}
-
-func (j *judge) noServerIsNeglected() {
-	for _, n := range j.neglect.found {
-		j.violate(violation{kind: n.kind, detail: n.detail}, n.request)
 	}
 }
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,13 +56,22 @@ func (s *setup) describe() string {
 	} else {
 		lines = append(lines, "# GATEWAY is the address of one of the Gateway's Pods.")
 	}
+	if ways := s.ways(); len(slices.Compact(s.ways())) > 1 {
+		lines = append(lines, fmt.Sprintf("# Each conversation takes its host and its model at random from %v.", ways))
+	}
 	for _, c := range s.Clients {
 		lines = append(lines, s.commandsOf(c)...)
 	}
 	return strings.Join(append(lines, s.steps...), "\n")
 }
 
-const modelReference = "{group: workload.serving.volcano.sh, kind: ModelServing, name: llm}"
+func (m *model) reference() string {
+	return "{group: workload.serving.volcano.sh, kind: ModelServing, name: " + m.name() + "}"
+}
+
+func routeReference(name string) string {
+	return "{group: gateway.networking.k8s.io, kind: HTTPRoute, name: " + name + "}"
+}
 
 func manifest(apiVersion, kind, metadata, rest string) string {
 	return fmt.Sprintf("apiVersion: %s\nkind: %s\nmetadata: {%s}\n%s", apiVersion, kind, metadata, rest)
@@ -70,13 +80,13 @@ func manifest(apiVersion, kind, metadata, rest string) string {
 func (s *setup) manifests() []string {
 	keys, clients := s.keysAndClients()
 	all := []string{
-		manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", "name: llm", s.modelSpec()),
-		manifest("gangway.dev/v1alpha1", "BackendLBPolicy", "name: llm",
-			"spec:\n  targetRefs: ["+modelReference+"]\n  loadBalancing: {type: PrefixAware}\n"+s.fields[backendPolicy]),
 		manifest("v1", "Secret", "name: keys", "stringData:\n"+keys),
 		manifest("gangway.dev/v1alpha1", "TokenPolicy", "name: clients",
 			"spec:\n  targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}]\n  apiKeys: {secret: keys}\n  usage: {}\n"+
 				s.fields[tokenPolicy]+"  clients:\n"+clients),
+	}
+	for _, m := range s.models {
+		all = append(all, s.manifestsOf(m)...)
 	}
 	if s.Fallback {
 		all = append(all, s.fallbackManifests()...)
@@ -84,13 +94,54 @@ func (s *setup) manifests() []string {
 	return all
 }
 
-func (s *setup) modelSpec() string {
-	// A gatewayRef cannot name a fallback, so the clients then use a route with another host.
-	host := s.host()
-	if s.Fallback {
-		host = "unused.example.com"
+func (s *setup) manifestsOf(m *model) []string {
+	balancing := "spec:\n  targetRefs: [" + m.reference() + "]\n  loadBalancing: {type: PrefixAware}\n" + s.fields[backendPolicy]
+	if !m.NoQueue {
+		balancing += fmt.Sprintf("  queue: {timeout: %v, reservedPercent: %d, maxWaiting: %d}\n", m.QueueTimeout, m.ReservedPercent, m.maxWaiting())
 	}
-	spec := fmt.Sprintf("spec:\n  plugins: [{name: vllm}]\n  gatewayRef:\n    name: llm\n    host: %s\n%s  template:\n    roles:\n", host, s.fields[gatewayRef])
+	all := []string{
+		manifest("workload.serving.volcano.sh/v1alpha1", "ModelServing", "name: "+m.name(), s.specOf(m)),
+		manifest("gangway.dev/v1alpha1", "BackendLBPolicy", "name: "+m.name(), balancing),
+	}
+	if m.AllowedClients == nil {
+		return all
+	}
+	targets := routeReference(m.name())
+	if m.Fallback {
+		targets += ", " + routeReference(ownRoute)
+	}
+	return append(all, manifest("gangway.dev/v1alpha1", "TokenPolicy", "name: "+m.name(),
+		fmt.Sprintf("spec:\n  targetRefs: [%s]\n  allowedClients: [%s]\n", targets, strings.Join(m.AllowedClients, ", "))))
+}
+
+// gatewayFields returns the fields of gatewayRef in which the models of a life can differ.
+func (m *model) gatewayFields() string {
+	var r recipe
+	if m.SharesHost || m.Alias != "" {
+		r.set(gatewayRef, "models: [%s]", m.name())
+	}
+	if m.Alias != "" {
+		r.set(gatewayRef, "aliases: [%s]", m.Alias)
+	}
+	if m.SharesAlias {
+		r.set(gatewayRef, "weight: %d", m.Weight)
+	}
+	if m.FallsBackTo != "" {
+		r.set(gatewayRef, "fallback: %s", m.FallsBackTo)
+	}
+	if m.Sleeps {
+		r.set(gatewayRef, "scaleToZero: {idleSeconds: 60, holdSeconds: %.0f, maxHeldRequests: %d}", m.queueTimeout().Seconds(), m.maxWaiting())
+	}
+	return r.fields[gatewayRef]
+}
+
+func (s *setup) specOf(m *model) string {
+	spec := "spec:\n"
+	if m.IsStopped {
+		spec += "  replicas: 0\n"
+	}
+	spec += fmt.Sprintf("  plugins: [{name: vllm}]\n  gatewayRef:\n    name: llm\n    host: %s\n%s  template:\n    roles:\n",
+		m.host(), m.gatewayFields()+s.fields[gatewayRef])
 	roles, ranks := []string{"server"}, max(1, s.Ranks)
 	if s.PrefillDecode {
 		roles = []string{"prefill", "decode"}
@@ -103,9 +154,9 @@ func (s *setup) modelSpec() string {
           containers:
           - name: vllm
             image: vllm/vllm-openai:v0.36.0
-            args: [Qwen/Qwen3-30B-A3B, --served-model-name=llm, --max-num-seqs=%d, --stream-interval=%d, --data-parallel-size=%d]
-            resources: {limits: {nvidia.com/gpu: %[5]d}}
-`, role, s.Engines, s.Slots, s.StreamInterval, ranks)
+            args: [Qwen/Qwen3-30B-A3B, --served-model-name=%s, --max-num-seqs=%d, --stream-interval=%d, --data-parallel-size=%d]
+            resources: {limits: {nvidia.com/gpu: %[6]d}}
+`, role, max(1, m.Engines), m.name(), s.Slots, s.StreamInterval, ranks)
 	}
 	return spec
 }
@@ -129,21 +180,26 @@ func (s *setup) keysAndClients() (keys, clients string) {
 }
 
 func (s *setup) fallbackManifests() []string {
-	metadata := "name: with-fallback"
+	metadata := "name: " + ownRoute
 	if s.Alias != "" {
 		metadata += fmt.Sprintf(", annotations: {%s: '%v'}", reach.AnnotationAliases, reach.Aliases{s.Alias: modelName})
 	}
 	return []string{
 		manifest("gangway.dev/v1alpha1", "AIService", "name: provider",
 			"spec: {provider: openai-compat, model: llm, endpoint: 'https://provider.example.com/v1', fallback: true}\n"),
-		manifest("gateway.networking.k8s.io/v1", "HTTPRoute", metadata, fmt.Sprintf(`spec:
+		routeManifest(metadata, way{ownHost, cmp.Or(s.Alias, modelName)}, s.reference()+", {group: gangway.dev, kind: AIService, name: provider, weight: 0}"),
+		routeManifest("name: "+providerName, way{s.host(), providerName}, "{group: gangway.dev, kind: AIService, name: provider}"),
+	}
+}
+
+func routeManifest(metadata string, w way, backends string) string {
+	return manifest("gateway.networking.k8s.io/v1", "HTTPRoute", metadata, fmt.Sprintf(`spec:
   parentRefs: [{name: llm}]
   hostnames: [%s]
   rules:
   - matches: [{headers: [{name: X-Gateway-Model-Name, value: %s}]}]
-    backendRefs: [%s, {group: gangway.dev, kind: AIService, name: provider, weight: 0}]
-`, s.host(), cmp.Or(s.Alias, modelName), modelReference)),
-	}
+    backendRefs: [%s]
+`, w.host, w.name, backends))
 }
 
 // filler matches the words that give a prompt its length.
@@ -184,7 +240,7 @@ func (s *setup) commandsOf(c *client) []string {
 			return fmt.Sprintf(`'"$(printf 'why %%.0s' {1..%d})"'`, len(words)/bytesPerToken)
 		})
 		lines = append(lines, fmt.Sprintf("curl -N %s http://$GATEWAY%s -H 'Host: %s' -H 'Authorization: Bearer %s' --json '%s'",
-			options, example.api(), s.host(), c.apiKey(), body))
+			options, example.api(), example.way().host, c.apiKey(), body))
 	}
 	return lines
 }

@@ -3,6 +3,7 @@ package simulation
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -17,6 +18,8 @@ const (
 // setup is the scenario of a life, with the steps that give the same on a cluster.
 type setup struct {
 	*model
+	// models has that first model, and then the further models of its host.
+	models []*model
 	recipe
 	// duration is how long the clients begin calls.
 	duration, troubleBegins time.Duration
@@ -33,6 +36,7 @@ func (l life) setup() *setup {
 		// So a stream pauses after its first token, as it does while an engine collects the call of a tool.
 		StreamInterval: 15,
 	}}
+	s.models = []*model{s.model}
 	// The earlier time is while a model wakes, and before a data plane has measured anything.
 	s.troubleBegins = pick(random, 2*time.Second, 8*time.Second)
 	s.addBystander(&client{Name: "chat", PerSecond: 0.4, AsksForUsage: true, Forms: chats()})
@@ -91,12 +95,14 @@ type record struct {
 	hanging []*call
 	neglect neglect
 	ledger  ledger
+	// sharersWereServing has the result of sharersAreServing for each step.
+	sharersWereServing map[time.Duration]bool
 }
 
 // run lets the clients begin their calls, and goes on until the bystanders have ended theirs.
 func (l life) run(t *testing.T) *record {
-	r := &record{setup: l.setup(), neglect: newNeglect()}
-	s := &scenario{Duration: r.duration, Models: []*model{r.model}, SharesPrompts: true, KeepsUsage: true}
+	r := &record{setup: l.setup(), neglect: newNeglect(), sharersWereServing: map[time.Duration]bool{}}
+	s := &scenario{Duration: r.duration, Models: r.models, SharesPrompts: true, KeepsUsage: true}
 	r.world = simulate(t, s, l.seed, func(t *testing.T, w *world) {
 		r.world = w
 		d := w.deployments[0]
@@ -106,7 +112,8 @@ func (l life) run(t *testing.T) *record {
 			}
 			w.sendRequests(t)
 			w.settled(func() {
-				r.neglect.watch(d, w.now)
+				r.neglect.watch(w.deployments, w.now)
+				r.sharersWereServing[w.now] = w.sharersAreServing()
 				d.forgetChecked()
 				r.hanging = r.openCalls()
 			})
@@ -128,6 +135,18 @@ func (r *record) openCalls() (open []*call) {
 		}
 	}
 	return open
+}
+
+// modelsTriedBy returns the models at which a request can have waited, according to the access log.
+func (r *record) modelsTriedBy(try *request) (tried []*model) {
+	for _, line := range r.world.log.lines[try.number] {
+		for _, m := range r.models {
+			if !m.IsStopped && (line.Cluster == m.backendName() || strings.Contains(line.Fallback, m.backendName())) {
+				tried = append(tried, m)
+			}
+		}
+	}
+	return tried
 }
 
 // callsOf returns all calls of a client.

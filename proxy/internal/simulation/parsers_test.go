@@ -175,8 +175,8 @@ func (r *reading) add(e event) {
 		return
 	}
 	r.countTokens(kind, data)
-	if model := cmp.Or(data.Get("model").Str, data.Get("response.model").Str, data.Get("message.model").Str); model != "" && model != r.modelName() {
-		r.note("an answer names another model", "%s", e.data)
+	if model := cmp.Or(data.Get("model").Str, data.Get("response.model").Str, data.Get("message.model").Str); model != "" {
+		r.told.body = append(r.told.body, model)
 	}
 	r.hasEnded = r.hasEnded || !r.Stream || kind == "response.completed" || kind == "message_stop" || data.Get("done").Bool()
 	r.hasUsage = r.hasUsage || data.Get("usage").IsObject()

@@ -33,7 +33,7 @@ func (d *deployment) equip(e *engine) {
 		return &other
 	}
 	if d.PrefillDecode {
-		e.prefill = like(e, fmt.Sprint("prefill ", d.created))
+		e.prefill = like(e, "prefill of "+e.name)
 		e.prefill.ip = fmt.Sprint("203.0.113.", d.firstIP+d.created)
 	}
 	for _, p := range e.pods() {
@@ -130,6 +130,9 @@ func (w *world) receive(ranks []*engine, r *request, body map[string]gjson.Resul
 		for _, j := range jobs {
 			j.engine.abort(j)
 		}
+	}
+	if r != nil {
+		r.seenBy = append(r.seenBy, ranks[0])
 	}
 	switch {
 	case r == nil:

@@ -97,7 +97,7 @@ func (d *deployment) manage(now time.Duration) (added []*engine) {
 
 func (d *deployment) addEngine(now time.Duration) *engine {
 	e := &engine{
-		model: d.model, name: fmt.Sprint("engine ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
+		model: d.model, name: fmt.Sprint(cmp.Or(d.Name, "engine"), " ", d.created), ip: fmt.Sprint("198.51.100.", d.firstIP+d.created),
 		replica: replica{created: now}, cached: map[uint64]bool{},
 	}
 	d.equip(e)

@@ -16,6 +16,8 @@ import (
 	"time"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 )
 
 const (
@@ -42,8 +44,19 @@ type request struct {
 	// engines have got some of its sequences. spread is when the second of them did.
 	engines []*engine
 	spread  time.Duration
+	// seenBy are the Pods that have got any of it, also for prefill.
+	seenBy []*engine
+	told   told
+	// wasNotFound says that a fetch of its stored response has got status 404.
+	wasNotFound bool
 	// result is nil while the request is open.
 	result *result
+}
+
+// told has the models that the parts of a response name.
+type told struct {
+	header, trailer string
+	body            []string
 }
 
 func (r *request) String() string {
@@ -80,11 +93,9 @@ type result struct {
 
 func (c *client) apiKey() string { return "sk-" + c.Name }
 
-func (c *call) modelName() string { return cmp.Or(c.deployment.Alias, modelName) }
-
 // body returns the JSON of its requests.
 func (c *call) body() []byte {
-	fields := object{"model": c.modelName(), "stream": c.Stream}
+	fields := object{"model": c.way().name, "stream": c.Stream}
 	if c.Tenants > 0 {
 		fields["cache_salt"] = fmt.Sprint("tenant-", c.tenant)
 	}
@@ -141,11 +152,18 @@ func (r *request) exchange() *result {
 	// A refusal can come before the whole request is sent, so only the response counts.
 	_, _ = fmt.Fprintf(r.conn, "POST %s %s\r\nHost: %s\r\nAuthorization: Bearer %s\r\nUser-Agent: %s\r\n%s: %d\r\nX-Request-Id: %d\r\n"+
 		"Content-Type: application/json\r\nContent-Length: %d\r\n\r\n%s",
-		r.api(), protocol, r.deployment.host(), r.apiKey(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
+		r.api(), protocol, r.way().host, r.apiKey(), userAgents[r.Parser], numberHeader, r.number, r.number, len(body), body)
 	response, err := http.ReadResponse(bufio.NewReader(in), nil)
-	switch {
-	case err != nil:
+	if err != nil {
 		return failure(err)
+	}
+	result := r.readResponse(response, in)
+	r.told.header, r.told.trailer = response.Header.Get(bymodel.AnswerHeader), response.Trailer.Get(bymodel.AnswerHeader)
+	return result
+}
+
+func (r *request) readResponse(response *http.Response, in patientReader) *result {
+	switch {
 	case response.StatusCode != http.StatusOK:
 		return r.readRefusal(response)
 	case r.InBackground:

@@ -36,6 +36,8 @@ type scenario struct {
 // model is the model of a team, with its policies and its clients.
 type model struct {
 	Team string
+	// Name is for the further models of a team, which have the TokenPolicy and the clients of its first model.
+	Name string
 	// Engines is 0 for a model that has scaled to zero, and is still loading at the end.
 	Engines, Slots int
 	Freezes        []freeze
@@ -45,6 +47,8 @@ type model struct {
 	// Sleeps lets the model begin without engines, until a request wakes it. LoadingTime replaces that of the simulation.
 	Sleeps      bool
 	LoadingTime time.Duration
+	// IsStopped says that no request wakes a model without Engines.
+	IsStopped bool
 	// ListsDraining keeps an engine that leaves among the endpoints, until it has finished its requests.
 	ListsDraining bool
 
@@ -75,9 +79,16 @@ type model struct {
 	PrefixAware     bool
 	HealthCheck     bool
 	KeepAlive       time.Duration
-	// Alias is the name that the clients ask for. Fallback gives the route a provider in reserve.
+	// Alias is the name that the clients ask for. Fallback adds a route with a provider in reserve.
 	Alias    string
 	Fallback bool
+	// SharesHost says that the team has several models. Some calls then ask for FormerName, if it is set.
+	SharesHost bool
+	FormerName string
+	// Weight is gatewayRef.weight if the model SharesAlias. FallsBackTo is gatewayRef.fallback.
+	SharesAlias bool
+	Weight      int32
+	FallsBackTo string
 	// PricesCache gives cached tokens a price of their own, and lets the engines report them.
 	PricesCache bool
 
@@ -92,6 +103,8 @@ type model struct {
 	// AllowedClients makes the model private.
 	AllowedClients []string
 }
+
+func (m *model) name() string { return cmp.Or(m.Name, modelName) }
 
 func (m *model) maxWaiting() int { return cmp.Or(m.MaxWaiting, defaultMaxWaiting) }
 

@@ -28,7 +28,7 @@ func (d *deployment) causeTroubles(now time.Duration) {
 			e.crash(now)
 			d.deaths[r.plane]++
 			d.lastRestart = now + restartTime
-			d.story.note(now, "%v crashes %s", r, e.name)
+			r.deployment.story.note(now, "%v crashes %s", r, e.name)
 		}
 	}
 	if d.LosesNode == 0 {

@@ -1,0 +1,120 @@
+package simulation
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// This file judges which model has answered, and what the client and the operator are told of that.
+
+// lastEngine returns the engine that has given the answer, if the request has one.
+func (r *request) lastEngine() *engine { return r.jobs[len(r.jobs)-1].engine }
+
+// answerer returns the name and the backend of the lastEngine.
+func (r *request) answerer() (name, backend string) {
+	e := r.lastEngine()
+	if e.isProvider {
+		return providerName, r.deployment.providerBackend()
+	}
+	return e.model.name(), e.backendName()
+}
+
+func (j *judge) answersNameTheirModel() {
+	for r := range j.requests {
+		if r.result.outcome != answered {
+			continue
+		}
+		name, backend := r.answerer()
+		expect := func(holds bool, kind string) {
+			if !holds {
+				detail := fmt.Sprintf("%v asks for %v, is answered by %s, and is told %+v", r, r.way(), name, r.told)
+				j.violate(violation{kind: kind, detail: detail}, r)
+			}
+		}
+		// Routes without a weight or a fallback name no model.
+		named := ""
+		if j.SharesHost && r.way().host != ownHost {
+			named = name
+		}
+		for _, line := range j.world.log.lines[r.number] {
+			expect(line.Cluster == backend && line.AnsweredBy == named, "the access log does not name the model")
+			// Keep-alives send the headers before it is known who answers, and HTTP/1.0 has no trailers.
+			mayBeSilent := line.KeepAlives > 0 && r.UsesHTTP10
+			expect(r.told.header == named || r.told.header == "" && line.KeepAlives > 0, "the header does not name the model")
+			expect(r.told.trailer == named || r.told.trailer == "" && (r.told.header != "" || mayBeSilent), "the trailer does not name the model")
+		}
+	}
+}
+
+// bodiesNameTheirModel expects the name that was asked for, unless that is the name of a model whose fallback has answered.
+func (j *judge) bodiesNameTheirModel() {
+	for r := range j.requests {
+		want, fallbacks := r.way().name, j.fallbacksAt(r.way())
+		if want != j.Alias && fallbacks != nil && r.jobs != nil && r.lastEngine().model.name() != want {
+			want = fallbacks[0]
+		}
+		if slices.ContainsFunc(r.told.body, func(name string) bool { return name != want }) {
+			j.violate(violation{kind: "an answer names another model", detail: fmt.Sprintf("%v is told %q instead of %s", r, r.told.body, want)}, r)
+		}
+	}
+}
+
+func (j *judge) fallbacksTakeOneStep() {
+	for r := range j.requests {
+		inReach := j.modelsAt(r.way())
+		for _, name := range j.fallbacksAt(r.way()) {
+			inReach = slices.Concat(inReach, j.modelsAt(way{j.host(), name}))
+		}
+		for _, e := range r.seenBy {
+			if !e.isProvider && !slices.Contains(inReach, e.model) {
+				detail := fmt.Sprintf("%v asks for %v, and reaches %s", r, r.way(), e.name)
+				j.violate(violation{kind: "a request reaches a model that is more than one step away", detail: detail}, r)
+			}
+		}
+	}
+}
+
+// sharersAreServing reports whether each model of a shared alias has a replica that no data plane has a reason to avoid.
+func (w *world) sharersAreServing() bool {
+	return !slices.ContainsFunc(w.deployments, func(d *deployment) bool { return d.SharesAlias && !d.hasSoundReplica(w.now) })
+}
+
+func (d *deployment) hasSoundReplica(now time.Duration) bool {
+	return slices.ContainsFunc(d.engines, func(e *engine) bool {
+		return e.isRouted && !slices.ContainsFunc(e.servers(), func(server *engine) bool { return server.mayBeAvoided(now) })
+	})
+}
+
+func (j *judge) conversationsStayWithTheirModel() {
+	latest := map[string]*request{}
+	for r := range j.requests {
+		if !j.SharesAlias || r.api() == completionsAPI || !j.hasMetNoFailure(r) {
+			continue
+		}
+		if earlier := latest[r.topic]; earlier != nil && earlier.lastEngine().model != r.lastEngine().model {
+			detail := fmt.Sprintf("%v is answered by %s, and %v by %s", earlier, earlier.lastEngine().name, r, r.lastEngine().name)
+			j.violate(violation{kind: "a conversation changes its model", detail: detail}, r)
+		}
+		latest[r.topic] = r
+	}
+}
+
+// hasMetNoFailure reports whether a request was answered by the first choice among models that were all serving.
+func (j *judge) hasMetNoFailure(r *request) bool {
+	return r.result.outcome == answered && !r.wasCut && j.sharersWereServing[r.sent] &&
+		r.lastEngine().SharesAlias && len(j.modelsTriedBy(r)) == 1
+}
+
+func (j *judge) storedResponsesAreFound() {
+	for r := range j.requests {
+		if !r.wasNotFound {
+			continue
+		}
+		// A response ends with its engine.
+		e := r.lastEngine()
+		if e.lastCut == 0 && e.Rollout == 0 && !e.isProvider {
+			j.violate(violation{kind: "a stored response is not found", detail: fmt.Sprintf("%v is stored at %s", r, e.name)}, r)
+		}
+	}
+}

@@ -1,0 +1,129 @@
+package simulation
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"hash/crc32"
+	"slices"
+	"strings"
+
+	"github.com/gangway-serving/gangway/gateway/ir"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/aiservice"
+	"github.com/gangway-serving/gangway/internal/wire/reach"
+	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+)
+
+// This file has the ways by which a request can reach a model, and their routes.
+
+const (
+	// A user's own route has the provider in reserve behind the model.
+	ownRoute, ownHost = "with-fallback", "own.example.com"
+	// providerName is the name of the AIService, and the name under which models can fall back to it.
+	providerName = "provider"
+)
+
+// way is where a call goes, and the name that it asks for.
+type way struct{ host, name string }
+
+func (m *model) host() string { return m.Team + ".example.com" }
+
+// ways returns those among which the calls of the model's clients are divided evenly.
+func (m *model) ways() []way {
+	usual := way{m.host(), cmp.Or(m.Alias, m.name())}
+	var ways []way
+	if m.SharesHost || !m.Fallback {
+		ways = append(ways, usual, usual)
+	}
+	if m.Fallback {
+		ways = append(ways, way{ownHost, usual.name})
+	}
+	if m.FormerName != "" {
+		ways = append(ways, way{m.host(), m.FormerName})
+	}
+	return ways
+}
+
+// way is the same for all calls of a conversation.
+func (c *call) way() way {
+	ways := c.deployment.ways()
+	return ways[crc32.ChecksumIEEE([]byte(c.topic))%uint32(len(ways))]
+}
+
+// addRoutes adds the routes of a model, with the filters that only they use.
+func (m *model) addRoutes(s *ir.Snapshot) {
+	filters := []ir.FilterRef{{Name: tokenpolicy.Filter, Policy: m.policyName("clients")}}
+	if m.Fallback {
+		m.addProvider(s)
+		addRoute(s, m.host(), newRoute(m.Team+"/"+providerName+"/0/0", m.providerBackend(), filters, providerName, reach.Rules{}))
+	}
+	for _, f := range m.privatePolicy() {
+		s.Filters, filters = append(s.Filters, f), append(filters, ir.FilterRef{Name: f.Name, Policy: f.Policy})
+	}
+	var rules reach.Rules
+	if m.Alias != "" {
+		rules.Alias, rules.Model = m.Alias, m.name()
+	}
+	if m.Fallback {
+		route := newRoute(m.Team+"/"+ownRoute+"/0/0", m.backendName(), filters, m.Alias, rules)
+		route.Backends = append(route.Backends, ir.WeightedBackend{Backend: m.providerBackend()})
+		addRoute(s, ownHost, route)
+	}
+	rule := m.Team + "/" + m.name() + "/0/"
+	if m.SharesHost {
+		addRoute(s, m.host(), newRoute(rule+"1", m.backendName(), filters, m.name(), reach.Rules{Fallback: m.FallsBackTo}))
+	}
+	if m.Alias != "" || !m.SharesHost {
+		rules.Shares, rules.Weight, rules.Fallback = m.SharesAlias, m.Weight, m.FallsBackTo
+		addRoute(s, m.host(), newRoute(rule+"0", m.backendName(), filters, m.Alias, rules))
+	}
+}
+
+// newRoute returns a route for the requests that ask for a name, or for all requests if askedFor is empty.
+func newRoute(name, backend string, filters []ir.FilterRef, askedFor string, rules reach.Rules) *ir.Route {
+	route := &ir.Route{
+		Name:     name,
+		Match:    ir.Match{Path: ir.Value{Kind: ir.Prefix, Value: "/"}},
+		Backends: []ir.WeightedBackend{{Backend: backend, Weight: 1}},
+		Filters:  slices.Clone(filters),
+	}
+	if askedFor != "" {
+		route.Match.Headers = []ir.NamedValue{{Name: strings.ToLower(bymodel.Header), Value: ir.Value{Kind: ir.Exact, Value: askedFor}}}
+	}
+	if rules != (reach.Rules{}) {
+		route.Filters = append(route.Filters, ir.FilterRef{Name: reach.Filter, Policy: rules.Encode(), Optional: true})
+	}
+	return route
+}
+
+func addRoute(s *ir.Snapshot, domain string, route *ir.Route) {
+	table := &s.Tables[0]
+	i := slices.IndexFunc(table.Hosts, func(h ir.Host) bool { return h.Domain == domain })
+	if i < 0 {
+		i, table.Hosts = len(table.Hosts), append(table.Hosts, ir.Host{Domain: domain})
+	}
+	table.Hosts[i].Routes = append(table.Hosts[i].Routes, route)
+}
+
+func (m *model) providerBackend() string { return "AIService/" + m.Team + "/" + providerName }
+
+func (m *model) addProvider(s *ir.Snapshot) {
+	name := m.providerBackend()
+	config := aiservice.Config{URL: fmt.Sprint("http://", providerIP, ":", enginePort, "/v1"), Model: modelName, Format: aiservice.OpenAI, Fallback: true}
+	provider := ir.Filter{Name: aiservice.Filter, Policy: name, Config: must(json.Marshal(config))}
+	s.Filters, s.Endpoints = append(s.Filters, provider), append(s.Endpoints, ir.Endpoints{Backend: name})
+	s.Backends = append(s.Backends, ir.Backend{Name: name, Protocol: ir.HTTP1, Model: true, Filter: provider.ID()})
+}
+
+// privatePolicy returns the filters of a TokenPolicy with the AllowedClients, or nil.
+func (m *model) privatePolicy() []ir.Filter {
+	if m.AllowedClients == nil {
+		return nil
+	}
+	config := tokenpolicy.Config{Scope: tokenpolicy.ScopeAPIKey, OnLimit: tokenpolicy.Reject, AllowedClients: m.AllowedClients}
+	return []ir.Filter{
+		{Name: tokenpolicy.Filter, Policy: m.policyName(m.name()), Config: must(json.Marshal(config))},
+		{Name: tokenpolicy.AllowedClientsFilter, Policy: m.policyName(m.name()), Config: []byte("{}")},
+	}
+}
