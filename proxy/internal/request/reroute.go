@@ -45,6 +45,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 	return func() {
 		req.Route, req.Attempt, req.Usage, req.Client.Accounts = route, attempt, usage, accounts
 		log.QueueDuration, log.Fallback = req.Log.QueueDuration, req.Log.Fallback
+		log.Estimated = log.Estimated || req.Log.Estimated // The servers of either model can have worked before they failed.
 		req.Log, req.responseHeaders, req.Replied, req.Err = log, headers, false, nil
 		req.operation.isCurrent = false
 	}
