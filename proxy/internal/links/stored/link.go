@@ -94,7 +94,7 @@ func (c *call) addresses(cluster string) (addresses []string) {
 	if url := c.providerURL(cluster); url != "" {
 		return []string{url}
 	}
-	for _, server := range c.req.Config.Servers(cluster) {
+	for _, server := range c.req.Config.Latest().Servers(cluster) {
 		addresses = append(addresses, server.Address)
 	}
 	return addresses
