@@ -35,7 +35,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 	req.atReroute = nil
 
 	req.Route, req.Usage, req.HasFallback = to, nil, false
-	req.Log.Route, req.Log.Record, req.Log.Estimated = to.Name, pair.Record{}, false
+	req.Log.Route, req.Log.Record = to.Name, pair.Record{}
 	req.operation.isCurrent = false
 	req.Attempt = &Attempt{Decompress: attempt.Decompress}
 	req.Attempt.begin(req, req.Config.destination(to.Forward, r))
@@ -44,8 +44,7 @@ func (req *Request) Reroute(to *routing.Route, r *http.Request) (takeBack func()
 
 	return func() {
 		req.Route, req.Attempt, req.Usage, req.Client.Accounts = route, attempt, usage, accounts
-		log.QueueDuration, log.Fallback = req.Log.QueueDuration, req.Log.Fallback
-		log.Estimated = log.Estimated || req.Log.Estimated // The servers of either model can have worked before they failed.
+		log.QueueDuration, log.Fallback, log.Estimated = req.Log.QueueDuration, req.Log.Fallback, req.Log.Estimated
 		req.Log, req.responseHeaders, req.Replied, req.Err = log, headers, false, nil
 		req.operation.isCurrent = false
 	}

@@ -114,7 +114,8 @@ func (m *meter) settle(c charge) {
 	}
 	log := &m.req.Log
 	log.InputTokens, log.OutputTokens, log.CachedTokens, log.CacheWriteTokens = c.Input, c.Output, c.Cached, c.CacheWrite
-	log.Estimated = c.estimated
+	// If a rerouted request ends without a charge, the servers of its earlier model can still have worked.
+	log.Estimated = c.estimated || log.Estimated && c.Total() == 0
 	m.req.Client.Accounts.CountTokens(m.req.Attempt.Backend(), c.Tokens)
 	if wasServed := m.complete || c.Total() > 0; !wasServed || !m.req.Client.Accounts.KeepUsage() {
 		return
