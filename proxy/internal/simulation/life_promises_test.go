@@ -121,11 +121,12 @@ func (j *judge) fewServersDie() {
 }
 
 // failedCalls returns those of the bystanders that have ended without an answer. Status 429 is the purpose of queues and limits.
+// If the queue of a fallback refuses a request, the client gets the first error instead, and only the log tells.
 func (r *record) failedCalls(bystanders []*client) (failed []*call) {
 	for _, bystander := range bystanders {
 		for _, c := range r.callsOf(bystander.Name) {
 			lines := r.world.log.lines[c.last.number]
-			isOnPurpose := len(lines) > 0 && lines[0].Status == http.StatusTooManyRequests
+			isOnPurpose := len(lines) > 0 && (lines[0].Status == http.StatusTooManyRequests || strings.Contains(lines[0].Fallback, "the model is busy"))
 			if !c.succeeded() && !isOnPurpose && !slices.Contains(r.hanging, c) {
 				failed = append(failed, c)
 			}
