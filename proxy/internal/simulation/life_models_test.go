@@ -37,7 +37,9 @@ func fallBackToOwnModel(s *setup, random *rand.Rand) {
 	retired.Engines, retired.IsStopped, retired.Sleeps = 0, true, false
 	s.FormerName, retired.FallsBackTo = retiredName, cmp.Or(s.Alias, modelName)
 
-	if !s.NoQueue && !oneIn(random, 3) {
+	// The user's own route has no gatewayRef.fallback, so docs/queue.md asks for a queue that holds a whole job with long prompts.
+	needsLongQueue := s.Fallback && slices.ContainsFunc(s.troubleClients, func(c *client) bool { return c.Name == "job" })
+	if !s.NoQueue && !needsLongQueue && !oneIn(random, 3) {
 		s.MaxWaiting = 20 // A load fills this queue.
 	}
 }

@@ -57,6 +57,8 @@ func TestLivesThatHaveFailed(t *testing.T) {
 		{"a list hung at a frozen rank", 34, "completions,responses,ollama,lists,ranks,keep-alives,limits,fallback,alias,streams,two-data-planes"},
 		{"peers did not know of a list of short prompts", 19, "priorities,responses,messages,lists,keep-alives,limits,two-data-planes"},
 		{"peers did not know the load of decode", 17, "completions,messages,lists,prefill-decode,limits,scale-to-zero,two-data-planes"},
+		{"a full queue pushed a job into the engine and not to the fallback", 7, "queue,own-fallback"},
+		{"the refusal of a second model hid the work of the first", 19, "lists,shared-alias"},
 	} {
 		t.Run(failed.fault, func(t *testing.T) {
 			l := livesOf(failed.seed)[0].withOnly(t, failed.features)

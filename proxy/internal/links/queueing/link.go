@@ -101,9 +101,11 @@ func (l *Link) wrap(t link.Target, next link.Handler) link.Handler {
 }
 
 func describe(req *request.Request, attempt *request.Attempt, r *http.Request) queue.Request {
+	// The AIServices of a rule cost money, so they get no request for which a slot is free.
+	fallsBackByName := req.HasFallback && len(req.Route.Forward.Reserves()) == 0
 	wanted := queue.Request{
 		Client: req.Client.Name(), Priority: req.Client.Accounts.Priority(), Weight: attempt.Weight,
-		Slot: attempt.RunsModel(), Affinity: attempt.Affinity,
+		Slot: attempt.RunsModel(), Affinity: attempt.Affinity, Overflows: fallsBackByName || req.Model.IsFallback,
 	}
 	if attempt.Prompt == nil && attempt.Cluster.Picker().QueueCountsPrompts() {
 		wanted.TextSize = textSize(req, r)

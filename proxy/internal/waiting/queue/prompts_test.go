@@ -113,6 +113,15 @@ func TestAWindowFillsNoQueueWhileSlotsAreFree(t *testing.T) {
 	})
 }
 
+func TestAFullQueueOverflowsToAnotherModelAndNotIntoAWindow(t *testing.T) {
+	simulate(t, balancing.Queue{RequestsPerServer: 4, MaxWaiting: 1}, 1, func(b *bed) {
+		b.setWindows(documentSize, b.known[0])
+		c := document("a", 0)
+		c.Overflows = true
+		b.expect(b.flood(3, c)[2], 0, &Refusal{Reason: Full})
+	})
+}
+
 func TestABacklogKeepsLowerPrioritiesOfOtherDataPlanesOut(t *testing.T) {
 	for priority, want := range map[int]string{1: "1+0 and 0+0", 0: "1+0 and 60+0"} {
 		simulateTwo(t, manySlots, 1, func(p *twoPlanes) {

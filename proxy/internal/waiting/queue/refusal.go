@@ -35,7 +35,7 @@ func (r *Refusal) Error() string {
 func (q *queue) refuse(t *Ticket, reason Reason) {
 	if !q.isAsleepFor(t) {
 		// While slots are free, the data plane's own lack of room is no reason to refuse a request.
-		t.ignoresWindows = reason != TimedOut
+		t.ignoresWindows = reason == Stopped || reason == Full && !t.Overflows
 		hasBegun := q.admitAnywhere(t)
 		if hasBegun {
 			return

@@ -24,6 +24,9 @@ type Request struct {
 	picking.Affinity
 	// TextSize is the size of its prompt in bytes. With a Prompt, it stands for the work that a cache saves.
 	TextSize int
+	// Overflows says that it can fall back to another model, or has come from one. A short queue is how users ask for that, so
+	// a full queue does not push it into a server that is busy with prompts, where all other clients would wait behind it.
+	Overflows bool
 	// Ended is for a Limit. It is closed when the request has ended for its client.
 	Ended <-chan struct{}
 }
