@@ -14,6 +14,7 @@ import (
 	apierrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
@@ -185,14 +186,19 @@ func (r rollback) setFields(obj *unstructured.Unstructured, fields map[string]an
 // findObstacle asks admission whether the Gateway would serve the names of a restored gatewayRef.
 func findObstacle(restored, before *workloadv1alpha1.ModelServing, observed route.Input) error {
 	gainsAlias := slices.ContainsFunc(aliasesOf(restored), func(name string) bool { return !slices.Contains(aliasesOf(before), name) })
-	// An alias that becomes the name of the model again can no longer be shared.
-	losesAlias := slices.ContainsFunc(aliasesOf(before), func(name string) bool { return !slices.Contains(aliasesOf(restored), name) })
+	// Only the names that the undo brings back count, since it makes no other conflict worse. One of them can be a shared alias now.
+	var regained []string
+	for i, name := range ptr.Deref(restored.Spec.GatewayRef.Models, nil) {
+		if !slices.Contains(ptr.Deref(before.Spec.GatewayRef.Models, nil), name) {
+			regained = append(regained, fmt.Sprintf("spec.gatewayRef.models[%d]", i))
+		}
+	}
 	_, warnings := admission.ModelServing(restored, before, observed, true)
 	for _, w := range warnings {
 		switch {
 		case w.Rule == "gateway-aliases-not-rewritten" && gainsAlias:
 			return errors.New("its Pods know the model by another name, and the Gateway has no aliases; apply the earlier manifest instead")
-		case w.Rule == "model-claimed", w.Rule == "alias-not-shared" && losesAlias:
+		case (w.Rule == "model-claimed" || w.Rule == "alias-not-shared") && slices.Contains(regained, w.Field):
 			return fmt.Errorf("another model holds a name that it needs: %s", w.Message)
 		}
 	}
