@@ -29,6 +29,7 @@ import (
 	"github.com/gangway-serving/gangway/plan"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 
@@ -196,6 +197,9 @@ func (s *simulation) plan() (recorded, done bool) {
 		s.now = s.now.Add(stepTime)
 	case p.RequeueAfter == 0 || s.now.Sub(s.lastChange) > wait:
 		return recorded, true
+	case p.RequeueAfter < stepTime && p.RequeueAfter == route.Decide(snapshot.Route).RequeueAfter:
+		// The model waits for the HTTPRoute of another one, which nobody writes here. Looking that often would use up the plans.
+		s.now = s.now.Add(max(time.Minute, s.now.Sub(s.lastChange)/4))
 	default:
 		s.now = s.now.Add(p.RequeueAfter)
 	}
