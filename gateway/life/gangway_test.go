@@ -132,8 +132,13 @@ func (w *world) runControlPlane() {
 		Revisions: all[*appsv1.ControllerRevision](&c.store),
 	})
 	w.dataPlane.configure(result.Snapshots[client.ObjectKeyFromObject(first[*gatewayv1.Gateway](w.store))])
+	for _, m := range w.both() {
+		m.writeRouteStatus(result)
+	}
+}
 
-	route := first[*gatewayv1.HTTPRoute](w.store)
+func (w *world) writeRouteStatus(result *translate.Result) {
+	route := w.route()
 	if route == nil {
 		return
 	}

@@ -31,7 +31,10 @@ const (
 
 // pods returns those of the model, without those of its downloads.
 func (w *world) pods() []*corev1.Pod {
-	return slices.DeleteFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool { return p.Labels[weightsjob.Label] != "" })
+	return slices.DeleteFunc(all[*corev1.Pod](w.store), func(p *corev1.Pod) bool {
+		isOfPeer := p.Labels[names.LabelModelServing] == peerName
+		return p.Labels[weightsjob.Label] != "" || isOfPeer != (w.name == peerName)
+	})
 }
 
 func isReady(p *corev1.Pod) bool {
@@ -161,12 +164,16 @@ func (w *world) endedPodOf(job *batchv1.Job) *corev1.Pod {
 	}
 }
 
-// publishEndpoints gives the Service of the model an EndpointSlice for each of its Pods.
+// publishEndpoints gives the Service of each model an EndpointSlice for each of its Pods.
 func (w *world) publishEndpoints() {
 	var wanted []*discoveryv1.EndpointSlice
-	if service, exists := w.find(&corev1.Service{}, names.Service(w.name)).(*corev1.Service); exists {
+	for _, m := range w.both() {
+		service := named[*corev1.Service](w.store, names.Service(m.name))
+		if service == nil {
+			continue
+		}
 		selector := labels.SelectorFromValidatedSet(service.Spec.Selector)
-		for _, p := range w.pods() {
+		for _, p := range m.pods() {
 			if selector.Matches(labels.Set(p.Labels)) && len(p.Status.PodIPs) > 0 && p.Status.Phase != corev1.PodFailed {
 				wanted = append(wanted, sliceOf(service, p))
 			}

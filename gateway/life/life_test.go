@@ -10,6 +10,7 @@
 //  4. A round trip restores names, revisions and replicas: sleep and wake, giving way and back, zero replicas and back, pause
 //     and resume, an edit that never starts and its undo.
 //  5. An idle model gives way unless it says that it cannot, never in vain, and gets its turn again. That is in turns_test.go.
+//  6. Beside a second model, weights and fallbacks do what the specs say, or a model says that they do not. That is in choice_test.go.
 //
 // A new feature is an entry of features in models_test.go, or of steps in steps_test.go. Stale caches and failed writes are
 // left to the simulation in package plan.
@@ -34,6 +35,7 @@ import (
 var (
 	seed  = flag.Uint64("seed", 1, "the first seed")
 	seeds = flag.Uint64("seeds", 600, "how many lives TestLives runs at least; a quarter with -short")
+	peers = flag.Int("peers", 15, "how many percent of the lives have a second model")
 	soak  = flag.Duration("soak", 0, "how long TestLives goes on with further seeds")
 )
 
@@ -112,20 +114,31 @@ func (l lives) draw(seed uint64) life {
 			header = append(header, f.name)
 		}
 	}
-	var urn []step
-	for _, s := range steps() {
-		urn = append(urn, slices.Repeat([]step{s}, s.weight)...)
-	}
 	script := life{strings.Join(header, " ")}
 	for range 6 {
-		s := urn[random.IntN(len(urn))]
-		line := s.name
-		if len(s.arguments) > 0 {
-			line += " " + pick(s.arguments...)
-		}
-		script = append(script, line, pick("rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8))))
+		script = append(script, drawStep(steps(), random), drawPause(random))
+	}
+	if random.IntN(100) < *peers {
+		return withPeer(script, random)
 	}
 	return script
+}
+
+func drawStep(from []step, random *rand.Rand) string {
+	var urn []step
+	for _, s := range from {
+		urn = append(urn, slices.Repeat([]step{s}, s.weight)...)
+	}
+	s := urn[random.IntN(len(urn))]
+	if len(s.arguments) == 0 {
+		return s.name
+	}
+	return s.name + " " + s.arguments[random.IntN(len(s.arguments))]
+}
+
+func drawPause(random *rand.Rand) string {
+	pauses := []string{"rest", "rest", "rest", "rounds 0", fmt.Sprint("rounds ", 1+random.IntN(8))}
+	return pauses[random.IntN(len(pauses))]
 }
 
 // live returns the world at the end of a life, or at its first violation. isAccepted is false if admission refuses the model.
@@ -148,7 +161,7 @@ func (l lives) live(script life) (w *world, isAccepted bool) {
 }
 
 func (w *world) play(lines ...string) {
-	known := steps()
+	known := append(steps(), peerSteps()...)
 	for _, line := range lines {
 		name, argument, _ := strings.Cut(line, " ")
 		if w.violation == nil {
@@ -186,5 +199,5 @@ func (l lives) shrink(script life, kind string) life {
 
 func (l lives) describe(script life) string {
 	w, _ := l.live(script)
-	return fmt.Sprintf("%v\n\nThe script:\n%s\n\nOn a cluster:\n%s", w.violation, strings.Join(script, "\n"), strings.Join(w.transcript, "\n"))
+	return fmt.Sprintf("%v\n\nThe script:\n%s\n\nOn a cluster:\n%s", w.violation, strings.Join(script, "\n"), w.transcript)
 }

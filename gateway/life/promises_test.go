@@ -15,7 +15,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/plan/action"
@@ -30,6 +29,10 @@ type judge struct {
 	violation error
 	// owed are the names that have been answered, and that nothing has ended since.
 	owed sets.Set[string]
+	// routed are the names that the route of the model or of its peer has had at the last check.
+	routed sets.Set[string]
+	// comparedShares counts how often both have served an alias at rest.
+	comparedShares int
 	// dropped are the names that an edit has taken out of the spec since the model was last at rest.
 	dropped sets.Set[string]
 	// These say what has happened since the model was last at rest. With isStarting, requests may wait for new Pods.
@@ -96,8 +99,12 @@ func (w *world) noteFailure() {
 
 // listed returns the names of the spec and of the route.
 func (w *world) listed() sets.Set[string] {
-	all := sets.New(editable(w.model()).names()...)
-	if route := first[*gatewayv1.HTTPRoute](w.store); route != nil {
+	return w.routedNames().Insert(editable(w.model()).names()...)
+}
+
+func (w *world) routedNames() sets.Set[string] {
+	all := sets.New[string]()
+	if route := w.route(); route != nil {
 		for _, rule := range route.Spec.Rules {
 			for _, match := range rule.Matches {
 				for _, header := range match.Headers {
@@ -119,6 +126,8 @@ func (w *world) checkNames() {
 		case got.failure == "":
 			w.owed.Insert(name)
 		case !w.owed.Has(name), got.wakes && w.isIdle:
+		case w.hasLostToPeer(name):
+			w.owed.Delete(name) // checkSharedNames follows it from here.
 		case w.hasServerFor(name, got):
 			w.violate("name refused: %q gets %s, although a Pod serves it", name, got.failure)
 		case !slices.Contains(m.names(), name) && (w.isRolling || w.hasFoundRoom(m)):
@@ -362,6 +371,9 @@ func (w *world) roundTrip(kind string) {
 		}
 		w.play("gangway pause", "rest", "gangway resume")
 	default:
+		if slices.ContainsFunc(list(m.models), w.peer.lists) {
+			return // A rename gives that name to the peer, and undo then refuses.
+		}
 		// Without a Pod to spare, undo leaves the gatewayRef alone if it can, and a plugin derives the flags from that.
 		keepsFlags = w.tryAndUndo(m, kind) > 0 || m.v != nil
 		if !m.isVLLM() {

@@ -14,7 +14,6 @@ import (
 	"github.com/envoyproxy/go-control-plane/pkg/resource/v3"
 	"google.golang.org/protobuf/proto"
 	corev1 "k8s.io/api/core/v1"
-	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
 	"github.com/gangway-serving/gangway/gateway/xds"
@@ -52,22 +51,42 @@ func decode[M proto.Message](set *xds.Set, into *[]M) {
 	}
 }
 
-// match returns the backend of a chat with a model, or nil, and the name that its servers are asked for.
-func (d *dataPlane) match(host, model string) (*ir.Backend, naming.Name) {
+// destination is what the route of one model does with a chat.
+type destination struct {
+	// backend is nil if the route does not forward the chat.
+	backend *ir.Backend
+	rules   reach.Rules
+	// isFirst is false if the route of the other model comes before it.
+	isFirst bool
+}
+
+func (w *world) match(model string) (to destination) {
 	const path = "/v1/chat/completions"
-	chat := &http.Request{Method: http.MethodPost, Host: host, URL: &url.URL{Path: path}, Header: http.Header{}}
-	bymodel.Select(chat, model)
-	route, name := d.routes.Match(chat, path), naming.Name{Model: model}
-	if route == nil || route.Forward == nil {
-		return nil, name
+	if w.route() == nil {
+		return to
 	}
-	for _, ref := range route.Filters {
-		if rules, _ := reach.Decode(ref.ID); rules.Alias != "" {
-			name = naming.Name{Model: rules.Model, Alias: rules.Alias}
+	d := w.dataPlane
+	chat := &http.Request{Method: http.MethodPost, Host: string(w.route().Spec.Hostnames[0]), URL: &url.URL{Path: path}, Header: http.Header{}}
+	bymodel.Select(chat, model)
+	matching := []*routing.Route{d.routes.Match(chat, path)}
+	offered, _ := d.routes.Models(chat, path)
+	for _, m := range offered {
+		if m.Name == model && m.Matches(chat, path) {
+			matching = append(matching, m.Route)
 		}
 	}
-	i := slices.IndexFunc(d.snapshot.Backends, func(b ir.Backend) bool { return b.Name == route.Forward.Destination().Cluster })
-	return &d.snapshot.Backends[i], name
+	own := slices.IndexFunc(matching, func(r *routing.Route) bool { return r != nil && strings.HasPrefix(r.Name, namespace+"/"+w.name+"/") })
+	if own < 0 || matching[own].Forward == nil {
+		return to
+	}
+	for _, ref := range matching[own].Filters {
+		if rules, isReach := reach.Decode(ref.ID); isReach {
+			to.rules = rules
+		}
+	}
+	i := slices.IndexFunc(d.snapshot.Backends, func(b ir.Backend) bool { return b.Name == matching[own].Forward.Destination().Cluster })
+	to.backend, to.isFirst = &d.snapshot.Backends[i], own == 0
+	return to
 }
 
 // serversOf returns those of a backend, without a role unless it has prefill and decode.
@@ -97,12 +116,13 @@ type outcome struct {
 	restrictedTo string
 }
 
+// ask is about the model's own route, so that neither a shared alias nor a fallback hides a failure.
 func (w *world) ask(model string) outcome {
-	route := first[*gatewayv1.HTTPRoute](w.store)
-	if route == nil {
-		return outcome{failure: "404, there is no route"}
+	to := w.match(model)
+	backend, name := to.backend, naming.Name{Model: model}
+	if to.rules.Alias != "" {
+		name = naming.Name{Model: to.rules.Model, Alias: to.rules.Alias}
 	}
-	backend, name := w.dataPlane.match(string(route.Spec.Hostnames[0]), model)
 	if backend == nil {
 		return outcome{failure: "404 model_not_found"}
 	}

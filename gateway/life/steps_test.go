@@ -79,6 +79,21 @@ var edits = map[string]func(m manifest, argument string){
 			setList(m.aliases, without(m.aliases, name))
 		}
 	},
+	// Without an argument, these two remove their field.
+	"weight": func(m manifest, weight string) {
+		switch {
+		case m.weight == nil:
+		case weight == "":
+			*m.weight = nil
+		default:
+			*m.weight = new(number(weight))
+		}
+	},
+	"fallback": func(m manifest, name string) {
+		if m.fallback != nil {
+			*m.fallback = name
+		}
+	},
 	"partition": manifest.setPartition,
 	"in-place": func(m manifest, _ string) {
 		if m.ms != nil {

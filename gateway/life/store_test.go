@@ -49,6 +49,12 @@ func first[T client.Object](s *store) (o T) {
 	return o
 }
 
+// named returns nil if there is no such object.
+func named[T client.Object](s *store, name string) (o T) {
+	o, _ = s.find(o, name).(T)
+	return o
+}
+
 func clone[T client.Object](o T) T { return o.DeepCopyObject().(T) }
 
 func (s *store) index(kind reflect.Type, name string) (int, bool) {

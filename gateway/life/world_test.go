@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"strings"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
@@ -36,6 +37,8 @@ const (
 type world struct {
 	*store
 	name string
+	// peer is nil unless there is a second model.
+	peer *world
 
 	// isFull limits the Pods with a node to room.
 	isFull     bool
@@ -60,18 +63,18 @@ type world struct {
 	requeueAt           time.Time
 	controlPlane        *cache
 	translator          *translate.Translator
-	dataPlane           dataPlane
+	dataPlane           *dataPlane
 	autoscaler          *autoscaler
 
 	judge
 	// transcript tells a person how to do the same on a cluster.
-	transcript []string
+	transcript *strings.Builder
 }
 
 func newWorld(k *kubectl) *world {
 	w := &world{
 		store:   &store{now: time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC), objects: map[reflect.Type][]client.Object{}},
-		kubectl: k, load: map[string]int{}, judge: newJudge(),
+		kubectl: k, load: map[string]int{}, judge: newJudge(), dataPlane: &dataPlane{}, transcript: &strings.Builder{},
 		controlPlane: newCache(source.CacheOptions().DefaultTransform),
 		translator:   translate.New(translate.Options{ControllerName: names.GatewayController}),
 	}
@@ -99,11 +102,15 @@ func (w *world) addGateway(name string) {
 
 // Either modelServing or vllmService is nil.
 func (w *world) modelServing() *workloadv1alpha1.ModelServing {
-	return first[*workloadv1alpha1.ModelServing](w.store)
+	return named[*workloadv1alpha1.ModelServing](w.store, w.name)
 }
 
 func (w *world) vllmService() *aiinfrav1alpha1.VLLMService {
-	return first[*aiinfrav1alpha1.VLLMService](w.store)
+	return named[*aiinfrav1alpha1.VLLMService](w.store, w.name)
+}
+
+func (w *world) route() *gatewayv1.HTTPRoute {
+	return named[*gatewayv1.HTTPRoute](w.store, names.HTTPRoute(w.name))
 }
 
 func (w *world) model() client.Object {
@@ -129,7 +136,7 @@ func (w *world) conditions() []metav1.Condition {
 }
 
 func (w *world) tell(format string, args ...any) {
-	w.transcript = append(w.transcript, fmt.Sprintf(format, args...))
+	fmt.Fprintf(w.transcript, format+"\n", args...)
 }
 
 // round lets each part of the cluster act once, and checks the promises after the manager and after the Pods.
@@ -140,6 +147,7 @@ func (w *world) round() {
 	if hasPlanned {
 		w.checkReady()
 	}
+	w.runPeer()
 	w.runKubelets()
 	w.schedule()
 	w.runDownloads()
@@ -153,6 +161,7 @@ func (w *world) publish() {
 		w.runControlPlane()
 		w.translated = w.version
 		w.checkNames()
+		w.checkSharedNames()
 	}
 }
 
@@ -173,6 +182,7 @@ func (w *world) rest() {
 	}
 	w.checkForecast(forecast)
 	w.checkAtRest()
+	w.checkChoicesAtRest()
 }
 
 // isHealthy reports whether all Pods are Ready, and nothing keeps others from starting.

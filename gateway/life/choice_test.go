@@ -1,0 +1,151 @@
+package life_test
+
+import (
+	"math"
+	"slices"
+	"testing"
+
+	"k8s.io/apimachinery/pkg/api/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/inference/bymodel"
+	"github.com/gangway-serving/gangway/internal/wire/balancing"
+)
+
+// This file has the promises for names that either of two models can answer. What a data plane does after an error is left to
+// the life of a request, in package proxy.
+
+// conversations are enough to tell the weights of the steps apart.
+const conversations = 200
+
+// choose counts the conversations for a name that each model gets.
+func (w *world) choose(name string) map[*world]int {
+	var models []*world
+	var shares []bymodel.Share
+	for _, m := range w.both() {
+		to := m.match(name)
+		if to.backend == nil {
+			continue
+		}
+		if to.isFirst && !to.rules.Shares {
+			return map[*world]int{m: conversations}
+		}
+		if to.rules.Shares {
+			models = append(models, m)
+			shares = append(shares, bymodel.Share{Route: namespace + "/" + m.name, Weight: to.rules.Weight, Readiness: w.readiness(to)})
+		}
+	}
+	chosen := map[*world]int{}
+	for conversation := uint64(0); conversation < conversations && len(shares) > 0; conversation++ {
+		answers, _ := bymodel.Choose(conversation, shares)
+		chosen[models[answers]]++
+	}
+	return chosen
+}
+
+// readiness stands in for the health checks of a data plane.
+func (w *world) readiness(to destination) bymodel.Readiness {
+	switch {
+	case slices.ContainsFunc(w.dataPlane.serversOf(to.backend), func(s balancing.Server) bool { return s.Role != balancing.Prefill }):
+		return bymodel.Serving
+	case to.backend.ScaleToZero.Model != "":
+		return bymodel.Asleep
+	}
+	return bymodel.Down
+}
+
+// checkSharedNames has promise 2 for both models together. A name passes between them without a gap, and is answered while
+// a model that shares it can answer.
+func (w *world) checkSharedNames() {
+	before := w.routed
+	w.routed = w.routedNames()
+	if w.peer == nil {
+		return
+	}
+	w.routed = w.routed.Union(w.peer.routedNames())
+	for _, name := range sets.List(before.Union(w.routed)) {
+		if !w.routed.Has(name) && (w.lists(name) || w.peer.lists(name)) {
+			w.violate("gap: no route has %q any more", name)
+		}
+		if !w.match(name).rules.Shares || !w.peer.match(name).rules.Shares {
+			continue
+		}
+		canBeAnswered := w.ask(name).failure == "" || w.peer.ask(name).failure == ""
+		for m := range w.choose(name) {
+			if got := m.ask(name); got.failure != "" && canBeAnswered {
+				w.violate("wrong model: %q gets %s from %s, although the other model can answer", name, got.failure, m.name)
+			}
+		}
+	}
+}
+
+// checkChoicesAtRest has promise 6: weights and fallbacks do what the specs say, or a model says that they do not.
+func (w *world) checkChoicesAtRest() {
+	w.checkFallback(w, w.peer)
+	if w.peer == nil {
+		return
+	}
+	w.checkFallback(w.peer, w)
+	for _, name := range editable(w.peer.model()).names() {
+		if w.lists(name) {
+			w.checkShares(name)
+		}
+	}
+}
+
+func (w *world) checkShares(name string) {
+	own, peer := editable(w.model()), editable(w.peer.model())
+	isWeighted := func(m manifest) bool { return *m.weight != nil && slices.Contains(list(m.aliases), name) }
+	isShared := isWeighted(own) && isWeighted(peer)
+	without := slices.DeleteFunc(w.both(), func(m *world) bool { return m.routedNames().Has(name) })
+	switch {
+	case len(without) > 0 && meta.IsStatusConditionTrue(without[0].conditions(), workloadv1alpha1.ConditionRouteReady):
+		w.violate("silent conflict: %s does not get %q", without[0].name, name)
+	case own.lacksWeights(): // Until the download ends, its names keep their earlier meaning.
+	case isShared && len(without) != 0, !isShared && len(without) != 1:
+		w.violate("wrong holders: %d routes have %q", 2-len(without), name)
+	case isShared && **own.weight+**peer.weight > 0 && w.ask(name).failure == "" && w.peer.ask(name).failure == "":
+		w.comparedShares++
+		part := float64(**own.weight) / float64(**own.weight+**peer.weight)
+		chance := 4 * math.Sqrt(conversations*part*(1-part))
+		if got := w.choose(name)[w]; math.Abs(float64(got)-conversations*part) > chance {
+			w.violate("wrong shares: the weights %d and %d give the model %d of %d conversations", **own.weight, **peer.weight, got, conversations)
+		}
+	}
+}
+
+// checkFallback gets the world of a model, and that of the other model or nil.
+func (w *world) checkFallback(m, other *world) {
+	if m.route() == nil {
+		return
+	}
+	fallback := *editable(m.model()).fallback
+	for _, name := range sets.List(m.routedNames()) {
+		if to := m.match(name); to.backend != nil && to.rules.Fallback != fallback {
+			w.violate("wrong fallback: %q of %s falls back to %q, and not to %q", name, m.name, to.rules.Fallback, fallback)
+		}
+	}
+	c := meta.FindStatusCondition(m.conditions(), "FallbackResolved")
+	isReached := fallback != "" && other != nil && other.match(fallback).backend != nil
+	if (c != nil) != (fallback != "") || c != nil && (c.Status == metav1.ConditionTrue) != isReached {
+		w.violate("wrong condition: %s has the fallback %q, and says %v", m.name, fallback, c)
+	}
+}
+
+// A step that does not apply does nothing, so the lives alone would not show that any alias is shared.
+func TestWeightsAndFallbacksChangeNoPod(t *testing.T) {
+	l := newLives(t)
+	for _, kind := range []string{modelServing, vllmService} {
+		w, _ := l.live(life{kind + " alias"})
+		pods := w.pods()
+		w.play("edit weight=90,fallback=peer", "peer alias=chat,weight=10", "rest", "edit weight=0", "rest", "delete-peer", "rest")
+		if w.violation != nil || w.comparedShares != 2 || !slices.Equal(pods, w.pods()) {
+			t.Errorf("%s: %v after %d comparisons of the shares, or its Pods have changed", kind, w.violation, w.comparedShares)
+		}
+		if !meta.IsStatusConditionFalse(w.conditions(), "FallbackResolved") || !meta.IsStatusConditionTrue(w.conditions(), workloadv1alpha1.ConditionReady) {
+			t.Errorf("%s: without its fallback, it has the conditions %v", kind, w.conditions())
+		}
+	}
+}

@@ -1,0 +1,115 @@
+package life_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/yaml"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/plan/names"
+	"github.com/gangway-serving/gangway/plan/route"
+)
+
+// The peer is a second model on the host, for a shared alias and a fallback. It has a world of its own, with the same store and
+// data plane, in which the real manager runs it. It always has room.
+const peerName = "peer"
+
+// peerSteps are drawn only for the lives with a peer.
+func peerSteps() []step {
+	return []step{
+		{"edit", 5, []string{
+			"weight=90", "weight=10", "weight=0", "weight=", "alias=chat,weight=50", "drop=chat,weight=", "rename=chat",
+			"fallback=peer", "fallback=peer", "fallback=chat", "fallback=unknown", "fallback=",
+		}, (*world).edit},
+		{"peer", 5, []string{
+			"weight=100", "weight=0", "weight=", "alias=chat,weight=50", "drop=chat", "alias=first,weight=10",
+			"fallback=first", "fallback=chat", "fallback=", "image=v0.36.1",
+		}, (*world).editPeer},
+		{"scale-peer", 1, []string{"0", "1"}, func(w *world, replicas string) {
+			if w.peer != nil {
+				w.peer.scale(replicas)
+			}
+		}},
+		{"delete-peer", 1, nil, func(w *world, _ string) { w.deletePeer() }},
+	}
+}
+
+// withPeer mixes the steps of a peer into a life.
+func withPeer(script life, random *rand.Rand) life {
+	mixed := life{script[0], "edit alias=chat,weight=90", "peer alias=chat,weight=10", drawPause(random)}
+	for stepAndPause := range slices.Chunk(script[1:], 2) {
+		mixed = slices.Concat(mixed, life{drawStep(peerSteps(), random), drawPause(random)}, stepAndPause)
+	}
+	return mixed
+}
+
+// editPeer creates the peer if there is none.
+func (w *world) editPeer(text string) {
+	in, _ := route.For(w.model())
+	if len(in.Models) == 0 {
+		return
+	}
+	if w.peer == nil {
+		ms := &workloadv1alpha1.ModelServing{}
+		check(yaml.UnmarshalStrict([]byte(strings.ReplaceAll(plainModelServing, "\t", " ")), ms))
+		ms.Name, ms.Spec.Replicas = peerName, new(int32(1))
+		ref := ms.Spec.GatewayRef
+		ref.Name, ref.Host, ref.Models = in.Ref.Name, in.Ref.Host, &[]string{peerName}
+		w.peer = &world{store: w.store, name: peerName, observer: w.observer, dataPlane: w.dataPlane, transcript: w.transcript, judge: newJudge()}
+		w.tellManifest(ms)
+		check(w.peer.admit(ms))
+	}
+	w.peer.edit(text)
+}
+
+// deletePeer also stands in for the garbage collector.
+func (w *world) deletePeer() {
+	if w.peer == nil {
+		return
+	}
+	w.tell("kubectl delete %s", w.peer.argument())
+	w.routed = w.routed.Intersection(w.routedNames())
+	model := w.peer.model()
+	w.remove(model)
+	for _, objects := range w.objects {
+		for _, o := range slices.Clone(objects) {
+			if metav1.IsControlledBy(o, model) || o.GetLabels()[names.LabelModelServing] == peerName {
+				w.remove(o)
+			}
+		}
+	}
+	w.peer = nil
+}
+
+// runPeer is the peer's part of a round.
+func (w *world) runPeer() {
+	if w.peer == nil {
+		return
+	}
+	w.peer.runManager()
+	w.peer.runKubelets()
+	w.peer.schedule()
+	if w.peer.violation != nil {
+		w.violate("%w, in the peer", w.peer.violation)
+	}
+}
+
+// both returns the worlds of the model and, if there is one, of its peer.
+func (w *world) both() []*world {
+	if w.peer == nil {
+		return []*world{w}
+	}
+	return []*world{w, w.peer}
+}
+
+func (w *world) lists(name string) bool {
+	return w != nil && slices.Contains(editable(w.model()).names(), name)
+}
+
+// hasLostToPeer reports whether the peer answers for a name in place of the model.
+func (w *world) hasLostToPeer(name string) bool {
+	return !w.routedNames().Has(name) && w.peer.lists(name)
+}
