@@ -86,14 +86,14 @@ func (r *request) generated() (tokens int64) {
 
 // faultOfBill returns what is wrong with the tokens of a request in the access log, or "".
 func (j *judge) faultOfBill(r *request, line *accesslog.Record) string {
-	billed := bill{line.InputTokens, line.OutputTokens}
+	billed, work := bill{line.InputTokens, line.OutputTokens}, r.work()
 	isWhole := r.result.outcome == answered && len(r.result.flaws) == 0 && !r.InBackground
 	// An engine can generate some more tokens before it notices that its client has left.
-	isWhatEnginesDid := billed.input == r.work().input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
+	isWhatEnginesDid := billed.input == work.input && billed.output <= r.generated() || billed == bill{} && r.generated() == 0
 	// vLLM's usage for a list has the cached tokens of only one prompt, so those of the others can only be estimated.
 	usageLacksCache := r.Prompts > 1 && j.PricesCache
 	switch {
-	case isWhole && (billed != r.work() || line.Estimated && !usageLacksCache):
+	case isWhole && (billed != work || line.Estimated && !usageLacksCache):
 		return "an answer does not cost its usage"
 	case !line.Estimated && !isWhatEnginesDid:
 		return "an estimate is not marked"
