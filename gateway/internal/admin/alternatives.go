@@ -18,39 +18,37 @@ import (
 
 // With gatewayRef.weight and gatewayRef.fallback, other routes than the first that matches can answer a request.
 
-// candidate is a rule that can answer for a name.
+// candidate is a rule that can answer for a name. It implements bymodel.Rule.
 type candidate struct {
 	comparison
 	rules     reach.Rules
 	readiness bymodel.Readiness
 }
 
-func (c comparison) namespace() string { return path.Dir(objectOf(c.compiled)) }
+func (c comparison) Object() string { return objectOf(c.compiled) }
 
-func (c comparison) isOfSameRoute(other comparison) bool {
-	return objectOf(c.compiled) == objectOf(other.compiled)
-}
+func (c candidate) SharesName() bool { return c.rules.Shares }
 
-// behind returns the rules that answer for a name in the namespace of a rule, the likeliest first. As in a data plane, these are
-// the first rule that matches and, if that shares the name, a rule of each other route that shares it.
+func (c comparison) namespace() string { return path.Dir(c.Object()) }
+
+// behind returns the rules that answer for a name in the namespace of a rule, the likeliest first.
 func (e *explanation) behind(routes *routing.Routes, from comparison, name string) (found []candidate) {
 	r := e.request.Clone(e.request.Context())
 	bymodel.Select(r, name)
 	isName := func(h ir.NamedValue) bool { return strings.EqualFold(h.Name, bymodel.Header) && h.Kind == ir.Exact }
 	for _, c := range e.compare(routes, r) {
-		if c.failed != "" || c.compiled.Forward == nil || c.namespace() != from.namespace() || !slices.ContainsFunc(c.source.Match.Headers, isName) {
-			continue
-		}
-		rules, _ := rulesOf(c.source)
-		isKnown := slices.ContainsFunc(found, func(other candidate) bool { return other.isOfSameRoute(c) })
-		if len(found) == 0 || found[0].rules.Shares && rules.Shares && !isKnown {
+		if c.failed == "" && c.namespace() == from.namespace() && slices.ContainsFunc(c.source.Match.Headers, isName) {
+			rules, _ := rulesOf(c.source)
 			found = append(found, candidate{c, rules, e.gateway.readiness(c.source, rules)})
 		}
 	}
+	found = bymodel.Behind(found)
 	slices.SortStableFunc(found, func(a, b candidate) int {
 		return cmp.Or(cmp.Compare(b.readiness, a.readiness), cmp.Compare(b.rules.Weight, a.rules.Weight))
 	})
-	return slices.DeleteFunc(found, func(c candidate) bool { return c.rules.Refusal(r.Method, e.request.path) != "" })
+	return slices.DeleteFunc(found, func(c candidate) bool {
+		return c.compiled.Forward == nil || c.rules.Refusal(r.Method, e.request.path) != ""
+	})
 }
 
 func (g *gateway) readiness(source *ir.Route, rules reach.Rules) bymodel.Readiness {
@@ -91,7 +89,7 @@ func (e *explanation) addFallback(routes *routing.Routes, chosen comparison) {
 	if rules.Fallback == "" || !runsModel || e.gateway.envoy || chosen.compiled.Forward == nil {
 		return
 	}
-	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.isOfSameRoute(chosen) })
+	all := slices.DeleteFunc(e.behind(routes, chosen, rules.Fallback), func(c candidate) bool { return c.Object() == chosen.Object() })
 	e.Fallback = &adminapi.Fallback{Name: rules.Fallback, Routes: describeCandidates(all)}
 	if e.Status == http.StatusServiceUnavailable && len(all) > 0 && all[0].readiness >= bymodel.Asleep {
 		e.respond(0, "%s, so the fallback %q gets the request", e.Result, rules.Fallback)
@@ -107,7 +105,7 @@ func describeCandidates(all []candidate) (list []adminapi.Candidate) {
 		}
 	}
 	for _, c := range all {
-		item := adminapi.Candidate{Route: objectOf(c.compiled), Model: c.rules.Model, Note: c.note()}
+		item := adminapi.Candidate{Route: c.Object(), Model: c.rules.Model, Note: c.note()}
 		if c.rules.Shares {
 			item.Weight = new(c.rules.Weight)
 		}

@@ -4,9 +4,30 @@ import (
 	"cmp"
 	"encoding/binary"
 	"math"
+	"slices"
 
 	"github.com/cespare/xxhash/v2"
 )
+
+// Rule is a rule of an HTTPRoute that matches a name.
+type Rule interface {
+	// Object returns NAMESPACE/NAME of its HTTPRoute.
+	Object() string
+	SharesName() bool
+}
+
+// Behind returns the rules that stand behind a name: the first, and if that shares the name, the first rule of each other route
+// that shares it. It gets the rules of one namespace that match a request, by their precedence, and reuses their memory.
+func Behind[R Rule](matching []R) []R {
+	found := matching[:0]
+	for _, rule := range matching {
+		isOfKnownRoute := slices.ContainsFunc(found, func(known R) bool { return known.Object() == rule.Object() })
+		if len(found) == 0 || found[0].SharesName() && rule.SharesName() && !isOfKnownRoute {
+			found = append(found, rule)
+		}
+	}
+	return found
+}
 
 // Readiness says how soon a model can answer. A higher value is sooner.
 type Readiness int

@@ -40,8 +40,8 @@ func resolveFallbacks(entries []entry, own int, known *comparisons) (findings []
 	return findings
 }
 
-// resolveFallback gets the rules of a model, and those of its namespace that match the name of its fallback. As in a data plane,
-// the first rule that forwards answers, together with the rules that share the name with it.
+// resolveFallback gets the rules of a model, and those of its namespace that match the name of its fallback. The fallback
+// is found if the first rule that forwards any of the model's paths is another route's, or shares the name with one.
 func resolveFallback(rules, named []entry, known *comparisons) metav1.Condition {
 	model := rules[0].source
 	notFound := func(format string, args ...any) metav1.Condition {

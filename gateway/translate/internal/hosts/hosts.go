@@ -106,7 +106,7 @@ func (h *Hosts) Conditions(a *attachment.Attachment, parent int) (list []metav1.
 	for _, f := range h.findings.Get(a.Route.Ref) {
 		isNew := meta.FindStatusCondition(list, f.condition.Type) == nil && meta.FindStatusCondition(a.Status[parent].Conditions, f.condition.Type) == nil
 		gateway, isAccepted := a.AcceptedOn(parent, f.listener)
-		if isNew && isAccepted && !(f.needsNameFromBody && h.cluster.RunsEnvoy(gateway)) {
+		if isNew && isAccepted && (!f.needsNameFromBody || !h.cluster.RunsEnvoy(gateway)) {
 			list = append(list, f.condition)
 		}
 	}

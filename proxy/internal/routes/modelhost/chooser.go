@@ -37,13 +37,17 @@ func NewChooser(c *request.Config, policies *account.Policies) *Chooser {
 	return &Chooser{config: c, policies: policies, responseKey: stored.KeyOf(c.Table)}
 }
 
-// candidate is the rule of a model that a request would take.
+// candidate is the rule of a model that a request would take. It implements bymodel.Rule.
 type candidate struct {
 	*routing.Model
 	rules *reach.Rules
 	// client is set once the route is known to admit the request.
 	client account.Account
 }
+
+func (m candidate) Object() string { return xdsname.Route(m.Route.Name) }
+
+func (m candidate) SharesName() bool { return m.rules.Shares }
 
 // backend is for the route of a model, which has only one.
 func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].Cluster }
@@ -98,28 +102,19 @@ func (c *Chooser) fallbacksOf(req *request.Request, r *http.Request, route *rout
 	return c.admitting(req, r, c.behind(req, r, c.rules(route).Fallback), "")
 }
 
-// behind returns the routes that answer for a name: the first that matches the request and, if that shares the name, all others that do.
+// behind returns the rules that answer a request for a name.
 func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []candidate {
 	if name == "" {
 		return nil
 	}
 	namespace := xdsname.RouteNamespace(req.Route.Name)
-	found := make([]candidate, 0, 2)
+	matching := make([]candidate, 0, 2)
 	for _, m := range req.Model.Offered {
-		if m.Name != name || xdsname.RouteNamespace(m.Route.Name) != namespace || !m.Matches(r, req.Path()) {
-			continue
-		}
-		isSameModel := func(other candidate) bool { return xdsname.Route(other.Route.Name) == xdsname.Route(m.Route.Name) }
-		if len(found) == 0 || c.shareName(found[0].Route, m.Route) && !slices.ContainsFunc(found, isSameModel) {
-			found = append(found, candidate{Model: m, rules: c.rules(m.Route)})
+		if m.Name == name && xdsname.RouteNamespace(m.Route.Name) == namespace && m.Matches(r, req.Path()) {
+			matching = append(matching, candidate{Model: m, rules: c.rules(m.Route)})
 		}
 	}
-	return found
-}
-
-// shareName reports whether two routes that match one name share it.
-func (c *Chooser) shareName(a, b *routing.Route) bool {
-	return c.rules(a).Shares && c.rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
+	return bymodel.Behind(matching)
 }
 
 // admitting returns the candidates that accept the client and its path. If there is a name, the client must be allowed to use it.
@@ -143,7 +138,7 @@ func (c *Chooser) byWeight(req *request.Request, r *http.Request, all []candidat
 	}
 	shares := make([]bymodel.Share, 0, 4)
 	for _, m := range all {
-		shares = append(shares, bymodel.Share{Route: xdsname.Route(m.Route.Name), Weight: m.rules.Weight, Readiness: c.readiness(m)})
+		shares = append(shares, bymodel.Share{Route: m.Object(), Weight: m.rules.Weight, Readiness: c.readiness(m)})
 	}
 	answers, due := bymodel.Choose(conversationOf(req, r, all), shares)
 	if due != answers && shares[due].Readiness == bymodel.Asleep {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/inference/bymodel"
 	"github.com/gangway-serving/gangway/proxy/internal/request"
+	"github.com/gangway-serving/gangway/proxy/internal/routes/xdsname"
 	"github.com/gangway-serving/gangway/proxy/routing"
 )
 
@@ -43,6 +44,11 @@ func (rt *Router) list(req *request.Request, r *http.Request, wanted string) (*h
 		}
 		return req.ReplyJSON(map[string]any{"object": "list", "data": rt.entries(names, routes)}), nil
 	})
+}
+
+// shareName reports whether two routes that match one name share it.
+func (c *Chooser) shareName(a, b *routing.Route) bool {
+	return c.rules(a).Shares && c.rules(b).Shares && xdsname.RouteNamespace(a.Name) == xdsname.RouteNamespace(b.Name)
 }
 
 // entries describes each name with the cards from the backends of its routes. An alias gets the card of its model.
