@@ -28,6 +28,7 @@ func TestGuidesCauseNoWarnings(t *testing.T) {
 	expected := []string{
 		"create it, or correct gatewayRef",      // The test has no Gateway.
 		"has no effect without its target",      // Each object is alone in its namespace.
+		"or give that name to a model",          // So a model has no fallback there.
 		"create the claim, or name another one", // It has no claim for weights.
 		// The guides explain these.
 		"spec.plugins",

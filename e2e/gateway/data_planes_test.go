@@ -37,6 +37,15 @@ func dataPlanes(ctx context.Context, namespace string) (addresses []string, _ er
 	return addresses, nil
 }
 
+func awaitTwoDataPlanes(t *testing.T, namespace string) (addresses []string) {
+	t.Helper()
+	gangwaytesting.Eventually(t, "both data planes are Ready", func(ctx context.Context) (err error) {
+		addresses, err = dataPlanes(ctx, namespace)
+		return errors.Join(err, gangwaytesting.Equal(2, len(addresses)))
+	})
+	return addresses
+}
+
 // waitNoReportedRequests waits until the data planes report no requests. A report is smoothed, so it outlasts its requests.
 func waitNoReportedRequests(t *testing.T, namespace string) {
 	t.Helper()

@@ -212,9 +212,13 @@ func classOfRelease(t *testing.T, name, commit string) gatewayv1.ObjectName {
 	if err := errors.Join(err, os.RemoveAll(dir), os.Mkdir(dir, 0o755), os.WriteFile(filepath.Join(dir, "gangway-proxy"), program, 0o755)); err != nil {
 		t.Fatal(err)
 	}
-	parameters := &corev1.ConfigMap{
-		ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: name}, Data: map[string]string{"image": "gangway:" + tag},
-	}
+	return classWith(t, name, map[string]string{"image": "gangway:" + tag})
+}
+
+// classWith creates a GatewayClass of Gangway with parameters.
+func classWith(t *testing.T, name string, values map[string]string) gatewayv1.ObjectName {
+	t.Helper()
+	parameters := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: controlPlane.Namespace, Name: name}, Data: values}
 	class := &gatewayv1.GatewayClass{ObjectMeta: metav1.ObjectMeta{Name: name}, Spec: gatewayv1.GatewayClassSpec{
 		ControllerName: names.GatewayController,
 		ParametersRef:  &gatewayv1.ParametersReference{Kind: "ConfigMap", Name: name, Namespace: new(gatewayv1.Namespace(controlPlane.Namespace))},

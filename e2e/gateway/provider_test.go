@@ -17,6 +17,7 @@ import (
 	certutil "k8s.io/client-go/util/cert"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/cluster"
 	"github.com/gangway-serving/gangway/internal/pki"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
@@ -55,7 +56,10 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	t.Parallel()
 	m := newModel(t, llamaCpp(t))
 	ns, host := m.Namespace, startProvider(t, m.Namespace)
-	m.Name, m.Spec.Replicas, m.Spec.GatewayRef, m.gateway.Name = "chat", new(int32(1)), nil, "llm"
+	m.Name, m.Spec.Replicas, m.gateway.Name = "chat", new(int32(1)), "llm"
+	m.Spec.GatewayRef = &workloadv1alpha1.GatewayReference{
+		Name: "llm", SectionName: "http", Host: "chat.example.local", Models: &[]string{"chat"}, Fallback: "claude", DrainSeconds: new(int32(1)),
+	}
 	m.gateway.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: "llm"}}
 	create(t, &corev1.ConfigMap{
 		ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "llm"},
@@ -64,21 +68,15 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	patch := func(spec string) {
 		kubectl(t, "-n", ns, "patch", "aiservice/claude", "--type=merge", "--patch=spec: "+spec)
 	}
-	has := func(got, want string) error {
-		if !strings.Contains(got, want) {
-			return fmt.Errorf("got %s", got)
-		}
-		return nil
-	}
 	wantStatus := func(want string) {
 		gangwaytesting.Eventually(t, "the status has "+want, func(context.Context) error {
-			return has(kubectl(t, "-n", ns, "get", "aiservice/claude", "--output=wide"), want)
+			return hasAll(kubectl(t, "-n", ns, "get", "aiservice/claude", "--output=wide"), want)
 		})
 	}
-	api := newChatClient(t, m.gateway, hostURL("api.example.local"), "").api
+	api := newChatClient(t, m.gateway, hostURL(m.Spec.GatewayRef.Host), "").api
 	wantAnswer := func(model, want string) {
 		gangwaytesting.Eventually(t, model+" answers with "+want, func(ctx context.Context) error {
-			return has(askBothWays(ctx, &api, model), want)
+			return hasAll(askBothWays(ctx, &api, model), want)
 		})
 	}
 
@@ -105,6 +103,33 @@ func TestModelFallsBackToTheAIServiceOfTheSample(t *testing.T) {
 	patch(`{format: openai-compat}`)
 	// The same server counts the same tokens without the translation.
 	wantAnswer("chat", strings.Replace(translated, "translated: true", "translated: false", 1))
+
+	// A route of the user's has the same fallback on another host.
+	newPageShell(t, ns).follow(t, "own-routes.md", "A fallback in your route")
+	gangwaytesting.Eventually(t, "the model has no Pod", func(context.Context) error { return gangwaytesting.Equal(0, len(m.pods(t))) })
+	api = newChatClient(t, m.gateway, hostURL("api.example.com"), "").api
+	wantAnswer("chat", "served by provider")
+}
+
+func TestThePageOnProviders(t *testing.T) {
+	requiresGangway(t)
+	t.Parallel()
+	const page = "providers.md"
+	ns := namespace(t, nil)
+	host := startProvider(t, ns)
+	shell := newPageShell(t, ns, "$ANTHROPIC_API_KEY", "sk-provider",
+		"https://api.anthropic.com", "https://"+host+":8080\n  caConfigMap: provider", "api.anthropic.com", host)
+	g := makeGateway(ns, listener(nil))
+	g.Name = "llm"
+	g.Spec.Infrastructure = &gatewayv1.GatewayInfrastructure{ParametersRef: &gatewayv1.LocalParametersReference{Kind: "ConfigMap", Name: g.Name}}
+	create(t, &corev1.ConfigMap{ObjectMeta: g.ObjectMeta, Data: map[string]string{"allowedPrivateRanges": cluster.ServiceCIDR}}, g)
+	shell.applyFirstManifests(t, "vllmservice.md")
+	shell.mustRun(t, "kubectl scale vllm/qwen --replicas=0")
+	for _, heading := range []string{"Add a provider", "Fallback", "Fall back to a provider"} {
+		shell.follow(t, page, heading)
+	}
+	shell.awaitExamples(t, strings.Replace(codeOfPage(t, page, "console")[0], "Model: small", "Model: claude", 1))
+	awaitCondition(t, ns, "vllm/qwen", "FallbackResolved", "True")
 }
 
 // askBothWays asks a question with and without a stream, and describes the answer or what is wrong with it.

@@ -80,7 +80,7 @@ e2e-gangway-gateway: need-root programs build need-redis need-python need-iprout
 	$(GOTEST) -count=1 -parallel=5 -v $(call part_of,./e2e/gateway,$(REAL_ENGINE_TESTS))
 
 e2e-vllm: need-root vllm programs build need-iproute need-python need-curl need-browser ## End-to-end tests of Gangway's Gateway with the real vLLM; requires root
-	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite
+	@[[ "$${GANGWAY_VARIANTS:-}" == skip ]] || $(MAKE) need-sdks need-agents need-bucket need-flite llama-server
 	$(GOTEST) -count=1 -timeout=150m -parallel=8 -v ./e2e/gateway -run=^TestVLLM
 
 e2e-routers: need-root vllm ## Test the simulation of bench-routers, and a short replay through the data plane; requires root

@@ -3,6 +3,7 @@
 #   kubectl create secret generic anthropic --from-literal=apiKey="$ANTHROPIC_API_KEY"
 #   kubectl label secret anthropic gangway.dev/ai-service=api.anthropic.com
 #   kubectl apply -f config/samples/llama-cpp -f config/samples/ai-service
+#   kubectl patch ms/chat --type=merge -p 'spec: {gatewayRef: {fallback: claude}}'
 apiVersion: gangway.dev/v1alpha1
 kind: AIService
 metadata:
@@ -15,4 +16,3 @@ spec:
   # This model refuses it. Without this line, such a request would be sent twice.
   parameters: {drop: [reasoning_effort]}
   retry: {maxRetries: 2}
-  fallback: true

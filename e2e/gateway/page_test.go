@@ -1,0 +1,108 @@
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// codeOfPage returns the blocks of a page of the manual that have a language.
+func codeOfPage(t *testing.T, page, language string) (blocks []string) {
+	t.Helper()
+	for _, match := range regexp.MustCompile("(?s)```"+language+"\n(.*?)```").FindAllSubmatch(readRepositoryFile(t, "docs/"+page), -1) {
+		blocks = append(blocks, string(match[1]))
+	}
+	if len(blocks) == 0 {
+		t.Fatalf("%s has no block of %s", page, language)
+	}
+	return blocks
+}
+
+// pageShell runs the commands of the manual, with the namespace of a test in the place of default.
+type pageShell struct {
+	ns, dir string
+	adapt   *strings.Replacer
+}
+
+// newPageShell takes pairs of a text in the pages and its replacement.
+func newPageShell(t *testing.T, ns string, replacements ...string) pageShell {
+	t.Helper()
+	// The stand-in engine needs neither weights nor a GPU.
+	replacements = append(replacements, "default", ns, "30m", timeout.String(), "nvidia.com/gpu: 1", "cpu: 100m",
+		"weights: {}", fmt.Sprintf("env: [{name: %s, value: %s}]", steadyTokens.Name, steadyTokens.Value))
+	s := pageShell{ns: ns, dir: t.TempDir(), adapt: strings.NewReplacer(replacements...)}
+	s.mustRun(t, fmt.Sprintf("cp %q kubeconfig; kubectl config set-context --current --namespace=default", local.Kubeconfig()))
+	return s
+}
+
+func (s pageShell) run(ctx context.Context, script string) (string, error) {
+	// The file session carries the variables and functions of the page from one command to the next.
+	cmd := exec.CommandContext(ctx, "bash", "-aec", "touch session; . ./session\n"+s.adapt.Replace(script)+"\n{ declare -f; export -p | grep '^declare -x '; } >session")
+	cmd.Dir = s.dir
+	cmd.Env = []string{
+		"HOME=" + s.dir, "KUBECONFIG=" + filepath.Join(s.dir, "kubeconfig"),
+		"PATH=" + filepath.Join(root, "bin") + ":" + filepath.Join(root, "bin/assets") + ":" + os.Getenv("PATH"),
+	}
+	out, err := cmd.CombinedOutput()
+	return string(out), err
+}
+
+// mustRun also works in a cleanup function.
+func (s pageShell) mustRun(t *testing.T, script string) {
+	t.Helper()
+	out, err := s.run(context.Background(), script)
+	if err != nil {
+		t.Fatalf("%s: %v\n%s", script, err, out)
+	}
+	t.Log(out)
+}
+
+// applyFirstManifests applies the first manifest of each page.
+func (s pageShell) applyFirstManifests(t *testing.T, pages ...string) {
+	t.Helper()
+	for _, page := range pages {
+		s.apply(t, codeOfPage(t, page, "yaml")[0])
+	}
+}
+
+func (s pageShell) apply(t *testing.T, manifest string) {
+	t.Helper()
+	s.mustRun(t, "kubectl apply -f - <<'END'\n"+manifest+"END")
+}
+
+// follow applies the manifests, runs the commands and checks the examples in a section of a page.
+func (s pageShell) follow(t *testing.T, page, heading string) {
+	t.Helper()
+	for _, block := range codeUnder(t, string(readRepositoryFile(t, "docs/"+page)), heading) {
+		switch {
+		case strings.HasPrefix(block, "apiVersion:"):
+			s.apply(t, block)
+		case strings.HasPrefix(block, "$ "):
+			s.awaitExamples(t, block)
+		default:
+			s.mustRun(t, block)
+		}
+	}
+}
+
+// awaitExamples waits until each command of a transcript has its output. The first example may succeed only when a data plane
+// has the model, so each data plane gets all examples in their order, as ADDRESS.
+func (s pageShell) awaitExamples(t *testing.T, transcript string) {
+	t.Helper()
+	for _, plane := range awaitTwoDataPlanes(t, s.ns) {
+		for _, example := range strings.Split(strings.ReplaceAll(transcript, "\\\n", ""), "$ ")[1:] {
+			line, want, _ := strings.Cut(example, "\n")
+			gangwaytesting.Eventually(t, line, func(ctx context.Context) error {
+				got, _ := s.run(ctx, "ADDRESS="+plane+"\n"+line) // grep fails if it counts no line.
+				return gangwaytesting.Equal(want, strings.ReplaceAll(got, "\r", ""))
+			})
+		}
+	}
+}
