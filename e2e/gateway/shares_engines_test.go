@@ -96,6 +96,16 @@ func TestVLLMSharesAnAliasWithLlamaCpp(t *testing.T) {
 			})
 		}
 	}
+	t.Run("the list has the smallest context", func(t *testing.T) {
+		gangwaytesting.Eventually(t, "the list has the contexts of both engines", func(ctx context.Context) error {
+			list := h.send(ctx, h.planes[0], "/v1/models", nil).Body
+			got := gjson.GetManyBytes(list, `data.#(id=="llm").max_model_len`, `data.#(id=="llama").meta.n_ctx`, `data.#(id=="chat").max_model_len`)
+			if smallest := min(got[0].Int(), got[1].Int()); smallest == 0 || got[2].Int() != smallest {
+				return fmt.Errorf("got %s", list)
+			}
+			return nil
+		})
+	})
 	t.Run("a stored response stays with its model", func(t *testing.T) {
 		id := gjson.GetBytes(h.askBothModels(t, "/v1/responses", response)["llm"].Body, "id").Str
 		for i := range 10 {

@@ -103,15 +103,6 @@ func (req *Request) AddID(h http.Header) {
 	}
 }
 
-// AnnounceModel names the model in headers that can go out before its answer, unless a fallback or another model of its
-// alias may still take its place.
-func (req *Request) AnnounceModel(early http.Header) {
-	delete(early, bymodel.AnswerHeader)
-	if req.Log.AnsweredBy != "" && !req.HasFallback && !Rules(req.Route).Shares {
-		early[bymodel.AnswerHeader] = []string{req.Log.AnsweredBy}
-	}
-}
-
 // ResponseHeaders returns headers that replace those of the response, wherever it comes from.
 func (req *Request) ResponseHeaders() http.Header {
 	if req.responseHeaders == nil {

@@ -59,7 +59,6 @@ func (m *model) handle(req *request.Request, attempt *request.Attempt, r *http.R
 	}
 	body.Of(r).Keep()
 	req.HasFallback = hasFallback
-	req.EarlyHeader.Edit(req.AnnounceModel)
 	first := send(m.next, req, attempt, r)
 	if !first.backendFailed() {
 		return first.unpack()
@@ -119,7 +118,6 @@ func (m *model) fallBack(req *request.Request, r *http.Request, first result) re
 func (m *model) sendToFallback(req *request.Request, r *http.Request) result {
 	name := m.rules.Fallback
 	req.Model.IsFallback, req.Log.AnsweredBy = true, cmp.Or(request.Rules(req.Route).Model, name)
-	req.EarlyHeader.Edit(req.AnnounceModel)
 	naming.RenameOutsideBody(r, req.Model.Name, name)
 	bymodel.Select(r, name)
 	p, err := req.Body.Payload(r)

@@ -72,7 +72,6 @@ func earlyHeader(req *request.Request, attempt *request.Attempt, plan keepalive.
 		h.Set("Vary", "Origin")
 	}
 	req.AddID(h)
-	req.AnnounceModel(h)
 	attempt.Destination.ResponseHeaders.Apply(h)
 	maps.Copy(h, req.ResponseHeaders())
 	return h
