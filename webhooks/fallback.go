@@ -17,10 +17,11 @@ import (
 // fallbackTimeout fits into responseTimeout beside sizeTimeout.
 const fallbackTimeout = 400 * time.Millisecond
 
-// withoutKnownFallback drops the warning that no model has the name of a fallback, if the HTTPRoute of a user has the name or may
-// have it. The cache has no such routes, so they are read only for this warning.
+// withoutKnownFallback drops the warning that no model has the name of a fallback, if the HTTPRoute of a user has the name.
+// The cache has no such routes, so they are read only for this warning.
 func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.Object, warnings []validating.Warning) []validating.Warning {
-	if !slices.ContainsFunc(warnings, userroutes.IsUnknownFallback) {
+	unknown := slices.IndexFunc(warnings, userroutes.IsUnknownFallback)
+	if unknown < 0 {
 		return warnings
 	}
 	ctx, cancel := context.WithTimeout(ctx, fallbackTimeout)
@@ -29,9 +30,11 @@ func (c *clusterReader) withoutKnownFallback(ctx context.Context, model client.O
 	err := c.live.List(ctx, &routes, client.InNamespace(model.GetNamespace()))
 	if err != nil {
 		ctrl.LoggerFrom(ctx).Error(err, "Fallback not validated")
+		warnings[unknown].Message += "; the HTTPRoutes could not be read, so check the condition FallbackResolved"
+		return warnings
 	}
 	in, _ := route.For(model)
-	if err != nil || slices.ContainsFunc(routes.Items, func(r gatewayv1.HTTPRoute) bool { return userroutes.HasFallback(&r, in) }) {
+	if slices.ContainsFunc(routes.Items, func(r gatewayv1.HTTPRoute) bool { return userroutes.HasFallback(&r, in) }) {
 		return slices.DeleteFunc(warnings, userroutes.IsUnknownFallback)
 	}
 	return warnings

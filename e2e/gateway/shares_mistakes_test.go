@@ -56,7 +56,9 @@ func TestMistakesWithWeightAndFallbackAreExplainedAndHarmless(t *testing.T) {
 		awaitCondition(t, foreign.Namespace, "ms/foreign", "RouteReady", "False HostConflict", "chat", "namespace")
 	})
 	t.Run("the fallback is unknown", func(t *testing.T) {
-		old.awaitWarning(t, "fallback", "nxet", `correct "nxet"`)
+		if err := hasAll(old.patchRef(t, "fallback: nxet"), "Warning: spec.gatewayRef.fallback", `correct "nxet"`); err != nil {
+			t.Error(err)
+		}
 		awaitCondition(t, h.ns, "ms/old", "FallbackResolved", "False", "nxet")
 		old.waitSettled(t)
 		old.patchRef(t, "fallback: next")
@@ -90,8 +92,8 @@ func testWeightAndFallbackOnEnvoy(t *testing.T) {
 	awaitCondition(t, h.ns, "ms/old", "RouteReady", "True")
 }
 
-// awaitWarning sets a field of the gatewayRef until kubectl warns of it. Admission leaves out a warning for which its cache is
-// behind, or for which a busy API server does not answer in time.
+// awaitWarning sets a field of the gatewayRef until kubectl warns of it. Admission learns that a new Gateway runs Envoy from
+// its status, a moment after the Gateway is created.
 func (m *model) awaitWarning(t *testing.T, field, value, want string) {
 	t.Helper()
 	gangwaytesting.Eventually(t, "a warning for "+field, func(context.Context) error {
