@@ -41,12 +41,18 @@ func (in *Input) keepAliases() {
 
 // keepServing keeps names in the HTTPRoute that the spec has dropped, until another object takes them over. If such a
 // name is an alias, it still stands for the same model.
-func (in *Input) keepServing(names []string) {
+func (in *Input) keepServing(names []string, firstModel string) {
 	if len(names) == 0 {
 		return
 	}
 	before, _ := reach.ParseAliases(in.HTTPRoute.Annotations[reach.AnnotationAliases]) // Without it, no name is rewritten.
 	maps.DeleteFunc(before, func(alias, _ string) bool { return !slices.Contains(names, alias) })
+	for alias, model := range before {
+		if alias == model {
+			// It was one of the StillAliases. No server knows it, and data planes translate it only while the spec has it.
+			before[alias] = firstModel
+		}
+	}
 	maps.Copy(before, in.aliases)
 	in.Models, in.aliases = slices.Concat(in.Models, names), before
 }

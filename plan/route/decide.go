@@ -117,9 +117,10 @@ func sharedRouteActions(in Input, got hosts.Share) ([]action.Action, metav1.Cond
 		return deleteRoute(in), metav1.Condition{}
 	}
 	if len(in.Models) > 0 {
+		firstModel := in.Models[0]
 		in.Models = got.Record.Models
 		in.keepAliases()
-		in.keepServing(got.Leaving)
+		in.keepServing(got.Leaving, firstModel)
 		if in.AwaitsWeights {
 			in.keepNamesOfOldPods()
 		}
