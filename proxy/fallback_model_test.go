@@ -219,6 +219,17 @@ func TestATrailerNamesTheFallbackAfterKeepAlives(t *testing.T) {
 	}
 }
 
+func TestEarlyHeadersNameNoModelOfASharedAlias(t *testing.T) {
+	p := make(pause)
+	b := newBed(t, keptAlive(newHost(t).sharing("weight: 1", "weight: 0").served(inTurn(readsBody, p.serve, failsWith(503)), countingServer)))
+	r := b.startChat(t, `{"model":"chat","stream":true,"max_tokens":1}`)
+	close(p)
+	_, err := io.ReadAll(r.Body)
+	if err != nil || r.Header[bymodel.AnswerHeader] != nil || r.Trailer.Get(bymodel.AnswerHeader) != "new" {
+		t.Errorf("got %v and the trailers %v: %v", r.Header, r.Trailer, err)
+	}
+}
+
 func TestAStoredResponseStaysWithTheFallbackThatHasMadeIt(t *testing.T) {
 	_, endpoints := newStores(t, 2)
 	for _, terms := range []string{"", "clients: [{name: alice, models: [big]}]"} {
