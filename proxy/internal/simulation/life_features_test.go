@@ -19,6 +19,8 @@ type feature struct {
 // The promises know these features by name.
 const queueFeature, idleClientFeature = "queue", "idle-client"
 
+const idleClient = "support"
+
 var features = []feature{
 	{queueFeature, func(s *setup, random *rand.Rand) {
 		s.NoQueue, s.QueueTimeout = false, pick(random, defaultQueueTimeout, 10*time.Second)
@@ -88,7 +90,7 @@ var features = []feature{
 	}},
 	// A promise needs this client, which has a key and the highest priority, and sends nothing.
 	{idleClientFeature, func(s *setup, _ *rand.Rand) {
-		s.Clients = append(s.Clients, &client{Name: "support", Priority: 2})
+		s.Clients = append(s.Clients, &client{Name: idleClient, Priority: 2})
 	}},
 	{"cached-price", func(s *setup, _ *rand.Rand) {
 		s.PricesCache = true

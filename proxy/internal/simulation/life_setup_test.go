@@ -48,6 +48,10 @@ func (l life) setup() *setup {
 	for _, f := range l.features {
 		f.add(s, l.random(f.name))
 	}
+	// The place of a client decides its calls, which must be the same in the twin without the idle client.
+	if i := slices.IndexFunc(s.Clients, func(c *client) bool { return c.Name == idleClient }); i >= 0 {
+		s.Clients = slices.Concat(s.Clients[:i], s.Clients[i+1:], s.Clients[i:i+1])
+	}
 	return s
 }
 
