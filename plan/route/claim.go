@@ -27,7 +27,7 @@ func (in Input) Claim() Claim {
 }
 
 // pastOf returns what a status says of the host that the object asks for now.
-func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition) (past hosts.Past) {
+func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition, generation int64) (past hosts.Past) {
 	ready := meta.FindStatusCondition(observed, workloadv1alpha1.ConditionRouteReady)
 	switch {
 	case tenure.Joining:
@@ -40,6 +40,7 @@ func pastOf(tenure Tenure, record *hosts.Record, observed []metav1.Condition) (p
 		past.Unrecorded = ready.Reason != string(NotAllowedByListener) && ready.Reason != string(HostnameMismatch)
 	}
 	past.Refused = ready != nil && ready.Reason == workloadv1alpha1.ReasonHostConflict
+	past.ChangedSinceRefusal = past.Refused && ready.ObservedGeneration < generation
 	return past
 }
 

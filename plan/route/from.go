@@ -51,7 +51,7 @@ func ForModelServing(ms *workloadv1alpha1.ModelServing) Input {
 		ref = *ms.Spec.GatewayRef
 		in.Ref = newRef(ref.Namespace, ms.Namespace, ref.Name, ref.SectionName, ref.Host)
 		in.Tenure = tenureOf(&ms.ObjectMeta, in.Ref, ms.Status.Host, ms.Status.Conditions)
-		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions)
+		in.past = pastOf(in.Tenure, ms.Status.Host, ms.Status.Conditions, ms.Generation)
 		if ptr.Deref(ms.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = ref.ScaleToZero
 		}
@@ -115,7 +115,7 @@ func ForVLLMService(v *aiinfrav1alpha1.VLLMService) Input {
 		in.Ref = newRef(ref.Namespace, v.Namespace, ref.Name, ref.SectionName, ref.Host)
 		record := (*workloadv1alpha1.HostStatus)(v.Status.Host)
 		in.Tenure = tenureOf(&v.ObjectMeta, in.Ref, record, v.Status.Conditions)
-		in.past = pastOf(in.Tenure, record, v.Status.Conditions)
+		in.past = pastOf(in.Tenure, record, v.Status.Conditions, v.Generation)
 		if ptr.Deref(v.Spec.Replicas, 1) > 0 {
 			in.ScaleToZero = (*workloadv1alpha1.ScaleToZero)(ref.ScaleToZero)
 		}

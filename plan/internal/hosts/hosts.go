@@ -49,8 +49,8 @@ type Past struct {
 	RoutedWeights map[string]int32
 	// Unrecorded: the status is from a release without records, so the HTTPRoute says what the object holds.
 	Unrecorded bool
-	// Refused: the status reports a conflict.
-	Refused bool
+	// Refused: the status reports a conflict. ChangedSinceRefusal: that conflict is about an earlier spec.
+	Refused, ChangedSinceRefusal bool
 }
 
 // Share is what one object gets.

@@ -167,8 +167,8 @@ func (h *host) isAboutToServe(m *claimant, name string) bool {
 	if m.priorityFor(name) >= standby {
 		return true
 	}
-	// A member that was not planned since it asked for the name has no record of it, and reports no conflict either.
-	return !m.Refused && h.refusal(m) == nil
+	// A member that was not planned since it asked for the name has no record of it, and reports no conflict over it either.
+	return (!m.Refused || m.ChangedSinceRefusal) && h.refusal(m) == nil
 }
 
 // allRequests is the routedWeight of an HTTPRoute that has a name without a weight.

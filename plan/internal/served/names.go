@@ -43,7 +43,7 @@ func (l Lineup) KeepNames(in route.Input, held *workloadv1alpha1.HostStatus, mod
 	in.AwaitsWeights = in.AwaitsWeights && !slices.ContainsFunc(slices.Collect(maps.Values(routedAliases(&in))), l.earlierRefuse)
 	for _, name := range promotedAliases(&in, models) {
 		lacksIt := func(earlier engine.Names) bool { return earlier.Lacks(name, l.Newest) }
-		if !l.NewestServes && slices.Contains(l.Newest.Base, name) && slices.ContainsFunc(l.Earlier, lacksIt) {
+		if !l.NewestServes && l.Newest.Lists(name) && slices.ContainsFunc(l.Earlier, lacksIt) {
 			in.StillAliases = append(in.StillAliases, name)
 		}
 	}

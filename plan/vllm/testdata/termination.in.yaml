@@ -17,6 +17,8 @@ spec:
     transferParams: Remove
     models: [qwen]
     aliases: [chat]
+    weight: 90
+    fallback: small
     cors: {allowOrigins: ["https://chat.example.com"], allowMethods: [POST], allowHeaders: [Authorization], exposeHeaders: [X-Request-Id], allowCredentials: true, maxAge: 600}
     allowedNamespaces: [team-b]
     timeouts: {request: 10m, backendRequest: 5m}

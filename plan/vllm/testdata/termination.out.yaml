@@ -136,6 +136,8 @@ apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
   annotations:
+    gangway.dev/alias-weight: "90"
+    gangway.dev/fallback: small
     gangway.dev/model-aliases: '{"chat":"qwen"}'
     gangway.dev/transfer-params: Remove
   labels:
@@ -177,6 +179,7 @@ spec:
         - https://chat.example.com
         exposeHeaders:
         - X-Request-Id
+        - X-Gangway-Model
         maxAge: 600
       type: CORS
     matches:
