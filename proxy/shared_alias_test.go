@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +28,17 @@ func TestAConversationStaysWithItsModelInAllDataPlanes(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 	planes[0].expectAnswers(t, map[string]string{chatOf("old"): "^200 a got", chatOf("new"): "^200 b got"})
+}
+
+func TestClientsWhoBeginAlikeAreDivided(t *testing.T) {
+	clients := strings.Fields("a b c d e f g h i j k l")
+	b, seen := newBed(t, newHost(t).sharing("weight: 1", "weight: 1").tokenPolicy("Gateway", "llm", "", clients...).snapshot()), map[string]bool{}
+	for _, client := range clients {
+		seen[b.whoAnswers(t, turnOf("chat", 0, 0), "X-Api-Key: sk-"+client)] = true
+	}
+	if !seen["200 old"] || !seen["200 new"] {
+		t.Errorf("got %v", seen)
+	}
 }
 
 func TestAnotherModelAnswersAnAliasOnlyWhileOneHasNoServer(t *testing.T) {

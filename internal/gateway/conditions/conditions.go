@@ -23,8 +23,9 @@ const (
 	FallbackResolved = "gangway.dev/FallbackResolved"
 	// ModelFallbackResolved is the condition in which the manager repeats FallbackResolved on the model.
 	ModelFallbackResolved = "FallbackResolved"
-	// ReasonFallbackFound and ReasonFallbackNotFound are reasons of FallbackResolved. On Envoy, it is ReasonUnsupportedField.
-	ReasonFallbackFound    = "FallbackFound"
+	// ReasonFallbackFound is the reason if FallbackResolved is True.
+	ReasonFallbackFound = "FallbackFound"
+	// ReasonFallbackNotFound is the reason if it is False. On Envoy, that is ReasonUnsupportedField.
 	ReasonFallbackNotFound = "FallbackNotFound"
 	// Closed is True on the HTTPRoute of a gatewayRef while its requests fail because a policy cannot be enforced. Other routes
 	// do not have it.

@@ -3,6 +3,7 @@ package prefix
 import (
 	"cmp"
 	"net/http"
+	"strconv"
 
 	"github.com/cespare/xxhash/v2"
 
@@ -40,10 +41,21 @@ func Conversation(o *inference.Operation, header http.Header, r *payload.Request
 		case "role", "type", "ttl", "id", "status":
 			// Between turns, clients turn a text into a list of parts, and move Anthropic's cache_control.
 		default:
-			_, _ = digest.Write(value)
+			writeEnds(&digest, value)
 		}
 	}
 	return digest.Sum64()
+}
+
+// writeEnds hashes a long text only by its ends and its length. A question stands before or after its document.
+func writeEnds(digest *xxhash.Digest, text []byte) {
+	const end = 4 << 10
+	if len(text) > 2*end {
+		_, _ = digest.Write(text[:end])
+		_, _ = digest.WriteString(strconv.Itoa(len(text)))
+		text = text[len(text)-end:]
+	}
+	_, _ = digest.Write(text)
 }
 
 // firstUserMessage returns a zero Span if there is none. preamble is the size of what the model reads before the message.

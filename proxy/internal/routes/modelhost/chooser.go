@@ -41,8 +41,8 @@ func NewChooser(c *request.Config, policies *account.Policies) *Chooser {
 type candidate struct {
 	*routing.Model
 	rules *reach.Rules
-	// client is set once the route is known to admit the request.
-	client account.Account
+	// client is a hash of who the client is on the route, or 0. It is set once the route is known to admit the request.
+	client uint64
 }
 
 func (m candidate) Object() string { return xdsname.Route(m.Route.Name) }
@@ -55,8 +55,8 @@ func (m candidate) backend() string { return m.Route.Forward.Destinations()[0].C
 // chooseRoute is for a request that its name has given a route.
 func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
 	rules := c.rules(req.Route)
-	if rules.Shares || rules.Fallback != "" {
-		req.Client.ReadCredentials(r) // A later route can need them, after the first has removed or replaced them.
+	if rules.Fallback != "" {
+		req.Client.ReadCredentials(r) // The fallback can need them, after this route has removed or replaced them.
 	}
 	if rules.Shares {
 		req.SetRoute(c.share(req, r), r)
@@ -65,14 +65,18 @@ func (c *Chooser) chooseRoute(req *request.Request, r *http.Request) {
 
 // share returns the route for a request whose own route shares its alias.
 func (c *Chooser) share(req *request.Request, r *http.Request) *routing.Route {
-	all := c.behind(req, r, req.Model.Name)
-	admitting := c.admitting(req, r, all, req.Model.Name)
+	admitting := c.admitting(req, r, c.behind(req, r, req.Model.Name), req.Model.Name)
 	if len(admitting) == 0 {
 		// The client gets the refusal that it would get without the private models.
-		if i := slices.IndexFunc(all, func(m candidate) bool { return !c.isPrivate(m.Route) }); i >= 0 {
-			return all[i].Route
+		for _, m := range c.behind(req, r, req.Model.Name) {
+			if !c.isPrivate(m.Route) {
+				return m.Route
+			}
 		}
 		return req.Route
+	}
+	if slices.ContainsFunc(admitting, func(m candidate) bool { return m.rules.Fallback != "" }) {
+		req.Client.ReadCredentials(r)
 	}
 	if route := c.wayToStored(req, r, admitting); route != nil {
 		return route
@@ -117,16 +121,19 @@ func (c *Chooser) behind(req *request.Request, r *http.Request, name string) []c
 	return bymodel.Behind(matching)
 }
 
-// admitting returns the candidates that accept the client and its path. If there is a name, the client must be allowed to use it.
+// admitting keeps the candidates that accept the client and its path. If there is a name, the client must be allowed to use it.
 func (c *Chooser) admitting(req *request.Request, r *http.Request, all []candidate, name string) []candidate {
-	found := make([]candidate, 0, len(all))
+	found := all[:0]
 	for _, m := range all {
 		accounts, err := c.accounts(req, m.Route, r)
 		servesPath := m.Route.Forward != nil && m.rules.Refusal(r.Method, req.Path()) == ""
-		if err == nil && (name == "" || accounts.MayUse(name)) && servesPath {
-			m.client = accounts.Verified()
-			found = append(found, m)
+		if err != nil || name != "" && !accounts.MayUse(name) || !servesPath {
+			continue
 		}
+		if who := accounts.Verified(); who.Client != "" {
+			m.client = xxhash.Sum64String(who.Client) + xxhash.Sum64String(who.User)
+		}
+		found = append(found, m)
 	}
 	return found
 }
@@ -154,11 +161,11 @@ func conversationOf(req *request.Request, r *http.Request, all []candidate) uint
 		return rand.Uint64()
 	}
 	// Routes with their own keys can know the client by different names, and the order of the routes changes with their weights.
-	var client, user string
+	var client uint64
 	for _, m := range all {
-		client, user = max(client, m.client.Client), max(user, m.client.User)
+		client = max(client, m.client)
 	}
-	return conversation + xxhash.Sum64String(client) + xxhash.Sum64String(user)
+	return conversation + client
 }
 
 func (c *Chooser) readiness(m candidate) bymodel.Readiness {
