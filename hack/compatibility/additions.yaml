@@ -7,5 +7,5 @@
   reason: The output of plan -o json has everything that the text has, and this type is its format.
 - names: [gateway/source.Options.HTTPProxy, gateway/translate.Resources.HTTPProxy]
   reason: The flags of the control plane name the proxy, the source reads its Secret, and the translator gives it to data planes.
-- names: [proxy/routing.Model.Matches]
+- names: ["proxy/routing.(*Model).Matches"]
   reason: Several routes match a shared alias, and Routes.Match returns only the first.
