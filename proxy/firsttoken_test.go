@@ -12,7 +12,6 @@ import (
 	"github.com/openai/openai-go/v3/option"
 
 	"github.com/gangway-serving/gangway/gateway/ir"
-	"github.com/gangway-serving/gangway/internal/testing/llamacpp"
 	"github.com/gangway-serving/gangway/internal/wire/balancing"
 )
 
@@ -47,7 +46,7 @@ func BenchmarkFirstToken(b *testing.B) {
 }
 
 func startLlamaCpp(b *testing.B) ir.Endpoint {
-	address := llamacpp.Start(b, *llamaModel, 4096)
+	address := startLlamaServer(b, *llamaModel, 4096)
 	return ir.Endpoint{Address: address.Addr().String(), Port: int32(address.Port())}
 }
 

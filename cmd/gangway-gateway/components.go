@@ -13,6 +13,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
+	"github.com/gangway-serving/gangway/cmd/internal/freshness"
 	"github.com/gangway-serving/gangway/gateway/adminserver"
 	"github.com/gangway-serving/gangway/gateway/autoscaler"
 	"github.com/gangway-serving/gangway/gateway/discovery"
@@ -24,7 +25,6 @@ import (
 	"github.com/gangway-serving/gangway/gateway/store"
 	"github.com/gangway-serving/gangway/gateway/translate"
 	"github.com/gangway-serving/gangway/gateway/xds"
-	"github.com/gangway-serving/gangway/internal/kube/freshness"
 )
 
 // addComponents adds everything that the manager runs.

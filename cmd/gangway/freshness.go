@@ -8,7 +8,7 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/metrics"
 
-	"github.com/gangway-serving/gangway/internal/kube/freshness"
+	"github.com/gangway-serving/gangway/cmd/internal/freshness"
 )
 
 // measured is the Monitor whose state the metric shows. Like all metrics of the manager, that exists before the manager.

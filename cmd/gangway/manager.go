@@ -16,13 +16,13 @@ import (
 	metricsserver "sigs.k8s.io/controller-runtime/pkg/metrics/server"
 
 	"github.com/gangway-serving/gangway/certs"
+	"github.com/gangway-serving/gangway/cmd/internal/freshness"
 	"github.com/gangway-serving/gangway/controllers"
 	"github.com/gangway-serving/gangway/controllers/gather"
 	"github.com/gangway-serving/gangway/controllers/metrics"
 	"github.com/gangway-serving/gangway/internal/command"
 	"github.com/gangway-serving/gangway/internal/kube/access"
 	"github.com/gangway-serving/gangway/internal/kube/cluster"
-	"github.com/gangway-serving/gangway/internal/kube/freshness"
 	"github.com/gangway-serving/gangway/webhooks"
 	"github.com/gangway-serving/gangway/webhooks/installed"
 )

@@ -8,7 +8,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
 
 // fitTemplate gives a new template of a Deployment the init containers that its namespace admits, because the controller of

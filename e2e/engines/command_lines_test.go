@@ -22,8 +22,8 @@ import (
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
-	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
-	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/route"
 	planvllm "github.com/gangway-serving/gangway/plan/vllm"
@@ -100,7 +100,7 @@ func generatedCommandLines(t *testing.T) (lines []commandLine) {
 
 // pluginCommandLines returns those for the test data of the Pod plugins, which get every flag that these can add.
 func pluginCommandLines(t *testing.T) (lines []commandLine) {
-	for _, file := range filesIn(t, "internal/spec/engineplugin/testdata") {
+	for _, file := range filesIn(t, "internal/engine/engineplugin/testdata") {
 		if strings.HasSuffix(file, ".in.yaml") {
 			lines = append(lines, inManifests(t, file, readFile(t, file))...)
 		}

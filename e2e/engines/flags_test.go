@@ -17,9 +17,9 @@ import (
 var knownSources = map[*engine][]string{
 	vllm: {
 		"config/samples/vllmservice.yaml", "config/samples/prefill-decode/modelserving.yaml", "docs/guides/multi-node.md",
-		"docs/testing.md", "plan/vllm/testdata/engine-args.in.yaml", "internal/spec/engineplugin/testdata/vllm.in.yaml", serveCommands,
+		"docs/testing.md", "plan/vllm/testdata/engine-args.in.yaml", "internal/engine/engineplugin/testdata/vllm.in.yaml", serveCommands,
 	},
-	sglang:   {"config/samples/sglang/modelserving.yaml", "docs/guides/multi-node.md", "internal/spec/engineplugin/testdata/sglang.in.yaml", serveCommands},
+	sglang:   {"config/samples/sglang/modelserving.yaml", "docs/guides/multi-node.md", "internal/engine/engineplugin/testdata/sglang.in.yaml", serveCommands},
 	llamaCpp: {"config/samples/llama-cpp/modelserving.yaml"},
 }
 

@@ -7,7 +7,7 @@ import (
 	statuspb "google.golang.org/genproto/googleapis/rpc/status"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/gangway-serving/gangway/internal/gateway/redact"
+	"github.com/gangway-serving/gangway/gateway/internal/redact"
 )
 
 // connection sends and receives the messages of one variant of the protocol.

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"path"
 	"slices"
-	"strings"
 	"time"
 
 	"k8s.io/apimachinery/pkg/api/meta"
@@ -14,6 +13,7 @@ import (
 	gatewayv1 "sigs.k8s.io/gateway-api/apis/v1"
 
 	"github.com/gangway-serving/gangway/internal/gateway/conditions"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const (
@@ -99,10 +99,7 @@ func (w *Writer) lagConditions(ctx context.Context, g *gatewayv1.Gateway) ([]met
 
 // dataPlanesBehind names no version, so that further changes cause no further writes.
 func dataPlanesBehind(g *gatewayv1.Gateway, pods []string) metav1.Condition {
-	names := strings.Join(pods[:min(len(pods), maxLaggingNames)], ", ")
-	if len(pods) > maxLaggingNames {
-		names += fmt.Sprintf(" and %d more", len(pods)-maxLaggingNames)
-	}
+	names := words.Abridge(pods, maxLaggingNames)
 	return metav1.Condition{
 		Type:   conditions.DataPlanesBehind,
 		Status: metav1.ConditionTrue,

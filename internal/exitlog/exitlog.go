@@ -9,9 +9,10 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
-	"unicode"
 
 	corev1 "k8s.io/api/core/v1"
+
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // maxLine is the limit in bytes. An Event has room for it and for the names around it.
@@ -155,12 +156,7 @@ func errorIn(line, previous string) string {
 
 // Plain returns a line of a log as valid UTF-8, without colors and control characters.
 func Plain(raw string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, escape.ReplaceAllString(raw, ""))
+	return words.Printable(escape.ReplaceAllString(raw, ""))
 }
 
 // clean returns a Plain line without its headers, and the level in its header.

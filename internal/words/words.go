@@ -1,17 +1,23 @@
-// Package words puts numbers and lists into the sentences of messages.
+// Package words puts numbers, lists and the text of others into the sentences of messages.
 package words
 
 import (
 	"fmt"
 	"strings"
+	"unicode"
 )
+
+// Plural returns the form of a word that goes with n things, such as "is" or "are".
+func Plural(n int, one, many string) string {
+	if n == 1 {
+		return one
+	}
+	return many
+}
 
 // Count returns "1 Pod", "2 Pods" and so on.
 func Count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
+	return fmt.Sprintf("%d %s", n, Plural(n, noun, noun+"s"))
 }
 
 // Join returns "a", "a and b" or "a, b and c".
@@ -20,4 +26,22 @@ func Join(parts []string) string {
 		return strings.Join(parts, "")
 	}
 	return strings.Join(parts[:len(parts)-1], ", ") + " and " + parts[len(parts)-1]
+}
+
+// Abridge returns "a, b", or "a, b and 3 more" if there are more names than the limit.
+func Abridge(names []string, limit int) string {
+	if len(names) <= limit {
+		return strings.Join(names, ", ")
+	}
+	return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
+}
+
+// Printable returns a text as valid UTF-8, with a space for each character that would start a line or control a terminal.
+func Printable(text string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.IsPrint(r) {
+			return r
+		}
+		return ' '
+	}, text)
 }

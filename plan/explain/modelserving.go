@@ -16,10 +16,10 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/gang"
 	"github.com/gangway-serving/gangway/internal/gang/schedulers"
 	"github.com/gangway-serving/gangway/internal/gang/volcano"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/wire/servers"
 	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan"
@@ -338,7 +338,7 @@ func (x *explanation) problem(g *plan.GroupState) string {
 	}
 	message := x.notReady(first)
 	if others > 0 {
-		message += fmt.Sprintf("; %s not Ready either", map[bool]string{true: "1 other Pod is", false: fmt.Sprintf("%d other Pods are", others)}[others == 1])
+		message += fmt.Sprintf("; %s %s not Ready either", words.Count(others, "other Pod"), words.Plural(others, "is", "are"))
 	}
 	return message
 }

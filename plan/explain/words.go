@@ -2,7 +2,6 @@ package explain
 
 import (
 	"fmt"
-	"strings"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/words"
@@ -123,7 +122,7 @@ const maxNames = 3
 // list joins names: "a", "a and b", "a, b and c", "a, b, c and 4 more".
 func list(names []string) string {
 	if len(names) > maxNames+1 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:maxNames], ", "), len(names)-maxNames)
+		return words.Abridge(names, maxNames)
 	}
 	return words.Join(names)
 }

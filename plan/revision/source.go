@@ -14,7 +14,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/spec/engineplugin"
+	"github.com/gangway-serving/gangway/internal/engine/engineplugin"
 )
 
 // annotationSourceHash identifies the spec that a revision was last used for, if that spec has the plugin vllm or sglang.

@@ -9,6 +9,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/names"
 	"github.com/gangway-serving/gangway/plan/state"
@@ -98,8 +99,5 @@ func roleEvents(in *Input, st *workloadv1alpha1.ModelServingStatus) (events []ac
 
 // FormatReplicas returns "1 replica", "2 replicas" and so on.
 func FormatReplicas(n int) string {
-	if n == 1 {
-		return "1 replica"
-	}
-	return fmt.Sprintf("%d replicas", n)
+	return words.Count(n, "replica")
 }

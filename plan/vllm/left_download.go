@@ -7,7 +7,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 )
 
 // annotationLeftDownload has, in JSON, the download's command in the template of annotationLeftDefaults. That command has the

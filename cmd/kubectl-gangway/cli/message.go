@@ -21,6 +21,7 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/unreadable"
 	"github.com/gangway-serving/gangway/internal/nearest"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // message returns the message of an error on one line, with a solution for the errors that every command can have.
@@ -108,7 +109,7 @@ func Shorten(names []string, n int) string {
 	if len(names) <= n+1 {
 		return strings.Join(names, ", ")
 	}
-	return fmt.Sprintf("%s and %d more", strings.Join(names[:n], ", "), len(names)-n)
+	return words.Abridge(names, n)
 }
 
 // flagError returns an error that names the flag that the user probably meant, or the values that it accepts.

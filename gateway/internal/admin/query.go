@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // The limits of a page.
@@ -88,10 +89,7 @@ func newQuery(r *http.Request, values url.Values, parameters []string, all []*ga
 // enumerate returns the first names of a list.
 func enumerate(names []string) string {
 	const limit = 10
-	if len(names) > limit {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:limit], ", "), len(names)-limit)
-	}
-	return cmp.Or(strings.Join(names, ", "), "none")
+	return cmp.Or(words.Abridge(names, limit), "none")
 }
 
 func (q *query) selects(r row) bool {

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/pairing"
-	"github.com/gangway-serving/gangway/internal/spec/prefilldecode"
 	"github.com/gangway-serving/gangway/plan/internal/served"
 	"github.com/gangway-serving/gangway/plan/state"
 )

@@ -1,10 +1,10 @@
 package facts
 
 import (
-	"fmt"
 	"slices"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // IsAwaited reports whether a group has an entry in status.openRequests.
@@ -14,8 +14,5 @@ func IsAwaited(all []workloadv1alpha1.OpenRequestsStatus, group string) bool {
 
 // DescribeRequests returns "1 open request", "2 open requests" and so on.
 func DescribeRequests(n int32) string {
-	if n == 1 {
-		return "1 open request"
-	}
-	return fmt.Sprintf("%d open requests", n)
+	return words.Count(int(n), "open request")
 }

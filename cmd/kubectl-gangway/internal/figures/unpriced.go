@@ -13,7 +13,7 @@ func unpricedNotes(g admin.GatewayUsage) []string {
 	if len(g.Unpriced) == 0 {
 		return nil
 	}
-	list := Printable(strings.Join(g.Unpriced[:min(most, len(g.Unpriced))], ", "))
+	list := QuoteUnprintable(strings.Join(g.Unpriced[:min(most, len(g.Unpriced))], ", "))
 	if more := len(g.Unpriced) - most; more > 0 {
 		list += fmt.Sprintf(" and %d more, which kubectl gangway usage -o json lists", more)
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/admin"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // UsageNotes says what the answer to a query lacks.
@@ -25,7 +26,7 @@ func UsageNotes(q spending.Query, gateways []admin.GatewayUsage) (notes []string
 		}
 		notes = append(notes, unpricedNotes(g)...)
 		for _, problem := range g.Problems {
-			notes = append(notes, fmt.Sprintf("Warning: Gateway %s: %s", g.Gateway, Printable(problem)))
+			notes = append(notes, fmt.Sprintf("Warning: Gateway %s: %s", g.Gateway, QuoteUnprintable(problem)))
 		}
 	}
 	return notes
@@ -46,17 +47,17 @@ func OfBudget(b spending.Budget) Budget {
 	if b.Tokens > 0 {
 		amounts = append(amounts, fmt.Sprintf("%d of %d tokens", b.Spent.Tokens(), b.Tokens))
 	}
-	words := Budget{strings.Join(amounts, " and "), "this month", fmt.Sprintf("%d%%", int64(100*b.Ratio(b.Spent)+1e-9))} // 0.29 * 100 is below 29.
+	shown := Budget{strings.Join(amounts, " and "), "this month", fmt.Sprintf("%d%%", int64(100*b.Ratio(b.Spent)+1e-9))} // 0.29 * 100 is below 29.
 	if b.Per == spending.Day {
-		words.Period = "today"
+		shown.Period = "today"
 	}
 	if isSpent := b.CostIsSpent(b.Spent) || b.TokensAreSpent(b.Spent); isSpent && b.Rejects() {
-		words.State = "spent"
+		shown.State = "spent"
 	}
 	if b.Policy != b.FoundBy {
-		words.Period += " under " + Printable(b.Policy)
+		shown.Period += " under " + QuoteUnprintable(b.Policy)
 	}
-	return words
+	return shown
 }
 
 // DecimalsFor returns 2, or 6 for an amount below 1, so that the first few requests do not seem to be free.
@@ -81,9 +82,9 @@ func OrNone(name string) string {
 	return name
 }
 
-// Printable quotes a name with characters that a terminal would not show as they are. An issuer of tokens chooses names.
-func Printable(name string) string {
-	if strings.ContainsFunc(name, func(r rune) bool { return !strconv.IsPrint(r) }) {
+// QuoteUnprintable quotes a name that is not printable. An issuer of tokens chooses names, and two names must not look alike on a bill.
+func QuoteUnprintable(name string) string {
+	if words.Printable(name) != name {
 		return strconv.Quote(name)
 	}
 	return name

@@ -6,6 +6,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // printBacklogs prints what each data plane knows of the servers among which it chooses.
@@ -18,7 +19,7 @@ func printBacklogs(o *cli.Options, backend *adminapi.Share) {
 			if b.Rank != nil {
 				server = describeServer(b.Server, *b.Rank)
 			}
-			table.Add(cli.Cells(plane.Pod, plain(server), strconv.Itoa(b.Sequences), ahead, stateOf(b))...)
+			table.Add(cli.Cells(plane.Pod, words.Printable(server), strconv.Itoa(b.Sequences), ahead, stateOf(b))...)
 		}
 	}
 	if len(table) > 1 {
@@ -27,7 +28,7 @@ func printBacklogs(o *cli.Options, backend *adminapi.Share) {
 	}
 	for _, plane := range backend.DataPlanes {
 		if plane.Problem != "" {
-			fmt.Fprintln(o.ErrOut, "Warning:", plain(plane.Problem))
+			fmt.Fprintln(o.ErrOut, "Warning:", words.Printable(plane.Problem))
 		}
 	}
 }

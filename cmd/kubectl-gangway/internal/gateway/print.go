@@ -6,26 +6,16 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"unicode"
 
 	"k8s.io/apimachinery/pkg/util/duration"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
-// plain keeps the text of routes and data planes from controlling the terminal.
-func plain(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsControl(r) {
-			return ' '
-		}
-		return r
-	}, text)
-}
-
 func problems(o *cli.Options, list []string) cli.Cell {
-	return cli.Cell{Text: plain(strings.Join(list, "; ")), Paint: o.Style().Bad}
+	return cli.Cell{Text: words.Printable(strings.Join(list, "; ")), Paint: o.Style().Bad}
 }
 
 func status(ok bool) string {
@@ -54,7 +44,7 @@ func printGateways(o *cli.Options, gateways []adminapi.Gateway) {
 			fmt.Fprintf(o.Out, "\n%s\n", o.Style().Bold("Problems of "+g.Name+":"))
 		}
 		for _, p := range g.Problems {
-			fmt.Fprintln(o.Out, " ", plain(p))
+			fmt.Fprintln(o.Out, " ", words.Printable(p))
 		}
 	}
 }
@@ -62,7 +52,7 @@ func printGateways(o *cli.Options, gateways []adminapi.Gateway) {
 func printRoutes(o *cli.Options, routes []adminapi.Route) {
 	table := cli.Table{cli.Cells("GATEWAY", "KIND", "ROUTE", "HOSTNAMES", "ACCEPTED", "BACKENDS", "PROBLEMS")}
 	for _, r := range routes {
-		row := cli.Cells(r.Gateway, r.Kind, r.Name, cmp.Or(cli.Shorten(r.Hostnames, 2), "*"), status(r.Accepted), plain(cli.Shorten(r.Backends, 2)))
+		row := cli.Cells(r.Gateway, r.Kind, r.Name, cmp.Or(cli.Shorten(r.Hostnames, 2), "*"), status(r.Accepted), words.Printable(cli.Shorten(r.Backends, 2)))
 		table.Add(append(row, problems(o, r.Problems))...)
 	}
 	table.Write(o.Out, 0)
@@ -75,7 +65,7 @@ func printNodes(o *cli.Options, nodes []adminapi.Node) {
 		if !n.Changed.IsZero() {
 			changed = duration.HumanDuration(max(0, o.Clock.Since(n.Changed))) + " ago"
 		}
-		table.Add(append(cli.Cells(n.Gateway, n.Pod, n.State, plain(n.Version), changed, plain(n.Replica)), problems(o, n.Problems))...)
+		table.Add(append(cli.Cells(n.Gateway, n.Pod, n.State, words.Printable(n.Version), changed, words.Printable(n.Replica)), problems(o, n.Problems))...)
 	}
 	table.Write(o.Out, 0)
 }
@@ -95,9 +85,9 @@ func printExplanations(o *cli.Options, list []adminapi.Explanation) {
 
 func printWay(o *cli.Options, e *adminapi.Explanation) {
 	line := func(label, text string, problems ...string) {
-		fmt.Fprintln(o.Out, o.Style().Bold(fmt.Sprintf("%-9s", label)), plain(text))
+		fmt.Fprintln(o.Out, o.Style().Bold(fmt.Sprintf("%-9s", label)), words.Printable(text))
 		for _, p := range problems {
-			fmt.Fprintf(o.Out, "%9s %s\n", "", o.Style().Bad(plain(p)))
+			fmt.Fprintf(o.Out, "%9s %s\n", "", o.Style().Bad(words.Printable(p)))
 		}
 	}
 	line("Gateway:", e.Gateway)
@@ -195,7 +185,7 @@ func printOthers(o *cli.Options, e *adminapi.Explanation) {
 	fmt.Fprintln(o.Out)
 	table := cli.Table{cli.Cells("NOT CHOSEN", "REASON")}
 	for _, other := range e.Others {
-		table.Add(cli.Cells(other.Name, plain(other.Reason))...)
+		table.Add(cli.Cells(other.Name, words.Printable(other.Reason))...)
 	}
 	table.Write(o.Out, 0)
 	if e.Omitted > 0 {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // printRanks prints a row for each role replica with data-parallel ranks, of which a large one has hundreds.
@@ -26,7 +27,7 @@ func printRanks(o *cli.Options, gateways []adminapi.Traffic) {
 			if len(avoided) == 0 {
 				avoided = []string{"-"}
 			}
-			table.Add(cli.Cells(plain(first.Model), g.Gateway, plain(first.Pod), strconv.Itoa(len(sequences)), cli.Shorten(avoided, 4), strings.Join(sequences, " "))...)
+			table.Add(cli.Cells(words.Printable(first.Model), g.Gateway, words.Printable(first.Pod), strconv.Itoa(len(sequences)), cli.Shorten(avoided, 4), strings.Join(sequences, " "))...)
 		}
 	}
 	printFurther(o, table)

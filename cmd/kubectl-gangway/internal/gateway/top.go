@@ -13,6 +13,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // NewTop returns the command top.
@@ -79,7 +80,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "OPEN", "WAITING", "REQ/S", "ERRORS", "LIMITED", "IN TOK/S", "CACHED", "OUT TOK/S", "TTFT", "TTFT P95", "TPOT")}
 	for _, g := range gateways {
 		for _, warning := range figures.Warnings(g) {
-			fmt.Fprintln(o.ErrOut, "Warning:", plain(warning))
+			fmt.Fprintln(o.ErrOut, "Warning:", words.Printable(warning))
 		}
 		slices.SortStableFunc(g.Models, func(a, b adminapi.Model) int {
 			return cmp.Or(cmp.Compare(b.Open, a.Open), cmp.Compare(b.RequestsPerSecond, a.RequestsPerSecond))
@@ -87,7 +88,7 @@ func printTraffic(o *cli.Options, gateways []adminapi.Traffic) {
 		for _, m := range g.Models {
 			first, firstP95 := figures.Latency(m.TimeToFirstToken)
 			each, _ := figures.Latency(m.TimePerOutputToken)
-			table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(m.Open), strconv.Itoa(m.Waiting),
+			table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(m.Open), strconv.Itoa(m.Waiting),
 				fmt.Sprintf("%.2f", m.RequestsPerSecond), figures.Percent(m.ErrorsPerSecond, m.RequestsPerSecond), figures.Percent(m.LimitedPerSecond, m.RequestsPerSecond),
 				fmt.Sprintf("%.0f", m.InputTokensPerSecond), figures.Percent(m.CachedTokensPerSecond, m.InputTokensPerSecond),
 				fmt.Sprintf("%.0f", m.OutputTokensPerSecond), first, firstP95, each)...)
@@ -112,7 +113,7 @@ func printAliases(o *cli.Options, gateways []adminapi.Traffic) {
 	for _, g := range gateways {
 		for _, alias := range g.Aliases {
 			for _, m := range figures.Compare(alias, g.Models) {
-				table.Add(cli.Cells(figures.Printable(alias.Name), plain(alias.Host), plain(m.Model), g.Gateway, m.Servers, m.Weight, m.Share, m.Requests,
+				table.Add(cli.Cells(figures.QuoteUnprintable(alias.Name), words.Printable(alias.Host), words.Printable(m.Model), g.Gateway, m.Servers, m.Weight, m.Share, m.Requests,
 					m.Errors, m.Refused, m.FirstToken, m.FirstTokenP95, m.PerToken)...)
 			}
 		}
@@ -129,7 +130,7 @@ func printQueues(o *cli.Options, gateways []adminapi.Traffic) {
 		for _, m := range g.Models {
 			if q := m.Queue; q != nil {
 				mean, p95 := figures.Latency(q.Wait)
-				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(q.UsedSlots), mean, p95)...)
+				table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(q.UsedSlots), mean, p95)...)
 			}
 		}
 	}
@@ -144,7 +145,7 @@ func printRoles(o *cli.Options, gateways []adminapi.Traffic) {
 			if r := m.Roles; r != nil {
 				mean, _ := figures.Latency(r.PrefillTime)
 				share := func(part float64) string { return figures.Percent(part, r.RequestsPerSecond) }
-				table.Add(cli.Cells(plain(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
+				table.Add(cli.Cells(words.Printable(m.Name), g.Gateway, strconv.Itoa(r.PrefillOpen), strconv.Itoa(r.DecodeOpen), mean,
 					share(r.TransferredPerSecond), share(r.NoHandOverPerSecond), share(r.NoPrefillPerSecond))...)
 			}
 		}
@@ -156,7 +157,7 @@ func printDrains(o *cli.Options, gateways []adminapi.Traffic) {
 	table := cli.Table{cli.Cells("MODEL", "GATEWAY", "DRAINING POD", "OPEN")}
 	for _, g := range gateways {
 		for _, d := range g.Drains {
-			table.Add(cli.Cells(plain(d.Model), g.Gateway, plain(d.Pod), strconv.Itoa(d.Open))...)
+			table.Add(cli.Cells(words.Printable(d.Model), g.Gateway, words.Printable(d.Pod), strconv.Itoa(d.Open))...)
 		}
 	}
 	printFurther(o, table)
@@ -172,7 +173,7 @@ func printAutoscalers(o *cli.Options, gateways []adminapi.Traffic) {
 			}
 			printed[m.Name] = true
 			for _, a := range m.Autoscalers {
-				table.Add(cli.Cells(plain(m.Name), a.Name, plain(cmp.Or(a.Role, "-")), strconv.Itoa(a.Serving), strconv.Itoa(a.Desired), a.Reason)...)
+				table.Add(cli.Cells(words.Printable(m.Name), a.Name, words.Printable(cmp.Or(a.Role, "-")), strconv.Itoa(a.Serving), strconv.Itoa(a.Desired), a.Reason)...)
 			}
 		}
 	}
@@ -189,7 +190,7 @@ func printClients(o *cli.Options, gateways []adminapi.Traffic) {
 		shown := min(len(g.Clients), maxClients)
 		omitted += len(g.Clients) - shown
 		for _, c := range figures.BusiestFirst(g.Clients)[:shown] {
-			table.Add(cli.Cells(figures.Printable(figures.OrNone(c.Name)), plain(c.Model), g.Gateway, plain(c.Policy), fmt.Sprintf("%.0f", c.InputTokensPerSecond),
+			table.Add(cli.Cells(figures.QuoteUnprintable(figures.OrNone(c.Name)), words.Printable(c.Model), g.Gateway, words.Printable(c.Policy), fmt.Sprintf("%.0f", c.InputTokensPerSecond),
 				figures.Percent(c.CachedTokensPerSecond, c.InputTokensPerSecond), fmt.Sprintf("%.0f", c.OutputTokensPerSecond))...)
 		}
 	}

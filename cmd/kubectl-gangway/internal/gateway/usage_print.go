@@ -97,7 +97,7 @@ func (s usageSheet) writeTable(w io.Writer) {
 	for _, l := range lines {
 		var texts []string
 		for _, c := range columns {
-			texts = append(texts, figures.Printable(figures.OrNone(c.of(l))))
+			texts = append(texts, figures.QuoteUnprintable(figures.OrNone(c.of(l))))
 		}
 		texts = append(texts, numbers(l.Totals, figures.Rounded(l.Cost, decimals))...)
 		budgets := ""
@@ -192,7 +192,7 @@ const monthName = `(jan(uary)?|feb(ruary)?|mar(ch)?|apr(il)?|may|june?|july?|aug
 
 // asText puts an apostrophe before what a spreadsheet would compute or convert.
 func asText(name string) string {
-	name = figures.Printable(name)
+	name = figures.QuoteUnprintable(name)
 	if number.MatchString(name) || dateOrTruth.MatchString(name) {
 		return "'" + name
 	}

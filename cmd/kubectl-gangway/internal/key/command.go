@@ -6,7 +6,6 @@ import (
 	"crypto/rand"
 	"encoding/hex"
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -14,6 +13,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/internal/wire/tokenpolicy"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const long = `Create, list, rotate and revoke the API keys of a TokenPolicy.
@@ -78,10 +78,11 @@ func newRotate(o *cli.Options) *cobra.Command {
 					return "", err
 				}
 				last := e.retire(old, next.Created, time.Duration(overlap))
+				keys, work := words.Plural(len(old), "key", "keys"), words.Plural(len(old), "works", "work")
 				if !last.After(next.Created) {
-					return fmt.Sprintf(" The %s it replaces no longer %s.", plural(len(old), "key", "keys"), plural(len(old), "works", "work")), nil
+					return fmt.Sprintf(" The %s it replaces no longer %s.", keys, work), nil
 				}
-				return fmt.Sprintf(" The %s it replaces %s until %s.", plural(len(old), "key", "keys"), plural(len(old), "works", "work"), formatTime(last)), nil
+				return fmt.Sprintf(" The %s it replaces %s until %s.", keys, work, formatTime(last)), nil
 			})
 		},
 		ValidArgsFunction: s.completeClients,
@@ -110,7 +111,7 @@ func newRevoke(o *cli.Options) *cobra.Command {
 				return err
 			})
 			if err == nil {
-				fmt.Fprintf(o.Out, "Revoked %d %s of %s in the Secret %s.\n", revoked, plural(revoked, "key", "keys"), args[0], name)
+				fmt.Fprintf(o.Out, "Revoked %s of %s in the Secret %s.\n", words.Count(revoked, "key"), args[0], name)
 			}
 			return err
 		},
@@ -159,21 +160,4 @@ func (s *secrets) issue(ctx context.Context, client string, expires expiry, prep
 	return nil
 }
 
-func plural(n int, one, many string) string {
-	if n == 1 {
-		return one
-	}
-	return many
-}
-
 func formatTime(t time.Time) string { return t.UTC().Format("2006-01-02 15:04 MST") }
-
-// printable keeps the text of a Secret from controlling a terminal.
-func printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if r <= ' ' || r > '~' {
-			return '?'
-		}
-		return r
-	}, text)
-}

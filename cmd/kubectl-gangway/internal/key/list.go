@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // ellipsis precedes the last characters of a key in the table.
@@ -91,7 +92,7 @@ func rowsOf(secret string, data map[string][]byte, now time.Time) (rows []row) {
 	owners, isShared := map[string]string{}, map[string]bool{}
 	for _, client := range slices.Sorted(maps.Keys(data)) {
 		for _, l := range (&entry{lines: readLines(data[client])}).keys() {
-			r := row{Secret: secret, Client: client, Ends: printable(l.Ends), Created: l.Created, Expires: l.Expires, Plain: l.IsPlain, Status: statusValid, hash: l.Hash}
+			r := row{Secret: secret, Client: client, Ends: words.Printable(l.Ends), Created: l.Created, Expires: l.Expires, Plain: l.IsPlain, Status: statusValid, hash: l.Hash}
 			switch {
 			case l.problem != nil:
 				r.Status, r.Problem = statusInvalid, "it "+l.problem.Error()

@@ -21,6 +21,7 @@ import (
 	gangwayv1alpha1 "github.com/gangway-serving/gangway/api/gangway/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/origin"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // secrets finds and edits the Secrets with keys.
@@ -167,7 +168,7 @@ func (s *secrets) printNotes(secret *corev1.Secret) {
 // sourceOf returns what else writes a Secret, or "".
 func sourceOf(secret *corev1.Secret) string {
 	if owner := metav1.GetControllerOf(secret); owner != nil {
-		return fmt.Sprintf("the %s %s", printable(owner.Kind), printable(owner.Name))
+		return fmt.Sprintf("the %s %s", words.Printable(owner.Kind), words.Printable(owner.Name))
 	}
 	if tool := cmp.Or(origin.Tool(secret), secret.Labels["app.kubernetes.io/managed-by"]); tool != "" {
 		return tool

@@ -24,6 +24,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/source"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/tenancy"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/shell"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/route"
 )
 
@@ -195,7 +196,7 @@ func (r *runner) choose(m *model.Model, cluster manifest.Cluster) (decision, err
 	}
 	// Admission's own rules judge the names and paths in the flags, also for a dry run of a user who may only read.
 	if errs, _ := admission.ModelServing(d.object, nil, route.Input{}, cluster.HasVolcano); len(errs) > 0 {
-		return decision{}, fmt.Errorf("the flags give an invalid model: %s", manifest.Printable(errs.ToAggregate().Error()))
+		return decision{}, fmt.Errorf("the flags give an invalid model: %s", words.Printable(errs.ToAggregate().Error()))
 	}
 	return d, nil
 }
@@ -237,7 +238,7 @@ func (r *runner) readHub(ctx context.Context, argument string) (_ *hub.Repositor
 
 func (r *runner) printNotes(notes []string) {
 	for _, note := range notes {
-		fmt.Fprintln(r.ErrOut, "note:", manifest.Printable(note))
+		fmt.Fprintln(r.ErrOut, "note:", words.Printable(note))
 	}
 }
 

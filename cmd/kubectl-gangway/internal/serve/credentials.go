@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // Everyone who may read a model sees its variables and flags, so credentials do not belong there. The patterns for flags
@@ -36,7 +36,7 @@ func showsCredential(argument, name string) string {
 	case keyOfEngine.MatchString(name) || commandline.IsFlag(name):
 		way = "write $(NAME) for its value, and give that variable from a Secret in the manifest of --dry-run; for clients, the Gateway can require API keys"
 	}
-	return fmt.Sprintf("%s=... would show a credential to everyone who may read the model: %s", manifest.Printable(argument), way)
+	return fmt.Sprintf("%s=... would show a credential to everyone who may read the model: %s", words.Printable(argument), way)
 }
 
 // credentialNotes has a note for each flag of the engine with a credential. They are no errors, as they are in --env, because

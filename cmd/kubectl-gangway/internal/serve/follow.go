@@ -16,10 +16,10 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
-	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/manifest"
 	"github.com/gangway-serving/gangway/internal/command"
+	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
 	"github.com/gangway-serving/gangway/internal/naming"
-	"github.com/gangway-serving/gangway/internal/spec/weightsfetch"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // interrupted is the exit code of a shell's command after Ctrl-C.
@@ -55,7 +55,7 @@ func (r *runner) follow(ctx context.Context, object *workloadv1alpha1.ModelServi
 		isLate := r.timeout > 0 && r.Clock.Since(p.start) > r.timeout
 		if isLate || s.needsUser || s.stage == workloadv1alpha1.ReasonWeightsFailed && r.podCannotDownload(ctx, ms) {
 			return nil, fmt.Errorf("%s is not Ready: %s; it stays as it is, and this says more: %s",
-				name, manifest.Printable(s.message), r.kubectl(object.Namespace, "gangway", "why", name))
+				name, words.Printable(s.message), r.kubectl(object.Namespace, "gangway", "why", name))
 		}
 		p.show(r.Clock.Now(), s)
 		select {
@@ -159,7 +159,7 @@ type progress struct {
 }
 
 func (p *progress) show(now time.Time, s step) {
-	line := []rune(manifest.Printable(fmt.Sprintf("%6s  %-11s  %s", duration.HumanDuration(now.Sub(p.start)), s.stage, s.message)))
+	line := []rune(words.Printable(fmt.Sprintf("%6s  %-11s  %s", duration.HumanDuration(now.Sub(p.start)), s.stage, s.message)))
 	isNew := s != p.last
 	if s.stage != p.last.stage {
 		p.endLine()

@@ -20,7 +20,7 @@ import (
 // printChoices prints the main ones. The manifest has all.
 func (r *runner) printChoices(c *manifest.Choices) {
 	row := func(label, format string, args ...any) {
-		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", manifest.Printable(fmt.Sprintf(format, args...)))
+		fmt.Fprintf(r.Out, "%-9s %s\n", label+":", words.Printable(fmt.Sprintf(format, args...)))
 	}
 	row("Model", "%s, for %s", c.Title(), c.Model.Task)
 	row("Weights", "%s", c.WeightsReason)

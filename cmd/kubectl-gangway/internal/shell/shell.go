@@ -4,9 +4,9 @@ package shell
 import (
 	"regexp"
 	"strings"
-	"unicode"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/cli"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // Kubectl returns a command for a namespace of the cluster that the flags select, to be run now.
@@ -45,11 +45,5 @@ func Word(text string) string {
 	if plainWord.MatchString(text) {
 		return text
 	}
-	printable := strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, text)
-	return "'" + strings.ReplaceAll(printable, "'", `'\''`) + "'"
+	return "'" + strings.ReplaceAll(words.Printable(text), "'", `'\''`) + "'"
 }

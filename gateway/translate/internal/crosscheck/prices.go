@@ -2,7 +2,6 @@ package crosscheck
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -17,6 +16,7 @@ import (
 	"github.com/gangway-serving/gangway/internal/gateway/policies"
 	"github.com/gangway-serving/gangway/internal/gateway/tokenrules"
 	"github.com/gangway-serving/gangway/internal/wire/spending"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // prices compares the prices of policies with the backends behind them.
@@ -141,10 +141,7 @@ func (p *prices) unpriced(policy cluster.Ref, gateway types.NamespacedName) repo
 	if len(models) == 0 {
 		return report.Problem{}
 	}
-	list := strings.Join(models[:min(most, len(models))], ", ")
-	if more := len(models) - most; more > 0 {
-		list += fmt.Sprintf(" and %d more", more)
-	}
+	list := words.Abridge(models, most)
 	return report.Newf(conditions.ReasonNoPrice,
 		`These models have no price, so no budget in money counts them: %s. Add them to spec.prices, with input: "0" if they are free`, list)
 }

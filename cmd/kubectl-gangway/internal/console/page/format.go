@@ -12,12 +12,13 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/console/fleet"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // functions are those of the templates.
 var functions = template.FuncMap{
 	"grouped":  grouped,
-	"plural":   plural,
+	"countOf":  countOf,
 	"sentence": sentence,
 	"prose":    prose,
 	"tokens":   token.FindAllStringSubmatch,
@@ -55,11 +56,9 @@ func grouped(number any) string {
 	return text
 }
 
-func plural(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return grouped(n) + " " + noun
+// countOf is words.Count with a grouped number.
+func countOf(n int, noun string) string {
+	return grouped(n) + " " + words.Plural(n, noun, noun+"s")
 }
 
 // percentOf returns a length for an SVG.

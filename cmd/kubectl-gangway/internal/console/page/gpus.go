@@ -132,7 +132,7 @@ func gpusHeadline(c census.Census) string {
 	if total == 0 {
 		return "GPUs"
 	}
-	return fmt.Sprintf("%s of %s free", grouped(free), plural(int(total), "GPU"))
+	return fmt.Sprintf("%s of %s free", grouped(free), countOf(int(total), "GPU"))
 }
 
 func (v GPUs) limit(items, most int) int {
@@ -146,7 +146,7 @@ func (v GPUs) poolCard(pool census.Pool, marks map[census.Owner]mark) poolCard {
 	card := poolCard{Pool: pool, Figures: v.figures(pool)}
 	shown := v.limit(len(pool.Holders), maxHolders)
 	if rest := pool.Holders[shown:]; len(rest) > 0 {
-		card.MoreHolders = plural(len(rest), "more holder")
+		card.MoreHolders = countOf(len(rest), "more holder")
 		if idle := census.CountIdle(rest); idle > 0 {
 			card.MoreHolders += fmt.Sprintf(", %d idle", idle)
 		}

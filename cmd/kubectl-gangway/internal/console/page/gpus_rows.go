@@ -133,7 +133,7 @@ func poolBar(pool census.Pool, marks map[census.Owner]mark) []block {
 	for i, h := range pool.Holders {
 		if i == maxHolders || 100*h.GPUs < 4*room {
 			rest := census.Sum(pool.Holders[i:]).GPUs
-			label := plural(len(pool.Holders)-i, "small holder")
+			label := countOf(len(pool.Holders)-i, "small holder")
 			blocks = append(blocks, block{Class: "tool", Label: label, Title: fmt.Sprintf("%s: %d", label, rest), GPUs: rest})
 			break
 		}

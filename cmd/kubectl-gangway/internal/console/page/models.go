@@ -14,6 +14,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/diagnosis"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/figures"
 	"github.com/gangway-serving/gangway/internal/wire/adminapi"
+	"github.com/gangway-serving/gangway/internal/words"
 	"github.com/gangway-serving/gangway/plan/explain"
 )
 
@@ -167,16 +168,13 @@ func (out *modelsValues) count(models []fleet.Model) {
 	}
 	out.Namespaces, out.GPUShare = len(namespaces), percentOf(float64(out.ServingGPUs), float64(out.GPUs))
 	first := out.Counts[0]
-	subject, is, needs := fmt.Sprintf("%s of %s", grouped(first.N), plural(len(models), "model")), "are", "need"
-	if first.N == 1 {
-		is, needs = "is", "needs"
-	}
+	subject := fmt.Sprintf("%s of %s", grouped(first.N), countOf(len(models), "model"))
 	out.Tone = min(first.Tone, fleet.Serving)
 	switch out.Tone {
 	case fleet.Failing:
-		out.Headline = subject + " " + needs + " attention"
+		out.Headline = subject + words.Plural(first.N, " needs", " need") + " attention"
 	case fleet.Changing:
-		out.Headline = subject + " " + is + " changing"
+		out.Headline = subject + words.Plural(first.N, " is", " are") + " changing"
 	default:
 		out.Headline = "All models are ready"
 	}
@@ -242,7 +240,7 @@ func clientRows(r meter.Reading, isShown func(model string) bool) (rows []client
 	tokens := func(c adminapi.Client) float64 { return c.InputTokensPerSecond + c.OutputTokensPerSecond }
 	for _, c := range all[:min(len(all), maxClients)] {
 		rows = append(rows, clientRow{
-			Name: figures.Printable(figures.OrNone(c.Name)), Model: c.Model, Input: whole(c.InputTokensPerSecond), Output: whole(c.OutputTokensPerSecond),
+			Name: figures.QuoteUnprintable(figures.OrNone(c.Name)), Model: c.Model, Input: whole(c.InputTokensPerSecond), Output: whole(c.OutputTokensPerSecond),
 			Cached: roughPercent(c.CachedTokensPerSecond, c.InputTokensPerSecond), Bar: percentOf(tokens(c), tokens(all[0])),
 		})
 	}

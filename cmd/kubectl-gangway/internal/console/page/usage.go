@@ -131,7 +131,7 @@ func tableOf(title, column string, gateways []admin.GatewayUsage, price func(spe
 	for _, g := range gateways {
 		for _, r := range g.Rows {
 			scope := scopeOf(g.Gateway, r.Policy)
-			t.Rows = append(t.Rows, usageRow{Name: figures.Printable(name(r)), Scope: scope, Totals: r.Totals, Price: price(r.Cost)})
+			t.Rows = append(t.Rows, usageRow{Name: figures.QuoteUnprintable(name(r)), Scope: scope, Totals: r.Totals, Price: price(r.Cost)})
 			scopes[scope], hasCost = true, hasCost || !r.Cost.IsZero()
 		}
 	}
@@ -165,7 +165,7 @@ const nearlySpent = 0.8
 func budgetsOf(gateways []admin.GatewayUsage) (all []budget) {
 	for _, g := range gateways {
 		for _, b := range g.Budgets {
-			out := budget{Budget: figures.OfBudget(b), Client: figures.Printable(figures.OrNone(b.Client)), Tone: fleet.Serving, ratio: b.Ratio(b.Spent)}
+			out := budget{Budget: figures.OfBudget(b), Client: figures.QuoteUnprintable(figures.OrNone(b.Client)), Tone: fleet.Serving, ratio: b.Ratio(b.Spent)}
 			out.Bar = percentOf(out.ratio, 1)
 			if len(gateways) > 1 {
 				out.Scope = scopeOf(g.Gateway, "")

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // checkExpertParallel says why the model cannot have --expert-parallel.
@@ -13,7 +14,7 @@ func (c *Choices) checkExpertParallel() error {
 	case !c.Size.ExpertParallel:
 		return nil
 	case len(sizes) > 0:
-		return fmt.Errorf("--expert-parallel chooses the parallel sizes: remove it, or %s", Printable(sizes.String()))
+		return fmt.Errorf("--expert-parallel chooses the parallel sizes: remove it, or %s", words.Printable(sizes.String()))
 	case m.Shape.IsKnown() && !m.Experts.Exist:
 		return fmt.Errorf("%s is no mixture of experts: remove --expert-parallel, and use --replicas for more copies", m.Model)
 	default:

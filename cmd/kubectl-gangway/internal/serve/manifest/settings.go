@@ -12,6 +12,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 const sequencesFlag = "--max-num-seqs"
@@ -90,7 +91,7 @@ func (r *settingsReader) number(least, most float64, rule string, names ...strin
 	}
 	n, err := parseNumber(value)
 	if isInRange := n >= least && n <= most; err != nil || !isInRange {
-		r.errs = append(r.errs, fmt.Errorf("the engine would refuse %s=%s: use %s", names[0], Printable(value), rule))
+		r.errs = append(r.errs, fmt.Errorf("the engine would refuse %s=%s: use %s", names[0], words.Printable(value), rule))
 		return 0
 	}
 	return n

@@ -8,6 +8,7 @@ import (
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/model"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/serve/sizing"
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 // runsKnownCode reports whether the model runs with the code that the pinned vLLM has for its architecture.
@@ -54,7 +55,7 @@ func (c *Choices) adaptToFormat() {
 
 // checkParallelSizes refuses the user's sizes with which the engine is known to exit.
 func (c *Choices) checkParallelSizes(s sizing.Settings) error {
-	m, written := c.Model, Printable(c.written.Layout().Sizes.String())
+	m, written := c.Model, words.Printable(c.written.Layout().Sizes.String())
 	switch {
 	case s.Tensor == 0:
 	case !m.Shape.DividesAttention(s.Tensor):

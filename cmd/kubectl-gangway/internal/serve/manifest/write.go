@@ -8,9 +8,10 @@ import (
 	"strconv"
 	"strings"
 	"text/template"
-	"unicode"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/gangway-serving/gangway/internal/words"
 )
 
 //go:embed modelserving.tmpl
@@ -52,21 +53,11 @@ const commentWidth = 120
 func comment(indent int, text string) string {
 	prefix := strings.Repeat(" ", indent) + "#"
 	lines := []string{prefix}
-	for word := range strings.FieldsSeq(Printable(text)) {
+	for word := range strings.FieldsSeq(words.Printable(text)) {
 		if last := lines[len(lines)-1]; last != prefix && len(last)+1+len(word) > commentWidth {
 			lines = append(lines, prefix)
 		}
 		lines[len(lines)-1] += " " + word
 	}
 	return strings.Join(lines, "\n")
-}
-
-// Printable replaces each character that would start a line or control a terminal with a space.
-func Printable(text string) string {
-	return strings.Map(func(r rune) rune {
-		if unicode.IsPrint(r) {
-			return r
-		}
-		return ' '
-	}, text)
 }

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/gangway-serving/gangway/internal/testing/prompts"
 	"github.com/gangway-serving/gangway/internal/wire/demand"
+	"github.com/gangway-serving/gangway/proxy/internal/simulation/prompts"
 )
 
 var traceFile = flag.String("prompts", "", "a `file` with a trace in the format of Mooncake")

@@ -1,5 +1,4 @@
-// Package llamacpp starts the server of llama.cpp for benchmarks.
-package llamacpp
+package proxy
 
 import (
 	"context"
@@ -12,8 +11,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// Start runs a server with one thread and 4 slots until the benchmark ends, and waits until it has loaded the model.
-func Start(b *testing.B, model string, tokensPerSlot int) netip.AddrPort {
+// startLlamaServer runs the server of llama.cpp with one thread and 4 slots until the benchmark ends, and waits until it has loaded the model.
+func startLlamaServer(b *testing.B, model string, tokensPerSlot int) netip.AddrPort {
 	b.Helper()
 	root, err := gangwaytesting.Root()
 	if err != nil {

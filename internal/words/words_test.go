@@ -1,0 +1,23 @@
+package words
+
+import "testing"
+
+func TestWords(t *testing.T) {
+	names := []string{"a", "b", "c"}
+	for _, c := range []struct{ got, want string }{
+		{Count(0, "Pod"), "0 Pods"},
+		{Count(1, "Pod"), "1 Pod"},
+		{Plural(2, "is", "are"), "are"},
+		{Join(names), "a, b and c"},
+		{Abridge(nil, 2), ""},
+		{Abridge(names, 3), "a, b, c"},
+		{Abridge(names, 2), "a, b and 1 more"},
+		{Printable("Zoë 模型"), "Zoë 模型"},
+		{Printable("a\x1b[2J\nb\u2028c\u202ed\u009b"), "a [2J b c d "},
+		{Printable("a\xff"), "a\ufffd"},
+	} {
+		if c.got != c.want {
+			t.Errorf("got %q, want %q", c.got, c.want)
+		}
+	}
+}
