@@ -40,7 +40,7 @@ var (
 	})
 	warnAliasNotShared = newRule(Rule{
 		ID: "alias-not-shared", Effect: Warns, Field: "spec.gatewayRef.aliases",
-		Requirement: "two models list a name without sharing it, so that the one with most of its requests gets all",
+		Requirement: "two models list a name without sharing it, so the model with the larger share gets all requests",
 		Example:     "weight is removed from one of two models with the same alias",
 		Fix:         "give both models a weight, or remove the alias from one",
 	})

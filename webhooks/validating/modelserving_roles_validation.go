@@ -46,7 +46,7 @@ var (
 	ruleWorkerTemplate = newRule(Rule{
 		ID: "worker-template", Effect: Rejects, Field: "spec.template.roles[].workerTemplate",
 		Requirement: "a role with workers must have a workerTemplate",
-		Example:     "workerReplicas: 1 without workerTemplate",
+		Example:     "workerReplicas: 1 without workerTemplate, unless the plugin vllm or sglang derives it from the entryTemplate",
 		Fix:         "add workerTemplate, or set workerReplicas to 0",
 	})
 	ruleRecoveryPolicy = newRule(Rule{

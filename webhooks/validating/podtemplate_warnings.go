@@ -19,7 +19,7 @@ import (
 var (
 	warnPodRestartPolicy = newRule(Rule{
 		ID: "pod-restart-policy", Effect: Warns, Field: "*Template.spec[.containers[]].restartPolicy",
-		Requirement: "with another policy than Always, a container that ends may stay down until all of its Pod have ended, and the Pod cannot be updated in place",
+		Requirement: "unless it is Always, a container that ends may stay down until all containers of the Pod have ended, and the Pod cannot be updated in place",
 		Example:     "restartPolicy: Never",
 		Fix:         "remove it; spec.recoveryPolicy defines what happens after a failure",
 	})

@@ -23,7 +23,7 @@ var (
 	})
 	warnPluginBegins = newRule(Rule{
 		ID: "engine-plugin-begins", Effect: Warns, Field: "*Template.spec.containers[].command",
-		Requirement: "an earlier release has ignored the plugin, which from this edit on replaces the entrypoint of the image",
+		Requirement: "this edit turns on a plugin that an earlier release ignored, and the plugin replaces the image's entrypoint",
 		Example:     "a new tag for a model of 0.3.0 that lists the plugin vllm",
 		Fix:         "remove the plugin, or write the entrypoint as the command",
 	})

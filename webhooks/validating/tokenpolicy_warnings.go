@@ -32,7 +32,7 @@ var (
 	})
 	warnValueOfNoIssuer = newRule(Rule{
 		ID: "claim-value-issuer", Effect: Warns, Field: "spec.clients[].claimValues[] (TokenPolicy)",
-		Requirement: "counts for no issuer if each has a name, and the value begins with none of them",
+		Requirement: "if all issuers have names, a value that does not begin with an issuer's name matches no token",
 		Example:     "/staff/research, and one issuer with name: staff",
 		Fix:         "write it as NAME:VALUE",
 	})
