@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -113,30 +112,6 @@ func (d *disaggregated) wantNoCrash(t *testing.T) {
 	if n := d.crashes(t); n > 0 {
 		t.Fatalf("%d engines have crashed; see %s/logs/%s-*", n, local.Dir(), d.GetNamespace())
 	}
-}
-
-// metric returns the value of one of the engine's own metrics.
-func (d *disaggregated) metric(t *testing.T, pod *corev1.Pod, name string) float64 {
-	t.Helper()
-	value, found := d.findMetric(t, pod, name)
-	if !found {
-		t.Fatalf("%s has no metric %s", pod.Name, name)
-	}
-	return value
-}
-
-func (d *disaggregated) findMetric(t *testing.T, pod *corev1.Pod, name string) (value float64, found bool) {
-	t.Helper()
-	for line := range strings.Lines(string(d.send(t, pod, http.MethodGet, "/metrics", "").Body)) {
-		if strings.HasPrefix(line, d.engine().Name+":"+name+"{") {
-			value, err := strconv.ParseFloat(strings.TrimSpace(line[strings.LastIndexByte(line, ' '):]), 64)
-			if err != nil {
-				t.Fatal(err)
-			}
-			return value, true
-		}
-	}
-	return 0, false
 }
 
 func (d *disaggregated) waitNoBlocksHeld(t *testing.T) {

@@ -3,11 +3,8 @@ package gateway
 import (
 	"context"
 	"encoding/csv"
-	"errors"
 	"fmt"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -19,13 +16,8 @@ import (
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 
-// speechPage follows docs/guides/speech.md in a folder of its own.
-type speechPage struct {
-	*newcomer
-	text, folder string
-	// here puts the names and the address of the test in the place of the page's.
-	here *strings.Replacer
-}
+// speechPage follows docs/guides/speech.md.
+type speechPage struct{ *guideReader }
 
 // The real vLLM runs the real whisper-tiny, once from the page's command and once from its manifest.
 func TestVLLMGuideToSpeech(t *testing.T) {
@@ -39,7 +31,7 @@ func TestVLLMGuideToSpeech(t *testing.T) {
 		t.Parallel()
 		p := newSpeechPage(t)
 		command, want, _ := strings.Cut(codeUnder(t, p.text, "Speech to text")[0], "\n")
-		output := p.mustRun(t, strings.TrimPrefix(command, "$ ")+" --secret=hub --timeout=15m 2>&1")
+		output := p.mustRun(t, strings.TrimPrefix(command, "$ ")+" 2>&1")
 		if !strings.HasPrefix(output, strings.TrimSuffix(want, "...\n")) {
 			t.Errorf("the page shows:\n%s", want)
 		}
@@ -59,41 +51,15 @@ func TestVLLMGuideToSpeech(t *testing.T) {
 }
 
 func newSpeechPage(t *testing.T) *speechPage {
-	p := &speechPage{newcomer: newNewcomer(t, realHub), text: string(readRepositoryFile(t, "docs/guides/speech.md")), folder: t.TempDir()}
-	p.env = append(p.env, "no_proxy="+os.Getenv("no_proxy")+",.internal", "KUBECONFIG="+filepath.Join(p.folder, "kubeconfig"),
-		"PATH="+filepath.Join(root, "bin")+":"+filepath.Join(root, "bin/assets")+":"+os.Getenv("PATH"))
-	p.here = strings.NewReplacer(
-		"name: llm,", "name: "+gatewayName+",", "llm.default.internal", "llm."+p.namespace+".internal",
-		"localhost:8080", fmt.Sprintf("%s:%d", addressOf(makeGateway(p.namespace)), httpPort),
-		"weights: {", "weights: {secretName: hub, ", "gangway usage", "gangway usage -n "+p.namespace)
-	p.mustRun(t, fmt.Sprintf("cp %q kubeconfig; kubectl config set-context --current --namespace=%s", local.Kubeconfig(), p.namespace))
+	p := &speechPage{newGuideReader(t, "docs/guides/speech.md")}
 	// The price comes before the model, so a data plane that knows the model has the price too.
 	p.mustRun(t, codeUnder(t, p.text, "Set a price")[0])
 	return p
 }
 
-func (p *speechPage) run(t *testing.T, script string) (string, error) {
-	return runWith(t, p.env, "env", "--chdir="+p.folder, "bash", "-ec", p.here.Replace(script))
-}
-
-func (p *speechPage) mustRun(t *testing.T, script string) string {
-	t.Helper()
-	output, err := p.run(t, script)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return output
-}
-
 // transcribe expects the page's output from each of its commands, and returns the command that sends the recording.
 func (p *speechPage) transcribe(t *testing.T) (curl string) {
-	session := strings.ReplaceAll(codeUnder(t, p.text, "Transcribe a recording")[0], "\\\n", "")
-	for _, example := range strings.Split(session, "$ ")[1:] {
-		command, want, _ := strings.Cut(example, "\n")
-		gangwaytesting.Eventually(t, command, func(context.Context) error {
-			got, err := p.run(t, command)
-			return errors.Join(err, gangwaytesting.Equal(strings.TrimSpace(want), strings.TrimSpace(got)))
-		})
+	for _, command := range p.replay(t, codeUnder(t, p.text, "Transcribe a recording")[0]) {
 		if strings.HasPrefix(command, "curl ") {
 			curl = command + " --silent"
 		}

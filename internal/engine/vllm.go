@@ -79,6 +79,9 @@ const (
 const (
 	// VLLMConnectorFlag says how the cache gets from prefill to decode.
 	VLLMConnectorFlag = "--kv-transfer-config"
+	// VLLMOffloadFlag has the GiB of ordinary memory in which each data-parallel rank keeps more of its cache. vLLM does that with
+	// a connector, which silently replaces the one in VLLMConnectorFlag.
+	VLLMOffloadFlag = "--kv-offloading-size"
 	// VLLMShutdownFlag sets how many seconds vLLM waits for open requests at SIGTERM. Without it, vLLM 0.18 and later aborts
 	// them. Earlier versions do not start with that flag, and their open requests hang until SIGKILL.
 	VLLMShutdownFlag = "--shutdown-timeout"

@@ -45,6 +45,12 @@ var (
 		Example:     "prefillDecode with a vLLM without --kv-transfer-config",
 		Fix:         "add the flag that the message names",
 	})
+	warnReplacedConnector = newRule(Rule{
+		ID: "prefill-offloading", Effect: Warns, Field: "spec.template.roles.entryTemplate",
+		Requirement: "with " + engine.VLLMOffloadFlag + ", vLLM drops the connector between prefill and decode",
+		Example:     "prefillDecode with --kv-offloading-size=16",
+		Fix:         "remove that flag",
+	})
 	warnBootstrapPort = newRule(Rule{
 		ID: "prefill-bootstrap-port", Effect: Warns, Field: "spec.template.roles.entryTemplate",
 		Requirement: "Gangway cannot read the bootstrap port of SGLang, and uses the default",
@@ -108,6 +114,12 @@ func mayHandOver(role *workloadv1alpha1.Role, protocol workloadv1alpha1.PrefillD
 	})
 }
 
+func offloadsCache(role *workloadv1alpha1.Role) bool {
+	return slices.ContainsFunc(role.EntryTemplate.Spec.Containers, func(c corev1.Container) bool {
+		return commandline.Text(&c).Has(engine.VLLMOffloadFlag)
+	})
+}
+
 func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (warnings []Warning) {
 	settings := prefilldecode.Of(ms)
 	if settings.Protocol == "" || len(validatePrefillDecode(ms)) > 0 {
@@ -121,6 +133,9 @@ func prefillDecodeWarnings(ms *workloadv1alpha1.ModelServing, s ClusterState) (w
 		needs := func(phase engine.Phase, example string) {
 			if !mayHandOver(role, settings.Protocol, phase) {
 				warnings = append(warnings, warnNoConnector.warn(path, "add %s", example))
+			}
+			if offloadsCache(role) {
+				warnings = append(warnings, warnReplacedConnector.warn(path, "%s", warnReplacedConnector.Fix))
 			}
 		}
 		switch isVLLM := settings.Protocol == workloadv1alpha1.ProtocolVLLM; {

@@ -50,6 +50,8 @@ func prefillMessages() []messageCase {
 		createdIn("prefillDecode without a protocol and with unknown roles", disaggregated(prefillDecode{PrefillRole: "prefil", DecodeRole: "d"}, "", ""), own),
 		createdIn("equal roles, another front role, and short prompts with SGLang", front, own),
 		createdIn("vLLM without connectors, behind another Gateway", disaggregated(ofVLLM, "", ""), controlledBy(otherController)),
+		createdIn("both roles offload their caches",
+			disaggregated(ofVLLM, connector+" --kv-offloading-size=16", connector+" --kv_offloading_size 16"), own),
 		createdIn("prefillDecode with Envoy", disaggregated(ofVLLM, connector, connector), envoy),
 		createdIn("SGLang with swapped modes and a variable as its bootstrap port",
 			disaggregated(ofSGLang, "--disaggregation-mode decode --disaggregation-bootstrap-port=$(PORT)", "--disaggregation-mode=prefill"), own),

@@ -295,6 +295,8 @@ func cannotHandOver(engine *process, server balancing.Server, pair *balancing.Pr
 	switch {
 	case isVLLM && !strings.Contains(engine.flag("--kv-transfer-config"), "NixlConnector"):
 		return errors.New("the engine has no connector")
+	case engine.flag("--kv-offloading-size") != "":
+		return errors.New("offloading has replaced the connector")
 	case isVLLM && isPrefill && engine.env["VLLM_NIXL_SIDE_CHANNEL_HOST"] == "":
 		return errors.New("the side channel is on localhost")
 	case isVLLM:

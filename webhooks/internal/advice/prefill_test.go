@@ -31,6 +31,11 @@ var prefillEntries = []entry{
 		advice: ways{`add --kv-transfer-config={"kv_connector":"NixlConnector","kv_role":"kv_producer"}`: `container.args.+: ` + producer},
 	},
 	{
+		rule: "prefill-offloading", harm: handoverFails, because: "replaced the connector",
+		given:  given(modelServing, twoRoles, plugin, prefillDecode, `container.args.+: --kv-offloading-size=16`),
+		advice: ways{`remove that flag`: `container.args.2: null`},
+	},
+	{
 		rule: "prefill-bootstrap-port", harm: handoverFails, because: "bootstrap port 8998",
 		given: given(modelServing, twoRoles, sglang, sglangPair,
 			`cluster.variables: {PORT: "9000"}, container.envFrom: [{configMapRef: {name: ports}}], container.args.+: --disaggregation-bootstrap-port=$(PORT)`),

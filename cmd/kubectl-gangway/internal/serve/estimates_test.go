@@ -208,4 +208,9 @@ func TestOrdinaryMemory(t *testing.T) {
 	serve(onCPU+" --limits=memory=2Gi").succeeds("below the estimate of 5Gi", killed)
 	serve(onCPU + " --limits=memory=5Gi").succeeds().lacks(killed)
 	serve(qwen + " --gpus=2 -- --cpu-offload-gb=4").succeeds("memory: 20Gi")
+	serve(qwen + " --gpus=2 -- --kv-offloading-size=16").succeeds("memory: 28Gi")
+	serve(qwen + " --gpus=2 --nodes=2 -- --kv-offloading-size=16").succeeds("memory: 14Gi")
+	serve(qwen + " -- -dp 2 --kv_offloading_size 16").succeeds("memory: 44Gi")
+	serve(qwen + " --limits=memory=16Gi -- --kv-offloading-size=16").succeeds(killed)
+	serve(qwen + " -- --kv-offloading-size=16Gi").fails("use a number of GiB")
 }

@@ -1,7 +1,9 @@
 import os
 import time
 
+from vllm.platforms import PlatformEnum
 from vllm.v1.core.sched.output import SchedulerOutput
+from vllm.v1.kv_offload.cpu.platforms.factory import DeviceRuntimeFactory
 from vllm.v1.worker import cpu_worker
 from vllm.v1.worker.cpu_worker import CPUWorker
 
@@ -14,6 +16,8 @@ STEP_SECONDS = float(os.environ.get("PLAINCPU_STEP_SECONDS", "0"))
 
 # vLLM wants a NUMA node for each data-parallel rank.
 setattr(cpu_worker, "get_worker_memory_nodes", lambda _assigned: [0])  # noqa: B010
+
+DeviceRuntimeFactory.register(PlatformEnum.CPU, "plaincpu.offload", "Runtime")
 
 
 class Worker(CPUWorker):

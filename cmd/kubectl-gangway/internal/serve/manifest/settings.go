@@ -32,7 +32,7 @@ func (c *Choices) readSettings() (sizing.Settings, error) {
 	}
 	s := read()
 	s.Precision.Model, s.Precision.Cache = r.numberBytes("--dtype"), r.numberBytes("--kv-cache-dtype")
-	s.WeightBits, s.OffloadedBytes = bitsOf(r.text("--quantization", "-q")), r.number(0, 1<<20, "a number of GiB, such as 10", "--cpu-offload-gb")*sizing.GiB
+	s.WeightBits, s.OffloadedBytes = bitsOf(r.text("--quantization", "-q")), r.gibibytes("--cpu-offload-gb")
 	sizes := c.written.Layout().Sizes
 	if _, isExact := sizes.Product(); isExact && len(sizes) > 0 {
 		s.Tensor, s.Pipeline, s.Data = max(s.Tensor, 1), max(s.Pipeline, 1), max(s.Data, 1)
@@ -53,6 +53,7 @@ func (r *settingsReader) vllm() sizing.Settings {
 		Precision:   model.Precision{State: cmp.Or(r.numberBytes("--mamba-ssm-cache-dtype"), r.numberBytes("--mamba-cache-dtype"))},
 		SkipsVision: r.Has("--language-model-only"),
 		Sequences:   r.count(sequencesFlag), BatchTokens: r.count("--max-num-batched-tokens"),
+		HostCacheBytes: r.gibibytes(engine.VLLMOffloadFlag),
 	}
 }
 
@@ -99,6 +100,11 @@ func (r *settingsReader) number(least, most float64, rule string, names ...strin
 
 func (r *settingsReader) count(names ...string) int {
 	return int(r.number(1, 1<<30, "a whole number from 1 on", names...))
+}
+
+// gibibytes returns the bytes of a flag that counts in GiB.
+func (r *settingsReader) gibibytes(name string) float64 {
+	return r.number(0, 1<<20, "a number of GiB, such as 10", name) * sizing.GiB
 }
 
 func (r *settingsReader) share(names ...string) float64 {

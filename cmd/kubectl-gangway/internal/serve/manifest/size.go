@@ -55,7 +55,8 @@ func (c *Choices) chooseGPUs(nodes []corev1.Node, size sizing.Wish) error {
 		return err
 	}
 	c.Layout, c.SizeReason = l, "An estimate: "+l.Arithmetic(m, size.Context)+"."
-	hostGiB := hostGiBOfGPU + int(math.Ceil(size.Settings.OffloadedBytes/sizing.GiB))
+	offloadedByGPU := size.Settings.OffloadedBytes + size.Settings.HostCacheBytes/float64(l.Tensor*l.Pipeline)
+	hostGiB := hostGiBOfGPU + int(math.Ceil(offloadedByGPU/sizing.GiB))
 	c.addRequests(c.GPUsOfPod(), hostGiB*c.GPUsOfPod())
 	c.sequences = l.Sequences(m)
 	c.explainEstimate(size)

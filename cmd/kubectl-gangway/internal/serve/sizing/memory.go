@@ -37,6 +37,8 @@ type Settings struct {
 	// CacheBytes is the size of the cache on each GPU, and OffloadedBytes are the weights of each that stay on the host.
 	CacheBytes, OffloadedBytes float64
 	Precision                  model.Precision
+	// HostCacheBytes is the cache that each data-parallel rank keeps on its hosts.
+	HostCacheBytes float64
 	// WeightBits is the size to which the engine quantizes the weights while it loads them.
 	WeightBits  int
 	SkipsVision bool

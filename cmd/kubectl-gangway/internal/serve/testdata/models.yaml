@@ -538,6 +538,14 @@
   files: {model.safetensors: 3.09, model.fp32-00001-of-00002.safetensors: 4.99, pytorch_model.bin: 3.09}
   config: {model_type: whisper, architectures: [WhisperForConditionalGeneration], encoder_layers: 32, encoder_attention_heads: 20, max_source_positions: 1500, is_encoder_decoder: true, decoder_layers: 32, decoder_attention_heads: 20, d_model: 1280, max_target_positions: 448}
   task: transcription
+- name: HuggingFaceTB/SmolVLM-256M-Instruct
+  tag: image-text-to-text
+  source: config.json
+  files: {model.safetensors: 0.513}
+  config: {model_type: idefics3, architectures: [Idefics3ForConditionalGeneration], text_config: {model_type: llama, num_hidden_layers: 30, num_attention_heads: 9, num_key_value_heads: 3, hidden_size: 576, intermediate_size: 1536, max_position_embeddings: 8192, head_dim: 64}, vision_config: {}}
+  markers: "add_generation_prompt"
+  vllm: "- -"
+  sglang: "auto auto"
 - name: openai/whisper-tiny
   tag: automatic-speech-recognition
   source: config.json
