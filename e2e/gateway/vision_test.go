@@ -25,6 +25,7 @@ func TestVLLMGuideToVision(t *testing.T) {
 	requiresVLLM(t)
 	t.Parallel()
 	p := newGuideReader(t, "docs/guides/vision.md")
+	p.mustRun(t, "kubectl patch tokenpolicy clients --type=merge --patch='spec: {usage: {}}'")
 	p.mustRun(t, codeUnder(t, p.text, "A vision model and its uploads")[0])
 	blocks := codeUnder(t, p.text, "Ask about an image")
 	ask, usage := strings.Replace(blocks[0], "curl ", "curl --write-out '%{http_code}' ", 1), blocks[1]

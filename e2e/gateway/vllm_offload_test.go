@@ -2,6 +2,7 @@ package gateway
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"net/http"
 	"regexp"
 	"slices"
@@ -27,7 +28,7 @@ func TestVLLMPromptsReturnToAnOffloadedCache(t *testing.T) {
 	m.server().Args = slices.Concat(m.server().Args, f.engine().SmallCache, []string{flag + "0.05", "--enable-prompt-tokens-details"})
 	f.deploy(t)
 
-	// ask reports whether the prompt was cached. Each prompt has its own letter from the first token on.
+	// ask reports whether the prompt was cached. Two letters are one token, so the prompts differ from their first token on.
 	ask := func(prompt int) bool {
 		text := strings.Repeat(fmt.Sprintf(" %c%c", 'a'+prompt/26, 'a'+prompt%26), tokens)
 		r := f.send(t, nil, http.MethodPost, "/v1/completions", fmt.Sprintf(`{"model": "llm", "max_tokens": 1, "prompt": %q}`, text))
@@ -43,7 +44,8 @@ func TestVLLMPromptsReturnToAnOffloadedCache(t *testing.T) {
 		for i := range prompts {
 			ask(round*prompts + i)
 		}
-		for i := range prompts {
+		// In the same order, servers that merely take turns would get the same prompts.
+		for _, i := range rand.New(rand.NewPCG(1, uint64(round))).Perm(prompts) {
 			if ask(round*prompts + i) {
 				hits++
 			}
