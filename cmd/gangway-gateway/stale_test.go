@@ -18,8 +18,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/yaml"
 
+	"github.com/gangway-serving/gangway/cmd/internal/outage"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/outage"
 )
 
 var releasedDataPlane = flag.String("data-plane", "", "Test the hand-over with this gangway-proxy, for example that of a release.")

@@ -12,8 +12,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/gangway-serving/gangway/certs"
+	"github.com/gangway-serving/gangway/cmd/internal/outage"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
-	"github.com/gangway-serving/gangway/internal/testing/outage"
 	"github.com/gangway-serving/gangway/webhooks"
 )
 

@@ -211,6 +211,9 @@ func TestOrdinaryMemory(t *testing.T) {
 	serve(qwen + " --gpus=2 -- --kv-offloading-size=16").succeeds("memory: 28Gi")
 	serve(qwen + " --gpus=2 --nodes=2 -- --kv-offloading-size=16").succeeds("memory: 14Gi")
 	serve(qwen + " -- -dp 2 --kv_offloading_size 16").succeeds("memory: 44Gi")
+	serve(qwen + " -- -pcp 2 --kv-offloading-size=16").succeeds("memory: 28Gi")
+	serve(qwen + " --gpus=2 -- --kv-offloading-size=16 --kv-offloading-backend=lmcache").succeeds("memory: 12Gi")
+	serve(onCPU + " -- --kv-offloading-size=16").succeeds("offloads only the cache of a GPU")
 	serve(qwen + " --limits=memory=16Gi -- --kv-offloading-size=16").succeeds(killed)
 	serve(qwen + " -- --kv-offloading-size=16Gi").fails("use a number of GiB")
 }

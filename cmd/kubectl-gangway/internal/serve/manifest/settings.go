@@ -43,18 +43,26 @@ func (c *Choices) readSettings() (sizing.Settings, error) {
 }
 
 func (r *settingsReader) vllm() sizing.Settings {
+	contextParts := max(r.count(engine.VLLMContextSizeFlag, "-pcp"), 1)
 	return sizing.Settings{
 		Tensor: r.count("--tensor-parallel-size", "-tp"), Pipeline: r.count("--pipeline-parallel-size", "-pp"),
 		// For the memory, the ranks of a prompt's parts are like data-parallel ones.
-		Data:        max(r.count(engine.VLLMDataSizeFlag, "-dp"), 1) * max(r.count(engine.VLLMContextSizeFlag, "-pcp"), 1),
+		Data:        max(r.count(engine.VLLMDataSizeFlag, "-dp"), 1) * contextParts,
 		CacheParts:  r.count("--decode-context-parallel-size", "-dcp"),
 		Share:       r.share("--gpu-memory-utilization", "--device-memory-utilization"),
 		CacheBytes:  r.number(0, 1<<50, "a number of bytes, such as 8G", "--kv-cache-memory-bytes"),
 		Precision:   model.Precision{State: cmp.Or(r.numberBytes("--mamba-ssm-cache-dtype"), r.numberBytes("--mamba-cache-dtype"))},
 		SkipsVision: r.Has("--language-model-only"),
 		Sequences:   r.count(sequencesFlag), BatchTokens: r.count("--max-num-batched-tokens"),
-		HostCacheBytes: r.gibibytes(engine.VLLMOffloadFlag),
+		HostCacheBytes: r.hostCacheBytes() / float64(contextParts),
 	}
+}
+
+func (r *settingsReader) hostCacheBytes() float64 {
+	if r.text("--kv-offloading-backend") == "lmcache" {
+		return 0 // A separate server keeps that cache.
+	}
+	return r.gibibytes(engine.VLLMOffloadFlag)
 }
 
 func (r *settingsReader) sglang() sizing.Settings {

@@ -92,6 +92,10 @@ func (c *Choices) chooseCPU(nodes []corev1.Node, size sizing.Wish) error {
 		}
 		size.Settings.CacheBytes = float64(gib) * sizing.GiB
 	}
+	if size.Settings.HostCacheBytes > 0 {
+		c.note("the model will probably not start: vLLM offloads only the cache of a GPU; remove %s, and enlarge the cache with --env=%s=GIB",
+			engine.VLLMOffloadFlag, cpuCacheVariable)
+	}
 	cpu, err := sizing.FitCPU(c.Model, nodes, c.Hardware, size)
 	if err != nil {
 		return err
