@@ -37,7 +37,7 @@ func TestServeChangesAModelOnAFullNode(t *testing.T) {
 		t.Helper()
 		cmd := exec.CommandContext(t.Context(), filepath.Join(root, "bin/kubectl-gangway"), slices.Concat([]string{
 			"serve", "--namespace=" + n.namespace, "--like=" + facts, "--image=" + fakeEngineImage, "--gpu-memory=24Gi", "--requests=cpu=10m,memory=10Mi",
-			"--node-selector=" + reservedFor + "=" + n.namespace, "--tolerate=" + reservedFor, "--timeout=4m",
+			"--node-selector=" + reservedFor + "=" + n.namespace, "--tolerate=" + reservedFor, "--timeout=4m", n.gatewayFlag(),
 		}, strings.Fields(args))...)
 		cmd.Env = n.env
 		output, err := cmd.CombinedOutput()

@@ -35,7 +35,7 @@ kind: ResourceQuota
 metadata: {name: team}
 spec: {hard: {limits.cpu: 32, limits.memory: 64Gi, requests.nvidia.com/gpu: 1}}`
 
-func TestServeInAStrictNamespaceAndCrashWithoutTheHub(t *testing.T) {
+func TestVLLMImageServesInAStrictNamespaceAndCrashesWithoutTheHub(t *testing.T) {
 	gangwaytesting.Variant(t)
 	requiresVLLM(t) // The downloads use its Python.
 	t.Parallel()

@@ -182,7 +182,7 @@ func TestFineTuneInAnImage(t *testing.T) {
 	hasImageVolumes := slices.ContainsFunc(pod.Spec.Volumes, func(v corev1.Volume) bool { return v.Image != nil })
 
 	output, _ := runWith(t, n.env, "bash", "-c", `"$@" 2>&1`, "bash", filepath.Join(root, "bin/kubectl-gangway"), "serve", "oci://registry.example/support-8b:3",
-		"--like=org/base", "--cpu", "--image="+fakeEngineImage, "--wait=false", "--namespace="+n.namespace)
+		"--like=org/base", "--cpu", "--image="+fakeEngineImage, "--wait=false", "--namespace="+n.namespace, n.gatewayFlag())
 	err := k8s.Get(t.Context(), client.ObjectKey{Namespace: n.namespace, Name: "support-8b"}, &workloadv1alpha1.ModelServing{})
 	if isRefused := strings.Contains(output, "turn on the feature gate ImageVolume"); isRefused == hasImageVolumes || (err == nil) != hasImageVolumes {
 		t.Errorf("the cluster has image volumes: %t; serve has refused: %t; reading the model gives %v", hasImageVolumes, isRefused, err)

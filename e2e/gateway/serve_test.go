@@ -66,6 +66,10 @@ func (n *newcomer) gangway(t *testing.T, args ...string) (string, error) {
 	return runWith(t, n.env, filepath.Join(root, "bin/kubectl-gangway"), append(args, "--namespace="+n.namespace)...)
 }
 
+// gatewayFlag names the newcomer's Gateway. Tests without vLLM need it: others beside them open their Gateways to all
+// namespaces, and serve does not guess among several.
+func (n *newcomer) gatewayFlag() string { return "--gateway=" + n.namespace + "/" + gatewayName }
+
 // serve returns the request that kubectl gangway serve prints.
 func (n *newcomer) serve(t *testing.T, args ...string) (request string) {
 	t.Helper()
@@ -107,7 +111,7 @@ func TestVLLMServeFromTheHub(t *testing.T) {
 }
 
 // The commands of the page run on one GPU. The flags that the test adds choose its node and the fake engine.
-func TestGuideToManyModels(t *testing.T) {
+func TestVLLMImageFollowsTheGuideToManyModels(t *testing.T) {
 	gangwaytesting.Variant(t)
 	requiresVLLM(t) // The downloads use its Python.
 	t.Parallel()

@@ -7,8 +7,10 @@ unit_packages = $$(hack/unit-packages.sh $(1) $(ENVTEST) ./e2e ./e2e/download ./
 # With PART=main, a phase runs only its tests in hack/main-scenarios.txt, and with PART=rest the others.
 part_of = $$(hack/part.sh '$(PART)' '$(2)' $(1))
 
+# With all variants, the tests of one package take several times as long.
+TEST_TIMEOUT := $(if $(filter skip,$(GANGWAY_VARIANTS)),30m,180m)
 # The linter includes go vet. With GOGC, compilers and API servers use more memory and less CPU.
-GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=30m $(TESTFLAGS)
+GOTEST := GOGC=200 go test -p 2 -vet=off -timeout=$(TEST_TIMEOUT) $(TESTFLAGS)
 # The race detector needs cgo and compiles everything again. Large generated APIs compile faster without inlining.
 RACE := -race $(foreach api,k8s.io sigs.k8s.io github.com/envoyproxy github.com/openai github.com/anthropics,'-gcflags=$(api)/...=-l -dwarf=false')
 RACETEST := CGO_ENABLED=1 $(GOTEST) $(RACE)
@@ -95,10 +97,10 @@ e2e-engines: need-root need-sdks llama-server need-iproute need-nginx ## Test wh
 
 e2e-sglang: need-root sglang need-sdks programs build need-iproute ## The same with the real SGLang, and what Gangway believes of it; requires root
 	$(GOTEST) -count=1 -v ./e2e/engines -engines=sglang
-	$(GOTEST) -count=1 -timeout=60m -v ./e2e/gateway -run=^TestSGLang -skip='^TestSGLangWithRanks$$'
+	$(GOTEST) -count=1 -v ./e2e/gateway -run=^TestSGLang -skip='^TestSGLangWithRanks$$'
 
 e2e-sglang-ranks: need-root sglang programs build need-iproute ## Data-parallel ranks of the real SGLang behind Gangway's Gateway; requires root
-	$(GOTEST) -count=1 -timeout=30m -v ./e2e/gateway -run='^TestSGLangWithRanks$$'
+	$(GOTEST) -count=1 -v ./e2e/gateway -run='^TestSGLangWithRanks$$'
 
 e2e-installed: need-root need-git need-iproute need-assets ## Install the plugin with go install and from its archive, and open the console without a network; requires root
 	go -C hack/release run . -platforms=$$(go env GOOS)/$$(go env GOARCH)
@@ -134,7 +136,7 @@ wasm-rust: bin/wasm/redact.wasm ## Build the example plugin for the Rust SDK, ru
 	$(GOTEST) -tags=rust -count=1 -run=TestRustPlugin ./proxy
 
 e2e-keycloak: need-assets need-keycloak ## Sign in with the real Keycloak, rotate its keys and stop it
-	$(GOTEST) -tags=keycloak -count=1 -timeout=30m -run=TestKeycloak ./gateway/internal/issuers
+	$(GOTEST) -tags=keycloak -count=1 -run=TestKeycloak ./gateway/internal/issuers
 
 ENVOY_IMAGE ?= envoyproxy/envoy:v1.39.0
 # An image that the caller names has precedence.
