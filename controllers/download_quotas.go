@@ -8,7 +8,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 // +kubebuilder:rbac:groups="",resources=resourcequotas,verbs=list;watch

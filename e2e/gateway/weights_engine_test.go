@@ -17,7 +17,7 @@ import (
 	"github.com/gangway-serving/gangway/e2e/internal/realengine"
 	"github.com/gangway-serving/gangway/e2e/modelserver"
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 	"github.com/gangway-serving/gangway/internal/testing/hubtest"
 )

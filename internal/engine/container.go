@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // FindContainer returns the index of the engine's container, or -1 if no sign singles one out. If the Pod must run the engine,

@@ -6,9 +6,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine/prefilldecode"
 	"github.com/gangway-serving/gangway/internal/spec/plugins"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Model is what a ModelServing, or one of its revisions, says of its servers.

@@ -7,9 +7,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/naming"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Server is what a Pod runs. It is read-only, and shares memory with the Pod or template that it was read from. Reading takes

@@ -7,8 +7,8 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Weights identifies the model that the server loads, or returns "" if that is unknown. It is the path or the ID of the model, with

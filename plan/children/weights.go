@@ -7,8 +7,8 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/internal/compilecache"
 	"github.com/gangway-serving/gangway/plan/internal/loranames"
 	"github.com/gangway-serving/gangway/plan/revision"

@@ -9,10 +9,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
 	"github.com/gangway-serving/gangway/internal/engine/vllmspec"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	"github.com/gangway-serving/gangway/plan/names"
 )
 

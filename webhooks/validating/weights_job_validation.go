@@ -8,7 +8,7 @@ import (
 	"k8s.io/apimachinery/pkg/util/validation/field"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 var ruleWeightsJobPod = newRule(Rule{

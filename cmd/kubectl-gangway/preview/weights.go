@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/room"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/vllm"
 )
 

@@ -10,8 +10,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/resource"
 
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // The template of a Deployment has this container, so nothing but its command may change with an upgrade of Gangway. A

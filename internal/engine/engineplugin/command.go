@@ -5,9 +5,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/engine/commandline"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // settings returns all flags that the server should have, whether or not the user has written them.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // Server is the engine in one template, as the user wrote it. Admission asks it what the plugin has understood.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // eachDownload calls check with the Pod and the container of each kind of download, for the engine in a Pod.

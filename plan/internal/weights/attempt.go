@@ -12,8 +12,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 type phase int

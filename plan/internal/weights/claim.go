@@ -9,7 +9,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 // waitsForClaim reports whether the claim is what keeps the Job from starting. Most claims are bound only for a Pod that

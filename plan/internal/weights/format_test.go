@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/gangway-serving/gangway/internal/download"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 func (m *model) setFlags(flags string) {

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
 )
 

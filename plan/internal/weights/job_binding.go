@@ -9,8 +9,8 @@ import (
 	resourcehelper "k8s.io/component-helpers/resource"
 	"k8s.io/component-helpers/scheduling/corev1/nodeaffinity"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 // Most claims get their volume in the zone or on the node of their first Pod, which is the Job's. A selector alone does

@@ -7,8 +7,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
 	"github.com/gangway-serving/gangway/internal/engine"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // mergeJobPod applies weights.jobPod. from is the engine's Pod.

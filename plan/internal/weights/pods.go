@@ -10,8 +10,8 @@ import (
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 )
 
 // Without a claim, a Pod downloads what it lacks. That is a part of its start: WeightsReady stays True, since one Pod on a

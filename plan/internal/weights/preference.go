@@ -8,7 +8,7 @@ import (
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
 	"github.com/gangway-serving/gangway/internal/download/weightsfetch"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // The status remembers which nodes have the files under hostPath, so that no node needs a label. If it is wrong, a Pod

@@ -11,7 +11,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsmount"
+	"github.com/gangway-serving/gangway/internal/spec/weightsmount"
 )
 
 // historyLimit is the number of earlier downloads in a status. A Deployment keeps as many ReplicaSets.

@@ -14,7 +14,7 @@ import (
 
 	aiinfrav1alpha1 "github.com/gangway-serving/gangway/api/aiinfra/v1alpha1"
 	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/action"
 	"github.com/gangway-serving/gangway/plan/forecast"
 	"github.com/gangway-serving/gangway/plan/route"

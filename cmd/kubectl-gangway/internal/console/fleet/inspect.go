@@ -19,7 +19,7 @@ import (
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/evidence"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/internal/modelstatus"
 	"github.com/gangway-serving/gangway/cmd/kubectl-gangway/observe"
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/explain"
 	"github.com/gangway-serving/gangway/plan/names"
 )

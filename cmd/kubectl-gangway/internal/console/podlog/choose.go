@@ -8,9 +8,9 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
-	"github.com/gangway-serving/gangway/internal/download/weightsjob"
 	"github.com/gangway-serving/gangway/internal/engine"
 	"github.com/gangway-serving/gangway/internal/exitlog"
+	"github.com/gangway-serving/gangway/internal/spec/weightsjob"
 	"github.com/gangway-serving/gangway/plan/state"
 )
 

@@ -1,5 +1,7 @@
 // Package weightsmount gives Pods the volumes, folders and variables for spec.weights. Pods outlive an upgrade of Gangway,
 // so none of them may change.
+//
+// Released types of plan have fields of this package's types, so it cannot move to download.
 package weightsmount
 
 // EnvModelPath is the variable with the folder of the weights.

@@ -1,4 +1,6 @@
 // Package weightsjob identifies the Job that downloads the weights of a model, for those who plan it and those who read it.
+//
+// Released types of plan have fields of this package's types, so it cannot move to download.
 package weightsjob
 
 import (
