@@ -27,7 +27,7 @@ func newGuideReader(t *testing.T, page string) *guideReader {
 	p.here = strings.NewReplacer(
 		"name: llm,", "name: "+gatewayName+",", "gateway llm ", "gateway "+gatewayName+" ", "llm.default.internal", "llm."+p.namespace+".internal",
 		"localhost:8080", fmt.Sprintf("%s:%d", addressOf(makeGateway(p.namespace)), httpPort),
-		"weights: {", "weights: {secretName: hub, ", "gangway serve", "gangway serve --secret=hub --timeout=15m",
+		"weights: {", "weights: {secretName: hub, ", "gangway serve", "gangway serve --secret=hub --timeout=15m "+p.gatewayFlag(),
 		"gangway usage", "gangway usage -n "+p.namespace)
 	p.mustRun(t, fmt.Sprintf("cp %q kubeconfig; kubectl config set-context --current --namespace=%s", local.Kubeconfig(), p.namespace))
 	return p

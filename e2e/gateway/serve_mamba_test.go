@@ -20,7 +20,7 @@ func TestVLLMServeWithMamba(t *testing.T) {
 	hub, files := hubtest.Start(t), hubtest.ReadFiles(t, writeModel(t, vllmEngine(), "mamba"))
 	hub.Push(model, files)
 	n := newNewcomer(t, hub.URL)
-	manifest, err := n.gangway(t, "serve", model, "--cpu", "--dry-run")
+	manifest, err := n.gangway(t, "serve", model, "--cpu", "--dry-run", n.gatewayFlag())
 	if err != nil || !strings.Contains(manifest, "- --max-num-seqs=80\n") {
 		t.Fatalf("want a limit for the sequences whose state has room; the error is %v", err)
 	}

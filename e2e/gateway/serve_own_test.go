@@ -71,7 +71,7 @@ func (tr *trainer) run(t *testing.T, command string, env ...string) string {
 // serve returns the request that a command of serve prints, once that has got an answer.
 func (tr *trainer) serve(t *testing.T, command string) (request string) {
 	t.Helper()
-	_, request, _ = strings.Cut(tr.run(t, command+" --cpu --timeout=10m"), "Try it:\n")
+	_, request, _ = strings.Cut(tr.run(t, command+" --cpu --timeout=10m "+tr.gatewayFlag()), "Try it:\n")
 	tr.wantChat(t, request)
 	return request
 }
@@ -88,7 +88,7 @@ func (tr *trainer) wantCause(t *testing.T, command, sentence, words string) {
 	if !strings.Contains(tr.page, "| `"+words+"` |") {
 		t.Errorf("the page does not explain %q", words)
 	}
-	tr.run(t, command+" --cpu --wait=false")
+	tr.run(t, command+" --cpu --wait=false "+tr.gatewayFlag())
 	gangwaytesting.EventuallyWithin(t, engineWaitLimit, "the status has the cause", func(ctx context.Context) error {
 		var ms workloadv1alpha1.ModelServing
 		err := k8s.Get(ctx, client.ObjectKey{Namespace: tr.namespace, Name: "support-8b"}, &ms)

@@ -66,14 +66,13 @@ func (n *newcomer) gangway(t *testing.T, args ...string) (string, error) {
 	return runWith(t, n.env, filepath.Join(root, "bin/kubectl-gangway"), append(args, "--namespace="+n.namespace)...)
 }
 
-// gatewayFlag names the newcomer's Gateway. Tests without vLLM need it: others beside them open their Gateways to all
-// namespaces, and serve does not guess among several.
+// gatewayFlag names the newcomer's Gateway. Other tests open theirs to all namespaces, and serve does not guess among several.
 func (n *newcomer) gatewayFlag() string { return "--gateway=" + n.namespace + "/" + gatewayName }
 
 // serve returns the request that kubectl gangway serve prints.
 func (n *newcomer) serve(t *testing.T, args ...string) (request string) {
 	t.Helper()
-	output, err := n.gangway(t, slices.Concat([]string{"serve", "--secret=hub"}, args)...)
+	output, err := n.gangway(t, slices.Concat([]string{"serve", "--secret=hub", n.gatewayFlag()}, args)...)
 	if err != nil {
 		t.Fatal(err)
 	}
