@@ -37,6 +37,7 @@ type newcomer struct {
 
 func newNewcomer(t *testing.T, hub string) *newcomer {
 	t.Helper()
+	requiresGangway(t) // No other Gateway enforces the TokenPolicy.
 	ns := namespace(t, nil)
 	g, policy := makeGateway(ns, listener(nil)), &gangwayv1alpha1.TokenPolicy{ObjectMeta: metav1.ObjectMeta{Namespace: ns, Name: "clients"}}
 	spec := fmt.Sprintf("{targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: %s}], apiKeys: {secret: keys}}", gatewayName)
