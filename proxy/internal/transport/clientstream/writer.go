@@ -63,8 +63,12 @@ func (w *Writer) Begin(r *http.Response) {
 // Follows reports whether the body is a stream that can get an error event. The Writer can be nil.
 func (w *Writer) Follows() bool { return w != nil && w.follows }
 
-// IsBetweenEvents reports whether the client has no part of an event or a line.
-func (w *Writer) IsBetweenEvents() bool { return w.follows && !w.inEvent && !w.inLine }
+// IsBetweenEvents reports whether the client expects a further event, and has no part of an event or a line.
+func (w *Writer) IsBetweenEvents() bool {
+	// The stream of an unknown API can go on after an event that would end a known one.
+	hasEnded := w.progress.Operation.Known() && w.progress.HasEnded()
+	return w.follows && !hasEnded && !w.inEvent && !w.inLine
+}
 
 // NextNumber returns the sequence_number of the next event of the Responses API.
 func (w *Writer) NextNumber() int64 { return w.progress.NextNumber() }

@@ -59,6 +59,12 @@ func TestAKeepAliveHasRoomOnlyBetweenEvents(t *testing.T) {
 		{messages, "event: a\n|: b\n", false},
 		{messages, "data: " + strings.Repeat("x", sse.MaxEvent) + "|\n", false},
 		{chat, "\n|Plain text.\n\n", false},
+		{chat, "data: 1\n\n|data: [DONE]\n\n", false},
+		{chat, `data: {"error":{}}` + "\n\n", false},
+		{messages, `data: {"type":"message_stop"}` + "\n\n", false},
+		{"/v1/responses", `data: {"type":"response.completed"}` + "\n\n", false},
+		{ollama, `{"done":true}` + "\n", false},
+		{unknown, `data: {"error":{}}` + "\n\n", true},
 	} {
 		if w, _ := written(tc.path, tc.parts); w.IsBetweenEvents() != tc.want {
 			t.Errorf("after %.40q at %s: want %t", tc.parts, tc.path, tc.want)

@@ -31,7 +31,7 @@ type Plan struct {
 type Client interface {
 	SendHeader(*http.Response)
 	Send(p []byte, flush bool) error
-	// SendKeepAlive sends nothing while the client has a part of an event.
+	// SendKeepAlive sends nothing while the client has a part of an event, or after the last event.
 	SendKeepAlive(Form) (sent bool, err error)
 }
 
