@@ -169,7 +169,6 @@ func TestVLLMFineTuneOnAClaim(t *testing.T) {
 // Up to Kubernetes 1.34, the API server would leave the image out of the Pods.
 func TestFineTuneInAnImage(t *testing.T) {
 	gangwaytesting.Variant(t)
-	requiresGangway(t)
 	t.Parallel()
 	base := hubtest.Start(t)
 	base.Push("org/base", hubtest.Files{"model.safetensors": make([]byte, 1000), "config.json": []byte(`{"architectures": ["LlamaForCausalLM"]}`)})
