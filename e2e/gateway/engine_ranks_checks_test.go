@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -327,7 +328,12 @@ func wantFailed(t *testing.T, name string, r modelserver.Response) {
 	text := string(r.Body)
 	end := text[max(0, len(text)-300):]
 	t.Logf("%s ends with %d %q", name, r.Code, end)
-	if r.Code < http.StatusInternalServerError && !strings.Contains(end, `"error"`) && !strings.HasSuffix(end, brokenOff) {
+	// The SDKs raise an error for an event that has one at its top level.
+	hasErrorEvent := slices.ContainsFunc(strings.Split(text, "\n"), func(line string) bool {
+		data, isData := strings.CutPrefix(line, "data:")
+		return isData && gjson.Get(data, "error").IsObject()
+	})
+	if r.Code < http.StatusInternalServerError && !hasErrorEvent && !strings.HasSuffix(end, brokenOff) {
 		t.Errorf("the client of %s sees no error", name)
 	}
 }
