@@ -40,6 +40,8 @@ type Placement struct {
 	Width       int
 	// common is the size of the prefix that belongs on all of these servers.
 	common int
+	// hasNewEnd says that the data plane has not just seen the same prompt.
+	hasNewEnd bool
 }
 
 // Place records a prompt and returns its Placement among a number of servers.
@@ -49,22 +51,24 @@ func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 	f.recent += 1 - f.recent/window
 	p := Placement{Shared: marks[0].hash, Own: marks[0].hash, Width: 1}
 	for i, next := range marks[1:] {
-		excess := f.record(marks[i].hash, next.hash, window) - float64(min(1+marks[i].size/bytesPerFork, maxFreeForks))
+		forks, isNew := f.record(marks[i].hash, next.hash, window)
+		p.hasNewEnd = isNew
+		excess := forks - float64(min(1+marks[i].size/bytesPerFork, maxFreeForks))
 		if excess <= 0 {
 			continue
 		}
 		switch width := int(math.Ceil(headroom * float64(servers) * excess / f.recent)); {
 		case width >= servers:
-			p = Placement{Shared: next.hash, Own: next.hash, Width: 1, common: marks[i].size}
+			p.Shared, p.Own, p.Width, p.common = next.hash, next.hash, 1, marks[i].size
 		case width > 1:
-			p = Placement{Shared: p.Own, Own: next.hash, Width: width, common: marks[i].size}
+			p.Shared, p.Own, p.Width, p.common = p.Own, next.hash, width, marks[i].size
 		}
 	}
 	return p
 }
 
-// record notes what follows a prefix, and returns its recent forks.
-func (f *Forks) record(prefix, next uint64, window float64) float64 {
+// record notes what follows a prefix, and returns its recent forks. isNew is false if the same has followed it last time.
+func (f *Forks) record(prefix, next uint64, window float64) (forks float64, isNew bool) {
 	n, tag := &f.nodes[prefix%uint64(len(f.nodes))], uint32(prefix>>32)
 	if n.forks > 0 {
 		n.forks *= float32(math.Exp(-float64(f.clock-n.updated) / window))
@@ -74,11 +78,12 @@ func (f *Forks) record(prefix, next uint64, window float64) float64 {
 		if n.forks < 0.5 {
 			*n = node{tag: tag, next: uint32(next)}
 		}
-		return 0
+		return 0, true
 	}
-	if short := uint32(next); n.next != short {
-		n.next = short
+	isNew = n.next != uint32(next)
+	if isNew {
+		n.next = uint32(next)
 		n.forks++
 	}
-	return float64(n.forks)
+	return float64(n.forks), isNew
 }

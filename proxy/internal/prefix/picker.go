@@ -207,7 +207,9 @@ func (p *Picker) addCostsOf(prompt *Prompt, servers []Server, loads loads) {
 // checkpoints. It then adds to a start that is its own, unlike a repetition, or a prompt with a common start.
 func (p *Prompt) continues(checkpoints int, place Placement) bool {
 	cached := p.size - p.toCompute(checkpoints)
-	return p.session == 0 && checkpoints < len(p.checkpoints) && cached >= p.marks[0].size && cached > place.common
+	// A short turn ends before the next checkpoint, so the checkpoints alone do not tell it from a repetition.
+	hasGrown := checkpoints < len(p.checkpoints) || place.hasNewEnd
+	return p.session == 0 && hasGrown && cached >= p.marks[0].size && cached > place.common
 }
 
 // home returns the index of the server that a Placement selects. The servers that have had the session come first.

@@ -183,6 +183,8 @@ func TestOnlyAConversationWaitsBehindAFewShortPrompts(t *testing.T) {
 		"a repetition":      {func(int) string { return chat("", short(0)) }, false},
 		"a system prompt":   {func(i int) string { return chat(short(-1), short(i)) }, false},
 		"a template":        {func(i int) string { return `"prompt":"` + short(-1) + short(i) + `"` }, false},
+		"short questions":   {func(i int) string { return chat("", short(-1)+text(i, 20)) }, false},
+		"two repetitions":   {func(i int) string { return chat("", short(-1)+text(i%2, 20)) }, false},
 	} {
 		// While the others are busy, one server gets all earlier requests.
 		p, servers := newPicker(true), idle(4)
@@ -198,6 +200,22 @@ func TestOnlyAConversationWaitsBehindAFewShortPrompts(t *testing.T) {
 		servers[0].Ahead, servers[0].Load = 4*1100, 1
 		if stays := p.Pick(promptOf(t, tc.request(20)), servers) == 0; stays != tc.stays {
 			t.Errorf("%s stays: %t", name, stays)
+		}
+	}
+}
+
+func TestAChatStaysWhateverTheSizeOfItsTurns(t *testing.T) {
+	for _, size := range []int{10, 100, 360, 1500} {
+		planes, servers := [...]*Picker{newPicker(true), newPicker(true)}, idle(2)
+		turns := []string{text(0, 360)}
+		first := send(planes[0], promptOf(t, chat("", turns...)), servers)
+		servers[first].Load, servers[first].Ahead = 4, 4000
+		for turn := 1; turn < 10; turn++ {
+			turns = append(turns, "ok", text(turn, size))
+			if send(planes[turn%2], promptOf(t, chat("", turns...)), servers) != first {
+				t.Errorf("a chat with turns of %d bytes leaves its server at turn %d", size, turn)
+				break
+			}
 		}
 	}
 }
