@@ -67,7 +67,7 @@ func (f *Forks) Place(prompt *Prompt, servers int) Placement {
 	return p
 }
 
-// record notes what follows a prefix, and returns its recent forks. isNew is false if the same has followed it last time.
+// record notes what follows a prefix, and returns its recent forks. isNew is false if next also followed the prefix last time.
 func (f *Forks) record(prefix, next uint64, window float64) (forks float64, isNew bool) {
 	n, tag := &f.nodes[prefix%uint64(len(f.nodes))], uint32(prefix>>32)
 	if n.forks > 0 {
@@ -80,9 +80,8 @@ func (f *Forks) record(prefix, next uint64, window float64) (forks float64, isNe
 		}
 		return 0, true
 	}
-	isNew = n.next != uint32(next)
-	if isNew {
-		n.next = uint32(next)
+	if short := uint32(next); n.next != short {
+		n.next, isNew = short, true
 		n.forks++
 	}
 	return float64(n.forks), isNew
