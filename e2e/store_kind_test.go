@@ -54,7 +54,7 @@ func TestUsageOutlastsTheStoresPodAndAnUpgrade(t *testing.T) {
 	ask("", http.StatusUnauthorized)
 	ask("sk-alice", http.StatusOK)
 	// The stand-in repeats the one word of the question.
-	const once, twice = "alice,1,1,0,1,0.3,\n", "alice,2,2,0,2,0.6,\n"
+	const once, twice = "alice,1,1,0,1,0.3,,0,0,0,0,0,0\n", "alice,2,2,0,2,0.6,,0,0,0,0,0,0\n"
 	awaitUsage(t, ns, once)
 
 	// New data planes have nothing with which they could mend the store, so what follows comes from its volume.
@@ -112,7 +112,8 @@ func installStore(t *testing.T) {
 		ctx := context.Background()
 		upgradeErr := upgrade(ctx, "gateway.store.enabled=false", "podAnnotations.upgraded=null")
 		// It is an error if the claim has gone with the store.
-		_, deleteErr := runKubectl(ctx, "-n", gangwayNamespace, "delete", "pvc/"+builtInStore, "pv/"+class, "secret/"+builtInStore)
+		_, deleteErr := runKubectl(ctx, "-n", gangwayNamespace, "delete", "pvc/"+builtInStore, "pv/"+class, "secret/"+builtInStore,
+			"--timeout="+timeout.String())
 		if err := errors.Join(upgradeErr, deleteErr, waitForManager(ctx)); err != nil {
 			t.Error(err)
 		}
