@@ -19,7 +19,10 @@ if command -v flock >/dev/null; then
 fi
 rm -rf "$shared/source"
 mkdir "$shared/source"
-tar -c --exclude=./.git --exclude=./bin --exclude=./dist --exclude='./.cluster*' --exclude=node_modules . | tar -x -C "$shared/source"
+# Tests may write to the clone meanwhile, and tar fails if a folder changes while it reads it. So it gets the names of files alone.
+git ls-files -z --cached --others --exclude-standard | while IFS= read -r -d '' file; do
+  [[ ! -e $file ]] || printf '%s\0' "$file" # Git also lists a file whose deletion is not staged.
+done | tar -c --null --files-from=- | tar -x -C "$shared/source"
 cd "$shared/source"
 
 # With --build-tags, each run would analyze all dependencies again.

@@ -1,6 +1,6 @@
 ##@ Linters
 
-lint: golangci-lint lint-workflows lint-console ## Run golangci-lint, which includes go vet and the rules for imports, and check the workflows and the console's script
+lint: need-git golangci-lint lint-workflows lint-console ## Run golangci-lint, which includes go vet and the rules for imports, and check the workflows and the console's script
 	hack/lint.sh
 
 lint-workflows: ## Run actionlint on the workflows for GitHub

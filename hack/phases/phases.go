@@ -51,7 +51,7 @@ var tests = []phase{
 	{name: "unit-short", suite: quickSuite, background: true, programs: []string{"npm", "redis-server", "python3"}},
 	{name: "race-build", suite: fullSuite, after: []string{"unit-short"}, background: true, programs: []string{"gcc"}},
 	{name: "verify", suite: fullSuite, after: []string{"race-build"}, background: true},
-	{name: "lint", suite: fullSuite, after: []string{"verify"}, background: true, programs: []string{"npm"}},
+	{name: "lint", suite: fullSuite, after: []string{"verify"}, background: true, programs: []string{"git", "npm"}},
 	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
 	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, background: true, programs: []string{"git"}},
 	{name: "unit-go", suite: fullSuite, after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
