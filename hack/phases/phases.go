@@ -54,7 +54,6 @@ var tests = []phase{
 	{name: "lint", suite: fullSuite, after: []string{"verify"}, background: true, programs: []string{"git", "npm"}},
 	{name: "lint-python", suite: fullSuite, after: []string{"lint"}, background: true, needsVLLM: true},
 	{name: "unit-hack", suite: fullSuite, after: []string{"lint-python"}, background: true, programs: []string{"git"}},
-	{name: "unit-go", suite: fullSuite, after: []string{"unit-hack"}, background: true, programs: []string{"npm", "prometheus"}},
 
 	// Only one cluster at a time can have the Pod addresses of the tests.
 	{
@@ -77,8 +76,10 @@ var tests = []phase{
 	{name: "envtest", split: true, after: []string{"e2e"}, programs: []string{"redis-server", "npm"}},
 	{name: "behavior", suite: quickSuite, after: []string{"envtest"}},
 	{name: "unit-race", suite: fullSuite, after: []string{"behavior", "race-build"}, programs: []string{"gcc", "npm", "redis-server", "python3"}},
+	// The simulations mostly use one core, so they run beside the linters.
+	{name: "unit-go", suite: fullSuite, after: []string{"unit-race"}, background: true, programs: []string{"npm", "prometheus"}},
 
-	{name: "unit-release", suite: allSuite, after: []string{"unit-go"}, background: true, programs: []string{"git"}},
+	{name: "unit-release", suite: allSuite, after: []string{"unit-hack", "unit-go"}, background: true, programs: []string{"git"}},
 	{name: "wasm-rust", suite: allSuite, after: []string{"unit-release"}, background: true},
 	{name: "e2e-routers", suite: allSuite, after: []string{"wasm-rust"}, background: true, network: true, needsVLLM: true},
 	{name: "e2e-keycloak", suite: allSuite, after: []string{"e2e-routers"}, background: true},
