@@ -6,6 +6,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"syscall"
 	"testing"
 	"time"
@@ -44,6 +45,42 @@ func TestRollingRestartFailsNoAdmissionRequest(t *testing.T) {
 		t.Fatal(err)
 	}
 	traffic.verify(t)
+}
+
+// A stall of etcd, as on a busy disk, must not end the only manager, because nothing would start it again.
+func TestTheOnlyManagerOutlastsAStallOfEtcd(t *testing.T) {
+	gangwaytesting.Variant(t)
+	leader(t)
+	etcd := programOfCluster(t, "etcd")
+	signal := func(s syscall.Signal) {
+		if err := syscall.Kill(etcd.PID, s); err != nil {
+			t.Fatal(err)
+		}
+	}
+	signal(syscall.SIGSTOP)
+	defer signal(syscall.SIGCONT)
+	const stall = 18 * time.Second // This is longer than the default Lease.
+	gangwaytesting.Consistently(t, stall, "the manager runs", func(context.Context) error {
+		return gangwaytesting.Equal(true, programOfCluster(t, "gangway-0").Running)
+	})
+	signal(syscall.SIGCONT)
+
+	ms := singleRole(t, 1, 0)
+	create(t, ms)
+	waitReady(t, ms)
+}
+
+func programOfCluster(t *testing.T, name string) cluster.ProcessStatus {
+	t.Helper()
+	status, err := cluster.ReadStatus(local.Dir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	i := slices.IndexFunc(status.Processes, func(p cluster.ProcessStatus) bool { return p.Name == name })
+	if i < 0 {
+		t.Fatalf("the cluster has no program %s", name)
+	}
+	return status.Processes[i]
 }
 
 // The leader is killed 20 times during rollouts. Each time, another replica continues. The rollouts keep

@@ -65,14 +65,13 @@ func runOnCluster(ctx context.Context, m *testing.M) (code int, err error) {
 	return code, nil
 }
 
-// killManager kills the manager with SIGKILL, as if its node failed. It deletes the Lease, so that the next manager is at
-// work when it is ready. TestRolloutsContinueWhenTheLeaderIsKilled lets Leases expire.
+// killManager kills the manager with SIGKILL, as if its node failed. The next manager does not wait for the Lease;
+// TestRolloutsContinueWhenTheLeaderIsKilled lets Leases expire.
 func killManager(t *testing.T) {
 	t.Helper()
 	if err := local.KillManager(syscall.SIGKILL); err != nil {
 		t.Fatal(err)
 	}
-	kubectl(t, "delete", "lease", "gangway", "--namespace="+gangwayNamespace, "--ignore-not-found")
 }
 
 // startManager starts the manager after killManager, and waits until it is ready.

@@ -36,7 +36,8 @@ type GangwayOptions struct {
 	// Args override the arguments of the Deployment in ConfigDir and the one for the
 	// kubeconfig.
 	Args []string
-	// Replicas is the number of processes of the manager. Default: 1.
+	// Replicas is the number of processes of the manager. Default: 1. A single one has a
+	// Lease of several minutes, because nothing restarts it.
 	Replicas int
 	// Forwarder is the program that forwards webhook requests to the replicas that are
 	// ready. Default: bin/cluster.
@@ -164,7 +165,7 @@ func (c *Cluster) applyGangway(ctx context.Context, o GangwayOptions, objs []*un
 	}
 	m := c.state.Manager
 	m.Path, m.Forwarder, m.PreStop = o.Manager, o.Forwarder, preStopDelay(d)
-	m.Args = slices.Concat(containerArgs(d), c.managerArgs(d), o.Args)
+	m.Args = slices.Concat(containerArgs(d), c.managerArgs(d), leaseArgs(o.Replicas), o.Args)
 	m.Env = []string{"POD_NAMESPACE=" + d.Namespace}
 	return c.startMounter(d, o.Forwarder)
 }

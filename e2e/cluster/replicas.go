@@ -84,6 +84,9 @@ func (c *Cluster) startForwarder() error {
 
 // launchReplica starts replica i at new ports. old is also kept as an endpoint.
 func (c *Cluster) launchReplica(ctx context.Context, i int, o GangwayOptions, old ...replica) error {
+	if err := c.removeAbandonedLease(ctx); err != nil {
+		return err
+	}
 	m := c.state.Manager
 	ports, err := FreePorts(3)
 	if err != nil {

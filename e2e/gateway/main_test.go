@@ -163,6 +163,9 @@ func namespace(t testing.TB, labels map[string]string) string {
 		t.Fatalf("create a namespace: %v", err)
 	}
 	t.Cleanup(func() {
+		if t.Failed() {
+			logExitedPrograms(t)
+		}
 		if err := k8s.Delete(context.Background(), ns); err != nil {
 			t.Errorf("delete Namespace %q: %v", ns.Name, err)
 		}
