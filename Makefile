@@ -26,7 +26,7 @@ CLUSTER_COMMANDS := ./e2e/cluster/cmd/cluster ./e2e/gateway/cmd/gateway-node
 # The user's helm, or else the pinned one.
 HELM = $$(command -v helm || echo bin/assets/helm)
 
-LAST_RELEASE := 7a36acb
+LAST_RELEASE = $(shell hack/last-release.sh commit)
 
 LIST_TARGETS := awk 'BEGIN { FS = ":.*\#\# " } \
   /^\#\#@ / { printf "\n%s\n", substr($$0, 5) } \

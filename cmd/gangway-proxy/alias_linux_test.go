@@ -30,7 +30,7 @@ var plainAlias = withAlias(reach.Rules{Model: "old"})
 func BenchmarkSharedAlias(b *testing.B) {
 	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
 	b.Cleanup(backend.Close)
-	program := buildWithCheckout(b, *baseline)[1]
+	program := buildWithCheckout(b, baselineCommit(b))[1]
 	for _, load := range workloads[:3] {
 		for name, change := range map[string]func(*ir.Snapshot){
 			"weight":   withAlias(reach.Rules{Model: "old", Shares: true, Weight: 90}, reach.Rules{Model: "new", Shares: true, Weight: 10}),

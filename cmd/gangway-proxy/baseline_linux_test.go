@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"io"
@@ -19,7 +20,7 @@ import (
 )
 
 var (
-	baseline = flag.String("baseline", "7a36acb", "the commit for BenchmarkAgainstBaseline; the default is the last release")
+	baseline = flag.String("baseline", "", "the commit for BenchmarkAgainstBaseline; the default is the last release")
 	pairs    = flag.Int("pairs", 6, "how many pairs of processes BenchmarkAgainstBaseline compares; four times as many halve its error")
 )
 
@@ -108,7 +109,7 @@ var longChat = strings.Replace(prompt, "What is", strings.Repeat("A ship has a b
 func BenchmarkAgainstBaseline(b *testing.B) {
 	backend := httptest.NewServer(http.HandlerFunc(respondToWorkload))
 	b.Cleanup(backend.Close)
-	programs := buildWithCheckout(b, *baseline)
+	programs := buildWithCheckout(b, baselineCommit(b))
 	for _, load := range workloads {
 		for _, setup := range setups {
 			b.Run(load.name+"/"+setup.name, func(b *testing.B) {
@@ -170,21 +171,37 @@ func standardError(values []float64) float64 {
 	return math.Sqrt(mean(squares) / float64(len(values)-1))
 }
 
+// baselineCommit returns the commit with which the checkout is compared.
+func baselineCommit(b testing.TB) string { return cmp.Or(*baseline, lastRelease(b, "commit")) }
+
+// baselineName returns the version of the baseline if that is the last release, and otherwise its commit.
+func baselineName(b testing.TB) string {
+	if commit := baselineCommit(b); commit != lastRelease(b, "commit") {
+		return commit
+	}
+	return lastRelease(b, "version")
+}
+
+func lastRelease(b testing.TB, part string) string {
+	return commandOutput(b, "../../hack/last-release.sh", part)
+}
+
+func commandOutput(b testing.TB, program string, args ...string) string {
+	cmd := exec.Command(program, args...)
+	cmd.Stderr = os.Stderr
+	out, err := cmd.Output()
+	if err != nil {
+		b.Fatalf("%v: %v", cmd, err)
+	}
+	return strings.TrimSpace(string(out))
+}
+
 // buildWithCheckout returns the paths of the data planes of a commit and of the checkout.
 func buildWithCheckout(b testing.TB, commit string) [2]string {
 	b.Setenv("CGO_ENABLED", "0") // As for the baseline.
-	output := func(program string, args ...string) string {
-		cmd := exec.Command(program, args...)
-		cmd.Stderr = os.Stderr
-		out, err := cmd.Output()
-		if err != nil {
-			b.Fatalf("%v: %v", cmd, err)
-		}
-		return strings.TrimSpace(string(out))
-	}
 	const name = "gangway-proxy"
-	before, now := output("../../hack/build-release.sh", commit, name), b.TempDir()
-	output("go", "build", "-o", now, ".")
+	before, now := commandOutput(b, "../../hack/build-release.sh", commit, name), b.TempDir()
+	commandOutput(b, "go", "build", "-o", now, ".")
 	return [2]string{filepath.Join(before, name), filepath.Join(now, name)}
 }
 

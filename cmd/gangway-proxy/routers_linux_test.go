@@ -23,8 +23,8 @@ func BenchmarkRouters(b *testing.B) {
 	if err != nil {
 		b.Fatalf("-routers must be a regular expression: %v", err)
 	}
-	programs := buildWithCheckout(b, *baseline)
-	released := gangwayRouter("Gangway 0.5.0", programs[0])
+	programs := buildWithCheckout(b, baselineCommit(b))
+	released := gangwayRouter("Gangway "+baselineName(b), programs[0])
 	released.isBaseline = true
 	routers := slices.DeleteFunc([]router{
 		gangwayRouter("Gangway", programs[1]),

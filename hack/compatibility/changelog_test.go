@@ -37,14 +37,8 @@ func TestTheNextReleaseRequiresNoAction(t *testing.T) {
 
 func TestAllFilesKnowTheSameReleases(t *testing.T) {
 	sections := changelog(t)
-	for _, c := range []struct{ file, pattern, want string }{
-		{"charts/gangway/Chart.yaml", `^version: (\S+)`, sections[0].version},
-		{"Makefile", `^LAST_RELEASE := (\w+)`, sections[1].commit},
-		{"cmd/gangway-proxy/baseline_linux_test.go", `"baseline", "(\w+)"`, sections[1].commit},
-	} {
-		if got, err := checkout(t).find(c.file, c.pattern); !slices.Equal(got, []string{c.want}) {
-			t.Errorf("%s has %q (%v), and CHANGELOG.md has %q", c.file, got, err, c.want)
-		}
+	if got, err := checkout(t).find("charts/gangway/Chart.yaml", `^version: (\S+)`); !slices.Equal(got, []string{sections[0].version}) {
+		t.Errorf("Chart.yaml has %q (%v), and CHANGELOG.md has %q", got, err, sections[0].version)
 	}
 	records, err := os.ReadDir("testdata")
 	if err != nil {
@@ -60,5 +54,37 @@ func TestAllFilesKnowTheSameReleases(t *testing.T) {
 	slices.Sort(released)
 	if !slices.Equal(recorded, released) {
 		t.Errorf("testdata has the records %q, and CHANGELOG.md the commits %q", recorded, released)
+	}
+}
+
+func TestTheLastReleaseComesFromTheChangelog(t *testing.T) {
+	t.Setenv("MAKEFLAGS", "")
+	last := changelog(t)[1]
+	for command, want := range map[string]string{
+		"hack/last-release.sh commit":                          last.commit,
+		"hack/last-release.sh version":                         last.version,
+		"make --dry-run bench-proxy-release":                   "-baseline=" + last.commit,
+		"make --dry-run bench-proxy-release LAST_RELEASE=HEAD": "-baseline=HEAD",
+	} {
+		got, err := checkout(t).run("bash", "-c", command)
+		if err != nil || !slices.Contains(strings.Fields(got), want) {
+			t.Errorf("%s prints %q (%v), want %q", command, got, err, want)
+		}
+	}
+}
+
+// A benchmark that names a release goes on comparing with it after the next release.
+func TestNoBenchmarkNamesARelease(t *testing.T) {
+	releases := changelog(t)[1:]
+	for _, file := range []string{
+		"Makefile", "hack/make/benchmarks.mk", "hack/routers/replay/routers.py",
+		"cmd/gangway-proxy/baseline_linux_test.go", "cmd/gangway-proxy/routers_linux_test.go",
+	} {
+		text := string(read(t, checkout(t).path(file)))
+		for _, release := range releases {
+			if strings.Contains(text, release.commit) || strings.Contains(text, "Gangway "+release.version) {
+				t.Errorf("%s names the release %s; ask hack/last-release.sh", file, release.version)
+			}
+		}
 	}
 }

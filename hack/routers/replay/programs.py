@@ -6,6 +6,7 @@ import json
 import os
 import subprocess
 from pathlib import Path
+from typing import Literal
 
 from replay.site import ROOT
 
@@ -18,6 +19,10 @@ def output(*command: str | Path) -> str:
     environment = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"}
     done = subprocess.run(command, cwd=ROOT, env=environment, check=True, stdout=subprocess.PIPE, text=True)
     return done.stdout.strip()
+
+
+def last_release(part: Literal["commit", "version"]) -> str:
+    return output("hack/last-release.sh", part)
 
 
 @functools.cache

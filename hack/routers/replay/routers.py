@@ -217,7 +217,7 @@ class Dynamo(_FromPyPI):
         return replica
 
 
-GANGWAY, LAST_RELEASE = "Gangway", "Gangway 0.4.0"
+GANGWAY, LAST_RELEASE = "Gangway", "Gangway " + programs.last_release("version")
 PEERS: list[Router] = [
     LLMD("llm-d configured", configured=True),
     Dynamo("Dynamo configured", configured=True),
@@ -231,4 +231,5 @@ NAMES = [GANGWAY, LAST_RELEASE, *(peer.name for peer in PEERS)]
 
 
 def all_routers(simulated_clock: bool) -> list[Router]:
-    return [Gangway(GANGWAY, None, simulated_clock), Gangway(LAST_RELEASE, "78b3662", simulated_clock), *PEERS]
+    released = Gangway(LAST_RELEASE, programs.last_release("commit"), simulated_clock)
+    return [Gangway(GANGWAY, None, simulated_clock), released, *PEERS]

@@ -130,7 +130,7 @@ class ReportTest(unittest.TestCase):
         lines = [" ".join(line.split()) for line in report.render(rows, "").splitlines()]
         self.assertIn("chat held out a.jsonl 0.50 Dynamo 2.00 smg 2 of 7", lines)
         self.assertIn("geometric mean all 1.00 1.41", lines)
-        self.assertIn("Gangway ÷ Gangway 0.4.0, with small caches a.jsonl 4.00", lines)
+        self.assertIn(f"Gangway ÷ {LAST_RELEASE}, with small caches a.jsonl 4.00", lines)
         self.assertIn("Gangway with two replicas ÷ with one a.jsonl 1.50", lines)
 
 
