@@ -24,7 +24,7 @@ type answer struct {
 	Calls   []call            `json:"calls,omitempty"`
 }
 
-// answers starts a data plane, and returns its answers by host and request.
+// answers starts a data plane, and returns its answers by client and request.
 func (ns *namespace) answers(t *testing.T, clients []apiClient, requests []request) map[string]answer {
 	t.Helper()
 	if len(clients) == 0 {
@@ -34,13 +34,13 @@ func (ns *namespace) answers(t *testing.T, clients []apiClient, requests []reque
 	for _, c := range clients {
 		gangwaytesting.Eventually(t, c.Host+" answers in "+ns.name, func(ctx context.Context) error {
 			a, err := c.send(ctx, listener, requests[0], "")
-			if err == nil && a.Status != http.StatusOK {
+			if err == nil && a.Status != cmp.Or(c.Status, http.StatusOK) {
 				err = fmt.Errorf("the answer is %d %v", a.Status, a.Body)
 			}
 			return err
 		})
 		for _, r := range requests {
-			name := c.Host + " " + r.Name
+			name := cmp.Or(c.Name, c.Host) + " " + r.Name
 			a, err := c.send(t.Context(), listener, r, name)
 			noError(t, err)
 			a.Calls = ns.engines.callsOf(name)

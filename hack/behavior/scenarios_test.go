@@ -40,6 +40,10 @@ type apiClient struct {
 	Host  string `json:"host"`
 	Model string `json:"model"`
 	Key   string `json:"key"`
+	// Name tells apart the clients of one host. The default is the Host.
+	Name string `json:"name"`
+	// Status is what the first request must get. The default is 200.
+	Status int `json:"status"`
 }
 
 type request struct {

@@ -86,6 +86,58 @@ scenarios:
     clients:
     - {host: qwen.example.local, model: qwen}
     - {host: split.example.local, model: qwen}
+  # With two weights above 0, completions would be divided by chance. With cors, a preflight does not depend on the older route.
+  shared-alias:
+    samples: [llama-cpp/gateway.yaml]
+    objects:
+    - apiVersion: aiinfra.example.com/v1alpha1
+      kind: VLLMService
+      metadata: {name: canary}
+      spec:
+        image: vllm/vllm-openai:v0.36.0
+        modelPath: Qwen/Qwen3-8B
+        modelName: canary
+        weights: {}
+        resources: {limits: {nvidia.com/gpu: "1"}}
+        gatewayRef:
+          <<: &route {name: llm, sectionName: http, host: models.example.local, paths: [/v1], cors: {allowOrigins: ["https://page.example"]}}
+          models: [canary]
+          aliases: [chat]
+          weight: 0
+    - <<: &model {apiVersion: workload.serving.volcano.sh/v1alpha1, kind: ModelServing}
+      metadata: {name: stable}
+      spec:
+        gatewayRef: {<<: *route, models: [stable], aliases: [chat], weight: 100}
+        template: &template
+          roles:
+          - name: server
+            entryTemplate: {spec: {containers: [{name: server, image: "llm:1", ports: [{containerPort: 8000}]}]}}
+    clients:
+    - {host: models.example.local, model: chat}
+  fallback:
+    samples: [llama-cpp/gateway.yaml]
+    objects:
+    - {<<: *model, metadata: {name: small}, spec: {template: *template, gatewayRef: {<<: *route, models: [small]}}}
+    - {<<: *model, metadata: {name: large}, spec: {template: *template, gatewayRef: {<<: *route, models: [large], fallback: small}}}
+    clients:
+    - {host: models.example.local, model: large}
+  private:
+    samples: [llama-cpp/gateway.yaml]
+    objects:
+    - {apiVersion: v1, kind: Secret, metadata: {name: api-keys}, stringData: {member: key-of-member, outsider: key-of-outsider}}
+    - apiVersion: gangway.dev/v1alpha1
+      kind: TokenPolicy
+      metadata: {name: clients}
+      spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: Gateway, name: llm}], apiKeys: {secret: api-keys}}
+    - apiVersion: gangway.dev/v1alpha1
+      kind: TokenPolicy
+      metadata: {name: tuned}
+      spec: {targetRefs: [{group: gateway.networking.k8s.io, kind: HTTPRoute, name: tuned}], allowedClients: [member]}
+    - {<<: *model, metadata: {name: open}, spec: {template: *template, gatewayRef: {<<: *route, models: [open]}}}
+    - {<<: *model, metadata: {name: tuned}, spec: {template: *template, gatewayRef: {<<: *route, models: [tuned]}}}
+    clients:
+    - {name: member, host: models.example.local, model: tuned, key: key-of-member}
+    - {name: outsider, host: models.example.local, model: tuned, key: key-of-outsider, status: 404}
 
 # The samples, or their folders, that no scenario has.
 unused:
@@ -96,7 +148,8 @@ unused:
   prerequisites/kustomization.yaml: It only lists files.
   prerequisites/namespace.yaml: Each scenario has its own.
 
-# MODEL stands for the model of the client. A request with a body is a POST. The first one must succeed.
+# MODEL stands for the model of the client. A request with a body is a POST. The first request must succeed, unless the client
+# has another status.
 requests:
 - {name: chat, path: /v1/chat/completions, body: &chat '{"model": "MODEL", "messages": [{"role": "user", "content": "Hello"}], "max_tokens": 9}'}
 - {name: stream, path: /v1/chat/completions, body: '{"model": "MODEL", "messages": [{"role": "user", "content": "Hello"}], "stream": true}'}
