@@ -1,7 +1,6 @@
 package controllers_test
 
 import (
-	"bytes"
 	"context"
 	"fmt"
 	"maps"
@@ -88,7 +87,10 @@ func newRecordedEnv(t *testing.T, recorded []byte) (*testEnv, []*unstructured.Un
 	t.Helper()
 	from, ns := gangwaytesting.RecordedObjects(t, recorded)[0].GetNamespace(), shared.Namespace(t, nil)
 	env := &testEnv{managerEnv: newManagerEnv(t, shared, ns), ns: ns}
-	return env, gangwaytesting.RecordedObjects(t, bytes.ReplaceAll(recorded, []byte(from), []byte(ns)))
+	// The NO_PROXY that serve writes ends with the namespace. That entry stays, because the hash of a revision covers it.
+	inNoProxy := ",." + from
+	moved := strings.NewReplacer(inNoProxy, inNoProxy, from, ns).Replace(string(recorded))
+	return env, gangwaytesting.RecordedObjects(t, []byte(moved))
 }
 
 // store writes objects to etcd.

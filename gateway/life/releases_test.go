@@ -33,8 +33,9 @@ func readRecords(t *testing.T) records {
 			o := must(scheme.New(u.GroupVersionKind())).(client.Object)
 			check(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, o))
 			if o.GetNamespace() != "" {
-				// References to the namespace move with the object.
-				moved := strings.ReplaceAll(string(must(u.MarshalJSON())), o.GetNamespace(), namespace)
+				// References to the namespace move with the object. The entry in NO_PROXY stays, because the hash of a revision covers it.
+				inNoProxy := ",." + o.GetNamespace()
+				moved := strings.NewReplacer(inNoProxy, inNoProxy, o.GetNamespace(), namespace).Replace(string(must(u.MarshalJSON())))
 				check(u.UnmarshalJSON([]byte(moved)))
 				check(runtime.DefaultUnstructuredConverter.FromUnstructured(u.Object, o))
 			}

@@ -1,0 +1,32 @@
+package controllers_test
+
+import (
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	workloadv1alpha1 "github.com/gangway-serving/gangway/api/workload/v1alpha1"
+	gangwaytesting "github.com/gangway-serving/gangway/internal/testing"
+)
+
+// The models are those of TestRecordModelsOfServe in e2e. The new manager must change no object, and a lost Pod must return as
+// the release made it.
+func TestUpgradeKeepsModelsOfServe(t *testing.T) {
+	t.Parallel()
+	gangwaytesting.ForEachRelease(t, "models-of-serve.yaml", func(t *testing.T, recorded []byte) {
+		env, objects := newRecordedEnv(t, asIfRecordedAt(t, time.Now(), recorded))
+		env.startKubelet()
+		env.renameNodes(objects)
+		env.moveToKubelet(objects)
+		env.store(objects)
+
+		env.expectUpgradeKeeps(objects)
+
+		for _, o := range objects {
+			if o.GetKind() == workloadv1alpha1.ModelServingKind {
+				env.expectSamePodsAfterLoss(&workloadv1alpha1.ModelServing{ObjectMeta: metav1.ObjectMeta{Namespace: env.ns, Name: o.GetName()}})
+			}
+		}
+	})
+}
